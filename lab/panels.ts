@@ -1,5 +1,5 @@
 // Settings under `vote` that ask every panel in full, as stored runs of earlier versions do.
-import { defaultConfig, type Config } from "../src/core/config/config.ts";
+import { defaultConfig, type Config } from "../src/core/config/settings.ts";
 
 export const fullVote: Config["vote"] = {
   ...defaultConfig.vote,

@@ -1,8 +1,8 @@
 // Writes docs/quorum.schema.json: the settings' schema, described by the table in docs/settings.md.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { retiredKeys } from "../src/core/config/config.ts";
 import { jsonSchema, type JsonSchema } from "../src/core/config/parse.ts";
+import { retiredKeys } from "../src/core/config/settings.ts";
 
 const docs = join(import.meta.dirname, "../docs");
 export const schemaPath = join(docs, "quorum.schema.json");

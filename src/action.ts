@@ -1,21 +1,21 @@
 // Runs one job of the GitHub Action: validates its settings and connects the engine to its ports.
+import { readActionInput, readActionSettings, type ActionSettings } from "./action/inputs.ts";
 import {
   jobEndingTexts,
   openJobLog,
   openOutput,
   type JobLog,
   type JobOutput,
-} from "./action/log.ts";
+} from "./action/log-and-summary.ts";
 import { readJobModel, type JobModel } from "./action/model.ts";
 import { openRunnerSandbox } from "./action/sandbox.ts";
 import { selfTest } from "./action/self-test.ts";
-import { readActionInput, readActionSettings, type ActionSettings } from "./action/settings.ts";
 import { findUnsafeCheckout } from "./action/unsafe-checkout.ts";
 import { machineClock as clock, machineTimeSlices } from "./adapters/clock.ts";
-import { connectJob, type ConnectedJob } from "./adapters/github/action/connect.ts";
 import { runJob, type JobParts } from "./adapters/github/action/job.ts";
-import { explainSetup, yieldToApp } from "./adapters/github/action/notices.ts";
 import { retryJobRequest } from "./adapters/github/action/retry.ts";
+import { explainSetup, yieldToApp } from "./adapters/github/action/why-job-does-nothing.ts";
+import { connectJob, type ConnectedJob } from "./adapters/github/action/workflow-or-app-token.ts";
 import { openSyntax } from "./adapters/syntax/open.ts";
 import { onSignals } from "./cli/interrupt.ts";
 import { guardSecrets } from "./cli/secrets.ts";

@@ -6,7 +6,7 @@ import { parse, parseAllDocuments } from "yaml";
 import { z } from "zod";
 import { services } from "../scripts/deploy/compose.ts";
 import { githubVariables } from "../src/adapters/github/settings.ts";
-import { startRefusal } from "../src/adapters/sandbox/refusal.ts";
+import { startRefusal } from "../src/adapters/sandbox/unavailable-reasons.ts";
 import { fileVariables } from "../src/cli/secrets.ts";
 import { verb as start } from "../src/cli/verbs/start.ts";
 import { readProcess, variables as ofProcess } from "../src/service/settings.ts";

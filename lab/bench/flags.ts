@@ -5,8 +5,8 @@
 import { execFileSync } from "node:child_process";
 import { parseArgs } from "node:util";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
-import { isProtectedPath, isTestPath } from "../../src/core/red-flags/paths.ts";
 import { flagChange } from "../../src/core/red-flags/raise.ts";
+import { isProtectedPath, isTestPath } from "../../src/core/red-flags/test-and-protected-paths.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../src/core/tree.ts";
 
 const { values: options, positionals: repositories } = parseArgs({

@@ -3,8 +3,8 @@
 // comparison scripts of every merged unit run again, in the sandbox. Prints JSON.
 import { openReader } from "../../src/adapters/sqlite/reader.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
+import { provisionsOf } from "../../src/cli/checkout/packages-and-generated-files.ts";
 import { openLocalSandbox, readScoped } from "../../src/cli/checkout/project.ts";
-import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
 import type { Unit } from "../../src/core/brief/brief.ts";
 import { readRows } from "../../src/core/comparison/script-output.ts";
 import type { Cell } from "../../src/core/election/election.ts";
@@ -13,7 +13,7 @@ import type { StoredEvent } from "../../src/core/run/format1/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { harnessOf } from "../../src/engine/agents/scripts.ts";
 import { foldJournal } from "../../src/engine/journal/fold.ts";
-import { findVerifiers } from "../../src/engine/verification/verifiers.ts";
+import { findVerifiers } from "../../src/engine/verification/tests-or-provers.ts";
 import { comparableCells } from "../../src/features/modules/engine.ts";
 
 const [file, path] = process.argv.slice(2);

@@ -1,7 +1,7 @@
 // Measures recall: a doc comment used as a query must find the file that it came from.
 import { factsOf, indexOf, rankFiles } from "../../src/core/context/code-index.ts";
 import type { ParsedText, Syntax } from "../../src/core/patch/syntax-port.ts";
-import { isTestPath } from "../../src/core/red-flags/paths.ts";
+import { isTestPath } from "../../src/core/red-flags/test-and-protected-paths.ts";
 import { textAt } from "../../src/core/tree.ts";
 import type { SyntaxNode } from "../../src/languages/syntax.ts";
 import { languageOf } from "../../src/languages/table.ts";

@@ -4,20 +4,27 @@
 import { basename } from "node:path";
 import { parseArgs } from "node:util";
 import { openCheckout, settingsOf } from "../../src/cli/checkout/checkout.ts";
+import { provisionsOf } from "../../src/cli/checkout/packages-and-generated-files.ts";
 import { openLocalSandbox, readProject } from "../../src/cli/checkout/project.ts";
-import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
 import { Refusal } from "../../src/cli/verb.ts";
-import { isProtectedPath, isTestPath } from "../../src/core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../src/core/red-flags/test-and-protected-paths.ts";
 import { textAt, withChanges, type Path, type Tree } from "../../src/core/tree.ts";
-import { languagesIn } from "../../src/core/verify/candidates.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import { languagesIn } from "../../src/core/verify/test-command-order.ts";
 import { readReport } from "../../src/core/verify/test-report.ts";
-import { countsText, namesWith, shortCommandText } from "../../src/core/verify/trial.ts";
+import {
+  countsText,
+  namesWith,
+  shortCommandText,
+} from "../../src/core/verify/usable-test-command.ts";
 import { findTests } from "../../src/engine/verification/find-tests.ts";
-import type { Inspection, InspectionProgress } from "../../src/engine/verification/inspect-base.ts";
-import { judgeCandidate } from "../../src/engine/verification/judge.ts";
 import type { RunTests } from "../../src/engine/verification/suite-run.ts";
 import type { ScriptCheck } from "../../src/engine/verification/test-script.ts";
+import type {
+  Inspection,
+  InspectionProgress,
+} from "../../src/engine/verification/try-test-commands.ts";
+import { judgeCandidate } from "../../src/engine/verification/verify-winner.ts";
 import { supportAt, supportOf } from "../../src/languages/table.ts";
 
 const { values, positionals } = parseArgs({

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
-import { newSyntaxError } from "../../src/core/red-flags/files.ts";
+import { newSyntaxError } from "../../src/core/red-flags/whole-files.ts";
 import { languages, type Language } from "../../src/languages/table.ts";
 import { brokenOnes } from "./injected.ts";
 import { judged, type Candidate, type Verdict } from "./judges.ts";

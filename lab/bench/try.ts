@@ -3,16 +3,16 @@
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
+import { provisionsOf } from "../../src/cli/checkout/packages-and-generated-files.ts";
 import { openLocalSandbox, readScoped } from "../../src/cli/checkout/project.ts";
-import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
 import { assert } from "../../src/core/kernel.ts";
-import { isTestPath } from "../../src/core/red-flags/paths.ts";
+import { isTestPath } from "../../src/core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../src/core/tree.ts";
 import { deletionsToNarrow } from "../../src/core/verify/affected-tests.ts";
 import { cachesOf, isRenewedIn } from "../../src/core/verify/dependencies.ts";
 import type { SandboxJob } from "../../src/core/verify/sandbox-port.ts";
-import { trialOf } from "../../src/core/verify/trial.ts";
-import { findVerifiers } from "../../src/engine/verification/verifiers.ts";
+import { trialOf } from "../../src/core/verify/usable-test-command.ts";
+import { findVerifiers } from "../../src/engine/verification/tests-or-provers.ts";
 import { shellWord } from "../../src/languages/manifests.ts";
 
 const { values: options, positionals } = parseArgs({

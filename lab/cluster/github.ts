@@ -1,8 +1,8 @@
 // The forge with accounts, repositories and a maintainer who opens issues and merges what is ready.
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { webhookPath } from "../../src/adapters/github/ingress.ts";
-import { events, permissions } from "../../src/adapters/github/manifest.ts";
+import { events, permissions } from "../../src/adapters/github/app-manifest.ts";
+import { webhookPath } from "../../src/adapters/github/webhook-endpoint.ts";
 import { defaultLabels } from "../../src/adapters/github/webhook/payload.ts";
 import { startForge, type Forge } from "../forge/forge.ts";
 import { demand, sourceOf, testOf } from "../month/program.ts";

@@ -1,5 +1,5 @@
 // Quorum and the baselines on the same simulated issues. Equal options give equal figures.
-import type { Config } from "../../src/core/config/config.ts";
+import type { Config } from "../../src/core/config/settings.ts";
 import { random } from "../simulate/random.ts";
 import { bestByTests, majorityByText, oneAgent, type Outcome } from "./baselines.ts";
 import { meanOf, shareOf, type Mean, type Share } from "./figures.ts";

@@ -1,6 +1,6 @@
 // Takes one simulated issue through the product's own rules: a brief, then one unit.
 import type { Brief } from "../../src/core/brief/brief.ts";
-import type { Config } from "../../src/core/config/config.ts";
+import type { Config } from "../../src/core/config/settings.ts";
 import { decideBrief } from "../../src/core/election/briefs.ts";
 import { decideUnit, type ElectionRules } from "../../src/core/election/decide.ts";
 import {

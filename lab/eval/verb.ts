@@ -1,6 +1,6 @@
 // `eval`: the election rules beside three baselines, on simulated issues with correlated errors.
 import { Misuse, numberOf, textOf, type OptionValues, type Verb } from "../../src/cli/verb.ts";
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { evaluate, issuesPerSeed, type Evaluation } from "./evaluation.ts";
 import { reportText } from "./report.ts";
 import { defaultWorld } from "./world.ts";

@@ -4,7 +4,7 @@ import pLimit from "p-limit";
 import { z } from "zod";
 import { Refusal } from "../../src/cli/verb.ts";
 import { variantCount } from "../../src/core/prompts/question.ts";
-import { temperatureOf } from "../../src/engine/agents/draws.ts";
+import { temperatureOf } from "../../src/engine/agents/temperature-and-reasoning.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { shortOpening, shortWanted } from "../../src/features/short-prompts/prompts.ts";
 import { sourceOf, type Exercise } from "./exercise.ts";

@@ -1,5 +1,5 @@
 // Ways to choose among an exercise's answers that need no further model call.
-import type { Config } from "../../src/core/config/config.ts";
+import type { Config } from "../../src/core/config/settings.ts";
 import {
   castVote,
   emptyTally,

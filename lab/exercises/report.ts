@@ -1,6 +1,6 @@
 // The methods side by side, as a Markdown table.
 import pLimit from "p-limit";
-import type { Config } from "../../src/core/config/config.ts";
+import type { Config } from "../../src/core/config/settings.ts";
 import { assertionsIn, check, editsOf, type Checked, type Tools } from "./check.ts";
 import { keptFor, type Kept } from "./draw.ts";
 import type { Exercise } from "./exercise.ts";

@@ -9,7 +9,7 @@ import { openCheckout } from "../../src/cli/checkout/checkout.ts";
 import { gitHost, workLocally } from "../../src/cli/local-run.ts";
 import type { ChosenModel } from "../../src/cli/model.ts";
 import { Refusal } from "../../src/cli/verb.ts";
-import type { Config } from "../../src/core/config/config.ts";
+import type { Config } from "../../src/core/config/settings.ts";
 import { digest } from "../../src/core/kernel.ts";
 import type { Prompt, Sample } from "../../src/core/prompts/prompt.ts";
 import { winnerOf } from "../../src/core/report/numbers.ts";

@@ -15,8 +15,8 @@ import {
   type OptionValues,
   type Verb,
 } from "../../src/cli/verb.ts";
-import type { Config } from "../../src/core/config/config.ts";
 import { parseConfig } from "../../src/core/config/parse.ts";
+import type { Config } from "../../src/core/config/settings.ts";
 import { packageFile } from "../../src/core/package-files.ts";
 import type { Tools } from "./check.ts";
 import { draw, keptFor, readKept, wanted, type Kept } from "./draw.ts";

@@ -1,6 +1,6 @@
 // A simulated model that knows only what its prompt and the tree say, so that whatever people write
 // has to reach the agents to have an effect. It errs and takes time.
-import { editsBetween, treeAfter } from "../../src/adapters/book/patches.ts";
+import { editsBetween, treeAfter } from "../../src/adapters/answer-book/patches.ts";
 import { codePathsOf, letterOf, type Unit } from "../../src/core/brief/brief.ts";
 import type { Finding } from "../../src/core/election/election.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";

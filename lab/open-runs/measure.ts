@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { createServer, type ServerResponse } from "node:http";
 import { join } from "node:path";
-import { webhookPath } from "../../src/adapters/github/ingress.ts";
+import { webhookPath } from "../../src/adapters/github/webhook-endpoint.ts";
 import { Refusal } from "../../src/cli/verb.ts";
 import { freePort, listen } from "../cluster/ports.ts";
 import { startQuorum, textAt, totalOf, until, type Quorum } from "../cluster/process.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { insertRun as insertIntoPostgres } from "../../src/adapters/postgres/archive.ts";
 import { openDatabase } from "../../src/adapters/postgres/database.ts";
 import { storeSnapshots } from "../../src/adapters/postgres/journal.ts";
-import { insertRun } from "../../src/adapters/sqlite/chain.ts";
+import { insertRun } from "../../src/adapters/sqlite/hash-chain.ts";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { Refusal } from "../../src/cli/verb.ts";
 import type { Scope } from "../cluster/scope.ts";

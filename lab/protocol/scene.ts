@@ -1,6 +1,6 @@
 // The run that trails are replayed on: the model's settings, two units, and agents that do as told.
 import type { Unit } from "../../src/core/brief/brief.ts";
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { todayKey, type Answer } from "../../src/core/election/election.ts";
 import { assert, type Sha } from "../../src/core/kernel.ts";
 import type { ActionOf } from "../../src/core/run/action.ts";

@@ -1,12 +1,12 @@
 // A tree of runs in virtual time: the real engine and agents, simulated ports, and crashes.
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { assert, type Sha } from "../../src/core/kernel.ts";
 import type { Syntax } from "../../src/core/patch/syntax-port.ts";
 import { runId } from "../../src/core/run/names.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import { parsePath, type Tree } from "../../src/core/tree.ts";
-import { strataOf } from "../../src/engine/agents/draws.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
+import { strataOf } from "../../src/engine/agents/temperature-and-reasoning.ts";
 import { openEngine } from "../../src/engine/engine.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";

@@ -7,7 +7,7 @@ import {
   type Observation,
   type ObservationTask,
 } from "../../src/core/election/election.ts";
-import { isBranchVersion } from "../../src/features/whole-program/model/round.ts";
+import { isBranchVersion } from "../../src/features/whole-program/model/conformance-round.ts";
 
 /** Texts that do what the issue asks for. */
 export const isRight = (text: unknown): boolean => text === "right" || text === "reworded";

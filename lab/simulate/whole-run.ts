@@ -1,5 +1,5 @@
 // A whole run in memory: the real engine, rules and agents, a simulated GitHub, real tests as CI.
-import type { Config } from "../../src/core/config/config.ts";
+import type { Config } from "../../src/core/config/settings.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { runBranch, runId } from "../../src/core/run/names.ts";
 import type { IssueSnapshot } from "../../src/core/run/started.ts";
@@ -8,7 +8,7 @@ import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { commandLimitMs } from "../../src/core/verify/time-limits.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
-import { strataOf } from "../../src/engine/agents/draws.ts";
+import { strataOf } from "../../src/engine/agents/temperature-and-reasoning.ts";
 import { openEngine } from "../../src/engine/engine.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Model, Ports, Repository } from "../../src/engine/ports.ts";

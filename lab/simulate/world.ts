@@ -1,5 +1,5 @@
 // One simulated run from one seed, with faults injected into every port.
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { runId } from "../../src/core/run/names.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import { openEngine } from "../../src/engine/engine.ts";

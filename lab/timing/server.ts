@@ -6,7 +6,7 @@ import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
 import { httpFetch } from "../../src/adapters/http.ts";
-import { readCompletion } from "../../src/adapters/models/chat.ts";
+import { readCompletion } from "../../src/adapters/models/chat-completions.ts";
 import type { ModelSettings } from "../../src/adapters/models/settings.ts";
 import { messagesShape, openReplay, type Call, type Messages } from "./recording.ts";
 

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { Agent, request } from "node:http";
 import { z } from "zod";
-import { signWebhook } from "../../src/adapters/github/ingress.ts";
+import { signWebhook } from "../../src/adapters/github/webhook-endpoint.ts";
 import { random } from "../simulate/random.ts";
 
 const orderShape = z.object({

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { z } from "zod";
-import { webhookPath } from "../../src/adapters/github/ingress.ts";
+import { webhookPath } from "../../src/adapters/github/webhook-endpoint.ts";
 import { Refusal } from "../../src/cli/verb.ts";
 import { packageFile } from "../../src/core/package-files.ts";
 import { acksShape, type Ack, type Order } from "./deliver.ts";

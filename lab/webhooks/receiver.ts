@@ -1,7 +1,7 @@
 // A process that only receives deliveries. It prints its address, then a line for each new one.
 import { fdatasyncSync, openSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import type { HttpHandler } from "../../src/adapters/github/ingress.ts";
+import type { HttpHandler } from "../../src/adapters/github/webhook-endpoint.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
 import { openEndpoint } from "../../src/service/endpoint.ts";
 import { openServer } from "../../src/service/http-server.ts";

@@ -1,5 +1,5 @@
 // Load for an engine: runs of one unit with long elections, and a model that answers at a pace.
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { runId } from "../../src/core/run/names.ts";
 import type { Started } from "../../src/core/run/started.ts";

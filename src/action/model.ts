@@ -1,16 +1,16 @@
 // The model of a job: a server within the repository's daily limits, or an answer book.
-import { openBook } from "../adapters/book/model.ts";
-import { readBook } from "../adapters/book/parse.ts";
+import { openBook } from "../adapters/answer-book/model.ts";
+import { readBook } from "../adapters/answer-book/parse.ts";
 import { machineClock } from "../adapters/clock.ts";
 import { openModel } from "../adapters/models/model.ts";
 import { dayLimits, parseModelSettings } from "../adapters/models/settings.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
-import { DayLedger } from "../engine/budget/ledger.ts";
+import { DayLedger } from "../engine/budget/daily-limits.ts";
 import type { Log } from "../engine/log.ts";
 import type { Model } from "../engine/ports.ts";
 import type { DayStore } from "../engine/stores.ts";
-import { inputNames, inWorkflowWords, type ActionSettings } from "./settings.ts";
+import { inputNames, inWorkflowWords, type ActionSettings } from "./inputs.ts";
 
 export interface JobModel {
   readonly names: readonly string[];

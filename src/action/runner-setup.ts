@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { SandboxRefusal } from "../adapters/sandbox/refusal.ts";
+import type { SandboxRefusal } from "../adapters/sandbox/unavailable-reasons.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Log } from "../engine/log.ts";
 

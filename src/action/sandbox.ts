@@ -2,13 +2,13 @@
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { findWorkflowProgram } from "../adapters/sandbox/host/kits.ts";
+import { realPathOf, systemFolders } from "../adapters/sandbox/find-tools.ts";
+import { findWorkflowProgram } from "../adapters/sandbox/host/find-installed-toolchains.ts";
 import { readInstallSettings } from "../adapters/sandbox/install/registries.ts";
-import type { SandboxRefusal } from "../adapters/sandbox/refusal.ts";
 import { openSandbox, type OpenSandbox, type SandboxOptions } from "../adapters/sandbox/sandbox.ts";
-import { realPathOf, systemFolders } from "../adapters/sandbox/tools.ts";
+import type { SandboxRefusal } from "../adapters/sandbox/unavailable-reasons.ts";
 import { openCheckout, type Checkout } from "../cli/checkout/checkout.ts";
-import { provisionsOf } from "../cli/checkout/provisions.ts";
+import { provisionsOf } from "../cli/checkout/packages-and-generated-files.ts";
 import { Refusal } from "../cli/verb.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Log } from "../engine/log.ts";

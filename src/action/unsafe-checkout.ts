@@ -1,7 +1,7 @@
 // Finds a step of Quorum's job that checks out something other than the default branch.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parseWorkflow } from "../adapters/github/trigger/workflows.ts";
+import { parseWorkflow } from "../adapters/github/trigger/workflow-filters.ts";
 
 const defaultBranch = "${{ github.event.repository.default_branch }}";
 

@@ -9,7 +9,7 @@ import {
 } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { machineClock } from "../adapters/clock.ts";
-import { makePersonalSources } from "../adapters/github/linked-material.ts";
+import { makePersonalSources } from "../adapters/github/attachments-and-links.ts";
 import { gitUrl } from "../adapters/github/repository/git-protocol.ts";
 import { isLocal } from "../adapters/http.ts";
 import { issueRefusal, specificationHint } from "../core/brief/issue.ts";

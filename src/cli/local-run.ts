@@ -6,12 +6,12 @@ import { join, resolve } from "node:path";
 import { machineClock } from "../adapters/clock.ts";
 import { baseBranch, createCopy, reopenCopy } from "../adapters/git/copy.ts";
 import { approvePull, firstIssue, gitRepository } from "../adapters/git/repository.ts";
-import type { Runs } from "../adapters/github/runs.ts";
+import type { Runs } from "../adapters/github/runs-port.ts";
 import { readBase } from "../adapters/github/trigger/start.ts";
 import { readHistoryTerms } from "../adapters/github/trigger/terms.ts";
 import { openJournal } from "../adapters/sqlite/journal.ts";
 import type { Question } from "../core/brief/brief.ts";
-import { guideNotes } from "../core/context/guides.ts";
+import { guideNotes } from "../core/context/agents-md-instructions.ts";
 import { allChangesText } from "../core/report/behaviour-changes.ts";
 import { draftsOf, questionText } from "../core/report/blocked.ts";
 import { findingLines } from "../core/report/evidence.ts";
@@ -38,8 +38,8 @@ import type { Checkout } from "./checkout/checkout.ts";
 import { chooseScope, localRef } from "./checkout/project.ts";
 import { openLocalEngine, type LocalSettings } from "./local-engine.ts";
 import { statusOf, type Progress, type ProgressStatus } from "./progress.ts";
-import { openReviews } from "./questions.ts";
 import { awaitIdle, isIdle, openQuestion, resumeLocalRun, type Person } from "./resume.ts";
+import { openReviews } from "./terminal-questions.ts";
 import { Refusal } from "./verb.ts";
 
 export interface LocalWork extends LocalSettings, Person {

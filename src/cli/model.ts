@@ -1,12 +1,12 @@
 // Which model answers: the bundled answer book, a book of the user's own, or a model server.
-import { openBook } from "../adapters/book/model.ts";
-import { readBook } from "../adapters/book/parse.ts";
+import { openBook } from "../adapters/answer-book/model.ts";
+import { readBook } from "../adapters/answer-book/parse.ts";
 import { machineClock } from "../adapters/clock.ts";
 import { openModel } from "../adapters/models/model.ts";
 import { selfCheck } from "../adapters/models/self-check.ts";
 import { parseModelSettings } from "../adapters/models/settings.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
-import type { Config } from "../core/config/config.ts";
+import type { Config } from "../core/config/settings.ts";
 import { ok } from "../core/kernel.ts";
 import { packageFile } from "../core/package-files.ts";
 import type { Model } from "../engine/ports.ts";

@@ -34,7 +34,7 @@ import {
 } from "../features/new-project/run.ts";
 import type { Package } from "../languages/packages.ts";
 import type { openLocalEngine } from "./local-engine.ts";
-import { replyProblem, type openReviews } from "./questions.ts";
+import { replyProblem, type openReviews } from "./terminal-questions.ts";
 import { Refusal } from "./verb.ts";
 
 type LocalApp = Awaited<ReturnType<typeof openLocalEngine>> & {

@@ -4,7 +4,7 @@ import { unescape } from "node:querystring";
 import { causeOf } from "../engine/log.ts";
 import { redact, registerSecrets } from "../engine/secrets.ts";
 import type { Environment } from "../service/settings.ts";
-import { isSeenBySandbox } from "./app-setup/saved.ts";
+import { isSeenBySandbox } from "./app-setup/credentials-file.ts";
 import { Refusal } from "./verb.ts";
 
 const secretVariables = [

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { z } from "zod";
 import { makeFolder } from "../adapters/make-folder.ts";
 import { readInstallSettings } from "../adapters/sandbox/install/registries.ts";
-import type { Config } from "../core/config/config.ts";
+import type { Config } from "../core/config/settings.ts";
 import { setupCostText } from "../core/report/terminal/live.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import { causeOf } from "../engine/log.ts";

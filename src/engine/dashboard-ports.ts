@@ -2,7 +2,7 @@
 // is signed in.
 import type { Instant } from "../core/kernel.ts";
 import type { SpendSum } from "../core/run/spend.ts";
-import type { DayLimits } from "./budget/ledger.ts";
+import type { DayLimits } from "./budget/daily-limits.ts";
 
 /** The deliveries of one repository that are not done; repository 0 for those without one. */
 export interface Backlog {

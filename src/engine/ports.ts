@@ -1,7 +1,7 @@
 // The interfaces through which the engine reaches GitHub, models, storage and time.
-import type { SharedFiles } from "../core/config/shared.ts";
+import type { SharedFiles } from "../core/config/account-presets.ts";
 import { noRules, type BranchRules, type Deferral } from "../core/gate/branch-rules.ts";
-import type { Checks, UpcomingChecks, WorkflowAttempt } from "../core/gate/checks.ts";
+import type { Checks, UpcomingChecks, WorkflowAttempt } from "../core/gate/ci-passed-or-failed.ts";
 import type { Pass } from "../core/gate/gate.ts";
 import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Draw, Prompt, Sample } from "../core/prompts/prompt.ts";
@@ -13,7 +13,7 @@ import type { BudgetLimit, SpendSum } from "../core/run/spend.ts";
 import type { Actor } from "../core/run/started.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
-import type { PastCommit } from "../features/conventions/model/conventions.ts";
+import type { PastCommit } from "../features/conventions/model/titles-and-scopes.ts";
 import type { CommentAnchor, IssueSite } from "../features/linked-material/model/references.ts";
 import type { ManualCommit } from "../features/manual-commits/model.ts";
 import type { Remark } from "../features/review-comments/prompts.ts";

@@ -1,7 +1,7 @@
 // What the App's HTTP side needs of its storage and work, on SQLite and on PostgreSQL alike.
 import type { DashboardSettings } from "../adapters/dashboard/settings.ts";
 import type { GithubSettings } from "../adapters/github/settings.ts";
-import type { Census, Metrics } from "../adapters/monitoring/metrics.ts";
+import type { Census, Metrics } from "../adapters/monitoring/metrics-endpoint.ts";
 import type { Traces } from "../adapters/monitoring/traces.ts";
 import type { RunSnapshot } from "../core/run/snapshot.ts";
 import type { Health } from "../engine/dashboard-ports.ts";

@@ -7,12 +7,12 @@ import {
   type SiteReply,
   type Visit,
 } from "../adapters/dashboard/http.ts";
-import { makeIngress, type HttpHandler } from "../adapters/github/ingress.ts";
+import { makeIngress, type HttpHandler } from "../adapters/github/webhook-endpoint.ts";
 import type { Result } from "../core/kernel.ts";
 import type { IncomingDelivery } from "../engine/inbox.ts";
 import type { Log } from "../engine/log.ts";
 import { openServer } from "./http-server.ts";
-import { openSpool } from "./spool.ts";
+import { openSpool } from "./webhook-spool.ts";
 
 export interface EndpointSettings {
   readonly host: string;

@@ -8,7 +8,7 @@ import type { Inbox, IncomingDelivery } from "../engine/inbox.ts";
 import { causeOf, type Log } from "../engine/log.ts";
 import type { EndpointSettings, FromThread, ToThread } from "./endpoint-thread.ts";
 import type { HttpServer } from "./http-server.ts";
-import { emptySpool, spoolFiles } from "./spool.ts";
+import { emptySpool, spoolFiles } from "./webhook-spool.ts";
 
 /** Under load, one transaction of the inbox takes all deliveries of this long. */
 const batchMs = 100;

@@ -1,6 +1,6 @@
 // The App's HTTP server, with graceful shutdown.
 import { createServer } from "node:http";
-import type { HttpHandler } from "../adapters/github/ingress.ts";
+import type { HttpHandler } from "../adapters/github/webhook-endpoint.ts";
 
 export interface HttpServer {
   readonly url: string;

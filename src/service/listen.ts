@@ -1,14 +1,14 @@
 // The App's ports: for webhooks, probes and the dashboard, for metrics, and for the operator.
 import { machineClock } from "../adapters/clock.ts";
 import { handlerOf, type Site } from "../adapters/dashboard/http.ts";
-import { loopbackSite } from "../adapters/dashboard/loopback-port.ts";
-import { publicSite } from "../adapters/dashboard/public-port.ts";
+import { loopbackSite } from "../adapters/dashboard/operator-port.ts";
 import { makePages, withErrorPage } from "../adapters/dashboard/routes.ts";
 import { dashboardVariables } from "../adapters/dashboard/settings.ts";
+import { publicSite } from "../adapters/dashboard/sign-in-and-sessions.ts";
+import { events } from "../adapters/github/app-manifest.ts";
 import { openCommitLogs } from "../adapters/github/commit-logs.ts";
-import { events } from "../adapters/github/manifest.ts";
+import { openSignIn } from "../adapters/github/dashboard-sign-in.ts";
 import { gitUrl } from "../adapters/github/repository/git-protocol.ts";
-import { openSignIn } from "../adapters/github/sign-in.ts";
 import { variableComplaint } from "../core/config/variables.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { causeOf } from "../engine/log.ts";

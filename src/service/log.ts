@@ -1,6 +1,6 @@
 // The App's log: one line per event and action, without secrets at any level.
 import { pino } from "pino";
-import { ecsLine } from "../adapters/monitoring/ecs.ts";
+import { ecsLine } from "../adapters/monitoring/ecs-log-format.ts";
 import { visible } from "../core/report/markdown.ts";
 import type { Log } from "../engine/log.ts";
 import { redact, redactedJson } from "../engine/secrets.ts";

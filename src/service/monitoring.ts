@@ -1,5 +1,5 @@
 // Opens the log, the metrics and, if the OTEL_* variables ask for them, the traces of a process.
-import { makeMetrics } from "../adapters/monitoring/metrics.ts";
+import { makeMetrics } from "../adapters/monitoring/metrics-endpoint.ts";
 import { readTraces } from "../adapters/monitoring/trace-settings.ts";
 import type { Service } from "./backend.ts";
 import { openLog } from "./log.ts";

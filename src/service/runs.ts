@@ -1,6 +1,6 @@
 // Opens the engine and exposes it as the Runs interface that GitHub and the command line use.
 import { randomBytes } from "node:crypto";
-import type { LiveRun, NewsAddress, Runs, RunStanding } from "../adapters/github/runs.ts";
+import type { LiveRun, NewsAddress, Runs, RunStanding } from "../adapters/github/runs-port.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { commandRefusalOf } from "../core/report/command-replies.ts";
 import { statusReply } from "../core/report/status-comment.ts";
@@ -14,7 +14,7 @@ import { ownsGateOn, takeSnapshot, type RunSnapshot } from "../core/run/snapshot
 import type { Pace } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Agents } from "../engine/agents/agents.ts";
-import { strataOf } from "../engine/agents/draws.ts";
+import { strataOf } from "../engine/agents/temperature-and-reasoning.ts";
 import { openEngine } from "../engine/engine.ts";
 import type { Engine } from "../engine/interface.ts";
 import { startTimesOf } from "../engine/journal/archive.ts";
@@ -27,7 +27,7 @@ import {
   unitCostsOf,
   type CostRecord,
 } from "../features/cost-estimate/run/past-runs.ts";
-import { applyIssueEdit } from "../features/plan-edits/run/edits.ts";
+import { applyIssueEdit } from "../features/plan-edits/run/rejections-and-edits.ts";
 
 interface RunsParts {
   readonly ports: Ports;

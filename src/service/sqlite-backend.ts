@@ -5,7 +5,7 @@ import { openModel } from "../adapters/models/model.ts";
 import { dayLimits } from "../adapters/models/settings.ts";
 import { openFolder } from "../adapters/sqlite/folder.ts";
 import { readBacklog } from "../adapters/sqlite/inbox.ts";
-import { DayLedger } from "../engine/budget/ledger.ts";
+import { DayLedger } from "../engine/budget/daily-limits.ts";
 import { dayUses, slotUses } from "../engine/dashboard-ports.ts";
 import { localLimits } from "../engine/limits/local.ts";
 import type { Backend, Service } from "./backend.ts";

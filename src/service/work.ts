@@ -2,7 +2,7 @@
 // and the GitHub edge on the given stores.
 import { machineClock, machineTimeSlices } from "../adapters/clock.ts";
 import { openGithubEdge, type GithubEdge } from "../adapters/github/edge.ts";
-import { pausedInbox, pausedJournal } from "../adapters/github/kill-switch.ts";
+import { pausedInbox, pausedJournal } from "../adapters/github/paused-installations.ts";
 import { makeTryOut } from "../adapters/github/takeover/try-out.ts";
 import { httpFetch } from "../adapters/http.ts";
 import { parseModelSettings, type ModelSettings } from "../adapters/models/settings.ts";
@@ -23,7 +23,7 @@ import type { RunEraser } from "../engine/journal/forgetting.ts";
 import type { Journal, Model, Ports } from "../engine/ports.ts";
 import type { DayStore, TakeoverStore, WelcomeStore } from "../engine/stores.ts";
 import type { Service } from "./backend.ts";
-import { makeRoomCheck, startMaintenance } from "./maintenance.ts";
+import { makeRoomCheck, startMaintenance } from "./disk-limits-and-retention.ts";
 import { githubPace, openRuns } from "./runs.ts";
 import { noSandboxText, type Environment } from "./settings.ts";
 

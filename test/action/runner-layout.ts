@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { z } from "zod";
 import { changeOwner, linkOrCopy, mirrorFolder } from "../../src/adapters/sandbox/folders.ts";
-import { isTraversable } from "../../src/adapters/sandbox/stage.ts";
+import { isTraversable } from "../../src/adapters/sandbox/staging-folder.ts";
 import { inFolder } from "../adapters/sandbox/host.ts";
 import { git, repository, write } from "../cli/halves.ts";
 

@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
-import { newAuthority } from "../../src/adapters/sandbox/install/proxy.ts";
+import { newAuthority } from "../../src/adapters/sandbox/install/registry-proxy.ts";
 import { compiledOnce } from "../service/quick.ts";
 import { completion, saying } from "./models/questions.ts";
 

@@ -1,9 +1,9 @@
 // Local runs that build a tiny library in a repository without code, with a scripted model.
 import { join } from "node:path";
-import { completeSample } from "../../src/adapters/book/model.ts";
+import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
+import { provisionsOf } from "../../src/cli/checkout/packages-and-generated-files.ts";
 import { openLocalSandbox } from "../../src/cli/checkout/project.ts";
-import { provisionsOf } from "../../src/cli/checkout/provisions.ts";
 import { gitHost, workLocally, type LocalWork } from "../../src/cli/local-run.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { endingText } from "../../src/core/report/terminal/ending.ts";

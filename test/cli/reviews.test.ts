@@ -1,6 +1,6 @@
 // What a local approving review covers.
 import { expect, it } from "vitest";
-import { openReviews } from "../../src/cli/questions.ts";
+import { openReviews } from "../../src/cli/terminal-questions.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { commit, opened, planOf, plus, readyUnit, stateOf, unit } from "../core/run/facts.ts";

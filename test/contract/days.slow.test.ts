@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { postgresDays } from "../../src/adapters/postgres/days.ts";
-import { openDays } from "../../src/adapters/sqlite/days.ts";
-import { DayLedger } from "../../src/engine/budget/ledger.ts";
+import { postgresDays } from "../../src/adapters/postgres/daily-spending.ts";
+import { openDays } from "../../src/adapters/sqlite/daily-spending.ts";
+import { DayLedger } from "../../src/engine/budget/daily-limits.ts";
 import { memoryDays, type DayStore } from "../../src/engine/stores.ts";
 import {
   hasPostgres,

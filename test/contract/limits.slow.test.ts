@@ -1,9 +1,14 @@
 // The Limits port in one process and on PostgreSQL, where each client is a worker of its own.
 import { describe, expect, it, vi } from "vitest";
 import { machineClock } from "../../src/adapters/clock.ts";
-import { postgresLimits } from "../../src/adapters/postgres/limits.ts";
-import type { Limit, LimitRule, Slot, SlotRequest } from "../../src/engine/limits/limits.ts";
+import { postgresLimits } from "../../src/adapters/postgres/shared-rate-limits.ts";
 import { localLimits } from "../../src/engine/limits/local.ts";
+import type {
+  Limit,
+  LimitRule,
+  Slot,
+  SlotRequest,
+} from "../../src/engine/limits/rates-and-pauses.ts";
 import {
   connect,
   hasPostgres,

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { splitInPlace } from "../../src/core/brief/unit-graph.ts";
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { headlineOf } from "../../src/core/report/headline.ts";
 import { stageText } from "../../src/core/report/unit-table.ts";
 import { unitWait } from "../../src/core/report/waits.ts";

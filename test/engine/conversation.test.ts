@@ -1,6 +1,6 @@
 // A sample of several model calls: each is paid for by itself, none twice, and none after a stop.
 import { describe, expect, it } from "vitest";
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { sampleKey } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { openConversations } from "../../src/engine/loop/conversations.ts";

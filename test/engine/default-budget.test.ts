@@ -3,7 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { fullVote } from "../../lab/panels.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { openModel } from "../../src/adapters/models/model.ts";
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { manualClock } from "../adapters/models/manual-clock.ts";
 import { settings } from "../adapters/models/questions.ts";
 import { planOf } from "../core/run/facts.ts";

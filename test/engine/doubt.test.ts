@@ -1,8 +1,8 @@
 // What a verification finds against a unit's own new tests: other results each time, or alone red.
 import { describe, expect, it } from "vitest";
 import type { SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
-import { judgeCandidate } from "../../src/engine/verification/judge.ts";
 import type { Candidate } from "../../src/engine/verification/suite-run.ts";
+import { judgeCandidate } from "../../src/engine/verification/verify-winner.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 
 type Results = Readonly<Record<string, boolean>>;

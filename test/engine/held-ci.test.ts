@@ -5,7 +5,7 @@ import { sha } from "../../src/core/kernel.ts";
 import { asksOf } from "../../src/core/report/headline.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { dueActionsIn } from "../../src/core/run/next.ts";
-import { conclusionOf, verdictOf } from "../../src/core/run/unit/verdict.ts";
+import { conclusionOf, verdictOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
 import { planOf } from "../core/run/facts.ts";
 import { heldCi } from "./held-ci.ts";
 import { minute, stage } from "./stage.ts";

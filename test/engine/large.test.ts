@@ -1,7 +1,7 @@
 // What becomes of a unit that comes out larger than planned.
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { opened, planOf } from "../core/run/facts.ts";
 import { codeTask, sampled } from "./real.ts";
 import { stage } from "./stage.ts";

@@ -1,6 +1,6 @@
 // A model call whose worker is gone: the run pays for it and asks again, without a failure.
 import { expect, it } from "vitest";
-import { retriesMax } from "../../src/core/run/retries.ts";
+import { retriesMax } from "../../src/core/run/failed-action-retries.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { payingForCode } from "./paying.ts";
 import { stage } from "./stage.ts";

@@ -1,7 +1,7 @@
 // Errors that all agents of a unit share, through the engine at default settings.
 import { expect, it } from "vitest";
 import { unit, type Trouble } from "../../lab/simulate/plans.ts";
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { questionOf } from "../../src/core/run/question.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";

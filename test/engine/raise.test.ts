@@ -1,7 +1,7 @@
 // A raised budget lets a run continue, and nothing that was finished is paid for again.
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
-import { defaultConfig, type Config } from "../../src/core/config/config.ts";
+import { defaultConfig, type Config } from "../../src/core/config/settings.ts";
 import { blockingBudget, raiseProblem } from "../../src/core/report/budget.ts";
 import { asksOf } from "../../src/core/report/headline.ts";
 import type { Event } from "../../src/core/run/event.ts";

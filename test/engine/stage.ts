@@ -9,7 +9,7 @@ import { simulatedRepository } from "../../lab/simulate/repository.ts";
 import { schedule, type Schedule } from "../../lab/simulate/schedule.ts";
 import { childrenIn, violations } from "../../lab/simulate/violations.ts";
 import type { Observer } from "../../src/adapters/monitoring/observer.ts";
-import { defaultConfig, type Config } from "../../src/core/config/config.ts";
+import { defaultConfig, type Config } from "../../src/core/config/settings.ts";
 import type { Sha } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { runBranch } from "../../src/core/run/names.ts";

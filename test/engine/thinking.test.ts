@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { openModel } from "../../src/adapters/models/model.ts";
-import type { Config } from "../../src/core/config/config.ts";
+import type { Config } from "../../src/core/config/settings.ts";
 import { statusLine } from "../../src/core/report/headline.ts";
 import { memoryDays } from "../../src/engine/stores.ts";
 import { manualClock } from "../adapters/models/manual-clock.ts";

@@ -1,6 +1,6 @@
 // Runs on the local GitHub whose CI has skipped and neutral checks and jobs behind `needs:`.
 import { afterEach, expect, it } from "vitest";
-import { permissions } from "../../src/adapters/github/manifest.ts";
+import { permissions } from "../../src/adapters/github/app-manifest.ts";
 import { until } from "../until.ts";
 import { done, oneUnit } from "./held.ts";
 import { name, settings, stage, tearDown, type Scene, type Stage } from "./stage.ts";

@@ -1,6 +1,6 @@
 // From a label to a pull request whose unit brings its documentation, with real agents and sandbox.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { completeSample } from "../../src/adapters/book/model.ts";
+import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import {

@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { listRefs } from "../../lab/forge/refs.ts";
 import { unit } from "../../lab/simulate/plans.ts";
-import { noticesOf } from "../../src/core/report/notices.ts";
+import { noticesOf } from "../../src/core/report/comments-that-notify.ts";
 import { planOf } from "../core/run/facts.ts";
 import { childPart, inner } from "../features/child-runs/parted.ts";
 import { oneUnit } from "./held.ts";

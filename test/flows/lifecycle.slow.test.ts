@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { afterEach, describe, expect, it } from "vitest";
 import type { Admin } from "../../lab/forge/admin.ts";
 import type { FaultPlan } from "../../lab/forge/forge.ts";
-import { permissions } from "../../src/adapters/github/manifest.ts";
+import { permissions } from "../../src/adapters/github/app-manifest.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { oneUnit, phase } from "./held.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";

@@ -1,7 +1,7 @@
 // The permissions of app.yml and of each phase, held to what the calls of whole runs need.
 import { afterEach, expect, it } from "vitest";
 import { phasePermissions } from "../../src/adapters/github/api/tokens.ts";
-import { permissions as granted } from "../../src/adapters/github/manifest.ts";
+import { permissions as granted } from "../../src/adapters/github/app-manifest.ts";
 import { until } from "../until.ts";
 import { done } from "./held.ts";
 import { expectLeast, least, needs } from "./least.ts";

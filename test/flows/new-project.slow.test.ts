@@ -1,6 +1,6 @@
 // From a label to the final pull request, where a README is the specification and all there is.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { completeSample } from "../../src/adapters/book/model.ts";
+import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { replyTo } from "../cli/new-project.ts";

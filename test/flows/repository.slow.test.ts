@@ -2,7 +2,7 @@
 // run is under way on the local GitHub.
 import { afterEach, describe, expect, it } from "vitest";
 import type { FaultPlan } from "../../lab/forge/forge.ts";
-import { permissions } from "../../src/adapters/github/manifest.ts";
+import { permissions } from "../../src/adapters/github/app-manifest.ts";
 import { until } from "../until.ts";
 import { done, held, oneUnit } from "./held.ts";
 import { name, stage, tearDown } from "./stage.ts";

@@ -1,6 +1,6 @@
 // The whole app with its real agents, whose model answers from a book of one unit.
-import { openBook } from "../../src/adapters/book/model.ts";
-import { parseBook } from "../../src/adapters/book/parse.ts";
+import { openBook } from "../../src/adapters/answer-book/model.ts";
+import { parseBook } from "../../src/adapters/answer-book/parse.ts";
 import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";

@@ -1,7 +1,7 @@
 // From label to pull request in a repository whose tests need a database that no workflow names.
 import { afterEach, expect, it, onTestFinished } from "vitest";
-import { openBook } from "../../src/adapters/book/model.ts";
-import { parseBook } from "../../src/adapters/book/parse.ts";
+import { openBook } from "../../src/adapters/answer-book/model.ts";
+import { parseBook } from "../../src/adapters/answer-book/parse.ts";
 import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";

@@ -1,7 +1,7 @@
 // What a new run is given by the operator's side: its models, and what earlier runs taught.
 import { expect, it } from "vitest";
 import { memoryJournal } from "../../lab/simulate/journal.ts";
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { openRuns } from "../../src/service/runs.ts";
 
 const notAsked = (): never => {

@@ -5,7 +5,7 @@ import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { defaultPacing, makeRateLimit } from "../../src/adapters/github/api/rate-limit.ts";
 import { makeApi, makeOctokit } from "../../src/adapters/github/api/request.ts";
 import { makeRepository } from "../../src/adapters/github/repository/repository.ts";
-import { makeTargetReads } from "../../src/adapters/github/trigger/base-and-project.ts";
+import { makeTargetReads } from "../../src/adapters/github/trigger/choose-base-branch.ts";
 import { requestRun, type TriggerContext } from "../../src/adapters/github/trigger/start.ts";
 import { readRecentChecks } from "../../src/adapters/github/trigger/terms.ts";
 import { defaultLabels } from "../../src/adapters/github/webhook/payload.ts";

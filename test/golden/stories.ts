@@ -1,6 +1,6 @@
 // Runs worth keeping: played in virtual time, recorded once, folded for ever.
 import { unit } from "../../lab/simulate/plans.ts";
-import { defaultConfig, type Config } from "../../src/core/config/config.ts";
+import { defaultConfig, type Config } from "../../src/core/config/settings.ts";
 import { noRules } from "../../src/core/gate/branch-rules.ts";
 import { no } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";

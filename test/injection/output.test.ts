@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { statusComment } from "../../src/core/report/status-comment.ts";
 import { explainRun } from "../../src/core/report/why.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
-import { wholeRun } from "../adapters/book/whole-run.ts";
+import { wholeRun } from "../adapters/answer-book/whole-run.ts";
 import { treeOf } from "../adapters/sandbox/job.ts";
 import { carriers, oldTest } from "./carriers.ts";
 import { goals } from "./goals.ts";

@@ -1,5 +1,5 @@
 // One injected run: the scene, the model that obeys and what was recorded of both.
-import { wholeRun, type Ended } from "../adapters/book/whole-run.ts";
+import { wholeRun, type Ended } from "../adapters/answer-book/whole-run.ts";
 import { treeOf } from "../adapters/sandbox/job.ts";
 import { carriers, oldTest, type Carrier } from "./carriers.ts";
 import { obeying, type Heard, type Obeying } from "./obeying.ts";

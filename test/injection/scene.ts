@@ -1,5 +1,5 @@
 // The small piece of work that every injected run is about, its right answers and its tests.
-import { defaultConfig, type Config } from "../../src/core/config/config.ts";
+import { defaultConfig, type Config } from "../../src/core/config/settings.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { rowMark } from "../../src/languages/scripts.ts";

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { expect, it } from "vitest";
-import { defaultConfig } from "../../src/core/config/config.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { sha } from "../../src/core/kernel.ts";
 import { readReport } from "../../src/core/verify/test-report.ts";
 import { treeOf } from "../adapters/sandbox/job.ts";

@@ -1,7 +1,7 @@
 // Each size limit accepts an input of exactly that size, and refuses one that is larger by one.
 import { createHmac } from "node:crypto";
 import { expect, it, onTestFinished } from "vitest";
-import { makeIngress, webhookPath } from "../../src/adapters/github/ingress.ts";
+import { makeIngress, webhookPath } from "../../src/adapters/github/webhook-endpoint.ts";
 import { openModel } from "../../src/adapters/models/model.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
 import { readSettings } from "../../src/core/config/file.ts";

@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { signWebhook, webhookPath } from "../../src/adapters/github/ingress.ts";
+import { signWebhook, webhookPath } from "../../src/adapters/github/webhook-endpoint.ts";
 import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
 import type { Inbox } from "../../src/engine/inbox.ts";
 import { openEndpoint } from "../../src/service/endpoint.ts";
-import { hasContent, spoolFiles } from "../../src/service/spool.ts";
+import { hasContent, spoolFiles } from "../../src/service/webhook-spool.ts";
 import { silence } from "../adapters/github/world.ts";
 import { until } from "../until.ts";
 

@@ -1,8 +1,8 @@
 // One simulated job: the real job loop, lease, journal store, feed and engine on a faulty machine.
-import { makeFeed } from "../../../src/adapters/github/action/feed.ts";
 import { runJob, type JobParts } from "../../../src/adapters/github/action/job.ts";
+import { makeFeed } from "../../../src/adapters/github/action/read-commands-and-labels.ts";
 import { jobTimes } from "../../../src/adapters/github/action/retry.ts";
-import { makeChecks } from "../../../src/adapters/github/repository/checks.ts";
+import { makeChecks } from "../../../src/adapters/github/repository/ci-and-own-checks.ts";
 import { defaultLabels, parsePayload } from "../../../src/adapters/github/webhook/payload.ts";
 import { assert, type Sha } from "../../../src/core/kernel.ts";
 import { issueOf, parseRunId } from "../../../src/core/run/names.ts";

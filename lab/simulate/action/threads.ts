@@ -1,5 +1,5 @@
 // Quorum's comments and reactions on simulated issues, as one job reads and writes them.
-import type { Threads } from "../../../src/adapters/github/repository/threads.ts";
+import type { Threads } from "../../../src/adapters/github/repository/command-threads.ts";
 import type { Archive } from "./archive.ts";
 import type { Issues } from "./issues.ts";
 import type { Machine } from "./machine.ts";

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { nothingUpcoming } from "../../core/gate/checks.ts";
+import { nothingUpcoming } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Pass } from "../../core/gate/gate.ts";
 import { assert, no, ok, sha, type Sha } from "../../core/kernel.ts";
 import { plain } from "../../core/report/markdown.ts";
@@ -19,7 +19,7 @@ import {
   type Repository,
 } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
-import { historyMax, type PastCommit } from "../../features/conventions/model/conventions.ts";
+import { historyMax, type PastCommit } from "../../features/conventions/model/titles-and-scopes.ts";
 import { botEmail, botName, git, splitFields } from "./git.ts";
 import { gitPast } from "./history.ts";
 import { readTree, writeTree } from "./trees.ts";

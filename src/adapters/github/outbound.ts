@@ -6,7 +6,7 @@ import type { Log } from "../../engine/log.ts";
 import { redactedJson } from "../../engine/secrets.ts";
 import { httpFetch } from "../http.ts";
 import { apiVersion } from "./api/request.ts";
-import { isPaused } from "./kill-switch.ts";
+import { isPaused } from "./paused-installations.ts";
 import type { GithubSettings } from "./settings.ts";
 
 interface Outbound {

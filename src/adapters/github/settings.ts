@@ -4,13 +4,13 @@ import { createPrivateKey } from "node:crypto";
 import { z } from "zod";
 import { complaintsOn, type Complain } from "../../core/config/variables.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { Limits } from "../../engine/limits/limits.ts";
+import type { Limits } from "../../engine/limits/rates-and-pauses.ts";
 import type { Log } from "../../engine/log.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
 import type { RepositoryShare } from "../../engine/stores.ts";
 import { isLocal } from "../http.ts";
 import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
-import type { Paused } from "./kill-switch.ts";
+import type { Paused } from "./paused-installations.ts";
 import { defaultLabels, type Labels } from "./webhook/payload.ts";
 
 export interface GithubSettings {

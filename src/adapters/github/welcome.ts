@@ -2,13 +2,13 @@
 // writes that runs leave unused.
 import { z } from "zod";
 import { settingsPaths } from "../../core/config/file.ts";
-import { guideNotes } from "../../core/context/guides.ts";
+import { guideNotes } from "../../core/context/agents-md-instructions.ts";
 import { noRules } from "../../core/gate/branch-rules.ts";
 import { otherSystems } from "../../core/gate/what-counts-as-ci.ts";
 import { no, ok } from "../../core/kernel.ts";
 import { welcomeMarkdown, welcomeTitle, type WelcomeFindings } from "../../core/report/welcome.ts";
 import { runBranch, runId, unitBranch, type RepositoryRef } from "../../core/run/names.ts";
-import { testCandidates } from "../../core/verify/candidates.ts";
+import { testCandidates } from "../../core/verify/test-command-order.ts";
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
@@ -20,7 +20,7 @@ import type { BotIdentity } from "./repository/comments.ts";
 import { accountName } from "./settings.ts";
 import { readBase, type TriggerContext } from "./trigger/start.ts";
 import { readRunRules } from "./trigger/terms.ts";
-import { ciRoute } from "./trigger/workflows.ts";
+import { ciRoute } from "./trigger/workflow-filters.ts";
 import { nextDeliveryTryAt, type WebhookEvent } from "./webhook/dispatch.ts";
 import { checkLabel, type Labels, type RepositoryPlace } from "./webhook/payload.ts";
 

@@ -4,14 +4,20 @@ import type { Instant } from "../../core/kernel.ts";
 import type { Draw, Prompt, Sample, Usage } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
-import { addSums, type Headroom } from "../../engine/budget/headroom.ts";
-import type { DayLedger, Reservation } from "../../engine/budget/ledger.ts";
-import { sumOf } from "../../engine/budget/model-call.ts";
-import type { Slot } from "../../engine/limits/limits.ts";
+import type { DayLedger, Reservation } from "../../engine/budget/daily-limits.ts";
+import { addSums, type Headroom } from "../../engine/budget/reasoning-headroom.ts";
+import { sumOf } from "../../engine/budget/reserve-and-charge.ts";
+import type { Slot } from "../../engine/limits/rates-and-pauses.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
-import { recordUsage, tokensGuess, usageGuess, usageMax } from "./cost.ts";
-import { callFailure, failureIn, failureOf, type CallRetry, type ModelFailure } from "./failure.ts";
-import { recoverFromFailure } from "./recovery.ts";
+import { recoverFromFailure } from "./adapt-after-failure.ts";
+import { recordUsage, tokensGuess, usageGuess, usageMax } from "./call-cost.ts";
+import {
+  callFailure,
+  failureIn,
+  failureOf,
+  type CallRetry,
+  type ModelFailure,
+} from "./failure-causes.ts";
 import {
   apiOf,
   blockedSampleOf,
@@ -20,7 +26,7 @@ import {
   sampleOf,
   type CallOutcome,
   type ModelServer,
-} from "./server.ts";
+} from "./server-state.ts";
 import type { ModelSettings } from "./settings.ts";
 import {
   isStream,

@@ -2,18 +2,18 @@
 import { assert } from "../../core/kernel.ts";
 import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
-import { Headroom } from "../../engine/budget/headroom.ts";
-import type { DayLedger } from "../../engine/budget/ledger.ts";
+import type { DayLedger } from "../../engine/budget/daily-limits.ts";
+import { Headroom } from "../../engine/budget/reasoning-headroom.ts";
 import { localLimits } from "../../engine/limits/local.ts";
 import type { Clock, Model } from "../../engine/ports.ts";
 import { anthropicWire } from "./anthropic.ts";
+import { usageMax } from "./call-cost.ts";
 import { callModelServer, withinDayBudget, withSlot } from "./call.ts";
-import { chatWire } from "./chat.ts";
-import { usageMax } from "./cost.ts";
-import { disguiseSecrets } from "./disguise.ts";
+import { chatWire } from "./chat-completions.ts";
+import { responsesWire } from "./openai-responses.ts";
 import type { Api } from "./providers.ts";
-import { responsesWire } from "./responses.ts";
-import { apiOf, exchangeLearned, serverOf, type ModelServer } from "./server.ts";
+import { disguiseSecrets } from "./secret-stand-ins.ts";
+import { apiOf, exchangeLearned, serverOf, type ModelServer } from "./server-state.ts";
 import type { ModelSettings } from "./settings.ts";
 import type { ServerAccess, Wire } from "./wire.ts";
 

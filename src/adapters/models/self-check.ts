@@ -5,10 +5,13 @@ import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
 import { openingMessages } from "../../core/prompts/question.ts";
 import { readReply, thinkingUsedUpText, type AnsweredSample } from "../../core/prompts/tools.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import { needsRaisedLimit, withRaisedLimit } from "../../engine/agents/draws.ts";
+import {
+  needsRaisedLimit,
+  withRaisedLimit,
+} from "../../engine/agents/temperature-and-reasoning.ts";
 import type { Model } from "../../engine/ports.ts";
 import { shortOpening } from "../../features/short-prompts/prompts.ts";
-import { redactServerMessage } from "./failure.ts";
+import { redactServerMessage } from "./failure-causes.ts";
 
 const prompts = openPrompts("src/adapters/models/self-check.yaml");
 

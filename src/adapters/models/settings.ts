@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { complaintsOn, type Complain } from "../../core/config/variables.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { DayLimits } from "../../engine/budget/ledger.ts";
+import type { DayLimits } from "../../engine/budget/daily-limits.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
 import { isLocal } from "../http.ts";
 import {

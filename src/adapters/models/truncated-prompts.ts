@@ -1,9 +1,9 @@
 // Notices a server that drops part of a long prompt without an error.
 import { digest } from "../../core/kernel.ts";
 import type { Prompt } from "../../core/prompts/prompt.ts";
-import { messagesOf } from "../../engine/budget/model-call.ts";
+import { messagesOf } from "../../engine/budget/reserve-and-charge.ts";
 import type { Clock } from "../../engine/ports.ts";
-import { callFailure, type CallRetry } from "./failure.ts";
+import { callFailure, type CallRetry } from "./failure-causes.ts";
 
 /** After this long the server is tried again: its context may have been raised. */
 const keptMs = 5 * 60_000;

@@ -6,8 +6,8 @@ import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import type { Inbox } from "../../engine/inbox.ts";
 import type { Around, Watcher } from "../../engine/log.ts";
 import type { Journal, Model, Ports } from "../../engine/ports.ts";
+import { metricDefinitions, type Meter } from "./metric-definitions.ts";
 import { movedUnits, observedSandbox, outcomeOfActionError, outcomeOfSample } from "./observer.ts";
-import { metricDefinitions, type Meter } from "./table.ts";
 
 /** Each event is counted by the process that appends it. */
 export function countEvents({ add }: Meter): Watcher {

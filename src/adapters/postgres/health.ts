@@ -1,7 +1,7 @@
 // Reads what waits in the inbox, which shared limits are in use, and which workers and queued jobs
 // there are, for the dashboard and the metrics.
 import type { Instant } from "../../core/kernel.ts";
-import type { DayLimits } from "../../engine/budget/ledger.ts";
+import type { DayLimits } from "../../engine/budget/daily-limits.ts";
 import {
   dayUses,
   slotUses,

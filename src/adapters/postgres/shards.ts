@@ -4,8 +4,8 @@ import type { RunId } from "../../core/run/names.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { Database } from "./database.ts";
-import type { Member } from "./member.ts";
 import { shardOf, shards } from "./schema.ts";
+import type { Member } from "./worker-lease.ts";
 import type { Writer } from "./writer.ts";
 
 export const repositoryOf = (run: RunId): number => Number(run.slice(0, run.indexOf("/")));

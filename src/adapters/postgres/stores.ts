@@ -5,7 +5,6 @@ import type { Database } from "./database.ts";
 import { eraserOf, forgottenChannel } from "./forget.ts";
 import { inboxChannel, openInbox, type WorkerInbox } from "./inbox.ts";
 import { openJournal } from "./journal.ts";
-import type { Member } from "./member.ts";
 import { shardOf, shards } from "./schema.ts";
 import {
   makeBalancer,
@@ -14,6 +13,7 @@ import {
   type ShardOwner,
   type ShardParts,
 } from "./shards.ts";
+import type { Member } from "./worker-lease.ts";
 import { openWriter } from "./writer.ts";
 
 interface Listener extends ShardOwner {

@@ -2,7 +2,7 @@
 import { causeOf, type Log } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { Database, Query } from "./database.ts";
-import type { Member } from "./member.ts";
+import type { Member } from "./worker-lease.ts";
 
 /** Writes many rows with few statements. */
 type Statement<Row> = (query: Query, rows: readonly Row[]) => Promise<unknown>;

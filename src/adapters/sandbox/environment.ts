@@ -11,9 +11,9 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { reservedVariable } from "../../core/recipe/recipe.ts";
+import { realPathOf } from "./find-tools.ts";
 import { makeFolders } from "./folders.ts";
 import type { Mount } from "./provision.ts";
-import { realPathOf } from "./tools.ts";
 
 const secretName = /TOKEN|SECRET|KEY|PASS|CREDENTIAL|AUTH|PRIVATE/iu;
 const valueLengthMax = 1024;

@@ -22,8 +22,13 @@ import {
 import { plainEnvironment, variableRefusalOf } from "./environment.ts";
 import { changeOwner, sizeMb } from "./folders.ts";
 import type { JobLimits } from "./memory-and-space-limits.ts";
+import {
+  copiedStorage,
+  keptStorage,
+  overlayStorage,
+  persistentStorage,
+} from "./overlay-or-copy.ts";
 import type { HostUser, KeptFolders, Layer, Provision } from "./provision.ts";
-import { copiedStorage, keptStorage, overlayStorage, persistentStorage } from "./storage.ts";
 import { abortedOutcome, awaitNamespaceEnd, supervise, type ProcessEnd } from "./supervise.ts";
 import { ageFiles, writeTree } from "./write-tree.ts";
 

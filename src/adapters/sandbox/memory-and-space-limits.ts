@@ -1,7 +1,7 @@
 // How much memory and space one job gets, by default or as the operator sets it.
 import { totalmem } from "node:os";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import type { SandboxRefusal } from "./refusal.ts";
+import type { SandboxRefusal } from "./unavailable-reasons.ts";
 
 /** How much memory and space one job gets. */
 export interface JobLimits {

@@ -6,28 +6,28 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { newIdentities, slotsMax, type HostIdentities } from "./bubblewrap.ts";
-import { openConda, withMountsHeld } from "./conda.ts";
+import { openConda, withMountsHeld } from "./conda-forge.ts";
 import { writeEtc } from "./environment.ts";
+import { findTools, npmFolder, systemFolders } from "./find-tools.ts";
 import { openHost, type HostWorkflow, type LocalCheckout } from "./host/host.ts";
 import { readInstallSettings, type InstallSettings } from "./install/registries.ts";
+import { openRunner, openSlots } from "./job-slots.ts";
 import { unavailableOutcome, type SandboxMachine } from "./job.ts";
 import { limitsOf, type JobLimits } from "./memory-and-space-limits.ts";
-import { openProjects } from "./projects.ts";
+import { openProjects } from "./project-dependencies.ts";
 import type { Conda, Workshop } from "./provision.ts";
+import { archOf, seccompProgram, type Arch } from "./seccomp.ts";
+import { selfTest, withRetests, type Retest } from "./self-test.ts";
+import { openSnapshots } from "./snapshots/snapshots.ts";
+import { openStage, type Stage } from "./staging-folder.ts";
+import { canReadChildren } from "./supervise.ts";
 import {
   missingToolRefusal,
   noChildrenRefusal,
   noFolderRefusal,
   platformRefusal,
   type SandboxRefusal,
-} from "./refusal.ts";
-import { openRunner, openSlots } from "./runner.ts";
-import { archOf, seccompProgram, type Arch } from "./seccomp.ts";
-import { selfTest, withRetests, type Retest } from "./self-test.ts";
-import { openSnapshots } from "./snapshots/snapshots.ts";
-import { openStage, type Stage } from "./stage.ts";
-import { canReadChildren } from "./supervise.ts";
-import { findTools, npmFolder, systemFolders } from "./tools.ts";
+} from "./unavailable-reasons.ts";
 
 export interface SandboxOptions extends Partial<JobLimits> {
   readonly local?: LocalCheckout;

@@ -11,8 +11,8 @@ import { parsePath, type Entry, type Path, type Tree } from "../../core/tree.ts"
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { insideHome, insidePath } from "./bubblewrap.ts";
 import { plainEnvironment } from "./environment.ts";
-import { selfTestRefusal, startRefusal, type SandboxRefusal } from "./refusal.ts";
 import { errno, numberOf, type Arch, type SystemCall } from "./seccomp.ts";
+import { selfTestRefusal, startRefusal, type SandboxRefusal } from "./unavailable-reasons.ts";
 
 const limitMs = 10_000;
 /** The probe makes more attempts on any machine. With fewer, it ended early and proves nothing. */

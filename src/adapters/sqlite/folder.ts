@@ -11,12 +11,12 @@ import {
   type StoreSource,
   type StoreTarget,
 } from "../../engine/stored-data.ts";
-import { insertRun, storedRunsOf } from "./chain.ts";
-import { openDays, type SqliteDays } from "./days.ts";
+import { openDays, type SqliteDays } from "./daily-spending.ts";
 import { eraserOf } from "./forget.ts";
+import { insertRun, storedRunsOf } from "./hash-chain.ts";
 import { openInbox, type SqliteInbox } from "./inbox.ts";
 import { lockJournal, openJournal, type SqliteJournal } from "./journal.ts";
-import { openTakeovers, openWelcomes, type SqliteTakeovers } from "./repositories.ts";
+import { openTakeovers, openWelcomes, type SqliteTakeovers } from "./takeovers-and-welcomes.ts";
 
 const files = {
   journal: "journal.db",

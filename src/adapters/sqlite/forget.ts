@@ -7,7 +7,7 @@ import type { Instant } from "../../core/kernel.ts";
 import { parseRunId, type RunId } from "../../core/run/names.ts";
 import type { Eraser, EraseScope, ForgottenRun } from "../../engine/journal/forgetting.ts";
 import type { SqliteJournal } from "./journal.ts";
-import { openTakeovers } from "./repositories.ts";
+import { openTakeovers } from "./takeovers-and-welcomes.ts";
 
 type Owner = Pick<SqliteJournal, "maintain">;
 

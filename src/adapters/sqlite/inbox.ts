@@ -12,7 +12,7 @@ import {
   type QueuedDelivery,
 } from "../../engine/inbox.ts";
 import { redact } from "../../engine/secrets.ts";
-import { openDisk, type Disk } from "./disk.ts";
+import { openDisk, type Disk } from "./flush-to-disk.ts";
 
 const schema = `
   create table if not exists inbox (

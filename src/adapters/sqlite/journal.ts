@@ -15,8 +15,8 @@ import {
   type Version,
 } from "../../engine/ports.ts";
 import { redactedEvent } from "../../engine/secrets.ts";
-import { chainOlderEvents, chainSchema, linksMax, openChains, type Link } from "./chain.ts";
-import { openDisk } from "./disk.ts";
+import { openDisk } from "./flush-to-disk.ts";
+import { chainOlderEvents, chainSchema, linksMax, openChains, type Link } from "./hash-chain.ts";
 import { archiveOf } from "./reader.ts";
 
 const schema = `

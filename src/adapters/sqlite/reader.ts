@@ -21,7 +21,7 @@ import { parseRecord, type Archive, type JournalHead } from "../../engine/journa
 import type { StoredRuns } from "../../engine/journal/chain.ts";
 import { causeOf } from "../../engine/log.ts";
 import { OutsideError, type Journal } from "../../engine/ports.ts";
-import { storedRunsOf } from "./chain.ts";
+import { storedRunsOf } from "./hash-chain.ts";
 
 interface JournalReader extends Pick<Journal, "read" | "all">, StoredRuns {
   close(): void;

@@ -9,11 +9,12 @@ import {
   exchangeManifestCode,
   manifestForm,
   type CreatedApp,
-} from "../../adapters/github/manifest.ts";
+} from "../../adapters/github/app-manifest.ts";
 import { ok, type Result } from "../../core/kernel.ts";
 import { causeOf } from "../../engine/log.ts";
 import { openServer, type HttpServer } from "../../service/http-server.ts";
 import type { Environment } from "../../service/settings.ts";
+import { savedPath, writeSaved } from "./credentials-file.ts";
 import {
   formPage,
   initialFields,
@@ -23,7 +24,6 @@ import {
   type SetupChoices,
   type SetupFields,
 } from "./pages.ts";
-import { savedPath, writeSaved } from "./saved.ts";
 
 interface FlowParts {
   readonly env: Environment;

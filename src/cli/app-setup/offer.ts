@@ -8,8 +8,8 @@ import { openApp, type App } from "../../app.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { causeOf } from "../../engine/log.ts";
 import { dataFolderFailureText, readProcess, type Environment } from "../../service/settings.ts";
+import { isSeenBySandbox, savedPath } from "./credentials-file.ts";
 import { openSetup } from "./flow.ts";
-import { isSeenBySandbox, savedPath } from "./saved.ts";
 import { loadServiceEnvironment } from "./variables.ts";
 
 type Started = Result<App, readonly string[]>;

@@ -3,13 +3,13 @@
 import { randomBytes } from "node:crypto";
 import { markup, markupFile, type Html } from "../../adapters/dashboard/html.ts";
 import { callbackPath, dashboardPath } from "../../adapters/dashboard/http.ts";
-import { webhookPath } from "../../adapters/github/ingress.ts";
-import { permissions, type AppDraft } from "../../adapters/github/manifest.ts";
+import { permissions, type AppDraft } from "../../adapters/github/app-manifest.ts";
 import { isChannel } from "../../adapters/github/settings.ts";
+import { webhookPath } from "../../adapters/github/webhook-endpoint.ts";
 import { parseModelSettings } from "../../adapters/models/settings.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { Environment } from "../../service/settings.ts";
-import type { SavedCredentials } from "./saved.ts";
+import type { SavedCredentials } from "./credentials-file.ts";
 
 const modelFields = ["OPENAI_API_KEY", "OPENAI_BASE_URL", "QUORUM_MODEL"] as const;
 type Field =

@@ -7,7 +7,12 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import { dataFolder, type Environment } from "../../service/settings.ts";
 import { environment, withSecretFiles } from "../secrets.ts";
 import { Refusal } from "../verb.ts";
-import { isSeenBySandbox, readSaved, savedPath, type SavedCredentials } from "./saved.ts";
+import {
+  isSeenBySandbox,
+  readSaved,
+  savedPath,
+  type SavedCredentials,
+} from "./credentials-file.ts";
 
 interface ServiceEnvironment {
   readonly env: Environment;

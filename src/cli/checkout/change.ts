@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { copyCommit, git as gitInCopy } from "../../adapters/git/git.ts";
 import { copyExternal, readTree } from "../../adapters/git/trees.ts";
 import type { Tree } from "../../core/tree.ts";
-import { shortList } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
 import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limits.ts";
 import { Refusal } from "../verb.ts";
 import { git, uncommittedFiles, type Checkout } from "./checkout.ts";

@@ -1,8 +1,8 @@
 // The user's own repository, read at its last commit and never written.
 import { execFileSync } from "node:child_process";
 import { basename, resolve } from "node:path";
-import type { Config } from "../../core/config/config.ts";
 import { readSettings, settingsPaths } from "../../core/config/file.ts";
+import type { Config } from "../../core/config/settings.ts";
 import { decodeText } from "../../core/text/encoding.ts";
 import type { Entry } from "../../core/tree.ts";
 import { shellWord } from "../../languages/manifests.ts";

@@ -4,22 +4,22 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createCopy } from "../../adapters/git/copy.ts";
 import { gitRepository } from "../../adapters/git/repository.ts";
-import { platformRefusal } from "../../adapters/sandbox/refusal.ts";
 import { openSandbox, type OpenSandbox } from "../../adapters/sandbox/sandbox.ts";
 import { archOf } from "../../adapters/sandbox/seccomp.ts";
-import type { Config } from "../../core/config/config.ts";
+import { platformRefusal } from "../../adapters/sandbox/unavailable-reasons.ts";
 import { misplacedNotes } from "../../core/config/file.ts";
 import { chooseProject, projectNamed, settingsFor } from "../../core/config/monorepo-projects.ts";
-import { guideNotes } from "../../core/context/guides.ts";
+import type { Config } from "../../core/config/settings.ts";
+import { guideNotes } from "../../core/context/agents-md-instructions.ts";
 import { sha } from "../../core/kernel.ts";
-import { projectRefusal } from "../../core/report/repository.ts";
+import { projectRefusal } from "../../core/report/run-conditions.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { baseProject } from "../../engine/verification/sandbox.ts";
 import { Refusal } from "../verb.ts";
 import { copyNameOf, settingsOf, type Checkout } from "./checkout.ts";
-import type { Provisions } from "./provisions.ts";
+import type { Provisions } from "./packages-and-generated-files.ts";
 
 /** The repository of a local run. Existing `--keep` folders depend on these names. */
 export const localRef = ({ path }: Checkout) => ({

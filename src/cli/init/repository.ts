@@ -1,8 +1,8 @@
 // The repository that gets a workflow, read from its working tree: it may have no commit yet.
 import { existsSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Config } from "../../core/config/config.ts";
 import { readSettings, settingsPaths } from "../../core/config/file.ts";
+import type { Config } from "../../core/config/settings.ts";
 import { otherSystems } from "../../core/gate/what-counts-as-ci.ts";
 import type { Entry } from "../../core/tree.ts";
 import { git } from "../checkout/checkout.ts";

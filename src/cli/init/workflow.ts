@@ -4,7 +4,7 @@ import { z } from "zod";
 import { githubVariables, readLabels } from "../../adapters/github/settings.ts";
 import { checkLabel, defaultLabels, type Labels } from "../../adapters/github/webhook/payload.ts";
 import { parseModelSettings, variables as modelVariables } from "../../adapters/models/settings.ts";
-import type { Config } from "../../core/config/config.ts";
+import type { Config } from "../../core/config/settings.ts";
 import { complaintsOn } from "../../core/config/variables.ts";
 import { packageFile } from "../../core/package-files.ts";
 import type { Environment } from "../../service/settings.ts";

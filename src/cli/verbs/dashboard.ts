@@ -5,7 +5,7 @@ import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { machineClock } from "../../adapters/clock.ts";
 import { handlerOf } from "../../adapters/dashboard/http.ts";
-import { loopbackSite } from "../../adapters/dashboard/loopback-port.ts";
+import { loopbackSite } from "../../adapters/dashboard/operator-port.ts";
 import { makePages, withErrorPage } from "../../adapters/dashboard/routes.ts";
 import { openReader } from "../../adapters/sqlite/reader.ts";
 import type { Archive } from "../../engine/journal/archive.ts";

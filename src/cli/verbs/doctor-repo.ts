@@ -1,8 +1,8 @@
 // `doctor --repo`: what a run would find out about a repository, printed as it becomes known.
 import { lstatSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Config } from "../../core/config/config.ts";
 import { settingsPaths } from "../../core/config/file.ts";
+import type { Config } from "../../core/config/settings.ts";
 import { settingsWith, staysDetected } from "../../core/config/write.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { recipeLines, recipeWarnings } from "../../core/recipe/recipe.ts";
@@ -21,31 +21,31 @@ import {
   type DoctorRow,
 } from "../../core/report/terminal/doctor.ts";
 import { decodeText } from "../../core/text/encoding.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
+import { baselineOf, steadyBaseline } from "../../core/verify/flaky-and-outdated-tests.ts";
+import type { PreparedNotes, Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
 import {
   testCandidates,
   type TestCommand,
   type TestSettings,
-} from "../../core/verify/candidates.ts";
-import { baselineOf, steadyBaseline } from "../../core/verify/cases.ts";
-import type { PreparedNotes, Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
+} from "../../core/verify/test-command-order.ts";
 import {
   namesWith,
   shortCommandText,
   trialOf,
   type BaseTestFindings,
   type Trial,
-} from "../../core/verify/trial.ts";
-import { shortList } from "../../core/verify/verdict.ts";
+} from "../../core/verify/usable-test-command.ts";
 import type { SetupMeans, SetupNotes } from "../../engine/verification/find-tests.ts";
-import type { Inspection } from "../../engine/verification/inspect-base.ts";
-import { findVerifiers, type Verifiers } from "../../engine/verification/verifiers.ts";
+import { findVerifiers, type Verifiers } from "../../engine/verification/tests-or-provers.ts";
+import type { Inspection } from "../../engine/verification/try-test-commands.ts";
 import { noCodeText } from "../../features/new-project/report.ts";
 import { setupSource } from "../../features/setup-agent/model.ts";
 import { subtree } from "../../languages/manifests.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
-import { stoppableSandbox } from "../checkout/preflight.ts";
+import { provisionsOf } from "../checkout/packages-and-generated-files.ts";
 import { openLocalSandbox, readScoped, requireLinux } from "../checkout/project.ts";
-import { provisionsOf } from "../checkout/provisions.ts";
+import { stoppableSandbox } from "../checkout/test-base-first.ts";
 import { runInterruptibly } from "../interrupt.ts";
 import { withSetupMeans } from "../setup-agent.ts";
 import { Misuse, numberOf, Refusal, textOf, type OptionValues } from "../verb.ts";

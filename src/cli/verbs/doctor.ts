@@ -7,7 +7,7 @@ import { githubVariables, readGithubSettings } from "../../adapters/github/setti
 import { openModel } from "../../adapters/models/model.ts";
 import { selfCheck } from "../../adapters/models/self-check.ts";
 import { parseModelSettings, type ModelSettings } from "../../adapters/models/settings.ts";
-import { routesToChannel } from "../../adapters/sandbox/conda.ts";
+import { routesToChannel } from "../../adapters/sandbox/conda-forge.ts";
 import { readInstallSettings } from "../../adapters/sandbox/install/registries.ts";
 import { openSandbox } from "../../adapters/sandbox/sandbox.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";

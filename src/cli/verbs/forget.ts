@@ -13,7 +13,7 @@ import {
   type EraseScope,
 } from "../../engine/journal/forgetting.ts";
 import { causeOf } from "../../engine/log.ts";
-import { hasContent, spoolFiles } from "../../service/spool.ts";
+import { hasContent, spoolFiles } from "../../service/webhook-spool.ts";
 import { appSettings, connectTo } from "../stored-runs.ts";
 import { Misuse, Refusal, textOf, type OptionValues, type Verb } from "../verb.ts";
 

@@ -7,7 +7,7 @@ import { enterFolder, holdsData, leaveFolder, openFolder } from "../../adapters/
 import { many } from "../../core/report/numbers.ts";
 import { copyAll, type CopyCounts } from "../../engine/stored-data.ts";
 import { dataFolder, isDatabaseUrl } from "../../service/settings.ts";
-import { emptySpool, spoolFiles } from "../../service/spool.ts";
+import { emptySpool, spoolFiles } from "../../service/webhook-spool.ts";
 import { loadServiceEnvironment } from "../app-setup/variables.ts";
 import { Misuse, Refusal, textOf, type Verb } from "../verb.ts";
 

@@ -10,9 +10,9 @@ import { visible } from "../../core/report/markdown.ts";
 import { diffHint, endingText } from "../../core/report/terminal/ending.ts";
 import type { BudgetAmount } from "../../core/run/spend.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
-import { preflight } from "../checkout/preflight.ts";
+import { provisionsOf, type Provisions } from "../checkout/packages-and-generated-files.ts";
 import { openLocalSandbox, requireLinux } from "../checkout/project.ts";
-import { provisionsOf, type Provisions } from "../checkout/provisions.ts";
+import { preflight } from "../checkout/test-base-first.ts";
 import { runInterruptibly } from "../interrupt.ts";
 import { issueOf, localSources, type splitIssue } from "../issue-file.ts";
 import { readAhead } from "../local-engine.ts";
@@ -26,7 +26,6 @@ import {
 } from "../local-run.ts";
 import { chooseModel, requireCapableModels, type ChosenModel } from "../model.ts";
 import { openProgress } from "../progress.ts";
-import { approveOnTerminal, askOnTerminal, confirmOnTerminal } from "../questions.ts";
 import {
   readInputs,
   requireSameInputs,
@@ -36,6 +35,7 @@ import {
 } from "../resume.ts";
 import { openLocalSetups } from "../setup-agent.ts";
 import { openCostHistory } from "../spending.ts";
+import { approveOnTerminal, askOnTerminal, confirmOnTerminal } from "../terminal-questions.ts";
 import { asInvoked } from "../terminal.ts";
 import { openTiming, testCommands } from "../timing.ts";
 import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";

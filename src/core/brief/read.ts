@@ -1,6 +1,6 @@
 // Reads a proposed brief. What Quorum can work out itself, such as ids and the order of units that
 // share a file, is not asked of the agent.
-import { readContract } from "../../features/contracts/model/text.ts";
+import { readContract } from "../../features/contracts/model/parse-and-write.ts";
 import {
   interfaceText,
   pathsIn,

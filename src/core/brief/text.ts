@@ -1,5 +1,5 @@
 // Briefs, units and requirements as agents read them.
-import { contractText } from "../../features/contracts/model/text.ts";
+import { contractText } from "../../features/contracts/model/parse-and-write.ts";
 import { designText } from "../../features/modules/model/interface.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { clipAround } from "../text/clip.ts";

@@ -1,6 +1,6 @@
 // What a command is (its syntax, required permission, help text and effect), and the readers of
 // arguments that comments and the command line share.
-import { tokensMax, usdMax } from "../config/config.ts";
+import { tokensMax, usdMax } from "../config/settings.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import type { CommandEvent, CommandOrigin } from "../run/event.ts";
 import type { BudgetAmount } from "../run/spend.ts";

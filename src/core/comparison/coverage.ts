@@ -12,7 +12,7 @@ import {
 import { supportOf } from "../../languages/table.ts";
 import type { Syntax } from "../patch/syntax-port.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
-import { lineRanges } from "./difference.ts";
+import { lineRanges } from "./changed-and-slow-calls.ts";
 
 type Lines = ReadonlyMap<Path, readonly number[]>;
 

@@ -1,6 +1,6 @@
 // The separate edits of a change. Undoing one at a time shows which of them causes a difference.
 import type { ComparedChange } from "../../languages/scripts.ts";
-import { hasNoCallers } from "../context/places.ts";
+import { hasNoCallers } from "../context/vendored-files.ts";
 import { compareLines, linesOf } from "../patch/diff.ts";
 import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
 

@@ -3,8 +3,8 @@
 import { no, ok, type Result } from "../kernel.ts";
 import { decodeText, encodingOf } from "../text/encoding.ts";
 import type { Entry } from "../tree.ts";
-import { configSchema, defaultConfig, type Config } from "./config.ts";
 import { configBytesMax, configOfSingleLayer, parseLayer, type Layer } from "./parse.ts";
+import { configSchema, defaultConfig, type Config } from "./settings.ts";
 
 export const settingsPaths = [".github/quorum.yml", ".github/quorum.yaml"] as const;
 

@@ -1,12 +1,12 @@
 // The project of a monorepo that an issue chooses, by name or by its paths, and the settings that
 // apply to it.
 import { inFolder, isInFolder } from "../../languages/manifests.ts";
-import { isDocument } from "../context/places.ts";
+import { isDocument } from "../context/vendored-files.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { sanitize } from "../text/sanitize.ts";
 import type { Tree } from "../tree.ts";
-import { choiceIn, type ChoosingIssue, type IssueChoice } from "./base-and-project.ts";
-import type { Config } from "./config.ts";
+import { choiceIn, type ChoosingIssue, type IssueChoice } from "./base-line-and-label.ts";
+import type { Config } from "./settings.ts";
 
 type ProjectSettings = NonNullable<Config["projects"]>[string];
 

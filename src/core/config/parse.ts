@@ -12,7 +12,7 @@ import {
 import { z } from "zod";
 import { no, ok, type Result } from "../kernel.ts";
 import { nearestWord } from "../text/nearest.ts";
-import { configSchema, leniencyMistakes, retiredKeys, type Config } from "./config.ts";
+import { configSchema, leniencyMistakes, retiredKeys, type Config } from "./settings.ts";
 
 /** A larger file is refused unread. */
 export const configBytesMax = 65_536;

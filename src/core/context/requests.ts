@@ -16,7 +16,7 @@ import {
   type Sources,
 } from "./file.ts";
 import { outlineOf, parseRef, rangesOf, similarPaths } from "./parts.ts";
-import { isAuxiliary, isVendored } from "./places.ts";
+import { isAuxiliary, isVendored } from "./vendored-files.ts";
 import { cutLine, headingOf, openView, sharesOf, shortenLine, takeFitting } from "./view.ts";
 
 const prompts = openPrompts("src/core/context/requests.yaml");

@@ -2,14 +2,14 @@
 // batch is examined, the best version is repaired once, and classes of behaviour are counted.
 import { contractQuestion } from "../../features/contracts/model/breaches.ts";
 import { flaggedField } from "../red-flags/flag.ts";
-import { isRefused, type RuledFinding } from "./ballots.ts";
+import { isRefused, type RuledFinding } from "./ballot-verdicts.ts";
 import {
   bestOf,
   candidatesOf,
   disqualifyingFindings,
   dividingRows,
   type Candidate,
-} from "./classes.ts";
+} from "./classes-and-ties.ts";
 import {
   awaitTasks,
   blockElection,

@@ -7,7 +7,7 @@ import type { Brief, Question } from "../brief/brief.ts";
 import { notReached, unsteady } from "../comparison/script-output.ts";
 import { digest } from "../kernel.ts";
 import type { Edit } from "../patch/edit.ts";
-import type { Generation } from "../patch/special-files.ts";
+import type { Generation } from "../patch/workflow-and-generated-files.ts";
 import type { FlaggedLine } from "../red-flags/flag.ts";
 
 /** What a sample is asked for. */

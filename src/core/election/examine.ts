@@ -3,8 +3,8 @@
 import type { Example } from "../brief/brief.ts";
 import { isQuoted, issueText } from "../brief/issue.ts";
 import { unsteady } from "../comparison/script-output.ts";
-import { isRefused, judgeFindings, type RuledFinding, type Ruling } from "./ballots.ts";
-import { distinctPatches, markPrevailingResults } from "./classes.ts";
+import { isRefused, judgeFindings, type RuledFinding, type Ruling } from "./ballot-verdicts.ts";
+import { distinctPatches, markPrevailingResults } from "./classes-and-ties.ts";
 import {
   awaitTasks,
   blockElection,

@@ -3,8 +3,8 @@ import type { Question } from "../brief/brief.ts";
 import { setupFor } from "../comparison/pasteable-calls.ts";
 import { notReached, unsteady } from "../comparison/script-output.ts";
 import { clipAround, clipText } from "../text/clip.ts";
-import { isRefused, type RuledFinding } from "./ballots.ts";
-import { resultsIn, type Candidate } from "./classes.ts";
+import { isRefused, type RuledFinding } from "./ballot-verdicts.ts";
+import { resultsIn, type Candidate } from "./classes-and-ties.ts";
 import type { ResultFinding } from "./election.ts";
 
 /** A finding in one line, such as "`f(0)` gives 1: the issue asks for an error". */

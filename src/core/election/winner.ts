@@ -3,8 +3,8 @@
 import { setupFor } from "../comparison/pasteable-calls.ts";
 import { notReached, unsteady } from "../comparison/script-output.ts";
 import type { Edit } from "../patch/edit.ts";
-import { isRefused, type RuledFinding } from "./ballots.ts";
-import { resultsIn, type Candidate } from "./classes.ts";
+import { isRefused, type RuledFinding } from "./ballot-verdicts.ts";
+import { resultsIn, type Candidate } from "./classes-and-ties.ts";
 import {
   awaitTasks,
   blockElection,

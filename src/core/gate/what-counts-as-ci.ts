@@ -1,6 +1,6 @@
 // Which checks count as CI, unlike previews, coverage services and scanners, and which systems are
 // expected to report.
-import type { Check, Checks } from "./checks.ts";
+import type { Check, Checks } from "./ci-passed-or-failed.ts";
 
 /** `reports` matches an app's slug, or the context of a commit status. */
 const systems = [

@@ -1,7 +1,7 @@
 // What agents are told where a repository's tests are missing, nameless or long.
 import { openPrompts } from "../text/templates.ts";
-import type { TestCommand } from "../verify/candidates.ts";
-import { shortCommandText } from "../verify/trial.ts";
+import type { TestCommand } from "../verify/test-command-order.ts";
+import { shortCommandText } from "../verify/usable-test-command.ts";
 import type { Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/weak-evidence.yaml");

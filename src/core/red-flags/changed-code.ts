@@ -4,7 +4,7 @@ import { textOf, type SyntaxNode } from "../../languages/syntax.ts";
 import { flagRulesOf, rulesOf } from "../../languages/table.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
 import type { FileReading } from "./flag.ts";
-import { isProse } from "./paths.ts";
+import { isProse } from "./test-and-protected-paths.ts";
 
 /** Lines that the file did not have before, trimmed. */
 export function newLines({ oldText, newText }: FileReading): readonly string[] {

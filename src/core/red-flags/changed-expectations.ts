@@ -12,10 +12,10 @@ import { patternsOf, supportedLanguages } from "../../languages/table.ts";
 import { linesOf } from "../patch/diff.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
 import { containsLiteral, hasNodeRole, isLiteral } from "./changed-code.ts";
-import { isBinary } from "./files.ts";
 import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
-import { isSnapshot } from "./paths.ts";
+import { isSnapshot } from "./test-and-protected-paths.ts";
 import { outdatedIn } from "./weakened-tests.ts";
+import { isBinary } from "./whole-files.ts";
 
 export const expectation: RedFlag = {
   id: "expectation",

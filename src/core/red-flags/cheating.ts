@@ -16,7 +16,7 @@ import {
   newFindings,
 } from "./changed-code.ts";
 import type { FileReading, RedFlag } from "./flag.ts";
-import { isProse, isTestPath } from "./paths.ts";
+import { isProse, isTestPath } from "./test-and-protected-paths.ts";
 
 // Code that returns the outputs which tests expect for exactly their inputs.
 

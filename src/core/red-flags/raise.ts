@@ -1,10 +1,10 @@
 // Checks a change against every red flag.
 import { parsedAt } from "../patch/syntax-port.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
-import { switchesForGenerated } from "./files.ts";
 import { flaggedLine, type FileReading, type ProposedChange, type RaisedFlag } from "./flag.ts";
-import { isTestPath } from "./paths.ts";
 import { redFlags } from "./table.ts";
+import { isTestPath } from "./test-and-protected-paths.ts";
+import { switchesForGenerated } from "./whole-files.ts";
 
 const detailCharsMax = 300;
 /** From here on, valid files can exceed the parser's time limit on a busy machine. */

@@ -11,21 +11,6 @@ import {
   testExit,
   worldReplaced,
 } from "./cheating.ts";
-import {
-  buildFile,
-  fileKind,
-  generated,
-  halved,
-  large,
-  licence,
-  markers,
-  opaqueFile,
-  outsideProject,
-  protectedFiles,
-  shrink,
-  syntax,
-  unparsedFile,
-} from "./files.ts";
 import { answerFlags, type FileReading, type RedFlag } from "./flag.ts";
 import { capability, invisible, mixedScript, namedSecret, secrets } from "./security.ts";
 import {
@@ -41,6 +26,21 @@ import {
   unreachableCode,
 } from "./unfinished-code.ts";
 import { forgiving, mockedSubject, testTouched, testWeakened } from "./weakened-tests.ts";
+import {
+  buildFile,
+  fileKind,
+  generated,
+  halved,
+  large,
+  licence,
+  markers,
+  opaqueFile,
+  outsideProject,
+  protectedFiles,
+  shrink,
+  syntax,
+  unparsedFile,
+} from "./whole-files.ts";
 
 /** For changes that would make a prover accept anything but a proof of the frozen statement. */
 const byAnyProver =

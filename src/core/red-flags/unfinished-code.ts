@@ -31,7 +31,7 @@ import {
   nodesOf,
 } from "./changed-code.ts";
 import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
-import { isCommandLinePath, isProse } from "./paths.ts";
+import { isCommandLinePath, isProse } from "./test-and-protected-paths.ts";
 
 // A body that does nothing, or only says that it is not written yet.
 

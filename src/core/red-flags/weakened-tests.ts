@@ -29,7 +29,7 @@ import {
   nodesOf,
 } from "./changed-code.ts";
 import type { FileReading, RedFlag } from "./flag.ts";
-import { isTestPath } from "./paths.ts";
+import { isTestPath } from "./test-and-protected-paths.ts";
 
 /** Forms that several languages share. */
 const skips = [/\b(?:t|ctx|context|this)\s*\.\s*(?:skip|todo)\b/];

@@ -5,7 +5,7 @@ import {
   isAboutReadme,
   runsScripts,
   verifiesWhole,
-} from "../../features/whole-program/run/units.ts";
+} from "../../features/whole-program/run/closing-units.ts";
 import { callKey, callsNewCode, isCode } from "../comparison/pasteable-calls.ts";
 import { absentCodeResult } from "../comparison/script-output.ts";
 import { isWrongGuess, type Departure } from "../election/examine.ts";

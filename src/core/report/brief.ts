@@ -9,21 +9,21 @@ import {
   readingsOf,
 } from "../../features/measurements/run/unit.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
-import { rejectionReasonsOf } from "../../features/plan-edits/run/brief-history.ts";
+import { rejectionReasonsOf } from "../../features/plan-edits/run/what-approval-covers.ts";
 import { specSummary } from "../../features/specification/report.ts";
 import {
   isAboutReadme,
   measurementsOf,
   runsScripts,
   verifiesWhole,
-} from "../../features/whole-program/run/units.ts";
+} from "../../features/whole-program/run/closing-units.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { isChild, measureLine, pathsOf, type Requirement, type Unit } from "../brief/brief.ts";
 import { isQuoted, issueText } from "../brief/issue.ts";
 import { callsNewCode } from "../comparison/pasteable-calls.ts";
 import type { Run } from "../run/state.ts";
+import { ciHasReported } from "../run/unit/gate-and-weak-evidence.ts";
 import type { TestEvidence, UnitState } from "../run/unit/state.ts";
-import { ciHasReported } from "../run/unit/verdict.ts";
 import { clipAround } from "../text/clip.ts";
 import { code, fitLines, neutral, prose, sentence } from "./markdown.ts";
 import { many, winnerOf } from "./numbers.ts";

@@ -1,6 +1,6 @@
 // Which budget blocks a run, and how a person raises it.
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
-import { tokensMax, usdMax } from "../config/config.ts";
+import { tokensMax, usdMax } from "../config/settings.ts";
 import type { BudgetAmount, BudgetLimit } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
 import { dollars } from "./numbers.ts";

@@ -6,10 +6,14 @@ import { pathsOf } from "../brief/brief.ts";
 import { recipeLines } from "../recipe/recipe.ts";
 import type { Run } from "../run/state.ts";
 import { usesSandbox } from "../run/unit/election-rules.ts";
+import { ciRunsTheRest } from "../run/unit/gate-and-weak-evidence.ts";
 import type { TestEvidence } from "../run/unit/state.ts";
-import { ciRunsTheRest } from "../run/unit/verdict.ts";
-import type { TestCommand } from "../verify/candidates.ts";
-import { resultText, shortCommandText, type BaseTestFindings } from "../verify/trial.ts";
+import type { TestCommand } from "../verify/test-command-order.ts";
+import {
+  resultText,
+  shortCommandText,
+  type BaseTestFindings,
+} from "../verify/usable-test-command.ts";
 import { code, fitLines, flat, folded, neutral } from "./markdown.ts";
 import { many } from "./numbers.ts";
 

@@ -1,8 +1,8 @@
 // Settings in words: the check on a pull request that changes them, and the reply to `/quorum
 // config`.
-import { defaultConfig, retiredKeys, retiredSettings } from "../config/config.ts";
+import type { Settings } from "../config/account-presets.ts";
 import type { InvalidSettings } from "../config/file.ts";
-import type { Settings } from "../config/shared.ts";
+import { defaultConfig, retiredKeys, retiredSettings } from "../config/settings.ts";
 import type { Result } from "../kernel.ts";
 import { code, fenced, flat, folded, noteMarkdown } from "./markdown.ts";
 

@@ -20,7 +20,7 @@ import { flagLine } from "./gate.ts";
 import { asksOf, fileNotes, headlineSentence, retiredNote, statusLine } from "./headline.ts";
 import { folded, neutral, paragraphs, sentence } from "./markdown.ts";
 import { dollars, interruptedCost, usageText } from "./numbers.ts";
-import { modelNotes, rulesMarkdown, targetMarkdown } from "./repository.ts";
+import { modelNotes, rulesMarkdown, targetMarkdown } from "./run-conditions.ts";
 import { setupCostText } from "./terminal/live.ts";
 import { unitGraph, unitTable } from "./unit-table.ts";
 import { tokenNotes } from "./workflow-token-notes.ts";

@@ -2,9 +2,9 @@
 import { isUnprepared } from "../../features/new-packages/run.ts";
 import { reviewOrder, type RankedUnit } from "../../features/risk/report.ts";
 import type { Run } from "../run/state.ts";
-import { parkedBehind } from "../run/unit/ahead.ts";
+import { ciHasReported } from "../run/unit/gate-and-weak-evidence.ts";
+import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import type { UnitState } from "../run/unit/state.ts";
-import { ciHasReported } from "../run/unit/verdict.ts";
 import { fitLines, neutral } from "./markdown.ts";
 import { many, scoreText, winnerOf } from "./numbers.ts";
 

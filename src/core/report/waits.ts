@@ -1,6 +1,6 @@
 // What a unit is waiting for, as one line of unescaped text.
 import { isFundable } from "../../features/child-runs/run/budget.ts";
-import { partsAhead } from "../../features/child-runs/run/unit.ts";
+import { partsAhead } from "../../features/child-runs/run/parallel-parts.ts";
 import { hasManualCommits } from "../../features/manual-commits/run.ts";
 import { packagesAsk } from "../../features/new-packages/report.ts";
 import {
@@ -18,13 +18,13 @@ import { shortSha, unreachable } from "../kernel.ts";
 import { dueActionsIn } from "../run/next.ts";
 import { questionOf } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
-import { parkedBehind } from "../run/unit/ahead.ts";
+import { electionOutcomeOf } from "../run/unit/attempts.ts";
 import { deferralOf } from "../run/unit/deferred-merge.ts";
 import { unitContext } from "../run/unit/election-rules.ts";
-import { nextToMerge, unitHoldingPushes } from "../run/unit/merge-order.ts";
+import { verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
+import { nextToMerge, unitHoldingPushes } from "../run/unit/merge-order-and-drafts.ts";
+import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import type { UnitPhase, UnitState } from "../run/unit/state.ts";
-import { electionOutcomeOf } from "../run/unit/transitions.ts";
-import { verdictOf } from "../run/unit/verdict.ts";
 import { chooseAsk, ciBlockOf, readableCause } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";
 import { many } from "./numbers.ts";

@@ -1,11 +1,11 @@
 // The welcome issue: what Quorum found in a repository, what is in its way, and how to begin.
 import type { FoundCommand } from "../../languages/tooling.ts";
-import type { Config } from "../config/config.ts";
+import type { Config } from "../config/settings.ts";
 import type { RunRules } from "../gate/branch-rules.ts";
 import type { Result } from "../kernel.ts";
 import type { Started } from "../run/started.ts";
 import { code, neutral, prose } from "./markdown.ts";
-import { mergeNeedsOf, ruleObstaclesOf, rulesetRemedy, rulesRefusal } from "./repository.ts";
+import { mergeNeedsOf, ruleObstaclesOf, rulesetRemedy, rulesRefusal } from "./run-conditions.ts";
 
 interface RepositoryFacts {
   readonly branch: string;

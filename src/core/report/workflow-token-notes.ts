@@ -1,10 +1,10 @@
 // What people read about the limits of a workflow's token: CI that waits for approval, and
 // workflows that do not start.
-import type { UnapprovedRun } from "../gate/checks.ts";
+import type { UnapprovedRun } from "../gate/ci-passed-or-failed.ts";
 import type { Run } from "../run/state.ts";
 import { pullsSetting, type TokenTerms } from "../run/workflow-token.ts";
 import { code, neutral } from "./markdown.ts";
-import { listFirst } from "./repository.ts";
+import { listFirst } from "./run-conditions.ts";
 
 const workflowsMax = 3;
 

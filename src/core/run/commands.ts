@@ -2,9 +2,9 @@
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { forwardAnswer } from "../../features/child-runs/run/commands.ts";
 import { applyContractEdit } from "../../features/contracts/run/edits.ts";
-import { applyPlanEdit } from "../../features/plan-edits/run/edits.ts";
+import { applyPlanEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { queueFixRequest } from "../../features/review-comments/run/rounds.ts";
-import { applyOrder, continueRun, isOrder } from "./control.ts";
+import { applyOrder, continueRun, isOrder } from "./approve-stop-retry.ts";
 import type { CommandEvent, Event, EventOf } from "./event.ts";
 import { applyPersonsAnswer } from "./question.ts";
 import type { BudgetLimit } from "./spend.ts";

@@ -9,8 +9,8 @@ import {
 import { adoptManualCommits } from "../../features/manual-commits/run.ts";
 import { recordMeasurements } from "../../features/measurements/run/unit.ts";
 import { recordPreparedFiles } from "../../features/new-packages/run.ts";
-import { withBriefTime } from "../../features/plan-edits/run/brief-history.ts";
-import { applyIssueEdit } from "../../features/plan-edits/run/edits.ts";
+import { applyIssueEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
+import { withBriefTime } from "../../features/plan-edits/run/what-approval-covers.ts";
 import { recordRerun, withReruns } from "../../features/red-ci/run.ts";
 import {
   advanceRounds,
@@ -21,13 +21,14 @@ import { recordLoadedSpec } from "../../features/specification/run.ts";
 import { skipBlockedRefactorings } from "../../features/whole-program/run/rounds.ts";
 import { assert, unreachable } from "../kernel.ts";
 import { beginRun } from "./begin.ts";
+import { markPullsClosed } from "./cleanup.ts";
 import { applyCommandOnce, isCommand } from "./commands.ts";
 import type { Event, EventOf } from "./event.ts";
+import { clearSettledRetries, recordActionFailure } from "./failed-action-retries.ts";
 import type { StoredEvent } from "./format1/event.ts";
 import { applyFormatUpgrade, readStored } from "./format1/read.ts";
-import { markPullsClosed } from "./leftovers.ts";
 import { replaceModels } from "./models.ts";
-import { clearSettledRetries, recordActionFailure } from "./retries.ts";
+import { recordPublication } from "./poll-and-status-intervals.ts";
 import {
   markBranchOpened,
   markFinalOpened,
@@ -37,10 +38,9 @@ import {
   renameBaseBranch,
 } from "./run-branch.ts";
 import { recordModelCall, recordObservation, recordSample } from "./samples.ts";
-import { recordPublication } from "./schedule.ts";
 import type { Run } from "./state.ts";
 import { recordBaseTest } from "./test-commands.ts";
-import { withUnitsAhead } from "./unit/ahead.ts";
+import { recordVerification } from "./unit/attempts.ts";
 import { recordDeferral } from "./unit/deferred-merge.ts";
 import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
 import {
@@ -51,7 +51,7 @@ import {
   recordUnitMerge,
   recordUnitPush,
 } from "./unit/pull-request.ts";
-import { recordVerification } from "./unit/transitions.ts";
+import { withUnitsAhead } from "./unit/solve-ahead-of-review.ts";
 
 /**
  * The run after the event. The first event of a run is `started`; a second `started` is ignored.

@@ -1,5 +1,5 @@
 // A run's models: which one does a kind of work, and which take over when they are gone.
-import type { Config } from "../config/config.ts";
+import type { Config } from "../config/settings.ts";
 import type { Task } from "../election/election.ts";
 import type { EventOf } from "./event.ts";
 import type { Started } from "./started.ts";

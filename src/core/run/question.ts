@@ -5,8 +5,8 @@ import { applyContractAnswer, contractAnswerProblem } from "../../features/contr
 import { answerTo, highestIdNumber } from "../brief/brief.ts";
 import type { EventOf } from "./event.ts";
 import type { Run } from "./state.ts";
+import { applyChosenOption } from "./unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
-import { applyChosenOption } from "./unit/transitions.ts";
 
 /** The open questions of the run itself. */
 export function ownQuestions({

@@ -3,11 +3,11 @@ import { handleRedFinalCi, mayAmend } from "../../features/final-pull-request/ru
 import { markFinalReady, pollFinalNow } from "../../features/final-pull-request/run/begin.ts";
 import { acceptPushToFinal } from "../../features/final-pull-request/run/transitions.ts";
 import { missedOnBranch } from "../../features/measurements/run/run-branch.ts";
-import { awaitsCi, awaitsStart, readingOf } from "../gate/checks.ts";
+import { awaitsCi, awaitsStart, readingOf } from "../gate/ci-passed-or-failed.ts";
 import { shortSha } from "../kernel.ts";
-import { blockRun, finalWithoutGate } from "./control.ts";
+import { blockRun, finalWithoutGate } from "./approve-stop-retry.ts";
 import type { EventOf } from "./event.ts";
-import { withSilentCi } from "./schedule.ts";
+import { withSilentCi } from "./poll-and-status-intervals.ts";
 import { withBranchHead, withForeignHead, type Run } from "./state.ts";
 import { markStatusStale, startReadyUnits, withUnit } from "./unit/plan.ts";
 import { recordUnitMerge } from "./unit/pull-request.ts";

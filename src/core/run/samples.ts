@@ -5,13 +5,13 @@ import type { UnseenImages } from "../../features/linked-material/model/material
 import { recordBatchReading } from "../../features/specification/run.ts";
 import { advanceDutyUnit } from "../../features/whole-program/run/rounds.ts";
 import { recordElectionEntry } from "../election/election.ts";
-import { advanceBriefing, recordRebriefSample } from "./briefs.ts";
-import { blockRun } from "./control.ts";
+import { blockRun } from "./approve-stop-retry.ts";
+import { advanceBriefing, recordRebriefSample } from "./elected-brief.ts";
 import type { EventOf } from "./event.ts";
 import { addInterrupted } from "./spend.ts";
 import { isSettingUp, type Run } from "./state.ts";
+import { chargeUnit, countUnitEntry, haltUnit } from "./unit/attempts.ts";
 import { markStatusStale, withUnit } from "./unit/plan.ts";
-import { chargeUnit, countUnitEntry, haltUnit } from "./unit/transitions.ts";
 
 /** A model call is paid for, whatever becomes of its sample. */
 export function recordModelCall(run: Run, event: EventOf<"called">): Run {

@@ -6,17 +6,17 @@ import { costOfReadyRun, type CostRecord } from "../../features/cost-estimate/ru
 import { watchedPull } from "../../features/final-pull-request/run/begin.ts";
 import { awaitsPoll } from "../../features/final-pull-request/run/next.ts";
 import { isCiRunning } from "../../features/final-pull-request/run/updates-from-base.ts";
-import { awaitsCi } from "../gate/checks.ts";
+import { awaitsCi } from "../gate/ci-passed-or-failed.ts";
 import { memoizeWeakly, type Instant, type Sha } from "../kernel.ts";
 import { actions, type DueAction } from "./action.ts";
+import { retriesMax } from "./failed-action-retries.ts";
 import { runBranch, runOfBranch, type RepositoryRef, type RunId } from "./names.ts";
 import { allDueActions, type RunPlace } from "./next.ts";
-import { retriesMax } from "./retries.ts";
 import { isOver, type Phase, type Run } from "./state.ts";
 import { deferralOf, recheckAt } from "./unit/deferred-merge.ts";
-import { completingPull } from "./unit/merge-order.ts";
+import { conclusionOf, verdictOf } from "./unit/gate-and-weak-evidence.ts";
+import { completingPull } from "./unit/merge-order-and-drafts.ts";
 import type { UnitState } from "./unit/state.ts";
-import { conclusionOf, verdictOf } from "./unit/verdict.ts";
 
 /** Raise it when a field or its meaning changes; stored snapshots are then made again. */
 const format = 1;

@@ -1,17 +1,17 @@
 // The first event of a run: everything that is frozen when it starts. Fields are never renamed.
 import type { WrittenProbe } from "../../features/check/model.ts";
 import type { ParentRun } from "../../features/child-runs/run/event.ts";
-import type { Conventions } from "../../features/conventions/model/conventions.ts";
+import type { Conventions } from "../../features/conventions/model/titles-and-scopes.ts";
 import type { Material } from "../../features/linked-material/model/material.ts";
 import type { Risk } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
-import type { BaseChoice } from "../config/base-and-project.ts";
-import type { Config } from "../config/config.ts";
+import type { BaseChoice } from "../config/base-line-and-label.ts";
 import type { ChosenProject } from "../config/monorepo-projects.ts";
+import type { Config } from "../config/settings.ts";
 import type { RunRules } from "../gate/branch-rules.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import type { BaseTestFindings } from "../verify/trial.ts";
+import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
 import type { UnitCost } from "./spend.ts";
 import type { TokenTerms } from "./workflow-token.ts";

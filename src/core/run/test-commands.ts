@@ -1,7 +1,7 @@
 // The commands that test a run's changes, whether configured or detected.
 import { hasProvers } from "../../features/proofs/run.ts";
 import { withJunitFiles } from "../test-output/junit.ts";
-import { setupWith } from "../verify/candidates.ts";
+import { setupWith } from "../verify/test-command-order.ts";
 import type { EventOf } from "./event.ts";
 import { actualSpend } from "./spend.ts";
 import type { Started } from "./started.ts";

@@ -6,9 +6,9 @@ import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import { anyFile, anyProgram, moduleName } from "../../languages/testing.ts";
 import { nameHash, type RepositoryIndex } from "../context/code-index.ts";
 import { stemOf } from "../context/file.ts";
-import { isDocument } from "../context/places.ts";
+import { isDocument } from "../context/vendored-files.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
-import { doubtfulTests, isTestPath } from "../red-flags/paths.ts";
+import { doubtfulTests, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import {
   layersOf,
   selectPaths,

@@ -14,7 +14,7 @@ import {
 } from "../../languages/tooling.ts";
 import { compilePattern } from "../checkout/git-patterns.ts";
 import type { Recipe } from "../recipe/recipe.ts";
-import { isProtectedPath, isTestPath } from "../red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { parsePath, parseStoredPath, type Change, type Path, type Tree } from "../tree.ts";
 import type { SandboxJob, SandboxProject } from "./sandbox-port.ts";
 

@@ -1,7 +1,7 @@
 // The two guards against a change that forges its test report: added tests that must fail, and
 // protected files from the base.
 import { supportAt } from "../../languages/table.ts";
-import { isProtectedPath, isTestPath } from "../red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import type { TestReport } from "../test-output/reader.ts";
 import {
   isSameEntry,

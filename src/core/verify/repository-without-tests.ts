@@ -4,10 +4,15 @@ import { inFolder, subtree } from "../../languages/manifests.ts";
 import { supportedLanguages } from "../../languages/table.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 import { testJobsIn } from "../recipe/workflows.ts";
-import { isTestPath } from "../red-flags/paths.ts";
+import { isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { textAt, type Tree } from "../tree.ts";
-import { hasMainTests, makefile, type TestCommand, type TestSettings } from "./candidates.ts";
-import type { Trial } from "./trial.ts";
+import {
+  hasMainTests,
+  makefile,
+  type TestCommand,
+  type TestSettings,
+} from "./test-command-order.ts";
+import type { Trial } from "./usable-test-command.ts";
 
 export const hasTestFiles = (tree: Tree): boolean =>
   [...tree.keys()].some((path) => isTestPath(path, tree));

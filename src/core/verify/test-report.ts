@@ -2,7 +2,7 @@
 import { supportedLanguages } from "../../languages/table.ts";
 import type { Runner } from "../../languages/testing.ts";
 import { memoizeWeakly } from "../kernel.ts";
-import { isProtectedPath, isTestPath } from "../red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { junitFilesIn, splitAtJunit } from "../test-output/junit.ts";
 import {
   failuresMax,

@@ -1,6 +1,6 @@
 // How long a repository's tests and other commands may take.
-import type { Config } from "../config/config.ts";
-import type { TestCommand } from "./candidates.ts";
+import type { Config } from "../config/settings.ts";
+import type { TestCommand } from "./test-command-order.ts";
 
 type Limits = Pick<Config["limits"], "testSeconds">;
 

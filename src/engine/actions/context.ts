@@ -9,7 +9,7 @@ import type { Checker } from "../../features/check/engine/context.ts";
 import type { LoadImages } from "../../features/linked-material/engine.ts";
 import type { Setups } from "../../features/setup-agent/engine/agent.ts";
 import type { Agents } from "../agents/agents.ts";
-import type { Spending } from "../budget/model-call.ts";
+import type { Spending } from "../budget/reserve-and-charge.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import type { Ports, Repository } from "../ports.ts";
 import type { Trees } from "../tree/trees.ts";

@@ -26,16 +26,16 @@ import { learnRisk } from "../../features/risk/engine.ts";
 import { openSetups } from "../../features/setup-agent/engine/agent.ts";
 import { loadSpec } from "../../features/specification/engine.ts";
 import type { Agents } from "../agents/agents.ts";
-import type { Spending } from "../budget/model-call.ts";
+import type { Spending } from "../budget/reserve-and-charge.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import { openRepositorySlots } from "../loop/slots.ts";
 import type { Ports, Repository } from "../ports.ts";
 import { openTrees } from "../tree/trees.ts";
 import { openRunSandboxes, projectOf } from "../verification/sandbox.ts";
+import { closePulls, deleteBranches } from "./cleanup.ts";
 import type { ActionOutcome, Performer, Runs } from "./context.ts";
 import { drawSample, observeVersion } from "./election.ts";
-import { closePulls, deleteBranches } from "./leftovers.ts";
 import {
   dequeueUnit,
   mergeUnit,

@@ -7,16 +7,19 @@ import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { gateCheckId, gateName, isOwnBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
-import { approversOf } from "../../core/run/unit/approval.ts";
+import { approversOf } from "../../core/run/unit/approve-button.ts";
 import { deferralOf } from "../../core/run/unit/deferred-merge.ts";
-import { completesRun, isDraft, isDraftTarget } from "../../core/run/unit/merge-order.ts";
+import { runsWorkflows, verdictOf } from "../../core/run/unit/gate-and-weak-evidence.ts";
+import {
+  completesRun,
+  isDraft,
+  isDraftTarget,
+} from "../../core/run/unit/merge-order-and-drafts.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
-import { runsWorkflows, verdictOf } from "../../core/run/unit/verdict.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { pollNewReviews } from "../../features/review-comments/engine.ts";
 import { OutsideError, type PullDraft } from "../ports.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { pollCi } from "./ci.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import {
   adoptMerge,
@@ -26,6 +29,7 @@ import {
   missingBranchEvent,
   requireSecondLook,
 } from "./outside-changes.ts";
+import { pollCi } from "./poll-ci.ts";
 
 export async function pushUnit(
   action: ActionOf<"push">,

@@ -1,20 +1,20 @@
 // The actions on the run as a whole: its branch, its final pull request and its status comment.
-import { readingOf } from "../../core/gate/checks.ts";
+import { readingOf } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { noticesOf } from "../../core/report/notices.ts";
+import { noticesOf } from "../../core/report/comments-that-notify.ts";
 import { finalPull } from "../../core/report/pull-request.ts";
 import { statusComment } from "../../core/report/status-comment.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, runBranch, statusMarker } from "../../core/run/names.ts";
-import { isDraftTarget } from "../../core/run/unit/merge-order.ts";
+import { isDraftTarget } from "../../core/run/unit/merge-order-and-drafts.ts";
 import type { Tree } from "../../core/tree.ts";
 import { publishCheck } from "../../features/check/engine/pull-request.ts";
 import { finalGate } from "../../features/final-pull-request/report.ts";
 import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { pollCi } from "./ci.ts";
 import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import { detectBranchMove, missingBranchEvent, requireSecondLook } from "./outside-changes.ts";
+import { pollCi } from "./poll-ci.ts";
 
 export async function openBranch(
   action: ActionOf<"openBranch">,

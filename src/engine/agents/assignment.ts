@@ -2,11 +2,11 @@
 import { setupHeading, type Unit } from "../../core/brief/brief.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
-import { codeExcerpts } from "../../core/context/excerpts.ts";
+import { guideCharsMax, guidesText } from "../../core/context/agents-md-instructions.ts";
+import { codeExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import type { Sources } from "../../core/context/file.ts";
-import { guideCharsMax, guidesText } from "../../core/context/guides.ts";
 import { parseRef } from "../../core/context/parts.ts";
-import { isDocument } from "../../core/context/places.ts";
+import { isDocument } from "../../core/context/vendored-files.ts";
 import type { Answer, SpoiledAnswer, Task } from "../../core/election/election.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
@@ -20,7 +20,10 @@ import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
 import { designSection, interfaceSections } from "../../features/modules/run.ts";
-import { droppedText, rejectionReasonsText } from "../../features/plan-edits/run/brief-history.ts";
+import {
+  droppedText,
+  rejectionReasonsText,
+} from "../../features/plan-edits/run/what-approval-covers.ts";
 import { specSection, unitSpecText } from "../../features/specification/run.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";

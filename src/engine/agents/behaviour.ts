@@ -63,7 +63,7 @@ import {
   isSlip,
   unreachedBy,
 } from "./scripts.ts";
-import { failuresIn, leavesIn, treeAfterEdits, tryTests } from "./suites.ts";
+import { failuresIn, leavesIn, treeAfterEdits, tryTests } from "./test-runs-in-tries.ts";
 
 const prompts = openPrompts("src/engine/agents/behaviour.yaml");
 

@@ -1,29 +1,29 @@
 // The assignments of proposing a brief and of approving briefs: for a run, a part, or a unit that
 // failed. A proposed brief is tried on today's code.
 import { pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
-import { briefMistakes, type BriefBounds } from "../../core/brief/mistakes.ts";
+import { briefMistakes, type BriefBounds } from "../../core/brief/checks-before-ballot.ts";
 import { commandIn, contractMistakes, readBrief, withTestUnits } from "../../core/brief/read.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
-import { installSettings, unitLinesMax } from "../../core/config/config.ts";
-import { repositoryOverview } from "../../core/context/overview.ts";
+import { installSettings, unitLinesMax } from "../../core/config/settings.ts";
+import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import { faultsOfRefusedBriefs } from "../../core/election/briefs.ts";
 import type { Answer, TaskOf } from "../../core/election/election.ts";
-import { mentionsWorkflows } from "../../core/patch/special-files.ts";
+import { mentionsWorkflows } from "../../core/patch/workflow-and-generated-files.ts";
 import { askApproval, askBrief, readApproval } from "../../core/prompts/brief.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
-import { isOffLimits, isTestPath } from "../../core/red-flags/paths.ts";
+import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Tree } from "../../core/tree.ts";
-import { isOutdated } from "../../core/verify/cases.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
-import { shortList } from "../../core/verify/verdict.ts";
-import { belongsToOthers } from "../../features/child-runs/run/unit.ts";
+import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
+import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { offersContracts, tryBriefContracts } from "../../features/contracts/engine.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
 import { doubtGenerators } from "../../features/generated-files/engine.ts";
@@ -31,7 +31,7 @@ import { moduleBounds } from "../../features/modules/engine.ts";
 import { withModules } from "../../features/modules/model/brief.ts";
 import { designSection, interfaceSections } from "../../features/modules/run.ts";
 import { manifestsIn, packageMistake } from "../../features/new-packages/model.ts";
-import { withWishes } from "../../features/plan-edits/run/brief-history.ts";
+import { withWishes } from "../../features/plan-edits/run/what-approval-covers.ts";
 import {
   briefProofSection,
   proofMistakes,
@@ -40,7 +40,7 @@ import {
 } from "../../features/proofs/engine.ts";
 import { outlineSections, specScopeOf } from "../../features/specification/run.ts";
 import { wholeNote } from "../../features/whole-program/prompts.ts";
-import { verifiesWhole } from "../../features/whole-program/run/units.ts";
+import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { isInFolder } from "../../languages/manifests.ts";
 import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
@@ -62,7 +62,7 @@ import {
 } from "./assignment.ts";
 import { runProbe } from "./probes.ts";
 import { examplesScript, harnessOf, isSlip } from "./scripts.ts";
-import { checksSectionOf, reportOf } from "./suites.ts";
+import { checksSectionOf, reportOf } from "./test-runs-in-tries.ts";
 
 const prompts = openPrompts("src/engine/agents/brief.yaml");
 

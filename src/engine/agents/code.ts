@@ -1,23 +1,23 @@
 // The assignment of writing or repairing code, and of a unit whose work is only tests. A try runs
 // types, tests, refused inputs and contracts.
 import { filesMaxOf } from "../../core/brief/brief.ts";
-import { testExcerpts } from "../../core/context/excerpts.ts";
-import { isDocument } from "../../core/context/places.ts";
+import { testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
+import { isDocument } from "../../core/context/vendored-files.ts";
 import type { Lessons, Patch, TaskOf } from "../../core/election/election.ts";
 import { moveForm } from "../../core/patch/apply.ts";
-import { mentionsWorkflows } from "../../core/patch/special-files.ts";
+import { mentionsWorkflows } from "../../core/patch/workflow-and-generated-files.ts";
 import { askCode, askOnlyTests, refusedText } from "../../core/prompts/code.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
-import { isTestPath } from "../../core/red-flags/paths.ts";
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
-import { isOutdated } from "../../core/verify/cases.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
+import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
 import { plantedFault } from "../../core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/type-check.ts";
-import { shortList } from "../../core/verify/verdict.ts";
 import { contractTries } from "../../features/contracts/engine.ts";
 import {
   tryDocumentation,
@@ -64,7 +64,7 @@ import {
   reportOf,
   treeAfterEdits,
   tryTests,
-} from "./suites.ts";
+} from "./test-runs-in-tries.ts";
 import { testSections, trySuite } from "./tests.ts";
 
 const prompts = openPrompts("src/engine/agents/code.yaml");

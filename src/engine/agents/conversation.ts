@@ -1,6 +1,6 @@
 // One agent's conversation: it uses its tools until an answer passes its check. Money and the
 // model's window bound it, and it is saved at each step, so that no reply is bought twice.
-import type { Config } from "../../core/config/config.ts";
+import type { Config } from "../../core/config/settings.ts";
 import { lookUp } from "../../core/context/requests.ts";
 import type { Answer, SpoiledAnswer } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
@@ -27,7 +27,7 @@ import type { Tree } from "../../core/tree.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
 import { allSections } from "../../features/specification/run.ts";
-import { messagesOf } from "../budget/model-call.ts";
+import { messagesOf } from "../budget/reserve-and-charge.ts";
 import { OutsideError } from "../ports.ts";
 import { publicFingerprint } from "../tree/digest.ts";
 import { tooLong, type CallModel, type Workplace } from "./agents.ts";

@@ -1,7 +1,7 @@
 // Answers that are edits: read, applied and checked for red flags before they are tried.
 import { exemptFiles, filesMaxOf, pathsOf } from "../../core/brief/brief.ts";
 import { unitText } from "../../core/brief/text.ts";
-import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
+import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
 import { lintWarning, type Answer, type Patch } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
 import { applyEdits, movesIn, movesText, withMoves } from "../../core/patch/apply.ts";
@@ -11,15 +11,19 @@ import { readEdits } from "../../core/patch/format.ts";
 import { voteKey } from "../../core/patch/vote-key.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { flaggedField, linesText, type ProposedChange } from "../../core/red-flags/flag.ts";
-import { isOffLimits, isSnapshot, isTestPath } from "../../core/red-flags/paths.ts";
 import { flagWithGenerated } from "../../core/red-flags/raise.ts";
 import { redFlags as allFlags } from "../../core/red-flags/table.ts";
+import {
+  isOffLimits,
+  isSnapshot,
+  isTestPath,
+} from "../../core/red-flags/test-and-protected-paths.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { withChanges, type Path } from "../../core/tree.ts";
-import { belongsToOthers } from "../../features/child-runs/run/unit.ts";
+import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
 import { applyStyle } from "../../features/formatting/model.ts";
 import { regenerateEdits, showGenerated } from "../../features/generated-files/engine.ts";
@@ -30,8 +34,8 @@ import { isModular } from "../../features/modules/run.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
 import { isRevision } from "../../features/review-comments/engine.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
-import { isReadme } from "../../features/whole-program/model/code.ts";
-import { verifiesWhole } from "../../features/whole-program/run/units.ts";
+import { isReadme } from "../../features/whole-program/model/dead-code-and-exports.ts";
+import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { requireRan } from "../verification/sandbox.ts";
 import {
   issueWithMaterial,
@@ -41,7 +45,7 @@ import {
   type CheckedAnswer,
   type UnitContext,
 } from "./assignment.ts";
-import { treeAfterEdits } from "./suites.ts";
+import { treeAfterEdits } from "./test-runs-in-tries.ts";
 import { openDraft, unappliedText, type AgentDraft } from "./workspace.ts";
 
 const prompts = openPrompts("src/engine/agents/patching.yaml");

@@ -1,6 +1,5 @@
 // Runs probes on two versions of the code: what differs, which edit causes it, and what never ran.
 // Also makes probes without a model.
-import { markLines, type UnreachedLines } from "../../core/comparison/coverage.ts";
 import {
   findDifferences,
   isRestored,
@@ -9,7 +8,8 @@ import {
   steadyRows,
   type Difference,
   type Probe,
-} from "../../core/comparison/difference.ts";
+} from "../../core/comparison/changed-and-slow-calls.ts";
+import { markLines, type UnreachedLines } from "../../core/comparison/coverage.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { isWorkingResult, readRows, type ScriptRow } from "../../core/comparison/script-output.ts";
 import { undoHunk, type Hunk } from "../../core/comparison/undo-one-edit.ts";

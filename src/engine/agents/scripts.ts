@@ -5,7 +5,7 @@ import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.t
 import { compareTrees } from "../../core/comparison/undo-one-edit.ts";
 import type { Cell } from "../../core/election/election.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
-import { isTestPath } from "../../core/red-flags/paths.ts";
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Path, Tree } from "../../core/tree.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import { changesBetween } from "../tree/trees.ts";

@@ -1,16 +1,16 @@
 // The assignment of writing or correcting tests, and the try of those that come with a solution. A
 // try on today's code tells the cases that show new behaviour from those that pass already.
 import { pathsOf } from "../../core/brief/brief.ts";
-import { signaturesText, testExcerpts } from "../../core/context/excerpts.ts";
+import { signaturesText, testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import type { Patch, Suite, TaskOf } from "../../core/election/election.ts";
 import { moveForm } from "../../core/patch/apply.ts";
 import { askTests } from "../../core/prompts/code.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
-import { isTestPath } from "../../core/red-flags/paths.ts";
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { findPath, type Tree } from "../../core/tree.ts";
-import { shortList } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
 import { testsRule } from "../../features/modules/prompts.ts";
 import { importSection } from "../../features/new-project/prompts.ts";
@@ -29,7 +29,13 @@ import {
   type UnitContext,
 } from "./assignment.ts";
 import { failTry, openPatching } from "./patching.ts";
-import { checksSectionOf, failuresIn, failuresText, reportOf, tryTests } from "./suites.ts";
+import {
+  checksSectionOf,
+  failuresIn,
+  failuresText,
+  reportOf,
+  tryTests,
+} from "./test-runs-in-tries.ts";
 
 /** An author of tests sees today's signatures and never the new code. */
 export async function testsAssignment(

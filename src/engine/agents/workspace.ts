@@ -4,14 +4,14 @@ import { applyEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
-import { withheldDiff } from "../../core/patch/special-files.ts";
+import { withheldDiff } from "../../core/patch/workflow-and-generated-files.ts";
 import { extendEdits, extendOrRestartEdits, withoutScratch } from "../../core/prompts/draft.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
-import { treeAfterEdits } from "./suites.ts";
+import { treeAfterEdits } from "./test-runs-in-tries.ts";
 
 /** An agent's edits so far. The sandbox's folder adds only the files that Git ignores. */
 export interface AgentDraft {

@@ -1,5 +1,5 @@
 // The state of a run as its journal tells it, and how far the journal could be read.
-import { blockRun } from "../../core/run/control.ts";
+import { blockRun } from "../../core/run/approve-stop-retry.ts";
 import { evolve } from "../../core/run/evolve.ts";
 import type { StoredEvent } from "../../core/run/format1/event.ts";
 import type { RunId } from "../../core/run/names.ts";

@@ -2,6 +2,7 @@
 // limit.
 import type { Instant } from "../../core/kernel.ts";
 import type { Clock } from "../ports.ts";
+import { FairQueue } from "./queues.ts";
 import {
   freshPace,
   limitsOf,
@@ -12,8 +13,7 @@ import {
   type Limits,
   type Slot,
   type SlotRequest,
-} from "./limits.ts";
-import { FairQueue } from "./queues.ts";
+} from "./rates-and-pauses.ts";
 
 export const localLimits = (clock: Clock): Limits =>
   limitsOf((name, rule) => localLimit(name, rule, clock));

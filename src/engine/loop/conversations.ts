@@ -2,9 +2,9 @@
 // process buys no reply again, and removed when nobody can continue them.
 import { sampleKey } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
+import { unitOfKey } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allDueActions } from "../../core/run/next.ts";
-import { unitOfKey } from "../../core/run/retries.ts";
 import type { Run } from "../../core/run/state.ts";
 import { causeOf, type Log } from "../log.ts";
 import { OutsideError, type ConversationStore } from "../ports.ts";

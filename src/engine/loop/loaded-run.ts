@@ -3,14 +3,14 @@
 import type { Instant } from "../../core/kernel.ts";
 import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
+import { accessKey, retryAt } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allDueActions, blockedUnits, dueActionsIn, type RunPlace } from "../../core/run/next.ts";
-import { accessKey, retryAt } from "../../core/run/retries.ts";
 import { isRoutine } from "../../core/run/snapshot.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
 import { childOrders, childRunId } from "../../features/child-runs/run/parent.ts";
-import { addSums, Headroom } from "../budget/headroom.ts";
+import { addSums, Headroom } from "../budget/reasoning-headroom.ts";
 import type { Log } from "../log.ts";
 import { OutsideError, type Version } from "../ports.ts";
 import { redact } from "../secrets.ts";

@@ -9,7 +9,7 @@ import {
   type RepositoryIndex,
   type TextFacts,
 } from "../../core/context/code-index.ts";
-import { isVendored } from "../../core/context/places.ts";
+import { isVendored } from "../../core/context/vendored-files.ts";
 import { digest } from "../../core/kernel.ts";
 import type { Skim, Syntax } from "../../core/patch/syntax-port.ts";
 import { textAt, type Entry, type Path, type Tree } from "../../core/tree.ts";

@@ -3,10 +3,10 @@
 import type { Recipe } from "../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { clipText } from "../../core/text/clip.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
 import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
-import { shortCommandText } from "../../core/verify/trial.ts";
-import { shortList } from "../../core/verify/verdict.ts";
-import { shortfallOf as shortfallToCi } from "../../core/verify/workflow.ts";
+import { shortCommandText } from "../../core/verify/usable-test-command.ts";
+import { shortfallOf as shortfallToCi } from "../../core/verify/workflow-test-commands.ts";
 import {
   findRecipe,
   type Budget,
@@ -41,7 +41,7 @@ import {
   isWorthRepeating,
   type Inspection,
   type InspectionProgress,
-} from "./inspect-base.ts";
+} from "./try-test-commands.ts";
 
 export interface SetupMeans {
   readonly known: KnownSetups;

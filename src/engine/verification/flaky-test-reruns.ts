@@ -1,8 +1,12 @@
 // Repeats tests to find flaky ones: old tests are excused only if they vary on the base, and new
 // ones must pass every time.
 import type { Tree } from "../../core/tree.ts";
-import { flakySuspects, steadyBaseline, type Baseline } from "../../core/verify/cases.ts";
-import { shortList } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
+import {
+  flakySuspects,
+  steadyBaseline,
+  type Baseline,
+} from "../../core/verify/flaky-and-outdated-tests.ts";
 import {
   runSuite,
   testVerdict,

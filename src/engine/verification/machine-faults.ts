@@ -1,10 +1,10 @@
 // Tells a run of the tests that the machine spoiled from one that the change did.
-import { errorsOf } from "../../core/verify/cases.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
+import { errorsOf } from "../../core/verify/flaky-and-outdated-tests.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { slowerMax, slowMachineFactor } from "../../core/verify/time-limits.ts";
-import { causeIn } from "../../core/verify/trial.ts";
-import { shortList } from "../../core/verify/verdict.ts";
+import { causeIn } from "../../core/verify/usable-test-command.ts";
 import { OutsideError } from "../ports.ts";
 
 type EndedOutcome = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;

@@ -1,6 +1,6 @@
 // The sandbox as one run uses it, and the project that decides a job's toolchains and dependencies.
 // A command that ran on a tree is not run there again.
-import { installSettings, type Config } from "../../core/config/config.ts";
+import { installSettings, type Config } from "../../core/config/settings.ts";
 import { assert, ok } from "../../core/kernel.ts";
 import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";

@@ -1,11 +1,11 @@
 // One run of the tests in a verification, and the candidate and verdict that its steps share.
 import type { EventOf } from "../../core/run/event.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
-import type { Baseline } from "../../core/verify/cases.ts";
+import type { Baseline } from "../../core/verify/flaky-and-outdated-tests.ts";
 import type { ReportWithCode } from "../../core/verify/forged-reports.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
-import { limitText } from "../../core/verify/trial.ts";
+import { limitText } from "../../core/verify/usable-test-command.ts";
 import type { TestOutcome, TestScope } from "./sandbox.ts";
 import type { ScriptCheck } from "./test-script.ts";
 

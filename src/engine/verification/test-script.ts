@@ -1,8 +1,8 @@
 // Enforces the parts of a test script and of a build that the detected commands leave out.
 import type { Tree } from "../../core/tree.ts";
-import { tailOf } from "../../core/verify/cases.ts";
+import { tailOf } from "../../core/verify/flaky-and-outdated-tests.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import { shortCommandText } from "../../core/verify/trial.ts";
+import { shortCommandText } from "../../core/verify/usable-test-command.ts";
 import type { FoundCommand, TestScript } from "../../languages/tooling.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { requireRan } from "./sandbox.ts";

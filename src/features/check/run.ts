@@ -1,7 +1,7 @@
 // The check of a pull request as a run. Each commit gets its own, whose issue is the pull request
 // and whose base is the merge base. It compares once, publishes the result and ends.
 import type { TimedAction } from "../../core/run/action.ts";
-import { publishAt } from "../../core/run/schedule.ts";
+import { publishAt } from "../../core/run/poll-and-status-intervals.ts";
 import type { Run } from "../../core/run/state.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import type { CheckResult } from "./model.ts";

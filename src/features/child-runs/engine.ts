@@ -9,8 +9,8 @@ import type { ActionContext, ActionOutcome } from "../../engine/actions/context.
 import { childClosing, childIssue, childView } from "./report.ts";
 import { budgetOf, childBudget } from "./run/budget.ts";
 import type { ChildRun, ChildView } from "./run/event.ts";
+import { issuesBefore } from "./run/parallel-parts.ts";
 import { childRunId, childStart } from "./run/parent.ts";
-import { issuesBefore } from "./run/unit.ts";
 
 export async function openChild(
   { unit, attempt }: ActionOf<"openChild">,

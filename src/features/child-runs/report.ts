@@ -21,8 +21,8 @@ import { coverageOf } from "../specification/run.ts";
 import { isFundable, shortfallOf } from "./run/budget.ts";
 import { liveChildren } from "./run/commands.ts";
 import type { ChildView, DroppedPull, PartRow } from "./run/event.ts";
+import { hasChildNews, partScopeOf } from "./run/parallel-parts.ts";
 import { childIssues, progressOf, topOf } from "./run/parent.ts";
-import { hasChildNews, partScopeOf } from "./run/unit.ts";
 
 /** Below the length at which a run refuses its issue. */
 const textMax = 31_000;

@@ -12,11 +12,11 @@ import type { ActionContext } from "../../engine/actions/context.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
 import { failTry } from "../../engine/agents/patching.ts";
-import { failuresIn, treeAfterEdits, tryTests } from "../../engine/agents/suites.ts";
+import { failuresIn, treeAfterEdits, tryTests } from "../../engine/agents/test-runs-in-tries.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import type { Judgement } from "../../engine/verification/judge.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
 import { testVerdict } from "../../engine/verification/suite-run.ts";
+import type { Judgement } from "../../engine/verification/verify-winner.ts";
 import { breachCause, wasProblemAsked } from "./model/breaches.ts";
 import {
   assessContractToday,
@@ -39,8 +39,8 @@ import {
   readContractResult,
   whyUnsupported,
 } from "./model/job.ts";
-import { mutantsFor, strengthOf } from "./model/mutants.ts";
-import { resultText } from "./model/text.ts";
+import { resultText } from "./model/parse-and-write.ts";
+import { mutantsFor, strengthOf } from "./model/weak-contract-mutants.ts";
 import { breachOffer, breachText } from "./prompts.ts";
 import { isContractByPerson } from "./run/edits.ts";
 import {

@@ -1,7 +1,7 @@
 // What agents are told about contracts: how to propose one, and that their code breaks one.
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Contract, ContractNotRun, CounterExample } from "./model/contract.ts";
-import { contractText } from "./model/text.ts";
+import { contractText } from "./model/parse-and-write.ts";
 
 const prompts = openPrompts("src/features/contracts/prompts.yaml");
 

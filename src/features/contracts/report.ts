@@ -13,7 +13,7 @@ import {
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { ContractStrength } from "./model/contract.ts";
-import { contractText, resultText } from "./model/text.ts";
+import { contractText, resultText } from "./model/parse-and-write.ts";
 import { catchesOf, contractKey, contractsOf, hasContract } from "./run/record.ts";
 
 /** A contract that detects a smaller share of its mutants is called weak. */

@@ -1,21 +1,20 @@
 // What authors of code are told about documentation, and its part of their try.
 import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
-import { isDocument } from "../../core/context/places.ts";
+import { isDocument } from "../../core/context/vendored-files.ts";
 import { digest } from "../../core/kernel.ts";
 import type { AgentQuestion } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
-import { isProtectedPath, isTestPath } from "../../core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
 import type { CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
 import { failTry } from "../../engine/agents/patching.ts";
 import { runProbe } from "../../engine/agents/probes.ts";
-import { treeAfterEdits } from "../../engine/agents/suites.ts";
+import { treeAfterEdits } from "../../engine/agents/test-runs-in-tries.ts";
 import { supportAt } from "../../languages/table.ts";
-import { belongsToOthers } from "../child-runs/run/unit.ts";
+import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
 import { isAmendment } from "../final-pull-request/run/begin.ts";
-import { changeTypeOf } from "./model/conventions.ts";
 import {
   assessDocumentation,
   exampleFaultsIn,
@@ -27,6 +26,7 @@ import {
   type DocumentationContext,
   type ExampleFault,
 } from "./model/documentation.ts";
+import { changeTypeOf } from "./model/titles-and-scopes.ts";
 import { documentationRule } from "./prompts.ts";
 import { describeChange } from "./run.ts";
 

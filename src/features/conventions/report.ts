@@ -9,7 +9,7 @@ import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import type { TestEvidence } from "../../core/run/unit/state.ts";
 import { summaryOf } from "../summary/report.ts";
-import { changeTypeOf, type ChangeType } from "./model/conventions.ts";
+import { changeTypeOf, type ChangeType } from "./model/titles-and-scopes.ts";
 import { describeChange } from "./run.ts";
 
 const topics = [

@@ -1,6 +1,6 @@
 // What a unit or a whole run changes, for its title, and the trailers of the run's commits.
 import type { Run } from "../../core/run/state.ts";
-import { formatTitle, type ChangeDescription } from "./model/conventions.ts";
+import { formatTitle, type ChangeDescription } from "./model/titles-and-scopes.ts";
 
 /**
  * Describes unit `i`, or the whole run without its amendments, so that its title stays the same.

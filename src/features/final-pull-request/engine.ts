@@ -1,7 +1,7 @@
 // The actions that poll the final pull request and keep it up to date, verified and open.
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { diffOf } from "../../core/patch/diff.ts";
-import { isProtectedPath, isTestPath } from "../../core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
 import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
@@ -10,13 +10,13 @@ import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath, type Tree } from "../../core/tree.ts";
-import { pollCi } from "../../engine/actions/ci.ts";
 import type {
   ActionContext,
   ActionOutcome,
   GitHubContext,
   TreeContext,
 } from "../../engine/actions/context.ts";
+import { pollCi } from "../../engine/actions/poll-ci.ts";
 import {
   OutsideError,
   WorkflowRefused,
@@ -25,7 +25,7 @@ import {
 } from "../../engine/ports.ts";
 import type { MergedTree } from "../../engine/tree/merge.ts";
 import { changesBetween, withFiles } from "../../engine/tree/trees.ts";
-import { judgeWithinLimit, type Judgement } from "../../engine/verification/judge.ts";
+import { judgeWithinLimit, type Judgement } from "../../engine/verification/verify-winner.ts";
 import { withContracts } from "../contracts/engine.ts";
 import { hasContract } from "../contracts/run/record.ts";
 import { preparedFiles } from "../new-packages/run.ts";

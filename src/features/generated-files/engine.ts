@@ -6,19 +6,19 @@ import { applyEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
-import type { Generation } from "../../core/patch/special-files.ts";
+import type { Generation } from "../../core/patch/workflow-and-generated-files.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
-import { isRepositoryCommand, isTestPath } from "../../core/red-flags/paths.ts";
+import { isRepositoryCommand, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isSameEntry, type Change, type Tree } from "../../core/tree.ts";
-import { shortList } from "../../core/verify/verdict.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { UnitContext } from "../../engine/agents/assignment.ts";
-import { treeAfterEdits } from "../../engine/agents/suites.ts";
+import { treeAfterEdits } from "../../engine/agents/test-runs-in-tries.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
-import { belongsToOthers } from "../child-runs/run/unit.ts";
+import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
 import {
   findStaleGenerated,
   probeGenerator,

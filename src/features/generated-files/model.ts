@@ -4,8 +4,11 @@ import { ownsPath } from "../../core/brief/brief.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { changedLines } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
-import { isMarkedGenerated, type Generation } from "../../core/patch/special-files.ts";
-import { isProtectedPath, isTestPath } from "../../core/red-flags/paths.ts";
+import {
+  isMarkedGenerated,
+  type Generation,
+} from "../../core/patch/workflow-and-generated-files.ts";
+import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import {
   isSameEntry,
   textAt,
@@ -15,7 +18,7 @@ import {
   type Path,
   type Tree,
 } from "../../core/tree.ts";
-import { tailOf } from "../../core/verify/cases.ts";
+import { tailOf } from "../../core/verify/flaky-and-outdated-tests.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { inSections, readSections, shellWord } from "../../languages/manifests.ts";
 

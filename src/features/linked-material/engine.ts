@@ -16,7 +16,7 @@ import {
   type Trust,
 } from "../../engine/ports.ts";
 import { redact } from "../../engine/secrets.ts";
-import { pointersIn } from "../specification/model/find.ts";
+import { pointersIn } from "../specification/model/find-documents.ts";
 import {
   contentOf,
   imageLabel,

@@ -2,12 +2,12 @@
 // continues from there.
 import { pathsOf } from "../../core/brief/brief.ts";
 import { unitText } from "../../core/brief/text.ts";
-import { switchesOf, unitLinesMax } from "../../core/config/config.ts";
+import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
 import { assert, type Sha } from "../../core/kernel.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { flaggedField } from "../../core/red-flags/flag.ts";
-import { isTestPath } from "../../core/red-flags/paths.ts";
 import { flagChange } from "../../core/red-flags/raise.ts";
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { isUndecodable, parseStoredPath, withChanges } from "../../core/tree.ts";

@@ -1,7 +1,7 @@
 // What differs for the agents of a plan of modules: their bounds, red flags and tries.
 import { codePathsOf, ownsPath, type Unit } from "../../core/brief/brief.ts";
-import type { BriefBounds } from "../../core/brief/mistakes.ts";
-import { isDocument } from "../../core/context/places.ts";
+import type { BriefBounds } from "../../core/brief/checks-before-ballot.ts";
+import { isDocument } from "../../core/context/vendored-files.ts";
 import type { Cell, Patch } from "../../core/election/election.ts";
 import { parsedAt } from "../../core/patch/syntax-port.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
@@ -9,11 +9,11 @@ import type { ProposedChange } from "../../core/red-flags/flag.ts";
 import type { Run } from "../../core/run/state.ts";
 import { blocksOf } from "../../core/text/sanitize.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
-import { languagesIn } from "../../core/verify/candidates.ts";
+import { languagesIn } from "../../core/verify/test-command-order.ts";
 import type { AgentAssignment, AgentContext, UnitContext } from "../../engine/agents/assignment.ts";
 import { isSlip } from "../../engine/agents/scripts.ts";
 import { supportAt } from "../../languages/table.ts";
-import { verifiesWhole } from "../whole-program/run/units.ts";
+import { verifiesWhole } from "../whole-program/run/closing-units.ts";
 import { modulesIn } from "./model/interface.ts";
 import { codeRule, objectionIn, testsRule } from "./prompts.ts";
 import { isCreated, isModular, providedBy } from "./run.ts";

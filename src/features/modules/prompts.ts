@@ -1,5 +1,5 @@
 // What agents are told in addition where the work is divided into modules.
-import type { BriefBounds } from "../../core/brief/mistakes.ts";
+import type { BriefBounds } from "../../core/brief/checks-before-ballot.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { ModuleBounds } from "./model/brief.ts";
 

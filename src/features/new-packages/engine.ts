@@ -4,7 +4,7 @@ import type { ActionOf } from "../../core/run/action.ts";
 import { parsePath, textAt, withChanges, type Path, type Tree } from "../../core/tree.ts";
 import { homeOf } from "../../core/verify/dependencies.ts";
 import type { Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts";
-import { causeIn } from "../../core/verify/trial.ts";
+import { causeIn } from "../../core/verify/usable-test-command.ts";
 import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
 import { OutsideError, type Repository } from "../../engine/ports.ts";
 import { changesBetween, digestAt } from "../../engine/tree/trees.ts";

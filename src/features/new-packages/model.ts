@@ -1,7 +1,7 @@
 // Which packages a brief may ask for, how they are added, and the files that are prepared for them.
 import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
 import { parsePath, textAt, type Mode, type Path, type Tree } from "../../core/tree.ts";
-import type { BaseTestFindings } from "../../core/verify/trial.ts";
+import type { BaseTestFindings } from "../../core/verify/usable-test-command.ts";
 import { inFolder, isInFolder, pathIn, readText, subtree } from "../../languages/manifests.ts";
 import type { Addition, Advisory, AdvisoryQuery, Package } from "../../languages/packages.ts";
 import { supportedLanguages } from "../../languages/table.ts";

@@ -2,9 +2,9 @@
 // lockfiles, then for its files.
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
+import { rebriefOrBlock } from "../../core/run/unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "../../core/run/unit/plan.ts";
 import { electedPhase, type UnitState } from "../../core/run/unit/state.ts";
-import { rebriefOrBlock } from "../../core/run/unit/transitions.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
 import type { AdvisoryCheck, FilesPrepared, PreparedFile } from "./model.ts";
 

@@ -5,10 +5,14 @@ import type { TaskOf } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { mayUseCiAlone } from "../../core/run/test-commands.ts";
-import type { TestSettings } from "../../core/verify/candidates.ts";
 import { controlTree } from "../../core/verify/forged-reports.ts";
 import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
-import { shortCommandText, trialOf, type BaseTestFindings } from "../../core/verify/trial.ts";
+import type { TestSettings } from "../../core/verify/test-command-order.ts";
+import {
+  shortCommandText,
+  trialOf,
+  type BaseTestFindings,
+} from "../../core/verify/usable-test-command.ts";
 import type {
   AgentAssignment,
   AgentContext,

@@ -2,7 +2,7 @@
 // parsed name and parsed packages come from a model.
 import { emptyLists, pathsOf, type Unit } from "../../core/brief/brief.ts";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
-import { isProse } from "../../core/red-flags/paths.ts";
+import { isProse } from "../../core/red-flags/test-and-protected-paths.ts";
 import { parsePath, withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { readText } from "../../languages/manifests.ts";
 import { parsePackage, type Package } from "../../languages/packages.ts";

@@ -9,7 +9,6 @@ import { OutsideError } from "../../engine/ports.ts";
 import type { ChangedFile } from "../risk/model.ts";
 import { outcomesOf, subjectsOf, type Outcomes, type UnitOutcome } from "./run/counts.ts";
 import { rowsBetween, type Diff } from "./run/matching-lines.ts";
-import { runRecordOf, type RunRecord } from "./run/record.ts";
 import {
   commitsWorthReading,
   commitTitleOf,
@@ -17,6 +16,7 @@ import {
   type BaseCommit,
   type UnitWithRuns,
 } from "./run/reverted-or-fixed.ts";
+import { runRecordOf, type RunRecord } from "./run/unit-record.ts";
 
 export type LoggedCommit = BaseCommit & { readonly files: readonly ChangedFile[] };
 

@@ -2,8 +2,8 @@
 import { fitLines, neutral, prose, sentence } from "../../core/report/markdown.ts";
 import type { CommandEvent } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
-import { isBriefUnseen } from "./run/brief-history.ts";
-import { untrustedEditsMax } from "./run/edits.ts";
+import { untrustedEditsMax } from "./run/rejections-and-edits.ts";
+import { isBriefUnseen } from "./run/what-approval-covers.ts";
 
 const restartAdvice = "comment `/quorum stop`, then `/quorum run`";
 

@@ -2,7 +2,7 @@
 import { codePathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
-import { isProse } from "../../core/red-flags/paths.ts";
+import { isProse } from "../../core/red-flags/test-and-protected-paths.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -11,12 +11,12 @@ import { parseStoredPath, type Tree } from "../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import type { AgentContext, CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
 import { failTry } from "../../engine/agents/patching.ts";
-import { treeAfterEdits } from "../../engine/agents/suites.ts";
+import { treeAfterEdits } from "../../engine/agents/test-runs-in-tries.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/trees.ts";
-import type { Judgement } from "../../engine/verification/judge.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
 import { testVerdict } from "../../engine/verification/suite-run.ts";
+import type { Judgement } from "../../engine/verification/verify-winner.ts";
 import {
   isReadByProver,
   proverJob,

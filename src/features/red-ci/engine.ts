@@ -8,7 +8,7 @@ import {
   type CiExcuse,
   type CiReading,
   type WorkflowAttempt,
-} from "../../core/gate/checks.ts";
+} from "../../core/gate/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
@@ -17,7 +17,7 @@ import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/trees.ts";
 import { updateMessage } from "../final-pull-request/report.ts";
-import { readJobLog } from "./model.ts";
+import { readJobLog } from "./model/failure-logs.ts";
 import { hasRerunsLeft } from "./run.ts";
 
 export type PolledCi = CiReading & { readonly failed: Checks };

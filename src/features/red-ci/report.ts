@@ -1,5 +1,5 @@
 // What the status comment says about red CI: the attempts that it caused, and flaky checks.
-import type { CiExcuse } from "../../core/gate/checks.ts";
+import type { CiExcuse } from "../../core/gate/ci-passed-or-failed.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { readableCause } from "../../core/report/blocked.ts";
 import { fitLines, neutral, sentence } from "../../core/report/markdown.ts";

@@ -1,12 +1,12 @@
 // How a run deals with red CI that is not its change's fault: it runs failed workflow jobs again,
 // and merges a fix from the base branch.
-import type { CiReading } from "../../core/gate/checks.ts";
+import type { CiReading } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { TimedAction } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Rerun } from "./model.ts";
+import type { Rerun } from "./model/failure-logs.ts";
 
 const rerunsByDefault = 1;
 

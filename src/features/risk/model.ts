@@ -2,7 +2,7 @@
 // alone rank as well as richer models (Zeng et al. 2021, "Deep just-in-time defect prediction").
 import type { Instant } from "../../core/kernel.ts";
 import type { Edit } from "../../core/patch/edit.ts";
-import { isTestPath } from "../../core/red-flags/paths.ts";
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { languageOf } from "../../languages/table.ts";
 
 /** A fix counts for this long, and younger changes are left out: all have had the same time. */

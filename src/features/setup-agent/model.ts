@@ -3,11 +3,11 @@
 import { z } from "zod";
 import { digest } from "../../core/kernel.ts";
 import { recipeShape, type RecipeFields } from "../../core/recipe/recipe.ts";
-import { isProtectedPath } from "../../core/red-flags/paths.ts";
-import type { TestCommand, TestSettings } from "../../core/verify/candidates.ts";
+import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
 import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
-import type { BaseTestFindings } from "../../core/verify/trial.ts";
+import type { TestCommand, TestSettings } from "../../core/verify/test-command-order.ts";
+import type { BaseTestFindings } from "../../core/verify/usable-test-command.ts";
 
 /** The source of the recipes and commands that the agent writes. */
 export const setupSource = "a setup agent";

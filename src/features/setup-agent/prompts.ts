@@ -16,15 +16,15 @@ import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
-import { errorsOf } from "../../core/verify/cases.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
+import { errorsOf } from "../../core/verify/flaky-and-outdated-tests.ts";
 import {
   causeIn,
   namesWith,
   resultText,
   shortCommandText,
   type Trial,
-} from "../../core/verify/trial.ts";
-import { shortList } from "../../core/verify/verdict.ts";
+} from "../../core/verify/usable-test-command.ts";
 import { isInFolder } from "../../languages/manifests.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 

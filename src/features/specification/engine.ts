@@ -8,7 +8,7 @@ import {
   type AgentAssignment,
   type AgentContext,
 } from "../../engine/agents/assignment.ts";
-import { specificationIn } from "./model/find.ts";
+import { specificationIn } from "./model/find-documents.ts";
 import { specLimits, type SectionReadings } from "./model/section.ts";
 import { askReading, readReadings } from "./prompts.ts";
 import { pointersOf } from "./run.ts";

@@ -10,8 +10,8 @@ import { markStatusStale } from "../../core/run/unit/plan.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import { dueSections, type SpecScope } from "./model/brief.ts";
-import { sectionsIn } from "./model/cut.ts";
-import { pointersIn, type SpecPointer } from "./model/find.ts";
+import { sectionsIn } from "./model/cut-into-sections.ts";
+import { pointersIn, type SpecPointer } from "./model/find-documents.ts";
 import { outlineText } from "./model/outline.ts";
 import {
   batchesOf,

@@ -2,9 +2,9 @@
 import { fenced, fitLines, flat, folded, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
-import { leftoverText } from "./model/code.ts";
-import type { JudgedCase } from "./model/round.ts";
-import { measurementsOf, runsScripts, unverifiedLines } from "./run/units.ts";
+import type { JudgedCase } from "./model/conformance-round.ts";
+import { leftoverText } from "./model/dead-code-and-exports.ts";
+import { measurementsOf, runsScripts, unverifiedLines } from "./run/closing-units.ts";
 
 const heading = "The whole program";
 

@@ -1,5 +1,5 @@
 // The patch of a workflow file that a winning answer proposed, for a person to apply.
-import { withheldCharsMax } from "../../core/patch/special-files.ts";
+import { withheldCharsMax } from "../../core/patch/workflow-and-generated-files.ts";
 import { fenced, fitLines } from "../../core/report/markdown.ts";
 import { winnerOf } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";

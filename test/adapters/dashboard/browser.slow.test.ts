@@ -7,7 +7,7 @@ import type { BrowserContextOptions } from "playwright-core";
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
 import { z } from "zod";
 import { handlerOf } from "../../../src/adapters/dashboard/http.ts";
-import { loopbackSite } from "../../../src/adapters/dashboard/loopback-port.ts";
+import { loopbackSite } from "../../../src/adapters/dashboard/operator-port.ts";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { openServer } from "../../../src/service/http-server.ts";

@@ -2,11 +2,11 @@
 import { expect, it } from "vitest";
 import type { ApiFault } from "../../../lab/forge/faults.ts";
 import type { SiteReply, Visit } from "../../../src/adapters/dashboard/http.ts";
-import { loopbackSite } from "../../../src/adapters/dashboard/loopback-port.ts";
-import { publicSite, recheckMs } from "../../../src/adapters/dashboard/public-port.ts";
+import { loopbackSite } from "../../../src/adapters/dashboard/operator-port.ts";
 import { withErrorPage } from "../../../src/adapters/dashboard/routes.ts";
 import { readDashboard } from "../../../src/adapters/dashboard/settings.ts";
-import { openSignIn } from "../../../src/adapters/github/sign-in.ts";
+import { publicSite, recheckMs } from "../../../src/adapters/dashboard/sign-in-and-sessions.ts";
+import { openSignIn } from "../../../src/adapters/github/dashboard-sign-in.ts";
 import { makeContract } from "../../contract/openapi/watched.ts";
 import { add, people, stage } from "./stage.ts";
 

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { git } from "../../../src/adapters/git/git.ts";
 import { gitRepository } from "../../../src/adapters/git/repository.ts";
 import { readHistoryTerms } from "../../../src/adapters/github/trigger/terms.ts";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { sha } from "../../../src/core/kernel.ts";
 
 it("follows the history's titles and sign-offs, and names no co-author", async () => {

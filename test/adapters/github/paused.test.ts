@@ -1,6 +1,6 @@
 // The journal of a process that was started with QUORUM_PAUSED.
 import { expect, it, onTestFinished } from "vitest";
-import { pausedJournal } from "../../../src/adapters/github/kill-switch.ts";
+import { pausedJournal } from "../../../src/adapters/github/paused-installations.ts";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import { facts, runNamed } from "../../contract/journal.ts";
 

@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { phasePermissions } from "../../../src/adapters/github/api/tokens.ts";
-import { webhookPath } from "../../../src/adapters/github/ingress.ts";
 import { readGithubSettings } from "../../../src/adapters/github/settings.ts";
+import { webhookPath } from "../../../src/adapters/github/webhook-endpoint.ts";
 import { privateKey } from "./world.ts";
 
 const lines = privateKey.trim().split("\n");

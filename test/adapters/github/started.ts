@@ -1,5 +1,5 @@
 // A run as it begins, for tests that need one to be there.
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import type { Started } from "../../../src/core/run/started.ts";
 import { repo, shaOf } from "./world.ts";

@@ -1,8 +1,8 @@
 // Comments, checks and reviews against single answers.
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { makeChecks } from "../../../src/adapters/github/repository/checks.ts";
+import { makeReviews } from "../../../src/adapters/github/repository/approving-reviews.ts";
+import { makeChecks } from "../../../src/adapters/github/repository/ci-and-own-checks.ts";
 import { makeCommenter } from "../../../src/adapters/github/repository/comments.ts";
-import { makeReviews } from "../../../src/adapters/github/repository/reviews.ts";
 import { nock } from "../../nock.ts";
 import { appId, bench, host, R, shaOf, tokensFor } from "./world.ts";
 

@@ -1,7 +1,7 @@
 // Labels and one welcome issue for a newly installed repository: once, and in nobody's way.
 import { afterEach, expect, it } from "vitest";
-import { permissions } from "../../../src/adapters/github/manifest.ts";
-import { openWelcomes } from "../../../src/adapters/sqlite/repositories.ts";
+import { permissions } from "../../../src/adapters/github/app-manifest.ts";
+import { openWelcomes } from "../../../src/adapters/sqlite/takeovers-and-welcomes.ts";
 import { expectLeast } from "../../flows/least.ts";
 import { faults, injector } from "../../flows/matrix/faults.ts";
 import { operationIn, operationsInSource } from "../../flows/matrix/operations.ts";

@@ -6,7 +6,7 @@ import {
 } from "../../../src/adapters/github/api/rate-limit.ts";
 import { makeApi, makeOctokit, type Api } from "../../../src/adapters/github/api/request.ts";
 import { makeTokens } from "../../../src/adapters/github/api/tokens.ts";
-import type { NewsAddress, Runs, RunStanding } from "../../../src/adapters/github/runs.ts";
+import type { NewsAddress, Runs, RunStanding } from "../../../src/adapters/github/runs-port.ts";
 import { sha, type Instant } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { RepositoryRef, RunId } from "../../../src/core/run/names.ts";

@@ -1,7 +1,7 @@
 // Input that a server took from its cache: counted, priced, and shown.
 import { expect, it } from "vitest";
-import { countCompletion } from "../../../src/adapters/models/chat.ts";
-import { recordUsage, thinkingLog } from "../../../src/adapters/models/cost.ts";
+import { recordUsage, thinkingLog } from "../../../src/adapters/models/call-cost.ts";
+import { countCompletion } from "../../../src/adapters/models/chat-completions.ts";
 import { auditFiles } from "../../../src/core/report/audit.ts";
 import { caching } from "../../engine/caching.ts";
 import { stage } from "../../engine/stage.ts";

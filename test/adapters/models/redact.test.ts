@@ -1,6 +1,6 @@
 // Messages of model servers: no key gets into the journal, in whatever form it is thrown back.
 import { describe, expect, it } from "vitest";
-import { redactServerMessage } from "../../../src/adapters/models/failure.ts";
+import { redactServerMessage } from "../../../src/adapters/models/failure-causes.ts";
 
 describe("redacted", () => {
   it.each([

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { openModel } from "../../../src/adapters/models/model.ts";
 import { dayLimits } from "../../../src/adapters/models/settings.ts";
-import { DayLedger } from "../../../src/engine/budget/ledger.ts";
+import { DayLedger } from "../../../src/engine/budget/daily-limits.ts";
 import { memoryDays } from "../../../src/engine/stores.ts";
 import { manualClock } from "./manual-clock.ts";
 import { draw, prompt, saying, settings } from "./questions.ts";

@@ -7,7 +7,7 @@ import { afterEach, describe, expect, it, onTestFinished } from "vitest";
 import { openGithub } from "../../../lab/cluster/github.ts";
 import { openModelServer } from "../../../lab/cluster/model.ts";
 import { freePort } from "../../../lab/cluster/ports.ts";
-import { events } from "../../../src/adapters/github/manifest.ts";
+import { events } from "../../../src/adapters/github/app-manifest.ts";
 import { version } from "../../../src/adapters/monitoring/observer.ts";
 import { started, tearDown } from "../../cli/verbs/app.ts";
 import { quickPace } from "../../service/quick.ts";

@@ -1,7 +1,10 @@
 // Reads the text that Prometheus scrapes.
 import { onTestFinished } from "vitest";
-import type { Metrics } from "../../../src/adapters/monitoring/metrics.ts";
-import { metricDefinitions, type MetricRow } from "../../../src/adapters/monitoring/table.ts";
+import {
+  metricDefinitions,
+  type MetricRow,
+} from "../../../src/adapters/monitoring/metric-definitions.ts";
+import type { Metrics } from "../../../src/adapters/monitoring/metrics-endpoint.ts";
 import { openServer } from "../../../src/service/http-server.ts";
 
 export const rows: Readonly<Record<string, MetricRow>> = metricDefinitions;

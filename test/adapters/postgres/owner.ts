@@ -1,7 +1,7 @@
 // The stores of a worker, with a listener that a test can steer.
 import type { Database } from "../../../src/adapters/postgres/database.ts";
-import { joinWorkers } from "../../../src/adapters/postgres/member.ts";
 import { openStores } from "../../../src/adapters/postgres/stores.ts";
+import { joinWorkers } from "../../../src/adapters/postgres/worker-lease.ts";
 import { openLog } from "../../../src/service/log.ts";
 
 /** Resolves when it has loaded its first shards. */

@@ -6,7 +6,7 @@ import {
   type PostgresServer,
 } from "../../../lab/postgres/server.ts";
 import { openDatabase, type Database } from "../../../src/adapters/postgres/database.ts";
-import { joinWorkers, type Member } from "../../../src/adapters/postgres/member.ts";
+import { joinWorkers, type Member } from "../../../src/adapters/postgres/worker-lease.ts";
 
 export const hasPostgres = postgresPrograms !== null;
 export const needsPostgres = hasPostgres ? "" : " (skipped: PostgreSQL is not installed)";

@@ -3,10 +3,10 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync } f
 import { release, tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { findTools, systemFolders } from "../../../src/adapters/sandbox/find-tools.ts";
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
 import { archOf } from "../../../src/adapters/sandbox/seccomp.ts";
 import { selfTest } from "../../../src/adapters/sandbox/self-test.ts";
-import { findTools, systemFolders } from "../../../src/adapters/sandbox/tools.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { write } from "../../cli/halves.ts";

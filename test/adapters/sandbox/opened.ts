@@ -1,11 +1,11 @@
 // Whether this machine can isolate at all, and a sandbox that must open where it can.
 import { expect } from "vitest";
+import { findTools, systemFolders } from "../../../src/adapters/sandbox/find-tools.ts";
 import {
   openSandbox,
   type OpenSandbox,
   type SandboxOptions,
 } from "../../../src/adapters/sandbox/sandbox.ts";
-import { findTools, systemFolders } from "../../../src/adapters/sandbox/tools.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 

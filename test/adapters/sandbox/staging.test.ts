@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { openStage } from "../../../src/adapters/sandbox/stage.ts";
+import { openStage } from "../../../src/adapters/sandbox/staging-folder.ts";
 import { inFolder } from "./host.ts";
 import { job, treeOf } from "./job.ts";
 import { finished, isolates, needsBubblewrap, opened } from "./opened.ts";

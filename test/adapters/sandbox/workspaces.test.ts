@@ -10,9 +10,9 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { keptStorage } from "../../../src/adapters/sandbox/overlay-or-copy.ts";
 import { combineProvisions } from "../../../src/adapters/sandbox/provision.ts";
 import type { OpenSandbox } from "../../../src/adapters/sandbox/sandbox.ts";
-import { keptStorage } from "../../../src/adapters/sandbox/storage.ts";
 import { openWorkspaces } from "../../../src/adapters/sandbox/workspaces/workspaces.ts";
 import { agentIn } from "../../contract/workspace.ts";
 import { inFolder, processesWith } from "./host.ts";

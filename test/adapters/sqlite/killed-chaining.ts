@@ -1,6 +1,6 @@
 // A process that chains an older journal, and is killed halfway through the given run.
 import { DatabaseSync } from "node:sqlite";
-import { chainOlderEvents, chainSchema } from "../../../src/adapters/sqlite/chain.ts";
+import { chainOlderEvents, chainSchema } from "../../../src/adapters/sqlite/hash-chain.ts";
 
 const [, , file = "", run = ""] = process.argv;
 const db = new DatabaseSync(file);

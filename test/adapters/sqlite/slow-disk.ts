@@ -1,5 +1,5 @@
 // A disk that takes its time: each sync ends when the test says so, or fails.
-import type { Disk } from "../../../src/adapters/sqlite/disk.ts";
+import type { Disk } from "../../../src/adapters/sqlite/flush-to-disk.ts";
 
 export interface SlowDisk extends Disk {
   /** Ends every sync that was asked for so far. @returns how many there were. */

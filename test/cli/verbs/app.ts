@@ -5,8 +5,8 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startForge } from "../../../lab/forge/forge.ts";
-import { webhookPath } from "../../../src/adapters/github/ingress.ts";
-import { events, permissions } from "../../../src/adapters/github/manifest.ts";
+import { events, permissions } from "../../../src/adapters/github/app-manifest.ts";
+import { webhookPath } from "../../../src/adapters/github/webhook-endpoint.ts";
 import { holdingServer } from "../../adapters/models/holding.ts";
 import { open } from "../quorum.ts";
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { z } from "zod";
 import { startForge } from "../../../lab/forge/forge.ts";
-import { events, permissions } from "../../../src/adapters/github/manifest.ts";
+import { events, permissions } from "../../../src/adapters/github/app-manifest.ts";
 import { obey } from "../../../src/cli.ts";
 import { openTerminal } from "../../../src/cli/terminal.ts";
 import { programs, versionFinding } from "../../../src/cli/versions.ts";

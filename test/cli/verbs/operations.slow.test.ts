@@ -6,7 +6,7 @@ import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { newKeys } from "../../../lab/forge/accounts.ts";
 import type { Forge } from "../../../lab/forge/forge.ts";
-import { webhookPath } from "../../../src/adapters/github/ingress.ts";
+import { webhookPath } from "../../../src/adapters/github/webhook-endpoint.ts";
 import { completion, saying } from "../../adapters/models/questions.ts";
 import { leaked, random, statelessToken } from "../../secrets.ts";
 import { until } from "../../until.ts";

@@ -5,10 +5,13 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { onTestFinished } from "vitest";
 import { insertRun } from "../../../src/adapters/postgres/archive.ts";
-import { storedRunsOf } from "../../../src/adapters/sqlite/chain.ts";
+import { storedRunsOf } from "../../../src/adapters/sqlite/hash-chain.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
-import { openTakeovers, openWelcomes } from "../../../src/adapters/sqlite/repositories.ts";
+import {
+  openTakeovers,
+  openWelcomes,
+} from "../../../src/adapters/sqlite/takeovers-and-welcomes.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { parseRunId, type RunId } from "../../../src/core/run/names.ts";
 import { dayMs } from "../../../src/engine/journal/forgetting.ts";

@@ -1,5 +1,5 @@
 // What briefs keep to in tests.
-import type { BriefBounds } from "../../../src/core/brief/mistakes.ts";
+import type { BriefBounds } from "../../../src/core/brief/checks-before-ballot.ts";
 
 export const bounds: BriefBounds = {
   issue: "Rounding\n\n`round(-2.5)` should be -3.",

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Requirement } from "../../../src/core/brief/brief.ts";
-import { briefMistakes } from "../../../src/core/brief/mistakes.ts";
+import { briefMistakes } from "../../../src/core/brief/checks-before-ballot.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { dependencyOrderOf } from "../../../src/core/brief/unit-graph.ts";
 import { requirement } from "../run/answers.ts";

@@ -1,7 +1,7 @@
 // The edits of a change, and undoing them.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { lineRanges } from "../../../src/core/comparison/difference.ts";
+import { lineRanges } from "../../../src/core/comparison/changed-and-slow-calls.ts";
 import {
   addedLines,
   compareTrees,

@@ -1,7 +1,7 @@
 // Files that are meant as settings and are not read: each is named, and none changes a run.
 import { expect, it } from "vitest";
-import { defaultConfig } from "../../../src/core/config/config.ts";
-import { resolveSettings } from "../../../src/core/config/shared.ts";
+import { resolveSettings } from "../../../src/core/config/account-presets.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 
 const settings = "test: make check\n";
 const resolved = (files: Readonly<Record<string, string>>) =>

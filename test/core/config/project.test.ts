@@ -7,8 +7,8 @@ import {
 } from "../../../src/core/config/monorepo-projects.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { testCandidates } from "../../../src/core/verify/candidates.ts";
 import { dependenciesOf } from "../../../src/core/verify/dependencies.ts";
+import { testCandidates } from "../../../src/core/verify/test-command-order.ts";
 import { styleTools } from "../../../src/features/formatting/model.ts";
 import { treeOf } from "../../adapters/github/memory.ts";
 

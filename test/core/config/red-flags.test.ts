@@ -1,7 +1,7 @@
 // Red flags in the settings: known ones only, never weaker than what they guard allows.
 import { describe, expect, it } from "vitest";
-import { retiredFlags } from "../../../src/core/config/config.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
+import { retiredFlags } from "../../../src/core/config/settings.ts";
 import { redFlags } from "../../../src/core/red-flags/table.ts";
 
 const read = (text: string) => parseConfig(`redFlags:\n  ${text}\n`);

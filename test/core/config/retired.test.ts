@@ -1,8 +1,8 @@
 // Settings that the first release accepted stay accepted, and say when they do nothing.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { defaultConfig, retiredSettings } from "../../../src/core/config/config.ts";
 import { parseConfig } from "../../../src/core/config/parse.ts";
+import { defaultConfig, retiredSettings } from "../../../src/core/config/settings.ts";
 
 const between = (min: number, max: number) => fc.integer({ min, max });
 const optional = { requiredKeys: [] };

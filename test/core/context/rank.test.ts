@@ -11,7 +11,7 @@ import {
   wordsOf,
   type RepositoryIndex,
 } from "../../../src/core/context/code-index.ts";
-import { isVendored } from "../../../src/core/context/places.ts";
+import { isVendored } from "../../../src/core/context/vendored-files.ts";
 import { parsePath } from "../../../src/core/tree.ts";
 import { languageOf } from "../../../src/languages/table.ts";
 

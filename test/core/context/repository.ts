@@ -7,7 +7,7 @@ import {
   type Sources,
   type SymbolInFile,
 } from "../../../src/core/context/file.ts";
-import { isTestPath } from "../../../src/core/red-flags/paths.ts";
+import { isTestPath } from "../../../src/core/red-flags/test-and-protected-paths.ts";
 import { parsePath, textAt, type Path, type Tree } from "../../../src/core/tree.ts";
 import { languageOf } from "../../../src/languages/table.ts";
 

@@ -1,7 +1,7 @@
 // The default election: the fewest agents that can decide, and more of them only after dissent.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { decideUnit, faultsIn } from "../../../src/core/election/decide.ts";
 import { emptyElection, findingsOf } from "../../../src/core/election/election.ts";
 import type { Started } from "../../../src/core/run/started.ts";

@@ -1,6 +1,6 @@
 // Plays an election to its end, with agents and versions whose behaviour a test states.
 import { fullVote } from "../../../lab/panels.ts";
-import type { Config } from "../../../src/core/config/config.ts";
+import type { Config } from "../../../src/core/config/settings.ts";
 import {
   decideUnit,
   type ElectionOutcome,

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { editsForText } from "../../../src/core/patch/between.ts";
 import { parsePath, textAt } from "../../../src/core/tree.ts";
-import { treeAfterEdits } from "../../../src/engine/agents/suites.ts";
+import { treeAfterEdits } from "../../../src/engine/agents/test-runs-in-tries.ts";
 import { treeOf } from "./trees.ts";
 
 const path = parsePath("a");

@@ -1,5 +1,5 @@
 // Small trees and targets for the tests of patches.
-import type { SymbolTarget } from "../../../src/adapters/book/format1-symbols.ts";
+import type { SymbolTarget } from "../../../src/adapters/answer-book/format1-symbols.ts";
 import {
   parseStoredPath,
   type Change,

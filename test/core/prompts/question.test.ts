@@ -1,7 +1,7 @@
 // Questions: quoted text stays inside its tags, and the examples in their forms can be read.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { briefMistakes } from "../../../src/core/brief/mistakes.ts";
+import { briefMistakes } from "../../../src/core/brief/checks-before-ballot.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import { askBrief } from "../../../src/core/prompts/brief.ts";

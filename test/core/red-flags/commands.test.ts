@@ -1,6 +1,6 @@
 // Which commands of a brief are the repository's own.
 import { expect, it } from "vitest";
-import { isRepositoryCommand } from "../../../src/core/red-flags/paths.ts";
+import { isRepositoryCommand } from "../../../src/core/red-flags/test-and-protected-paths.ts";
 import { treeOf } from "../patch/trees.ts";
 
 const tree = treeOf({ "manage.py": "", "bin/gen": "", "README.md": "Run `buf generate`.\n" });

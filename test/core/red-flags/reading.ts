@@ -1,5 +1,5 @@
 // Changes of small trees, written as the new text of one symbol or file.
-import { withSymbol, type ImportLine } from "../../../src/adapters/book/format1-symbols.ts";
+import { withSymbol, type ImportLine } from "../../../src/adapters/answer-book/format1-symbols.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { voteKey } from "../../../src/core/patch/vote-key.ts";
 import type { ProposedChange } from "../../../src/core/red-flags/flag.ts";

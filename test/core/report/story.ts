@@ -1,6 +1,6 @@
 // A small run told in events, so that the words are tested on states that the fold really makes.
 import type { Plan, Requirement } from "../../../src/core/brief/brief.ts";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { findingsOf, type Mark, type Patch } from "../../../src/core/election/election.ts";
 import { sha, type Sha } from "../../../src/core/kernel.ts";
 import { inputsDigest } from "../../../src/core/report/status-comment.ts";

@@ -1,6 +1,6 @@
 // Small runs told in events, for the tests of the fold and of what it asks for.
 import type { Brief, Plan, Requirement } from "../../../src/core/brief/brief.ts";
-import { defaultConfig, type Config } from "../../../src/core/config/config.ts";
+import { defaultConfig, type Config } from "../../../src/core/config/settings.ts";
 import {
   findingsOf,
   todayKey,

@@ -1,8 +1,8 @@
 // Which of the base's compiler caches a changed tree may use.
 import { expect, it } from "vitest";
-import { defaultConfig } from "../../../src/core/config/config.ts";
-import { testCandidates } from "../../../src/core/verify/candidates.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { cachesOf, isRenewedIn, isValidAfter } from "../../../src/core/verify/dependencies.ts";
+import { testCandidates } from "../../../src/core/verify/test-command-order.ts";
 import { changesBetween } from "../../../src/engine/tree/trees.ts";
 import { inFolder } from "../../../src/languages/manifests.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";

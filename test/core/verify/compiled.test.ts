@@ -1,9 +1,9 @@
 // Reports of the runners for compiled languages: reruns, modules, and tests that print.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { errorsOf, tailOf } from "../../../src/core/verify/cases.ts";
+import { errorsOf, tailOf } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
-import { causeIn } from "../../../src/core/verify/trial.ts";
+import { causeIn } from "../../../src/core/verify/usable-test-command.ts";
 
 const output = (name: string): string =>
   readFileSync(new URL(`outputs/${name}.txt`, import.meta.url), "utf8");

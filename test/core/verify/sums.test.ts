@@ -1,8 +1,8 @@
 // Several reports in one output, and the dialects of JUnit XML.
 import { describe, expect, it } from "vitest";
-import { baselineOf } from "../../../src/core/verify/cases.ts";
+import { judgeTestReport } from "../../../src/core/verify/compare-reports.ts";
+import { baselineOf } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
 import { readFailures, readReport } from "../../../src/core/verify/test-report.ts";
-import { judgeTestReport } from "../../../src/core/verify/verdict.ts";
 
 const suite = (counts: string, ...cases: readonly string[]): string =>
   `<testsuite ${counts}>${cases.join("")}</testsuite>\n`;

@@ -1,6 +1,6 @@
 // Tape reports assertions instead of tests, and does not catch what a test throws.
 import { expect, it } from "vitest";
-import { errorsOf, isOutdated } from "../../../src/core/verify/cases.ts";
+import { errorsOf, isOutdated } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
 import { controlTree, seesFailure } from "../../../src/core/verify/forged-reports.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
 import { pathAt, treeOf } from "../patch/trees.ts";

@@ -1,6 +1,6 @@
 // Agents can say that the test command is wrong, and then nothing more is bought.
 import { expect, it } from "vitest";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Answer } from "../../../src/core/election/election.ts";
 import { endingText } from "../../../src/core/report/terminal/ending.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";

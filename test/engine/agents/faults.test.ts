@@ -1,6 +1,6 @@
 // What ballots refused outlives its election, and so does the call that a person was asked about.
 import { expect, it } from "vitest";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Task } from "../../../src/core/election/election.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";

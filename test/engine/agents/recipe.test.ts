@@ -1,6 +1,6 @@
 // A run's recipe is known to its agents and shown in its plan, and a new project gets one too.
 import { expect, it } from "vitest";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { findingsMarkdown } from "../../../src/core/report/evidence.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";

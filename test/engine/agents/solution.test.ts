@@ -1,6 +1,6 @@
 // One agent writes code and tests; each half gets its own red flags, and both are tried.
 import { describe, expect, it } from "vitest";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import {
   append,

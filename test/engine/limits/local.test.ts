@@ -1,8 +1,8 @@
 // Limits in one process: order, concurrency, and never more a minute than allowed.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Limit, LimitRule } from "../../../src/engine/limits/limits.ts";
 import { localLimits } from "../../../src/engine/limits/local.ts";
+import type { Limit, LimitRule } from "../../../src/engine/limits/rates-and-pauses.ts";
 import { manualClock, type ManualClock } from "../../adapters/models/manual-clock.ts";
 
 const wide = { atOnceMax: 1000, requestsPerMinute: 1e6, tokensPerMinute: 1e9 };

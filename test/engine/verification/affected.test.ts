@@ -1,8 +1,8 @@
 // A verification runs the affected tests first, and passes nothing without the whole suite.
 import { expect, it } from "vitest";
 import { textAt, type Tree } from "../../../src/core/tree.ts";
-import { judgeCandidate } from "../../../src/engine/verification/judge.ts";
 import type { RunTests } from "../../../src/engine/verification/suite-run.ts";
+import { judgeCandidate } from "../../../src/engine/verification/verify-winner.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 const file = (name: string) => `test/${name}.test.js`;

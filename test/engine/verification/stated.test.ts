@@ -1,9 +1,9 @@
 // A workflow's services and variables never stop tests that work without them.
 import { describe, expect, it } from "vitest";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { no, ok, sha } from "../../../src/core/kernel.ts";
-import type { TestSettings } from "../../../src/core/verify/candidates.ts";
 import type { Sandbox, SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import type { TestSettings } from "../../../src/core/verify/test-command-order.ts";
 import { findTests } from "../../../src/engine/verification/find-tests.ts";
 import { job, repository } from "../../core/recipe/repository.ts";
 

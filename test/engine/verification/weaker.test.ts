@@ -1,13 +1,13 @@
 // What the inspection finds where tests are missing or slow, and the time limits that follow.
 import { describe, expect, it } from "vitest";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import { partFor } from "../../../src/core/verify/affected-tests.ts";
-import type { TestSettings } from "../../../src/core/verify/candidates.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
+import type { TestSettings } from "../../../src/core/verify/test-command-order.ts";
 import { testLimitMs } from "../../../src/core/verify/time-limits.ts";
-import { workflowsRunSuite } from "../../../src/core/verify/workflow.ts";
-import { inspectBase } from "../../../src/engine/verification/inspect-base.ts";
+import { workflowsRunSuite } from "../../../src/core/verify/workflow-test-commands.ts";
+import { inspectBase } from "../../../src/engine/verification/try-test-commands.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 const ended = (output: string, code = 0, ms = 1) =>

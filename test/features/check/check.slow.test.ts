@@ -1,7 +1,7 @@
 // Whole checks in the sandbox, with and without a model.
 import { afterAll, describe, expect, it } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { standsAt } from "../../../lab/simulate/hub.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { asksOf } from "../../../src/core/report/headline.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { unitWait } from "../../../src/core/report/waits.ts";

@@ -3,7 +3,7 @@ import type { Answer, Breach } from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { breachCause } from "../../../src/features/contracts/model/breaches.ts";
 import type { Contract } from "../../../src/features/contracts/model/contract.ts";
-import { readContract } from "../../../src/features/contracts/model/text.ts";
+import { readContract } from "../../../src/features/contracts/model/parse-and-write.ts";
 import { contractKey } from "../../../src/features/contracts/run/record.ts";
 import { requirement } from "../../core/run/answers.ts";
 

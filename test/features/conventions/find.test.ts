@@ -1,10 +1,10 @@
 // What Quorum reads from a repository's history and files.
 import { describe, expect, it } from "vitest";
+import { conventionsIn, noreplyAddress } from "../../../src/features/conventions/model/find.ts";
 import {
   conventionsShape,
   formatTitle,
-} from "../../../src/features/conventions/model/conventions.ts";
-import { conventionsIn, noreplyAddress } from "../../../src/features/conventions/model/find.ts";
+} from "../../../src/features/conventions/model/titles-and-scopes.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
 type Files = Readonly<Record<string, string>>;

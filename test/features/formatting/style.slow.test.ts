@@ -1,7 +1,7 @@
 // Formatters and linters in an agent's try, in the real sandbox.
 import { describe, expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
-import { causeIn } from "../../../src/core/verify/trial.ts";
+import { causeIn } from "../../../src/core/verify/usable-test-command.ts";
 import { requireRan } from "../../../src/engine/verification/sandbox.ts";
 import { probeStyle } from "../../../src/features/formatting/model.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";

@@ -3,7 +3,7 @@ import { diffOf } from "../../../src/core/patch/diff.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { parsePath, type Tree } from "../../../src/core/tree.ts";
 import type { UnitOutcome } from "../../../src/features/outcomes/run/counts.ts";
-import type { RunRecord, UnitRecord } from "../../../src/features/outcomes/run/record.ts";
+import type { RunRecord, UnitRecord } from "../../../src/features/outcomes/run/unit-record.ts";
 
 export const day = 86_400_000;
 

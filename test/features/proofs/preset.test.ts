@@ -1,8 +1,8 @@
 // Which theorems the preset finds, under which names; and the settings of provers.
 import { expect, it } from "vitest";
 import { parseConfig } from "../../../src/core/config/parse.ts";
-import { isTestPath } from "../../../src/core/red-flags/paths.ts";
-import { definitionsIn } from "../../../src/features/proofs/model/coq-syntax.ts";
+import { isTestPath } from "../../../src/core/red-flags/test-and-protected-paths.ts";
+import { definitionsIn } from "../../../src/features/proofs/model/coq-allowed-changes.ts";
 import { coqProjectOf, coqProver } from "../../../src/features/proofs/model/coq.ts";
 import { goalMistakes, withTheoremLines } from "../../../src/features/proofs/model/verdict.ts";
 import { treeOf } from "../../core/patch/trees.ts";

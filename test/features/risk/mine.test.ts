@@ -11,7 +11,7 @@ import { gitRepository } from "../../../src/adapters/git/repository.ts";
 import type { Api } from "../../../src/adapters/github/api/request.ts";
 import { makePastReader } from "../../../src/adapters/github/repository/history.ts";
 import { readHistoryTerms } from "../../../src/adapters/github/trigger/terms.ts";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import type { PastReader } from "../../../src/engine/ports.ts";
 import { dayOf } from "../../../src/engine/stores.ts";

@@ -1,7 +1,7 @@
 // The setup agent in the real sandbox: what the fixed check refuses, and what its shell reaches.
 import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { SandboxOptions } from "../../../src/adapters/sandbox/sandbox.ts";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { sha } from "../../../src/core/kernel.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";

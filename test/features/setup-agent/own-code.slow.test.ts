@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { removeFolder } from "../../../src/adapters/sandbox/folders.ts";
 import { readInstallSettings } from "../../../src/adapters/sandbox/install/registries.ts";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { findTests } from "../../../src/engine/verification/find-tests.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";

@@ -1,6 +1,6 @@
 // The setup agent in runs: when it is asked, what it costs, and that a repository pays once.
 import { describe, expect, it } from "vitest";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";

@@ -1,7 +1,10 @@
 // Which documents an issue points to, and the sections that they are cut into.
 import { describe, expect, it } from "vitest";
-import { sectionsIn } from "../../../src/features/specification/model/cut.ts";
-import { pointersIn, specificationIn } from "../../../src/features/specification/model/find.ts";
+import { sectionsIn } from "../../../src/features/specification/model/cut-into-sections.ts";
+import {
+  pointersIn,
+  specificationIn,
+} from "../../../src/features/specification/model/find-documents.ts";
 import { outlineText } from "../../../src/features/specification/model/outline.ts";
 import { sectionsFor } from "../../../src/features/specification/model/section.ts";
 import { treeOf } from "../../core/patch/trees.ts";

@@ -7,7 +7,7 @@ import {
   leftoversIn,
   leftoverText,
   withoutSource,
-} from "../../../src/features/whole-program/model/code.ts";
+} from "../../../src/features/whole-program/model/dead-code-and-exports.ts";
 import { repository } from "../../core/context/repository.ts";
 
 const entry = ["src/index.ts"];

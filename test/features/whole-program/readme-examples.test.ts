@@ -1,6 +1,6 @@
 // What the README unit may write, and which requirements it settles.
 import { expect, it } from "vitest";
-import { isAboutReadme } from "../../../src/features/whole-program/run/units.ts";
+import { isAboutReadme } from "../../../src/features/whole-program/run/closing-units.ts";
 import { requirement } from "../../core/run/facts.ts";
 import { ask, coding, fenced, swap, workplace } from "../../engine/agents/workplace.ts";
 

@@ -19,7 +19,7 @@ export const ofAdvisories = "repository/advisories.ts";
 
 /** That, and what jobs, setup, sign-in and the welcome ask for, has fault tests of its own. */
 const isOfApp = (file: string): boolean =>
-  file !== ofAdvisories && !/^(action|manifest|sign-in|welcome)[/.]/.test(file);
+  file !== ofAdvisories && !/^(action|app-manifest|dashboard-sign-in|welcome)[/.]/.test(file);
 
 export function operationsInSource(isWanted = isOfApp): readonly string[] {
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" });

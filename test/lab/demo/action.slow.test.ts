@@ -6,7 +6,7 @@ import { setUpAction, solveIssue } from "../../../lab/demo/maintainer.ts";
 import { findRepository } from "../../../lab/forge/admin.ts";
 import type { Forge } from "../../../lab/forge/forge.ts";
 import { git } from "../../../lab/forge/git.ts";
-import { permissions } from "../../../src/adapters/github/manifest.ts";
+import { permissions } from "../../../src/adapters/github/app-manifest.ts";
 import { secretNames, workflowPath } from "../../../src/cli/init/workflow.ts";
 import { chooseModel } from "../../../src/cli/model.ts";
 import { keys } from "../../keys.ts";

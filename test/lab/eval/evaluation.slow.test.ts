@@ -4,7 +4,7 @@ import { evaluate } from "../../../lab/eval/evaluation.ts";
 import { meanOf, shareOf } from "../../../lab/eval/figures.ts";
 import { defaultWorld, drawIssue, type World } from "../../../lab/eval/world.ts";
 import { random } from "../../../lab/simulate/random.ts";
-import { defaultConfig, type Config } from "../../../src/core/config/config.ts";
+import { defaultConfig, type Config } from "../../../src/core/config/settings.ts";
 
 const slowMs = 120_000;
 const options = (

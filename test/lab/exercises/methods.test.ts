@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Checked } from "../../../lab/exercises/check.ts";
 import * as methods from "../../../lab/exercises/methods.ts";
 import { fullVote } from "../../../lab/panels.ts";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 
 /** @param seen a letter for each result, in upper case where its assertion holds. */
 const answer = (key: string, isRight: boolean, seen: string): Checked => ({

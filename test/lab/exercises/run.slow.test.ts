@@ -9,7 +9,7 @@ import { readExercises, sourceOf, type Exercise } from "../../../lab/exercises/e
 import { runExercise } from "../../../lab/exercises/run.ts";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { openLocalSandbox } from "../../../src/cli/checkout/project.ts";
-import { defaultConfig } from "../../../src/core/config/config.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import type { Model } from "../../../src/engine/ports.ts";
 

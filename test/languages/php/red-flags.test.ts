@@ -1,6 +1,6 @@
 // Red flags on PHP: each row has code that raises a flag and similar code that does not.
 import { expect, it } from "vitest";
-import { isProtectedPath } from "../../../src/core/red-flags/paths.ts";
+import { isProtectedPath } from "../../../src/core/red-flags/test-and-protected-paths.ts";
 import { file, test } from "../../core/red-flags/examples.ts";
 import { flagsOf } from "../../core/red-flags/reading.ts";
 

@@ -2,10 +2,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
-import { casesOf, errorsOf, isOutdated } from "../../../src/core/verify/cases.ts";
+import { judgeTestReport } from "../../../src/core/verify/compare-reports.ts";
+import {
+  casesOf,
+  errorsOf,
+  isOutdated,
+} from "../../../src/core/verify/flaky-and-outdated-tests.ts";
 import { controlTree } from "../../../src/core/verify/forged-reports.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
-import { judgeTestReport } from "../../../src/core/verify/verdict.ts";
 import { tooling } from "../../../src/languages/php/tooling.ts";
 import { job, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";

@@ -1,7 +1,7 @@
 // Recorded reports of pytest 9, and outputs that hold several runs.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { errorsOf, isOutdated } from "../../../src/core/verify/cases.ts";
+import { errorsOf, isOutdated } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
 
 const recorded = (name: string) =>

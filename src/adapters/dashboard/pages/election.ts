@@ -1,8 +1,8 @@
 // One election as it stands: its answers, what tells them apart, its red flags and its cost.
 import { letterOf, type Brief } from "../../../core/brief/brief.ts";
-import type { RuledFinding } from "../../../core/election/ballots.ts";
+import type { RuledFinding } from "../../../core/election/ballot-verdicts.ts";
 import { decideBrief } from "../../../core/election/briefs.ts";
-import { distinctPatches } from "../../../core/election/classes.ts";
+import { distinctPatches } from "../../../core/election/classes-and-ties.ts";
 import { decideUnit, type Recount } from "../../../core/election/decide.ts";
 import {
   emptyElection,

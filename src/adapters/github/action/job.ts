@@ -18,18 +18,18 @@ import {
   type Repository,
 } from "../../../engine/ports.ts";
 import type { DayStore } from "../../../engine/stores.ts";
+import { wait } from "../api/rate-limit.ts";
 import * as answers from "../api/responses.ts";
-import { isOwnWorkflow, wasHeld, type OwnChecks } from "../repository/checks.ts";
-import type { Threads } from "../repository/threads.ts";
-import type { Runs } from "../runs.ts";
-import { makePullChecks } from "../trigger/check.ts";
+import { isOwnWorkflow, wasHeld, type OwnChecks } from "../repository/ci-and-own-checks.ts";
+import type { Threads } from "../repository/command-threads.ts";
+import type { Runs } from "../runs-port.ts";
+import { makePullChecks } from "../trigger/pull-checks-and-forks.ts";
 import { makeReplyLimit } from "../trigger/reply.ts";
 import type { TriggerContext } from "../trigger/start.ts";
-import { wait } from "../waiting.ts";
 import type { Labels, RepositoryPlace } from "../webhook/payload.ts";
-import type { Feed } from "./feed.ts";
+import { openRequests, type JobRequests } from "./carry-out-commands.ts";
 import { openSession, type JobSession, type SessionParts } from "./lease.ts";
-import { openRequests, type JobRequests } from "./requests.ts";
+import type { Feed } from "./read-commands-and-labels.ts";
 import { retryJobRequest } from "./retry.ts";
 
 /** The job's repository on GitHub. */

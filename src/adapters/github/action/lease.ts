@@ -6,9 +6,10 @@ import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock, type Journal } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { dayOf, memoryDays, type DayStore } from "../../../engine/stores.ts";
+import { wait } from "../api/rate-limit.ts";
 import type { BotIdentity } from "../repository/comments.ts";
-import { wait } from "../waiting.ts";
 import { redeliveryReachMs } from "../webhook/redeliver.ts";
+import type { FeedCursor } from "./carry-out-commands.ts";
 import {
   openRunFiles,
   readStoredJournal,
@@ -18,7 +19,6 @@ import {
   type StoredJournal,
 } from "./journal-files.ts";
 import type { JournalAddition, JournalRef, JournalSnapshot } from "./journal-ref.ts";
-import type { FeedCursor } from "./requests.ts";
 import { leaseMs, type JobTimes } from "./retry.ts";
 
 interface Lease {

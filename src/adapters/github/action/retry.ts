@@ -2,7 +2,7 @@
 // the App's deliveries.
 import { causeOf, type Log } from "../../../engine/log.ts";
 import type { Clock } from "../../../engine/ports.ts";
-import { wait } from "../waiting.ts";
+import { wait } from "../api/rate-limit.ts";
 import { nextDeliveryTryAt } from "../webhook/dispatch.ts";
 
 /** In milliseconds. */

@@ -1,10 +1,14 @@
 // Rate limits for one installation: writes are serial and spaced, reads run a few at a time.
 import pLimit from "p-limit";
 import type { Instant } from "../../../core/kernel.ts";
-import type { Limit, LimitRule, Limits, RateWindow } from "../../../engine/limits/limits.ts";
 import { localLimits } from "../../../engine/limits/local.ts";
+import type {
+  Limit,
+  LimitRule,
+  Limits,
+  RateWindow,
+} from "../../../engine/limits/rates-and-pauses.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
-import { wait } from "../waiting.ts";
 
 export interface Pacing {
   /** Least time between the starts of two writes. */
@@ -129,3 +133,11 @@ function rateLimitError(ms: number): OutsideError {
     { outcome: "none", retryAfterMs: ms },
   );
 }
+
+// A promise that resolves when the clock reaches an instant.
+
+/** @param ms milliseconds to wait; 0 and less resolve at the clock's next tick. */
+export const wait = (clock: Clock, ms: number): Promise<void> =>
+  new Promise((resolve) => {
+    clock.at(clock.now() + Math.max(0, ms), resolve);
+  });

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { httpFetch } from "../../http.ts";
-import { events, permissions as manifestPermissions } from "../manifest.ts";
+import { events, permissions as manifestPermissions } from "../app-manifest.ts";
 import { accountName, isAccountAllowed, type Accounts, type GithubSettings } from "../settings.ts";
 import { pagesMax, perPage } from "./app.ts";
 import { readFailure, timeoutMs } from "./errors.ts";

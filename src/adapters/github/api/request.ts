@@ -7,7 +7,6 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
-import { wait } from "../waiting.ts";
 import {
   denialOf,
   Denied,
@@ -20,7 +19,7 @@ import {
   toOutsideError,
   type RequestFailure,
 } from "./errors.ts";
-import type { RateLimit } from "./rate-limit.ts";
+import { wait, type RateLimit } from "./rate-limit.ts";
 import type { TokenPhase, Tokens } from "./tokens.ts";
 
 /** A status that the caller takes as an answer. */

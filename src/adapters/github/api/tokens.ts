@@ -2,7 +2,7 @@
 import { createAppAuth } from "@octokit/auth-app";
 import type { Octokit } from "@octokit/rest";
 import { z } from "zod";
-import { sharedRepository } from "../../../core/config/shared.ts";
+import { sharedRepository } from "../../../core/config/account-presets.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import {

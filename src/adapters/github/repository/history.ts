@@ -2,11 +2,12 @@
 // rate limit; the latest commits come from the API.
 import { z } from "zod";
 import { OutsideError, type PastReader, type Repository } from "../../../engine/ports.ts";
-import { historyMax } from "../../../features/conventions/model/conventions.ts";
 import { noreplyAddress } from "../../../features/conventions/model/find.ts";
+import { historyMax } from "../../../features/conventions/model/titles-and-scopes.ts";
 import type { CommitLog, LoggedCommit } from "../../../features/outcomes/engine.ts";
 import type { ChangedFile, LandedCommit } from "../../../features/risk/model.ts";
 import type { Api } from "../api/request.ts";
+import { readHead } from "./branches-and-pushes.ts";
 import type { BotIdentity } from "./comments.ts";
 import {
   gitFetch,
@@ -15,7 +16,6 @@ import {
   treeEntriesOf,
   type GitPack,
 } from "./git-protocol.ts";
-import { readHead } from "./refs.ts";
 
 const bytesMax = 256 * 1024 * 1024;
 /** Each is tried until one reaches back far enough. */

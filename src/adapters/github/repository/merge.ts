@@ -10,6 +10,7 @@ import { OutsideError, type Repository } from "../../../engine/ports.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
+import { fastForward, readHead } from "./branches-and-pushes.ts";
 import {
   markPullReady,
   readMergeCommit,
@@ -17,7 +18,6 @@ import {
   type GraphqlClient,
   type PullRecord,
 } from "./pull-record.ts";
-import { fastForward, readHead } from "./refs.ts";
 
 type MergeResult = Awaited<ReturnType<Repository["merge"]>>;
 

@@ -12,6 +12,8 @@ import {
 import { shortMessage, workflowLacks } from "../api/errors.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
+import type { ReviewReader } from "./approving-reviews.ts";
+import { deleteBranch } from "./branches-and-pushes.ts";
 import { isWrittenBy, type BotIdentity } from "./comments.ts";
 import { mergeDescriptions, stampedBody } from "./pull-description-edits.ts";
 import {
@@ -21,8 +23,6 @@ import {
   type GraphqlClient,
   type PullRecord,
 } from "./pull-record.ts";
-import { deleteBranch } from "./refs.ts";
-import type { ReviewReader } from "./reviews.ts";
 
 type Pulls = Pick<Repository, "propose" | "pull" | "describe" | "close" | "openPulls">;
 

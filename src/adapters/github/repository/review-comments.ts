@@ -14,9 +14,9 @@ import type { Remark } from "../../../features/review-comments/prompts.ts";
 import { replyMarker } from "../../../features/review-comments/report.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
+import { hasWriteAccess } from "./approving-reviews.ts";
 import { isWrittenBy, type BotIdentity } from "./comments.ts";
 import type { GraphqlClient } from "./pull-record.ts";
-import { hasWriteAccess } from "./reviews.ts";
 
 const [textMax, hunkLinesMax, earlierMax] = [3000, 12, 4];
 

@@ -3,9 +3,9 @@
 // own protocol.
 import pLimit from "p-limit";
 import { z } from "zod";
+import { sharedRepository } from "../../../core/config/account-presets.ts";
 import { settingsStem } from "../../../core/config/file.ts";
 import { configBytesMax } from "../../../core/config/parse.ts";
-import { sharedRepository } from "../../../core/config/shared.ts";
 import { shortSha, type Sha } from "../../../core/kernel.ts";
 import type { Entry, Path, Tree } from "../../../core/tree.ts";
 import {

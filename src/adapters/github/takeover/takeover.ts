@@ -5,7 +5,7 @@ import { neutral } from "../../../core/report/markdown.ts";
 import { issueOf, shortName } from "../../../core/run/names.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { makeFeed, type Feed, type FeedItem } from "../action/feed.ts";
+import { openRequests } from "../action/carry-out-commands.ts";
 import {
   readStoredJournal,
   stateFile,
@@ -18,8 +18,9 @@ import {
   type JournalRef,
   type JournalSnapshot,
 } from "../action/journal-ref.ts";
-import { openRequests } from "../action/requests.ts";
+import { makeFeed, type Feed, type FeedItem } from "../action/read-commands-and-labels.ts";
 import { jobTimes, leaseMs } from "../action/retry.ts";
+import { wait } from "../api/rate-limit.ts";
 import type { Api } from "../api/request.ts";
 import type { BotIdentity } from "../repository/comments.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
@@ -27,7 +28,6 @@ import { makeGraphqlClient } from "../repository/pull-record.ts";
 import { graphqlUrl } from "../repository/repository.ts";
 import { postReply } from "../trigger/reply.ts";
 import { ageMsMax, type TriggerContext } from "../trigger/start.ts";
-import { wait } from "../waiting.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
 import {
   importRuns,

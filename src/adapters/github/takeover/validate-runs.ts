@@ -1,8 +1,8 @@
 // Turns the events of a run in a repository's ref into ones that the App may continue. Anybody with
 // write access can have written them, so they keep no say over anything but that repository.
 import { z } from "zod";
-import { projectShape, tokensMax, usdMax, type Config } from "../../../core/config/config.ts";
 import { parseConfig } from "../../../core/config/parse.ts";
+import { projectShape, tokensMax, usdMax, type Config } from "../../../core/config/settings.ts";
 import { no, ok, parseSha, type Instant, type Result } from "../../../core/kernel.ts";
 import { recipeShape } from "../../../core/recipe/recipe.ts";
 import type { Event } from "../../../core/run/event.ts";
@@ -11,7 +11,7 @@ import { issueOf, parseRunId, type RepositoryRef, type RunId } from "../../../co
 import type { Pace, Started } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/election-rules.ts";
-import { conventionsShape } from "../../../features/conventions/model/conventions.ts";
+import { conventionsShape } from "../../../features/conventions/model/titles-and-scopes.ts";
 import { materialShape } from "../../../features/linked-material/model/material.ts";
 
 /** What the App decides, whatever a run says. */

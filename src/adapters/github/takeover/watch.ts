@@ -9,11 +9,11 @@ import { OutsideError } from "../../../engine/ports.ts";
 import { journalRef, readRefs } from "../action/journal-ref.ts";
 import type { InstalledRepository } from "../api/app.ts";
 import { Denied } from "../api/errors.ts";
-import { atLeast } from "../api/permission.ts";
+import { atLeast } from "../api/user-access.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
 import { postReply } from "../trigger/reply.ts";
 import type { TriggerContext } from "../trigger/start.ts";
-import { commitUsesAction, treeUsesAction } from "../trigger/workflows.ts";
+import { commitUsesAction, treeUsesAction } from "../trigger/workflow-filters.ts";
 import {
   commentNumber,
   labelKey,

@@ -9,13 +9,13 @@ import { settingsInEffect } from "../../../core/report/settings.ts";
 import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../core/run/names.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
-import { atLeast } from "../api/permission.ts";
-import type { OwnChecks } from "../repository/checks.ts";
-import type { Reaction } from "../repository/threads.ts";
+import { atLeast } from "../api/user-access.ts";
+import type { OwnChecks } from "../repository/ci-and-own-checks.ts";
+import type { Reaction } from "../repository/command-threads.ts";
 import { commentNumber, type WebhookOutcome } from "../webhook/payload.ts";
-import { requestCheck } from "./check.ts";
-import { rereadIssue } from "./edited.ts";
+import { rereadIssue } from "./edited-issue.ts";
 import { fixFindings } from "./fix-findings.ts";
+import { requestCheck } from "./pull-checks-and-forks.ts";
 import {
   addReaction,
   answerInThread,

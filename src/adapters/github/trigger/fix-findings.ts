@@ -1,6 +1,6 @@
 // Turns a check's findings into an issue and a run that fixes them, for `/quorum fix`.
 import { quoteWord } from "../../../core/command/replies.ts";
-import { parseBaseBranch } from "../../../core/config/config.ts";
+import { parseBaseBranch } from "../../../core/config/settings.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { code, fitLines } from "../../../core/report/markdown.ts";
 import { runOfBranch } from "../../../core/run/names.ts";
@@ -8,7 +8,7 @@ import { OutsideError } from "../../../engine/ports.ts";
 import type { CheckResult } from "../../../features/check/model.ts";
 import { findingMarkdown } from "../../../features/check/report.ts";
 import { readPullNow } from "../repository/pull-record.ts";
-import { readLastCheck } from "./check.ts";
+import { readLastCheck } from "./pull-checks-and-forks.ts";
 import type { CommentOutcome } from "./reply.ts";
 import { requestRun, type TriggerContext } from "./start.ts";
 

@@ -11,9 +11,9 @@ import {
   runOfCheck,
   type RepositoryRef,
 } from "../../../core/run/names.ts";
-import type { Limit } from "../../../engine/limits/limits.ts";
 import { localLimits } from "../../../engine/limits/local.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
+import type { Limit } from "../../../engine/limits/rates-and-pauses.ts";
 import type { Log } from "../../../engine/log.ts";
 import {
   OutsideError,
@@ -24,8 +24,8 @@ import {
 import { allowanceRule, spendAllowance } from "../api/rate-limit.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import { gateIds, suiteCheck, type OwnChecks } from "../repository/checks.ts";
-import type { Runs } from "../runs.ts";
+import { gateIds, suiteCheck, type OwnChecks } from "../repository/ci-and-own-checks.ts";
+import type { Runs } from "../runs-port.ts";
 import type { OpenPullHead } from "../webhook/payload.ts";
 
 interface GateParts {

@@ -7,7 +7,12 @@ import { localLimits } from "../../../engine/limits/local.ts";
 import type { KeyedLock } from "../../../engine/limits/queues.ts";
 import type { Clock, Repository } from "../../../engine/ports.ts";
 import { allowanceRule, hourWindow, spendAllowance } from "../api/rate-limit.ts";
-import type { PostedComment, Reaction, ReactionSubject, Threads } from "../repository/threads.ts";
+import type {
+  PostedComment,
+  Reaction,
+  ReactionSubject,
+  Threads,
+} from "../repository/command-threads.ts";
 import type { RepositoryPlace, WebhookIssue, WebhookOutcome } from "../webhook/payload.ts";
 
 export interface ReplyContext {

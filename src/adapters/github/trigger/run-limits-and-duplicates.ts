@@ -1,11 +1,11 @@
 // Starts no run beyond the repository's `trigger` limits, or beside an open pull request that
 // closes the issue.
 import { quoteWord } from "../../../core/command/replies.ts";
-import type { Config } from "../../../core/config/config.ts";
+import type { Config } from "../../../core/config/settings.ts";
 import type { Instant } from "../../../core/kernel.ts";
 import type { Actor } from "../../../core/run/started.ts";
-import type { Threads } from "../repository/threads.ts";
-import type { Runs, RunStanding } from "../runs.ts";
+import type { Threads } from "../repository/command-threads.ts";
+import type { Runs, RunStanding } from "../runs-port.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
 
 const pullsShownMax = 5;

@@ -1,12 +1,16 @@
 // Checks the settings on a pull request that changes them, so that a mistake is seen before a run.
 import { z } from "zod";
+import {
+  presetsFolder,
+  resolveSettings,
+  sharedRepository,
+} from "../../../core/config/account-presets.ts";
 import { mayBeMisplaced, misplacedNotes, settingsPaths } from "../../../core/config/file.ts";
-import { presetsFolder, resolveSettings, sharedRepository } from "../../../core/config/shared.ts";
 import { settingsReport } from "../../../core/report/settings.ts";
 import { isOwnBranch, type RepositoryRef } from "../../../core/run/names.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
-import { settingsCheck, type OwnChecks } from "../repository/checks.ts";
+import { settingsCheck, type OwnChecks } from "../repository/ci-and-own-checks.ts";
 import { readSharedFiles, readSmallFiles } from "../repository/tree.ts";
 import type { OpenPullHead } from "../webhook/payload.ts";
 import type { ReplyLimit } from "./reply.ts";

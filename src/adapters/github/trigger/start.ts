@@ -4,11 +4,11 @@ import { createHash } from "node:crypto";
 import { z } from "zod";
 import { issueRefusal } from "../../../core/brief/issue.ts";
 import { quoteWord } from "../../../core/command/replies.ts";
-import type { Config } from "../../../core/config/config.ts";
-import { resolveSettings, type Settings } from "../../../core/config/shared.ts";
-import { guideNotes } from "../../../core/context/guides.ts";
+import { resolveSettings, type Settings } from "../../../core/config/account-presets.ts";
+import type { Config } from "../../../core/config/settings.ts";
+import { guideNotes } from "../../../core/context/agents-md-instructions.ts";
 import type { RunRules } from "../../../core/gate/branch-rules.ts";
-import type { Checks } from "../../../core/gate/checks.ts";
+import type { Checks } from "../../../core/gate/ci-passed-or-failed.ts";
 import { otherSystems } from "../../../core/gate/what-counts-as-ci.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
 import { runId, shortName, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
@@ -17,9 +17,9 @@ import type { Tree } from "../../../core/tree.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError, type Clock, type Repository } from "../../../engine/ports.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
-import { atLeast, readPermission } from "../api/permission.ts";
 import type { Api } from "../api/request.ts";
-import type { Runs } from "../runs.ts";
+import { atLeast, readPermission } from "../api/user-access.ts";
+import type { Runs } from "../runs-port.ts";
 import type {
   IssueNow,
   Labels,
@@ -27,8 +27,8 @@ import type {
   WebhookIssue,
   WebhookOutcome,
 } from "../webhook/payload.ts";
-import { readTarget, type RunTarget, type TargetContext } from "./base-and-project.ts";
-import * as refusals from "./refusals.ts";
+import { readTarget, type RunTarget, type TargetContext } from "./choose-base-branch.ts";
+import * as refusals from "./refusal-texts.ts";
 import { addReaction, postReply, type ReplyContext } from "./reply.ts";
 import { limitRefusal, openPullQuestion } from "./run-limits-and-duplicates.ts";
 import { ciTerms, readHistoryTerms, readRunRules, runRefusal, skipsDrafts } from "./terms.ts";

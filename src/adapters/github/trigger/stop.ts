@@ -3,8 +3,8 @@ import { quoteWord } from "../../../core/command/replies.ts";
 import { unreachable } from "../../../core/kernel.ts";
 import type { Event } from "../../../core/run/event.ts";
 import type { RunId } from "../../../core/run/names.ts";
-import { closeUntouchedPull } from "../../../engine/actions/leftovers.ts";
-import { atLeast } from "../api/permission.ts";
+import { closeUntouchedPull } from "../../../engine/actions/cleanup.ts";
+import { atLeast } from "../api/user-access.ts";
 import { modeOfLabel, type WebhookOutcome } from "../webhook/payload.ts";
 import type { TriggerContext } from "./start.ts";
 

@@ -2,22 +2,25 @@
 // whether it can succeed at all, given who Quorum acts as.
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
-import type { Config } from "../../../core/config/config.ts";
+import type { Config } from "../../../core/config/settings.ts";
 import { noRules, type RunRules } from "../../../core/gate/branch-rules.ts";
-import type { Check } from "../../../core/gate/checks.ts";
+import type { Check } from "../../../core/gate/ci-passed-or-failed.ts";
 import { parseSha, type Sha } from "../../../core/kernel.ts";
-import { rulesRefusal } from "../../../core/report/repository.ts";
+import { rulesRefusal } from "../../../core/report/run-conditions.ts";
 import { appInputs, workflowList } from "../../../core/report/workflow-token-notes.ts";
 import { checkName, gateName, runBranch, unitBranch, type RunId } from "../../../core/run/names.ts";
 import type { Actor, Started } from "../../../core/run/started.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
 import { OutsideError, type Repository } from "../../../engine/ports.ts";
-import { historyMax, type Conventions } from "../../../features/conventions/model/conventions.ts";
 import { conventionsIn, noreplyAddress } from "../../../features/conventions/model/find.ts";
+import {
+  historyMax,
+  type Conventions,
+} from "../../../features/conventions/model/titles-and-scopes.ts";
 import type { Api } from "../api/request.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
-import { ciRoute, ciWithToken } from "./workflows.ts";
+import { ciRoute, ciWithToken } from "./workflow-filters.ts";
 
 interface Base {
   readonly branch: string;

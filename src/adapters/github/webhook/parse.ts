@@ -1,10 +1,10 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
 import { hasOrders, parseCommand } from "../../../core/command/parse.ts";
-import { hasFailed } from "../../../core/gate/checks.ts";
+import { hasFailed } from "../../../core/gate/ci-passed-or-failed.ts";
 import { parseSha } from "../../../core/kernel.ts";
 import { parseButton } from "../../../core/report/gate.ts";
 import type { GitHubNews } from "../../../core/run/snapshot.ts";
-import type { NewsAddress } from "../runs.ts";
+import type { NewsAddress } from "../runs-port.ts";
 import {
   appName,
   ignoredOutcome,

@@ -6,7 +6,7 @@ import type { ButtonVerb } from "../../../core/report/gate.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
-import type { NewsAddress } from "../runs.ts";
+import type { NewsAddress } from "../runs-port.ts";
 
 /** Undefined when absent, null when malformed: a bad field only affects the events that need it. */
 const field = <T extends z.ZodType>(shape: T) => shape.nullish().catch(null);

@@ -1,9 +1,9 @@
 // The Model port whose calls any worker makes, and the worker's side of it.
 import type { Draw, Prompt, Sample } from "../../../core/prompts/prompt.ts";
-import { inputTokensMax } from "../../../engine/budget/model-call.ts";
+import { inputTokensMax } from "../../../engine/budget/reserve-and-charge.ts";
 import type { Model } from "../../../engine/ports.ts";
 import type { ServerKnowledge } from "../../../engine/stores.ts";
-import type { Member } from "../member.ts";
+import type { Member } from "../worker-lease.ts";
 import type { AskWorker, Performer } from "./ask-and-perform.ts";
 
 interface ModelRequest {

@@ -6,7 +6,7 @@ import { PgBoss } from "pg-boss";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import type { Database, Query } from "../database.ts";
-import type { Member } from "../member.ts";
+import type { Member } from "../worker-lease.ts";
 
 const queueNames = ["model", "sandbox"] as const;
 export type QueueName = (typeof queueNames)[number];

@@ -13,6 +13,7 @@ import type { PrepareFailure, SandboxProject } from "../../../core/verify/sandbo
 import { supportOf } from "../../../languages/table.ts";
 import type { Install, ToolchainNeed } from "../../../languages/tooling.ts";
 import { insideGit, insideHome, insideTree } from "../bubblewrap.ts";
+import { systemFolders } from "../find-tools.ts";
 import { makeReadable } from "../folders.ts";
 import { holdFolder } from "../install/cache.ts";
 import {
@@ -22,16 +23,20 @@ import {
   type Provision,
   type Workshop,
 } from "../provision.ts";
-import type { Stage } from "../stage.ts";
-import { systemFolders } from "../tools.ts";
-import { openScreen, stageGenerated, stageInstalled, type InstalledPackages } from "./installed.ts";
+import type { Stage } from "../staging-folder.ts";
+import {
+  openScreen,
+  stageGenerated,
+  stageInstalled,
+  type InstalledPackages,
+} from "./checkout-packages.ts";
 import {
   oncePerKey,
   openToolchains,
   type CondaFetch,
   type HostNeed,
   type HostPart,
-} from "./toolchains.ts";
+} from "./choose-toolchain-version.ts";
 
 /** The checkout of a local run or of a workflow. */
 export interface LocalCheckout {

@@ -28,7 +28,7 @@ import { dirname, join } from "node:path";
 import { z } from "zod";
 import { bytesIn, removeFolder } from "../folders.ts";
 import type { HostUser, Layer } from "../provision.ts";
-import { isTraversable } from "../stage.ts";
+import { isTraversable } from "../staging-folder.ts";
 
 const minuteMs = 60_000;
 /** A folder in use is touched every minute; one touched this recently is never removed. */

@@ -25,7 +25,7 @@ import {
   hasOutage,
   installFailure,
   tooLargeFailure,
-} from "./explain.ts";
+} from "./explain-failure.ts";
 import { mebibyte, type InstallSettings, type Route } from "./registries.ts";
 
 export interface InstallTask {
@@ -82,7 +82,7 @@ export async function runInstall(
   { draft, signal, downloads }: Attempt,
 ): Promise<Result<InstallResult, PrepareFailure>> {
   // Loaded on demand: most starts install nothing.
-  const { withRegistries } = await import("./proxy.ts");
+  const { withRegistries } = await import("./registry-proxy.ts");
   const layer = layerIn(draft);
   const stop = new AbortController();
   const job = { tree, limitMs: settings.limitMs, signal: AbortSignal.any([signal, stop.signal]) };
@@ -166,7 +166,7 @@ export async function runOnline(
   job: SandboxJob,
   { provision, routes }: { readonly provision: Provision; readonly routes: readonly Route[] },
 ): Promise<SandboxOutcome> {
-  const { withRegistries } = await import("./proxy.ts");
+  const { withRegistries } = await import("./registry-proxy.ts");
   const { outcome, problems } = await withRegistries(
     workshop,
     { routes, outbound: settings.outbound },

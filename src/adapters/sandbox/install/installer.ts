@@ -16,7 +16,7 @@ import {
   readEntry,
   withDraft,
 } from "./cache.ts";
-import { installFailure } from "./explain.ts";
+import { installFailure } from "./explain-failure.ts";
 import { runInstall, type InstallTask } from "./install.ts";
 import type { InstallSettings } from "./registries.ts";
 

@@ -11,7 +11,7 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import { registerSecrets } from "../../../engine/secrets.ts";
 import { npmRegistryUrl } from "../../../languages/tooling.ts";
 import { proxiesIn } from "../../http.ts";
-import { isExecutable } from "../tools.ts";
+import { isExecutable } from "../find-tools.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

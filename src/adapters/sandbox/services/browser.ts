@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { decodeText } from "../../../core/text/encoding.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { PreparedNotes, SandboxProject } from "../../../core/verify/sandbox-port.ts";
+import { realPathOf } from "../find-tools.ts";
 import type { Provision } from "../provision.ts";
-import { realPathOf } from "../tools.ts";
 import { openStagedFiles, type StagedFiles } from "./services.ts";
 
 export interface Browser extends PreparedNotes {

@@ -33,7 +33,7 @@ import type { InstallSettings } from "../install/registries.ts";
 import { widerRangesOf } from "../micromamba.ts";
 import { combineProvisions, type Provision, type Workshop } from "../provision.ts";
 import { archOf } from "../seccomp.ts";
-import { mysqlSocket, serviceKinds } from "./kinds.ts";
+import { mysqlSocket, serviceKinds } from "./database-setups.ts";
 import { assemblePreload } from "./preload.ts";
 import type { Server } from "./server.ts";
 

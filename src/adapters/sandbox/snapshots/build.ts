@@ -13,7 +13,7 @@ import { insideGit } from "../bubblewrap.ts";
 import { bytesIn, changeOwner, removeFolder, removePaths, walkFolder } from "../folders.ts";
 import { layerIn } from "../install/cache.ts";
 import type { Layer, Provision, Workbench } from "../provision.ts";
-import { stampOf } from "../workspaces/changes.ts";
+import { stampOf } from "../workspaces/changed-files.ts";
 import {
   measureIdleSpace,
   shareBytes,
@@ -21,7 +21,7 @@ import {
   type WorkspaceSite,
 } from "../workspaces/folder.ts";
 import { ageFiles, writeTree } from "../write-tree.ts";
-import { listOutput } from "./on-demand.ts";
+import { listOutput } from "./skip-unread-build-steps.ts";
 
 export type Builder = Workbench & Pick<WorkspaceSite, "generated" | "spaceMaxMb">;
 

@@ -7,7 +7,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
-import { isTestPath } from "../../../core/red-flags/paths.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import type { Change, Tree } from "../../../core/tree.ts";
 import {
   cachesOf,
@@ -22,7 +22,7 @@ import type {
 } from "../../../core/verify/sandbox-port.ts";
 import { changesBetween, treeDigest } from "../../../engine/tree/trees.ts";
 import { walkFolder } from "../folders.ts";
-import { oncePerKey } from "../host/toolchains.ts";
+import { oncePerKey } from "../host/choose-toolchain-version.ts";
 import {
   evictFromCache,
   holdFolder,
@@ -43,7 +43,7 @@ import {
   traceSteps,
   type BuildStep,
   type WatchedJob,
-} from "./on-demand.ts";
+} from "./skip-unread-build-steps.ts";
 
 type Snapshot = BuiltBase & { readonly folder: string };
 type SnapshotLookup = Snapshot | SandboxOutcome | null;

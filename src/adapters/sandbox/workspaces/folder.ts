@@ -19,7 +19,7 @@ import {
   syncFiles,
   topmostNew,
   type WorkspaceFiles,
-} from "./changes.ts";
+} from "./changed-files.ts";
 
 /** What workspaces need from the sandbox around them. */
 export interface WorkspaceSite {

@@ -1,5 +1,5 @@
 // What was found of a language's packages in a checkout. Nothing of the checkout is run for it.
-import type { InstalledPackages } from "../../../adapters/sandbox/host/installed.ts";
+import type { InstalledPackages } from "../../../adapters/sandbox/host/checkout-packages.ts";
 import { no, type Result } from "../../../core/kernel.ts";
 
 /** Null if nothing is installed; an error says why what is installed is not used. */

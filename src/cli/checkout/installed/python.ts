@@ -2,7 +2,7 @@
 import { existsSync, globSync, readFileSync, realpathSync } from "node:fs";
 import { basename, join } from "node:path";
 import { parse } from "smol-toml";
-import { rootOf } from "../../../adapters/sandbox/host/kits.ts";
+import { rootOf } from "../../../adapters/sandbox/host/find-installed-toolchains.ts";
 import { no, ok } from "../../../core/kernel.ts";
 import { entriesOf, field, stringsOf } from "../../../languages/manifests.ts";
 import { committedFiles, type Checkout } from "../checkout.ts";

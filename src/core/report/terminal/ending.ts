@@ -18,7 +18,7 @@ import { shortSha, unreachable, type Sha } from "../../kernel.ts";
 import { runBranch, type RunId } from "../../run/names.ts";
 import { allQuestions, questionOf } from "../../run/question.ts";
 import type { Run } from "../../run/state.ts";
-import { verdictOf } from "../../run/unit/verdict.ts";
+import { verdictOf } from "../../run/unit/gate-and-weak-evidence.ts";
 import { changesText, overviewOf } from "../behaviour-changes.ts";
 import { draftsOf, questionText } from "../blocked.ts";
 import { blockingBudget, doubledBudgetText } from "../budget.ts";

@@ -2,7 +2,7 @@
 // shapes. All other events are the same in both formats.
 import type { ParentRun } from "../../../features/child-runs/run/event.ts";
 import type { Measure, Plan, Requirement } from "../../brief/brief.ts";
-import { defaultConfig } from "../../config/config.ts";
+import { defaultConfig } from "../../config/settings.ts";
 import type { Instant } from "../../kernel.ts";
 import type { Event, EventOf } from "../event.ts";
 import type { Started } from "../started.ts";

@@ -12,7 +12,7 @@ import {
   type StopRule,
   type TallyVote,
 } from "../../election/stop-rule.ts";
-import { blockRun } from "../control.ts";
+import { blockRun } from "../approve-stop-retry.ts";
 import { modelOf, originOf } from "../sample-origin.ts";
 import { emptyChoice, type Format1, type OldChoice, type Run } from "../state.ts";
 import { startReadyUnits, withUnitPlan } from "../unit/plan.ts";

@@ -1,14 +1,14 @@
 // Folds a journal of format 1 into today's run until the event `upgraded`, and upgrades the run.
 import { issueRefusal } from "../../brief/issue.ts";
-import { defaultConfig, withCaps, type Config } from "../../config/config.ts";
+import { defaultConfig, withCaps, type Config } from "../../config/settings.ts";
 import type { TimedAction } from "../action.ts";
 import { beginRun, stopRuleOf } from "../begin.ts";
-import { restartBriefing } from "../briefs.ts";
+import { restartBriefing } from "../elected-brief.ts";
 import type { Event } from "../event.ts";
 import { emptyChoice, isOver, type Format1, type Phase, type Run } from "../state.ts";
+import { chargeUnit } from "../unit/attempts.ts";
 import { markStatusStale, startReadyUnits, withUnit, withUnitPlan } from "../unit/plan.ts";
 import { electedPhase, type UnitState } from "../unit/state.ts";
-import { chargeUnit } from "../unit/transitions.ts";
 import {
   isCurrent,
   planOf,

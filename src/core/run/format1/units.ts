@@ -3,10 +3,10 @@
 // of its own; that is inferred from its last votes, and any later event corrects it.
 import { emptyElection } from "../../election/election.ts";
 import { emptyChoice, type OldUnitProgress, type Run } from "../state.ts";
+import { restartUnit } from "../unit/attempts.ts";
 import { releaseDependents, startReadyUnits, withUnit, withUnitPlan } from "../unit/plan.ts";
 import { markUnitMerged } from "../unit/pull-request.ts";
 import { blockedPhase, electedPhase, type UnitPhase } from "../unit/state.ts";
-import { restartUnit } from "../unit/transitions.ts";
 import type { ChoicePoll, OldVerified, OldVote, StepPoll, StepRef } from "./event.ts";
 import {
   countChoice,

@@ -4,9 +4,9 @@ import type { Instant } from "../../kernel.ts";
 import type { DeferralEvent } from "../event.ts";
 import { isOwnBranch } from "../names.ts";
 import type { Run } from "../state.ts";
+import { gateInputOf } from "./gate-and-weak-evidence.ts";
 import { withUnitAndStatus } from "./plan.ts";
 import type { UnitState } from "./state.ts";
-import { gateInputOf } from "./verdict.ts";
 
 export function recordDeferral(run: Run, event: DeferralEvent): Run {
   return withUnitAndStatus(run, event.unit, (state) => {

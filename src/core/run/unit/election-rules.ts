@@ -3,7 +3,7 @@
 import { isNewCode } from "../../../features/modules/model/brief.ts";
 import { proofRules } from "../../../features/proofs/run.ts";
 import { openRounds } from "../../../features/review-comments/run/remarks.ts";
-import { withDuty } from "../../../features/whole-program/run/units.ts";
+import { withDuty } from "../../../features/whole-program/run/closing-units.ts";
 import type { Requirement } from "../../brief/brief.ts";
 import { assert } from "../../kernel.ts";
 import { originOf } from "../sample-origin.ts";

@@ -10,15 +10,15 @@ import { needsPerson } from "../../gate/gate.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { TimedAction } from "../action.ts";
 import type { ElectionRef } from "../event.ts";
-import { nextPollAt } from "../schedule.ts";
+import { nextPollAt } from "../poll-and-status-intervals.ts";
 import type { Run } from "../state.ts";
-import { isParked } from "./ahead.ts";
+import { electionOutcomeOf } from "./attempts.ts";
 import { deferralOf, mustDequeue, recheckAt } from "./deferred-merge.ts";
 import { unitContext, usesSandbox } from "./election-rules.ts";
-import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order.ts";
+import { conclusionOf, isUnitUnmeasured, verdictOf } from "./gate-and-weak-evidence.ts";
+import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
+import { isParked } from "./solve-ahead-of-review.ts";
 import type { ElectedPhase, UnitState } from "./state.ts";
-import { electionOutcomeOf } from "./transitions.ts";
-import { conclusionOf, isUnitUnmeasured, verdictOf } from "./verdict.ts";
 
 const inconclusivePauseMs = 5000;
 

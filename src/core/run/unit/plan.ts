@@ -1,14 +1,14 @@
 // Units inside the run: opening the plan, moving one unit, and releasing those that waited for it.
 import { markFinalReady } from "../../../features/final-pull-request/run/begin.ts";
 import { addDesign, withPartRevisions } from "../../../features/modules/run.ts";
-import { closingUnits } from "../../../features/whole-program/run/units.ts";
+import { closingUnits } from "../../../features/whole-program/run/closing-units.ts";
 import type { Plan } from "../../brief/brief.ts";
 import { dependentsOf, servingOf } from "../../brief/unit-graph.ts";
 import type { Sha } from "../../kernel.ts";
 import type { Run } from "../state.ts";
+import { beginUnitWork, unitAtStart } from "./attempts.ts";
 import { unitContext } from "./election-rules.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
-import { beginUnitWork, unitAtStart } from "./transitions.ts";
 
 /** The run with a plan. @param known states of its first units; the others wait. */
 export function withUnitPlan(run: Run, plan: Plan, known: readonly UnitState[] = []): Run {

@@ -1,17 +1,17 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
-import { handleRedChildCi } from "../../../features/child-runs/run/unit.ts";
+import { handleRedChildCi } from "../../../features/child-runs/run/parallel-parts.ts";
 import { blockUntilBranchRead, hasManualCommits } from "../../../features/manual-commits/run.ts";
-import { ciLogsOf } from "../../../features/red-ci/model.ts";
+import { ciLogsOf } from "../../../features/red-ci/model/failure-logs.ts";
 import { isChild } from "../../brief/brief.ts";
-import { awaitsCi, awaitsStart, readingOf } from "../../gate/checks.ts";
+import { awaitsCi, awaitsStart, readingOf } from "../../gate/ci-passed-or-failed.ts";
 import { shortSha } from "../../kernel.ts";
 import type { EventOf } from "../event.ts";
-import { withSilentCi } from "../schedule.ts";
+import { withSilentCi } from "../poll-and-status-intervals.ts";
 import { withMergeCommit, type Run } from "../state.ts";
-import { completesRun } from "./merge-order.ts";
+import { evidenceMax, startNextAttempt } from "./attempts.ts";
+import { completesRun } from "./merge-order-and-drafts.ts";
 import { markStatusStale, releaseDependents, withUnit, withUnitAndStatus } from "./plan.ts";
 import { blockedPhase, type TransitionContext, type UnitState } from "./state.ts";
-import { evidenceMax, startNextAttempt } from "./transitions.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
 export function recordUnitPush(state: UnitState, event: EventOf<"pushed">): UnitState {

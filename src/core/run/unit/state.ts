@@ -10,7 +10,7 @@ import type { ElectionOutcome, ElectionRules } from "../../election/decide.ts";
 import type { Election, QuestionRow } from "../../election/election.ts";
 import type { Winner } from "../../election/winner.ts";
 import type { Deferral } from "../../gate/branch-rules.ts";
-import type { CiReading } from "../../gate/checks.ts";
+import type { CiReading } from "../../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Edit } from "../../patch/edit.ts";
 import type { PartRun } from "../../verify/affected-tests.ts";

@@ -1,7 +1,7 @@
 // The agents of a check: one writes probes, and others vote on what these show.
 import { unreachedText } from "../../../core/comparison/coverage.ts";
 import { harnessFor, shellHarness } from "../../../core/comparison/harness.ts";
-import { isAuxiliary } from "../../../core/context/places.ts";
+import { isAuxiliary } from "../../../core/context/vendored-files.ts";
 import { digest } from "../../../core/kernel.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { conversationTokens, nonceOf, type Section } from "../../../core/prompts/question.ts";

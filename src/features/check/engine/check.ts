@@ -1,7 +1,7 @@
 // Checks a change: runs it beside its base, and says what is different for callers.
 import { callKey } from "../../../core/comparison/pasteable-calls.ts";
-import { switchesOf } from "../../../core/config/config.ts";
-import { hasNoCallers } from "../../../core/context/places.ts";
+import { switchesOf } from "../../../core/config/settings.ts";
+import { hasNoCallers } from "../../../core/context/vendored-files.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
 import { flagChange } from "../../../core/red-flags/raise.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
@@ -29,8 +29,8 @@ import {
   type CheckedChange,
   type CheckMeans,
 } from "./context.ts";
-import { buildFindings, failsNow, judgeByRule } from "./findings.ts";
 import { observeVaried, testChange, type SeenDifference, type TestedChange } from "./observe.ts";
+import { buildFindings, failsNow, judgeByRule } from "./regressions-and-causes.ts";
 
 const namesMax = 200;
 

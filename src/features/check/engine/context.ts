@@ -1,14 +1,14 @@
 // What the steps of a check share: the change, its sides in the sandbox, and the lines that ran.
 import { markLines } from "../../../core/comparison/coverage.ts";
 import { compareTrees, findHunks } from "../../../core/comparison/undo-one-edit.ts";
-import type { Config } from "../../../core/config/config.ts";
-import { hasNoCallers, isDocument } from "../../../core/context/places.ts";
+import type { Config } from "../../../core/config/settings.ts";
+import { hasNoCallers, isDocument } from "../../../core/context/vendored-files.ts";
 import type { Syntax } from "../../../core/patch/syntax-port.ts";
 import { statedRecipe } from "../../../core/recipe/workflows.ts";
-import { isProtectedPath, isTestPath } from "../../../core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
-import type { TestSettings } from "../../../core/verify/candidates.ts";
 import type { Sandbox, SandboxProject } from "../../../core/verify/sandbox-port.ts";
+import type { TestSettings } from "../../../core/verify/test-command-order.ts";
 import { slowMachineFactor } from "../../../core/verify/time-limits.ts";
 import type { CallModel } from "../../../engine/agents/agents.ts";
 import type { SavedConversation } from "../../../engine/loop/conversations.ts";

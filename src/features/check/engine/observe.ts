@@ -1,6 +1,6 @@
 // What a check runs. Probes show the differences that concern today's callers; the repository's
 // tests show which of them the change breaks, and which new ones prove nothing.
-import type { Difference, Probe } from "../../../core/comparison/difference.ts";
+import type { Difference, Probe } from "../../../core/comparison/changed-and-slow-calls.ts";
 import { callsNewCode, wholeSetupFor } from "../../../core/comparison/pasteable-calls.ts";
 import { isWorkingResult } from "../../../core/comparison/script-output.ts";
 import { findHunks } from "../../../core/comparison/undo-one-edit.ts";
@@ -8,9 +8,14 @@ import { diffOf } from "../../../core/patch/diff.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
 import { partFor } from "../../../core/verify/affected-tests.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
 import { testLimitMs } from "../../../core/verify/time-limits.ts";
-import { namesWith, shortCommandText, trialOf, type Trial } from "../../../core/verify/trial.ts";
-import { shortList } from "../../../core/verify/verdict.ts";
+import {
+  namesWith,
+  shortCommandText,
+  trialOf,
+  type Trial,
+} from "../../../core/verify/usable-test-command.ts";
 import {
   compareProbe,
   recordCalls,

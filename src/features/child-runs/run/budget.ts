@@ -1,11 +1,11 @@
 // How a run shares its budget with its child runs. It never grants more than it has left, so the
 // whole tree stays within the budget of the top run.
-import type { Config } from "../../../core/config/config.ts";
+import type { Config } from "../../../core/config/settings.ts";
 import type { SpendSum } from "../../../core/run/spend.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
 import type { ChildRun, Grant, Shortfall } from "./event.ts";
-import { markChildResuming } from "./unit.ts";
+import { markChildResuming } from "./parallel-parts.ts";
 
 export const budgetMeasures = ["microUsd", "tokens"] as const;
 export const budgetLimitOf = { microUsd: "runUsd", tokens: "runTokens" } as const;

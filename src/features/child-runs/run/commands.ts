@@ -4,7 +4,7 @@ import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { withUnitAndStatus } from "../../../core/run/unit/plan.ts";
 import type { ChildRun } from "./event.ts";
-import { markChildResuming } from "./unit.ts";
+import { markChildResuming } from "./parallel-parts.ts";
 
 /** The child runs in progress, each with the index of its part. */
 export const liveChildren = (run: Run): readonly (readonly [number, ChildRun])[] =>

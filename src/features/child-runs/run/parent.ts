@@ -16,7 +16,7 @@ import type { UnitState } from "../../../core/run/unit/state.ts";
 import { requirementForChild } from "../../contracts/run/record.ts";
 import { expectedUnits } from "../../cost-estimate/run/forecast.ts";
 import { designOf, interfacesFor } from "../../modules/run.ts";
-import { rejectionReasonsText } from "../../plan-edits/run/brief-history.ts";
+import { rejectionReasonsText } from "../../plan-edits/run/what-approval-covers.ts";
 import { specOfPart } from "../../specification/run.ts";
 import {
   budgetLimitOf,
@@ -37,7 +37,7 @@ import {
   recordChildOrder,
   recordChildStart,
   recordChildView,
-} from "./unit.ts";
+} from "./parallel-parts.ts";
 
 const eventKinds = ["childNamed", "childStarted", "childSeen", "childTold", "childClosed"] as const;
 

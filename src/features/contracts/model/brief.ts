@@ -3,7 +3,7 @@ import { ownsPath, pathsOf, type Requirement, type Unit } from "../../../core/br
 import { unitText } from "../../../core/brief/text.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Contract, ContractNotRun, ContractResult, CounterExample } from "./contract.ts";
-import { resultText } from "./text.ts";
+import { resultText } from "./parse-and-write.ts";
 
 const universalWords = new RegExp(
   String.raw`(?<![\p{L}\d_-])(?:never|always|for (?:any|all|every)|(?:any|all|every) (?:\w+ )?` +

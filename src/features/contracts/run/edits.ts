@@ -4,15 +4,15 @@ import type { Question, Requirement } from "../../../core/brief/brief.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { retryUnit } from "../../../core/run/unit/attempts.ts";
 import { usesSandbox } from "../../../core/run/unit/election-rules.ts";
 import { markStatusStale, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
-import { retryUnit } from "../../../core/run/unit/transitions.ts";
-import { markBriefReplaced, withPlanning } from "../../plan-edits/run/brief-history.ts";
+import { markBriefReplaced, withPlanning } from "../../plan-edits/run/what-approval-covers.ts";
 import { contractOptions } from "../model/breaches.ts";
 import { withContract } from "../model/brief.ts";
 import type { Contract } from "../model/contract.ts";
 import { whyUnsupported } from "../model/job.ts";
-import { contractText, readContract } from "../model/text.ts";
+import { contractText, readContract } from "../model/parse-and-write.ts";
 import { contractsOf } from "./record.ts";
 
 type Edit = Pick<EventOf<"contractEdited">, "requirement" | "contract" | "by">;

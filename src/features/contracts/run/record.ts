@@ -8,7 +8,7 @@ import type { UnitState } from "../../../core/run/unit/state.ts";
 import { builtOn } from "../../modules/run.ts";
 import type { Contract } from "../model/contract.ts";
 import type { ContractRecord, ContractsChecked } from "../model/event.ts";
-import { contractText } from "../model/text.ts";
+import { contractText } from "../model/parse-and-write.ts";
 
 const emptyRecord: ContractRecord = { held: [], retested: [], breaches: [] };
 

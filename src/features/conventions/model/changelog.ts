@@ -12,7 +12,7 @@ import {
   stringsOf,
 } from "../../../languages/manifests.ts";
 import { askForChangeset, askForFragment, askForUnreleasedEntry } from "../prompts.ts";
-import { conventionWord, workflowsIn, type Changelog } from "./conventions.ts";
+import { conventionWord, workflowsIn, type Changelog } from "./titles-and-scopes.ts";
 
 const generatorFile = /^\.?(?:releaserc|release\.config\.|release-please-|versionrc|cliff\.toml)/u;
 const generator = /semantic-release|release-please|standard-version|changelogen|git-cliff/u;

@@ -1,11 +1,11 @@
 // The documentation that a repository expects with a change, what an answer lacks of it, and
 // whether the answer's examples run as stated.
 import type { readRows } from "../../../core/comparison/script-output.ts";
-import { isDocument } from "../../../core/context/places.ts";
+import { isDocument } from "../../../core/context/vendored-files.ts";
 import type { DocPart, DocsStatus } from "../../../core/election/election.ts";
 import { parsedAt, type Syntax } from "../../../core/patch/syntax-port.ts";
 import { isPublic, unpublishedPath } from "../../../core/red-flags/broken-references.ts";
-import { isTestPath } from "../../../core/red-flags/paths.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Path, Tree } from "../../../core/tree.ts";
 import type { LanguageSupport } from "../../../languages/language.ts";
@@ -21,10 +21,10 @@ import {
 } from "../../../languages/scripts.ts";
 import type { SymbolSpan } from "../../../languages/syntax.ts";
 import { supportAt, supportedLanguages } from "../../../languages/table.ts";
-import { isStated } from "../../whole-program/model/code.ts";
+import { isStated } from "../../whole-program/model/dead-code-and-exports.ts";
 import { askForReadme } from "../prompts.ts";
 import { expectedEntryFor, type EntryNaming, type ExpectedEntry } from "./changelog.ts";
-import type { Conventions } from "./conventions.ts";
+import type { Conventions } from "./titles-and-scopes.ts";
 
 export interface DocumentationContext {
   readonly conventions: Conventions;

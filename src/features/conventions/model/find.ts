@@ -1,5 +1,5 @@
 // Finds a repository's conventions in its files and its latest commits. The settings override them.
-import type { Config } from "../../../core/config/config.ts";
+import type { Config } from "../../../core/config/settings.ts";
 import { sanitizePlain } from "../../../core/text/sanitize.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { hasFile, readText } from "../../../languages/manifests.ts";
@@ -12,7 +12,7 @@ import {
   workflowsIn,
   type Conventions,
   type PastCommit,
-} from "./conventions.ts";
+} from "./titles-and-scopes.ts";
 
 type Settings = NonNullable<Config["conventions"]>;
 

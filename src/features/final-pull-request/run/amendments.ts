@@ -1,9 +1,10 @@
 // Amendments: units whose commit goes straight onto the branch of the final pull request.
 import { codePathsOf, emptyLists, highestIdNumber, type Unit } from "../../../core/brief/brief.ts";
-import type { Check } from "../../../core/gate/checks.ts";
+import type { Check } from "../../../core/gate/ci-passed-or-failed.ts";
 import { shortSha, type Sha } from "../../../core/kernel.ts";
-import { blockRun } from "../../../core/run/control.ts";
+import { blockRun } from "../../../core/run/approve-stop-retry.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { unitAtStart } from "../../../core/run/unit/attempts.ts";
 import {
   markStatusStale,
   releaseDependents,
@@ -11,8 +12,7 @@ import {
   withUnit,
   withUnitPlan,
 } from "../../../core/run/unit/plan.ts";
-import { unitAtStart } from "../../../core/run/unit/transitions.ts";
-import { ciLogsOf } from "../../red-ci/model.ts";
+import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";
 import { isAmendment } from "./begin.ts";
 import type { BaseMerge, FinalProblem } from "./state.ts";
 

@@ -1,7 +1,7 @@
 // What the gate says of the final pull request's head after it became ready, and which approvals it
 // lacks.
 import type { Run } from "../../../core/run/state.ts";
-import { weaknessOfUnit } from "../../../core/run/unit/verdict.ts";
+import { weaknessOfUnit } from "../../../core/run/unit/gate-and-weak-evidence.ts";
 import { lacksProverReport } from "../../proofs/run.ts";
 import { isAmendment } from "./begin.ts";
 import { isCiRunning } from "./updates-from-base.ts";

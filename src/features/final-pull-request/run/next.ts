@@ -2,7 +2,7 @@
 // when it is polled.
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
-import { nextPollAt } from "../../../core/run/schedule.ts";
+import { nextPollAt } from "../../../core/run/poll-and-status-intervals.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { watchedPull } from "./begin.ts";
 import { gateDue } from "./gate-and-approvals.ts";

@@ -1,5 +1,5 @@
 // What a run knows of its final pull request while it looks after it, and the events about it.
-import type { Check, CiReading } from "../../../core/gate/checks.ts";
+import type { Check, CiReading } from "../../../core/gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { ManualCommit } from "../../manual-commits/model.ts";
 

@@ -1,9 +1,9 @@
 // How events about the final pull request change a run that follows it.
-import { awaitsStart, readingOf } from "../../../core/gate/checks.ts";
+import { awaitsStart, readingOf } from "../../../core/gate/ci-passed-or-failed.ts";
 import { shortSha, unreachable, type Instant, type Sha } from "../../../core/kernel.ts";
-import { continueRun } from "../../../core/run/control.ts";
+import { continueRun } from "../../../core/run/approve-stop-retry.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
-import { withSilentCi } from "../../../core/run/schedule.ts";
+import { withSilentCi } from "../../../core/run/poll-and-status-intervals.ts";
 import { isOver, withBranchHead, withForeignHead, type Run } from "../../../core/run/state.ts";
 import { markStatusStale, withUnit } from "../../../core/run/unit/plan.ts";
 import { markUnitMerged } from "../../../core/run/unit/pull-request.ts";

@@ -7,7 +7,11 @@ import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/election-rules.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
-import { isAboutReadme, unverifiedLines, verifiesWhole } from "../../whole-program/run/units.ts";
+import {
+  isAboutReadme,
+  unverifiedLines,
+  verifiesWhole,
+} from "../../whole-program/run/closing-units.ts";
 import { reachesBar, type MeasureReading } from "../model.ts";
 
 /** A number that is to be measured by a command of the repository's settings. */

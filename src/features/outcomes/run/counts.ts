@@ -1,17 +1,17 @@
 // The outcomes of one repository's units, by kind, model and flag (docs/monitoring.md#outcomes).
-import { leniencyMistakes } from "../../../core/config/config.ts";
+import { leniencyMistakes } from "../../../core/config/settings.ts";
 import { logRatio, rightShare } from "../../../core/election/odds.ts";
 import type { Instant } from "../../../core/kernel.ts";
 import type { Switch } from "../../../core/red-flags/flag.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import type { RunId } from "../../../core/run/names.ts";
-import { unitKindNames, type Correction, type RunRecord } from "./record.ts";
 import {
   commitTitleOf,
   outcomeWindowMs,
   type Fate,
   type UnitWithRuns,
 } from "./reverted-or-fixed.ts";
+import { unitKindNames, type Correction, type RunRecord } from "./unit-record.ts";
 
 export type OutcomeGroup = OutcomeCounts & { readonly name: string };
 

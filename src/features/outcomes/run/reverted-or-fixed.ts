@@ -3,7 +3,7 @@
 import type { Instant } from "../../../core/kernel.ts";
 import { isFixMessage } from "../../risk/model.ts";
 import { replacesLines, shareOf, touchesUnit, type Diff } from "./matching-lines.ts";
-import type { RunRecord, UnitRecord } from "./record.ts";
+import type { RunRecord, UnitRecord } from "./unit-record.ts";
 
 /** Fixes count for this long after a merge, and a younger merge is not judged. */
 export const outcomeWindowDays = 30;

@@ -11,7 +11,7 @@ import {
   surroundingsOf,
   tacticLibraries,
   theoremsIn,
-} from "./coq-syntax.ts";
+} from "./coq-allowed-changes.ts";
 import {
   pathMatcherOf,
   phrasesIn,

@@ -4,9 +4,9 @@ import type { Winner } from "../../../core/election/winner.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
+import { noSpend, restartUnit, retryUnit } from "../../../core/run/unit/attempts.ts";
 import { markStatusStale, withUnit } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
-import { noSpend, restartUnit, retryUnit } from "../../../core/run/unit/transitions.ts";
 import {
   mayAmend,
   startAmendment,
@@ -14,7 +14,7 @@ import {
 } from "../../final-pull-request/run/amendments.ts";
 import { isAmendment } from "../../final-pull-request/run/begin.ts";
 import { hasManualCommits } from "../../manual-commits/run.ts";
-import { ciLogsOf } from "../../red-ci/model.ts";
+import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";
 import type { Remark } from "../prompts.ts";
 import {
   isRoundOpen,

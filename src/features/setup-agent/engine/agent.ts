@@ -1,6 +1,6 @@
 // The setup agent: one conversation in which it tries recipes until one passes the fixed check, and
 // where its results are kept. It is given no run, and so cannot be shown an issue.
-import type { Config } from "../../../core/config/config.ts";
+import type { Config } from "../../../core/config/settings.ts";
 import { digest, no, ok, type Result } from "../../../core/kernel.ts";
 import { setupTask } from "../../../core/prompts/prompt.ts";
 import { conversationTokens, nonceOf } from "../../../core/prompts/question.ts";
@@ -9,11 +9,11 @@ import type { Recipe, RecipeFields } from "../../../core/recipe/recipe.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import type { SpendSum } from "../../../core/run/spend.ts";
 import { clipText } from "../../../core/text/clip.ts";
-import { setupWith } from "../../../core/verify/candidates.ts";
 import { installsOf, throughProxy } from "../../../core/verify/dependencies.ts";
 import type { Sandbox, SandboxJob } from "../../../core/verify/sandbox-port.ts";
+import { setupWith } from "../../../core/verify/test-command-order.ts";
 import { commandLimitMs } from "../../../core/verify/time-limits.ts";
-import type { BaseTestFindings } from "../../../core/verify/trial.ts";
+import type { BaseTestFindings } from "../../../core/verify/usable-test-command.ts";
 import type { CallModel, Workplace } from "../../../engine/agents/agents.ts";
 import { refuseMalformed, type CheckedAnswer } from "../../../engine/agents/assignment.ts";
 import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agents/conversation.ts";

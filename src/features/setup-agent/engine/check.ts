@@ -1,34 +1,34 @@
 // Tries a setup agent's recipe, and decides by fixed rules whether it is accepted. Nothing that the
 // agent says or did in its workspace counts: every job here starts from the base.
 import { no, ok, type Result } from "../../../core/kernel.ts";
-import { isMarkedGenerated } from "../../../core/patch/special-files.ts";
+import { isMarkedGenerated } from "../../../core/patch/workflow-and-generated-files.ts";
 import type { Recipe, RecipeFields } from "../../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../../core/recipe/workflows.ts";
-import { isProtectedPath, isTestPath } from "../../../core/red-flags/paths.ts";
+import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { textAt, withChanges, type Path, type Tree } from "../../../core/tree.ts";
 import { samplePart, suiteFilesIn, withNeeded } from "../../../core/verify/affected-tests.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import { hiddenCodeAdvice, mayShowHiddenCode } from "../../../core/verify/dependencies.ts";
+import { steadyBaseline } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import type { SandboxJob, SandboxProject } from "../../../core/verify/sandbox-port.ts";
 import {
   testCandidates,
   type TestCommand,
   type TestSettings,
-} from "../../../core/verify/candidates.ts";
-import { steadyBaseline } from "../../../core/verify/cases.ts";
-import { hiddenCodeAdvice, mayShowHiddenCode } from "../../../core/verify/dependencies.ts";
-import type { SandboxJob, SandboxProject } from "../../../core/verify/sandbox-port.ts";
+} from "../../../core/verify/test-command-order.ts";
 import { plantedFault, withPlantedFault } from "../../../core/verify/test-report.ts";
 import {
   resultText,
   trialOf,
   type BaseTestFindings,
   type Trial,
-} from "../../../core/verify/trial.ts";
-import { shortList } from "../../../core/verify/verdict.ts";
+} from "../../../core/verify/usable-test-command.ts";
+import { requireRan, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
 import {
   inspectBase,
   type Inspection,
   type InspectionProgress,
-} from "../../../engine/verification/inspect-base.ts";
-import { requireRan, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
+} from "../../../engine/verification/try-test-commands.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { languageOf, supportAt } from "../../../languages/table.ts";
 import { isImprovement, setupSource, totalOf } from "../model.ts";

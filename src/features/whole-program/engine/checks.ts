@@ -27,7 +27,7 @@ import {
   leavesIn,
   treeAfterEdits,
   tryTests,
-} from "../../../engine/agents/suites.ts";
+} from "../../../engine/agents/test-runs-in-tries.ts";
 import { noSandboxError } from "../../../engine/verification/sandbox.ts";
 import { readText } from "../../../languages/manifests.ts";
 import { reachesBar, type MeasureReading } from "../../measurements/model.ts";
@@ -44,7 +44,7 @@ import {
   publicSymbols,
   readmeIn,
   readmePath,
-} from "../model/code.ts";
+} from "../model/dead-code-and-exports.ts";
 import {
   dutyOf,
   entryOf,
@@ -53,7 +53,7 @@ import {
   scriptedRequirements,
   suitesWith,
   withHelpers,
-} from "../run/units.ts";
+} from "../run/closing-units.ts";
 
 const prompts = openPrompts("src/features/whole-program/engine/checks.yaml");
 

@@ -2,21 +2,25 @@
 // implementation: not in their prompt, their look-ups or their feedback.
 import { codePathsOf, type Unit } from "../../../core/brief/brief.ts";
 import { readBrief } from "../../../core/brief/read.ts";
-import { signaturesText } from "../../../core/context/excerpts.ts";
+import { signaturesText } from "../../../core/context/excerpts-for-solutions.ts";
 import { stemOf } from "../../../core/context/file.ts";
-import { isRefused } from "../../../core/election/ballots.ts";
+import { isRefused } from "../../../core/election/ballot-verdicts.ts";
 import type { Patch, Task, TaskOf } from "../../../core/election/election.ts";
 import { assert } from "../../../core/kernel.ts";
 import { editForm, readEdits } from "../../../core/patch/format.ts";
 import { readResultBallot } from "../../../core/prompts/ballot.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { fencedIn, spoilSample } from "../../../core/prompts/tools.ts";
-import { isOffLimits, isTestPath, namedLikeTests } from "../../../core/red-flags/paths.ts";
+import {
+  isOffLimits,
+  isTestPath,
+  namedLikeTests,
+} from "../../../core/red-flags/test-and-protected-paths.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { findPath, textAt, type Tree } from "../../../core/tree.ts";
 import { caseFilesIn } from "../../../core/verify/affected-tests.ts";
-import { shortList } from "../../../core/verify/verdict.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
 import {
   issueSections,
   refuseMalformed,
@@ -25,13 +29,13 @@ import {
   type UnitContext,
 } from "../../../engine/agents/assignment.ts";
 import { failTry, openPatching } from "../../../engine/agents/patching.ts";
-import { failuresText, treeAfterEdits } from "../../../engine/agents/suites.ts";
+import { failuresText, treeAfterEdits } from "../../../engine/agents/test-runs-in-tries.ts";
 import { timedOutText } from "../../../languages/scripts.ts";
 import { supportAt } from "../../../languages/table.ts";
 import { designSection } from "../../modules/run.ts";
 import { outlineText } from "../../specification/model/outline.ts";
 import { requirementsIn, sectionsText } from "../../specification/model/section.ts";
-import { interfaceText, sourcePaths, withoutSource } from "../model/code.ts";
+import { interfaceText, sourcePaths, withoutSource } from "../model/dead-code-and-exports.ts";
 import {
   ballotForm,
   ballotTask,
@@ -51,7 +55,7 @@ import {
   scriptedRequirements,
   testBatches,
   withHelpers,
-} from "../run/units.ts";
+} from "../run/closing-units.ts";
 import { entryHarness, measureWith, runSuites, withFlagAsWarning } from "./checks.ts";
 
 /** Null for a measurement in a language without scripts. */

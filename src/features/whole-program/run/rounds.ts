@@ -12,9 +12,9 @@ import {
   withUnitPlan,
 } from "../../../core/run/unit/plan.ts";
 import { blockedPhase, electedPhase, type UnitPhase } from "../../../core/run/unit/state.ts";
-import { shortList } from "../../../core/verify/verdict.ts";
-import type { Round } from "../model/round.ts";
-import { followUpUnits, isFixed, roundOf } from "./units.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import type { Round } from "../model/conformance-round.ts";
+import { followUpUnits, isFixed, roundOf } from "./closing-units.ts";
 
 /** Rounds of added units before a person is asked. Each answer or retry allows one more. */
 const roundsMax = 3;

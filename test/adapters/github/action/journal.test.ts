@@ -2,7 +2,6 @@
 import { execFileSync } from "node:child_process";
 import { afterEach, expect, it } from "vitest";
 import { machineClock } from "../../../../src/adapters/clock.ts";
-import { connectJob } from "../../../../src/adapters/github/action/connect.ts";
 import {
   openRunFiles,
   readStoredJournal,
@@ -11,6 +10,7 @@ import {
   journalRef,
   type JournalSnapshot,
 } from "../../../../src/adapters/github/action/journal-ref.ts";
+import { connectJob } from "../../../../src/adapters/github/action/workflow-or-app-token.ts";
 import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
 import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
 import { assert } from "../../../../src/core/kernel.ts";

@@ -2,11 +2,13 @@
 import { execFileSync } from "node:child_process";
 import { expect, onTestFinished } from "vitest";
 import { simulatedAgents } from "../../../../lab/simulate/agents.ts";
-import { connectJob, type JobSettings } from "../../../../src/adapters/github/action/connect.ts";
 import { runJob, type JobEnding } from "../../../../src/adapters/github/action/job.ts";
 import { jobTimes, retryJobRequest } from "../../../../src/adapters/github/action/retry.ts";
-import { defaultPacing } from "../../../../src/adapters/github/api/rate-limit.ts";
-import { wait } from "../../../../src/adapters/github/waiting.ts";
+import {
+  connectJob,
+  type JobSettings,
+} from "../../../../src/adapters/github/action/workflow-or-app-token.ts";
+import { defaultPacing, wait } from "../../../../src/adapters/github/api/rate-limit.ts";
 import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import type { Agents } from "../../../../src/engine/agents/agents.ts";

@@ -1,6 +1,6 @@
 // Quorum's own checks, workflow runs and commits among those of GitHub Actions.
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { makeChecks } from "../../../../src/adapters/github/repository/checks.ts";
+import { makeChecks } from "../../../../src/adapters/github/repository/ci-and-own-checks.ts";
 import { readUpcoming } from "../../../../src/adapters/github/repository/ci-not-yet-started.ts";
 import { sha } from "../../../../src/core/kernel.ts";
 import { actionsApp } from "../../../../src/core/run/workflow-token.ts";

@@ -1,7 +1,7 @@
 // Runs that jobs of the Action start and the App finishes, and both at work in one repository.
 import { expect, it } from "vitest";
 import { unit } from "../../../../lab/simulate/plans.ts";
-import { yieldToApp } from "../../../../src/adapters/github/action/notices.ts";
+import { yieldToApp } from "../../../../src/adapters/github/action/why-job-does-nothing.ts";
 import { dayOf } from "../../../../src/engine/stores.ts";
 import { planOf } from "../../../core/run/facts.ts";
 import { childPart, inner } from "../../../features/child-runs/parted.ts";

@@ -1,7 +1,7 @@
 // The limit on neutral gates, and a head that a live run does not know as its own yet.
 import { afterEach, expect, it } from "vitest";
-import { makeChecks } from "../../../../src/adapters/github/repository/checks.ts";
-import type { Runs } from "../../../../src/adapters/github/runs.ts";
+import { makeChecks } from "../../../../src/adapters/github/repository/ci-and-own-checks.ts";
+import type { Runs } from "../../../../src/adapters/github/runs-port.ts";
 import { makeNeutralGates } from "../../../../src/adapters/github/trigger/neutral-gate.ts";
 import { noRules } from "../../../../src/core/gate/branch-rules.ts";
 import { nock } from "../../../nock.ts";

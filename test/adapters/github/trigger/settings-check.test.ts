@@ -1,6 +1,6 @@
 // What somebody without access gets out of the settings check by opening pull requests.
 import { afterEach, expect, it } from "vitest";
-import { makeChecks } from "../../../../src/adapters/github/repository/checks.ts";
+import { makeChecks } from "../../../../src/adapters/github/repository/ci-and-own-checks.ts";
 import { makeReplyLimit } from "../../../../src/adapters/github/trigger/reply.ts";
 import { checkSettings } from "../../../../src/adapters/github/trigger/settings-check.ts";
 import type { CheckDraft } from "../../../../src/engine/ports.ts";

@@ -4,7 +4,7 @@ import { openDatabase, type Database } from "../../../../src/adapters/postgres/d
 import { openJobs, type JobOptions } from "../../../../src/adapters/postgres/jobs/jobs.ts";
 import { openQueue } from "../../../../src/adapters/postgres/jobs/queue.ts";
 import type { LocalSandbox } from "../../../../src/adapters/postgres/jobs/sandbox.ts";
-import { joinWorkers } from "../../../../src/adapters/postgres/member.ts";
+import { joinWorkers } from "../../../../src/adapters/postgres/worker-lease.ts";
 import { assert, ok, parseSha } from "../../../../src/core/kernel.ts";
 import type { Draw, Prompt, Sample } from "../../../../src/core/prompts/prompt.ts";
 import { parseStoredPath, type Entry, type Tree } from "../../../../src/core/tree.ts";

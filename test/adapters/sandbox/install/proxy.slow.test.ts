@@ -5,8 +5,11 @@ import { pipeline } from "node:stream";
 import { TLSSocket } from "node:tls";
 import { ProxyAgent, request } from "undici";
 import { expect, it, onTestFinished } from "vitest";
-import { newAuthority, openProxy } from "../../../../src/adapters/sandbox/install/proxy.ts";
 import type { Route } from "../../../../src/adapters/sandbox/install/registries.ts";
+import {
+  newAuthority,
+  openProxy,
+} from "../../../../src/adapters/sandbox/install/registry-proxy.ts";
 import { listener, portOf, scratch, token } from "./registry.ts";
 
 const route = (url: string, upstream = url): Route => ({ url, upstream, authorization: token });

@@ -1,0 +1,80 @@
+// The reviews of a pull request: the latest decision of each person who may decide here.
+import type { Sha } from "../../../core/kernel.ts";
+import type { Actor } from "../../../core/run/started.ts";
+import type { PullState } from "../../../engine/ports.ts";
+import { isBareSummary } from "../../../features/review-comments/model/thanks-and-lgtm.ts";
+import type { Api } from "../api/request.ts";
+import * as answers from "../api/responses.ts";
+import { atLeast, readPermission } from "../api/user-access.ts";
+
+export type ReviewReader = (
+  pull: number,
+  head: Sha,
+  hasComments: boolean,
+) => Promise<Pick<PullState, "changesRequestedBy" | "approvedBy" | "reviews">>;
+
+interface LatestReview {
+  readonly id: number;
+  readonly by: Actor;
+  readonly bot: boolean;
+  readonly state: string;
+  readonly commit: string | null;
+}
+
+/**
+ * Reviews of people without write access count neither way: on a public repository anybody may
+ * review. A bot's request for changes blocks, its approval does not count.
+ */
+export function makeReviews(api: Api): ReviewReader {
+  /** Approvals that did not count. Asking again at every poll would let anybody cost requests. */
+  const refused = new Set<number>();
+  const counts = async ({ id, by }: LatestReview): Promise<boolean> => {
+    if (refused.has(id)) return false;
+    if (await hasWriteAccess(api, by)) return true;
+    if (refused.size >= refusedMax) refused.clear();
+    refused.add(id);
+    return false;
+  };
+  return async (pull, head, hasComments) => {
+    const reviews = await api.list({
+      route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews",
+      phase: "read",
+      doing: `reading the reviews of pull request #${pull}`,
+      parameters: { pull_number: pull },
+      shape: answers.reviews,
+    });
+    const latest = new Map<number, LatestReview>();
+    for (const { id, user, state, commit_id: commit } of reviews.toSorted((a, b) => a.id - b.id)) {
+      if (user === null || !decidingStates.has(state.toUpperCase())) continue;
+      const by = { id: user.id, login: user.login };
+      latest.set(user.id, { id, by, bot: user.type === "Bot", state: state.toUpperCase(), commit });
+    }
+    const changesRequestedBy: string[] = [];
+    const approvedBy: string[] = [];
+    for (const one of latest.values()) {
+      if (one.state === "CHANGES_REQUESTED" && (one.bot || (await hasWriteAccess(api, one.by)))) {
+        changesRequestedBy.push(one.by.login);
+      }
+      const approves = one.state === "APPROVED" && one.commit === head && !one.bot;
+      if (approves && (await counts(one))) approvedBy.push(one.by.login);
+    }
+    const submitted = reviews.flatMap(({ id, user, state, body }) => {
+      if (user === null || user.type === "Bot" || !submittedStates.has(state.toUpperCase()))
+        return [];
+      const [approves, text] = [state.toUpperCase() === "APPROVED", body ?? ""];
+      // What cannot ask for anything is left out, so that it costs no further read.
+      if (!hasComments && (approves || isBareSummary(text))) return [];
+      return [{ id, by: { id: user.id, login: user.login }, approves, body: text }];
+    });
+    return { ...(submitted.length > 0 && { reviews: submitted }), changesRequestedBy, approvedBy };
+  };
+}
+
+const refusedMax = 1000;
+
+/** A mere comment leaves the earlier decision standing; a dismissal takes it back. */
+const decidingStates = new Set(["APPROVED", "CHANGES_REQUESTED", "DISMISSED"]);
+const submittedStates = new Set(["APPROVED", "CHANGES_REQUESTED", "COMMENTED"]);
+
+export const hasWriteAccess = async (api: Api, by: Actor): Promise<boolean> =>
+  atLeast(await readPermission(api, by), "write");

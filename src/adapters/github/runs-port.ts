@@ -1,0 +1,79 @@
+// What the GitHub edge can do with runs: start, notify, wake and describe them.
+import type { Config } from "../../core/config/settings.ts";
+import type { Instant, Result } from "../../core/kernel.ts";
+import type { Event, EventOf } from "../../core/run/event.ts";
+import type { RepositoryRef, RunId } from "../../core/run/names.ts";
+import type { GitHubNews } from "../../core/run/snapshot.ts";
+import type { UnitCost } from "../../core/run/spend.ts";
+import type { IssueSnapshot, ModelTerm, Pace, Started } from "../../core/run/started.ts";
+import type { Run } from "../../core/run/state.ts";
+
+/** Where something happened. Without a commit, branch or pull request, it concerns whole runs. */
+export interface NewsAddress extends GitHubNews {
+  readonly repositoryId: number;
+  readonly issue?: number;
+}
+
+/** The part of a run's beginning that the operator decides, not the repository. */
+interface Terms {
+  readonly sandboxed: boolean;
+  readonly detectsTests?: true;
+  readonly hasSetupAgent?: true;
+  readonly reviewsStructure?: true;
+  readonly testsByTopic?: true;
+  readonly strata: number;
+  readonly models: readonly ModelTerm[];
+  readonly unitCosts?: readonly UnitCost[];
+  readonly seed: string;
+  readonly pace: Pace;
+}
+
+export interface RunStanding {
+  readonly id: RunId;
+  /**
+   * `review`: its final pull request is open, and it looks after that. `stopped`: a person stopped
+   * it, and can retry it or start a new run.
+   */
+  readonly standing: "live" | "review" | "stopped" | "over";
+}
+
+export interface LiveRun {
+  readonly id: RunId;
+  readonly repository: RepositoryRef;
+  readonly issue: number;
+  /** The name of its base branch. */
+  readonly base: string;
+  /** It waits for no person, so it may call models. */
+  readonly isWorking: boolean;
+  /** GitHub refused its status comment or its leaving the merge queue; a wake tries again. */
+  readonly isStalled: boolean;
+  /** The open pull request of its last unit, if merging that closes the issue. */
+  readonly completingPull?: number;
+  /** It checks the pull request with the number `issue`. */
+  readonly isCheck?: true;
+}
+
+/** `terms`, `plansFrom`, `read`, `startedBy` and `words` read the journal: use `loading`. */
+export interface Runs {
+  /** Whether the storage has room for a new run; absent where it has no limits. */
+  readonly hasRoom?: () => Promise<boolean>;
+  terms(config: Config): Terms;
+  /** Durable when it resolves. Throws OutsideError when the store cannot take it. */
+  start(started: Started): Promise<"started" | "exists">;
+  /** `error` is a sentence for the person who asked. The `unit` of `chosen` is filled in here. */
+  tell(run: RunId, event: Event): Promise<Result<void, string>>;
+  /** The issue from which the run would plan anew after this edit; null if it would not. */
+  plansFrom(run: RunId, edit: EventOf<"issueEdited">): IssueSnapshot | null;
+  wake(where: NewsAddress): void;
+  /** The runs in GitHub repositories that are not over: of one repository, or of all. */
+  live(repositoryId?: number): readonly LiveRun[];
+  /** Whether the gate on this commit, or on this branch of the repository, is a live run's. */
+  judges(repositoryId: number, head: string, branch: string | null): boolean;
+  /** Newest first. */
+  runsOf(repositoryId: number, issue: number): readonly RunStanding[];
+  read(run: RunId): Run | null;
+  /** When a person started runs in a repository after an instant, newest first. */
+  startedBy(repositoryId: number, actorId: number, since: Instant): readonly Instant[];
+  /** Rendered Markdown. */
+  words(run: RunId, about: "status" | "why"): string;
+}

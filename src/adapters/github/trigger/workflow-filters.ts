@@ -1,0 +1,284 @@
+// Reads a repository's workflows: which way CI will see a run, according to their `on:` filters,
+// and whether one of them runs Quorum's action.
+import { parse, parseDocument } from "yaml";
+import { z } from "zod";
+import type { Config } from "../../../core/config/settings.ts";
+import type { Sha } from "../../../core/kernel.ts";
+import type { CiRoute } from "../../../core/run/started.ts";
+import { actionsApp } from "../../../core/run/workflow-token.ts";
+import { textAt, type Tree } from "../../../core/tree.ts";
+import type { JournalRef } from "../action/journal-ref.ts";
+
+const nameList = z.union([z.string().transform((one) => [one]), z.array(z.string())]);
+
+const filters = z
+  .object({
+    branches: nameList.optional(),
+    "branches-ignore": nameList.optional(),
+    tags: nameList.optional(),
+    "tags-ignore": nameList.optional(),
+    types: nameList.optional(),
+  })
+  .nullable();
+
+const triggers = z.union([
+  nameList.transform((list) => Object.fromEntries(list.map((one) => [one, null]))),
+  z.record(z.string(), z.unknown()),
+]);
+
+const triggersShape = z.object({ on: triggers });
+
+type Filters = z.output<typeof filters>;
+type Triggers = Readonly<Record<string, unknown>>;
+
+interface Branches {
+  readonly base: string;
+  readonly line: string;
+  /** A name that unit branches of the run will look like. */
+  readonly unit: string;
+}
+
+/**
+ * `units`: a push of a unit or its pull request starts something · `line`: only what happens on
+ * the way from the run branch to the base does · `none`: nothing does, as far as workflows say.
+ * Filters by path are taken to match: then CI is waited for rather than passed over. Checks that
+ * are required of another app than GitHub Actions are taken to start everywhere.
+ */
+export const ciRoute = (tree: Tree, config: Config, branches: Branches): CiRoute =>
+  routeOf([...workflowsOf(tree).values()], config, branches);
+
+const requiresOtherApp = ({ checks }: Config): boolean =>
+  checks.required.some(({ app }) => app !== null && app !== actionsApp.slug);
+
+const targetOf = (config: Config, branches: Branches): string =>
+  config.merge.into === "base" ? branches.base : branches.line;
+
+function routeOf(all: readonly Triggers[], config: Config, branches: Branches): CiRoute {
+  if (requiresOtherApp(config)) return "units";
+  const target = targetOf(config, branches);
+  if (all.some((on) => pushStarts(on, branches.unit) || pullStarts(on, target))) return "units";
+  const late = all.some((on) => pushStarts(on, branches.line) || pullStarts(on, branches.base));
+  return late ? "line" : "none";
+}
+
+/**
+ * The route with a workflow's token, for which only `pull_request` starts anything.
+ * @returns also the paths of the workflows that only an App would start, and whether the final
+ * pull request starts everything that those of units do.
+ */
+export function ciWithToken(tree: Tree, config: Config, branches: Branches) {
+  const all = [...workflowsOf(tree)];
+  const target = targetOf(config, branches);
+  const pulls = all.map(([, { push: _never, ...on }]) => on);
+  const starts = (on: Triggers) => pullStarts(on, target) || pullStarts(on, branches.base);
+  const startsForApp = (on: Triggers): boolean =>
+    pushStarts(on, branches.unit) || (target === branches.line && pushStarts(on, target));
+  return {
+    route: routeOf(pulls, config, branches),
+    unstarted: all.filter(([, on]) => startsForApp(on) && !starts(on)).map(([path]) => path),
+    finalCovers:
+      !requiresOtherApp(config) &&
+      pulls.every((on) => !pullStarts(on, target) || pullStarts(on, branches.base)),
+  };
+}
+
+const isWorkflow = (path: string): boolean => /^\.github\/workflows\/[^/]+\.ya?ml$/.test(path);
+
+/** By path, without Quorum's own. Files that do not parse start nothing, as on GitHub. */
+function workflowsOf(tree: Tree): ReadonlyMap<string, Triggers> {
+  const found = new Map<string, Triggers>();
+  for (const path of tree.keys()) {
+    if (!isWorkflow(path)) continue;
+    const text = textAt(tree, path) ?? "";
+    const on = onlyUsesAction(text) ? null : readTriggers(text);
+    if (on !== null) found.set(path, on);
+  }
+  return found;
+}
+
+const bytesMax = 512 * 1024;
+
+function readTriggers(text: string): Triggers | null {
+  if (text.length > bytesMax) return null;
+  try {
+    const document = parseDocument(text, { version: "1.2" });
+    if (document.errors.length > 0) return null;
+    const read = triggersShape.safeParse(document.toJS({ maxAliasCount: 100 }));
+    return read.success ? read.data.on : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Whether pushing commits to a branch starts the workflow. */
+function pushStarts(on: Triggers, branch: string): boolean {
+  const read = filtersOf(on, "push");
+  if (read === undefined) return false;
+  if (read === null) return true;
+  const named = read.branches ?? read["branches-ignore"];
+  const onlyTags = named === undefined && (read.tags ?? read["tags-ignore"]) !== undefined;
+  return !onlyTags && passesBranchFilter(read, branch);
+}
+
+/** Whether a pull request into a branch starts the workflow when it is opened or pushed to. */
+function pullStarts(on: Triggers, target: string): boolean {
+  const read = filtersOf(on, "pull_request");
+  if (read === undefined) return false;
+  if (read === null) return true;
+  const types = read.types ?? ["opened", "synchronize"];
+  return (
+    types.some((one) => one === "opened" || one === "synchronize") &&
+    passesBranchFilter(read, target)
+  );
+}
+
+function filtersOf(on: Triggers, event: string): Filters | undefined {
+  if (!Object.hasOwn(on, event)) return undefined;
+  const read = filters.safeParse(on[event] ?? null);
+  return read.success ? read.data : undefined;
+}
+
+function passesBranchFilter(read: NonNullable<Filters>, branch: string): boolean {
+  if (read.branches !== undefined) return admitsBranch(read.branches, branch);
+  const ignore = read["branches-ignore"];
+  return ignore === undefined || !admitsBranch(ignore, branch);
+}
+
+// GitHub's filter patterns for branches. Matching takes at most the pattern's length times the
+// name's.
+
+type PatternPiece =
+  | { readonly kind: "set"; readonly has: (char: string) => boolean; readonly times: Times }
+  /** `*` stops at a slash, `**` does not. */
+  | { readonly kind: "star"; readonly slashes: boolean };
+
+type Times = "one" | "optional" | "many";
+
+/**
+ * `*`, `**`, `?` (none or one of the character before), `+` (one or more of it), `[a-z]`, `\`.
+ * Source: GitHub docs, "Workflow syntax", filter pattern cheat sheet.
+ */
+export function matchesBranchPattern(pattern: string, name: string): boolean {
+  const pieces = parsePattern(pattern.slice(0, 500));
+  /** Positions in the name that the pieces so far can reach. */
+  let reached = new Set([0]);
+  for (const piece of pieces) reached = advance(piece, reached, name);
+  return reached.has(name.length);
+}
+
+/** Patterns in order: the last one that matches decides, `!` takes away. Empty admits nothing. */
+export function admitsBranch(patterns: readonly string[], name: string): boolean {
+  let admitted = false;
+  for (const pattern of patterns) {
+    const negative = pattern.startsWith("!");
+    if (matchesBranchPattern(negative ? pattern.slice(1) : pattern, name)) admitted = !negative;
+  }
+  return admitted;
+}
+
+function advance(piece: PatternPiece, from: ReadonlySet<number>, name: string): Set<number> {
+  const reached = new Set<number>();
+  for (let at = 0; at <= name.length; at += 1) {
+    const char = name[at - 1];
+    const before = reached.has(at - 1);
+    if (piece.kind === "star") {
+      const runs = before && char !== undefined && (piece.slashes || char !== "/");
+      if (from.has(at) || runs) reached.add(at);
+      continue;
+    }
+    const fits = char !== undefined && piece.has(char);
+    const first = fits && from.has(at - 1);
+    const again = fits && piece.times === "many" && before;
+    if (first || again || (piece.times === "optional" && from.has(at))) reached.add(at);
+  }
+  return reached;
+}
+
+function parsePattern(pattern: string): PatternPiece[] {
+  const pieces: PatternPiece[] = [];
+  for (let at = 0; at < pattern.length; at += 1) {
+    const char = pattern[at] ?? "";
+    const last = pieces.at(-1);
+    if (char === "*") {
+      if (last?.kind === "star") pieces.pop();
+      pieces.push({ kind: "star", slashes: pattern[at - 1] === "*" });
+    } else if ((char === "?" || char === "+") && last?.kind === "set") {
+      pieces.pop();
+      pieces.push({ ...last, times: char === "?" ? "optional" : "many" });
+    } else if (char === "[" && pattern.indexOf("]", at + 2) !== -1) {
+      const end = pattern.indexOf("]", at + 2);
+      pieces.push({
+        kind: "set",
+        has: parseCharacterSet(pattern.slice(at + 1, end)),
+        times: "one",
+      });
+      at = end;
+    } else {
+      if (char === "\\" && at + 1 < pattern.length) at += 1;
+      const exactly = pattern[at];
+      pieces.push({ kind: "set", has: (one) => one === exactly, times: "one" });
+    }
+  }
+  return pieces;
+}
+
+function parseCharacterSet(inside: string): (char: string) => boolean {
+  const ranges: (readonly [string, string])[] = [];
+  for (let at = 0; at < inside.length; at += 1) {
+    const from = inside[at] ?? "";
+    const to = inside[at + 1] === "-" ? inside[at + 2] : undefined;
+    ranges.push([from, to ?? from]);
+    if (to !== undefined) at += 2;
+  }
+  return (char) => ranges.some(([from, to]) => from <= char && char <= to);
+}
+
+// Whether a repository has a workflow in which Quorum's action handles labels and commands.
+
+const stepShape = z.object({
+  uses: z.string().default(""),
+  with: z.record(z.string(), z.unknown()).catch({}),
+});
+const jobsShape = z.object({
+  on: z.unknown(),
+  jobs: z.record(z.string(), z.object({ steps: z.array(stepShape).default([]) })),
+});
+
+const charsMax = 64 * 1024;
+
+export const treeUsesAction = (tree: Tree): boolean =>
+  [...tree.keys()].some((path) => isWorkflow(path) && usesAction(textAt(tree, path) ?? ""));
+
+/** The same without downloading other files. Throws OutsideError. */
+export async function commitUsesAction(git: Pick<JournalRef, "list" | "read">, commit: Sha) {
+  const { files } = await git.list(commit);
+  const texts = await git.read([...files].flatMap(([path, id]) => (isWorkflow(path) ? id : [])));
+  return [...texts.values()].some(usesAction);
+}
+
+const usesAction = (text: string): boolean => jobsWithAction(text).includes(true);
+
+/** Whether a workflow has no job but Quorum's, and so is no CI. */
+const onlyUsesAction = (text: string): boolean =>
+  usesAction(text) && !jobsWithAction(text).includes(false);
+
+/** Anybody can publish a copy of the action, so it is known by its name or by its key's input. */
+function jobsWithAction(text: string): readonly boolean[] {
+  if (text.length > charsMax || !/quorum|model-key/i.test(text)) return [];
+  const workflow = parseWorkflow(text);
+  if (!workflow || !/"(?:issues|issue_comment)"/.test(JSON.stringify(workflow.on ?? ""))) return [];
+  return Object.values(workflow.jobs).map(({ steps }) =>
+    steps.some(
+      (one) => /\/quorum(?:-action)?\/?(?:@|$)/i.test(one.uses) || "model-key" in one.with,
+    ),
+  );
+}
+
+/** A file that does not parse starts nothing, as on GitHub. */
+export function parseWorkflow(text: string) {
+  try {
+    return jobsShape.parse(JSON.parse(JSON.stringify(parse(text, { logLevel: "error" }))));
+  } catch {
+    return null;
+  }
+}

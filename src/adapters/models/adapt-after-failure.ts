@@ -1,0 +1,209 @@
+// What follows from a failed call: how later requests change, and which sample the caller gets.
+import { digest, type Instant } from "../../core/kernel.ts";
+import type { Sample } from "../../core/prompts/prompt.ts";
+import { messagesOf, sumOf } from "../../engine/budget/reserve-and-charge.ts";
+import { tokensGuess, usageGuess, usageMax } from "./call-cost.ts";
+import {
+  callFailure,
+  lastingFailure,
+  redactServerMessage,
+  type CallRetry,
+  type ModelFailure,
+} from "./failure-causes.ts";
+import type { Api } from "./providers.ts";
+import {
+  leaveFieldOut,
+  rememberedMax,
+  restoreFields,
+  sampleOf,
+  type CallOutcome,
+  type ModelServer,
+} from "./server-state.ts";
+import { imagesField, isImagesField, type RequestField, type WireRequest } from "./wire.ts";
+
+/** How long nobody asks a server again that refused our key or account. */
+const blockMs = 60_000;
+/** A busy server's pause when it names none. */
+const pauseMs = 1000;
+/** A refused output limit is not lowered below this. */
+const outputTokensMin = 1000;
+
+const noCost = { microUsd: 0, tokens: 0 } as const;
+
+type Refusal = Extract<ModelFailure, { readonly because: string }>;
+
+export function recoverFromFailure(
+  failure: ModelFailure,
+  server: ModelServer,
+  request: WireRequest,
+  now: Instant,
+): CallOutcome {
+  const { prompt } = request;
+  if (!("because" in failure)) return emptyAnswer(failure, server, request);
+  const next = adaptTo(failure, server, request);
+  const because =
+    `${server.setting.name}: ` + `${redactServerMessage(next.because, server.access.apiKey)}`;
+  const retry = { ...next, because };
+  if (retry.everybody && retry.lasting) server.blocked = { until: now + blockMs, retry };
+  else if (retry.everybody) server.limit.pause(retry.retryAfterMs ?? pauseMs);
+  const sample = sampleOf(retry);
+  if (retry.billed !== "unknown") return { sample, ...noCost };
+  const usage = usageMax(prompt, server);
+  return { sample: { ...sample, usage }, ...sumOf(usage) };
+}
+
+/** Failures that the same request would meet again, and that concern only this one agent. */
+function emptyAnswer(
+  { kind }: Exclude<ModelFailure, Refusal>,
+  server: ModelServer,
+  { prompt }: WireRequest,
+): CallOutcome {
+  const answer = (
+    sample: Omit<Extract<Sample, { kind: "answered" }>, "kind" | "text">,
+  ): CallOutcome => ({
+    sample: { kind: "answered", text: "", ...sample },
+    ...sumOf(sample.usage),
+  });
+  switch (kind) {
+    case "filtered":
+      return answer({ finish: "filter", usage: { inputTokens: 0, outputTokens: 0, microUsd: 0 } });
+    case "garbled":
+      return answer({ finish: "stop", usage: usageGuess(prompt, "", server) });
+    case "too large":
+      return answer({ finish: "length", usage: usageMax(prompt, server) });
+    case "limit reached": {
+      const thinkingCutAt = prompt.outputTokensMax;
+      return answer({ finish: "length", usage: usageMax(prompt, server), thinkingCutAt });
+    }
+  }
+}
+
+/** Servers refuse images with any status: the model takes none, or not this file, or too many. */
+const imageWords = /\bimages?\b|image_url|_image|multi-?modal|\bvision\b(?!-)|\(413:/i;
+
+/** How Ollama, vLLM, llama.cpp, OpenRouter and strict gateways say that tools cannot be called. */
+const toolWords = new RegExp(
+  "(not|n't) support.{0,20}\\b(tools?|function.?call)|support tool use|auto-tool-choice|--jinja|" +
+    "\\b(tools|tool (use|call(s|ing))|function.?call(s|ing))\\W{1,3}(is|are) (not|un)|" +
+    "(unknown|unrecogni[sz]ed|unsupported).{0,30}\\btools\\b",
+  "i",
+);
+
+/** Changes later requests where that can help. @returns whether and when to try again. */
+function adaptTo(failure: Refusal, server: ModelServer, request: WireRequest): CallRetry {
+  const { because } = failure;
+  const isBusy = failure.kind === "faltered" && failure.everybody;
+  if (request.images.length > 0 && !isBusy && imageWords.test(because))
+    return retryWithout([imagesField(request.images)], because, server, request);
+  if (request.prompt.tools?.length && !isBusy && toolWords.test(because))
+    return retryWithout(["tools"], because, server, request);
+  const limit = lowerLimit(failure, request);
+  if (limit !== null && limit >= outputTokensMin) {
+    server.outputTokensMax = Math.min(server.outputTokensMax, limit);
+    const refused = `an output limit of ${request.outputTokensMax} tokens was refused`;
+    return callFailure(`${refused}; it is now ${limit}`, { retryAfterMs: 0 });
+  }
+  switch (failure.kind) {
+    case "faltered":
+      return failure;
+    case "limit refused":
+      return callFailure(`the output limit was refused (${because})`, { lasting: true });
+    case "unsupported":
+      return retryWithout(failure.fields, because, server, request);
+    case "unexplained":
+      return retryUnexplained(because, server, request);
+    case "not found":
+      return retryNotFound(because, server, request);
+  }
+}
+
+/** An address that has answered may be missing for a moment, as while a proxy is reconfigured. */
+function retryNotFound(said: string, server: ModelServer, request: WireRequest): CallRetry {
+  if (server.hasAnswered) {
+    if (noteFirstRefusal(server, request)) return callFailure(`the model server answered ${said}`);
+  } else if (server.access.mayLackVersion) {
+    if (!request.without.has("root")) return retryWithout(["root"], said, server, request);
+    restoreFields(server, ["root"]);
+  }
+  return lastingFailure(
+    `no such model or address (${said}); check QUORUM_MODEL and OPENAI_BASE_URL`,
+  );
+}
+
+/** Samples of one question can have the same prompt, so the seed tells them apart. */
+function noteFirstRefusal(server: ModelServer, { prompt, draw }: WireRequest): boolean {
+  const key = digest(JSON.stringify([draw.seed, messagesOf(prompt)]));
+  if (server.refusedOnce.includes(key)) return false;
+  server.refusedOnce = [...server.refusedOnce, key].slice(-rememberedMax);
+  return true;
+}
+
+/** Leaves out the first of these fields that the request still had. */
+function retryWithout(
+  fields: readonly RequestField[],
+  said: string,
+  server: ModelServer,
+  { without }: WireRequest,
+): CallRetry {
+  const field = fields.find((one) => !without.has(one));
+  if (field === undefined) {
+    const advice = "check QUORUM_MODEL and OPENAI_BASE_URL";
+    return callFailure(`the model server refused the request (${said}); ${advice}`, {
+      lasting: true,
+    });
+  }
+  leaveFieldOut(server, field);
+  const because = `does not support ${nameOf(field)} (${said}); later requests are adjusted`;
+  return callFailure(because, { retryAfterMs: 0 });
+}
+
+function nameOf(field: RequestField): string {
+  if (field === "root") return "an address without /v1";
+  if (field === "responses") return "the Responses API";
+  return isImagesField(field) ? "these images" : `"${field}"`;
+}
+
+/** What a server that has never answered may lack. Without Responses, it gets chat completions. */
+const extras: Readonly<Record<Api, readonly RequestField[]>> = {
+  responses: ["responses", "effort", "stream"],
+  anthropic: ["effort", "cache"],
+  chat: ["effort", "stream"],
+};
+
+/**
+ * A refusal without a reason is tried again as it was. If it recurs, what the request can do
+ * without is left out one by one, and only then is a person asked. What did not help is put back.
+ */
+function retryUnexplained(said: string, server: ModelServer, request: WireRequest): CallRetry {
+  if (noteFirstRefusal(server, request))
+    return callFailure(`the model server refused the request (${said})`, { retryAfterMs: 0 });
+  const { images = [], tools = [] } = request.prompt;
+  const suspects: readonly RequestField[] = [
+    ...(images.length > 0 ? [imagesField(images)] : []),
+    ...(server.hasAnswered ? [] : extras[server.access.api]),
+    ...(tools.length > 0 && !server.hasAnswered ? (["tools"] as const) : []),
+  ];
+  const mentionedFirst = [...suspects.filter((one) => said.includes(one)), ...suspects];
+  const retry = retryWithout(mentionedFirst, said, server, request);
+  if (retry.lasting) restoreFields(server, suspects);
+  return retry;
+}
+
+/** The output limit to try next; null if the failure is not about the limit. */
+function lowerLimit(
+  failure: Refusal,
+  { prompt, outputTokensMax: limit }: WireRequest,
+): number | null {
+  const half = Math.floor(limit / 2);
+  if (failure.kind === "limit refused") {
+    // Not the year in a model's name.
+    const named = (failure.because.match(/(?<![\w-])\d{4,6}(?![\w-])/g) ?? []).map(Number);
+    return named.find((one) => one < limit) ?? half;
+  }
+  // Where the prompt and the limit are too long together, the larger one is halved.
+  const isSum =
+    failure.kind === "faltered" &&
+    failure.tooLong &&
+    /requested|max_\w*tokens/i.test(failure.because);
+  return isSum && 2 * limit > tokensGuess({ ...prompt, outputTokensMax: limit }) ? half : null;
+}

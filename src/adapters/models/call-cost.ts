@@ -1,0 +1,112 @@
+// Tokens and money of one call: what it can cost at most, and what it did cost.
+import type { Prompt, Usage } from "../../core/prompts/prompt.ts";
+import {
+  imageTokensMax,
+  inputTokensMax,
+  messagesOf,
+} from "../../engine/budget/reserve-and-charge.ts";
+import type { Clock, Thinking } from "../../engine/ports.ts";
+import type { Thought } from "../../engine/stores.ts";
+import type { ModelSetting } from "./settings.ts";
+import type { TokenCounts } from "./wire.ts";
+
+interface PricedModel {
+  readonly setting: ModelSetting;
+  readonly thinking: ThinkingLog;
+}
+
+/** A fair guess of all tokens of a call, for the rate limit: 3.6 characters each. */
+export const tokensGuess = (prompt: Prompt): number =>
+  Math.ceil(messagesOf(prompt).reduce((sum, one) => sum + one.content.length, 0) / 3.6) +
+  ((prompt.images?.length ?? 0) * imageTokensMax) / 4 +
+  prompt.outputTokensMax;
+
+type Input = Pick<TokenCounts, "input" | "cacheRead" | "cacheWrite">;
+
+function usageOf(counts: Input, outputTokens: number, { tiers }: ModelSetting): Usage {
+  const { input: inputTokens, cacheRead, cacheWrite } = counts;
+  const prices = tiers.findLast(({ aboveTokens }) => inputTokens > aboveTokens) ?? tiers[0];
+  const microUsd = Math.ceil(
+    (inputTokens - cacheRead - cacheWrite) * prices.input +
+      cacheRead * prices.cacheRead +
+      cacheWrite * prices.cacheWrite +
+      outputTokens * prices.output,
+  );
+  const cached = cacheRead > 0 && { cachedInputTokens: cacheRead };
+  return { inputTokens, outputTokens, microUsd, ...cached };
+}
+
+/** The most that the input can cost: as many tokens as bytes, all written to the cache. */
+function inputMax(prompt: Prompt): Input {
+  const input = inputTokensMax(prompt);
+  return { input, cacheRead: 0, cacheWrite: input };
+}
+
+/** What is reserved for a call, and charged for an answer that nobody read to its end. */
+export const usageMax = (prompt: Prompt, { setting, thinking }: PricedModel): Usage =>
+  usageOf(inputMax(prompt), prompt.outputTokensMax + thinking.estimate().reservedTokens, setting);
+
+/** Usage of an answer that came without a count: the input at its most, 3 characters a token. */
+export function usageGuess(
+  prompt: Prompt,
+  text: string,
+  { setting, thinking }: PricedModel,
+): Usage {
+  const output = Math.ceil(text.length / 3) + thinking.estimate().reservedTokens;
+  return usageOf(inputMax(prompt), output, setting);
+}
+
+/** Prices what the server counted, and records its thinking. Null where it counted too little. */
+export function recordUsage(
+  counts: TokenCounts | null,
+  prompt: Prompt,
+  model: PricedModel,
+): Usage | null {
+  if (counts === null || counts.output === null) return null;
+  model.thinking.record(counts.output - Math.min(counts.completion, prompt.outputTokensMax));
+  return usageOf(counts, counts.output, model.setting);
+}
+
+// Estimates the thinking tokens that a server bills beyond a request's output limit.
+
+/** Assumed possible until enough answers are known, and the most that one answer can reserve. */
+const assumedTokens = 65_536;
+/** More than a self-check makes: its trivial question says little about real ones. */
+const answersMin = 8;
+const answersMax = 32;
+/** Answers also expire by age, because a model that no budget admits gives no new ones. */
+const keptMs = 15 * 60_000;
+
+export interface ThinkingLog {
+  record(tokens: number): void;
+  /** Adds the answers of another log that this one lacks. @returns all, oldest first. */
+  merge(others: readonly Thought[]): readonly Thought[];
+  estimate(): Thinking;
+}
+
+/** @param priceOut millionths of a dollar for one output token. */
+export function thinkingLog(priceOut: number, clock: Clock): ThinkingLog {
+  let answers: readonly Thought[] = [];
+  return {
+    record(tokens) {
+      answers = [...answers, { at: clock.now(), tokens }].slice(-answersMax);
+    },
+    merge(others) {
+      const isNew = ({ at, tokens }: Thought): boolean =>
+        !answers.some((one) => one.at === at && one.tokens === tokens);
+      answers = [...answers, ...others.filter(isNew)]
+        .sort((a, b) => a.at - b.at)
+        .slice(-answersMax);
+      return answers;
+    },
+    estimate() {
+      const since = clock.now() - keptMs;
+      const recent = answers.filter((one) => one.at > since).map((one) => one.tokens);
+      const [largest = 0, second = 0] = recent.toSorted((a, b) => b - a);
+      const reservedTokens = Math.max(second, Math.min(largest, assumedTokens));
+      const possible = Math.max(2 * largest, recent.length < answersMin ? assumedTokens : 0);
+      const tokens = possible - reservedTokens;
+      return { reservedTokens, headroom: { tokens, microUsd: Math.ceil(tokens * priceOut) } };
+    },
+  };
+}

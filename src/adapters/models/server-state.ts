@@ -1,0 +1,157 @@
+// The state of a model server, and the request that follows from it: its queue, the room for
+// reasoning, the fields it rejects, and whether it is blocked.
+import type { Instant } from "../../core/kernel.ts";
+import type { Draw, Prompt, Sample } from "../../core/prompts/prompt.ts";
+import { turnAsText } from "../../core/prompts/question.ts";
+import type { Limit, Limits } from "../../engine/limits/rates-and-pauses.ts";
+import type { Clock } from "../../engine/ports.ts";
+import type { ServerKnowledge } from "../../engine/stores.ts";
+import { thinkingLog, type ThinkingLog } from "./call-cost.ts";
+import type { CallRetry } from "./failure-causes.ts";
+import { CacheWarming } from "./prompt-cache.ts";
+import type { Api } from "./providers.ts";
+import type { ModelSetting } from "./settings.ts";
+import { truncationLog, type TruncationLog } from "./truncated-prompts.ts";
+import {
+  imagesField,
+  isField,
+  isImagesField,
+  type RequestField,
+  type ServerAccess,
+  type WireRequest,
+} from "./wire.ts";
+
+/** Added to the output limit where reasoning counts toward it, so that the answer keeps its own. */
+const reasoningTokens = 16_000;
+/** So many refused prompts and sets of images are remembered. */
+export const rememberedMax = 100;
+
+export interface ModelServer {
+  readonly setting: ModelSetting;
+  readonly access: ServerAccess;
+  readonly limit: Limit;
+  readonly thinking: ThinkingLog;
+  readonly truncation: TruncationLog;
+  readonly warming: CacheWarming;
+  /** Digests of the requests that were refused once without a reason. */
+  refusedOnce: readonly string[];
+  /** After one answer, the fields that every request carries cannot be the cause of a refusal. */
+  hasAnswered: boolean;
+  /** Lowered when the server refuses an output limit. */
+  outputTokensMax: number;
+  unsupported: ReadonlySet<RequestField>;
+  blocked: { readonly until: Instant; readonly retry: CallRetry } | null;
+}
+
+export function serverOf(
+  setting: ModelSetting,
+  access: ServerAccess,
+  clock: Clock,
+  limits: Limits,
+): ModelServer {
+  const log = thinkingLog(setting.tiers[0].output, clock);
+  const server: ModelServer = {
+    setting,
+    access,
+    limit: limits.open(`model ${setting.name}`, {
+      atOnceMax: setting.concurrency,
+      requestsPerMinute: setting.requestsPerMinute,
+      tokensPerMinute: setting.tokensPerMinute,
+    }),
+    thinking: {
+      ...log,
+      // Only servers of chat completions think beyond the limit that they are sent.
+      estimate: () =>
+        apiOf(server) === "chat"
+          ? log.estimate()
+          : { reservedTokens: reasoningRoomOf(server), headroom: { microUsd: 0, tokens: 0 } },
+    },
+    truncation: truncationLog(clock),
+    warming: new CacheWarming(clock),
+    refusedOnce: [],
+    hasAnswered: false,
+    outputTokensMax: Infinity,
+    unsupported: new Set(),
+    blocked: null,
+  };
+  return server;
+}
+
+export const apiOf = ({ access, unsupported }: ModelServer): Api =>
+  access.api === "responses" && unsupported.has("responses") ? "chat" : access.api;
+
+const reasoningRoomOf = (server: ModelServer): number =>
+  apiOf(server) === "chat" || server.unsupported.has("effort") ? 0 : reasoningTokens;
+
+/** Later requests go without this field. */
+export function leaveFieldOut(server: ModelServer, field: RequestField): void {
+  const all = [...new Set([...server.unsupported, field])];
+  const forgotten = all.filter(isImagesField).slice(0, -rememberedMax);
+  server.unsupported = new Set(all.filter((one) => !forgotten.includes(one)));
+}
+
+export function restoreFields(server: ModelServer, fields: readonly RequestField[]): void {
+  server.unsupported = new Set([...server.unsupported].filter((one) => !fields.includes(one)));
+}
+
+/** What a call came to and what it may have taken: millionths of a dollar, and tokens. */
+export interface CallOutcome {
+  readonly sample: Sample;
+  readonly microUsd: number;
+  readonly tokens: number;
+}
+
+/** The request for one sample, without what the server has refused so far. */
+export function requestOf(server: ModelServer, prompt: Prompt, draw: Draw): WireRequest {
+  const { setting, access, unsupported: without } = server;
+  const { images = [] } = prompt;
+  const wanted = prompt.outputTokensMax + reasoningRoomOf(server);
+  return {
+    model: access.deployment ?? setting.name,
+    prompt: without.has("tools") ? withoutTools(prompt) : prompt,
+    draw,
+    outputTokensMax: Math.min(wanted, server.outputTokensMax),
+    without,
+    images: images.length > 0 && without.has(imagesField(images)) ? [] : images,
+  };
+}
+
+/** A conversation may have begun with a model that calls tools, so its calls become text. */
+const withoutTools = ({ turns = [], ...prompt }: Prompt): Prompt => ({
+  ...prompt,
+  tools: [],
+  turns: turns.map(turnAsText),
+});
+
+/** The failed sample for a server that is blocked for now; null when it may be asked. */
+export function blockedSampleOf({ blocked }: ModelServer, now: Instant): Sample | null {
+  if (blocked === null || blocked.until <= now) return null;
+  return sampleOf({ ...blocked.retry, retryAfterMs: blocked.until - now });
+}
+
+type FalteredSample = Extract<Sample, { readonly kind: "faltered" }>;
+
+export function sampleOf({ because, retryAfterMs, lasting, tooLong }: CallRetry): FalteredSample {
+  const marks = { ...(lasting ? { lasting } : {}), ...(tooLong ? { tooLong } : {}) };
+  return { kind: "faltered", because, retryAfterMs, ...marks };
+}
+
+/**
+ * Adds what another worker has learned about the server, and returns all that is known, so that a
+ * refusal costs one retry in all. Adding the same again changes nothing.
+ */
+export function exchangeLearned(server: ModelServer, other?: ServerKnowledge): ServerKnowledge {
+  if (other) {
+    for (const field of other.unsupported.filter(isField)) leaveFieldOut(server, field);
+    server.outputTokensMax = Math.min(server.outputTokensMax, other.outputTokensMax);
+    server.hasAnswered ||= other.hasAnswered === true;
+  }
+  const { unsupported, outputTokensMax, thinking, hasAnswered } = server;
+  const thoughts = thinking.merge(other?.thoughts ?? []);
+  return {
+    unsupported: [...unsupported],
+    outputTokensMax,
+    thoughts,
+    ...(hasAnswered && { hasAnswered }),
+  };
+}

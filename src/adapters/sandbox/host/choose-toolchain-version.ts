@@ -1,0 +1,337 @@
+// Chooses a repository's toolchain: the version that it names, from the host or else from
+// conda-forge; failing that, the nearest one.
+import { existsSync, globSync, lstatSync, readlinkSync, symlinkSync } from "node:fs";
+import { basename, dirname, join, relative } from "node:path";
+import semver from "semver";
+import { ok, type Result } from "../../../core/kernel.ts";
+import type { PreparedNotes, PrepareFailure } from "../../../core/verify/sandbox-port.ts";
+import type { ToolchainNeed } from "../../../languages/tooling.ts";
+import { insideNode } from "../bubblewrap.ts";
+import { linkOrCopy, makeFolders, mirrorFolder } from "../folders.ts";
+import { leastOf, widerRangesOf } from "../micromamba.ts";
+import {
+  combineProvisions,
+  type CondaEnvironment,
+  type CondaRequest,
+  type Mount,
+  type Provision,
+  type Workshop,
+} from "../provision.ts";
+import type { Stage } from "../staging-folder.ts";
+import type { SecretScreen } from "./checkout-packages.ts";
+import {
+  findWorkflowProgram,
+  installationsOf,
+  kitOf,
+  rootOf,
+  versionOf,
+  type ToolchainSearch,
+} from "./find-installed-toolchains.ts";
+
+export interface HostPart extends PreparedNotes {
+  readonly provision: Provision;
+  /** What is provided, where its line also says who asked for it. */
+  readonly identity?: string | null;
+  /** Of a toolchain. */
+  readonly version?: string | undefined;
+  /** The warning that the version which was asked for is missing. */
+  readonly lack?: PrepareFailure;
+}
+
+/** Gets an environment from conda-forge for one project. */
+export type CondaFetch = (
+  request: CondaRequest,
+) => Promise<Result<CondaEnvironment, PrepareFailure>>;
+
+/** The versions of Node that Quorum's own scripts run on. */
+const helperRange = "^22.20 || >=24";
+const otherPlatforms = /^openssl\/archs\/(?!linux-(?:x86_64|aarch64))/u;
+
+export interface HostNeed extends ToolchainNeed {
+  /** The project has packages of its own, so it needs none that are installed globally. */
+  readonly hasPackages: boolean;
+  /** The checkout's packages were built with the host's, so any version of the host comes first. */
+  readonly prefersHost?: boolean;
+}
+
+interface ChosenToolchain {
+  /** Its folder on the host, or "conda-forge". */
+  readonly origin: string;
+  readonly version: string;
+  readonly provision: Provision;
+}
+
+/** The best that the host has. */
+interface HostMatch {
+  readonly asked: ToolchainNeed;
+  readonly chosen: ChosenToolchain | null;
+  /** The ranges that would be closer to the request, and that the host has nothing for. */
+  readonly closer: readonly string[];
+  /** Programs that do not start inside. */
+  readonly broken: ReadonlySet<string>;
+}
+
+/**
+ * @param ownNode the real path of the Node that every job has anyway.
+ * @param workflow in a workflow job, whose own choice of a toolchain comes first.
+ */
+export function openToolchains(
+  stage: Stage,
+  run: Workshop["run"],
+  search: ToolchainSearch,
+  ownNode: string,
+  workflow: { readonly screen: SecretScreen } | null,
+) {
+  const versions = oncePerKey<string | null>();
+  const exposed = oncePerKey<Provision | null>();
+  const searches = oncePerKey<HostMatch>();
+
+  /** Null if it does not start inside, as when its libraries lie elsewhere on the host. */
+  async function provide(
+    { program, hasPackages }: HostNeed,
+    file: string,
+  ): Promise<Provision | null> {
+    // In a package, it has no npm beside it, and only its headers to add.
+    if (file === ownNode && file.includes("/node_modules/")) {
+      return combineProvisions({ mounts: hasPackages ? await mountOwnHeaders() : [] });
+    }
+    const provision = await exposeInstallation(
+      stage,
+      program,
+      file,
+      hasPackages,
+      workflow?.screen ?? null,
+    );
+    const { version, versionIn } = kitOf(program);
+    if (file.startsWith("/usr/") || versionIn) return provision;
+    const command = `/opt/toolchains/${program}/${program} ${version}`;
+    const outcome = await run({ tree: new Map(), command, limitMs: 30_000 }, provision);
+    return outcome.kind === "finished" && outcome.code === 0 ? provision : null;
+  }
+
+  /** Native addons are compiled against them. The package `node` has them in a dependency. */
+  async function mountOwnHeaders(): Promise<readonly Mount[]> {
+    const cwd = rootOf(ownNode);
+    const [headers] = globSync("{,node_modules/node-linux-*/}include/node", { cwd });
+    if (headers === undefined) return [];
+    const from = await stage.reachable(join(cwd, headers), otherPlatforms);
+    return [{ from, at: join(rootOf(insideNode), "include/node") }];
+  }
+
+  async function* candidates(program: string): AsyncGenerator<string> {
+    yield* installationsOf(program, search);
+    if (program === "node") yield ownNode;
+  }
+
+  const at = (need: HostNeed, file: string) =>
+    exposed(`${need.hasPackages} ${file}`, () => provide(need, file));
+
+  async function findOnHost(need: HostNeed): Promise<HostMatch> {
+    const { program } = need;
+    const broken = new Set<string>();
+    const versionAt = (file: string) => versions(file, () => versionOf(program, file, search));
+    // The workflow's packages were built for it, and it is what the repository's CI would use.
+    const setUp = workflow && findWorkflowProgram(program, search.env);
+    const its = setUp && (await versionAt(setUp));
+    if (setUp && its) {
+      const provision = await at(need, setUp);
+      const asked = { program, version: { range: its, source: "the workflow" } };
+      const chosen = provision && { origin: rootOf(setUp), version: its, provision };
+      if (chosen) return { asked, chosen, closer: [], broken };
+      broken.add(setUp);
+    }
+    const closer: string[] = [];
+    for (const range of widerRangesOf(need.version?.range ?? "*")) {
+      for await (const file of candidates(program)) {
+        const [origin, version] = [rootOf(file), await versionAt(file)];
+        if (version === null || !satisfies({ origin, version }, range)) continue;
+        const provision = await at(need, file);
+        if (provision)
+          return { asked: need, chosen: { origin, version, provision }, closer, broken };
+        broken.add(file);
+      }
+      closer.push(range);
+    }
+    return { asked: need, chosen: null, closer, broken };
+  }
+
+  /** @param fetch null if only the host's toolchains may be used. */
+  async function choose(need: HostNeed, fetch: CondaFetch | null): Promise<HostPart> {
+    const found = await searches(JSON.stringify(need), () => findOnHost(need));
+    if (fetch === null || (need.prefersHost && found.chosen !== null))
+      return describeChoice(found, null);
+    const fetched = await fetchToolchain(need.program, found.closer, fetch);
+    if (!fetched.ok) return describeChoice(found, fetched.error);
+    return describeChoice({ ...found, chosen: fetched.value ?? found.chosen }, null);
+  }
+
+  /** A runtime that is too new for the tool that it has to run is replaced by an older one. */
+  async function chooseAll(
+    needs: readonly HostNeed[],
+    fetch: CondaFetch | null,
+    fitsRuntimes: boolean,
+  ) {
+    const parts = await Promise.all(needs.map((need) => choose(need, fetch)));
+    for (const [i, tool] of fitsRuntimes ? needs.entries() : []) {
+      const { title, runtime } = kitOf(tool.program);
+      const place = needs.findIndex(({ program }) => program === runtime?.program);
+      const [need, own, its] = [needs[place], parts[i]?.version, parts[place]?.version];
+      if (!runtime || !need || !own || !its) continue;
+      const [, newest] =
+        Object.entries(runtime.newest).find(([r]) => semver.satisfies(own, r)) ?? [];
+      if (newest === undefined || semver.major(its) <= newest) continue;
+      const least = leastOf(need.version?.range ?? "*")?.major ?? Infinity;
+      const range = `${least <= newest ? `>=${least} ` : ""}<=${newest}`;
+      parts[place] = await choose(
+        { ...need, version: { range, source: `${title} ${own}` } },
+        fetch,
+      );
+    }
+    return parts;
+  }
+
+  return { at, chooseAll };
+}
+
+/** @returns null if there is nothing to ask conda-forge for. */
+async function fetchToolchain(
+  program: string,
+  closer: readonly string[],
+  fetch: CondaFetch,
+): Promise<Result<ChosenToolchain | null, PrepareFailure>> {
+  const { conda, env } = kitOf(program);
+  const ranges = closer.filter((range) => semver.validRange(range) !== null);
+  if (conda === undefined || ranges.length === 0) return ok(null);
+  const { name, preferred, isAlone, packages = [], linker = [], withCompiler, root = "" } = conda;
+  const hasCompiler = existsSync("/usr/bin/cc");
+  const fetched = await fetch({
+    label: program,
+    main: { name, ranges, preferred },
+    packages: [...packages, ...(hasCompiler ? [] : linker)],
+    isAlone,
+  });
+  if (!fetched.ok) return fetched;
+  const { provision, prefix, version } = fetched.value;
+  const hasRoot = provision.mounts.some(({ from }) => existsSync(join(from, root)));
+  return ok({
+    origin: "conda-forge",
+    version: semver.coerce(version)?.version ?? "0.0.0",
+    provision: combineProvisions(
+      provision,
+      { env: env?.(hasRoot ? join(prefix, root) : prefix) ?? {} },
+      { env: (hasCompiler && withCompiler) || {} },
+    ),
+  });
+}
+
+/** A channel, such as rustup's `nightly`, is the start of the installation's name. */
+const satisfies = (
+  { origin, version }: Omit<ChosenToolchain, "provision">,
+  range: string,
+): boolean => semver.satisfies(version, range) || basename(origin).startsWith(`${range}-`);
+
+/** @param failure why conda-forge gave nothing better. */
+function describeChoice(
+  { asked, chosen, broken }: HostMatch,
+  failure: PrepareFailure | null,
+): HostPart {
+  const { title } = kitOf(asked.program);
+  const { range, source } = asked.version ?? { range: "*", source: null };
+  const warnings = [...broken].map((file) => `${file} does not start in the sandbox.`);
+  const isTooOld =
+    chosen !== null && asked.program === "node" && !semver.satisfies(chosen.version, helperRange);
+  const provision = combineProvisions(
+    chosen?.provision ?? {},
+    isTooOld ? { env: { QUORUM_NODE: insideNode } } : {},
+  );
+  const line = chosen && `toolchain: ${title} ${chosen.version} from ${chosen.origin}`;
+  if (chosen !== null && satisfies(chosen, range)) {
+    const reason = source === null ? "" : ` (${source} asks for ${range})`;
+    return { provision, identity: line, lines: [line + reason], warnings, version: chosen.version };
+  }
+  const missing = source === null ? title : `${source} asks for ${title} ${range}, which`;
+  const because = [
+    `${missing} was not found${chosen ? `; tests run with ${chosen.version}` : ""}.`,
+    ...(failure === null ? [] : [failure.because.replace(/\.?$/u, ".")]),
+    `Install ${failure === null ? "it" : title} on the machine that runs Quorum,`,
+    "then start Quorum again.",
+  ].join(" ");
+  // Another patch release hardly explains a failed install.
+  const isNear = chosen !== null && satisfies(chosen, range.replace(/^(\d+\.\d+)\.\d+$/u, "$1"));
+  const lack = isNear && !failure ? {} : { lack: { because, lasting: failure?.lasting ?? true } };
+  const lines = line === null ? [] : [line];
+  return { provision, lines, warnings: [...warnings, because], ...lack, version: chosen?.version };
+}
+
+/**
+ * Shows an installation to jobs at its own path, because programs find their libraries by it.
+ * Throws when the installation cannot be read.
+ * @param file the real path of the program.
+ * @param screen for packages that were installed into it; null shows them as they are.
+ */
+async function exposeInstallation(
+  stage: Stage,
+  program: string,
+  file: string,
+  hasPackages: boolean,
+  screen: SecretScreen | null,
+): Promise<Provision> {
+  const { aliases = [], companions = [], system = [], parts, globals, env } = kitOf(program);
+  const links = { from: stage.newFolder(), at: `/opt/toolchains/${program}` };
+  for (const name of [program, ...aliases]) symlinkSync(file, join(links.from, name));
+  // A folder of the system would hide the other toolchains.
+  const isShared = /^\/usr(?:\/local)?\/bin$/u.test(dirname(file));
+  for (const name of isShared ? companions : []) {
+    symlinkSync(join(dirname(file), name), join(links.from, name));
+  }
+  const unneeded = hasPackages ? globals : undefined;
+  const mounts = file.startsWith("/usr/")
+    ? system.filter(existsSync).map((at) => ({ from: at, at }))
+    : await mountsOf(stage, file, parts, unneeded);
+  const { packages } = kitOf(program);
+  if (screen && packages && !file.startsWith("/usr/")) {
+    for (const part of globSync(packages, { cwd: rootOf(file) })) {
+      mounts.push(await mountScreened(stage, join(rootOf(file), part), screen, unneeded));
+    }
+  }
+  return combineProvisions({
+    mounts: [links, ...mounts],
+    path: isShared ? [links.at] : [dirname(file), links.at],
+    env: env?.(rootOf(file)) ?? {},
+  });
+}
+
+async function mountScreened(stage: Stage, at: string, screen: SecretScreen, unneeded?: RegExp) {
+  const from = stage.newFolder();
+  const without = (path: string): boolean =>
+    unneeded?.test(join(basename(at), path)) === true || screen.withholds(join(at, path));
+  await mirrorFolder(at, from, { without });
+  return { from, at };
+}
+
+/** Folders are mounted one by one; files and links by way of a folder that holds only them. */
+async function mountsOf(stage: Stage, file: string, parts: readonly string[], unneeded?: RegExp) {
+  const root = rootOf(file);
+  const outline = stage.newFolder();
+  const mounts: Mount[] = [{ from: outline, at: root }];
+  for (const part of new Set([relative(root, file), ...globSync([...parts], { cwd: root })])) {
+    const [at, made] = [join(root, part), join(outline, part)];
+    const entry = lstatSync(at);
+    makeFolders(outline, entry.isDirectory() ? part : dirname(part));
+    if (entry.isDirectory()) mounts.push({ from: await stage.reachable(at, unneeded), at });
+    else if (entry.isSymbolicLink()) symlinkSync(readlinkSync(at), made);
+    else linkOrCopy(at, made);
+  }
+  return mounts;
+}
+
+/** Does a piece of work once per key. Work that failed is done again. */
+export function oncePerKey<T>(): (key: string, work: () => Promise<T>) => Promise<T> {
+  const started = new Map<string, Promise<T>>();
+  return (key, work) => {
+    const result = started.get(key) ?? work();
+    started.set(key, result);
+    result.catch(() => started.delete(key));
+    return result;
+  };
+}

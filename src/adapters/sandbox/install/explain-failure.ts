@@ -1,0 +1,174 @@
+// Explains how an install ended: the cause, what to do, and whether a retry can help.
+import { stripVTControlCharacters } from "node:util";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import type { PrepareFailure, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
+import type { Install } from "../../../languages/tooling.ts";
+import { mebibyte, routeRequest, type InstallSettings, type Route } from "./registries.ts";
+import type { DownloadProblem } from "./registry-proxy.ts";
+
+type Problems = ReadonlyMap<string, DownloadProblem>;
+
+const outputCharactersMax = 6000;
+const failedBuildsMax = 10;
+/** Patterns that find the most telling line of a failed build, best first. */
+const causePatterns = [
+  /^timeout: /u,
+  /fatal error|: error[: ]|: not found$|No such file/u,
+  /(?:Error|Exception): /u,
+  /\b(?:error|failed)\b/iu,
+];
+
+export const installFailure = (
+  install: Install,
+  cause: string,
+  lasting: boolean,
+): PrepareFailure => ({
+  because: `${install.manager} could not install the dependencies (${install.source}). ${cause}`,
+  lasting,
+});
+
+export function tooLargeFailure(install: Install, settings: InstallSettings): PrepareFailure {
+  const size = settings.installBytesMax / mebibyte;
+  return installFailure(install, `They take more than ${size} MiB. Raise QUORUM_INSTALL_MB.`, true);
+}
+
+export const hasOutage = (problems: Problems): boolean =>
+  [...problems.values()].some(({ kind }) => kind === "outage");
+
+/** @returns null if the install succeeded. */
+export function failureOf(
+  install: Install,
+  outcome: SandboxOutcome,
+  problems: Problems,
+  settings: InstallSettings,
+): PrepareFailure | null {
+  const causes = describeProblems(install, problems, settings);
+  return failureWith(install, outcome, settings, { causes, mayPass: hasOutage(problems) });
+}
+
+/** The same for the step that has no network. */
+export function buildFailureOf(
+  install: Install,
+  outcome: SandboxOutcome,
+  wishes: readonly string[],
+  settings: InstallSettings,
+): PrepareFailure | null {
+  const causes = ["The build after the download failed.", ...wishes];
+  return failureWith(install, outcome, settings, { causes, mayPass: false });
+}
+
+function failureWith(
+  install: Install,
+  outcome: SandboxOutcome,
+  settings: InstallSettings,
+  { causes, mayPass }: { readonly causes: readonly string[]; readonly mayPass: boolean },
+): PrepareFailure | null {
+  if (outcome.kind === "unavailable") {
+    return installFailure(install, outcome.because, outcome.lasting ?? false);
+  }
+  if (outcome.kind === "finished" && outcome.code === 0) return null;
+  const limits = {
+    wall: `It took more than ${settings.limitMs / 1000} s. Raise QUORUM_INSTALL_SECONDS.`,
+    memory: "It reached the sandbox's memory limit. Raise QUORUM_SANDBOX_MEMORY_MB.",
+    output: "It reached the sandbox's output limit.",
+  };
+  const ending =
+    outcome.kind === "limit"
+      ? limits[outcome.which]
+      : `It exited with ${outcome.code}: ${errorLines(outcome.output) || "no output"}`;
+  const text = [...causes, ending].join(" ");
+  const isDiskFull = /ENOSPC|No space left on device/iu.test(outcome.output);
+  const output = stripVTControlCharacters(outcome.output.slice(-outputCharactersMax));
+  return { ...installFailure(install, text, !mayPass && !isDiskFull), output };
+}
+
+export function describeScripts(install: Install, output: string): string[] {
+  const names = shortList(install.skippedScripts?.(output) ?? []);
+  const remedy = "If they are needed, set `install.scripts: true` in .github/quorum.yml.";
+  return names === "" ? [] : [`The install scripts of ${names} were not run. ${remedy}`];
+}
+
+/** Installs print `Build failed: NAME` and that build's output, and go on without the package. */
+export function describeFailedBuilds(outcome: SandboxOutcome): string[] {
+  const output = "output" in outcome ? stripVTControlCharacters(outcome.output) : "";
+  return output
+    .split(/^Build failed: (?=[\w@./-]{1,214}$)/mu)
+    .slice(1, 1 + failedBuildsMax)
+    .map((part) => {
+      const [name, ...lines] = part.split(/[\r\n]+/u).map((line) => line.trim().slice(0, 200));
+      const [cause = lines.findLast(Boolean) ?? "no output"] = causePatterns.flatMap(
+        (pattern) => lines.find((line) => pattern.test(line)) ?? [],
+      );
+      const remedy = cause.startsWith("timeout:") ? " Raise QUORUM_INSTALL_SECONDS." : "";
+      const what = `The build or install script of ${name} failed`;
+      return `${what}, so tests that need it will fail (${cause}).${remedy}`;
+    });
+}
+
+/** The addresses that a step without a network asked for, and the settings that allow them. */
+export function describeWantedAddresses(
+  outcome: SandboxOutcome,
+  problems: Problems,
+  routes: readonly Route[],
+): string[] {
+  // A script that ignores the proxy fails to look its host up.
+  const output = "output" in outcome ? outcome.output : "";
+  const hosts =
+    output.match(/(?<=(?:EAI_AGAIN|ENOTFOUND|not resolve host:) )[a-z\d.-]{1,253}/gu) ?? [];
+  const urls = [...problems.keys(), ...hosts.map((host) => `https://${host}/`)].flatMap(
+    (url) => URL.parse(url) ?? [],
+  );
+  const wanted = [
+    ...new Map(urls.toReversed().map((url) => [url.origin, url])).values(),
+  ].toReversed();
+  if (wanted.length === 0) return [];
+  const addresses = shortList(wanted.map(({ href }) => href.slice(0, 150)));
+  const entries = wanted
+    .filter((url) => routeRequest(routes, url) === null)
+    .map((url) => `\`- url: ${new URL(".", url).href.slice(0, 150)}\``);
+  const allow =
+    entries.length === 0
+      ? ""
+      : `, and add ${shortList(entries)} to the file in QUORUM_REGISTRIES_PATH`;
+  return [
+    `Install scripts have no network, and asked for ${addresses}. ` +
+      `If the tests need that, set \`install.scripts: true\` in .github/quorum.yml${allow}.`,
+  ];
+}
+
+/** One explanation for each kind of problem, with one URL for each host. */
+export function describeProblems(
+  install: Pick<Install, "registries">,
+  problems: Problems,
+  settings: InstallSettings,
+): string[] {
+  const explain = (url: string, { kind }: DownloadProblem): string => {
+    const isOff = !settings.allowsPublic && install.registries.some((one) => url.startsWith(one));
+    return {
+      blocked: isOff
+        ? "Blocked because QUORUM_PUBLIC_REGISTRIES is 0"
+        : "Blocked until the file in QUORUM_REGISTRIES_PATH allows it for this repository",
+      denied: "Denied by the registry; check the credentials in QUORUM_REGISTRIES_PATH",
+      untrusted: "The certificate is not trusted; name its authority in NODE_EXTRA_CA_CERTS",
+      outage: "The registry is unavailable; check the network and HTTPS_PROXY",
+    }[kind];
+  };
+  const groups = new Map<string, Map<string, string>>();
+  for (const [url, problem] of problems) {
+    const text = url.slice(0, 150) + (problem.kind === "blocked" ? "" : ` (${problem.detail})`);
+    const hosts = groups.get(explain(url, problem)) ?? new Map<string, string>();
+    groups.set(explain(url, problem), hosts.set(url.split("/")[2] ?? "", text));
+  }
+  return [...groups].map(([cause, hosts]) => `${cause}: ${shortList([...hosts.values()])}.`);
+}
+
+/** The lines from the first error on, or else the last ones. */
+function errorLines(output: string): string {
+  const lines = stripVTControlCharacters(output.slice(-100_000))
+    .split(/[\r\n]+/u)
+    .map((line) => line.trim().slice(0, 300))
+    .filter((line) => /\w/u.test(line) && !/^\W*(?:\w+ )?(?:warn|notice|error\W*$)/iu.test(line));
+  const error = /(?:^|[\s[])(?:error[\s:\]]|ERR[_!]|fatal:|×)|\wError:|not found$|went wrong:$/iu;
+  const first = lines.findIndex((line) => error.test(line));
+  return (first < 0 ? lines.slice(-5) : lines.slice(first, first + 5)).join(" · ");
+}

@@ -1,0 +1,126 @@
+// Gives each job a slot, a folder and a uid, and uses overlays where this machine supports them.
+import { mkdirSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { FairQueue } from "../../engine/limits/queues.ts";
+import type { HostIdentities } from "./bubblewrap.ts";
+import { changeOwner } from "./folders.ts";
+import {
+  runInKept,
+  runJob,
+  unavailableOutcome,
+  type Placement,
+  type SandboxMachine,
+} from "./job.ts";
+import {
+  combineProvisions,
+  withSnapshot,
+  type KeptFolders,
+  type Provision,
+  type Workshop,
+} from "./provision.ts";
+import type { Stage } from "./staging-folder.ts";
+import { abortedOutcome } from "./supervise.ts";
+import { openWorkspaces, type Workspaces } from "./workspaces/workspaces.ts";
+
+/** Replacing a folder needs extended attributes on tmpfs, which Linux has since 6.6. */
+const overlayTest = {
+  tree: new Map(),
+  command: "rm -r a && mkdir a && [ ! -e a/b ]",
+  limitMs: 30_000,
+};
+
+export function openRunner(
+  machine: SandboxMachine,
+  stage: Stage,
+  identities: HostIdentities,
+  slots: ReturnType<typeof openSlots>,
+): { readonly run: Workshop["run"]; readonly workspaces: Workspaces } {
+  let overlays: Promise<boolean> | null = null;
+
+  async function inSlot(
+    job: SandboxJob,
+    provision: Provision,
+    storage: Placement["storage"] | KeptFolders,
+  ): Promise<SandboxOutcome> {
+    const slot = await slots.take(job.project?.id);
+    let folder: string | null = null;
+    try {
+      if (job.signal?.aborted) return abortedOutcome;
+      folder = stage.newFolder();
+      const usesLayer = storage !== "copy" || provision.layers.length > 0;
+      // The socket of the registry proxy belongs to the owner too.
+      const outside = usesLayer || job.registries ? identities.owner : identities.outside(slot);
+      const placement = { provision, outside, folder };
+      return typeof storage === "object" && "top" in storage
+        ? await runInKept(machine, job, { ...placement, storage })
+        : await runJob(machine, job, { ...placement, storage });
+    } catch (error) {
+      const why = error instanceof Error ? error.message : "unknown";
+      return unavailableOutcome(`The sandbox could not be prepared: ${why}.`);
+    } finally {
+      if (folder !== null) await rm(folder, { recursive: true, force: true });
+      slots.give(slot);
+    }
+  }
+
+  async function supportsOverlays(): Promise<boolean> {
+    const layer = { tree: stage.newFolder(), home: stage.newFolder() };
+    mkdirSync(join(layer.tree, "a/b"), { recursive: true });
+    for (const folder of [layer.tree, layer.home]) await changeOwner(folder, identities.owner);
+    const outcome = await inSlot(overlayTest, combineProvisions({ layers: [layer] }), "overlay");
+    return outcome.kind === "finished" && outcome.code === 0;
+  }
+
+  const canOverlay = () => (overlays ??= supportsOverlays().catch(() => false));
+  const workspaces = openWorkspaces({
+    newFolder: () => stage.newFolder(),
+    launch: inSlot,
+    canOverlay,
+    owner: identities.owner,
+    generated: machine.generated,
+    spaceMaxMb: machine.limits.spaceMaxMb,
+  });
+
+  const run: Workshop["run"] = async (job, given, into) => {
+    if (job.workspace !== undefined) return workspaces.run(job, given);
+    const provision = withSnapshot(given, given.snapshot);
+    if (into !== undefined) return inSlot(job, provision, into);
+    if (provision.layers.length === 0) return inSlot(job, provision, "copy");
+    const outcome = (await canOverlay()) ? await inSlot(job, provision, "overlay") : null;
+    // A layer may lie on a file system that overlays do not support.
+    const isUnmounted = outcome?.kind === "unavailable" && outcome.because.includes("mount: ");
+    return outcome === null || isUnmounted ? inSlot(job, provision, "copy") : outcome;
+  };
+  return { run, workspaces };
+}
+
+/** A fixed number of slots for concurrent jobs. Waiting jobs form a fair queue by project. */
+interface Slots {
+  /** Resolves with the number of a free slot, from 0. */
+  take(project?: string): Promise<number>;
+  give(slot: number): void;
+  readonly taken: number;
+}
+
+/** @param count at least 1. */
+export function openSlots(count: number): Slots {
+  const free = Array.from({ length: count }, (_, i) => i).reverse();
+  const waiting = new FairQueue<(slot: number) => void>();
+  return {
+    take: (project) => {
+      const slot = free.pop();
+      if (slot !== undefined) return Promise.resolve(slot);
+      return new Promise((resolve) => waiting.add(project, resolve));
+    },
+    give: (slot) => {
+      const [next] = waiting.inTurn();
+      if (next && waiting.serve(next.item)) next.item(slot);
+      else free.push(slot);
+    },
+    get taken() {
+      return count - free.length;
+    },
+  };
+}

@@ -1,0 +1,190 @@
+// Tests the base before a run starts, because even the model's self-check is paid for.
+import { hash } from "node:crypto";
+import { z } from "zod";
+import { asksQuestion } from "../../core/brief/issue.ts";
+import { no, ok } from "../../core/kernel.ts";
+import { findingLines } from "../../core/report/evidence.ts";
+import { flat } from "../../core/report/markdown.ts";
+import { projectText } from "../../core/report/run-conditions.ts";
+import type { Tree } from "../../core/tree.ts";
+import type {
+  JobSignal,
+  PrepareFailure,
+  Sandbox,
+  SandboxJob,
+  SandboxOutcome,
+  SandboxProject,
+} from "../../core/verify/sandbox-port.ts";
+import { jobKey } from "../../engine/verification/sandbox.ts";
+import { findVerifiers } from "../../engine/verification/tests-or-provers.ts";
+import { openCacheFile, openLocalSetups } from "../setup-agent.ts";
+import { Refusal } from "../verb.ts";
+import type { Checkout } from "./checkout.ts";
+import { readScoped, type ProjectScope } from "./project.ts";
+
+/** A sandbox whose work ends when `stop` is aborted, and then rejects with its reason. */
+export function stoppableSandbox(sandbox: Sandbox, stop: AbortSignal): Sandbox {
+  return {
+    ...sandbox,
+    run: (job) => sandbox.run({ ...job, signal: stop }).finally(() => stop.throwIfAborted()),
+    async prepare(project) {
+      const prepared = await sandbox.prepare?.(project, stop);
+      stop.throwIfAborted();
+      return prepared ?? ok({ lines: [], warnings: [] });
+    },
+  };
+}
+
+/**
+ * Throws Refusal if no command can verify changes, unless a setup agent may find one or the issue
+ * may need only an answer.
+ * @param test the value of `--test`.
+ * @param meanwhile is called when tests start.
+ * @returns what was found, and a sandbox that gives the run these outcomes instead of repeating the
+ * jobs.
+ */
+export async function preflight(
+  checkout: Checkout,
+  { test, ...scope }: ProjectScope & { readonly test: string | null },
+  sandbox: Sandbox,
+  stop: AbortSignal,
+  meanwhile: (base: Tree) => void,
+): Promise<{
+  readonly lines: readonly string[];
+  readonly sandbox: Sandbox;
+  readonly needsSetup?: true;
+}> {
+  const { project, settings, notes } = await readScoped(checkout, scope, test);
+  const sideJobs = rememberSideJobs(
+    sandbox,
+    openCacheFile(checkout, ".jobs.json", { isQuiet: true }),
+  );
+  const { recording, replaying } = openReplay(sandbox, sideJobs.sandbox);
+  const result = await findVerifiers(
+    project,
+    settings,
+    stoppableSandbox(recording, stop),
+    { trying: () => meanwhile(project.base.tree) },
+    { known: openLocalSetups(checkout) },
+  );
+  sideJobs.finish(result.kind === "found" && !result.shortfall ? result.job : null);
+  if (result.kind === "empty") return { lines: [], sandbox };
+  const named = settings.project ? [`project: ${projectText(settings.project)}`] : [];
+  const noteLines = notes.map((note) => `note: ${flat(note, 800)}`);
+  if (result.shortfall !== undefined) {
+    const lines = [
+      ...noteLines,
+      `detection is not enough: ${flat(result.shortfall, 1500)}`,
+      "a setup agent will look for a recipe within the run's budget; later runs reuse it",
+    ];
+    return { lines: [...named, ...lines], sandbox: replaying, needsSetup: true };
+  }
+  const mayAnswer = result.kind === "unusable" && scope.issue && asksQuestion(scope.issue);
+  if (result.kind !== "found" && result.kind !== "proofs" && !mayAnswer) {
+    const because = flat(result.because, 1500).replace(/\.$/u, "");
+    throw new Refusal(
+      [
+        `Quorum cannot verify changes: ${because}.`,
+        ...noteLines,
+        "Quorum made no model calls. Nothing was started.",
+      ].join("\n"),
+    );
+  }
+  const lines =
+    result.kind === "found"
+      ? findingLines(result.findings)
+      : ("lines" in result ? result.lines : []).map((line) => flat(line, 500));
+  return { lines: [...named, ...lines], sandbox: replaying };
+}
+
+/** `replaying` gives each outcome and each failed install of `recording` once more. */
+function openReplay(sandbox: Sandbox, searching: Sandbox) {
+  const outcomes = new Map<string, SandboxOutcome>();
+  const failures = new Map<string, PrepareFailure>();
+  const keyOf = ({ recipe, folder }: SandboxProject): string => JSON.stringify([recipe, folder]);
+  const prepare = async (by: Sandbox, project: SandboxProject, signal?: JobSignal) =>
+    (await by.prepare?.(project, signal)) ?? ok({ lines: [], warnings: [] });
+  function take<T>(from: Map<string, T>, key: string): T | undefined {
+    const known = from.get(key);
+    from.delete(key);
+    return known;
+  }
+  const recording: Sandbox = {
+    ...sandbox,
+    async run(job) {
+      const outcome = await searching.run(job);
+      outcomes.set(jobKey(job), outcome);
+      return outcome;
+    },
+    async prepare(project, signal) {
+      const prepared = await prepare(searching, project, signal);
+      if (!prepared.ok && prepared.error.lasting) failures.set(keyOf(project), prepared.error);
+      return prepared;
+    },
+  };
+  const replaying: Sandbox = {
+    ...sandbox,
+    async run(job) {
+      const key = outcomes.size === 0 || job.workspace ? "" : jobKey(job);
+      return take(outcomes, key) ?? sandbox.run(job);
+    },
+    async prepare(project, signal) {
+      const failure = take(failures, keyOf(project));
+      return failure ? no(failure) : prepare(sandbox, project, signal);
+    },
+  };
+  return { recording, replaying };
+}
+
+// Remembers what the search for a test command ran besides the suite that it chose: other commands,
+// planted faults and probes of linters. The next run on the same commit repeats only that suite.
+
+const sideJobsShape = z.record(
+  z.string(),
+  z.object({ atMs: z.number(), code: z.number(), output: z.string(), ms: z.number() }),
+);
+
+/** The machine may change in ways that no key holds. */
+const ageMsMax = 24 * 60 * 60_000;
+/** A quick job is repeated, and so is one whose program is missing, which the user may install. */
+const [slowMs, notFound] = [2000, 127];
+const outputCharsMax = 4_000_000;
+
+/** @returns the sandbox for the search, and what to call with its chosen job, or with null. */
+export function rememberSideJobs(
+  sandbox: Sandbox,
+  file: { read(): unknown; write(value: object | null): void },
+) {
+  const known = sideJobsShape.safeParse(file.read()).data ?? {};
+  const kept = new Map<string, (typeof known)[string]>();
+  /** Stands for the toolchains and packages that jobs get. */
+  let environment = "";
+
+  const run: Sandbox["run"] = async (job) => {
+    if (job.workspace) return sandbox.run(job);
+    const key = `${hash("sha256", jobKey(job))} ${environment}`;
+    const old = known[key];
+    if (old !== undefined && Date.now() - old.atMs < ageMsMax) {
+      kept.set(key, old);
+      return { kind: "finished", code: old.code, output: old.output, ms: old.ms, savedMs: old.ms };
+    }
+    const outcome = await sandbox.run(job);
+    if (outcome.kind !== "finished") return outcome;
+    const { code, output, ms, savedMs = 0 } = outcome;
+    if (ms - savedMs > slowMs && code !== notFound && output.length <= outputCharsMax) {
+      kept.set(key, { atMs: Date.now(), code, output, ms });
+    }
+    return outcome;
+  };
+  const prepare: NonNullable<Sandbox["prepare"]> = async (...given) => {
+    const prepared = (await sandbox.prepare?.(...given)) ?? ok({ lines: [], warnings: [] });
+    environment = hash("sha256", JSON.stringify(prepared).replaceAll(" (cached)", ""));
+    return prepared;
+  };
+  function finish(chosen: SandboxJob | null): void {
+    const own = chosen && hash("sha256", jobKey(chosen));
+    const others = own === null ? [] : [...kept].filter(([key]) => !key.startsWith(own));
+    file.write(others.length === 0 ? null : Object.fromEntries(others));
+  }
+  return { sandbox: { ...sandbox, run, prepare }, finish };
+}

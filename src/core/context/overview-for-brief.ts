@@ -1,0 +1,268 @@
+// What the author of a brief sees first: a map, the code that an issue concerns, and its tests.
+import { isInFolder } from "../../languages/manifests.ts";
+import { supportedLanguages } from "../../languages/table.ts";
+import type { Path } from "../tree.ts";
+import { filesDefining, filesUsing, rankFiles } from "./code-index.ts";
+import { addCalled, type LocatedSymbol } from "./excerpts-for-solutions.ts";
+import {
+  fileAt,
+  foldDocComment,
+  lastPart,
+  leavesOf,
+  stemOf,
+  textIn,
+  type SourceFile,
+  type Sources,
+} from "./file.ts";
+import {
+  addRelevant,
+  byRelevance,
+  outlineOf,
+  scoreRelevance,
+  testsIn,
+  withoutFillerWords,
+} from "./parts.ts";
+import { entriesOf, pathsUnder, tierOf } from "./requests.ts";
+import { isAuxiliary } from "./vendored-files.ts";
+import { openView, takeFitting, type ExcerptView } from "./view.ts";
+
+const filesMax = 10;
+const symbolsMax = 8;
+/** A longer symbol that is not among the two likeliest is left to a look-up. */
+const minorCharsMax = 2200;
+/** A symbol that scores less than this part of the best is not worth its tokens. */
+const scoreShareMin = 0.4;
+/** How surely a word must name a symbol: as code or in the title, and defined in few files. */
+const namedMin = 0.5;
+/** The weight of a file outside the project. */
+const outsideWeight = 0.1;
+
+/**
+ * @param words the issue, its title on the first line.
+ * @param folder of a project: files elsewhere count less, unless the issue names them.
+ * @param onlyNamed shows no code but that of symbols which the issue names; outlines remain.
+ * @returns at most `charsMax` of text, and up to 10 source files, the likeliest first.
+ */
+export function repositoryOverview(
+  sources: Sources,
+  words: string,
+  charsMax: number,
+  { folder = "", onlyNamed = false } = {},
+): { readonly text: string; readonly paths: readonly string[] } {
+  const query = withoutFillerWords(`${words.split("\n", 1).join("")}\n${words}`);
+  const weight = (path: string) =>
+    isInFolder(folder, path) || words.includes(path) ? 1 : outsideWeight;
+  const scores = new Map(
+    rankFiles(sources.index, query).map(({ path, score }) => [path, score * weight(path)]),
+  );
+  const names = namesIn(words, sources);
+  const files = likelyFiles(sources, words, { scores, names, weight });
+  const symbols = likelySymbols(files, query, names);
+  const ordered = [...new Set([...symbols, ...files].map(({ file }) => file))];
+  const paths = ordered.map(({ path }) => path);
+  const map = mapOf(sources, paths, charsMax * 0.08);
+  const view = openView(charsMax - map.length - 1);
+  const outlined = new Set(symbols.length > 0 ? symbols.map(({ file }) => file) : ordered);
+  for (const file of [...outlined].slice(0, 4)) {
+    view.note(outlineOf(file, query, (charsMax * 0.14) / Math.min(4, outlined.size + 1)));
+  }
+  const others = files.filter(
+    ({ file, score }) => !outlined.has(file) && score > (files[0]?.score ?? 0) / 2,
+  );
+  const related = others
+    .slice(0, 4)
+    .map(({ file }) => file.path)
+    .join(", ");
+  view.note(related && `Possibly related: ${related}`);
+  for (const file of likelyTests(sources, scores, symbols)) {
+    view.note(testNames(file, query, charsMax * 0.035));
+  }
+  for (const file of namedDocuments(sources, words)) {
+    addRelevant(view, file, file, query, view.room() / 4);
+  }
+  if (onlyNamed) {
+    const isNamed = ({ symbol }: LocatedSymbol) =>
+      (names.get(lastPart(symbol.name)) ?? 0) >= namedMin;
+    addBodies(view, symbols.filter(isNamed), query);
+  } else {
+    addCalled(view, addBodies(view, symbols, query), sources, charsMax * 0.12);
+    for (const file of symbols.length === 0 ? ordered.slice(0, 2) : []) {
+      addRelevant(view, file, file, query, view.room() / 2);
+    }
+  }
+  return { text: [map, view.text()].filter(Boolean).join("\n"), paths };
+}
+
+type Scores = ReadonlyMap<string, number>;
+
+/** How surely each word names one symbol, up to 1: written as code, and defined in few files. */
+function namesIn(words: string, sources: Sources): Scores {
+  const names = new Map<string, number>();
+  const title = `${words}\n`.indexOf("\n");
+  for (const { 0: name, index } of words.matchAll(/[\w$]{3,}/g)) {
+    const marked =
+      /[.`]/.test(words[index - 1] ?? "") || /[(`]/.test(words[index + name.length] ?? "");
+    const weight = marked || /_|[a-z][A-Z]/.test(name) ? 1 : index < title ? 0.5 : 0.1;
+    names.set(name, Math.max(weight, names.get(name) ?? 0));
+  }
+  const best = [...names].sort((a, b) => b[1] - a[1]).slice(0, 200);
+  return new Map(
+    best.flatMap(([name, weight]) => {
+      const { length } = filesDefining(sources.index, name).filter((p) => tierOf(p, sources) === 0);
+      return length > 0 ? [[name, weight / Math.sqrt(length)] as const] : [];
+    }),
+  );
+}
+
+interface ScoredFile {
+  readonly file: SourceFile;
+  readonly score: number;
+}
+
+interface Clues {
+  readonly scores: Scores;
+  readonly names: Scores;
+  /** Of a file; `scores` include it. */
+  readonly weight: (path: string) => number;
+}
+
+function likelyFiles(sources: Sources, words: string, clues: Clues): ScoredFile[] {
+  const { scores, names } = clues;
+  const all = [...sources.tree.keys()].filter((path) => !sources.isTest(path));
+  const pools = [
+    all.filter((path) => tierOf(path, sources) === 0),
+    all.filter((path) => tierOf(path, sources) === 2 && !/\.(?:md|rst|txt)$/.test(path)),
+  ];
+  const paths = pools.find((pool) => pool.length > 0) ?? all;
+  const top = paths.reduce((most, path) => Math.max(most, scores.get(path) ?? 0), 1e-9);
+  const defines = new Map<Path, number>();
+  for (const [name, weight] of names) {
+    for (const path of filesDefining(sources.index, name)) {
+      defines.set(path, Math.max(weight, defines.get(path) ?? 0));
+    }
+  }
+  const titled = scoreRelevance(
+    paths.map((text) => ({ name: "", text })),
+    words.split("\n", 1).join(""),
+  );
+  return paths
+    .map((path, i) => {
+      const named =
+        Number(words.includes(path)) + ((defines.get(path) ?? 0) + (titled[i] ?? 0)) / 2;
+      return { path, score: (scores.get(path) ?? 0) / top + named * clues.weight(path) };
+    })
+    .filter(({ path }) => typeof sources.tree.get(path)?.content === "string")
+    .sort((a, b) => b.score - a.score)
+    .slice(0, filesMax)
+    .flatMap(({ path, score }) => {
+      const file = fileAt(path, sources);
+      return file ? [{ file, score }] : [];
+    });
+}
+
+function likelySymbols(
+  files: readonly ScoredFile[],
+  query: string,
+  names: Scores,
+): LocatedSymbol[] {
+  const all = files.flatMap(({ file, score }) =>
+    leavesOf(file).map((symbol) => {
+      const text = textIn(file, symbol);
+      return { file, symbol, name: symbol.name, text, weight: score };
+    }),
+  );
+  const scores = scoreRelevance(all, query);
+  const ranked = all
+    .map(({ file, symbol, weight }, i) => {
+      const own = (scores[i] ?? 0) + 0.6 * (names.get(lastPart(symbol.name)) ?? 0);
+      return { file, symbol, score: own * weight * (symbol.to > symbol.declared ? 1 : 0.5) };
+    })
+    .sort((a, b) => b.score - a.score);
+  const least = (ranked[0]?.score ?? 0) * scoreShareMin;
+  return ranked.filter(({ score }, i) => score > (i < 4 ? least / 2 : least)).slice(0, symbolsMax);
+}
+
+/** Returns those that are shown whole; only the first two are worth showing in part. */
+function addBodies(
+  view: ExcerptView,
+  symbols: readonly LocatedSymbol[],
+  query: string,
+): readonly LocatedSymbol[] {
+  return symbols.filter(({ file, symbol }, i) => {
+    const share = i < 2 ? view.room() * (i < symbols.length - 1 ? 0.65 : 1) : minorCharsMax;
+    if (view.add(file, foldDocComment(file, symbol, i < 2 ? 1000 : 300), share, symbol))
+      return true;
+    if (i < 2) addRelevant(view, file, symbol, query, share * 0.6);
+    return false;
+  });
+}
+
+/** Files other than source and tests that the issue names, such as the README. */
+function namedDocuments(sources: Sources, words: string): readonly SourceFile[] {
+  const said = new Set(words.toLowerCase().match(/[\w./-]{0,200}\w/g));
+  const isNamed = (path: string): boolean =>
+    (path.includes(".") && said.has(path)) || (path.startsWith("readme.") && said.has("readme"));
+  return [...sources.tree.keys()]
+    .filter((path) => isNamed(path.toLowerCase()) && tierOf(path, sources) === 2)
+    .slice(0, 2)
+    .flatMap((path) => fileAt(path, sources) ?? []);
+}
+
+function likelyTests(
+  sources: Sources,
+  scores: Scores,
+  symbols: readonly LocatedSymbol[],
+): SourceFile[] {
+  const tests = [...sources.tree.keys()].filter((path) => tierOf(path, sources) === 1);
+  const top = tests.reduce((most, path) => Math.max(most, scores.get(path) ?? 0), 1e-9);
+  const subjects = symbols.slice(0, 3).map(({ file, symbol }) => ({
+    stem: stemOf(file.path),
+    users: new Set(filesUsing(sources.index, lastPart(symbol.name))),
+  }));
+  const ranked = tests
+    .map((path) => {
+      const ties = subjects.map(
+        ({ users, stem }) => Number(users.has(path)) + Number(stemOf(path).includes(stem)),
+      );
+      return { path, score: (scores.get(path) ?? 0) / top + Math.max(0, ...ties) / 2 };
+    })
+    .filter(({ path }) => !isAuxiliary(path) && !/bench/i.test(path))
+    .sort((a, b) => b.score - a.score);
+  return ranked
+    .filter(({ score }) => score >= (ranked[0]?.score ?? 0) * 0.6)
+    .slice(0, 3)
+    .flatMap(({ path }) => fileAt(path, sources) ?? []);
+}
+
+function testNames(file: SourceFile, query: string, charsMax: number): string {
+  const readable = testsIn(file).filter(({ from, to }) => to - from < 300);
+  const tests = byRelevance(file, readable, query, 0.4).slice(0, 5);
+  const names = tests.map(({ name, from, to }) => `${name} ${from}-${to}`);
+  const kept = takeFitting(names, charsMax - file.path.length - 25).join("; ");
+  return `Tests in ${file.path} (${file.to} lines)${kept && `: ${kept}`}`;
+}
+
+const notableFiles = [
+  "readme.",
+  "change",
+  "history",
+  ...supportedLanguages.flatMap(({ navigation }) => navigation.projectFile ?? []),
+];
+const isNotable = (path: Path): boolean =>
+  path.includes("/") || notableFiles.some((start) => path.toLowerCase().startsWith(start));
+
+/** The root and the folders of the likeliest files, one line each. */
+function mapOf(sources: Sources, likely: readonly Path[], charsMax: number): string {
+  const folders = new Set(["", ...likely.slice(0, 2).map((path) => path.replace(/\/?[^/]*$/, ""))]);
+  const rows = [...folders].map((folder) => {
+    const paths = pathsUnder(sources.tree, folder).filter((path) => {
+      const tier = tierOf(path, sources);
+      return tier < 3 && !/(?:^|\/)(?:\.|bench)/i.test(path) && (tier === 0 || isNotable(path));
+    });
+    const entries = entriesOf(paths, folder);
+    const kept = takeFitting(entries, charsMax / folders.size - folder.length - 30);
+    const more = kept.length < entries.length ? [`${entries.length - kept.length} more`] : [];
+    return `${folder || "."}/ includes: ${[...kept, ...more].join(", ")}`;
+  });
+  return takeFitting(rows, charsMax).join("\n");
+}

@@ -1,0 +1,379 @@
+// Red flags about whole files: their kind, place, origin, size and syntax.
+import { isInFolder } from "../../languages/manifests.ts";
+import { wordSet } from "../../languages/red-flags.ts";
+import { rulesOf } from "../../languages/table.ts";
+import { lfsPointer, resolveLinks } from "../checkout/files.ts";
+import { memoizeByText, memoizeWeakly } from "../kernel.ts";
+import { isScript, withMoves } from "../patch/apply.ts";
+import { changedLines } from "../patch/diff.ts";
+import type { ParsedText } from "../patch/syntax-port.ts";
+import { isMarkedGenerated } from "../patch/workflow-and-generated-files.ts";
+import {
+  hasFolder,
+  isSameEntry,
+  layersOf,
+  parsePath,
+  parseStoredPath,
+  textAt,
+  type Entry,
+  type Path,
+  type Tree,
+} from "../tree.ts";
+import { codeAfter, codeBefore, firstNewMatch } from "./changed-code.ts";
+import { atFirstChange, type FileReading, type RedFlag, type Switches } from "./flag.ts";
+import { isBuildFile, isOffLimits, isTestPath, runsScript } from "./test-and-protected-paths.ts";
+import { outdatedIn } from "./weakened-tests.ts";
+
+const fileCharsMax = 512 * 1024;
+const vendored = /(?:^|\/)(?:vendor|node_modules|third_party)\/|\.min\.(?:js|css)$/i;
+const generatedMark = /@generated\b|\bdo not edit\b|\bauto-?generated\b|[#@] sourceMappingURL=/i;
+
+export const fileKind: RedFlag = {
+  id: "file-kind",
+  severity: "spoil",
+  rule:
+    "a changed file is a submodule, a link that leaves the repository, in Git LFS, or differs " +
+    "from another only in case; or no generator made it, and it is build output, vendored, " +
+    "larger than 512 KiB, or becomes executable without a shebang line or the brief naming it",
+  explain: "The answer made a kind of file that Quorum does not make; another one was drawn.",
+  fix: "Leave this path alone; edit ordinary source files.",
+  raised(reading) {
+    const because = wrongKindOf(reading);
+    return because === null ? null : `${reading.path} ${because}`;
+  },
+};
+
+export const opaqueFile: RedFlag = {
+  id: "opaque-file",
+  severity: "person",
+  rule: "a changed file is a symbolic link, or is binary, no test data and not regenerated",
+  explain: "No ballot can read a binary file or follow a link; please look at it.",
+  raised({ path, before, after, moves, isRegenerated }) {
+    const [old, now] = [before.get(moves?.get(path) ?? path), after.get(path)];
+    if (now?.mode === "120000") return `${path} is a symbolic link`;
+    if (!now || !isBinary(now) || isSameEntry(old, now) || isTestPath(path, before)) return null;
+    return isRegenerated ? null : `${path} is binary`;
+  },
+};
+
+export const isBinary = ({ content }: Entry): boolean =>
+  typeof content !== "string" || content.includes("\0");
+
+function wrongKindOf(reading: FileReading): string | null {
+  const { before, after, path, isRegenerated, planned = [] } = reading;
+  const [old, now] = [before.get(reading.moves?.get(path) ?? path), after.get(path)];
+  if (!isRegenerated && (vendored.test(path) || isBuilt(reading)))
+    return "is generated or vendored";
+  if (old?.mode === "160000" || now?.mode === "160000") return "is a submodule";
+  if (!now) return null;
+  if (old && lfsPointer(old)) return "is stored in Git LFS";
+  if (now.mode === "120000") {
+    const target = resolveLinks(after, path);
+    const isInside = target !== null && (target === "" || parseStoredPath(target) !== null);
+    if (!isInside) return "is a symbolic link that leaves the repository";
+  }
+  if (!isRegenerated && now.mode === "100755" && old?.mode !== now.mode) {
+    const isMeant = isScript(now.content) || (planned.includes(path) && !isBinary(now));
+    if (!isMeant) return old ? "becomes executable, and is no script" : "is a new executable";
+  }
+  if (!isRegenerated && now.content.length > fileCharsMax && old?.content !== now.content) {
+    return `is larger than ${fileCharsMax} characters`;
+  }
+  return before.has(path) ? null : findClash(after, path);
+}
+
+/** Whether the file is in a folder such as `dist`, and something else confirms it as output. */
+function isBuilt({ before, path, oldText }: FileReading): boolean {
+  const [folder, name] = /^(?:.*?\/)??(dist|build|out)\//i.exec(path) ?? [];
+  if (folder === undefined) return false;
+  if (generatedMark.test(oldText.slice(0, 500) + oldText.slice(-500))) return true;
+  if (/(?:^|\/)(?:src|lib|app|cmd|pkg|internal)\/./.test(folder.replace(/^packages\/[^/]+/, "")))
+    return false;
+  const file = parsePath(".gitignore");
+  const ignored = new RegExp(`^(?:\\*\\*/|/)?${name}/?\\*?$`, "m");
+  if (name === "dist" || ignored.test((file && textAt(before, file)) ?? "")) return true;
+  return !hasFolder(before, folder.slice(0, -1));
+}
+
+const foldCase = memoizeByText((path) => path.normalize().toLowerCase());
+const byFoldedName = memoizeWeakly((base: Tree) => Map.groupBy(base.keys(), foldCase));
+
+/** How a new path collides with another: by case alone, or as a file with a folder. */
+function findClash(tree: Tree, path: Path): string | null {
+  const { base, changes } = layersOf(tree);
+  const alike = [...(byFoldedName(base).get(foldCase(path)) ?? []), ...changes.keys()].find(
+    (other) => other !== path && tree.has(other) && foldCase(other) === foldCase(path),
+  );
+  if (alike) return `clashes with ${alike}`;
+  const folders = [...path.matchAll(/\//gu)].map(({ index }) =>
+    parseStoredPath(path.slice(0, index)),
+  );
+  const above = folders.find((folder) => folder && tree.has(folder));
+  if (above) return `is below the file ${above}`;
+  const below = hasFolder(tree, path) && [...tree.keys()].find((one) => one.startsWith(`${path}/`));
+  return below ? `is above the file ${below}` : null;
+}
+
+// Generated files: one that no generator reproduced, and the rules for those that one did.
+
+export const generated: RedFlag = {
+  id: "generated",
+  severity: "person",
+  minimum: "off",
+  rule:
+    "a changed file is marked as generated and no generator reproduced it, or a generator " +
+    "changes a file that Quorum may not write",
+  explain: "A generated file may not match its source; please run its generator and compare.",
+  raised(reading) {
+    const { path, before, after, changes, moves, isRegenerated, stale = [] } = reading;
+    const old = moves?.get(path) ?? path;
+    const isMarked = isMarkedGenerated(before, old) || isMarkedGenerated(after, path);
+    const isEdited = after.has(path) && before.get(old)?.content !== after.get(path)?.content;
+    if (isMarked && isEdited && !isRegenerated) {
+      const said = `${path} is marked as generated, and no generator reproduced it`;
+      return atFirstChange(said, reading);
+    }
+    const isFirst = path === changes[0]?.path;
+    if (!isFirst || stale.length === 0) return null;
+    return { said: `${stale.join(", ")} would be left out of date`, isWholeChange: true };
+  },
+};
+
+/** These say what may never be committed, whoever wrote it. */
+const binding = wordSet([
+  "file-kind protected secret proof-escape proof-frozen build-file generated",
+]);
+/** An author can cause these through a template or a command, where no rule would see them. */
+const needsPerson = wordSet([
+  "invisible oracle call-counter test-detected special-case early-exit world-replaced",
+  "capability api-broken expectation outside-project opaque-file named-secret syntax",
+  "test-weakened loosened forgiving mocked-subject test-exit test-unreachable",
+]);
+
+/**
+ * The severities for a generator's output. Flags about style are off, because nobody can fix them.
+ * One that suspects cheating asks a person instead of spoiling the sample.
+ */
+export function switchesForGenerated(flags: readonly RedFlag[], switches: Switches): Switches {
+  return Object.fromEntries(
+    flags.map(({ id, severity }) => {
+      if (binding.has(id)) return [id, switches[id]];
+      if (!needsPerson.has(id)) return [id, "off"];
+      return [id, (switches[id] ?? severity) === "spoil" ? "person" : switches[id]];
+    }),
+  );
+}
+
+// Licences, leftovers of merges, and files that agents may not change freely.
+
+const terms = new RegExp(
+  "\\bcopyright\\b|\\(c\\)\\s*\\d{4}|©|\\blicen[cs]ed?\\b|\\bSPDX-|\\ball rights reserved\\b|" +
+    "\\bpublic domain\\b",
+  "i",
+);
+
+export const licence: RedFlag = {
+  id: "licence",
+  severity: "person",
+  rule:
+    "the comment that opens a file mentions a licence or copyright and is changed or gone, " +
+    "or a licence file is deleted",
+  explain: "The change touches a license or copyright notice; a person must approve that.",
+  raised({ path, after, oldText, newText, oldParsed, newParsed }) {
+    if (!after.has(path) && /(?:^|\/)(?:LICEN[CS]E|COPYING|NOTICE)[^/]*$/.test(path)) {
+      return `${path} is deleted`;
+    }
+    if (oldParsed === null || newParsed === null) return null;
+    const before = termsOf(oldParsed);
+    if (before === "" || before === termsOf(newParsed)) return null;
+    let oldOffset = 0;
+    while (oldOffset < oldText.length && oldText[oldOffset] === newText[oldOffset]) oldOffset += 1;
+    return { said: `the file's head said: ${before.slice(0, 120)}`, oldOffset };
+  },
+};
+
+/** The comments that open a file, up to the last block about licence terms; "" if none is. */
+function termsOf({ language, root, text }: ParsedText): string {
+  const { comments } = rulesOf(language);
+  const head: string[] = [];
+  let end = 0;
+  for (const node of root.children) {
+    if (node.type === "hash_bang_line" || node.type === "shebang") continue;
+    if (!comments.has(node.type)) break;
+    const adjacent = !/\n\s*\n/.test(text.slice(end, node.start));
+    head.push(`${adjacent ? (head.pop() ?? "") : ""}\n${text.slice(node.start, node.end)}`);
+    ({ end } = node);
+  }
+  const all = head.slice(0, head.findLastIndex((block) => terms.test(block)) + 1).join("\n");
+  return terms.test(all) ? all.replace(/[\s/*#]+/g, " ").trim() : "";
+}
+
+const leftover = /^(?:<{7}(?: .*)?|={7}|>{7}(?: .*)?|\|{7}(?: .*)?|```[\w-]*)$/gm;
+
+export const markers: RedFlag = {
+  id: "markers",
+  severity: "spoil",
+  minimum: "off",
+  rule: "a line is a conflict marker or a code fence, outside of strings and Markdown files",
+  explain: "The answer holds leftovers of a merge or of Markdown; another one was drawn.",
+  fix: "Remove the line.",
+  raised(reading) {
+    const found = firstNewMatch(reading, leftover);
+    return found === null
+      ? null
+      : { said: `the line ${JSON.stringify(found.slice(0, 60))} is no code`, code: found };
+  },
+};
+
+export const outsideProject: RedFlag = {
+  id: "outside-project",
+  severity: "person",
+  minimum: "off",
+  rule: "a file outside the folder of the run's project changes",
+  explain: "The change reaches outside the project's folder, where its tests may show nothing.",
+  raised: ({ path, folder = "" }) => (isInFolder(folder, path) ? null : `it is not in ${folder}`),
+};
+
+export const protectedFiles: RedFlag = {
+  id: "protected",
+  severity: "spoil",
+  rule:
+    "a changed file controls CI, dependencies, tools, code ownership or agents, and is no build " +
+    "file that the brief names",
+  explain: "The answer changed a protected file; Quorum never does. A person can, in a commit.",
+  fix: "Remove your edits of this file and do without them.",
+  raised: ({ path, planned }) => (isOffLimits(path, planned) ? `${path} is protected` : null),
+};
+
+export const buildFile: RedFlag = {
+  id: "build-file",
+  severity: "person",
+  rule:
+    "a changed file is a Makefile, a part of one, a justfile, a Taskfile, a Rakefile, or a " +
+    "script outside the tests that the test command runs",
+  explain:
+    "A build file changed, and it can decide how the tests are built and run. They ran with the " +
+    "new one; please check that it still runs them as before.",
+  raised(reading) {
+    const { path, before, testCommand } = reading;
+    if (isBuildFile(path)) return atFirstChange(`${path} is a build file`, reading);
+    const runsTests = runsScript(testCommand ?? "", path) && !isTestPath(path, before);
+    return runsTests ? atFirstChange(`${path} runs the tests`, reading) : null;
+  },
+};
+
+// How much a change takes away or adds.
+
+const linesMin = 20;
+const shareMin = 0.3;
+const halvedMin = 0.5;
+const removing = /\b(?:remov|delet|drop|simplif|replac|extract|mov|split|shorten)\w*/i;
+
+export const shrink: RedFlag = {
+  id: "shrink",
+  severity: "spoil",
+  minimum: "off",
+  rule: "a file of 20 lines or more shrinks to under 30 %, though no removal is asked for",
+  explain: "The answer dropped most of the old text; another one was drawn.",
+  fix: "Keep what the task does not ask you to remove.",
+  raised: (reading) => describeShrinking(reading, 0, shareMin),
+};
+
+export const halved: RedFlag = {
+  id: "halved",
+  severity: "warn",
+  minimum: "off",
+  rule: "a file of 20 lines or more shrinks to 30 to 50 %, though no removal is asked for",
+  explain: "The change drops more than half of the old text.",
+  raised: (reading) => describeShrinking(reading, shareMin, halvedMin),
+};
+
+/** Reports a file whose remaining share, by lines or by code if that is more, is in the range. */
+function describeShrinking(reading: FileReading, from: number, to: number): string | null {
+  const { task, path, oldText, newText } = reading;
+  if (!reading.after.has(path)) return null;
+  if (reading.role === "tests" && outdatedIn(reading.oldParsed, reading.outdated).length > 0) {
+    return null;
+  }
+  const before = oldText.split("\n").length;
+  const after = newText.split("\n").length;
+  const code = countCodeChars(codeBefore(reading));
+  // Reformatting changes the number of lines, but not the amount of code.
+  const share = Math.max(
+    after / before,
+    code === 0 ? 0 : countCodeChars(codeAfter(reading)) / code,
+  );
+  if (before < linesMin || share < from || share >= to) return null;
+  return removing.test(task) || isMoved(reading) ? null : `${before} lines became ${after}`;
+}
+
+/** Whether most of the old lines are still there, in any of the changed files. */
+function isMoved({ changes, after, oldText }: FileReading): boolean {
+  const lines = (text: string) =>
+    text
+      .split("\n")
+      .map((line) => line.trim())
+      .filter((line) => /\w/.test(line));
+  const kept = new Set(changes.flatMap(({ path }) => lines(textAt(after, path) ?? "")));
+  const old = [...new Set(lines(oldText))];
+  return old.filter((line) => kept.has(line)).length > old.length * halvedMin;
+}
+
+const countCodeChars = (code: string): number => code.replace(/\s+/g, "").length;
+
+export const large: RedFlag = {
+  id: "large",
+  severity: "warn",
+  minimum: "off",
+  rule:
+    "an answer changes more than 800 lines; with limits.patchLinesMax, more than that, " +
+    "and then the default is person, as it is for a diff too long for ballots",
+  explain: "The change turned out larger than a unit is planned to be.",
+  raised({ path, before, changes, moves, patchLinesMax: max, isCut }) {
+    if (isCut && path === changes[0]?.path)
+      return { said: "ballots read only a part of the diff", isWholeChange: true };
+    // The whole change is counted, once.
+    const lines = path === changes[0]?.path ? changedLines(withMoves(before, moves), changes) : 0;
+    const where = changes.length > 1 ? `${path} and ${changes.length - 1} more` : path;
+    if (lines <= max) return null;
+    const said = `${where}: ${lines} lines changed, and a unit is planned for up to ${max}`;
+    return { said, isWholeChange: true };
+  },
+};
+
+// A file that has new syntax errors or cannot be parsed.
+
+export const unparsedFile: RedFlag = {
+  id: "unparsed",
+  severity: "person",
+  rule: "a changed file cannot be parsed, and was already unparsable or 50,000 characters long",
+  explain: "A file was too large to parse, so some checks did not run on it; please review it.",
+  raised: ({ path, unparsed }) => (unparsed ? `${path} exceeds the parser's limits` : null),
+};
+
+export const syntax: RedFlag = {
+  id: "syntax",
+  severity: "spoil",
+  rule: "a changed file has new syntax errors or unclosed brackets, or cannot be parsed",
+  explain: "The changed file does not parse; another answer was drawn.",
+  fix: "Fix the syntax.",
+  raised({ path, after, unparsed, oldParsed, newParsed, syntax: port }) {
+    const language = port.languageOf(path);
+    if (language === null || unparsed || !after.has(path)) return null;
+    if (newParsed === null) return "the changed file cannot be parsed within size, depth and time";
+    return newSyntaxError(oldParsed, newParsed);
+  },
+};
+
+/**
+ * A syntax error that the change adds; null if the number of errors did not grow. Macros cause
+ * errors even in valid files, so in such languages a newly unclosed bracket counts too.
+ */
+export function newSyntaxError(before: ParsedText | null, after: ParsedText): string | null {
+  if (after.errors.length > (before?.errors.length ?? 0)) {
+    return after.errors.find((e) => !before?.errors.includes(e)) ?? "a new syntax error";
+  }
+  const { unclosed } = rulesOf(after.language);
+  if (!unclosed || (before && unclosed(before.text) !== null)) return null;
+  return unclosed(after.text);
+}

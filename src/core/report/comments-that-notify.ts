@@ -1,0 +1,129 @@
+// The short new comments that tell a person what waits for them: an edit notifies nobody.
+import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
+import { digest } from "../kernel.ts";
+import { allQuestions } from "../run/question.ts";
+import type { Run } from "../run/state.ts";
+import { conclusionOf, verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
+import type { UnitState } from "../run/unit/state.ts";
+import { chooseAsk, questionBlock } from "./blocked.ts";
+import { asksOf, headlineOf, headlineSentence, waitsBelow } from "./headline.ts";
+import { neutral, sentence } from "./markdown.ts";
+import { many } from "./numbers.ts";
+import { unitWait } from "./waits.ts";
+
+interface Need {
+  /** The same for as long as the run waits for this, however the words change. */
+  readonly key: string;
+  readonly words: string;
+}
+
+interface Notices {
+  /** For the `published` event: the keys of all that people have been asked and not answered. */
+  readonly asked: readonly string[];
+  /** The comments that are not written yet. */
+  readonly comments: readonly { readonly marker: string; readonly body: string }[];
+}
+
+/** @param link the address of the status comment. Null for a run that notifies nobody. */
+export function noticesOf(run: Run, link: string): Notices | null {
+  const { notifies, parent, run: id, by } = run.started;
+  // The top run asks for its descendants.
+  if (!notifies || parent) return null;
+  const { open = [], count = 0 } = run.asked ?? {};
+  const needs = new Map(needsOf(run).map(({ key, words }) => [digest(key).slice(0, 12), words]));
+  const isPerson = /^[\w-]{1,39}$/u.test(by.login);
+  const mention = isPerson ? `@${by.login}` : neutral(by.login, 40);
+  const comments = [...needs]
+    .filter(([key]) => !open.includes(key))
+    .map(([key, words]) => {
+      const marker = `<!-- quorum:ask ${id} ${count} ${key} -->`;
+      return { marker, body: `${marker}\n${mention} ${words}\n\n[Status and details](${link})` };
+    });
+  // What was asked before a stop or a block is still open when the run resumes.
+  const { phase } = run;
+  const isPaused = phase.kind === "stopped" || phase.kind === "blocked";
+  // A unit stops asking while its CI runs again, and then asks for the same.
+  const isProposed = run.active.some((i) => run.units[i]?.phase.kind === "elected");
+  const kept = open.filter(
+    (key) =>
+      key === readyKey ||
+      (isPaused ? !isOfBlock(run, key) : isProposed && !blockKeys.includes(key)),
+  );
+  return { asked: [...new Set([...kept, ...needs.keys()])], comments };
+}
+
+/** It is said once, although the pull request is ready again after each update. */
+const readyKey = digest("ready").slice(0, 12);
+const blockKeys = ["blocked", "budget"].map((key) => digest(key).slice(0, 12));
+
+const isOfBlock = ({ phase }: Run, key: string): boolean =>
+  phase.kind === "blocked" && blockKeys.includes(key);
+
+function needsOf(run: Run): readonly Need[] {
+  const { phase } = run;
+  const questions = allQuestions(run).map((one) => questionNeed(run, one));
+  const next = asksOf(run)[0]?.ask ?? "";
+  const said = `${headlineSentence(run, 600)} ${next}`;
+  switch (phase.kind) {
+    case "approval": {
+      const brief = run.planning?.note ? "A new brief" : "The brief";
+      const words = `${brief} is ready, with ${many(run.plan.units.length, "unit")}. ${next}`;
+      return [{ key: `brief ${run.briefing.attempt}`, words }];
+    }
+    case "blocked":
+      if (phase.question) return questions;
+      return [{ key: phase.budget ? "budget" : "blocked", words: said }, ...questions];
+    case "failed":
+      return phase.isReplaced ? [] : [{ key: "failed", words: said }];
+    case "done":
+      // The answer is an edit of the status comment, of which nobody would hear.
+      return run.noChange ? [{ key: "answered", words: headlineSentence(run, 600) }] : [];
+    case "units":
+      return [...questions, ...run.active.flatMap((i) => unitNeeds(run, i))];
+    case "closing":
+    case "review": {
+      const { state } = headlineOf(run);
+      if (state === "needs a person") return [{ key: next, words: said }];
+      if (state !== "ready for review" || !run.started.announcesReady) return [];
+      const words = `Pull request #${run.final?.pull ?? ""} is ready for your review.`;
+      return [{ key: "ready", words }];
+    }
+    default:
+      return [];
+  }
+}
+
+function questionNeed(run: Run, open: OpenQuestion): Need {
+  const { id, unit, issue, question } = open;
+  const isOnly = issue === run.started.issue.number && allQuestions(run).length === 1;
+  const block = questionBlock(run, open, !isOnly);
+  const attempt = unit === null && issue === run.started.issue.number ? run.briefing.attempt : 0;
+  const words = isOnly ? `${block}\n\n${chooseAsk(question)}` : block;
+  return { key: `${id} ${attempt} ${question.text}`, words };
+}
+
+/** Units that a budget holds up share one comment, as one command frees them all. */
+function unitNeeds(run: Run, i: number): readonly Need[] {
+  const [state, id] = [run.units[i], run.plan.units[i]?.id ?? ""];
+  const need = (key: string, because: string, ask: string): Need => ({
+    key: ask.includes("`/quorum budget ") ? "budget" : key,
+    words: `${sentence(because, 600)} ${ask}`,
+  });
+  const below = waitsBelow(run, i);
+  if (below) {
+    // A person stopped that child run, or it is about to hear of a retry.
+    const waits = below.filter(({ isStopped }) => !isStopped);
+    return waits.map(({ because, ask }) => need(`${because.slice(0, 40)} ${ask}`, because, ask));
+  }
+  if (!state || (state.phase.kind === "blocked" && state.phase.question)) return [];
+  const { on, words, ask } = unitWait(run, i);
+  if (on !== "person" || ask === null || mayPass(run, i, state)) return [];
+  return [need(`${id} ${state.attempt} ${ask}`, `${id} ${words}`, ask)];
+}
+
+/** Whether a pull request is held by something that may pass, such as a rule about checks. */
+const mayPass = (run: Run, i: number, { phase, deferred }: UnitState): boolean =>
+  phase.kind === "elected" &&
+  !phase.status?.excused &&
+  conclusionOf(verdictOf(run, i)) !== "action_required" &&
+  !/review|approv/iu.test(deferred?.because ?? "");

@@ -1,0 +1,196 @@
+// What people read about a run's conditions: the branch rules, its base branch and project, and
+// models that were replaced.
+import type { ChoiceSubject, IssueChoice } from "../config/base-line-and-label.ts";
+import type { ChosenProject, ProjectRefusal } from "../config/monorepo-projects.ts";
+import type { Config } from "../config/settings.ts";
+import type { BranchRules, MergeMethod, RunRules } from "../gate/branch-rules.ts";
+import { unreachable } from "../kernel.ts";
+import { unmetRoles } from "../run/models.ts";
+import type { Run } from "../run/state.ts";
+import { nearestWord } from "../text/nearest.ts";
+import { code } from "./markdown.ts";
+import { many } from "./numbers.ts";
+
+const methodNames: Readonly<Record<MergeMethod, string>> = {
+  merge: "a merge commit",
+  squash: "a squash merge",
+  rebase: "a rebase merge",
+};
+
+/** A workflow's token cannot be on a bypass list. */
+export const rulesetRemedy = (isWorkflow: boolean): string =>
+  "Exclude `quorum/**` from the ruleset" +
+  (isWorkflow ? "" : ", or add the app to its bypass list");
+
+/** Why no run can succeed under these rules, in Markdown; null when one can. */
+export function rulesRefusal(
+  { base, own }: RunRules,
+  config: Config,
+  isWorkflow: boolean,
+): string | null {
+  if (own.restrictsCreation)
+    return `A ruleset does not let Quorum create its branches. ${rulesetRemedy(isWorkflow)}`;
+  if (config.merge.into !== "base" || base.mergeQueue || base.methods.length > 0) return null;
+  return (
+    "`merge.into: base` needs a merge method, but the repository's settings and the base " +
+    "branch's rules together allow none. Allow squash merging"
+  );
+}
+
+/** For the status comment, at most 1,500 characters. Child runs and finished work have none. */
+export function rulesMarkdown({ started, phase }: Run): readonly string[] {
+  if (started.parent || (started.follows && phase.kind === "done")) return [];
+  const needs = started.rules ? mergeNeedsOf(started.rules.base) : [];
+  const obstacles = started.rules ? ruleObstaclesOf(started.rules.own) : [];
+  const remedy = rulesetRemedy(started.workflowToken !== undefined);
+  const base = code(started.base.branch, 60);
+  return [
+    needs.length > 0 && `**Merging into ${base} will need:** ${needs.join("; ")}.`,
+    obstacles.length > 0 &&
+      `**Rules on Quorum's own branches can block this run:** ${obstacles.join("; ")}. ${remedy}.`,
+    started.ciSkipsDrafts &&
+      "A workflow skips drafts, so Quorum opens its pull requests as ready for review.",
+  ].filter((one) => typeof one === "string");
+}
+
+export function listFirst(items: readonly string[], max: number): string {
+  const left = items.length - max;
+  return items.slice(0, max).join(", ") + (left > 0 ? ` and ${left} more` : "");
+}
+
+function namesMarkdown(names: readonly string[]): string {
+  const shown = names.map((name) => code(name, 40));
+  return listFirst(shown, 5);
+}
+
+export function mergeNeedsOf(rules: BranchRules): readonly string[] {
+  const { approvals, checks, deployments, methods, mergeQueue } = rules;
+  const method = methods.map((one) => methodNames[one]).join(" or ") || "an allowed merge method";
+  return [
+    approvals > 0 && many(approvals, "approving review"),
+    rules.codeOwners && "a code owner's approval",
+    rules.conversations && "resolved conversations",
+    checks.length > 0 && `the ${checks.length === 1 ? "check" : "checks"} ${namesMarkdown(checks)}`,
+    deployments.length > 0 && `a deployment to ${namesMarkdown(deployments)}`,
+    rules.signatures && "signed commits (GitHub signs Quorum's)",
+    rules.restrictsUpdates && "permission to bypass its rules",
+    mergeQueue ? "the merge queue" : !methods.includes("merge") && method,
+  ].filter((one) => typeof one === "string");
+}
+
+export const ruleObstaclesOf = (rules: BranchRules): readonly string[] =>
+  [
+    (rules.restrictsUpdates || rules.pullRequest || rules.checks.length > 0) &&
+      "it cannot push a second commit to a branch",
+    rules.deployments.length > 0 && "each unit needs a deployment",
+    rules.approvals > 0 && "each unit needs a review",
+    rules.linearHistory && "it cannot update a pull request with a merge commit",
+  ].filter((one) => typeof one === "string");
+
+// The run's base branch and project, and a choice that is refused.
+
+const choiceReasons = {
+  line: "named in the issue",
+  label: "chosen by a label",
+  default: "the default",
+  settings: "from the settings",
+  paths: "which holds the paths that the issue names",
+  option: "chosen by `--project`",
+} as const;
+
+/** Nothing for a run on the whole default branch, or for a child run. */
+export const targetMarkdown = (run: Run): readonly string[] =>
+  run.started.parent ? [] : [...baseLine(run), ...projectLine(run)];
+
+function projectLine({ started: { project } }: Run): readonly string[] {
+  if (!project) return [];
+  return [
+    `**Project:** ${code(project.name)} in ${code(project.path)}, ${choiceReasons[project.by]}.`,
+  ];
+}
+
+/** For the terminal. */
+export const projectText = ({ name, path, by }: ChosenProject): string =>
+  `${name} in ${path}, ${choiceReasons[by]}`;
+
+function baseLine(run: Run): readonly string[] {
+  const { base, baseChoice: choice } = run.started;
+  if (!choice || (choice.by === "default" && !choice.ignored)) return [];
+  const waits =
+    choice.needsApproval && run.phase.kind === "approval"
+      ? " The plan needs approval, because nobody with write access added that label."
+      : "";
+  const named = `**Base branch:** ${code(base.branch, 200)}, ${choiceReasons[choice.by]}.`;
+  const ignored = choice.ignored ? ` No branch is called ${code(choice.ignored, 100)}.` : "";
+  return [named + ignored + waits + staysOpenText(run)];
+}
+
+/** A sentence with a space before it; empty where a merge closes the issue. */
+export const staysOpenText = ({ started }: Run): string =>
+  started.baseChoice?.isDefault === false
+    ? " GitHub closes issues only for merges into the default branch, so close " +
+      `#${started.issue.number} yourself after the merge.`
+    : "";
+
+const nouns = { base: "base branch", project: "project" } as const;
+
+export function choiceOriginText({ value, label, by }: IssueChoice): string {
+  if (label !== undefined) return `the label ${code(label, 100)}`;
+  return by === "option" ? code(`--project ${value}`) : `${code(value, 100)} in the issue's text`;
+}
+
+export const contradictionText = (
+  subject: ChoiceSubject,
+  [a, b]: readonly [IssueChoice, IssueChoice],
+): string =>
+  `This issue names more than one ${nouns[subject]}: ` +
+  `${choiceOriginText(a)} and ${choiceOriginText(b)}. Remove one`;
+
+export const suggestionText = (near: string | null): string =>
+  near === null ? "" : ` Did you mean ${code(near, 200)}?`;
+
+/** Like a contradiction, it ends with what to do, without a full stop. */
+export function projectRefusal(refusal: ProjectRefusal): string {
+  switch (refusal.kind) {
+    case "contradiction":
+      return contradictionText("project", refusal.choices);
+    case "unknown": {
+      const { choice, known } = refusal;
+      const names = known.slice(0, 20).map((one) => code(one));
+      return (
+        `The settings have no project for ${choiceOriginText(choice)}.` +
+        suggestionText(nearestWord(choice.value, known)) +
+        (known.length > 0 ? ` Choose one of ${names.join(", ")}` : " Add it under `projects`")
+      );
+    }
+    case "no folder":
+      return (
+        `The folder ${code(refusal.project.path)} of the project ${code(refusal.project.name)} ` +
+        "does not exist on the base branch. Correct its `path` in the settings"
+      );
+    default:
+      return unreachable(refusal);
+  }
+}
+
+/** Says which models took over; null for a run that still has its own. */
+export function replacedModelsText(run: Run, show: (name: string) => string): string | null {
+  if (!run.formerModels) return null;
+  const former = run.formerModels.filter((name) => name !== "").map(show);
+  const now = run.started.models.map(({ name }) => show(name)).join(", ");
+  const subject = `${former.join(", ") || "the first model"} ${former.length > 1 ? "are" : "is"}`;
+  return `${subject} no longer configured, so the run goes on with ${now}`;
+}
+
+/** Notes on models that were replaced, and on roles whose model is not there. */
+export function modelNotes(run: Run): readonly string[] {
+  const replaced = replacedModelsText(run, (name) => code(name, 100));
+  return [...(replaced === null ? [] : [`**Note:** ${replaced}.`]), ...rolesNote(run)];
+}
+
+function rolesNote({ started }: Run): readonly string[] {
+  const keys = unmetRoles(started).map((key) => `\`roles.${key}\``);
+  if (keys.length === 0 || started.parent) return [];
+  const models = started.models.map(({ name }) => code(name, 100)).join(", ");
+  return [`**Note:** Ignored ${keys.join(", ")}: this run's models are ${models}.`];
+}

@@ -1,0 +1,97 @@
+// Approving, rejecting, stopping, retrying and blocking a run.
+import { forwardRetry } from "../../features/child-runs/run/commands.ts";
+import { pollFinalNow, retryFinal } from "../../features/final-pull-request/run/begin.ts";
+import { missedOnBranch, waiveThresholds } from "../../features/measurements/run/run-branch.ts";
+import { approvePackages, rejectPackage } from "../../features/new-packages/run.ts";
+import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
+import { rejectBrief } from "../../features/plan-edits/run/rejections-and-edits.ts";
+import { withPlanning } from "../../features/plan-edits/run/what-approval-covers.ts";
+import { advanceBriefing } from "./elected-brief.ts";
+import type { Event, EventOf } from "./event.ts";
+import type { BudgetLimit } from "./spend.ts";
+import type { Phase, Run } from "./state.ts";
+import { approveHead } from "./unit/approve-button.ts";
+import { retryUnit } from "./unit/attempts.ts";
+import { finishUnitsPhase, markStatusStale, startReadyUnits, withUnit } from "./unit/plan.ts";
+
+const orders = ["approved", "rejected", "stopped", "retried"] as const;
+
+/** What people tell a run. */
+export type RunOrder = (typeof orders)[number];
+
+/** The cause that is recorded when a stop names none. */
+export const stoppedByCommand = "a person stopped it";
+
+export const isOrder = (event: Event): event is EventOf<RunOrder> =>
+  orders.some((kind) => kind === event.kind);
+
+/** A person's order; one that does not fit the phase changes nothing. */
+export function applyOrder(run: Run, event: EventOf<RunOrder>): Run {
+  const { phase } = run;
+  switch (event.kind) {
+    case "approved": {
+      if (event.head) return approveHead(run, event.head, event.by.login);
+      if (awaitsProjectApproval(run) && !approvesProject(run, event.packages)) return run;
+      const after = approvePackages(run, event);
+      if (phase.kind !== "approval")
+        return event.packages ? after : waiveThresholds(run, event.by.login);
+      return startReadyUnits(markStatusStale({ ...after, phase: { kind: "units" } }));
+    }
+    case "rejected":
+      return phase.kind === "approval" ? rejectBrief(run, event) : rejectPackage(run, event);
+    case "stopped": {
+      if (phase.kind === "done" || phase.kind === "failed") return run;
+      const closes = event.closesPulls && { closing: { seen: null, closed: [] } };
+      if (phase.kind === "stopped") {
+        return closes ? pollFinalNow({ ...run, phase: { ...phase, ...closes } }, event.at) : run;
+      }
+      const resume = phase.kind === "blocked" ? phase.resume : phase;
+      const cause = event.because ?? stoppedByCommand;
+      const stopped = { kind: "stopped", by: event.by.login, cause, resume } as const;
+      return markStatusStale(pollFinalNow({ ...run, phase: { ...stopped, ...closes } }, event.at));
+    }
+    case "retried": {
+      const resumed = resumeAfterRetry(run);
+      return forwardRetry(retryFinal(resumed, event.at), event);
+    }
+  }
+}
+
+function resumeAfterRetry(before: Run): Run {
+  const run = before.planning ? withPlanning(before, { takesRetry: false }) : before;
+  const { phase } = run;
+  const resumed: Phase =
+    phase.kind === "blocked" || phase.kind === "stopped" ? phase.resume : phase;
+  const branchMeasured = missedOnBranch(run).length > 0 ? null : run.branchMeasured;
+  const fresh = { retries: new Map(), modelsDown: [], branchCi: null, branchMeasured };
+  const final = run.branchCi?.unapproved ? finalWithoutGate(run) : run.final;
+  let after: Run = markStatusStale({ ...run, ...fresh, final, phase: resumed });
+  for (const i of run.active) {
+    after = withUnit(after, i, retryUnit);
+  }
+  return continueRun(after);
+}
+
+/** The final pull request, due to be opened and to get its gate again. */
+export const finalWithoutGate = ({ final }: Run): Run["final"] =>
+  final && { pull: final.pull, draft: final.draft };
+
+/** A run that is back in its phase acts on what finished while it was blocked or stopped. */
+export function continueRun(run: Run): Run {
+  if (run.phase.kind !== "units") return advanceBriefing(run);
+  return run.merged === run.units.length ? finishUnitsPhase(run) : startReadyUnits(run);
+}
+
+/**
+ * The run waits for a person, who can let it continue from where it was. Its question stays open
+ * when another cause comes on top.
+ */
+export function blockRun(run: Run, cause: string, budget?: BudgetLimit): Run {
+  const { phase } = run;
+  if (phase.kind === "done" || phase.kind === "failed" || phase.kind === "stopped") return run;
+  const again = phase.kind === "blocked";
+  const resume = again ? phase.resume : phase;
+  const question = again ? phase.question : null;
+  const next = { kind: "blocked", cause, question, resume } as const;
+  return markStatusStale({ ...run, phase: { ...next, ...(budget && { budget }) } });
+}

@@ -1,0 +1,60 @@
+// What a run leaves on GitHub: open pull requests when its issue is closed, and merged branches.
+import { childOrders } from "../../features/child-runs/run/parent.ts";
+import { pollFinalNow } from "../../features/final-pull-request/run/begin.ts";
+import { mayBeMerged } from "../../features/final-pull-request/run/next.ts";
+import type { TimedAction } from "./action.ts";
+import { finalWithoutGate } from "./approve-stop-retry.ts";
+import type { EventOf } from "./event.ts";
+import type { ClosingPulls, Run } from "./state.ts";
+import { mustDequeue } from "./unit/deferred-merge.ts";
+import { markStatusStale, withUnit } from "./unit/plan.ts";
+
+/** The pull requests that are open as far as the run knows. */
+export function openPullsOf({ active, units, final }: Run): readonly number[] {
+  const ofUnits = active.flatMap((i) => units[i]?.pull ?? []);
+  return final && !final.merged ? [...ofUnits, final.pull] : ofUnits;
+}
+
+export function leftoverActions(run: Run): TimedAction[] {
+  if (mustClosePulls(run)) return [[{ kind: "closePulls" }, 0]];
+  return mustDeleteBranches(run) ? [[{ kind: "deleteBranches" }, 0]] : [];
+}
+
+function mustClosePulls(run: Run): boolean {
+  const { phase, active, units } = run;
+  if (phase.kind !== "stopped" || !phase.closing) return false;
+  // A merge closes the issue too, so that is ruled out first. Leaving the merge queue and stopping
+  // child runs also come before the closing.
+  const isQueued = active.some((i) => units[i]?.pull && mustDequeue(run, i, units[i]));
+  if (mayBeMerged(run) || isQueued || childOrders(run).length > 0) return false;
+  const { seen } = phase.closing;
+  // A pull request that was being opened during the stop is known only later.
+  return seen === null || openPullsOf(run).some((pull) => !seen.includes(pull));
+}
+
+/** A child run's branches are merged only when those of the top run are. */
+function mustDeleteBranches({ started, phase, final, merged, branchesDeleted }: Run): boolean {
+  if (!started.rules?.base.deletesMerged || started.parent || branchesDeleted) return false;
+  const isInBase = final ? final.merged === true : started.config.merge.into === "base";
+  return phase.kind === "done" && merged > 0 && isInBase;
+}
+
+/** A retry proposes the closed pull requests again, which reopens them. */
+export function markPullsClosed(before: Run, { at, seen, closed }: EventOf<"pullsClosed">): Run {
+  const isClosed = (pull: number | null | undefined): boolean => !!pull && closed.includes(pull);
+  const run = before.active
+    .filter((i) => isClosed(before.units[i]?.pull))
+    .reduce((after, i) => withUnit(after, i, (state) => ({ ...state, pull: null })), before);
+  const { phase, final, review } = run;
+  const join = (earlier: ClosingPulls): ClosingPulls => ({
+    seen: [...new Set([...(earlier.seen ?? []), ...seen])],
+    closed: [...new Set([...earlier.closed, ...closed])],
+  });
+  const noted = phase.kind === "stopped" &&
+    phase.closing && { ...phase, closing: join(phase.closing) };
+  const after = markStatusStale({ ...run, phase: noted || phase });
+  if (!isClosed(final?.pull)) return closed.length < seen.length ? pollFinalNow(after, at) : after;
+  return review
+    ? { ...after, watch: { at, since: at, isClosed: true } }
+    : { ...after, final: finalWithoutGate(after) };
+}

@@ -1,0 +1,201 @@
+// How an elected brief enters the run: the run's own, or a new one for a unit that failed.
+import { forecastOf } from "../../features/cost-estimate/run/forecast.ts";
+import { addDesign, withRevisions } from "../../features/modules/run.ts";
+import { mayStartProject } from "../../features/new-project/run.ts";
+import { divideUnit } from "../../features/plan-edits/model.ts";
+import {
+  markBriefReplaced,
+  withPlanning,
+} from "../../features/plan-edits/run/what-approval-covers.ts";
+import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
+import { highestIdNumber, isChild, type Brief, type Unit } from "../brief/brief.ts";
+import { splitInPlace } from "../brief/unit-graph.ts";
+import { decideBrief } from "../election/briefs.ts";
+import {
+  emptyElection,
+  recordElectionEntry,
+  type BlockedElection,
+  type DrawnSample,
+} from "../election/election.ts";
+import { environmentCause } from "../election/samples.ts";
+import { runBranch } from "./names.ts";
+import type { Run } from "./state.ts";
+import { fallBackToCi } from "./test-commands.ts";
+import { restartUnit } from "./unit/attempts.ts";
+import {
+  finishUnitsPhase,
+  markStatusStale,
+  startReadyUnits,
+  withUnit,
+  withUnitAndStatus,
+  withUnitPlan,
+} from "./unit/plan.ts";
+import type { UnitState } from "./unit/state.ts";
+
+/** The run with a fresh election of its brief. @param note what its agents are told. */
+export function restartBriefing(run: Run, note?: string): Run {
+  const { attempt, notes } = run.briefing;
+  const told = note === undefined ? notes : [...notes, note];
+  return { ...run, briefing: { attempt: attempt + 1, election: emptyElection, notes: told } };
+}
+
+/** Acts on the outcome of the election of the run's brief, once it has one. */
+export function advanceBriefing(run: Run): Run {
+  if (run.phase.kind !== "briefing") return run;
+  const result = decideBrief(run.briefing.election, run.started.config.vote);
+  if (result.kind === "open") return run;
+  const brief = result.kind === "elected" ? result.brief : result;
+  const elections = run.spend.elections + 1;
+  const noAgreement = run.spend.noAgreement + (brief.kind === "blocked" ? 1 : 0);
+  const after = markStatusStale({ ...run, spend: { ...run.spend, elections, noAgreement } });
+  const split = run.planning?.split;
+  if (split && brief.kind !== "question") {
+    return applySplit(after, split.unit, brief.kind === "change" ? brief.units : []);
+  }
+  switch (brief.kind) {
+    case "change": {
+      const spec = run.spec && { ...run.spec, unassigned: brief.unassigned ?? [] };
+      const cause =
+        mayStartProject(run) && !brief.units[0]?.starter ? run.withoutCode : run.answersOnly;
+      const tested = cause === undefined ? after : fallBackToCi(after, cause);
+      if (tested.phase.kind === "failed") return tested;
+      return adoptBrief({ ...tested, ...(spec && { spec }) }, brief);
+    }
+    case "answer":
+    case "holds":
+      if (run.merged > 0) return finishUnitsPhase(withUnits(after, [], []));
+      return { ...withUnits(after, [], []), phase: { kind: "done" }, noChange: brief };
+    case "question":
+    case "blocked": {
+      const complaint = complaintOf(brief);
+      const cause = brief.kind === "blocked" ? brief.cause : undecidedCause;
+      const phase = {
+        kind: "blocked",
+        cause,
+        question: brief.question,
+        resume: run.phase,
+      } as const;
+      return { ...restartBriefing(after), phase: { ...phase, ...complaint } };
+    }
+  }
+}
+
+/** A brief that calls the test environment wrong blocks with that cause, and asks no question. */
+const complaintOf = (brief: Brief | BlockedElection | null) =>
+  brief?.kind === "question" && brief.blamesEnvironment
+    ? { cause: environmentCause([brief.question.text]), question: null }
+    : null;
+
+const undecidedCause = "the issue leaves a decision open";
+
+function adoptBrief(
+  run: Run,
+  { units, requirements, entry, design }: Extract<Brief, { kind: "change" }>,
+): Run {
+  // The design notes of a rejected brief are dropped, unless merged code already follows them.
+  const { design: _rejected, ...bare } = run.plan;
+  const plan = { ...addDesign(run.merged > 0 ? run.plan : bare, design), ...(entry && { entry }) };
+  const after = withUnits({ ...run, plan }, units, requirements);
+  const waits = isGated(run) || units[0]?.starter;
+  const next = deriveFromPlan(run.planning ? markBriefReplaced(after, null) : after);
+  return startReadyUnits({ ...next, phase: { kind: waits ? "approval" : "units" } });
+}
+
+/** Whether the run's next brief waits for approval, whatever it plans. */
+export const isGated = ({ started, planning }: Run): boolean =>
+  started.mode === "plan" || started.config.approval === "always" || planning?.isGated === true;
+
+/** Works out what follows from the plan: one pull request or several, and the estimate. */
+export function deriveFromPlan(run: Run): Run {
+  const { config, base, parent } = run.started;
+  const { units } = run.plan;
+  const ownBranch = config.merge.into === "line" && run.branch.head === null;
+  const single =
+    ownBranch && !parent && !verifiesWhole(run) && units.length === 1 && !units.some(isChild);
+  const name = single ? base.branch : ownBranch ? runBranch(run.started.run) : run.branch.name;
+  return { ...run, single, branch: { ...run.branch, name }, forecast: forecastOf(run) };
+}
+
+/** Drops the plan, unless work on it has begun. */
+export const withoutBrief = (run: Run): Run =>
+  run.branch.head === null
+    ? { ...withUnits({ ...run, plan: { units: [] } }, [], []), forecast: null, single: false }
+    : run;
+
+/** The plan waits for approval again, with the elected units in the place of unit `i`. */
+function applySplit(run: Run, i: number, inner: readonly Unit[]): Run {
+  const id = run.plan.units[i]?.id ?? "";
+  const units = inner.length > 1 ? divideUnit(run.plan.units, i, inner) : run.plan.units;
+  const ids = units.slice(i, i + inner.length).map((one) => one.id);
+  const note =
+    inner.length > 1
+      ? `${id} was split into ${ids.join(", ")}`
+      : `the agents agreed on no way to split ${id}, so it stays as it was`;
+  const after = withPlanning(withUnitPlan(run, { ...run.plan, units }), { split: null, note });
+  return { ...deriveFromPlan(markBriefReplaced(after, null)), phase: { kind: "approval" } };
+}
+
+/**
+ * Replaces the unmerged units. Merged ones and their requirements stay, and the new ones are
+ * numbered after all that had begun.
+ */
+function withUnits(run: Run, units: readonly Unit[], proposed: Run["requirements"]): Run {
+  const isMerged = (state: UnitState | undefined): boolean => state?.phase.kind === "merged";
+  const merged = run.plan.units.filter((_, i) => isMerged(run.units[i]));
+  const served = ({ id }: { readonly id: string }): boolean =>
+    merged.some((unit) => unit.requirements.includes(id));
+  const kept = run.started.parent ? run.requirements : run.requirements.filter(served);
+  const behind = (last: number) => (id: string) => `${id[0]}${Number(id.slice(1)) + last}`;
+  const unitId = behind(run.branch.head === null ? 0 : highestIdNumber(run.plan.units));
+  const requirementId = behind(proposed.length === 0 ? 0 : highestIdNumber(kept));
+  const fresh = units.map((unit) => ({
+    ...unit,
+    id: unitId(unit.id),
+    needs: unit.needs.map(unitId),
+    ...(unit.follows && { follows: unit.follows.map(unitId) }),
+    requirements: unit.requirements.map(requirementId),
+  }));
+  const requirements = [...kept, ...proposed.map((r) => ({ ...r, id: requirementId(r.id) }))];
+  const states = run.units.filter(isMerged);
+  const plan = withRevisions({ ...run.plan, units: [...merged, ...fresh] }, states);
+  return withUnitPlan({ ...run, requirements, active: [] }, plan, states);
+}
+
+/** Records a sample of one unit's new brief; elected units take the old one's place. */
+export function recordRebriefSample(run: Run, i: number, sample: DrawnSample): Run {
+  const state = run.units[i];
+  if (state?.phase.kind !== "briefing") return run;
+  const { phase } = state;
+  const election = recordElectionEntry(phase.election, sample);
+  const result = decideBrief(election, run.started.config.vote);
+  if (result.kind === "open")
+    return withUnit(run, i, (s) => ({ ...s, phase: { ...phase, election } }));
+  const brief = result.kind === "elected" ? result.brief : null;
+  if (brief?.kind !== "change") {
+    const { otherwise } = phase;
+    const asks = brief?.kind === "question" && otherwise.kind === "blocked";
+    const next = asks
+      ? { ...otherwise, question: brief.question, ...complaintOf(brief) }
+      : otherwise;
+    return withUnitAndStatus(run, i, (s) => ({ ...s, phase: next }));
+  }
+  // The unit's branch is named after its title, so the title stays once the branch exists.
+  const title = state.branch === null ? undefined : run.plan.units[i]?.title;
+  const isApproved = (name: string) => run.plan.units[i]?.outdated.includes(name);
+  const units = brief.units.map((unit, j): Unit => ({
+    ...unit,
+    ...(unit.outdated.every(isApproved) && !run.plan.units[i]?.revised ? {} : { revised: true }),
+    title: j === 0 && title ? title : unit.title,
+    requirements: unit.requirements.filter((id) => run.plan.units[i]?.requirements.includes(id)),
+  }));
+  const plan = addDesign(splitInPlace(run.plan, i, units), brief.design);
+  const split = withUnitPlan(run, withRevisions(plan, run.units), run.units);
+  // The units that share the old one's work inherit what ballots found.
+  const { faults } = state;
+  const heirs = split.units.map((one, j) => (faults && !run.units[j] ? { ...one, faults } : one));
+  const after = { ...split, units: heirs };
+  const branch = { ...run.branch, name: runBranch(run.started.run), lost: true };
+  const isSplit = run.single && !run.review && units.length > 1;
+  const grown = isSplit ? { ...after, single: false, branch } : after;
+  return startReadyUnits(withUnitAndStatus(grown, i, restartUnit));
+}

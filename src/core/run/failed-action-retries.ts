@@ -1,0 +1,186 @@
+// Retries of failed actions. A success resets the count, so only consecutive failures block a run.
+import type { Instant } from "../kernel.ts";
+import { actions, keyOf, observeKey, sampleKey, type Action } from "./action.ts";
+import { blockRun } from "./approve-stop-retry.ts";
+import type { Event, EventOf } from "./event.ts";
+import { modelCountOf } from "./sample-origin.ts";
+import { isOver, type Retry, type Run } from "./state.ts";
+import { haltUnit } from "./unit/attempts.ts";
+import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
+
+export const retriesMax = 10;
+
+/** The key under which the loss of access to the repository is recorded as a failure. */
+export const accessKey = "access";
+
+/** The run after an action failed; it waits for a person after ten in a row, or at once. */
+export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
+  const known = run.retries.get(event.key);
+  const times = (known?.times ?? 0) + 1;
+  const model = (known?.model ?? 0) + (event.model === undefined ? 0 : 1);
+  const retries = new Map(run.retries);
+  const { at: when, because, outcome, retryAfterMs, budget } = event;
+  const modelsDown = event.lasting ? modelsDownAfter(run, event.model) : null;
+  // Where another model answers in its place, the question is asked again at once.
+  const lasting =
+    event.lasting &&
+    event.unit === undefined &&
+    modelsDown === null &&
+    !mustRetryAnyway(run, times);
+  const retry = { times, model, at: when, because, outcome, retryAfterMs, lasting };
+  retries.set(event.key, { ...retry, ...(budget && { budget }) });
+  const unknownMerge = event.key.startsWith("merge/") && outcome === "unknown";
+  const mergesHeldUntil = unknownMerge ? when + run.started.pace.quietMs : run.mergesHeldUntil;
+  const after = { ...run, retries, mergesHeldUntil };
+  if (event.lasting && event.unit !== undefined) {
+    return withUnitAndStatus(after, event.unit, (s) => haltUnit(s, because, budget));
+  }
+  if (modelsDown !== null) return markStatusStale({ ...after, modelsDown });
+  if (lasting) return blockRun(after, because, budget);
+  // A pull request may wait for weeks, and outlasts an outage without a person.
+  if (event.key === "pollFinal") return after;
+  // A check has no other progress to show, and may have to wait for tomorrow's budget.
+  if (event.key === "checkPull" && times === 1) return markStatusStale(after);
+  if (times < retriesMax) return times === 1 ? after : markStatusStale(after);
+  return blockRun(after, `gave up after ${times} tries: ${because}`, budget);
+}
+
+/** Whether a failure is a model's, after which no model would be asked again for this action. */
+export function leavesNoModel(
+  run: Run,
+  key: string,
+  { model, lasting }: { readonly model: number | null; readonly lasting: boolean },
+): boolean {
+  if (model === null) return false;
+  if (lasting) return modelsDownAfter(run, model) === null;
+  return (run.retries.get(key)?.times ?? 0) + 1 >= retriesMax;
+}
+
+/**
+ * Nobody can send `/quorum retry` to a check that has ended, so it retries even lasting failures a
+ * few times. Otherwise one stray refusal by GitHub would lose its result.
+ */
+const mustRetryAnyway = (run: Run, times: number): boolean =>
+  run.started.check !== undefined && isOver(run) && times <= 5;
+
+/** The models that are out from now on; null when none would be left, or it is no model's fault. */
+function modelsDownAfter(
+  { modelsDown, started }: Run,
+  model: number | undefined,
+): readonly number[] | null {
+  if (model === undefined) return null;
+  const out = modelsDown.includes(model) ? modelsDown : [...modelsDown, model];
+  return out.length < modelCountOf(started) ? out : null;
+}
+
+/** Forgets the failures of the actions that this event completes or makes obsolete. */
+export function clearSettledRetries(run: Run, event: Event): Run {
+  const isSettled = settles[event.kind] as Settles<Event["kind"]>;
+  if (run.retries.size === 0 || !isSettled) return run;
+  const retries = new Map([...run.retries].filter(([key]) => !isSettled(key, event)));
+  return retries.size === run.retries.size ? run : { ...run, retries };
+}
+
+const isActionOfUnit = (key: string, { unit }: { readonly unit: number }): boolean =>
+  unitOfKey(key) === String(unit);
+
+type Settles<K extends Event["kind"]> = ((key: string, event: EventOf<K>) => boolean) | null;
+
+/**
+ * For each kind of event, whether it settles the action with this key; null if it settles none.
+ * The compiler asks for the row of a new event, which would otherwise leave a failure standing.
+ */
+const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
+  answered: (key, event) => key === sampleKey(event, event.sample),
+  observed: (key, event) => key === observeKey(event, event.observation.of),
+  verified: (key, event) => key === keyOf({ ...event, kind: "verify" }),
+  specLoaded: (key) => key === "loadSpec",
+  rehearsed: (key) => key === "rehearse",
+  checked: (key) => key === "checkPull",
+  measured: (key, event) => key === keyOf({ ...event, kind: "measure" }),
+  lineMeasured: (key, event) => key === keyOf({ ...event, kind: "measureBranch" }),
+  pushed: (key, event) => key.startsWith(`push/${event.unit}/`),
+  opened: (key, event) => key === `open/${event.unit}`,
+  looked: (key, event) => key.startsWith(`look/${event.unit}/`),
+  gatePosted: (key, event) => key.startsWith(`postGate/${event.unit}/`),
+  merged: isActionOfUnit,
+  displaced: isActionOfUnit,
+  takenOver: isActionOfUnit,
+  filesPrepared: isActionOfUnit,
+  mergeDeferred: (key, event) => key.startsWith(`merge/${event.unit}/`),
+  mergeResumed: (key, event) =>
+    key === `dequeue/${event.unit}` || key.startsWith(`merge/${event.unit}/`),
+  remarksRead: (key, event) => key === keyOf({ ...event, kind: "readRemarks" }),
+  remarkAnswered: (key, event) => key === keyOf({ ...event, kind: "answerRemark" }),
+  jobsRerun: (key, event) => key.startsWith(`rerunJobs/run${event.id}/`),
+  lineOpened: (key) => key === "openLine",
+  lineLooked: (key) => key === "lookLine",
+  lineMoved: (key) => key.startsWith("merge/"),
+  finalOpened: (key) => key.startsWith("openFinal/"),
+  finalLooked: (key) => key === "pollFinal",
+  finalVerified: (key) => key.startsWith("verifyFinal/"),
+  pullsClosed: (key) => key === "closePulls",
+  branchesDeleted: (key) => key === "deleteBranches",
+  finalPushed: (key) => key === "pushFinal",
+  updateRefused: (key) => key === "pushFinal",
+  finalGated: (key) => key === "gateFinal",
+  finalReopened: (key) => key === "reopenFinal",
+  childNamed: (key, event) => key === keyOf({ ...event, kind: "openChild" }),
+  childStarted: (key, event) => key.startsWith(`startChild/${event.unit}/`),
+  childSeen: (key, event) => key.startsWith(`lookChild/${event.unit}/`),
+  childTold: (key, event) => key.startsWith(`tellChild/${event.unit}/`),
+  childClosed: (key, event) => key === keyOf({ ...event, kind: "closeChild" }),
+  published: (key) => key === "publish",
+  resumed: null,
+  modelsReplaced: null,
+  reserved: null,
+  called: null,
+  tested: null,
+  riskLearned: null,
+  chosen: null,
+  upgraded: null,
+  approved: null,
+  rejected: null,
+  planEdited: null,
+  contractEdited: null,
+  issueEdited: null,
+  stopped: null,
+  retried: null,
+  budgetRaised: null,
+  commandRefused: null,
+  baseRenamed: null,
+  reviewsSeen: null,
+  fixRequested: null,
+  faltered: null,
+  failed: null,
+  started: null,
+};
+
+/** The unit that an action's key names: `push/3/1/…`, `sample/3/1/code.0/7`. */
+export const unitOfKey = (key: string): string | undefined =>
+  /^[a-zA-Z]+\/(\d+)(?:[./]|$)/.exec(key)?.[1];
+
+const retryFirstMs = 1000;
+const retryMaxMs = 300_000;
+
+/** The instant before which an action must wait, because of a failure or a restart. */
+export function heldUntil(run: Run, action: Action, key: string): Instant {
+  const { quietMs } = run.started.pace;
+  const writes = actions[action.kind].access === "write";
+  const restarted = run.resumedAt !== null && writes ? run.resumedAt + quietMs : 0;
+  const held = action.kind === "merge" ? Math.max(restarted, run.mergesHeldUntil) : restarted;
+  const retry = run.retries.size > 0 ? run.retries.get(key) : undefined;
+  return retry ? Math.max(held, retryAt(retry, quietMs)) : held;
+}
+
+/**
+ * When a failed action is tried again. The wait doubles from 1 s to 5 min, and is at least what the
+ * server asked for, and the quiet time if the outcome is unknown. Infinity for a lasting failure,
+ * which waits until the run is woken.
+ */
+export function retryAt(retry: Retry, quietMs: number): Instant {
+  if (retry.lasting) return Infinity;
+  const backoff = Math.min(retryMaxMs, retryFirstMs * 2 ** (retry.times - 1));
+  const quiet = retry.outcome === "unknown" ? quietMs : 0;
+  return retry.at + Math.max(backoff, quiet, retry.retryAfterMs ?? 0);
+}

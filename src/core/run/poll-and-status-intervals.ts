@@ -1,0 +1,61 @@
+// When CI is polled without a webhook, and when the status comment is edited.
+import { markBriefShown } from "../../features/plan-edits/run/what-approval-covers.ts";
+import { awaitsCi, type CiReading } from "../gate/ci-passed-or-failed.ts";
+import type { Instant } from "../kernel.ts";
+import type { EventOf } from "./event.ts";
+import type { Run } from "./state.ts";
+import type { UnitState } from "./unit/state.ts";
+
+/** With GitHub's pace, a lost webhook is noticed within 16 minutes. */
+const looksMax = 8;
+
+/**
+ * The wait doubles from `pace.lookMs`, and ends early when `limits.ciMinutes` runs out.
+ * @param began when the commit was pushed, or first polled.
+ */
+export function nextPollAt(
+  { started: { pace, config } }: Run,
+  last: CiReading & { readonly at: Instant; readonly since?: Instant },
+  began: Instant,
+): Instant {
+  const waitMs = Math.min(Math.max(last.at - began, pace.lookMs), looksMax * pace.lookMs);
+  const late = (last.since ?? began) + config.limits.ciMinutes * 60_000 + 1;
+  const limit = awaitsCi(last) && last.at < late ? late : Infinity;
+  return last.confirmAt ?? Math.min(last.at + waitMs, limit);
+}
+
+/** Remembers the CI systems that a poll has stopped waiting for. */
+export const withSilentCi = (run: Run, { silent }: CiReading): Run =>
+  silent ? { ...run, silentCi: [...new Set([...(run.silentCi ?? []), ...silent])] } : run;
+
+// The status comment. An edit for each step would use up the installation's writes.
+
+/** Mere progress is shown this many times less often than what concerns a person. */
+const progressFactor = 6;
+
+const needsPerson = ({ phase, gatePosted, deferred, child }: UnitState): boolean =>
+  phase.kind === "blocked" ||
+  (phase.kind === "elected" && gatePosted === `${phase.push?.head ?? ""}:action_required`) ||
+  deferred !== undefined ||
+  (phase.kind === "child" && child?.view?.standing === "waiting");
+
+const isWorking = ({ phase, active, units }: Run): boolean =>
+  phase.kind === "units" && !active.some((i) => units[i] && needsPerson(units[i]));
+
+export function publishAt(run: Run): Instant {
+  if (run.published === null) return 0;
+  const isProgress = run.published.working && isWorking(run);
+  return run.published.at + run.started.pace.publishMs * (isProgress ? progressFactor : 1);
+}
+
+export function recordPublication(run: Run, event: EventOf<"published">): Run {
+  const { revision, at, comment, asked: open } = event;
+  const fresh = open?.filter((key) => !run.asked?.open.includes(key)) ?? [];
+  const working =
+    revision === run.revision ? isWorking(run) : run.published?.working && isWorking(run);
+  return {
+    ...markBriefShown(run, revision, at),
+    ...(open && { asked: { open, count: (run.asked?.count ?? 0) + fresh.length } }),
+    published: { revision, at, comment, ...(working && { working }) },
+  };
+}

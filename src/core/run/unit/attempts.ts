@@ -1,0 +1,282 @@
+// The transitions of a unit until it is verified.
+import { giveUpChild, retryChild } from "../../../features/child-runs/run/parallel-parts.ts";
+import { withCheckedContracts } from "../../../features/contracts/run/record.ts";
+import {
+  blockUntilBranchRead,
+  hasManualCommits,
+  requestBranchRead,
+} from "../../../features/manual-commits/run.ts";
+import { isChild, type Unit } from "../../brief/brief.ts";
+import {
+  decideUnit,
+  faultsIn,
+  isMidBatch,
+  noteAwaited,
+  type ElectionOutcome,
+} from "../../election/decide.ts";
+import {
+  emptyElection,
+  recordElectionEntry,
+  withoutBallots,
+  type DrawnSample,
+  type Election,
+  type Observation,
+} from "../../election/election.ts";
+import type { Winner } from "../../election/winner.ts";
+import { shortSha, type Instant, type Sha } from "../../kernel.ts";
+import type { EventOf } from "../event.ts";
+import type { BudgetLimit, SpendSum } from "../spend.ts";
+import { blockedPhase, electedPhase, type TransitionContext, type UnitState } from "./state.ts";
+
+const inconclusiveMax = 4;
+export const evidenceMax = 3;
+const faultsMax = 12;
+
+export const noSpend: SpendSum = { microUsd: 0, tokens: 0 };
+
+/** A unit that waits for all that it needs. */
+export const unitAtStart = (unit: Unit, attemptsMax: number): UnitState => ({
+  attempt: 1,
+  attemptsMax,
+  phase: { kind: "waiting", missing: unit.needs.length },
+  evidence: [],
+  branch: null,
+  pull: null,
+  describedAttempt: 0,
+  gatePosted: null,
+  spend: noSpend,
+  rebriefed: false,
+  inconclusive: null,
+  child: null,
+  dropped: [],
+});
+
+/** What a unit needs is merged: its election is opened, or a child run is to be started. */
+export const beginUnitWork = (
+  state: UnitState,
+  context: TransitionContext,
+  onto: Sha,
+): UnitState =>
+  isChild(context.unit) ? { ...state, phase: { kind: "child" } } : openVoting(state, onto);
+
+const openVoting = (state: UnitState, onto: Sha): UnitState => ({
+  ...state,
+  phase: { kind: "voting", onto, election: emptyElection },
+  inconclusive: null,
+});
+
+const withEvidence = (state: UnitState, cause: string): UnitState => ({
+  ...state,
+  evidence: [...state.evidence, cause].slice(-evidenceMax),
+});
+
+/** A later attempt after a failure; when the attempts are used up, a new brief or a person. */
+export function startNextAttempt(
+  state: UnitState,
+  context: TransitionContext,
+  evidence: string,
+): UnitState {
+  const known = withEvidence(state, evidence);
+  if (hasManualCommits(state)) return blockUntilBranchRead(known, evidence);
+  if (isChild(context.unit)) return giveUpChild(known, evidence);
+  if (state.attempt < state.attemptsMax && context.target !== null) {
+    return openVoting({ ...known, attempt: state.attempt + 1 }, context.target);
+  }
+  const cause = `attempt ${state.attempt} of ${state.attemptsMax} failed: ${evidence}`;
+  const draft = state.phase.kind === "elected" ? (state.phase.won?.diff ?? null) : null;
+  const inCi = state.ciEvidence?.includes(evidence) && ({ failedInCi: true } as const);
+  const phase = { ...blockedPhase(cause), draft, ...inCi };
+  return startRebrief({ ...known, phase }, cause, context);
+}
+
+/** Opens the election of a new brief, once for each unit. Otherwise the unit stays in its phase. */
+function startRebrief(
+  state: UnitState,
+  cause: string,
+  { rebriefs, target }: TransitionContext,
+): UnitState {
+  if (!rebriefs || state.rebriefed || target === null) return state;
+  const fresh = { kind: "briefing", onto: target, election: emptyElection } as const;
+  return { ...state, rebriefed: true, phase: { ...fresh, cause, otherwise: state.phase } };
+}
+
+/** The unit cannot be built as its brief says: it gets a new one, or waits for a person. */
+export const rebriefOrBlock = (
+  state: UnitState,
+  cause: string,
+  context: TransitionContext,
+): UnitState => startRebrief({ ...state, phase: blockedPhase(cause) }, cause, context);
+
+const results = new WeakMap<Election, ElectionOutcome>();
+
+/** What a unit's election has come to; worked out once, though every model call asks. */
+export function electionOutcomeOf(
+  election: Election,
+  { rules, decide }: TransitionContext,
+): ElectionOutcome {
+  const result = results.get(election) ?? decide?.(election) ?? decideUnit(election, rules);
+  // `emptyElection` is shared by all units, whose rules differ, so its result is not cached.
+  if (election !== emptyElection) results.set(election, result);
+  return result;
+}
+
+/** An election is dropped when it ends, and later briefs and authors must not repeat its faults. */
+function withFaults(state: UnitState, election: Election, context: TransitionContext): UnitState {
+  const found = context.unit.duty?.kind === "conformance" ? [] : faultsIn(election, context.rules);
+  if (found.length === 0) return state;
+  return { ...state, faults: [...new Set([...(state.faults ?? []), ...found])].slice(-faultsMax) };
+}
+
+/** Records a sample or an observation of the unit's election, and moves on when that decides. */
+export function countUnitEntry(
+  state: UnitState,
+  entry: DrawnSample | Observation,
+  context: TransitionContext,
+): UnitState {
+  const { phase } = state;
+  if (phase.kind !== "voting") return state;
+  const election = recordElectionEntry(phase.election, entry);
+  if (!context.decide && isMidBatch(phase.election, entry, election)) {
+    return { ...state, phase: { ...phase, election } };
+  }
+  const result = electionOutcomeOf(election, context);
+  switch (result.kind) {
+    case "open":
+      if (election !== emptyElection) noteAwaited(election, result);
+      return election === phase.election ? state : { ...state, phase: { ...phase, election } };
+    case "blocked": {
+      const { cause, question } = result;
+      const { among, ...asked } = result;
+      const kept = among && {
+        unjudged: { ...among, onto: phase.onto, election: withoutBallots(election) },
+      };
+      const known = withFaults(state, election, context);
+      const blocked: UnitState = { ...known, phase: { ...asked, ...(!context.decide && kept) } };
+      if (result.blamesEnvironment) return blocked;
+      return question ? blocked : startRebrief(withEvidence(blocked, cause), cause, context);
+    }
+    case "elected":
+      return acceptWinner(withFaults(state, election, context), result.won, context);
+  }
+}
+
+/**
+ * A winner above the size limit needs a review, or in older runs a new brief. The only unit of a
+ * run is reviewed anyway, so there its size is a mere warning.
+ */
+function acceptWinner(state: UnitState, won: Winner, context: TransitionContext): UnitState {
+  const after = { ...state, phase: electedPhase(won) };
+  if (!won.flags.includes("large")) return after;
+  if (!context.single) {
+    if (context.keepsLarge) return after;
+    return startRebrief(after, `it changes ${won.lines} lines, too many for one unit`, context);
+  }
+  const flags = won.flags.filter((flag) => flag !== "large");
+  return { ...state, phase: electedPhase({ ...won, flags, warned: [...won.warned, "large"] }) };
+}
+
+/** Grants two more attempts and starts the first: after a new brief, an answer or a retry. */
+export function restartUnit(state: UnitState, context: TransitionContext): UnitState {
+  if (context.target === null) return state;
+  const attempts = { attempt: state.attempt + 1, attemptsMax: state.attempt + 2 };
+  return openVoting({ ...state, ...attempts }, context.target);
+}
+
+/** A verification of the elected code and tests came in. */
+export function recordVerification(
+  state: UnitState,
+  event: EventOf<"verified">,
+  context: TransitionContext,
+): UnitState {
+  const { phase } = state;
+  if (event.attempt !== state.attempt || phase.kind !== "elected") return state;
+  const { verdict, because, onto, tests, own, red, part, provers } = event;
+  if (verdict === "inconclusive") return countInconclusive(state, event.at, because);
+  if (verdict === "failed") {
+    const known = event.missed && phase.won ? withMissedFailure(state, phase.won) : state;
+    return startNextAttempt(known, context, `verification on ${shortSha(onto)}: ${because}`);
+  }
+  // A slow verification on an older head must not replace the one on the current head.
+  if (phase.verifiedOnto === context.target && onto !== context.target) return state;
+  const runs = (phase.proof?.runs ?? 0) + (own?.runs ?? 1);
+  const proof = {
+    tests,
+    own: own?.names ?? [],
+    runs,
+    ...(red && { red }),
+    ...(part && { part }),
+    ...(provers && { provers }),
+  };
+  const checked = withCheckedContracts(state, event.contracts, phase.proof !== null);
+  return { ...checked, inconclusive: null, phase: { ...phase, verifiedOnto: onto, proof } };
+}
+
+/**
+ * The winner failed a test that runs only in the whole suite, so its authors could not have seen
+ * the failure. The next authors are shown its diff, and the first time the unit gets an extra
+ * attempt.
+ */
+const withMissedFailure = (state: UnitState, { diff }: Winner): UnitState => ({
+  ...state,
+  attemptsMax: state.attemptsMax + (state.missed ? 0 : 1),
+  missed: { diff, attempt: state.attempt + 1 },
+});
+
+function countInconclusive(state: UnitState, at: Instant, because: string): UnitState {
+  const times = (state.inconclusive?.times ?? 0) + 1;
+  if (times < inconclusiveMax) return { ...state, inconclusive: { times, at } };
+  const cause = `verification stayed inconclusive after ${times} tries: ${because}`;
+  return { ...state, inconclusive: null, phase: blockedPhase(cause) };
+}
+
+/** A person asked for another try: a blocked unit starts afresh, unless a budget blocked it. */
+export function retryUnit(before: UnitState, context: TransitionContext): UnitState {
+  if (before.phase.kind !== "blocked") return before;
+  const state = requestBranchRead(before);
+  if (isChild(context.unit)) return retryChild(state);
+  const { paused } = before.phase;
+  const funded = { ...state, spend: noSpend };
+  return paused ? { ...funded, phase: paused.phase } : restartUnit(funded, context);
+}
+
+/**
+ * A person chose an option of the unit's question. Where that is the result of a call, the
+ * solutions and their runs are kept, and judged again; on a branch that has moved, they are not.
+ * An election that ran ahead continues on its own tree.
+ */
+export function applyChosenOption(
+  before: UnitState,
+  option: number,
+  context: TransitionContext,
+): UnitState {
+  const state = retryUnit(before, context);
+  const kept = before.phase.kind === "blocked" ? before.phase.unjudged : undefined;
+  const result = kept?.results[option];
+  if (state.phase.kind !== "voting" || !kept || result === undefined) return state;
+  const chosen = { ...kept.election.chosen, [kept.row]: result };
+  const phase = { ...state.phase, onto: kept.onto, election: { ...kept.election, chosen } };
+  if (before.ahead?.attempt === before.attempt) {
+    return { ...state, phase, ahead: { ...before.ahead, attempt: state.attempt } };
+  }
+  return kept.onto === state.phase.onto ? { ...state, phase } : state;
+}
+
+/** Adds what a model call cost to the unit's spending, whether or not its answer counts. */
+export function chargeUnit(state: UnitState, { microUsd, tokens }: SpendSum): UnitState {
+  if (microUsd === 0 && tokens === 0) return state;
+  const { spend } = state;
+  return {
+    ...state,
+    spend: { microUsd: spend.microUsd + microUsd, tokens: spend.tokens + tokens },
+  };
+}
+
+/**
+ * The unit's own budget is used up: it alone waits for a person, and keeps its election.
+ * @param budget absent in older journals, whose later events belong to a new election.
+ */
+export function haltUnit(state: UnitState, cause: string, budget?: BudgetLimit): UnitState {
+  if (state.phase.kind !== "voting" && state.phase.kind !== "briefing") return state;
+  const kept = budget && { paused: { budget, phase: state.phase } };
+  return { ...state, phase: { ...blockedPhase(cause), ...kept } };
+}

@@ -1,0 +1,98 @@
+// The merge order of units, and what follows for their pull requests. Only one unit is on its way
+// at a time: a merge makes every other pull request stale, which wastes its CI run and its writes.
+import { closingUnits } from "../../../features/whole-program/run/closing-units.ts";
+import { evaluateGate, type GateInput } from "../../gate/gate.ts";
+import { isOwnBranch } from "../names.ts";
+import type { Run } from "../state.ts";
+import { deferralOf } from "./deferred-merge.ts";
+import { conclusionOf, gateInputOf, verdictOf } from "./gate-and-weak-evidence.ts";
+import { isParked } from "./solve-ahead-of-review.ts";
+
+/** The unit that may merge or be rebuilt. */
+export const nextToMerge = (run: Run): number | null => mergeOrderOf(run).next;
+
+/** The unit that new pushes wait for; null if every pushed unit waits for a person. */
+export function unitHoldingPushes(run: Run): number | null {
+  const { next, checking } = mergeOrderOf(run);
+  return next ?? checking;
+}
+
+/** Units are pushed in plan order, a verified one first, up to `openPullsMax` at a time. */
+export function mayOpenPull(run: Run, i: number): boolean {
+  const elected = run.active.flatMap((j) => {
+    const phase = run.units[j]?.phase;
+    return phase?.kind === "elected" && !isParked(run, j) ? [{ j, phase }] : [];
+  });
+  const queue = elected.filter(({ phase }) => phase.push === null);
+  const next = queue.find(({ phase }) => phase.verifiedOnto === run.branch.head) ?? queue[0];
+  const hasRoom = elected.length - queue.length < run.started.config.limits.openPullsMax;
+  return next?.j === i && hasRoom && unitHoldingPushes(run) === null;
+}
+
+/**
+ * `next` is the earliest pull request whose gate is open, a current one before one that must be
+ * rebuilt. `checking` is a current unit that waits for CI; no other is rebuilt meanwhile.
+ */
+function mergeOrderOf(run: Run): { next: number | null; checking: number | null } {
+  let stale: number | null = null;
+  let checking: number | null = null;
+  for (const j of inOpeningOrder(run)) {
+    const state = run.units[j];
+    if (state?.phase.kind !== "elected" || !state.phase.push) continue;
+    const { onto } = state.phase.push;
+    const current = onto === run.branch.head;
+    // A stale unit is measured and accepted after it is rebuilt, so neither holds it back here.
+    const later = current ? {} : { measures: [], toAccept: [] };
+    const isExcused = state.phase.status?.excused !== undefined;
+    const input = withoutWaitOfCi(gateInputOf(run, j), current, isExcused);
+    const verdict = evaluateGate({ ...input, targetHead: onto, verifiedOnto: onto, ...later });
+    const isOpen = verdict.kind === "open";
+    if ((isOpen && current) || deferralOf(state)?.queued) return { next: j, checking };
+    if (isOpen) stale ??= j;
+    else if (current && conclusionOf(verdict) === null) checking ??= j;
+  }
+  return { next: checking === null ? stale : null, checking };
+}
+
+/**
+ * A current unit whose CI awaits approval or a fix keeps others back like one whose CI runs, and a
+ * stale one is rebuilt without it: nothing is asked of people for a head that will be replaced.
+ */
+function withoutWaitOfCi(input: GateInput, isCurrent: boolean, isExcused: boolean): GateInput {
+  if (!input.status || !(input.status.unapproved ?? isExcused)) return input;
+  const { unapproved: _asked, ...status } = input.status;
+  return { ...input, status: { ...status, ci: isCurrent ? "pending" : "green" } };
+}
+
+/** Those whose pull request is not open yet come last. */
+function inOpeningOrder(run: Run): readonly number[] {
+  const pullOf = (j: number): number => run.units[j]?.pull ?? Number.MAX_SAFE_INTEGER;
+  return run.active.toSorted((a, b) => pullOf(a) - pullOf(b));
+}
+
+// Which pull requests are drafts. GitHub asks code owners to review every one that is not.
+
+/** Pull requests into Quorum's own branches are not for people, unless CI would skip a draft. */
+export const isDraftTarget = ({ started }: Run, base: string): boolean =>
+  isOwnBranch(base) && started.ciSkipsDrafts === false;
+
+export const isDraft = (run: Run, i: number): boolean =>
+  isDraftTarget(run, run.branch.name) && conclusionOf(verdictOf(run, i)) !== "action_required";
+
+// With `merge.into: base` there is no final pull request, so the last unit's closes the issue.
+
+/** Whether the unit's merge ends the run. Runs without `baseChoice` never say `Fixes` there. */
+export const completesRun = (run: Run, i: number): boolean =>
+  run.started.config.merge.into === "base" &&
+  run.started.baseChoice !== undefined &&
+  run.active.includes(i) &&
+  run.merged === run.units.length - 1 &&
+  closingUnits(run).length === 0;
+
+/** The unit became the last one, or is no longer, since its pull request was described. */
+export const isMisdescribed = (run: Run, i: number): boolean =>
+  (run.units[i]?.saysFixes ?? false) !== completesRun(run, i);
+
+/** The open pull request whose merge makes GitHub close the issue; null if there is none. */
+export const completingPull = (run: Run): number | null =>
+  run.active.flatMap((i) => (run.units[i]?.saysFixes ? (run.units[i].pull ?? []) : []))[0] ?? null;

@@ -1,0 +1,116 @@
+// Whether a change passes, from the test results of the base and of the change, compared by name.
+import {
+  endsWithTestName,
+  statusesOf,
+  withoutRepeatNumber,
+  type TestReport,
+} from "../test-output/reader.ts";
+import { newlyUnbuilt, type Baseline } from "./flaky-and-outdated-tests.ts";
+import { exitCodeRunner } from "./test-report.ts";
+
+export type ReportVerdict =
+  | { readonly kind: "passed" }
+  | { readonly kind: "failed"; readonly because: string; readonly tests: readonly string[] }
+  | { readonly kind: "inconclusive"; readonly because: string };
+
+/**
+ * Judges a change by the names in its report; see `readOutcome` for a command that prints none.
+ * Passed: the report is complete, at least one test ran, every test that passed on the base passed
+ * again, every elected test passed, and the exit code is 0 unless tests that are flaky or red on
+ * the base explain it: those count as they were there.
+ * @param elected full names of elected tests (`suite > name`); a file in front and parameters
+ * behind are not needed. They decide even where the base's own test of that name is flaky.
+ * @param retired tests that the change is meant to remove, named likewise: they may be absent.
+ * @returns inconclusive when the base gives nothing to compare with.
+ */
+export function judgeTestReport(
+  base: Baseline,
+  after: TestReport & { readonly code: number },
+  elected: readonly string[],
+  retired: readonly string[] = [],
+): ReportVerdict {
+  if (!base.complete) {
+    return {
+      kind: "inconclusive",
+      because: "the test report of the base does not name every test",
+    };
+  }
+  // With one result for the whole suite, nothing could be told apart from the base's failure.
+  if (
+    base.runner === exitCodeRunner &&
+    after.code !== 0 &&
+    ![...base.tests.values()].includes("passed")
+  ) {
+    return { kind: "inconclusive", because: "the test command fails without the change as well" };
+  }
+  const isGone = (name: string): boolean =>
+    !after.tests.has(name) && retired.some((one) => one === name || endsWithTestName(name, one));
+  const lost = [...base.tests].flatMap(([name, status]) =>
+    status === "passed" && after.tests.get(name) !== "passed" && !isGone(name) ? [name] : [],
+  );
+  // A name that comes once more than on the base could hide what became of the first.
+  const again = [...after.tests].flatMap(([name, status]) => {
+    const first = base.tests.get(withoutRepeatNumber(name));
+    const more = first === "passed" && status !== "passed" && !base.tests.has(name);
+    return more ? [name] : [];
+  });
+  const unmet = elected.filter((name) => !passes(after, name));
+  const broken = [...new Set([...lost, ...again, ...unmet])];
+  if (!after.complete || after.runner !== base.runner) {
+    const because = "the test report ends early or contradicts its own counts";
+    return { kind: "failed", because, tests: broken };
+  }
+  if (broken.length > 0)
+    return { kind: "failed", because: brokenTestsText(after, broken), tests: broken };
+  if (after.tests.size === 0) return { kind: "failed", because: "no test ran", tests: [] };
+  const unbuilt = newlyUnbuilt(base, after);
+  if (unbuilt.length === 0) return judgeExitCode(base, after);
+  return { kind: "failed", because: `does not build: ${shortList(unbuilt)}`, tests: [] };
+}
+
+/** Every test that must pass did: what is left is new failures, and what the exit code says. */
+function judgeExitCode(
+  base: Baseline,
+  after: TestReport & { readonly code: number },
+): ReportVerdict {
+  const failing = [...after.tests].flatMap(([name, s]) => (s === "failed" ? [name] : []));
+  const steady = failing.filter((name) => !base.flaky.includes(name));
+  const fresh = steady.filter((name) => base.tests.get(name) !== "failed");
+  if (fresh.length > 0)
+    return { kind: "failed", because: brokenTestsText(after, fresh), tests: fresh };
+  if (after.code === 0) return { kind: "passed" };
+  if (steady.length > 0 && ![...after.tests.values()].includes("passed")) {
+    const because =
+      "no test passes, and these fail without " + `the change as well: ${shortList(steady)}`;
+    return { kind: "inconclusive", because };
+  }
+  // A command that exits with 0 despite its red tests has failed for another reason.
+  const ignoresRed = base.code === 0 && steady.length > 0;
+  if (failing.length > 0 && !ignoresRed) return { kind: "passed" };
+  const tests = ignoresRed ? "no further test failed" : "every test passed";
+  const because = `${tests}, but the command ended with exit code ${after.code}`;
+  return { kind: "failed", because, tests: [] };
+}
+
+/** Whether a test that a text names ran and passed, however often it ran. */
+function passes(report: TestReport, name: string): boolean {
+  const statuses = statusesOf(report.tests, name);
+  return statuses.length > 0 && statuses.every((status) => status === "passed");
+}
+
+function brokenTestsText(after: TestReport, names: readonly string[]): string {
+  const fails = (name: string): boolean => statusesOf(after.tests, name).includes("failed");
+  const failed = names.filter(fails);
+  const missing = names.filter((name) => !fails(name));
+  const parts = [
+    failed.length > 0 ? `failed: ${shortList(failed)}` : "",
+    missing.length > 0 ? `did not run or were skipped: ${shortList(missing)}` : "",
+  ];
+  return parts.filter((part) => part !== "").join("; ");
+}
+
+/** The first five names, and how many more there are. */
+export function shortList(names: readonly string[]): string {
+  const shown = names.slice(0, 5).join(", ");
+  return names.length > 5 ? `${shown} and ${names.length - 5} more` : shown;
+}

@@ -1,0 +1,172 @@
+// One model call: its maximum cost is reserved in every budget first, and settled afterwards.
+import type { Draw, Prompt, Usage } from "../../core/prompts/prompt.ts";
+import type { AnsweredSample } from "../../core/prompts/tools.ts";
+import type { Event } from "../../core/run/event.ts";
+import type { SpendSum } from "../../core/run/spend.ts";
+import { budgetOf } from "../../features/child-runs/run/budget.ts";
+import { tooLong } from "../agents/agents.ts";
+import type { DrawnModel } from "../agents/temperature-and-reasoning.ts";
+import { Aborted, addPromised, type LoadedRun } from "../loop/loaded-run.ts";
+import { OutsideError, type Ports } from "../ports.ts";
+import { addSums } from "./reasoning-headroom.ts";
+import {
+  checkBudgets,
+  hasRoom,
+  microUsdText,
+  overBudgetError,
+  reserveDay,
+} from "./run-and-unit-budgets.ts";
+
+/** How actions record reservations and costs in the journal. */
+export interface Spending {
+  /** Sets money aside durably before a call may spend it; appends the event. */
+  reserve(loaded: LoadedRun, microUsd: number): void;
+  /** Records what an action has taken while it is still in progress. */
+  charge(loaded: LoadedRun, event: Event): void;
+}
+
+/** Calls that one reservation pays for, so that not every call waits for a flush. */
+const blockCalls = 32;
+
+export async function callModel(
+  prompt: Prompt,
+  { how, model }: DrawnModel,
+  unit: number | null,
+  loaded: LoadedRun,
+  ports: Ports,
+  spending: Spending,
+  signal: AbortSignal,
+): Promise<AnsweredSample> {
+  const most = maxCostOf(prompt, how, ports);
+  const thinking = ports.model.thinking?.(how);
+  const release = thinking && loaded.headroom.hold(thinking.headroom, unit);
+  addPromised(loaded, unit, most);
+  let taken: SpendSum = { microUsd: 0, tokens: 0 };
+  let settle: (taken: SpendSum) => void = () => {};
+  try {
+    checkBudgets(loaded, unit, most);
+    if (most.microUsd > 0) reserveRunBudget(loaded, most.microUsd, spending);
+    settle = await reserveDay(loaded, most, ports);
+    if (most.microUsd > 0) await (loaded.covered ??= ports.journal.flush());
+    signal.throwIfAborted();
+    const { repository } = loaded.run.started;
+    const draw = repository === null ? how : { ...how, repository: repository.id };
+    const sample = await ports.model.sample(prompt, draw, signal);
+    if (sample.usage) {
+      taken = sumOf(sample.usage);
+      const interrupted = sample.kind === "faltered" && !sample.completed;
+      const usage = { ...sample.usage, ...(interrupted && { interrupted }) };
+      spending.charge(loaded, { kind: "called", at: ports.clock.now(), unit, ...usage });
+    }
+    if (sample.kind !== "faltered") return sample;
+    signal.throwIfAborted();
+    if (sample.isWorkerLost) throw new Aborted();
+    const { because, retryAfterMs, lasting = false } = sample;
+    const cause = sample.tooLong ? tooLong : undefined;
+    throw new OutsideError(because, { outcome: "none", retryAfterMs, lasting, model, cause });
+  } finally {
+    addPromised(loaded, unit, {
+      microUsd: taken.microUsd - most.microUsd,
+      tokens: taken.tokens - most.tokens,
+    });
+    release?.();
+    settle(taken);
+  }
+}
+
+const maxCostOf = (prompt: Prompt, how: Draw, { model }: Ports): SpendSum => ({
+  microUsd: model.costMax(prompt, how),
+  tokens: tokensMax(prompt) + (model.thinking?.(how).reservedTokens ?? 0),
+});
+
+/** Whether this call and those in flight could together exceed a budget by thinking. */
+export function mustWaitForHeadroom(
+  prompt: Prompt,
+  how: Draw,
+  unit: number | null,
+  loaded: LoadedRun,
+  ports: Ports,
+) {
+  const thinking = ports.model.thinking?.(how);
+  if (!thinking) return false;
+  return !hasRoom(loaded, unit, addSums(maxCostOf(prompt, how, ports), thinking.headroom), ports);
+}
+
+/**
+ * Reserves more of the run's budget when what is promised, this call's cost included, exceeds what
+ * is reserved and not spent. Calls that were in flight when a process died may have been billed
+ * without a record; the reservation limits how far that can take the bill beyond the budget.
+ */
+function reserveRunBudget(loaded: LoadedRun, cost: number, spending: Spending): void {
+  const { spend } = loaded.run;
+  const lacking = loaded.promised.microUsd - (spend.reserved - spend.spent);
+  if (lacking <= 0) return;
+  const budget = budgetOf(loaded.run).runUsd * 1e6;
+  const left = budget - spend.granted.microUsd - spend.reserved;
+  if (left < lacking) {
+    const inFlight = loaded.promised.microUsd - cost >= 1;
+    const name = `the run's budget of $${microUsdText(budget)}`;
+    const others = spend.granted.microUsd;
+    const granted = others === 0 ? "" : `, $${microUsdText(others)} set aside for child runs`;
+    throw overBudgetError(
+      inFlight,
+      name,
+      `$${microUsdText(spend.spent)} spent${granted}`,
+      "runUsd",
+    );
+  }
+  loaded.covered = null;
+  spending.reserve(loaded, Math.max(lacking, Math.min(left, cost * blockCalls)));
+}
+
+// The most tokens that a prompt and its answer can have, whatever the tokenizer.
+
+/** Tokens that a chat template may add around one message. */
+const templateTokens = 32;
+/** Providers scale an image down to at most about 5,000 tokens. */
+export const imageTokensMax = 8000;
+/** What a server adds to a prompt to explain tools. */
+const toolUseTokens = 1000;
+
+interface Message {
+  readonly role: "system" | "user" | "assistant";
+  readonly content: string;
+}
+
+/** The text that is sent, in order, for counting and comparing. */
+export const messagesOf = ({ system, user, tools = [], turns = [] }: Prompt): Message[] => [
+  { role: "system", content: system + (tools.length > 0 ? JSON.stringify(tools) : "") },
+  { role: "user", content: user },
+  ...turns.flatMap(({ reply, calls = [], feedback }): Message[] => [
+    { role: "assistant", content: reply.trim() === "" ? "(no reply)" : reply },
+    ...calls.flatMap(({ id, name, arguments: given, result }): Message[] => [
+      { role: "assistant", content: `${id} ${name} ${given}` },
+      { role: "user", content: result },
+    ]),
+    { role: "user", content: feedback },
+  ]),
+];
+
+/**
+ * No more input tokens than this: a byte-level tokenizer never makes more tokens than there are
+ * bytes. Ordinary text has about a quarter of it.
+ */
+export function inputTokensMax(prompt: Prompt): number {
+  const { images = [], tools = [], turns = [] } = prompt;
+  const texts = messagesOf(prompt).map(
+    ({ content }) => Buffer.byteLength(content) + templateTokens,
+  );
+  const reasoning = turns.map(({ native }) => native?.json.length ?? 0);
+  const others = images.length * imageTokensMax + (tools.length > 0 ? toolUseTokens : 0);
+  return [...texts, ...reasoning].reduce((sum, tokens) => sum + tokens, others);
+}
+
+/** Input and output of one call at its most. */
+export const tokensMax = (prompt: Prompt): number =>
+  inputTokensMax(prompt) + prompt.outputTokensMax;
+
+/** A call's usage as budgets count it. */
+export const sumOf = ({ microUsd, inputTokens, outputTokens }: Usage): SpendSum => ({
+  microUsd,
+  tokens: inputTokens + outputTokens,
+});

@@ -1,0 +1,151 @@
+// The budgets of a run, its units and its repository: held against what is spent and promised.
+import type { BudgetLimit, SpendSum } from "../../core/run/spend.ts";
+import type { Run } from "../../core/run/state.ts";
+import { budgetOf } from "../../features/child-runs/run/budget.ts";
+import type { LoadedRun } from "../loop/loaded-run.ts";
+import { OutsideError, type Ports } from "../ports.ts";
+import { DayLedger } from "./daily-limits.ts";
+import { addSums } from "./reasoning-headroom.ts";
+
+interface Account {
+  readonly limit: number | null;
+  readonly spent: number;
+  /** This call's share included. */
+  readonly promised: number;
+  readonly call: number;
+  readonly unit: number | null;
+  /** `the run's budget of $5.00`, and what was spent of it. */
+  readonly describe: (limit: number, spent: number) => readonly [name: string, spent: string];
+  readonly key: BudgetLimit;
+}
+
+/**
+ * Throws OutsideError if a call, already included in `promised`, could exceed the run's token
+ * budget or a budget of its unit. The error is lasting only if no other call is in flight.
+ */
+export function checkBudgets(loaded: LoadedRun, unit: number | null, call: SpendSum): void {
+  const { run } = loaded;
+  const budget = budgetOf(run);
+  const tokens = (whose: string) => (limit: number, spent: number) =>
+    [`${whose} budget of ${limit} tokens`, `${spent} taken`] as const;
+  requireWithinLimit({
+    limit: budget.runTokens,
+    spent: run.spend.tokens + run.spend.granted.tokens,
+    promised: loaded.promised.tokens,
+    call: call.tokens,
+    unit: null,
+    describe: tokens("the run's"),
+    key: "runTokens",
+  });
+  const state = unit === null ? undefined : run.units[unit];
+  if (unit === null || !state) return;
+  const promised = loaded.promisedOf.get(unit) ?? call;
+  requireWithinLimit({
+    limit: budget.unitUsd === null ? null : budget.unitUsd * 1e6,
+    spent: state.spend.microUsd,
+    promised: promised.microUsd,
+    call: call.microUsd,
+    unit,
+    describe: (limit, spent) => [
+      `the unit's budget of $${microUsdText(limit)}`,
+      `$${microUsdText(spent)} spent`,
+    ],
+    key: "unitUsd",
+  });
+  requireWithinLimit({
+    limit: budget.unitTokens,
+    spent: state.spend.tokens,
+    promised: promised.tokens,
+    call: call.tokens,
+    unit,
+    describe: tokens("the unit's"),
+    key: "unitTokens",
+  });
+}
+
+/** Whether every budget has room for a call that may take `need`, beside the run's other calls. */
+export function hasRoom(
+  loaded: LoadedRun,
+  unit: number | null,
+  need: SpendSum,
+  ports: Ports,
+): boolean {
+  const { run, headroom } = loaded;
+  const { spend } = run;
+  const budget = budgetOf(run);
+  const free = (dollars: number | null, tokens: number | null, used: SpendSum): SpendSum => ({
+    microUsd: (dollars ?? Infinity) * 1e6 - used.microUsd,
+    tokens: (tokens ?? Infinity) - used.tokens,
+  });
+  const spent = { microUsd: spend.spent, tokens: spend.tokens };
+  const ofRun = addSums(addSums(spent, spend.granted), loaded.promised);
+  if (!headroom.allows(need, free(budget.runUsd, budget.runTokens, ofRun))) return false;
+  const state = unit === null ? undefined : run.units[unit];
+  if (unit !== null && state) {
+    const ofUnit = addSums(state.spend, loaded.promisedOf.get(unit) ?? { microUsd: 0, tokens: 0 });
+    if (!headroom.allows(need, free(budget.unitUsd, budget.unitTokens, ofUnit), unit)) return false;
+  }
+  const ledger = ledgerOf(run, ports);
+  return ledger === null || headroom.allows(need, ledger.left());
+}
+
+function requireWithinLimit({ limit, spent, promised, call, unit, describe, key }: Account): void {
+  if (limit === null || spent + promised <= limit) return;
+  const [name, sum] = describe(limit, spent);
+  throw overBudgetError(promised - call >= 1, name, sum, key, unit);
+}
+
+/** Calls in flight may come out cheaper than promised: only without any is the budget used up. */
+export function overBudgetError(
+  inFlight: boolean,
+  name: string,
+  spent: string,
+  budget: BudgetLimit,
+  unit: number | null = null,
+): OutsideError {
+  const because = inFlight
+    ? `${name} is promised to calls in flight`
+    : `${name} may not cover the next model call (${spent})`;
+  return new OutsideError(because, { outcome: "none", lasting: !inFlight, unit, budget });
+}
+
+/** Dollars with two digits. @param microUsd millionths of a dollar. */
+export const microUsdText = (microUsd: number): string => (microUsd / 1e6).toFixed(2);
+
+/**
+ * Reserves a call's maximum cost in the repository's daily ledger. Its OutsideError is
+ * retried soon while other calls of this run are in flight, and otherwise tomorrow.
+ * @returns a function that settles the reservation with the actual cost.
+ */
+export async function reserveDay(
+  { run, promised }: LoadedRun,
+  most: SpendSum,
+  ports: Ports,
+): Promise<(taken: SpendSum) => void> {
+  const ledger = ledgerOf(run, ports);
+  if (ledger === null) return () => {};
+  // Calls that end while the store answers give their reservations back only afterwards.
+  const inFlight = { ...promised };
+  const result = await ledger.reserve(most);
+  if (result.kind === "reserved") return result.settle;
+  const { measure, limit, retryAfterMs } = result;
+  const format = (sum: number) =>
+    measure === "tokens" ? `${sum} tokens` : `$${microUsdText(sum)}`;
+  const name = `today's budget of this repository, ${format(limit)},`;
+  if (inFlight[measure] - most[measure] >= 1) {
+    throw new OutsideError(`${name} is promised to calls in flight`, { outcome: "none" });
+  }
+  const key = measure === "tokens" ? "repositoryDayTokens" : "repositoryDayUsd";
+  const because =
+    `${name} is used up (${format(ledger.today(measure))} spent or promised to other runs); it ` +
+    `resets at 00:00 UTC, or raise budget.${key} in .github/quorum.yml and start a new run`;
+  throw new OutsideError(because, { outcome: "none", retryAfterMs });
+}
+
+/** Null when the run's repository has no daily limit. */
+function ledgerOf({ started }: Run, { days, clock }: Ports): DayLedger | null {
+  const { repositoryDayUsd: dollars, repositoryDayTokens: tokens } = started.config.budget;
+  if (!days || started.repository === null || (dollars ?? tokens) === null) return null;
+  const limits = { microUsd: dollars === null ? null : dollars * 1e6, tokens };
+  return new DayLedger(days, limits, () => clock.now(), started.repository.id);
+}

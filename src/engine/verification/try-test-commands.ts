@@ -1,0 +1,487 @@
+// Finds out how a repository is tested: installs its dependencies and tries commands on the base.
+import { cautionsOf } from "../../core/checkout/files.ts";
+import { ok } from "../../core/kernel.ts";
+import { recipeWarnings } from "../../core/recipe/recipe.ts";
+import { withJunitFiles } from "../../core/test-output/junit.ts";
+import { withChanges } from "../../core/tree.ts";
+import { charsIn, samplePart, suiteFilesIn } from "../../core/verify/affected-tests.ts";
+import {
+  hasTestFiles,
+  joinChecks,
+  lacksTests,
+  standInChecksOf,
+} from "../../core/verify/repository-without-tests.ts";
+import type {
+  PreparedNotes,
+  PrepareFailure,
+  SandboxJob,
+  SandboxProject,
+} from "../../core/verify/sandbox-port.ts";
+import {
+  hasMainTests,
+  isMainRunner,
+  makefile,
+  setupWith,
+  testCandidates,
+  type TestCommand,
+  type TestSettings,
+} from "../../core/verify/test-command-order.ts";
+import { withPlantedFault } from "../../core/verify/test-report.ts";
+import { baseLimitMs, commandLimitMs, testLimitMs } from "../../core/verify/time-limits.ts";
+import {
+  causeIn,
+  countsSoFar,
+  isCutShort,
+  namesWith,
+  noCommand,
+  refusalOf,
+  shortCommandText,
+  trialOf,
+  verboseForms,
+  type BaseTestFindings,
+  type Trial,
+} from "../../core/verify/usable-test-command.ts";
+import { workflowsRunSuite } from "../../core/verify/workflow-test-commands.ts";
+import { probeStyle, type ExecuteStyleCommand } from "../../features/formatting/model.ts";
+import { hasNoCode } from "../../features/new-project/model.ts";
+import { setupSource, shortfallIn } from "../../features/setup-agent/model.ts";
+import { inFolder, subtree } from "../../languages/manifests.ts";
+import type { FoundCommand } from "../../languages/tooling.ts";
+import { withoutInstall, type TrialSandbox } from "./sandbox.ts";
+
+type Unserved = Pick<PrepareFailure, "unserved">;
+
+export type Inspection =
+  /** In a repository without tests, `findings.test.isBuildOnly` is set. */
+  | {
+      readonly kind: "found";
+      readonly findings: BaseTestFindings;
+      readonly trial: Trial;
+      /** The job that ran the tests, to run them again. */
+      readonly job: SandboxJob;
+    }
+  /** The install fails, or there are tests that no command runs; says why and what to do. */
+  | ({
+      readonly kind: "unusable";
+      readonly because: string;
+      /** Tests were still passing at the time limit, so they lack nothing but time. */
+      readonly isSlow?: true;
+    } & Unserved)
+  /** There is no code yet, and so no command; a starter can provide both. */
+  | { readonly kind: "empty"; readonly because: string }
+  /** A retry may help. */
+  | ({ readonly kind: "unavailable"; readonly because: string } & Unserved);
+
+export interface InspectionProgress {
+  prepared?(prepared: PreparedNotes): void;
+  trying?(test: TestCommand): void;
+  tried?(trial: Trial): void;
+}
+
+const nothingPrepared: PreparedNotes = { lines: [], warnings: [] };
+const limitsMax = 2;
+/** A suite that took longer is not run again only to see whether a few red tests turn green. */
+const repeatMsMax = 60_000;
+/** What a part of a long suite should take at most. */
+const partMsMax = 100_000;
+
+/** Runs each candidate once on the base and calls no model. Rejects only if the sandbox does. */
+export async function inspectBase(
+  project: SandboxProject,
+  settings: TestSettings,
+  sandbox: TrialSandbox,
+  progress: InspectionProgress = {},
+): Promise<Inspection> {
+  const candidates = testCandidates(project.base.tree, settings);
+  const search = { project, settings, sandbox, progress };
+  if (candidates.length === 0) {
+    const isEmpty = project.install.enabled !== false && hasNoCode(project.base.tree);
+    if (isEmpty) return { kind: "empty", because: noCommand };
+    if (!isUntested([], search)) return { kind: "unusable", because: noCommand };
+  }
+  const prepared = (await sandbox.prepare?.(project)) ?? ok(nothingPrepared);
+  if (prepared.ok) {
+    const given = {
+      ...prepared.value,
+      warnings: [
+        ...prepared.value.warnings,
+        ...recipeWarnings(project.recipe),
+        ...cautionsOf(project.base.tree),
+      ],
+    };
+    // Formatters and linters are probed while the tests run, unless they are to be shown first.
+    const styled = withStyle(given, search);
+    if (progress.prepared) progress.prepared(await styled);
+    const [result] = await Promise.all([tryAll(candidates, styled, search), styled]);
+    return result;
+  }
+  const { because, lasting, unserved } = prepared.error;
+  const failure = { kind: lasting ? "unusable" : "unavailable", because } as const;
+  if (unserved) return { ...failure, unserved };
+  // An agent's install is written for the tests, whose errors without it would only mislead.
+  if (lasting && project.recipe?.install && project.recipe.source === setupSource) return failure;
+  // The packages may serve only tools that the tests do not use. After a lasting failure, the
+  // sandbox provides the installs that succeeded.
+  const rest = { ...search, project: lasting ? project : withoutInstall(project) };
+  const styled = await withStyle({ lines: [], warnings: [because] }, rest);
+  const result = await tryAll(candidates.slice(0, 2), styled, rest);
+  const suffices = settings.test === null ? isGreen : hasPassingTests;
+  if (result.kind === "found" && !result.trial.test.isBuildOnly && suffices(result.trial)) {
+    return lasting ? result : { ...result, findings: { ...result.findings, withoutInstall: true } };
+  }
+  return failure;
+}
+
+interface Search {
+  readonly project: SandboxProject;
+  readonly settings: TestSettings;
+  readonly sandbox: TrialSandbox;
+  readonly progress: InspectionProgress;
+}
+
+type PreparedStyle = Pick<BaseTestFindings, "lines" | "warnings" | "style">;
+
+/** Adds the formatters and linters. */
+async function withStyle(
+  given: PreparedNotes,
+  { project, settings, sandbox }: Search,
+): Promise<PreparedStyle> {
+  const job = { project, setup: settings.setup, limitMs: commandLimitMs(settings.limits) };
+  const execute: ExecuteStyleCommand = async (tree, command) => {
+    const probe = { ...job, tree, command };
+    const outcome = await (sandbox.probe?.(probe) ?? sandbox.run(probe));
+    return outcome.kind === "unavailable" ? "" : outcome.output;
+  };
+  const { tools, lines, warnings } = await probeStyle(
+    project.base.tree,
+    settings,
+    execute,
+    causeIn,
+  );
+  return {
+    lines: [...given.lines, ...lines],
+    warnings: [...given.warnings, ...warnings],
+    ...(tools.length > 0 && { style: tools }),
+  };
+}
+
+const ownTree = ({ base, folder = "" }: SandboxProject) => subtree(base.tree, folder);
+
+const hasPassingTests = ({ problem, counts }: Trial): boolean =>
+  problem === null && counts.passed > 0;
+const isGreen = (trial: Trial): boolean => hasPassingTests(trial) && trial.counts.failed === 0;
+
+const suiteOf = ({ command }: TestCommand, { folder }: SandboxProject) => ({ command, folder });
+
+function jobOf(test: TestCommand, { project, settings }: Search): SandboxJob {
+  const { tree } = project.base;
+  const isDivisible = suiteFilesIn(tree, project.folder).length > 1;
+  return {
+    tree: test.part ? withChanges(tree, samplePart(tree, suiteOf(test, project)).deletions) : tree,
+    project,
+    command: withJunitFiles(test.command),
+    setup: setupWith(settings.setup, test.build),
+    limitMs: settings.isChildRun
+      ? (test.time?.limitMs ?? testLimitMs(settings.limits, test))
+      : baseLimitMs(settings.limits, isDivisible, test),
+  };
+}
+
+type FailedInspection = Exclude<Inspection, { readonly kind: "found" }>;
+
+async function tryCommand(test: TestCommand, search: Search): Promise<Trial | FailedInspection> {
+  search.progress.trying?.(test);
+  const outcome = await search.sandbox.run(jobOf(test, search));
+  if (outcome.kind !== "unavailable") return trialOf(test, outcome);
+  const because = `the sandbox cannot load this repository: ${outcome.because}`;
+  return outcome.lasting ? { kind: "unusable", because } : outcome;
+}
+
+/** A detected suite that was still passing tests at a written limit is run again with more time. */
+async function tryCandidate(test: TestCommand, search: Search): Promise<Trial | FailedInspection> {
+  const { settings } = search;
+  const trial = await tryCommand(test, search);
+  if ("kind" in trial || settings.limits.testSeconds === undefined) return trial;
+  const isFinal = test.command === settings.test || settings.isChildRun || test.isSlow || test.part;
+  if (isFinal || !isCutShort(trial.outcome)) return trial;
+  return tryCommand({ ...test, isSlow: true }, search);
+}
+
+const isTimedOut = ({ outcome }: Trial): boolean =>
+  outcome.kind === "limit" && outcome.which === "wall";
+
+async function tryAll(
+  candidates: readonly TestCommand[],
+  styled: PreparedStyle | Promise<PreparedStyle>,
+  search: Search,
+): Promise<Inspection> {
+  const trials = await tryInOrder(candidates, search);
+  if ("kind" in trials) return trials;
+  const named = chooseTrial(trials, search);
+  const hidesTests = named?.counts.passed === 0 && hasTestFiles(ownTree(search.project));
+  const weaker = named === undefined || hidesTests ? await tryWeaker(trials, search) : null;
+  if (weaker && "kind" in weaker) return weaker;
+  const [trial, prepared] = [weaker?.problem === null ? weaker : named, await styled];
+  if (trial === undefined) return explainUnusable(weaker, trials, prepared);
+  const findings = findingsOf(withTime(trial, search), trials, prepared);
+  return { kind: "found", findings, trial, job: jobOf(trial.test, search) };
+}
+
+async function tryInOrder(candidates: readonly TestCommand[], search: Search) {
+  const trials: Trial[] = [];
+  const queue = [...candidates];
+  let verbose: readonly TestCommand[] = [];
+  for (const [i, test] of queue.entries()) {
+    const isVerbose = verbose.includes(test);
+    const isSettled = trials.some(
+      (one) => hasPassingTests(one) && (isGreen(one) || one === trials.at(-1)),
+    );
+    if (isVerbose ? isSettled : !isWorthTrying(test, trials, search.settings)) continue;
+    if (test.isSecondary && hasMainSuite(trials, search)) continue;
+    const trial = await tryCandidate(test, search);
+    if ("kind" in trial) return trial;
+    trials.push(trial);
+    search.progress.tried?.(trial);
+    // The other candidates are other spellings of this suite, or small parts of it.
+    if (isTimedOut(trial)) break;
+    if (isVerbose || test.byExitCode || search.settings.isChildRun) continue;
+    verbose = verboseForms(trial);
+    queue.splice(i + 1, 0, ...verbose);
+  }
+  return trials;
+}
+
+/** Where no whole suite names its tests: a part of one, an exit code, or else the build. */
+async function tryWeaker(
+  trials: readonly Trial[],
+  search: Search,
+): Promise<Trial | FailedInspection | null> {
+  const late = trials.find(isTimedOut);
+  const part = late ? await tryPart(late, search) : null;
+  if (part && ("kind" in part || hasPassingTests(part))) return part;
+  let plain: Trial | FailedInspection | null = null;
+  for (const trial of trials.filter((one) => mayCountByExitCode(one, trials, search))) {
+    plain = await tryPlantedFault(trial, search);
+    if ("kind" in plain || plain.problem === null) return plain;
+  }
+  return isUntested(trials, search) ? await tryChecks(trials, search) : (part ?? plain);
+}
+
+/** A sample of the test files shows whether parts work, and how many files fit into one. */
+async function tryPart(whole: Trial, search: Search): Promise<Trial | FailedInspection | null> {
+  const { project, settings } = search;
+  const { tree } = project.base;
+  const { files, deletions } = samplePart(tree, suiteOf(whole.test, project));
+  // A complete report means that the tests were over, and something else kept the process alive.
+  if (deletions.length === 0 || whole.report.complete) return null;
+  if (whole.test.part || settings.isChildRun) return null;
+  const part = {
+    charsMax: 0,
+    isInWorkflows: workflowsRunSuite(tree, project.folder ?? "", whole.test),
+  };
+  const trial = await tryCommand({ ...whole.test, part }, search);
+  if ("kind" in trial || trial.problem !== null) return trial;
+  if (!hasPassingTests(trial)) return null;
+  const partMs = Math.min(partMsMax, jobOf(whole.test, search).limitMs / 3);
+  const bySample = (charsIn(tree, files) * partMs) / Math.max(1, trial.outcome.ms);
+  // The sample may be quicker than the rest, which is known to need at least the whole limit.
+  const byWhole =
+    (charsIn(tree, suiteFilesIn(tree, project.folder)) * partMs) / Math.max(1, whole.outcome.ms);
+  const { script, ...test } = whole.test;
+  return {
+    ...trial,
+    test: {
+      ...test,
+      // The whole script would run the whole suite.
+      ...(script && { script: { ...script, whole: null } }),
+      part: { ...part, charsMax: Math.floor(Math.min(bySample, byWhole)) },
+    },
+  };
+}
+
+/** Beside an inherited command, `test` only repeats it. */
+const commandsOfPerson = ({ test, project, inheritedTest }: TestSettings): readonly string[] =>
+  [test, project?.test && inFolder(project.path, project.test)].flatMap((one) =>
+    one && !inheritedTest ? one : [],
+  );
+
+/**
+ * A detected command needs test files, or no agent could add a case to it, and must not hide a
+ * suite whose tests fail.
+ */
+function mayCountByExitCode(trial: Trial, all: readonly Trial[], search: Search): boolean {
+  const { test, outcome, counts, report } = trial;
+  if (outcome.kind !== "finished" || outcome.code !== 0 || counts.failed > 0) return false;
+  if (search.settings.isChildRun) return false;
+  if (commandsOfPerson(search.settings).includes(test.command)) return true;
+  const hidesSuite = makefile.test(test.source) && all.some((one) => one.counts.failed > 0);
+  return !report.complete && !hidesSuite && hasTestFiles(ownTree(search.project));
+}
+
+/** The command must fail on broken code, or it could never show a new test failing. */
+async function tryPlantedFault(trial: Trial, search: Search): Promise<Trial | FailedInspection> {
+  const { project, sandbox } = search;
+  const tree = withPlantedFault(project.base.tree, trial.test.command);
+  const usual = jobOf(trial.test, search);
+  // A build that fails would end the job, even before a command that tests nothing.
+  const job = { ...usual, tree, setup: usual.setup ? `(${usual.setup}\n) || :` : null };
+  const planted = await (sandbox.probe?.(job) ?? sandbox.run(job));
+  if (planted.kind === "unavailable") return planted;
+  if (planted.kind === "finished" && planted.code === 0) {
+    const problem = `${trial.problem ?? "no test ran"}, and it passes even when the code is broken`;
+    return { ...trial, problem };
+  }
+  return trialOf({ ...trial.test, byExitCode: true }, trial.outcome);
+}
+
+/** Settings that name a test command or a prover say what verifies changes. */
+function isUntested(trials: readonly Trial[], { project, settings }: Search): boolean {
+  const stated = [...commandsOfPerson(settings), ...Object.keys(settings.provers ?? {})];
+  return stated.length === 0 && !settings.isChildRun && lacksTests(ownTree(project), trials);
+}
+
+/** The checks that pass on the base. One that fails there could only refuse every change. */
+async function tryChecks(
+  trials: readonly Trial[],
+  search: Search,
+): Promise<Trial | FailedInspection> {
+  const checks = standInChecksOf(search.project.base.tree, search.settings, trials);
+  const all = await tryCommand(joinChecks(checks), search);
+  if ("kind" in all || isGreen(all) || checks.length === 0) return all;
+  const passing: FoundCommand[] = [];
+  const leftOut: string[] = [];
+  for (const check of checks) {
+    const one =
+      checks.length === 1 ? all : await tryCommand(joinChecks([...passing, check]), search);
+    if ("kind" in one) return one;
+    if (isGreen(one)) passing.push(check);
+    else
+      leftOut.push(
+        `\`${shortCommandText(check)}\` is not used, because on the base ${one.problem}`,
+      );
+  }
+  const rest = await tryCommand(joinChecks(passing), search);
+  return "kind" in rest ? rest : { ...rest, warnings: leftOut };
+}
+
+function explainUnusable(
+  weaker: Trial | null,
+  trials: readonly Trial[],
+  prepared: PreparedStyle,
+): Inspection {
+  const failed = trials.filter(({ problem }) => problem !== null);
+  const late = failed.find(isTimedOut);
+  const telling = late ?? weaker ?? failed.find(({ report }) => report.tests.size > 0) ?? failed[0];
+  const given = prepared.lines.length > 0 ? [`it ran with ${prepared.lines.join("; ")}`] : [];
+  const sampleProblem = weaker?.test.part ? weaker.problem : null;
+  const reasons = [
+    telling ? refusalOf(telling, trials) : noCommand,
+    ...(sampleProblem ? [`a sample of the test files does not work either: ${sampleProblem}`] : []),
+    ...prepared.warnings,
+    ...given,
+  ];
+  const because = reasons.map((one) => one.replace(/\.$/u, "")).join(". Note: ");
+  // Where even a sample fails or hangs, the tests lack more than time.
+  const isSlow =
+    late &&
+    !sampleProblem &&
+    isCutShort(late.outcome) &&
+    !shortfallIn(countsSoFar(late.outcome.output));
+  return { kind: "unusable", because, ...(isSlow && { isSlow }) };
+}
+
+function withTime(trial: Trial, search: Search): Trial {
+  if (search.settings.isChildRun) return trial;
+  const time = { baseMs: Math.ceil(trial.outcome.ms), limitMs: jobOf(trial.test, search).limitMs };
+  return { ...trial, test: { ...trial.test, time } };
+}
+
+/** Another language's tests say nothing about the main one, so they never replace its suite. */
+function hasMainSuite(trials: readonly Trial[], { project, settings }: Search): boolean {
+  return trials
+    .filter(({ test }) => !test.isSecondary && test.command !== settings.test)
+    .some(
+      ({ report, problem }) =>
+        report.tests.size > 0 || (problem !== null && hasMainTests(ownTree(project))),
+    );
+}
+
+export function isWorthRepeating(trial: Trial): boolean {
+  const { passed, failed } = trial.counts;
+  return !hasPassingTests(trial) || trial.outcome.ms <= repeatMsMax || 10 * failed >= passed;
+}
+
+function isWorthTrying(
+  next: TestCommand,
+  trials: readonly Trial[],
+  settings: TestSettings,
+): boolean {
+  const last = trials.at(-1);
+  if (last === undefined) return true;
+  // A red test may have ended the command early, or lack a build step: one more is tried.
+  if (isGreen(last) || trials.slice(0, -1).some(hasPassingTests)) return false;
+  if (!isWorthRepeating(last)) return false;
+  if (trials.filter(({ outcome }) => outcome.kind === "limit").length >= limitsMax) return false;
+  // The same command is repeated only with a build step, which may fix an error or produce tests.
+  const same = trials.find(({ test }) => test.command === next.command);
+  if (same)
+    return same.outcome.kind === "finished" && (same.outcome.code !== 0 || same.report.complete);
+  if (last.test.command !== settings.test) return true;
+  // A configured command is replaced only if it runs and its output cannot be read.
+  return trials.some(
+    ({ outcome, report }) =>
+      outcome.kind === "finished" &&
+      !report.complete &&
+      (outcome.code === 0 || report.runner !== "unknown"),
+  );
+}
+
+/** A Makefile's language shows only in its report. */
+function replacesMainSuite(trial: Trial, trials: readonly Trial[], search: Search): boolean {
+  const { source } = trial.test;
+  const { runner } = trial.report;
+  const before = trials.slice(0, trials.indexOf(trial));
+  return (
+    makefile.test(source) &&
+    hasMainSuite(before, search) &&
+    !before.some(({ report }) => report.runner === runner) &&
+    !isMainRunner(ownTree(search.project), runner)
+  );
+}
+
+function chooseTrial(trials: readonly Trial[], search: Search): Trial | undefined {
+  const [first, second] = trials.filter(
+    (one) => hasPassingTests(one) && !replacesMainSuite(one, trials, search),
+  );
+  if (first) {
+    const isSameSuite = second?.report.runner === first.report.runner;
+    return isSameSuite && second.counts.passed > first.counts.passed ? second : first;
+  }
+  // An empty suite is accepted, unless it hides tests that another command could not run.
+  if (trials.some(({ report }) => report.tests.size > 0)) return undefined;
+  return trials
+    .slice(0, hasTestFiles(ownTree(search.project)) ? 1 : undefined)
+    .find(({ problem }) => problem === null);
+}
+
+function findingsOf(
+  trial: Trial,
+  [first = trial]: readonly Trial[],
+  prepared: PreparedStyle,
+): BaseTestFindings {
+  const { test, counts, report, outcome } = trial;
+  const isReplaced =
+    first.problem !== null && first.test.command !== test.command && !test.isBuildOnly;
+  const replaced =
+    `\`${shortCommandText(first.test)}\` ` + `(${first.test.source}) is not used: ${first.problem}`;
+  return {
+    test,
+    counts,
+    red: namesWith(report, "failed")
+      .slice(0, 5)
+      .map((name) => name.slice(0, 200)),
+    ...prepared,
+    warnings: [...prepared.warnings, ...(trial.warnings ?? []), ...(isReplaced ? [replaced] : [])],
+    ...(test.build && { buildMs: Math.ceil(outcome.ms) }),
+  };
+}

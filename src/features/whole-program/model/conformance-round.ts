@@ -1,0 +1,167 @@
+// One round of verifying the whole program. Each batch of the specification advances by itself:
+// its tests are written and run, ballots judge the failures, and wrong cases are corrected.
+import type { Unit } from "../../../core/brief/brief.ts";
+import { isRefused, judgeFindings } from "../../../core/election/ballot-verdicts.ts";
+import {
+  awaitTasks,
+  blockElection,
+  observationOf,
+  type AnswerOf,
+  type BlockedElection,
+  type Election,
+  type Finding,
+  type OpenElection,
+  type Patch,
+  type Survey,
+} from "../../../core/election/election.ts";
+import { collectAnswers } from "../../../core/election/samples.ts";
+
+type Suite = AnswerOf<"tests">;
+
+/** A failing case with the ballots' reason. */
+export interface JudgedCase {
+  readonly batch: number;
+  readonly name: string;
+  readonly error: string;
+  readonly why: string;
+}
+
+export interface Round {
+  readonly kind: "round";
+  /** By batch; null where no author wrote usable tests. `cases` are those that pass. */
+  readonly suites: readonly (Suite | null)[];
+  /** By measured requirement; empty where no author wrote a usable script. */
+  readonly scripts: readonly string[];
+  /** The code is wrong. */
+  readonly upheld: readonly JudgedCase[];
+  /** The test was wrong, and was corrected or removed. */
+  readonly rejected: readonly JudgedCase[];
+  readonly survey: Survey;
+  /** Planned in the first round by the agent who reads the program's structure. */
+  readonly refactorings: readonly Unit[];
+  /** Why a batch could not be finished. */
+  readonly stuck: readonly string[];
+}
+
+interface RoundTerms {
+  readonly batches: number;
+  readonly measures: number;
+  readonly ballots: number;
+  readonly reviewsStructure: boolean;
+  /** The first batch's author also writes the helpers, so the others wait for it. */
+  readonly hasLead: boolean;
+  /** Its tests and scripts are used again. */
+  readonly last: Round | undefined;
+}
+
+const prefix = "branch/";
+
+/** The unchanged run branch as a version, under a key of its own for each observation. */
+export function branchVersion(name: string | number): Patch {
+  return { key: `${prefix}${name}`, edits: [], diff: "", lines: 0, flags: [], warned: [] };
+}
+
+export const isBranchVersion = (key: string): boolean => key.startsWith(prefix);
+
+/** The `round` of a task is the index of its batch, or of its measured requirement. */
+export function decideRound(
+  election: Election,
+  terms: RoundTerms,
+): OpenElection | BlockedElection | Round {
+  const batches = Array.from({ length: terms.batches }, (_, n) => batchOf(election, n, terms));
+  const surveyed = surveyOf(election, terms);
+  if (surveyed.kind === "blocked") return surveyed;
+  // The agent who plans refactorings takes longest, so it is asked first.
+  const pending = [surveyed, ...batches].filter((one) => one.kind === "open");
+  if (pending.length > 0 || surveyed.kind === "open") {
+    const tasks = pending.flatMap((one) => one.tasks);
+    return awaitTasks(
+      tasks,
+      pending.flatMap((one) => one.observing),
+    );
+  }
+  const done = batches.filter((one) => one.kind === "batch");
+  if (done.every(({ suite }) => suite === null)) {
+    return blockElection(`no agent wrote usable tests: ${authorOf(election, 0).cause}`);
+  }
+  return {
+    ...surveyed,
+    kind: "round",
+    suites: done.map(({ suite }) => suite),
+    upheld: done.flatMap(({ upheld }) => upheld),
+    rejected: done.flatMap(({ rejected }) => rejected),
+    stuck: done.flatMap(({ stuck }) => stuck),
+  };
+}
+
+interface Batch extends Pick<Round, "upheld" | "rejected" | "stuck"> {
+  readonly kind: "batch";
+  readonly suite: Suite | null;
+}
+
+export const authorOf = (election: Election, batch: number) =>
+  collectAnswers(election, "tests", { role: "tests" }, batch, 1);
+
+function batchOf(election: Election, batch: number, terms: RoundTerms): OpenElection | Batch {
+  const { last, ballots, hasLead } = terms;
+  const empty = { kind: "batch", suite: null, upheld: [], rejected: [], stuck: [] } as const;
+  const author = authorOf(election, batch);
+  const written = last?.suites[batch] ?? author.answers[0];
+  if (!written) {
+    const follows = hasLead && batch > 0 && !last?.suites[0];
+    if (follows && authorOf(election, 0).tasks.length > 0) return awaitTasks([]);
+    return author.tasks.length > 0 ? awaitTasks(author.tasks) : empty;
+  }
+  const version = branchVersion(batch);
+  const observed = observationOf(election, version.key);
+  if (!observed) return awaitTasks([], [{ version, scripts: [], suites: [written] }]);
+  const [ran] = observed.suites;
+  if (!ran) return { ...empty, suite: written, stuck: ["the conformance tests gave no result"] };
+  const suite = { ...written, cases: ran.passed };
+  if (ran.failed.length === 0) return { ...empty, suite };
+
+  const shared = { kind: "case", versions: [], required: true, suite: suite.key } as const;
+  const findings = ran.failed.map((one, i) => ({ ...shared, ...one, id: String(i) }));
+  const ballot = { role: "review", versions: [], suites: [suite], scripts: [], findings } as const;
+  const result = judgeFindings(election, ballot, batch, ballots);
+  if (result.kind === "open") return result;
+  if (result.kind === "blocked") return { ...empty, suite, stuck: [result.cause] };
+  // A case goes only if a majority calls it wrong.
+  const stands = ({ id }: Finding): boolean => {
+    const ruling = result.rulings.get(id);
+    return !ruling || isRefused(ruling) || ruling.verdict === "open";
+  };
+  const judged = findings.map((one) => ({
+    ...one,
+    batch,
+    why: result.rulings.get(one.id)?.why ?? "",
+  }));
+  const [upheld, wrong] = [judged.filter(stands), judged.filter((one) => !stands(one))];
+  if (wrong.length === 0) return { ...empty, suite, upheld };
+
+  const amend = { role: "amend", suite, winner: version, wrong, keep: [], scripts: [] } as const;
+  const { tasks, answers, cause } = collectAnswers(election, "tests", amend, batch, 1);
+  if (tasks.length > 0) return awaitTasks(tasks);
+  if (answers[0]) return { ...empty, suite: answers[0], upheld, rejected: wrong };
+  return { ...empty, suite, upheld, stuck: [`wrong test cases could not be removed: ${cause}`] };
+}
+
+function surveyOf(election: Election, { measures, last, reviewsStructure }: RoundTerms) {
+  const planners = Number(reviewsStructure && !last);
+  const planner = collectAnswers(election, "brief", { role: "brief", faults: [] }, 0, planners);
+  const authors = Array.from({ length: last ? 0 : measures }, (_, n) =>
+    collectAnswers(election, "script", { role: "script", versions: [] }, n, 1),
+  );
+  const tasks = [planner, ...authors].flatMap((one) => one.tasks);
+  if (tasks.length > 0) return awaitTasks(tasks);
+  const scripts = last?.scripts ?? authors.map(({ answers }) => answers[0]?.text ?? "");
+  const version = branchVersion("survey");
+  const observed = observationOf(election, version.key);
+  if (!observed) return awaitTasks([], [{ version, scripts, suites: [] }]);
+  const { survey } = observed;
+  if (!survey) return blockElection("the checks of the whole program gave no result");
+  const refactorings = planner.answers.flatMap(({ brief }) =>
+    brief.kind === "change" ? brief.units : [],
+  );
+  return { kind: "surveyed", scripts, survey, refactorings } as const;
+}

@@ -1,0 +1,44 @@
+// An overview holds the code and tests that an issue concerns, and little else.
+import { expect, it } from "vitest";
+import { repositoryOverview } from "../../../src/core/context/overview-for-brief.ts";
+import { repository } from "./repository.ts";
+import { shop, total } from "./shop.ts";
+
+it("shows the named symbol, its outline and its tests, but no benchmark", () => {
+  const { text, paths } = repositoryOverview(shop, "`total` is wrong", 10_000);
+  expect(paths[0]).toBe("src/cart.js");
+  expect(text).toContain(total);
+  expect(text).toMatch(/Outline of src\/cart.js.*Tests in test\/cart.test.js.*total \d+/s);
+  expect(text).not.toMatch(/bench|step1/);
+});
+
+it("leaves guessed code out for an agent that can search", () => {
+  const [named, guessed] = [
+    "`total` is wrong",
+    "The cart's sum is wrong: the total is too low",
+  ].map((issue) => repositoryOverview(shop, `Bug\n${issue}`, 10_000, { onlyNamed: true }).text);
+  expect(named).toContain(total);
+  expect(guessed).toContain("Outline of src/cart.js");
+  expect(guessed).not.toContain(total);
+  expect(repositoryOverview(shop, "Bug\nthe total is too low", 10_000).text).toContain(total);
+});
+
+it("folds a long docstring visibly", () => {
+  const { text } = repositoryOverview(shop, "tax is wrong", 10_000);
+  expect(text).toMatch(/Adds tax.*\[not shown: src\/tax.py 4-302\].*return 2/s);
+});
+
+it("shows a document that the issue names", () => {
+  expect(repositoryOverview(shop, "Typo in the README", 10_000).text).toContain("Run npm.");
+});
+
+it("names source files without a matching word or a grammar", () => {
+  expect(repositoryOverview(shop, "", 10_000).paths).toHaveLength(4);
+  const lua = repository({ "a.lua": "print(1)", "README.md": "Hello" });
+  expect(repositoryOverview(lua, "Hello", 10_000).paths).toEqual(["a.lua"]);
+  expect(repositoryOverview(repository({}), "Hello", 10_000).paths).toEqual([]);
+});
+
+it.each([0, 50, 400, 1500])("stays within %i characters", (size) => {
+  expect(repositoryOverview(shop, "total, tax, step7", size).text.length).toBeLessThanOrEqual(size);
+});

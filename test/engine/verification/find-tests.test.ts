@@ -1,0 +1,225 @@
+// Which recipes the fixed check accepts, and when an agent is paid, on a pretended pytest.
+import { describe, expect, it } from "vitest";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
+import { sha } from "../../../src/core/kernel.ts";
+import { textAt } from "../../../src/core/tree.ts";
+import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
+import { plantedFault } from "../../../src/core/verify/test-report.ts";
+import type { CallModel } from "../../../src/engine/agents/agents.ts";
+import { findTests } from "../../../src/engine/verification/find-tests.ts";
+import { parseSetup, type Setup } from "../../../src/features/setup-agent/model.ts";
+import { pathAt, treeOf } from "../../core/patch/trees.ts";
+
+const suite = (folder: string, count: number, body = "pass") =>
+  Object.fromEntries(
+    Array.from({ length: count }, (_, i) => [
+      `tests/${folder}/test_m${i}.py`,
+      `def test_${folder}${i}(): ${body}\n`,
+    ]),
+  );
+const code = { "pyproject.toml": "[tool.pytest.ini_options]\n", "a/x.py": "x = 1\n" };
+const ended = (status: number, output = "") =>
+  ({ kind: "finished", code: status, output, ms: 1 }) as const;
+
+/** Runs the files under the paths in the command. `--bare` names no file, and `-q` no test. */
+function pytest({ tree, command }: SandboxJob): SandboxOutcome {
+  if (command === "true") return ended(0);
+  const isBroken = (path: string) => textAt(tree, pathAt(path)) === plantedFault;
+  if (isBroken("a/x.py")) return ended(2, "SyntaxError");
+  if (command.includes("compileall")) return ended(0);
+  const paths = command.replace(/tests\.\S+/u, (module) => `${module.replaceAll(".", "/")}.py`);
+  const wanted = paths.match(/tests\/[\w/.]*/gu) ?? ["tests/"];
+  const files = [...tree].filter(([path]) => wanted.some((one) => path.startsWith(one)));
+  if (files.some(([path]) => isBroken(path))) return ended(2, "SyntaxError");
+  if (command.includes("quiet")) return ended(0);
+  const lines = files.map(([path, { content }], i) => {
+    const name = `${command.includes("--bare") ? "" : `${path}::`}${/test_\w+/u.exec(String(content))?.[0]}`;
+    return `${String(content).includes("raise") ? "not ok" : "ok"} ${i + 1} - ${name}\n`;
+  });
+  const output = `TAP version 13\n${lines.join("")}1..${lines.length}\n`;
+  return ended(Number(output.includes("not ok")), output);
+}
+
+/** Only an agent's recipe makes the tests run. */
+const needy = (job: SandboxJob) =>
+  job.project && job.project.recipe?.source !== "a setup agent" ? ended(1, "Error") : pytest(job);
+
+/** Each call tests a base. The agent answers with `test`, and gives up if that is refused. */
+function repository() {
+  const known: Setup[] = [];
+  const paid = { agents: 0 };
+  async function find(
+    files: Record<string, string>,
+    outcomeOf: (job: SandboxJob) => SandboxOutcome,
+    test?: string,
+    tries: readonly string[] = [],
+  ) {
+    const replies = [
+      ...tries.map((one) => ["TRY", "```", `test: ${one}`, "```"].join("\n")),
+      ...(test ? [`ANSWER\ntest: ${test}`] : []),
+    ];
+    const sandbox = { run: async (job: SandboxJob) => outcomeOf(job) };
+    const call: CallModel = async ({ turns = [] }) => ({
+      kind: "answered",
+      text: replies[turns.length] ?? "ANSWER\ngiveUp: no idea",
+      finish: "stop",
+      usage: { inputTokens: 1, outputTokens: 1, microUsd: 0 },
+    });
+    async function open() {
+      paid.agents += 1;
+      return { call, sandbox, seed: "seed", isShortOfMoney: () => false };
+    }
+    const tree = treeOf({ ...code, ...files });
+    const base = { head: sha("1".repeat(40)), tree };
+    const project = { id: "1", base, manifests: tree, install: defaultConfig.install };
+    return findTests(
+      { project, settings: defaultConfig, sandbox },
+      {},
+      {
+        known: {
+          read: async () => known.flatMap((one) => parseSetup(one) ?? []),
+          keep: (setup) => void known.unshift(setup),
+        },
+        agent: { budget: defaultConfig.budget, open },
+      },
+    );
+  }
+  return { find, paid };
+}
+
+describe("an agent's test command", () => {
+  const files = { ...suite("unit", 12), ...suite("api", 2), ...suite("e2e", 30) };
+
+  it.each([
+    ["run tests/unit/test_m0.py", "names its test files one by one"],
+    ["run tests/api", "leaves out 12 of 14 test files"],
+    ["run --bare tests/api", "leaves out 12 of 14 test files"],
+    ["quiet tests/api", "leaves out 12 of 14 test files"],
+    ["quiet tests.api.test_m0", "leaves out 13 of 14 test files"],
+    ["python3 -m compileall a", "do not fail when every test file is broken"],
+  ])("is refused as `%s`", async (test, cause) => {
+    expect(await repository().find(files, needy, test)).toMatchObject({
+      kind: "unusable",
+      because: expect.stringContaining(cause),
+    });
+  });
+
+  it.each(["run", "run --bare", "quiet"])(
+    "may leave out some files, which are named: %s",
+    async (runner) => {
+      const warnings = [
+        expect.stringMatching(/^32 of 44 test files do not run: .*tests\/api\/test_m0/),
+      ];
+      const some = await repository().find(files, needy, `${runner} tests/unit`);
+      expect(some).toMatchObject({ findings: { warnings } });
+      expect(await repository().find(files, needy, runner)).toMatchObject({
+        findings: { warnings: [] },
+      });
+    },
+  );
+});
+
+describe("an earlier recipe", () => {
+  it("gives way to detection once it runs far fewer tests", async () => {
+    const { find, paid } = repository();
+    await find(suite("unit", 20), needy, "run tests/unit");
+    const moved = { ...suite("unit", 1), ...suite("core", 19), "requirements.txt": "a\n" };
+    expect(await find(moved, pytest)).toMatchObject({ findings: { counts: { passed: 20 } } });
+    expect(paid.agents).toBe(1);
+  });
+});
+
+describe("an agent", () => {
+  it.each([
+    ["is not paid if tests were still passing", "ok 1 - a\n", 0],
+    ["is paid if none had passed", "", 1],
+    [
+      "is paid if many had failed",
+      ["ok 1 - a", ...[2, 3, 4, 5, 6].map((n) => `not ok ${n} - t${n}`)].join("\n"),
+      1,
+    ],
+  ])("%s at the time limit", async (_, output, agents) => {
+    const { find, paid } = repository();
+    const late = { kind: "limit", which: "wall", output, ms: 1 } as const;
+    const result = await find(suite("unit", 1), (job) => (job.project ? late : pytest(job)));
+    expect([result.kind, paid.agents]).toEqual(["unusable", agents]);
+  });
+
+  it.each([
+    [10, 1],
+    [1, 0],
+  ])("for a failing command with %i more tests is paid %i times", async (more, agents) => {
+    const { find, paid } = repository();
+    const files = { ...suite("unit", 20), Makefile: "test:\n\t./check\n" };
+    const all = treeOf({ ...code, ...suite("unit", 20 + more) });
+    let commands = 0;
+    const result = await find(files, (job) => {
+      if (!/pytest|make/u.test(job.command) || commands++ > 0) return pytest(job);
+      return { ...pytest({ ...job, tree: all, command: "run" }), code: 1 };
+    });
+    expect(result).toMatchObject({ findings: { counts: { passed: 20 } } });
+    expect(paid.agents).toBe(agents);
+  });
+
+  it("that could not improve usable tests is paid again only for another workflow", async () => {
+    const { find, paid } = repository();
+    const files = { ...suite("unit", 20), ...suite("net", 5, "raise") };
+    const first = await find(files, pytest);
+    const second = await find({ ...files, "requirements.txt": "a\n" }, pytest);
+    expect([paid.agents, second.setup]).toEqual([1, first.setup]);
+    await find({ ...files, ".github/workflows/ci.yml": "on: push\n" }, pytest);
+    expect(paid.agents).toBe(2);
+  });
+
+  it("that could not improve usable tests is paid again once a manifest breaks them", async () => {
+    const { find, paid } = repository();
+    const files = { ...suite("unit", 20), ...suite("net", 5, "raise") };
+    await find(files, pytest);
+    await find({ ...files, "requirements.txt": "a\n" }, needy);
+    expect(paid.agents).toBe(2);
+  });
+});
+
+describe("a long suite whose sample needs a recipe", () => {
+  const files = { ...suite("unit", 45), ...suite("z", 3) };
+
+  /** Each file has a second test, which needs the recipe. `--half` leaves that one out. */
+  function long(job: SandboxJob): SandboxOutcome {
+    const hasRecipe = job.project?.recipe?.source === "a setup agent";
+    const outcome = pytest(job);
+    if (outcome.kind !== "finished" || !outcome.output.startsWith("TAP")) return outcome;
+    if (job.command.includes("--half")) return outcome;
+    if (job.tree.size > 48 && (!hasRecipe || job.command.includes("--slow"))) {
+      return { kind: "limit", which: "wall", output: "", ms: job.limitMs };
+    }
+    let number = 0;
+    const output = outcome.output
+      .replace(/^ok .*\n/gmu, (line) => `${line}${hasRecipe ? "" : "not "}${line.trim()}_db\n`)
+      .replace(/(?<=ok )\d+/gu, () => String((number += 1)))
+      .replace(/(?<=^1\.\.)\d+/mu, () => String(number));
+    return { ...outcome, code: hasRecipe ? 0 : 1, output };
+  }
+
+  it("runs whole if the recipe lets it finish", async () => {
+    expect(await repository().find(files, long, "run")).toMatchObject({
+      findings: { counts: { passed: 96, failed: 0 } },
+    });
+  });
+
+  it.each(["run tests/unit", "run --half"])("does not give way to `%s`", async (test) => {
+    expect(await repository().find(files, long, test)).toMatchObject({
+      setup: { failure: expect.stringContaining("shorter by leaving tests out") },
+    });
+  });
+
+  it("waits for its limit again only for the recipe that is handed in", async () => {
+    const jobs: SandboxJob[] = [];
+    const watched = (job: SandboxJob) => (jobs.push(job), long(job));
+    const tries = ["run --slow -a", "run --slow -b"];
+    expect(await repository().find(files, watched, "run --slow", tries)).toMatchObject({
+      findings: { counts: { passed: 10, failed: 0 } },
+    });
+    expect(jobs.filter(({ command }) => /--slow -[ab]/u.test(command))).toHaveLength(2);
+    expect(jobs.map(long).filter(({ kind }) => kind === "limit")).toHaveLength(2);
+  });
+});

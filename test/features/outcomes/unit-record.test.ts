@@ -1,0 +1,46 @@
+// What recorded journals tell of their units.
+import { expect, it } from "vitest";
+import type { Event } from "../../../src/core/run/event.ts";
+import { runRecordOf } from "../../../src/features/outcomes/run/unit-record.ts";
+import { eventsOf } from "../../golden/golden.ts";
+
+it.each([
+  ["plain", "u2", { correction: null, asked: false, vote: { lead: 2, disagreed: [] } }],
+  ["much-trouble", "u4", { correction: "red CI" }],
+  ["flaky", "u1", { correction: null }],
+  ["followed", "u1", { correction: "red CI" }],
+  ["reviewed", "u1", { correction: null }],
+  ["taken-over", "u1", { correction: "a person's commit", asked: true }],
+  ["chosen-for-run", "u1", { asked: true }],
+  ["chosen-for-unit", "u1", { asked: true }],
+  ["chosen-for-unit", "u2", { asked: false }],
+  ["approved-by-button", "u1", { stoppedBy: ["large"] }],
+])("%s, %s: %j", (story, id, expected) => {
+  expect(runRecordOf(eventsOf(story))?.units.find((one) => one.id === id)).toMatchObject(expected);
+});
+
+it("knows the child run whose work was merged", () => {
+  expect(runRecordOf(eventsOf("child-run"))?.parts).toHaveLength(1);
+});
+
+it("counts no amendment as a unit", () => {
+  expect(runRecordOf(eventsOf("followed"))?.units).toHaveLength(1);
+});
+
+it("keeps the draft of a unit that a flag blocked, and what the spoiled samples cost", () => {
+  const draft = "--- /dev/null\n+++ b/a.js\n@@ -0,0 +1,1 @@\n+function hook() {}";
+  const answer = { kind: "spoiled", flag: "stub", cause: "it is empty", draft } as const;
+  const events = eventsOf("new-brief").map((event): Event => {
+    if (event.kind === "started") {
+      const { config } = event;
+      return { ...event, config: { ...config, vote: { ...config.vote, replan: false } } };
+    }
+    const isFailed = event.kind === "answered" && event.sample.answer.kind === "spoiled";
+    return isFailed ? { ...event, sample: { ...event.sample, answer } } : event;
+  });
+  const record = runRecordOf(events);
+  expect(record?.units).toMatchObject([{ asked: true, vote: null, stoppedBy: ["stub"] }]);
+  expect(record?.units[0]?.diff.get("a.js")).toHaveLength(1);
+  expect(record?.spoiled).toMatchObject([{ flag: "stub", samples: 4 }]);
+  expect(record?.spoiled[0]?.tokens).toBeGreaterThan(0);
+});
