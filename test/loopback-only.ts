@@ -1,4 +1,5 @@
-// Lets this process connect only to this machine, whatever a test forgets to mock.
+// Keeps this process on this machine, whatever a test forgets to mock: every socket, or while nock
+// is on, every HTTP request.
 import { Socket } from "node:net";
 import { nock } from "./nock.ts";
 

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { corePackages } from "../src/adapters/github/takeover/try-out.ts";
-import { layerOf, objection, ownPackages } from "./tidy/layers.ts";
+import { layerOf, objection, ownPackages, type Layer } from "./tidy/layers.ts";
 import {
   circle,
   isNode,
@@ -36,6 +36,23 @@ describe("imports", () => {
         return because === null ? [] : [` imports ${file}, which ${because}`];
       }),
     );
+    expect(wrong).toEqual([]);
+  });
+
+  it("reach no higher level through the model or the prompts of a feature", () => {
+    const byName = new Map(shipped.map((source) => [source.file, source]));
+    const isPassed = (layer: Layer): boolean => layer.kind === "pure" && layer.name === null;
+    const wrong = complaints(shipped, ({ file: start }) => {
+      const from = layerOf(start);
+      if (from.kind !== "pure" || isPassed(from)) return [];
+      const reached = new Set([start]);
+      for (const file of reached) {
+        if (file !== start && !isPassed(layerOf(file))) continue;
+        for (const one of byName.get(file)?.imports ?? []) if (one.file) reached.add(one.file);
+      }
+      const higher = [...reached].filter((file) => objection(from, layerOf(file)) !== null);
+      return higher.map((file) => ` reaches ${file}, which is on a higher level`);
+    });
     expect(wrong).toEqual([]);
   });
 

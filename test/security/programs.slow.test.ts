@@ -20,8 +20,8 @@ it("lets only the sandbox's own files start programs in the App", () => {
   );
   expect(starting.toSorted()).toEqual([
     "src/adapters/sandbox/folders.ts",
-    "src/adapters/sandbox/host/host.ts",
     "src/adapters/sandbox/host/find-installed-toolchains.ts",
+    "src/adapters/sandbox/host/host.ts",
     "src/adapters/sandbox/supervise.ts",
   ]);
 });

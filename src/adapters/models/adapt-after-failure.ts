@@ -42,7 +42,7 @@ export function recoverFromFailure(
   if (!("because" in failure)) return emptyAnswer(failure, server, request);
   const next = adaptTo(failure, server, request);
   const because =
-    `${server.setting.name}: ` + `${redactServerMessage(next.because, server.access.apiKey)}`;
+    `${server.setting.name}: ` + redactServerMessage(next.because, server.access.apiKey);
   const retry = { ...next, because };
   if (retry.everybody && retry.lasting) server.blocked = { until: now + blockMs, retry };
   else if (retry.everybody) server.limit.pause(retry.retryAfterMs ?? pauseMs);

@@ -27,9 +27,8 @@ export const skippedReply = ({ verb }: Command): string =>
 
 export function unknownReply(word: string, near: string | null): string {
   const hint = near === null ? "" : ` Did you mean \`/quorum ${near}\`?`;
-  return (
-    `There is no command ${quoteWord(word)}, ` + `so nothing was done.${hint} See \`/quorum help\`.`
-  );
+  const quoted = quoteWord(word);
+  return `There is no command ${quoted}, so nothing was done.${hint} See \`/quorum help\`.`;
 }
 
 export function misusedReply(command: Command, problem: string, instead?: string): string {

@@ -118,7 +118,7 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
     }
     if (!one.required || (row.length === 1 && one.result === one.today))
       return (
-        `${number} ${one.input} still gives ` + `${clipAround(one.result, [`${one.result}.`], 200)}`
+        `${number} ${one.input} still gives ` + clipAround(one.result, [`${one.result}.`], 200)
       );
     const today = one.today && `  today: ${clipAround(one.today, results, Math.min(240, chars))}\n`;
     const head = i === 0 ? `${one.input}\n${today}` : "";

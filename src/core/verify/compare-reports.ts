@@ -80,8 +80,8 @@ function judgeExitCode(
     return { kind: "failed", because: brokenTestsText(after, fresh), tests: fresh };
   if (after.code === 0) return { kind: "passed" };
   if (steady.length > 0 && ![...after.tests.values()].includes("passed")) {
-    const because =
-      "no test passes, and these fail without " + `the change as well: ${shortList(steady)}`;
+    const names = shortList(steady);
+    const because = `no test passes, and these fail without the change as well: ${names}`;
     return { kind: "inconclusive", because };
   }
   // A command that exits with 0 despite its red tests has failed for another reason.

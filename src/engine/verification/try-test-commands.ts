@@ -472,8 +472,8 @@ function findingsOf(
   const { test, counts, report, outcome } = trial;
   const isReplaced =
     first.problem !== null && first.test.command !== test.command && !test.isBuildOnly;
-  const replaced =
-    `\`${shortCommandText(first.test)}\` ` + `(${first.test.source}) is not used: ${first.problem}`;
+  const command = shortCommandText(first.test);
+  const replaced = `\`${command}\` (${first.test.source}) is not used: ${first.problem}`;
   return {
     test,
     counts,

@@ -25,6 +25,7 @@ export const summaryFields = [
 /** For an author who continues a change that has an account already. */
 export const keepAccountRule = prompts("keepAccount");
 
+const field = /^[-*#` ]{0,4}([a-z][a-z ]{0,39})(?::\*\*|\*\*:|:)(.*)/iu;
 /** No field is read after the first edit, because the text of a file may hold anything. */
 const editStart = /^\s*(?:(?:#+ |\*\*|`)?@@\s|<{7})/u;
 const otherPart = /^\s*(?:$|```|[-*` ]{0,4}(?:COMMENT \d|wrong interface:))/iu;
@@ -39,10 +40,6 @@ export function readAccount(
   body: string,
   names: readonly string[],
 ): { readonly account: Account; readonly rest: string } {
-  const field = new RegExp(
-    String.raw`^[-*#\x60 ]{0,4}(${names.join("|")})s?(?::\*\*|\*\*:|:)(.*)`,
-    "iu",
-  );
   const lines = body.split("\n");
   const firstEdit = lines.findIndex((line) => editStart.test(line));
   const head = firstEdit < 0 ? lines : lines.slice(0, firstEdit);
@@ -50,9 +47,10 @@ export function readAccount(
   const others: string[] = [];
   let open: (typeof fields)[number] | null = null;
   for (const line of head) {
-    const [, name, text = ""] = field.exec(line) ?? [];
+    const [, label = "", text = ""] = field.exec(line) ?? [];
+    const name = names.find((one) => [one, `${one}s`].includes(label.toLowerCase()));
     if (name !== undefined) {
-      open = { name: name.toLowerCase(), text };
+      open = { name, text };
       fields.push(open);
     } else if (open === null || otherPart.test(line)) {
       // The text may begin a paragraph below its name.

@@ -92,8 +92,8 @@ function tokenError(
   phase: TokenPhase | "list",
   now: number,
 ): OutsideError {
-  const what =
-    `While ${doing}, GitHub answered ${failure.status} ` + `(${shortMessage(failure.message)}).`;
+  const said = shortMessage(failure.message);
+  const what = `While ${doing}, GitHub answered ${failure.status} (${said}).`;
   if (failure.status === 422 && (phase === "shared" || /permission/i.test(failure.message))) {
     const needed = Object.entries(phasePermissions[phase]).map((one) => one.join("="));
     return new NotGranted(`${what} ${appLacksText(needed.join(", "))}`);

@@ -66,8 +66,8 @@ export async function readHead(api: Api, branch: string): Promise<Sha | null> {
   // A 409 also means that the repository is unavailable for the moment.
   const { status, message } = answer.error;
   if (status === 409 && !/empty/i.test(message)) {
-    const what =
-      `While reading the branch ${branch}, ` + `GitHub answered 409 (${shortMessage(message)}).`;
+    const said = shortMessage(message);
+    const what = `While reading the branch ${branch}, GitHub answered 409 (${said}).`;
     throw new OutsideError(`${what} Quorum retries automatically.`, { outcome: "none" });
   }
   await requireRepository(api);

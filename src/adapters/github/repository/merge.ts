@@ -57,8 +57,8 @@ export function makeMerges(parts: Parts): Pick<Repository, "merge" | "mergeState
       const call = "dequeuePullRequest(input: {id: $id})";
       const done = await graph.mutate(doing, call, { id: pull.node_id });
       if (done.ok || (await readMergeState(graph, number)) !== "queued") return;
-      const message =
-        `While ${doing}, GitHub refused (${shortMessage(done.error)}). ` + "Remove it yourself.";
+      const said = shortMessage(done.error);
+      const message = `While ${doing}, GitHub refused (${said}). Remove it yourself.`;
       throw new OutsideError(message, { outcome: "none" });
     },
   };

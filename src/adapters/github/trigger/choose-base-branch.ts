@@ -144,9 +144,8 @@ async function explainUnknownBranch(
     nearestWord(name, usable) ??
     usable.find((one) => one.endsWith(`/${name}`) || name.endsWith(`/${one}`));
   const prose = choice?.by === "line" ? ", or reword the line if it means something else" : "";
-  return (
-    `${start} there is no such ` + `branch.${suggestionText(near ?? null)} Correct the name${prose}`
-  );
+  const hint = suggestionText(near ?? null);
+  return `${start} there is no such branch.${hint} Correct the name${prose}`;
 }
 
 const eventShape = z.object({

@@ -250,8 +250,8 @@ export function openServices(workshop: Workshop, settings: InstallSettings) {
         const planned = await plan(service, services.slice(0, index), project, signal);
         const result = planned.ok ? await withData(planned.value, isRetried, signal) : planned;
         if (result.ok) return result;
-        const subject =
-          `${serviceKinds[service.kind].name}, ` + `a service from ${project.recipe?.source}`;
+        const kind = serviceKinds[service.kind].name;
+        const subject = `${kind}, a service from ${project.recipe?.source}`;
         return no({
           ...result.error,
           because: `Tests cannot have ${subject}. ${result.error.because}`,

@@ -13,7 +13,9 @@ for (const file of files.stdout.split("\n").sort()) {
   try {
     const copy = { ...JSON.parse(fs.readFileSync(file, "utf8")), folder: path.dirname(file) };
     packages.set(name, [...(packages.get(name) || []), copy]);
-  } catch (_error) {}
+  } catch (error) {
+    void error;
+  }
 }
 
 function build(name, { folder, scripts, gypfile }) {
@@ -51,5 +53,7 @@ for (const file of launchers.stdout.split("\n")) {
     const [, target] = /exec node +"\$basedir\/([^"]+)"/.exec(text);
     const start = fs.readFileSync(path.join(path.dirname(file), target)).toString("latin1", 0, 4);
     if (start === "\x7fELF") fs.writeFileSync(file, text.replace(/exec \S*node"? +/g, "exec "));
-  } catch (_error) {}
+  } catch (error) {
+    void error;
+  }
 }

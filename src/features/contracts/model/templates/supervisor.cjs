@@ -102,4 +102,4 @@ async function main() {
     if (index === 0 && original && result.kind !== "holds") break;
   }
 }
-main();
+void main();
