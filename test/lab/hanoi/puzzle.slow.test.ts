@@ -133,7 +133,7 @@ describe("a process that is killed", () => {
 describe("Quorum", () => {
   it("knows nothing of Hanoi in core, engine and journal", () => {
     const src = resolve(import.meta.dirname, "../../../src");
-    const files = ["core", "engine", "sqlite"].flatMap((room) =>
+    const files = ["core", "features", "languages", "engine", "adapters/sqlite"].flatMap((room) =>
       readdirSync(join(src, room), { recursive: true, encoding: "utf8" })
         .filter((name) => name.endsWith(".ts"))
         .map((name) => join(src, room, name)),
