@@ -44,6 +44,7 @@ it("gives the failing job's log to a new attempt, and says why there is one", as
   expect(user.length).toBeLessThan(10_000);
   expect(JSON.stringify(s.events)).not.toContain(token);
   expect(await s.says("u1 needed another attempt")).toContain("not ok 2 - rounds half up");
+  expect((await s.pulls())[0]?.body).toContain("**Previous attempts**");
   expect(s.sent().filter((one) => one.includes("rerun"))).toEqual([]);
 });
 

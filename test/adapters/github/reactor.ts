@@ -16,6 +16,8 @@ export interface Given {
   readonly issue?: IssueNow | null;
 }
 
+const levels: Readonly<Record<string, AccessLevel>> = { stranger: "read", triager: "triage" };
+
 const unused = (): never => {
   throw new Error("not expected here");
 };
@@ -46,7 +48,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
       permission: (_ref, { login }) =>
         level instanceof OutsideError
           ? Promise.reject(level)
-          : Promise.resolve(login === "stranger" ? "read" : level),
+          : Promise.resolve(levels[login] ?? level),
       recentChecks: () => Promise.resolve([]),
       discussion: () => Promise.resolve([]),
       api: unused,

@@ -45,6 +45,14 @@ describe("by default", () => {
     expect(winner(world)).toMatchObject({ votes: 2, runnerUp: 0, samples: 2 });
   });
 
+  it("ends as soon as two authors object to the brief", () => {
+    const objection = { ...spoiled("the interface cannot work"), objects: true } as const;
+    const answer: World["answer"] = ({ role }) => (role === "code" ? objection : undefined);
+    const { asked, end } = play(lean({ code: ["new"], answer }));
+    expect(end).toMatchObject({ kind: "blocked", cause: "the interface cannot work" });
+    expect(asked("code")).toHaveLength(2);
+  });
+
   it("disagreement buys solutions until one class leads by two", () => {
     const won = winner(lean({ code: ["new", "other", "new#2", "new#3"] }));
     expect(won).toMatchObject({ votes: 3, runnerUp: 1, samples: 4 });

@@ -4,8 +4,10 @@ import { unit } from "../../../lab/simulate/plans.ts";
 import { openDays } from "../../../src/adapters/sqlite/daily-spending.ts";
 import type { Config } from "../../../src/core/config/settings.ts";
 import type { Usage } from "../../../src/core/prompts/prompt.ts";
+import { checkBudgets } from "../../../src/engine/budget/run-and-unit-budgets.ts";
+import type { LoadedRun } from "../../../src/engine/loop/loaded-run.ts";
 import type { DayStore } from "../../../src/engine/stores.ts";
-import { planOf, stateOf } from "../../core/run/facts.ts";
+import { opened, planOf, stateOf } from "../../core/run/facts.ts";
 import { payingForCode } from "../paying.ts";
 import { stage, type Stage } from "../stage.ts";
 
@@ -45,6 +47,18 @@ const causeOf = (one: Stage, i: number): string => {
   const { phase } = stateOf(one.run(), i);
   return phase.kind === "blocked" ? phase.cause : phase.kind;
 };
+
+it("counts the tokens granted to child runs against the run's budget", () => {
+  const budget = { ...stage().started.config.budget, runTokens: 100 };
+  const run = opened(plan, { config: { budget } });
+  const call = { microUsd: 0, tokens: 10 };
+  const afterGranting = (tokens: number) => () => {
+    const spend = { ...run.spend, tokens: 0, granted: { microUsd: 0, tokens } };
+    checkBudgets({ run: { ...run, spend }, promised: call } as LoadedRun, null, call);
+  };
+  expect(afterGranting(90)).not.toThrow();
+  expect(afterGranting(91)).toThrow("the run's budget of 100 tokens");
+});
 
 describe("a unit's budget", () => {
   it("that is used up makes that unit alone wait for a person", async () => {

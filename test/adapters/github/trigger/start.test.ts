@@ -285,6 +285,7 @@ describe("what wakes", () => {
 describe("the label quorum:auto", () => {
   it.each([
     ["base", { id: 3, login: "stranger" }, "plan"],
+    ["base", { id: 3, login: "triager" }, "plan"],
     ["base", null, "plan"],
     ["base", { id: 9, login: "ann" }, "auto"],
     ["line", { id: 3, login: "stranger" }, "auto"],
