@@ -50,7 +50,7 @@ inline retried() {
   proceed()
 }
 
-/* vote/rule.ts: the further votes that the leader needs. */
+/* election/stop-rule.ts: the further votes that the leader needs. */
 #define Most    (U.a > U.b -> U.a : U.b)
 #define Fewest  (U.a > U.b -> U.b : U.a)
 #define Lacking (Fewest == 0 -> UNANIMOUS - Most : LEAD - (Most - Fewest))
@@ -117,7 +117,7 @@ inline evolve() {
 
 #define IsLive (!stopped || !Stopping)
 
-/* unit/next.ts and unit/buttons.ts; the first line that applies decides. */
+/* unit/next.ts; the first line that applies decides. */
 #define NextOfElected ( \
   !U.head || !IsCurrent && (IsGreen || U.verifiedOnto == known) \
                                  -> (IsVerified(known) -> push : verify) : ( \
