@@ -4,6 +4,7 @@ import { hash, randomBytes } from "node:crypto";
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
+import { machineClock } from "../adapters/clock.ts";
 import { makeFolder } from "../adapters/make-folder.ts";
 import { readInstallSettings } from "../adapters/sandbox/install/registries.ts";
 import type { Config } from "../core/config/settings.ts";
@@ -135,6 +136,8 @@ function openAgent(
       file.write(state);
     }),
     sandbox,
+    clock: machineClock,
+    stop,
     onStep,
     seed: state.seed,
     windowTokens: model.windowTokens?.(draw) ?? null,

@@ -27,8 +27,9 @@ export function stoppableSandbox(sandbox: Sandbox, stop: AbortSignal): Sandbox {
   return {
     ...sandbox,
     run: (job) => sandbox.run({ ...job, signal: stop }).finally(() => stop.throwIfAborted()),
-    async prepare(project) {
-      const prepared = await sandbox.prepare?.(project, stop);
+    // A caller's own signal includes `stop`.
+    async prepare(project, signal = stop) {
+      const prepared = await sandbox.prepare?.(project, signal);
       stop.throwIfAborted();
       return prepared ?? ok({ lines: [], warnings: [] });
     },

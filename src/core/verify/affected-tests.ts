@@ -310,7 +310,8 @@ export function partFor(
   return partWith(chosen, all, tree, command);
 }
 
-function partWith(
+/** The chosen files of a suite, with those that they or the command need. */
+export function partWith(
   chosen: readonly Path[],
   all: readonly Path[],
   tree: Tree,

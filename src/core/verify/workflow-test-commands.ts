@@ -1,10 +1,9 @@
-// What the test workflow runs: as commands for the sandbox, and as the measure of a chosen suite.
+// What the test workflow runs: as commands for the sandbox, and as the tests that are left to CI.
 import { hasFile, inFolder, isInFolder, pathFrom, shellWord } from "../../languages/manifests.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 import { callsRunner, testedBy, type WorkflowStep } from "../recipe/job.ts";
 import {
   mainTestJob,
-  shareTestedBy,
   statedRecipe,
   testJobsIn,
   testsOf,
@@ -12,21 +11,12 @@ import {
   type RecipeSettings,
   type TestJob,
 } from "../recipe/workflows.ts";
-import type { TestStatus } from "../test-output/reader.ts";
 import { clipText } from "../text/clip.ts";
 import type { Path, Tree } from "../tree.ts";
 import { suiteFilesIn } from "./affected-tests.ts";
 
 interface Settings extends RecipeSettings {
   readonly setup: string | null;
-  readonly test: string | null;
-  readonly inheritedTest?: FoundCommand | undefined;
-}
-
-/** A test command, and its results on the base. */
-interface Suite {
-  readonly test: FoundCommand & { readonly byExitCode?: true };
-  readonly counts: Readonly<Record<TestStatus, number>>;
 }
 
 export interface WorkflowCommands {
@@ -111,27 +101,21 @@ function commandOf(
   return commands.length > 0 ? { command: commands.join(" && "), source } : null;
 }
 
-/** More failing or skipped tests than this share are not the usual few. */
-const usualShare = 0.1;
-/** Fewer are not worth paying a setup agent for, however small the suite is. */
-const missedMin = 5;
-/** The tests of another job count only if they are for this share of the source files. */
-const largeShare = 0.2;
+const browserSuite = /e2e|end.to.end|browser|playwright|cypress/iu;
 
-/**
- * Why a suite that works is plainly much less than CI runs; null if nothing shows that, or if a
- * person or a parent run chose the command or the recipe.
- */
-export function shortfallOf(tree: Tree, settings: Settings, suite: Suite): string | null {
-  if (settings.test ?? settings.recipe ?? settings.inheritedTest) return null;
-  const folder = settings.project?.path ?? "";
-  const job = mainTestJob(tree, folder);
-  const first = job && testsOf(job, folder)[0];
-  if (!first) return null;
-  if (suite.counts.passed === 0 && !suite.test.byExitCode) {
-    return `no test passed, but ${stepText(job, first)}`;
-  }
-  return uncoveredTests(tree, folder, job, suite.test) ?? missedTests(tree, settings, job, suite);
+/** A note on the workflows' tests of other languages, folders and browsers; none without any. */
+export function leftToCi(tree: Tree, folder: string, test: FoundCommand): readonly string[] {
+  const main = mainTestJob(tree, folder);
+  const place = (main && testsOf(main, folder)[0]?.folder) ?? folder;
+  const isConfined = place !== folder && test.command.startsWith(inFolder(place, ""));
+  const isLeft = (step: WorkflowStep): boolean =>
+    testsOtherLanguage(step, test, tree) ||
+    (isConfined && step.folder !== place) ||
+    (browserSuite.test(step.program) && !browserSuite.test(test.shown ?? test.command));
+  const steps = testJobsIn(tree).flatMap((job) =>
+    testsOf(job, folder).flatMap((step) => (isLeft(step) ? stepText(job, step) : [])),
+  );
+  return steps.length === 0 ? [] : [`Left to CI: ${[...new Set(steps)].slice(0, 3).join("; ")}.`];
 }
 
 const stepText = ({ source }: TestJob, { program, folder }: WorkflowStep): string =>
@@ -163,6 +147,8 @@ function selectsTests({ program }: WorkflowStep, { command }: FoundCommand): boo
     );
 }
 
+const nearlyAll = 0.9;
+
 /** Whether usual jobs run nearly all of the folder's test files before a change is merged. */
 export function workflowsRunSuite(tree: Tree, folder: string, test: FoundCommand): boolean {
   const steps = testJobsIn(tree)
@@ -170,7 +156,7 @@ export function workflowsRunSuite(tree: Tree, folder: string, test: FoundCommand
     .filter((step) => !testsOtherLanguage(step, test, tree) && !selectsTests(step, test));
   const files = suiteFilesIn(tree, folder);
   const reached = new Set(steps.flatMap((step) => filesOf(step, files)));
-  return steps.length > 0 && reached.size >= (1 - usualShare) * files.length;
+  return steps.length > 0 && reached.size >= nearlyAll * files.length;
 }
 
 /** The test files under the paths that a step names, or else under its folder. */
@@ -189,46 +175,4 @@ function filesOf({ program, folder }: WorkflowStep, files: readonly Path[]): rea
       return place === "" ? [] : under(pathFrom(folder && `${folder}/`, place));
     });
   return named.length > 0 ? named : under(folder);
-}
-
-/** Names a test step for another language, or for another folder than the command's. */
-function uncoveredTests(
-  tree: Tree,
-  folder: string,
-  main: TestJob,
-  test: FoundCommand,
-): string | null {
-  const place = testsOf(main, folder)[0]?.folder ?? folder;
-  const isConfined = place !== folder && test.command.startsWith(inFolder(place, ""));
-  for (const job of new Set([main, ...testJobsIn(tree).filter((one) => !one.isSpecial)])) {
-    const uncovered = testsOf(job, folder).find((step) => {
-      const isOther = testsOtherLanguage(step, test, tree);
-      if (!isOther && !(isConfined && step.folder !== place)) return false;
-      return job === main || shareTestedBy([step], tree, folder) >= largeShare;
-    });
-    if (uncovered) return `${stepText(job, uncovered)}, which the command does not cover`;
-  }
-  return null;
-}
-
-/** Names what may explain that many tests fail or are skipped. */
-function missedTests(
-  tree: Tree,
-  settings: Settings,
-  job: TestJob,
-  { counts }: Suite,
-): string | null {
-  const missed = counts.failed + counts.skipped;
-  const all = missed + counts.passed;
-  if (missed < missedMin || missed <= usualShare * all) return null;
-  const many = `${missed} of ${all} tests fail or are skipped`;
-  const { lacks = [], services = [] } = statedRecipe(tree, settings);
-  if (lacks.length > 0) return `${many}, and ${job.source} starts ${lacks.join(", ")}`;
-  const omitted = job.steps.find(({ purpose }) => purpose === "outside");
-  if (omitted) return `${many}, and ${stepText(job, omitted)} before them`;
-  const served = testJobsIn(tree).find(
-    (one) => !one.isSpecial && one.services.length > services.length,
-  );
-  if (served) return `${many}, and another job of ${served.source} starts more services`;
-  return counts.failed > usualShare * all ? `${many}, although ${job.source} runs them` : null;
 }

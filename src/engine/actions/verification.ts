@@ -101,6 +101,8 @@ export function setupMeansOf(
     return {
       ...openCalls(action, context),
       seed: `${seed} ${run.started.run}`,
+      clock: ports.clock,
+      stop: signal,
       sandbox: { ...box, run: (job) => runJob(box, { ...job, signal }) },
       isShortOfMoney() {
         const { spent: microUsd, tokens } = loaded.run.spend;

@@ -6,7 +6,6 @@ import { clipText } from "../../core/text/clip.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
 import { shortCommandText } from "../../core/verify/usable-test-command.ts";
-import { shortfallOf as shortfallToCi } from "../../core/verify/workflow-test-commands.ts";
 import {
   findRecipe,
   type Budget,
@@ -189,11 +188,8 @@ function isEarlierBetter(
   return earlier.kind === "found" && isImprovement(earlier.findings, detected.findings);
 }
 
-/** Why a result is not enough; null if it is, or if no agent could improve it. */
-function shortfallOf(
-  { result, hasInstallFailed, larger }: TriedRecipe,
-  bench: RecipeBench,
-): string | null {
+/** Why the main suite does not run; null if it does, or if no agent could improve it. */
+function shortfallOf({ result, larger }: TriedRecipe, bench: RecipeBench): string | null {
   const { base, folder = "" } = bench.project;
   if (result.kind !== "found") return result.kind === "unusable" ? result.because : null;
   // Tests that run without their install do so only while a registry is down.
@@ -204,10 +200,9 @@ function shortfallOf(
   if (counts.passed === 0 && hasTestFiles(subtree(base.tree, folder))) {
     return "no test ran, although there are test files";
   }
-  if (hasInstallFailed && counts.skipped > 0) return "the install failed, and tests are skipped";
   if (larger)
     return `\`${shortCommandText(larger.test)}\` runs more of the tests: ${larger.problem}`;
-  return shortfallToCi(base.tree, bench.settings, result.findings) ?? shortfallIn(counts);
+  return shortfallIn(counts);
 }
 
 /** Pays for the agent. @param before what is recorded besides a failure. */

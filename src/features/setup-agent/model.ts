@@ -7,10 +7,15 @@ import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.t
 import { installsOf } from "../../core/verify/dependencies.ts";
 import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
 import type { TestCommand, TestSettings } from "../../core/verify/test-command-order.ts";
+import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import type { BaseTestFindings } from "../../core/verify/usable-test-command.ts";
 
 /** The source of the recipes and commands that the agent writes. */
 export const setupSource = "a setup agent";
+
+/** How long an agent may look for a recipe. A repository that declares slow tests gets longer. */
+export const setupLimitMs = (limits: TestSettings["limits"]): number =>
+  Math.max(600_000, 2 * commandLimitMs(limits));
 
 /** What setup agents have found out about one state of a repository. */
 export interface Setup {
@@ -108,10 +113,13 @@ export const totalOf = ({ passed, failed, skipped }: Counts): number => passed +
 export const passedShareOf = (counts: Counts): number =>
   counts.passed / Math.max(1, totalOf(counts));
 
-/** Many healthy suites have some tests that need the internet, or that are for other systems. */
-const large = { failed: { share: 0.1, countMin: 5 }, skipped: { share: 0.3, countMin: 10 } };
+/**
+ * Tests that need the internet or an optional package fail or are skipped in many healthy suites.
+ * They are set aside, which costs far less than an agent.
+ */
+const large = { failed: { share: 0.25, countMin: 5 }, skipped: { share: 0.5, countMin: 10 } };
 
-/** What shows that the tests lack something, such as a server; null if nothing does. */
+/** What shows that the main suite lacks something, such as a server; null if nothing does. */
 export function shortfallIn(counts: Counts): string | null {
   const total = totalOf(counts);
   const isLarge = (status: keyof typeof large): boolean =>

@@ -16,6 +16,7 @@ import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
+import type { SuitePart } from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { errorsOf } from "../../core/verify/flaky-and-outdated-tests.ts";
 import {
@@ -38,6 +39,8 @@ interface Detected {
   /** What the agent's own `install` would replace. */
   readonly installs: readonly FoundCommand[];
   readonly shellLimitMs: number;
+  /** For all of the agent's work. */
+  readonly limitMs: number;
   /** A recipe that worked before, if that is what was run. */
   readonly earlier: RecipeProposal | null;
   /** What was installed and run, with the results. */
@@ -64,6 +67,7 @@ export function setupQuestion(tree: Tree, folder: string, detected: Detected): A
     ["the maintainers' test command, which is used in place of yours", detected.chosenTest ?? ""],
     ["the folder of the only project whose tests are wanted", folder],
     ["the time limit of a shell command", `${detected.shellLimitMs / 1000} s`],
+    ["the time limit of all your work", `${Math.round(detected.limitMs / 60_000)} min`],
     ...fileSections(tree, folder, source),
   ];
   return { task: prompts("task"), sections, form: prompts("form") };
@@ -121,6 +125,10 @@ function fileSections(tree: Tree, folder: string, workflow: string): readonly Se
     ["other files that may help", unshown.slice(0, namesMax).join(" ")],
   ];
 }
+
+export const sampleText = ({ files, deletions }: SuitePart): string =>
+  `This was a sample: ${files.length} of ${files.length + deletions.length} test files. ` +
+  prompts("sample");
 
 /** The last lines of an output. */
 export function endOf(output: string, charsMax: number): string {

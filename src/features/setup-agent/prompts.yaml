@@ -1,10 +1,13 @@
 # What the setup agent is asked. It never sees an issue.
 
 task: >-
-  Make this repository's tests run in a sandbox, as its CI runs them, by writing a recipe. Automatic
-  detection fell short; you are shown what it did, with advice on settings that only people can
-  follow. Aim for all tests that CI runs on Linux in one entry of its matrix, without linters,
-  coverage and deployment.
+  Write the simplest recipe that runs this repository's main test suite in a sandbox: the unit tests
+  of its main language. Automatic detection fell short; you are shown what it did, with advice on
+  settings that only people can follow. Change as little as you can, and answer as soon as most of
+  that suite passes. Tests that still fail are set aside, and block nothing. Do not rebuild CI:
+  leave optional extensions and packages, other languages, browser suites, linters and coverage to
+  it, and name them in your note. Use what the machine has; name a toolchain or a package only if
+  the main suite fails without it. When your time is up, the best recipe that you tried is used.
 
 
   The sandbox has no root, sudo, apt or Docker. The repository is at /w, and commands run there by
@@ -58,3 +61,7 @@ form: >-
 
   If no recipe can do better, answer only, in at most 400 characters: giveUp: the cause, and what a
   maintainer can do about it
+
+sample: >-
+  The others were removed for this try. If the command failed only for that, answer "as it is": an
+  answer is judged on the whole suite.

@@ -1,9 +1,9 @@
-// A workflow's steps become candidates, and show when a suite is much less than CI runs.
+// A workflow's steps become candidates, and show which tests are left to CI.
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Tree } from "../../../src/core/tree.ts";
 import { testCandidates } from "../../../src/core/verify/test-command-order.ts";
-import { shortfallOf } from "../../../src/core/verify/workflow-test-commands.ts";
+import { leftToCi } from "../../../src/core/verify/workflow-test-commands.ts";
 import { treeOf } from "../patch/trees.ts";
 import { job, python, repository, workflow } from "../recipe/repository.ts";
 
@@ -116,43 +116,18 @@ describe("candidates", () => {
   });
 });
 
-describe("a suite", () => {
-  const shortfall = (tree: Tree, counts: object = {}, settings = defaultConfig) => {
-    const [test] = testCandidates(tree, settings);
-    const all = { passed: 50, failed: 0, skipped: 0, ...counts };
-    return test ? shortfallOf(tree, settings, { test, counts: all }) : "no candidate";
-  };
-  const search = { services: { search: { image: "elasticsearch:8" } } };
+describe("the tests that are left to CI", () => {
+  const test = { command: pytest, source: "a test" };
 
-  it.each<[object, object, string | null]>([
-    [job(["pytest"]), { failed: 2, skipped: 30 }, null],
-    [job(["pytest"]), { passed: 2, failed: 4 }, null],
-    [job(["tox"], search), { skipped: 5 }, null],
-    [job(["pytest"]), { passed: 0 }, "no test passed, but .github/workflows/ci.yml runs `pytest`"],
-    [job(["pytest", "npm test"]), {}, "runs `npm test`, which the command does not cover"],
-    [job(["pytest"], search), { skipped: 50 }, "50 of 100 tests fail or are skipped, and"],
-    [
-      job(["docker compose up -d", "pytest"]),
-      { skipped: 50 },
-      "`docker compose up -d` before them",
-    ],
-    [job(["pytest"]), { failed: 50 }, "although .github/workflows/ci.yml runs them"],
-  ])("of %j with %j lacks: %s", (test, counts, reason) => {
-    expect(shortfall(repository(test), counts)).toEqual(reason && expect.stringContaining(reason));
-  });
-
-  it("lacks the tests of another job only if they are for much of the code", () => {
-    const jobs = workflow({ a: job(["pytest"]), b: job(["cd web && npm test"]) });
-    const sources = (count: number) =>
-      Object.fromEntries(Array.from({ length: count }, (_, i) => [`a${i}.py`, ""]));
-    const tree = (count: number) =>
-      treeOf({ ...python, ...sources(count), "web/a.js": "", ".github/workflows/ci.yml": jobs });
-    expect(shortfall(tree(2))).toContain("runs `npm test` in web");
-    expect(shortfall(tree(20))).toBeNull();
-  });
-
-  it("that a person chose lacks nothing", () => {
-    const tree = repository(job(["pytest"]));
-    expect(shortfall(tree, { failed: 50 }, { ...defaultConfig, test: "pytest" })).toBeNull();
+  it.each<[readonly string[], string | null]>([
+    [["pytest"], null],
+    [["pytest", "cargo test"], "`cargo test`"],
+    [["cd web && npm test"], "`npm test` in web"],
+    [["pytest tests/e2e"], "`pytest tests/e2e`"],
+  ])("of a second job with %j are %s", (steps, named) => {
+    const jobs = workflow({ a: job(["pytest"]), b: job([...steps]) });
+    const tree = treeOf({ ...python, "web/a.js": "", ".github/workflows/ci.yml": jobs });
+    const note = `Left to CI: .github/workflows/ci.yml runs ${named}.`;
+    expect(leftToCi(tree, "", test)).toEqual(named ? [note] : []);
   });
 });

@@ -1,11 +1,12 @@
 // Which recipes the fixed check accepts, and when an agent is paid, on a pretended pytest.
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
-import { sha } from "../../../src/core/kernel.ts";
+import { no, ok, sha } from "../../../src/core/kernel.ts";
 import { textAt } from "../../../src/core/tree.ts";
-import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
+import type { Sandbox, SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import { plantedFault } from "../../../src/core/verify/test-report.ts";
 import type { CallModel } from "../../../src/engine/agents/agents.ts";
+import type { Clock } from "../../../src/engine/ports.ts";
 import { findTests } from "../../../src/engine/verification/find-tests.ts";
 import { parseSetup, type Setup } from "../../../src/features/setup-agent/model.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
@@ -48,6 +49,9 @@ const needy = (job: SandboxJob) =>
 function repository() {
   const known: Setup[] = [];
   const paid = { agents: 0 };
+  const told: string[] = [];
+  const time = { ms: 0, wake: () => {} };
+  const clock: Clock = { now: () => time.ms, at: (_, wake) => ((time.wake = wake), () => {}) };
   async function find(
     files: Record<string, string>,
     outcomeOf: (job: SandboxJob) => SandboxOutcome,
@@ -58,16 +62,29 @@ function repository() {
       ...tries.map((one) => ["TRY", "```", `test: ${one}`, "```"].join("\n")),
       ...(test ? [`ANSWER\ntest: ${test}`] : []),
     ];
-    const sandbox = { run: async (job: SandboxJob) => outcomeOf(job) };
-    const call: CallModel = async ({ turns = [] }) => ({
-      kind: "answered",
-      text: replies[turns.length] ?? "ANSWER\ngiveUp: no idea",
-      finish: "stop",
-      usage: { inputTokens: 1, outputTokens: 1, microUsd: 0 },
-    });
+    const sandbox: Sandbox = {
+      async run(job) {
+        const outcome = outcomeOf(job);
+        time.ms += "ms" in outcome ? outcome.ms : 0;
+        return outcome;
+      },
+      async prepare({ recipe }, signal) {
+        if (recipe?.install?.download === "endless") time.wake();
+        return signal?.aborted
+          ? no({ because: "ended", lasting: false })
+          : ok({ lines: [], warnings: [] });
+      },
+    };
+    const call: CallModel = async ({ turns = [] }) => {
+      told.push(...turns.slice(-1).map(({ feedback }) => feedback));
+      const text = replies[turns.length] ?? "ANSWER\ngiveUp: no idea";
+      const usage = { inputTokens: 1, outputTokens: 1, microUsd: 0 };
+      return { kind: "answered", text, finish: "stop", usage };
+    };
     async function open() {
       paid.agents += 1;
-      return { call, sandbox, seed: "seed", isShortOfMoney: () => false };
+      const stop = new AbortController().signal;
+      return { call, sandbox, clock, stop, seed: "seed", isShortOfMoney: () => false };
     }
     const tree = treeOf({ ...code, ...files });
     const base = { head: sha("1".repeat(40)), tree };
@@ -84,7 +101,7 @@ function repository() {
       },
     );
   }
-  return { find, paid };
+  return { find, paid, told };
 }
 
 describe("an agent's test command", () => {
@@ -119,6 +136,62 @@ describe("an agent's test command", () => {
   );
 });
 
+describe("an agent's work", () => {
+  const files = suite("unit", 60);
+  const isWhole = ({ tree, command }: SandboxJob) => command.startsWith("run") && tree.size > 60;
+
+  it("runs the whole suite once, and only samples in tries and in the check", async () => {
+    const jobs: SandboxJob[] = [];
+    const { find, told } = repository();
+    const watched = (job: SandboxJob) => (jobs.push(job), needy(job));
+    const result = await find(files, watched, "run -c", ["run -a", "run -b"]);
+    expect(result).toMatchObject({ findings: { counts: { passed: 60 } } });
+    expect(jobs.filter(isWhole).map(({ command }) => command)).toEqual(["run -c"]);
+    expect(told[0]).toMatch(/10 passed.*10 of 60 test files.*10 min are left/su);
+  });
+
+  it("is tried on the files that failed", async () => {
+    const { find, told } = repository();
+    const many = (job: SandboxJob): SandboxOutcome => {
+      const outcome = pytest(job);
+      if (outcome.kind !== "finished" || !outcome.output.includes("not ok")) return outcome;
+      let number = 0;
+      const output = outcome.output
+        .replace(/^not ok .*\n/gmu, (line) =>
+          Array.from({ length: 30 }, (_, i) => `${line.trim()}_${i}\n`).join(""),
+        )
+        .replace(/(?<=ok )\d+/gu, () => String((number += 1)))
+        .replace(/(?<=^1\.\.)\d+/mu, () => String(number));
+      return { ...outcome, output };
+    };
+    await find({ ...files, ...suite("z", 1, "raise") }, many, undefined, ["run"]);
+    expect(told[0]).toContain("9 passed, 30 failed");
+  });
+
+  it("is judged on the whole suite if its command needs every file", async () => {
+    const listed = (job: SandboxJob) =>
+      job.project && job.tree.size < 60 ? ended(1, "ImportError: no test_m0") : needy(job);
+    expect(await repository().find(files, listed, "run")).toMatchObject({
+      findings: { counts: { passed: 60 } },
+    });
+  });
+
+  it.each([
+    ["tests", "run --hang"],
+    ["install", "run -b\ninstall: {download: endless}"],
+  ])("ends with the best recipe when the time runs out in the %s", async (_, slow) => {
+    const { find, told } = repository();
+    const hanging = (job: SandboxJob): SandboxOutcome =>
+      job.command.includes("--hang")
+        ? { kind: "limit", which: "wall", output: "", ms: job.limitMs }
+        : needy(job);
+    expect(await find(files, hanging, "run -c", ["run -a", slow])).toMatchObject({
+      findings: { test: { command: "run -a" }, counts: { passed: 60 } },
+    });
+    expect(told[1]).toContain("The time is up.");
+  });
+});
+
 describe("an earlier recipe", () => {
   it("gives way to detection once it runs far fewer tests", async () => {
     const { find, paid } = repository();
@@ -146,8 +219,8 @@ describe("an agent", () => {
   });
 
   it.each([
-    [10, 1],
-    [1, 0],
+    [30, 1],
+    [10, 0],
   ])("for a failing command with %i more tests is paid %i times", async (more, agents) => {
     const { find, paid } = repository();
     const files = { ...suite("unit", 20), Makefile: "test:\n\t./check\n" };
@@ -163,7 +236,7 @@ describe("an agent", () => {
 
   it("that could not improve usable tests is paid again only for another workflow", async () => {
     const { find, paid } = repository();
-    const files = { ...suite("unit", 20), ...suite("net", 5, "raise") };
+    const files = { ...suite("unit", 20), ...suite("net", 8, "raise") };
     const first = await find(files, pytest);
     const second = await find({ ...files, "requirements.txt": "a\n" }, pytest);
     expect([paid.agents, second.setup]).toEqual([1, first.setup]);
@@ -173,7 +246,7 @@ describe("an agent", () => {
 
   it("that could not improve usable tests is paid again once a manifest breaks them", async () => {
     const { find, paid } = repository();
-    const files = { ...suite("unit", 20), ...suite("net", 5, "raise") };
+    const files = { ...suite("unit", 20), ...suite("net", 8, "raise") };
     await find(files, pytest);
     await find({ ...files, "requirements.txt": "a\n" }, needy);
     expect(paid.agents).toBe(2);

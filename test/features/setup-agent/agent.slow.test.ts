@@ -1,5 +1,6 @@
 // The setup agent in the real sandbox: what the fixed check refuses, and what its shell reaches.
 import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { machineClock } from "../../../src/adapters/clock.ts";
 import type { SandboxOptions } from "../../../src/adapters/sandbox/sandbox.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { sha } from "../../../src/core/kernel.ts";
@@ -49,7 +50,8 @@ async function setUp(replies: readonly string[], sandbox = shared(), more = {}) 
   const repository = { installation: 1, id: 1, owner: "octo", name: "app" };
   const base = { head: sha("1".repeat(40)), tree: treeOf({ ...files, ...more }) };
   const project = baseProject(repository, base, defaultConfig);
-  const agent = { call, sandbox, seed: "seed", isShortOfMoney: () => false };
+  const time = { clock: machineClock, stop: new AbortController().signal };
+  const agent = { call, sandbox, ...time, seed: "seed", isShortOfMoney: () => false };
   const result = await findTests(
     { project, settings: defaultConfig, sandbox },
     {},

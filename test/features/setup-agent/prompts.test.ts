@@ -8,6 +8,7 @@ const detected = {
   recipe: { source: "the manifests" },
   installs: [{ source: "uv.lock", shown: "uv sync", command: "a long script" }],
   shellLimitMs: 300_000,
+  limitMs: 600_000,
   report: "",
   earlier: null,
   chosenTest: null,

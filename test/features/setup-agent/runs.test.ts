@@ -8,7 +8,7 @@ import { parseRunId } from "../../../src/core/run/names.ts";
 import type { Started } from "../../../src/core/run/started.ts";
 import { NotLoaded } from "../../../src/engine/journal/fold.ts";
 import { openSetups } from "../../../src/features/setup-agent/engine/agent.ts";
-import { passedShareOf, shortfallIn } from "../../../src/features/setup-agent/model.ts";
+import { shortfallIn } from "../../../src/features/setup-agent/model.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { minute, stage, type Stage } from "../../engine/stage.ts";
 import { inner, parted } from "../child-runs/parted.ts";
@@ -152,11 +152,11 @@ describe("no agent is asked", () => {
     [{ passed: 2, failed: 1, skipped: 0 }, null],
     [{ passed: 986, failed: 14, skipped: 0 }, null],
     [{ passed: 1971, failed: 0, skipped: 82 }, null],
-    [{ passed: 40, failed: 10, skipped: 0 }, "10 of 50 tests fail on the base"],
+    [{ passed: 25, failed: 10, skipped: 15 }, null],
+    [{ passed: 30, failed: 20, skipped: 0 }, "20 of 50 tests fail on the base"],
     [{ passed: 20, failed: 0, skipped: 30 }, "30 of 50 tests are skipped on the base"],
-  ])("for the usual few tests that do not pass: %o", (counts, shortfall) => {
+  ])("where the main suite runs: %o", (counts, shortfall) => {
     expect(shortfallIn(counts)).toBe(shortfall);
-    expect(passedShareOf(counts) > 0.9 && shortfall !== null).toBe(false);
   });
 });
 

@@ -73,7 +73,7 @@ function abortableSandbox({ ports: { sandbox }, signal }: ActionContext): Sandbo
   return {
     ...sandbox,
     run: (job) => runJob(sandbox, { ...job, signal }),
-    ...(prepare && { prepare: (project) => prepare(project, signal) }),
+    ...(prepare && { prepare: (project, own = signal) => prepare(project, own) }),
   };
 }
 

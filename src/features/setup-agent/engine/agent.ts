@@ -9,6 +9,7 @@ import type { Recipe, RecipeFields } from "../../../core/recipe/recipe.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import type { SpendSum } from "../../../core/run/spend.ts";
 import { clipText } from "../../../core/text/clip.ts";
+import { withChanges } from "../../../core/tree.ts";
 import { installsOf, throughProxy } from "../../../core/verify/dependencies.ts";
 import type { Sandbox, SandboxJob } from "../../../core/verify/sandbox-port.ts";
 import { setupWith } from "../../../core/verify/test-command-order.ts";
@@ -20,18 +21,25 @@ import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agen
 import { openDraft, type Shell } from "../../../engine/agents/workspace.ts";
 import { NotLoaded, retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
-import { OutsideError, type Journal, type KnownSetups } from "../../../engine/ports.ts";
-import { requireRan } from "../../../engine/verification/sandbox.ts";
+import { OutsideError, type Clock, type Journal, type KnownSetups } from "../../../engine/ports.ts";
+import { requireRan, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
 import { publicRegistries } from "../../../languages/tooling.ts";
-import { parseSetup, setupSource, shortfallIn, worthOf, type Setup } from "../model.ts";
-import { readProposed, setupQuestion, type RecipeProposal } from "../prompts.ts";
+import {
+  parseSetup,
+  setupLimitMs,
+  setupSource,
+  shortfallIn,
+  worthOf,
+  type Setup,
+} from "../model.ts";
+import { readProposed, sampleText, setupQuestion, type RecipeProposal } from "../prompts.ts";
 import {
   benchFor,
   checkRecipe,
   chosenTestOf,
   inspectWith,
   recipeWith,
-  withSampleOf,
+  sampleFor,
   type FoundTests,
   type RecipeBench,
   type TriedRecipe,
@@ -42,6 +50,9 @@ export interface SetupAgent extends Pick<Workplace, "saved" | "onStep" | "window
   readonly call: CallModel;
   /** For its shell, whose outcomes must never be remembered. */
   readonly sandbox: Sandbox;
+  readonly clock: Clock;
+  /** Ends the whole command or run. */
+  readonly stop: AbortSignal;
   /** Unknown to the repository. */
   readonly seed: string;
   /** Whether it has used up its share of the budget. */
@@ -72,7 +83,7 @@ export type Budget = Pick<Config["budget"], "runUsd" | "runTokens">;
 export const hasSpentShare = ({ microUsd, tokens }: SpendSum, budget: Budget): boolean =>
   2 * microUsd > budget.runUsd * 1e6 || 2 * tokens > (budget.runTokens ?? Infinity);
 
-/** These bound the time with a model that is free. A try may install and test for minutes. */
+/** These bound the work of a model that is free and quick. */
 const [repliesMax, triesMax] = [40, 12];
 
 /** All that is saved with the conversation. */
@@ -80,6 +91,10 @@ interface Memory {
   /** The recipe whose environment the shell has. */
   last: RecipeProposal | null;
   tries: number;
+  /** Without the time between a crash and the next start. */
+  spentMs: number;
+  /** The time limit ended a try. */
+  isCutShort?: true;
   /** Of the recipes that ran and were not refused, the one with the most tests that pass. */
   best: { readonly proposal: RecipeProposal; readonly worth: number } | null;
   /** Why the last recipe did not do. */
@@ -92,8 +107,8 @@ interface Work {
   readonly bench: RecipeBench;
   readonly assignment: SetupAssignment;
   readonly memory: Memory;
-  /** By recipe, so that the check starts from the run that the agent was shown. */
-  readonly results: Map<string, TriedRecipe>;
+  /** Until the agent's time is up; negative after that. */
+  leftMs(): number;
 }
 
 /**
@@ -105,8 +120,16 @@ export async function findRecipe(
   bench: RecipeBench,
   assignment: SetupAssignment,
 ): Promise<Result<SolvedSetup, string>> {
-  const memory: Memory = { last: assignment.earlier, tries: 0, best: null, problem: "", note: "" };
-  const work = { agent, bench, assignment, memory, results: new Map<string, TriedRecipe>() };
+  const nothingTried = { tries: 0, spentMs: 0, best: null, problem: "", note: "" };
+  const memory: Memory = { last: assignment.earlier, ...nothingTried };
+  let countedAt = agent.clock.now();
+  function leftMs(): number {
+    const now = agent.clock.now();
+    memory.spentMs += now - countedAt;
+    countedAt = now;
+    return setupLimitMs(bench.settings.limits) - memory.spentMs;
+  }
+  const work = { agent, bench, assignment, memory, leftMs };
   const { tree } = bench.project.base;
   const terms = {
     nonce: nonceOf(agent.seed, "setup"),
@@ -126,12 +149,13 @@ export async function findRecipe(
     converseIn(setupDialogue(work, terms.workspace), { ...surroundings, room }, terms, call),
   );
   if (answer.kind === "solved") return ok(answer);
-  // An agent that ran out of replies or gave up may still have found something better.
+  // An agent that ran out of time or replies, or gave up, may still have found something better.
   const best = memory.best && (await judgeProposal(memory.best.proposal, work));
   if (best?.ok) return best;
   const said = memory.note === "" ? [] : [`It says: ${memory.note}`];
   const last = memory.problem === "" ? [] : [`Its last recipe: ${clipText(memory.problem, 300)}`];
-  const all = [...said, ...last].map((one) => one.replace(/\.$/u, ""));
+  const late = leftMs() > 0 ? [] : [timeIsUpText(bench)];
+  const all = [...late, ...said, ...last].map((one) => one.replace(/\.$/u, ""));
   return no(all.join(". ") || `It tried none: ${answer.cause}`);
 }
 
@@ -147,6 +171,7 @@ function setupDialogue(work: Work, workspace: string): Dialogue<SolvedSetup> {
     ...assignment,
     installs,
     shellLimitMs: commandLimitMs(bench.settings.limits),
+    limitMs: setupLimitMs(bench.settings.limits),
     report: assignment.tried.report,
     chosenTest,
   };
@@ -178,7 +203,10 @@ function setupDialogue(work: Work, workspace: string): Dialogue<SolvedSetup> {
     if (proposal === null) return refuseMalformed("You have tried no recipe yet.");
     const isUnseen = JSON.stringify(proposal) !== JSON.stringify(memory.last);
     if (isUnseen) await switchTo(proposal);
-    const judged = await judgeProposal(proposal, work, isUnseen);
+    // The recipe whose try was cut short would take all that time again.
+    if (memory.isCutShort) return { answer: spoilSample("setup", "its time is up") };
+    const doubt = isUnseen ? await doubtAbout(proposal, work) : null;
+    const judged = doubt === null ? await judgeProposal(proposal, work) : no(doubt);
     if (judged.ok) return { answer: judged.value };
     const next = "Your shell has this recipe's environment. Improve the recipe, or give up.";
     return {
@@ -200,60 +228,119 @@ function setupDialogue(work: Work, workspace: string): Dialogue<SolvedSetup> {
       if (memory.tries >= triesMax) return { text: "No try is left.", hasFailed: true };
       memory.note = proposed.value.note;
       await switchTo(proposed.value.proposal);
-      const { found, report } = await runProposal(proposed.value.proposal, work);
-      return { text: report, hasFailed: found === null };
+      const { found, report } = await tryOnSample(proposed.value.proposal, work);
+      const left = `${Math.max(0, Math.round(work.leftMs() / 60_000))} min are left.`;
+      return { text: `${report}\n${left}`, hasFailed: found === null };
     },
     mustAnswer: (replies) =>
-      replies >= repliesMax || memory.tries >= triesMax || agent.isShortOfMoney(),
+      work.leftMs() <= 0 ||
+      replies >= repliesMax ||
+      memory.tries >= triesMax ||
+      agent.isShortOfMoney(),
   };
 }
 
-/**
- * Installs and tests by a recipe. `found` is null if it gives no usable tests.
- * @param isFinal a suite that was too long is started whole only for the recipe that is handed in.
- */
-async function runProposal(
-  proposal: RecipeProposal,
-  { agent, bench, assignment, memory, results }: Work,
-  isFinal = false,
-) {
-  agent.onStep?.(`tries recipe ${memory.tries}`);
-  const [recipe, own] = [recipeWith(proposal.recipe, bench), benchFor(proposal, bench)];
-  const before = assignment.toBeat?.test;
-  const sampled = before?.part && !isFinal ? withSampleOf(before, own) : null;
-  const key = JSON.stringify([proposal, sampled === null]);
-  const tried = results.get(key) ?? (await inspectWith(recipe, sampled ?? own));
-  results.set(key, tried);
+class TimeIsUp extends Error {}
+
+const timeIsUpText = ({ settings }: RecipeBench): string =>
+  `It stopped after ${Math.round(setupLimitMs(settings.limits) / 60_000)} min; ` +
+  "`limits.testSeconds` above 300 gives it longer";
+
+/** The sandbox of a try, whose jobs have few test files. Throws TimeIsUp where that ends one. */
+function openTries(work: Work): TrialSandbox {
+  const { agent, bench, assignment } = work;
+  function requireTime(): number {
+    const leftMs = work.leftMs();
+    if (leftMs <= 0) throw new TimeIsUp();
+    return leftMs;
+  }
+  async function probe(job: SandboxJob) {
+    const limited = { ...job, limitMs: Math.min(job.limitMs, requireTime()) };
+    const outcome = await (bench.sandbox.probe?.(limited) ?? bench.sandbox.run(limited));
+    if (outcome.kind === "limit") requireTime();
+    return outcome;
+  }
+  return {
+    probe,
+    run(job) {
+      const { deletions } = sampleFor(job.command, assignment.tried, bench.project);
+      return probe({ ...job, tree: withChanges(job.tree, deletions) });
+    },
+    async prepare(project) {
+      const late = new AbortController();
+      const cancel = agent.clock.at(agent.clock.now() + requireTime(), () => late.abort());
+      const signal = AbortSignal.any([agent.stop, late.signal]);
+      const prepared = await Promise.resolve(agent.sandbox.prepare?.(project, signal)).finally(
+        cancel,
+      );
+      agent.stop.throwIfAborted();
+      if (late.signal.aborted) throw new TimeIsUp();
+      return prepared ?? ok({ lines: [], warnings: [] });
+    },
+  };
+}
+
+/** Installs and tests by a recipe. `found` is null if it gives no usable tests. */
+async function runProposal(proposal: RecipeProposal, bench: RecipeBench, memory: Memory) {
+  const tried = await inspectWith(recipeWith(proposal.recipe, bench), benchFor(proposal, bench));
   const { result, report, hasInstallFailed } = tried;
   if (result.kind === "unavailable") throw new OutsideError(result.because, { outcome: "none" });
   if (result.kind !== "found") {
     memory.problem = result.because;
     const [cause = ""] = result.because.split(". Note: ");
-    return { found: null, report: report.includes(cause) ? report : `${report}\n${cause}`.trim() };
+    const told = report.includes(cause) ? report : `${report}\n${cause}`.trim();
+    return { found: null, report: told, hasInstallFailed };
   }
   if (hasInstallFailed && proposal.recipe.install) {
     memory.problem = result.findings.warnings[0] ?? "its install failed";
-    return { found: null, report };
+    return { found: null, report, hasInstallFailed };
   }
-  const worth = worthOf(result.findings);
-  if (worth > (memory.best?.worth ?? 0)) memory.best = { proposal, worth };
-  return { found: result, report };
+  return { found: result, report, hasInstallFailed };
 }
 
-/** @param isUnseen the agent has not seen the result, and is shown a poor one first. */
+/** `isFinal` says that the whole suite would give no other result. */
+async function tryOnSample(proposal: RecipeProposal, work: Work) {
+  const { agent, bench, assignment, memory } = work;
+  agent.onStep?.(`tries recipe ${memory.tries}`);
+  const { project } = bench;
+  const sample = sampleFor("", assignment.tried, project);
+  try {
+    const tried = await runProposal(proposal, { ...bench, sandbox: openTries(work) }, memory);
+    const worth = tried.found ? worthOf(tried.found.findings) : 0;
+    if (worth > (memory.best?.worth ?? 0)) memory.best = { proposal, worth };
+    const isFinal = tried.hasInstallFailed || sample.deletions.length === 0;
+    const note = isFinal ? "" : `\n${sampleText(sample)}`;
+    return { found: tried.found, report: tried.report + note, isFinal };
+  } catch (error) {
+    if (!(error instanceof TimeIsUp)) throw error;
+    memory.isCutShort = true;
+    return { found: null, report: "The time is up.", isFinal: true };
+  }
+}
+
+/** Tries a recipe that was handed in untried. @returns why the whole suite is not worth a run. */
+async function doubtAbout(proposal: RecipeProposal, work: Work): Promise<string | null> {
+  const { found, report, isFinal } = await tryOnSample(proposal, work);
+  // A command may fail only because the sample lacks files that it needs.
+  if (found === null) return isFinal ? report : null;
+  const shortfall = shortfallIn(found.findings.counts);
+  return shortfall && `${report}\n${shortfall}. If nothing can help them, answer "as it is".`;
+}
+
+/** Runs the whole suite once, which the run needs anyway, and then the fixed check. */
 async function judgeProposal(
   proposal: RecipeProposal,
-  work: Work,
-  isUnseen = false,
+  { agent, bench, assignment, memory }: Work,
 ): Promise<Result<SolvedSetup, string>> {
-  const { agent, bench, assignment, memory } = work;
-  const { found, report } = await runProposal(proposal, work, true);
-  if (found === null) return no(report);
-  const shortfall = isUnseen ? shortfallIn(found.findings.counts) : null;
-  if (shortfall !== null) {
-    return no(`${report}\n${shortfall}. If nothing can help them, answer "as it is".`);
-  }
+  const forget = (): void => {
+    if (JSON.stringify(memory.best?.proposal) === JSON.stringify(proposal)) memory.best = null;
+  };
   agent.onStep?.("is checked");
+  const { found, report } = await runProposal(proposal, bench, memory);
+  if (found === null) {
+    forget();
+    return no(report);
+  }
   const checked = await checkRecipe(found, assignment.toBeat, bench);
   if (checked.ok) {
     const said = memory.note === "" ? [] : [`The setup agent says: ${memory.note}`];
@@ -265,7 +352,7 @@ async function judgeProposal(
     });
   }
   memory.problem = checked.error;
-  if (JSON.stringify(memory.best?.proposal) === JSON.stringify(proposal)) memory.best = null;
+  forget();
   return no(`The recipe is refused: ${checked.error}`);
 }
 
@@ -273,12 +360,17 @@ async function judgeProposal(
  * Commands run as the tests of the last recipe do, without a network. One that starts with `online`
  * reaches the registries as an install does.
  */
-function openShell({ agent, bench, assignment, memory }: Work): Shell {
+function openShell(work: Work): Shell {
+  const { agent, bench, assignment, memory } = work;
+  const notRun = (because: string) =>
+    ({ kind: "finished", code: 126, output: `[Not run: ${because}]`, ms: 0 }) as const;
   async function run(job: SandboxJob) {
-    const outcome = await agent.sandbox.run(job);
+    const limitMs = Math.min(job.limitMs, work.leftMs());
+    if (limitMs <= 0) return notRun("the time is up");
+    const outcome = await agent.sandbox.run({ ...job, limitMs });
     // The agent's own recipe can be why no job starts, and only it can change that.
     if (outcome.kind !== "unavailable" || !outcome.lasting) return requireRan(outcome);
-    return { kind: "finished", code: 126, output: `[Not run: ${outcome.because}]`, ms: 0 } as const;
+    return notRun(outcome.because);
   }
   return {
     async shell(name, tree, text, start) {

@@ -6,7 +6,13 @@ import type { Recipe, RecipeFields } from "../../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../../core/recipe/workflows.ts";
 import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { textAt, withChanges, type Path, type Tree } from "../../../core/tree.ts";
-import { samplePart, suiteFilesIn, withNeeded } from "../../../core/verify/affected-tests.ts";
+import {
+  partWith,
+  samplePart,
+  suiteFilesIn,
+  withNeeded,
+  type SuitePart,
+} from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { hiddenCodeAdvice, mayShowHiddenCode } from "../../../core/verify/dependencies.ts";
 import { steadyBaseline } from "../../../core/verify/flaky-and-outdated-tests.ts";
@@ -18,11 +24,13 @@ import {
 } from "../../../core/verify/test-command-order.ts";
 import { plantedFault, withPlantedFault } from "../../../core/verify/test-report.ts";
 import {
+  namesWith,
   resultText,
   trialOf,
   type BaseTestFindings,
   type Trial,
 } from "../../../core/verify/usable-test-command.ts";
+import { leftToCi } from "../../../core/verify/workflow-test-commands.ts";
 import { requireRan, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
 import {
   inspectBase,
@@ -51,7 +59,7 @@ export interface TriedRecipe {
   readonly hasInstallFailed: boolean;
   /** The recipe asks for a service, and this machine can provide none. */
   readonly lacksServices: boolean;
-  /** A command that is not usable, but passed clearly more tests than the chosen one. */
+  /** A command that is not usable, but passed more than twice as many tests as the chosen one. */
   readonly larger?: Trial | undefined;
 }
 
@@ -91,7 +99,20 @@ export async function inspectWith(
   return {
     result:
       result.kind === "found"
-        ? withNotes({ ...result, findings: { ...result.findings, recipe } }, advice)
+        ? withNotes(
+            {
+              ...result,
+              findings: {
+                ...result.findings,
+                recipe,
+                warnings: [
+                  ...result.findings.warnings,
+                  ...leftToCi(project.base.tree, project.folder ?? "", result.trial.test),
+                ],
+              },
+            },
+            advice,
+          )
         : { ...result, because: advice.reduce(withNote, result.because) },
     report: [...lines, ...shown.map(trialText), ...advice].filter((one) => one !== "").join("\n"),
     hasInstallFailed,
@@ -104,7 +125,7 @@ export async function inspectWith(
 const largerThan = ({ test, counts }: Trial, trials: readonly Trial[]): Trial | undefined =>
   test.byExitCode || test.part
     ? undefined
-    : trials.find((one) => one.problem !== null && counts.passed < 0.9 * one.counts.passed);
+    : trials.find((one) => one.problem !== null && 2 * counts.passed < one.counts.passed);
 
 const withNote = (because: string, note: string): string =>
   `${because.replace(/\.$/u, "")}. Note: ${note}`;
@@ -141,19 +162,44 @@ export function benchFor({ build, test }: RecipeProposal, bench: RecipeBench): R
   return { ...bench, settings: { ...bench.settings, inheritedTest } };
 }
 
-/** The same bench, on which only the sample of a long suite runs. */
-export function withSampleOf(long: TestCommand, bench: RecipeBench): RecipeBench {
-  const { settings } = bench;
-  const test = { ...(settings.inheritedTest ?? long), ...(long.part && { part: long.part }) };
-  return { ...bench, settings: { ...settings, inheritedTest: test } };
+/** A suite with no more files than this runs whole. */
+const sampleFilesMax = 10;
+
+const spreadOver = (files: readonly Path[], count: number): readonly Path[] =>
+  files.length <= count
+    ? files
+    : Array.from({ length: count }, (_, i) =>
+        Math.floor(((i + 0.5) * files.length) / count),
+      ).flatMap((place) => files[place] ?? []);
+
+/**
+ * The test files on which recipes are tried. Up to half of them failed before, so that the
+ * sample shows whether a recipe helps.
+ */
+export function sampleFor(
+  command: string,
+  { result: before }: TriedRecipe,
+  { base: { tree }, folder }: SandboxProject,
+): SuitePart {
+  const all = suiteFilesIn(tree, folder);
+  const failing =
+    before.kind === "found"
+      ? filesNamedIn(namesWith(before.trial.report, "failed"), all, tree)
+      : [];
+  const red = spreadOver(failing, sampleFilesMax / 2);
+  const others = all.filter((path) => !red.includes(path));
+  return partWith([...red, ...spreadOver(others, sampleFilesMax - red.length)], all, tree, command);
 }
 
 /** A few tests may differ between two runs; verification leaves those out. */
 const flaky = { countMax: 2, shareMax: 0.02 };
 
+type SuiteRun = Pick<FoundTests, "job" | "trial">;
+
 /**
- * Throws OutsideError where the sandbox cannot run a job.
- * @param found the first run of the recipe.
+ * Every run here is of a sample, unless that gives a surprise. Throws OutsideError where the
+ * sandbox cannot run a job.
+ * @param found the run of the whole suite under the recipe.
  * @param toBeat what there is without it.
  * @returns notes for people if the recipe is accepted, or else why it is not.
  */
@@ -166,10 +212,15 @@ export async function checkRecipe(
   if (toBeat && !isImprovement(found.findings, toBeat)) {
     return no(`it is no better than what there is without it: ${resultText(toBeat)}`);
   }
-  const problem = (await checkBuild(found, bench)) ?? (await checkFaults(found, bench));
-  if (problem !== null) return no(problem);
   const { job, trial } = found;
-  const suite = { tree: job.tree, folder: bench.project.folder, trial };
+  const { folder } = bench.project;
+  const files = suiteFilesIn(job.tree, folder);
+  const seen = filesSeenIn(trial, files, job.tree);
+  const second = await repeatSample(found, seen, bench);
+  if (!second.ok) return second;
+  const sample = second.value;
+  const problem = (await checkBuild(found, bench)) ?? (await checkFaults(sample, bench));
+  if (problem !== null) return no(problem);
   const retry = async (tree: Tree) =>
     trialOf(trial.test, await runFreshJob({ ...job, tree }, bench));
   // A variable such as PYTEST_ADDOPTS can narrow a detected command too.
@@ -177,18 +228,18 @@ export async function checkRecipe(
   const mayNarrow =
     trial.test.source === setupSource ||
     (!chosenTestOf(bench) && names.some((name) => /(?:OPTS?|OPTIONS|FLAGS|ARGS)$/u.test(name)));
-  const leftOut = mayNarrow ? await checkLeftOut(suite, retry) : ok([]);
+  const suite = { tree: job.tree, files, seen };
+  const leftOut = mayNarrow ? await checkLeftOut(suite, sample, retry) : ok([]);
   if (!leftOut.ok) return leftOut;
   if (toBeat?.test.part && !trial.test.part) {
     // Only the sample's tests were counted without the recipe, so only they can be compared.
-    const { deletions } = samplePart(job.tree, { ...suite, command: toBeat.test.command });
+    const { deletions } = samplePart(job.tree, { folder, command: toBeat.test.command });
     const { counts } = await retry(withChanges(job.tree, deletions));
     if (leftOut.value.length > 0 || totalOf(counts) < totalOf(toBeat.counts)) {
       return no("it makes a long suite shorter by leaving tests out");
     }
   }
-  const second = await checkSecondRun(found, bench);
-  return second.ok ? ok([...leftOut.value, ...second.value]) : second;
+  return ok([...leftOut.value, ...sample.notes]);
 }
 
 async function runFreshJob(job: SandboxJob, { sandbox }: RecipeBench) {
@@ -220,7 +271,7 @@ async function checkBuild({ job, trial }: FoundTests, bench: RecipeBench): Promi
 }
 
 /** The tests must notice broken code. A report that is merely printed survives broken tests. */
-async function checkFaults({ job, trial }: FoundTests, bench: RecipeBench): Promise<string | null> {
+async function checkFaults({ job, trial }: SuiteRun, bench: RecipeBench): Promise<string | null> {
   const { test, counts } = trial;
   // A repository without tests claims no more than that its build passes.
   if (test.isBuildOnly) return null;
@@ -251,7 +302,29 @@ async function checkFaults({ job, trial }: FoundTests, bench: RecipeBench): Prom
     : "the tests do not fail when every test file is broken, so the command does not run them";
 }
 
-async function checkSecondRun({ job, trial }: FoundTests, bench: RecipeBench) {
+/**
+ * Repeats some of the files that were seen to run. Some commands need all their files, so the whole
+ * suite decides where the sample fails.
+ */
+async function repeatSample(found: FoundTests, seen: readonly Path[], bench: RecipeBench) {
+  const { job } = found;
+  const { deletions } = partWith(spreadOver(seen, sampleFilesMax), seen, job.tree, job.command);
+  if (deletions.length === 0) return checkSecondRun(found, job, bench);
+  const sampled = await checkSecondRun(
+    found,
+    { ...job, tree: withChanges(job.tree, deletions) },
+    bench,
+  );
+  const isTelling = sampled.ok && sampled.value.trial.counts.passed > 0;
+  return isTelling ? sampled : checkSecondRun(found, job, bench);
+}
+
+/** @param job that of the first run, or the same with fewer test files. */
+async function checkSecondRun(
+  { job: whole, trial }: SuiteRun,
+  job: SandboxJob,
+  bench: RecipeBench,
+): Promise<Result<SuiteRun & { readonly notes: readonly string[] }, string>> {
   const { outcome, changed } = await runAndListChanges(job, bench);
   // Tests may write to their own data files.
   const rewritten = changed.filter((path) => languageOf(path) !== null || isProtectedPath(path));
@@ -260,11 +333,13 @@ async function checkSecondRun({ job, trial }: FoundTests, bench: RecipeBench) {
   }
   const second = trialOf(trial.test, outcome);
   if (second.problem !== null) return no(`its second run failed:\n${trialText(second)}`);
-  const differing = steadyBaseline(trial.report, second.report).flaky;
-  if (differing.length > Math.max(flaky.countMax, flaky.shareMax * trial.report.tests.size)) {
+  const isDue = (name: string): boolean => job === whole || second.report.tests.has(name);
+  const differing = steadyBaseline(trial.report, second.report).flaky.filter(isDue);
+  if (differing.length > Math.max(flaky.countMax, flaky.shareMax * second.report.tests.size)) {
     return no(`two runs differ in the names or results of these tests: ${shortList(differing)}`);
   }
-  return ok(differing.length > 0 ? [`These tests are flaky: ${shortList(differing)}.`] : []);
+  const notes = differing.length > 0 ? [`These tests are flaky: ${shortList(differing)}.`] : [];
+  return ok({ job, trial: second, notes });
 }
 
 /** Tests that often need what no sandbox has, however many they are. */
@@ -276,24 +351,24 @@ const specialTests = new RegExp(
 
 /**
  * Finds the test files that the command does not run, and decides whether it may leave them out.
+ * @param sample a run whose tree has every file that was not seen to run.
  * @param retry runs the same command on another tree.
  * @returns a note that names the files which do not run, or why the command is refused.
  */
 async function checkLeftOut(
-  { tree, folder, trial }: { tree: Tree; folder: string | undefined; trial: Trial },
+  { tree, files, seen }: { tree: Tree; files: readonly Path[]; seen: readonly Path[] },
+  { job, trial }: SuiteRun,
   retry: (tree: Tree) => Promise<Trial>,
 ): Promise<Result<readonly string[], string>> {
-  const files = suiteFilesIn(tree, folder);
   if (files.length === 0) return ok([]);
-  const seen = new Set(filesSeenIn(trial, files, tree));
-  const needed = new Set(withNeeded([...seen], files, tree));
-  const unseen = seen.size === 0 ? [] : files.filter((path) => !needed.has(path));
+  const needed = new Set(withNeeded(seen, files, tree));
+  const unseen = seen.length === 0 ? [] : files.filter((path) => !needed.has(path));
   // An exit code does not show that tests are gone, but it shows that they are broken.
   const entry = trial.test.byExitCode ? ({ mode: "100644", content: plantedFault } as const) : null;
   const changes = unseen.map((path) => ({ path, entry }));
-  const after = unseen.length === 0 ? null : await retry(withChanges(tree, changes));
+  const after = unseen.length === 0 ? null : await retry(withChanges(job.tree, changes));
   const isSame = after?.problem === null && after.report.tests.size >= trial.report.tests.size;
-  const [running, leftOut] = isSame ? [[...seen], unseen] : [files, []];
+  const [running, leftOut] = isSame ? [seen, unseen] : [files, []];
 
   if (running.every((path) => trial.test.command.includes(path))) {
     return no("its test command names its test files one by one, so new ones would never run");
@@ -309,21 +384,31 @@ async function checkLeftOut(
   return ok(leftOut.length > 0 ? [note] : []);
 }
 
-/** A guess: by the paths in the tests' names, else by their titles, else by the command's paths. */
-function filesSeenIn({ report, test }: Trial, files: readonly Path[], tree: Tree): readonly Path[] {
-  const names = [...report.tests.keys()].join("\n");
+/** A guess: by the paths in the tests' names, else by their titles. */
+function filesNamedIn(tests: readonly string[], files: readonly Path[], tree: Tree) {
+  const names = tests.join("\n");
   const titles = new Set([...names.split(/\n|::| > /u), ...functionsIn(names)]);
-  const words = test.command.split(/[^\w./-]+/u).map((word) => word.replace(/^\.\/|\/$/gu, ""));
-  const signs = [
-    (path: Path) => names.includes(path),
-    (path: Path) => titlesIn(textAt(tree, path) ?? "").some((title) => titles.has(title)),
-    (path: Path) => words.some((word) => `${path}/`.startsWith(`${word}/`)),
-    // Python's modules
-    (path: Path) =>
-      words.some((word) => word.includes(".") && path.startsWith(`${word.replaceAll(".", "/")}.`)),
-  ];
-  return files.filter(signs.find((sign) => files.some(sign)) ?? (() => false));
+  return filesWithFirstSign(files, [
+    (path) => names.includes(path),
+    (path) => titlesIn(textAt(tree, path) ?? "").some((title) => titles.has(title)),
+  ]);
 }
+
+/** A guess: by the tests' names, else by the command's paths. */
+function filesSeenIn({ report, test }: Trial, files: readonly Path[], tree: Tree): readonly Path[] {
+  const named = filesNamedIn([...report.tests.keys()], files, tree);
+  if (named.length > 0) return named;
+  const words = test.command.split(/[^\w./-]+/u).map((word) => word.replace(/^\.\/|\/$/gu, ""));
+  return filesWithFirstSign(files, [
+    (path) => words.some((word) => `${path}/`.startsWith(`${word}/`)),
+    // Python's modules
+    (path) =>
+      words.some((word) => word.includes(".") && path.startsWith(`${word.replaceAll(".", "/")}.`)),
+  ]);
+}
+
+const filesWithFirstSign = (files: readonly Path[], signs: readonly ((path: Path) => boolean)[]) =>
+  files.filter(signs.find((sign) => files.some(sign)) ?? (() => false));
 
 const functionsIn = (text: string): readonly string[] =>
   text.match(/\w+/gu)?.filter((word) => /^[Tt]est(?!s?$|ing$|Case$)|.Tests?$/u.test(word)) ?? [];
