@@ -91,6 +91,7 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
   const unit = unitOf(run, i ?? run.planning?.split?.unit ?? null);
   if (task.role === "reading") return { kind: "reading", sections: [] };
   if (task.role === "approval") return approvalOf(task.briefs, errs);
+  if (unit === null && task.role === "code") return { kind: "code", ...patchOf(["draft"], word) };
   if (unit === null) return { kind: "brief", brief: briefFor(problem, run, task.n, errs) };
   const trouble = troubleOf(problem, run, i);
   const published = run.single && run.units[0]?.branch !== null;

@@ -215,6 +215,7 @@ function startedBy(scene: Scene, delivery: number): Started {
     // Numbers are not measured again after an update.
     ...(seed % 2 === 0 && !asksForNumber(seed) && { follows: true }),
     ...(seed % 7 !== 0 && { worksAhead: true }),
+    ...(seed % 4 === 1 && { solvesIndependently: true }),
     ciRoute: "units",
     sandboxed: true,
     strata: 4,

@@ -40,7 +40,7 @@ interface RunsParts {
   readonly seed: string | null;
   /** Whether code that no sandbox ran may be pushed; absent where nothing is refused for that. */
   readonly pushUnverified?: boolean;
-  /** Whether the model can set a repository up or review it, which no answer book can. */
+  /** Whether the model can set a repository up or work without a unit; no answer book can. */
   readonly hasSetupAgent?: boolean;
   readonly watch?: Watcher;
   /** Earlier runs for the estimate, newest first; by default those of the journal. */
@@ -74,6 +74,7 @@ export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly 
             reviewsStructure: true,
             testsByTopic: true,
           }),
+        ...(frame.hasSetupAgent && { solvesIndependently: true }),
         strata: strataOf(used.length),
         models: used,
         ...(unitCosts.length > 0 ? { unitCosts } : {}),

@@ -36,6 +36,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   reserved: true,
   called: true,
   answered: true,
+  drafted: true,
   tested: true,
   specLoaded: true,
   riskLearned: true,

@@ -226,6 +226,12 @@ export const stories: Readonly<Record<string, Story>> = {
     await until(one, (run) => run.units[2]?.phase.kind === "elected");
     return one;
   },
+  drafted: () =>
+    played({
+      plan: planOf(unit("u1")),
+      config: { vote: defaultConfig.vote },
+      terms: { solvesIndependently: true },
+    }),
   "accepts-guesses": () =>
     played({ config: { vote: defaultConfig.vote }, terms: { acceptsGuesses: true } }),
   "settles-by-ballot": () =>

@@ -21,6 +21,7 @@ interface Terms {
   readonly hasSetupAgent?: true;
   readonly reviewsStructure?: true;
   readonly testsByTopic?: true;
+  readonly solvesIndependently?: true;
   readonly strata: number;
   readonly models: readonly ModelTerm[];
   readonly unitCosts?: readonly UnitCost[];

@@ -121,8 +121,12 @@ export interface Unit {
   readonly title: string;
   /** Absent in the units of a brief. */
   readonly duty?: Duty;
-  /** What to build: the names, signatures and errors that its code and its tests both rely on. */
+  /** Its part of the work. Older briefs and answer books also say how to build it. */
   readonly does: string;
+  /** What it fixes beyond the issue, so that units fit together or a person can approve it. */
+  readonly choices?: readonly string[];
+  /** What the issue leaves open and the brief does not decide; solvers never see it. */
+  readonly open?: readonly string[];
   /** What it exports to other units: each path on a line, then its declarations in a fence. */
   readonly interface?: string;
   /** Paths of the modules whose earlier interface it replaces. */

@@ -37,6 +37,10 @@ export interface BriefBounds {
   readonly language?: string | undefined;
   /** A person asked for several units. */
   readonly splits?: boolean;
+  /** Solvers are at work on the whole issue. */
+  readonly hasDrafts?: boolean;
+  /** Authors take the names of what they add from the brief. */
+  readonly isFollowed?: boolean;
   readonly filesMax: number;
   /** Whether a file only tells of the code; a few such may come on top of `filesMax`. */
   readonly isDocumentation?: (path: string) => boolean;

@@ -35,7 +35,7 @@ const keys = [
   ["unit", "part", "does", "lines", "files", "context", "tests", "outdated", "after", "covers"],
   ["must", "stays", "quote", "call", "gives", "check", "measure", "contract"],
   ["sections", "unassigned"],
-  ["facts", "command"],
+  ["facts", "command", "choice", "open"],
   ["interface", "public", "revises", "design"],
   ["generate", "mechanical"],
 ].flat();
@@ -189,6 +189,27 @@ function commandWorkOf(fields: readonly Field[]): Pick<Unit, "generate" | "mecha
   };
 }
 
+const pointsMax = 12;
+
+function beyondIssueIn(fields: readonly Field[]): Pick<Unit, "choices" | "open"> {
+  const points = (key: string) =>
+    valuesOf(fields, key)
+      .flatMap((value) => (/^[-*] /u.test(value) ? entriesOf(value) : value.split("\n\n", 1)))
+      .filter(isSomething)
+      .slice(0, pointsMax)
+      .map((one) => clipText(one, 500));
+  const [choices, open] = [points("choice"), points("open")];
+  return { ...(choices.length > 0 && { choices }), ...(open.length > 0 && { open }) };
+}
+
+/** A plan's only unit need not fit any other, so the brief fixes nothing for its authors. */
+export function withoutDesign(brief: Brief): Brief {
+  const [only, second] = brief.kind === "change" ? brief.units : [];
+  if (brief.kind !== "change" || !only || second || isChild(only)) return brief;
+  const { choices: _choices, interface: _interface, ...unit } = only;
+  return { kind: "change", requirements: brief.requirements, units: [unit] };
+}
+
 /** A unit that names nothing but tests is elected like code: its tests are what ballots judge. */
 export function withTestUnits(brief: Brief, isTest: (path: string) => boolean): Brief {
   if (brief.kind !== "change") return brief;
@@ -228,6 +249,7 @@ function unitOf(
     id: `u${earlier.length + 1}`,
     title: clipText(firstLine(part || valueOf(fields, "unit")), 120),
     does: clipText(valueOf(fields, "does"), 6000),
+    ...beyondIssueIn(fields),
     requirements: requirements.map(({ id }) => id),
     needs: (lines("after").join().match(/\d+/gu) ?? []).map((number) => `u${number}`),
     ...(sections.length > 0 && { sections }),

@@ -2,7 +2,7 @@
 import { contractText } from "../../features/contracts/model/parse-and-write.ts";
 import { designText } from "../../features/modules/model/interface.ts";
 import { formatPackage } from "../../languages/packages.ts";
-import { clipAround } from "../text/clip.ts";
+import { clipAround, clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
 import {
   isChild,
@@ -39,8 +39,16 @@ function contractLines({ contract, contractNote = "" }: Requirement): string {
 }
 
 /** What a unit builds, and the existing tests that change with it. */
-export function unitText(unit: Unit): string {
-  const { title, does, outdated, packages = [], generate, mechanical } = unit;
+export const unitText = (unit: Unit): string =>
+  [
+    `${unit.title}. ${unit.does}`,
+    ...(unit.choices ?? []).map((choice) => prompts("choice", { choice })),
+    ...termsOf(unit),
+  ].join("\n");
+
+/** What Quorum does and allows in a unit, whatever its authors build. */
+export function termsOf(unit: Unit): readonly string[] {
+  const { outdated, packages = [], generate, mechanical } = unit;
   const tests = outdated.map((name) => prompts("outdatedTest", { name }));
   const added = packages.map((one) => prompts("newPackage", { name: formatPackage(one) }));
   const kinds = [
@@ -50,7 +58,19 @@ export function unitText(unit: Unit): string {
       ? prompts("refactoring")
       : mechanical && prompts("mechanical", { files: mechanical }),
   ].filter((line) => typeof line === "string");
-  return [`${title}. ${does}`, ...kinds, ...added, ...tests].join("\n");
+  return [...kinds, ...added, ...tests];
+}
+
+/** For those who probe and judge: where solutions may differ. */
+export const openPointsOf = ({ open = [] }: Unit): readonly string[] =>
+  open.map((point) => prompts("openPoint", { point }));
+
+/** What examples give on today's code, which was measured, without what the brief expects. */
+export function resultsToday(requirements: readonly Requirement[]): readonly string[] {
+  const examples = requirements.flatMap(({ example }) => example ?? []);
+  const lines = examples.map(({ call, today }) => `${call} gives today ${clipText(today, 200)}`);
+  const setup = examples[0]?.setup ?? "";
+  return setup === "" ? lines : [...lines, `The examples ran after:\n${setup}`];
 }
 
 /** A whole proposal, for ballots. */
@@ -80,7 +100,8 @@ export function briefText(brief: Brief): string {
           ? `\nAbout ${unit.lines} lines. Interface: ${unit.interface}`
           : "";
         const facts = unit.facts ? `\nIts author found out: ${unit.facts}` : "";
-        return `${head}: ${unitText(unit)}\n${where}${declared}${facts}`;
+        const work = [unitText(unit), ...openPointsOf(unit)].join("\n");
+        return `${head}: ${work}\n${where}${declared}${facts}`;
       });
       return [
         ...(brief.design ? [`Design notes:\n${designText(brief.design)}`] : []),

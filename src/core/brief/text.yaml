@@ -3,6 +3,12 @@
 contract: >-
   Its contract, which Quorum runs on generated inputs:
 
+choice: >-
+  Fixed by the plan, beyond the issue: {{choice}}
+
+openPoint: >-
+  Left open by the issue: {{point}}
+
 onlyTests: >-
   Only tests change. They must pass on today's code, and fail if it breaks.
 

@@ -29,7 +29,9 @@ function unitsRule(bounds: BriefBounds): string {
   const { unitsMax, linesMax, filesMax, modules, splits } = bounds;
   if (unitsMax === 1) return prompts("oneUnit");
   if (modules) return modulesRule(bounds, modules);
-  return splits ? prompts("severalUnits") : prompts("fewUnits", { linesMax, filesMax });
+  if (splits) return prompts("severalUnits");
+  if (bounds.hasDrafts) return prompts("unitsBesideDrafts", { linesMax });
+  return prompts("fewUnits", { linesMax, filesMax });
 }
 
 /** @param setup an example of an import; null where no example can be run. */
@@ -59,6 +61,8 @@ export function askBrief(
     settled ? `covers: ${given[0]?.id}` : stated,
     "",
     bounds.runsCommands ? `${prompts("keysRule")} ${prompts("generateRule")}` : prompts("keysRule"),
+    prompts("openRule"),
+    prompts(bounds.isFollowed ? "choicesForAuthors" : "choicesBetweenUnits"),
     ...(packages ? [packagesRule(packages.manifests, parts)] : []),
     ...(settled ? [prompts("settledRule")] : own),
     ...(bounds.spec ? [sectionsRule(bounds.spec)] : []),

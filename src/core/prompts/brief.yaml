@@ -1,15 +1,14 @@
 # The question for a brief, and the ballot on briefs.
 
 briefTask: >-
-  You are an experienced maintainer. Write the brief for this issue, from which several agents each
-  build and test the change. They read the issue and the code too, so repeat neither, and leave the
-  how to them. Demand nothing that the issue does not ask for: results that it does not speak of
-  stay as today. Where it leaves a choice, follow the code's habits and say so. State only what you
-  saw in the code.
+  You are an experienced maintainer. Write the brief for this issue: the list of its demands, by
+  which the solutions of several agents are judged. They read the issue and the code for themselves,
+  so design nothing. Demand nothing that the issue does not ask for: results that it does not speak
+  of stay as today. State only what you saw in the code.
 
 unitExample: |-
   unit: Round halves away from zero
-  does: Two or three sentences, and any new names, signatures and errors that the issue leaves open.
+  does: One or two sentences on which part of the issue this is, not on how to build it.
   lines: 5
   files: src/round.js#round
   context: src/money.js#toCents
@@ -29,10 +28,22 @@ keysRule: >-
   with commas; none where only tests change. Its authors are shown these. Manifests and CI cannot
   change. tests: where its tests belong, and snapshots that change, or `none`.
 
-  Optional: context: what else its authors must see. facts: what you had to search or try and they
-  need too. outdated (one a line): an existing test that asserts what the issue calls wrong; all
+  Optional: context: what else its authors must see. facts: places and commands that you had to search or
+  try, never advice. outdated (one a line): an existing test that asserts what the issue calls wrong; all
   others must keep passing. `mechanical: 30` for one small change in 30 files, of which you name
   only the main ones.
+
+openRule: >-
+  open (optional, one a line): a point that matters to callers and that the issue leaves open. Do
+  not decide it, there or in a requirement.
+
+choicesBetweenUnits: >-
+  choice (one a line, only with several units): a name or signature that you fix beyond the issue,
+  because another unit builds on it.
+
+choicesForAuthors: >-
+  choice (optional, one a line): a new name, signature or error that you fix beyond the issue,
+  following the code's habits, because tests or other units rely on it.
 
 generateRule: >-
   `generate: npm run codegen` for a command that writes committed files which must change.
@@ -53,7 +64,8 @@ requirementsRule: >-
 
 examplesRule: >-
   call (optional) is a single call that a reader can paste, not a list of calls; it is run on
-  today's code after setup. gives is its literal result afterwards, or `throws SomeError`.
+  today's code after setup. gives is its literal result afterwards, or `throws SomeError`; leave
+  the example out where the issue does not decide that result.
 
 measureRule: >-
   A must may set a bar for {{metrics}}: `measure: {{first}} <= 200`.
@@ -74,6 +86,11 @@ fewUnits: >-
   features, or what exceeds {{linesMax}} lines or {{filesMax}} files of code, into as few units as
   possible: repeat from `unit:`, with `after: 1` where one needs unit 1.
 
+unitsBesideDrafts: >-
+  Agents are solving the whole issue already, so write one unit, also for several fixes. Split only
+  what exceeds {{linesMax}} lines of code, into as few units as possible: repeat from `unit:`, with
+  `after: 1` where one needs unit 1.
+
 partsRule: >-
   Beyond {{unitsMax}} units, write `part:` for `unit:`; it is split later.
 
@@ -93,7 +110,9 @@ approvalTask: >-
   would do, so all of them if they are equally good. A brief would do if the issue is settled after
   it, nothing else breaks, nothing unasked is built, and its statements and examples are right.
   Results after "gives today" were measured; those after "afterwards" are its author's claim.
-  Wording, and choices that the issue leaves open, are no faults.
+  Read the issue for yourself first: a requirement or a result that it does not support is a fault,
+  and so is a choice "beyond the issue" that contradicts it or adds behaviour. Wording and open
+  points are no faults.
 
 contractsRule: >-
   Code that breaks a contract is refused, so one that right code would break for some of its inputs

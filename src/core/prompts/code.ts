@@ -18,13 +18,19 @@ interface TestDuties {
 const testStyle = (duties: TestDuties | null): string =>
   duties ? prompts("testStyleWithSpec") : prompts("testStyle");
 
+interface CodeTerms {
+  readonly filesMax: number;
+  readonly duties: TestDuties | null;
+  readonly refactors: boolean;
+  /** The unit says only which part of the issue is meant. */
+  readonly readsIssue: boolean;
+}
+
 /** The question for new code, or for a repair. */
 export function askCode(
   sections: readonly Section[],
   task: TaskOf<"code" | "repair">,
-  filesMax: number,
-  duties: TestDuties | null = null,
-  refactors = false,
+  { filesMax, duties, refactors, readsIssue }: CodeTerms,
 ): AgentQuestion {
   const repairs = task.role === "repair";
   const files = `Change at most ${filesMax} files`;
@@ -32,7 +38,7 @@ export function askCode(
     !repairs && task.withTests
       ? [`${files} besides tests.`, prompts("withTests"), testStyle(duties), duties?.rule ?? []]
       : [refactors ? prompts("refactoring") : prompts("noTests"), `${files}.`];
-  const work = repairs ? prompts("repairCode") : prompts("writeCode");
+  const work = repairs ? prompts("repairCode") : prompts(readsIssue ? "solveIssue" : "writeCode");
   return {
     task: [work, prompts("codeRules"), ...tests.flat()].join(" "),
     form: editForm,

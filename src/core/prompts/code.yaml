@@ -6,6 +6,11 @@ writeCode: >-
   You write the code of one unit of work. Build what the unit says and nothing else, the way a
   maintainer of this repository would.
 
+solveIssue: >-
+  You resolve an issue, or the part of it that the unit names, the way a maintainer of this
+  repository would. Others do the same without seeing your work, so read the issue for yourself:
+  build all that it asks for and nothing else. Where it leaves a choice, follow the code's habits.
+
 repairCode: >-
   The change shown was made for the unit, and reviewers refuse some of its results. It is already
   applied to the code that you see and edit. Fix the cause of those results, for every input that it
@@ -30,9 +35,9 @@ refactoring: >-
 withTests: >-
   Write the unit's tests with it, in the same answer: a few cases for what must hold afterwards
   (they fail today), and for what stays if no test covers it. They also run on other agents' code
-  for this unit, so use only the public interface that exists or that the unit names, and assert
-  nothing that issue and unit leave open. Correct or remove the existing tests that the unit calls
-  outdated, and change no others.
+  for this unit, so use only the public interface that exists or that issue or unit name, and assert
+  nothing that they leave open. Correct or remove the existing tests that assert what the issue
+  calls wrong, and change no others.
 
 # Tests that come with code, or are written before it.
 

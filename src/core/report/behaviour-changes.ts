@@ -293,7 +293,7 @@ export function overviewOf(run: Run, i?: number): Overview | null {
       ...new Set([...winners.flatMap((won) => won.objections), ...contradicted.map(departureLine)]),
     ],
     open,
-    choices: [...new Set(winners.flatMap((won) => won.choices ?? []))],
+    choices: choicesOf(run, units),
     notes: [
       ...(run.withoutCode && i === undefined ? [] : unchangedNote(unchanged, rows.length)),
       // A later unit may have moved the lines of an earlier one.
@@ -387,3 +387,11 @@ const cellsOf = ({ input, today, after }: ChangedRow, width: number): readonly s
 /** The ballots' objection to a disputed row; holds a model's words. */
 const objectionTo = ({ kind, why }: ChangedRow): string =>
   `${kind === "refused" ? "Refused by most agents" : "Doubted by an agent"}${why && `: ${why}`}`;
+
+/** What the plan and the winners' authors decided without asking. */
+function choicesOf(run: Run, units: readonly { won: Winner | null; j: number }[]) {
+  const all = units.flatMap(({ won, j }) =>
+    won ? [...(run.plan.units[j]?.choices ?? []), ...(won.choices ?? [])] : [],
+  );
+  return [...new Set(all)];
+}

@@ -64,6 +64,8 @@ export function unitLines(unit: Unit): readonly string[] {
   };
   return [
     ...(unit.does === "" ? [] : [`- ${sentence(unit.does, 1000)}`]),
+    ...(unit.choices ?? []).map((one) => `- **Chosen** beyond the issue: ${sentence(one, 500)}`),
+    ...(unit.open ?? []).map((one) => `- Left open: ${sentence(one, 500)}`),
     ...(isChild(unit) ? ["- A child run splits it further."] : list("Files", pathsOf(unit))),
     ...(unit.mechanical && unit.duty?.kind !== "refactoring"
       ? [`- The same change in about ${many(unit.mechanical, "file")}.`]

@@ -97,7 +97,7 @@ const table = {
   sample: {
     key: (a) => sampleKey(a, a.task),
     access: "compute",
-    events: ["answered"],
+    events: ["answered", "drafted"],
   },
   /** Runs scripts and tests on one version of a unit's code. */
   observe: {

@@ -19,7 +19,7 @@ import {
 } from "../election/election.ts";
 import { environmentCause } from "../election/samples.ts";
 import { runBranch } from "./names.ts";
-import type { Run } from "./state.ts";
+import { isGated, type Run } from "./state.ts";
 import { fallBackToCi } from "./test-commands.ts";
 import { restartUnit } from "./unit/attempts.ts";
 import {
@@ -100,10 +100,6 @@ function adoptBrief(
   const next = deriveFromPlan(run.planning ? markBriefReplaced(after, null) : after);
   return startReadyUnits({ ...next, phase: { kind: waits ? "approval" : "units" } });
 }
-
-/** Whether the run's next brief waits for approval, whatever it plans. */
-export const isGated = ({ started, planning }: Run): boolean =>
-  started.mode === "plan" || started.config.approval === "always" || planning?.isGated === true;
 
 /** Works out what follows from the plan: one pull request or several, and the estimate. */
 export function deriveFromPlan(run: Run): Run {

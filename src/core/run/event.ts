@@ -15,7 +15,7 @@ import type { RemarkEvent } from "../../features/review-comments/run/remarks.ts"
 import type { RiskLearned } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
 import type { SpecLoaded } from "../../features/specification/model/section.ts";
-import type { DrawnSample, Observation } from "../election/election.ts";
+import type { DrawnSample, Observation, Solution } from "../election/election.ts";
 import type { Deferral } from "../gate/branch-rules.ts";
 import type { Check, CiReading } from "../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
@@ -84,6 +84,16 @@ export interface ElectionRef {
   readonly attempt: number;
 }
 
+/** A solver's first answer to the whole issue, written beside the brief and not yet tried. */
+export interface Draft {
+  /** Of the run's brief. */
+  readonly attempt: number;
+  /** Empty where the solver changed nothing. */
+  readonly diff: string;
+  /** Null where a red flag or a limit refuses it as it is. */
+  readonly solution: Solution | null;
+}
+
 export type Event =
   | Started
   /** A process resumed the run; the outcomes of its unfinished writes are unknown. */
@@ -116,6 +126,7 @@ export type Event =
       /** Present if its agent did not get all of the issue's images. */
       readonly unseenImages?: UnseenImages;
     })
+  | (Draft & { readonly kind: "drafted"; readonly at: Instant; readonly n: number })
   /** The test command was run on the base; `because` says why it cannot judge anything. */
   | {
       readonly kind: "rehearsed";

@@ -23,6 +23,7 @@ import { assert, unreachable } from "../kernel.ts";
 import { beginRun } from "./begin.ts";
 import { markPullsClosed } from "./cleanup.ts";
 import { applyCommandOnce, isCommand } from "./commands.ts";
+import { recordDraft } from "./drafts.ts";
 import type { Event, EventOf } from "./event.ts";
 import { clearSettledRetries, recordActionFailure } from "./failed-action-retries.ts";
 import type { StoredEvent } from "./format1/event.ts";
@@ -107,6 +108,7 @@ function routeEvent(run: Run, event: Event): Run {
   if (isFinalPullEvent(event)) return applyFinalPullEvent(run, event);
   if (isRemarkEvent(event)) return applyRemarkEvent(run, event);
   if (isCommand(event)) return applyCommandOnce(run, event);
+  if (isBranchEvent(event)) return applyBranchEvent(run, event);
   switch (event.kind) {
     case "started":
       return run;
@@ -118,6 +120,8 @@ function routeEvent(run: Run, event: Event): Run {
       return { ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } };
     case "answered":
       return recordSample(run, event);
+    case "drafted":
+      return recordDraft(run, event);
     case "issueEdited":
       return applyIssueEdit(run, event);
     case "specLoaded":
@@ -138,6 +142,35 @@ function routeEvent(run: Run, event: Event): Run {
       return recordActionFailure(run, event);
     case "published":
       return recordPublication(run, event);
+    case "pullsClosed":
+      return markPullsClosed(run, event);
+    case "branchesDeleted":
+      return { ...run, branchesDeleted: true };
+    case "checked":
+      return recordResult(run, event.result);
+    case "failed":
+      return failRun(run, event);
+    default:
+      return applyUnitEvent(run, event);
+  }
+}
+
+const branchKinds = [
+  "baseRenamed",
+  "lineOpened",
+  "lineMoved",
+  "lineLooked",
+  "lineMeasured",
+  "finalOpened",
+] as const;
+
+type BranchEvent = EventOf<(typeof branchKinds)[number]>;
+
+const isBranchEvent = (event: Event): event is BranchEvent =>
+  branchKinds.some((kind) => kind === event.kind);
+
+function applyBranchEvent(run: Run, event: BranchEvent): Run {
+  switch (event.kind) {
     case "baseRenamed":
       return renameBaseBranch(run, event);
     case "lineOpened":
@@ -150,16 +183,6 @@ function routeEvent(run: Run, event: Event): Run {
       return recordBranchMeasurement(run, event);
     case "finalOpened":
       return markFinalOpened(run, event);
-    case "pullsClosed":
-      return markPullsClosed(run, event);
-    case "branchesDeleted":
-      return { ...run, branchesDeleted: true };
-    case "checked":
-      return recordResult(run, event.result);
-    case "failed":
-      return failRun(run, event);
-    default:
-      return applyUnitEvent(run, event);
   }
 }
 

@@ -92,6 +92,8 @@ type Settles<K extends Event["kind"]> = ((key: string, event: EventOf<K>) => boo
  */
 const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   answered: (key, event) => key === sampleKey(event, event.sample),
+  drafted: (key, { attempt, n }) =>
+    key === sampleKey({ unit: null, attempt }, { role: "code", round: 0, n }),
   observed: (key, event) => key === observeKey(event, event.observation.of),
   verified: (key, event) => key === keyOf({ ...event, kind: "verify" }),
   specLoaded: (key) => key === "loadSpec",

@@ -10,6 +10,7 @@ import { mustLoadSpec, readingActions } from "../../features/specification/run.t
 import type { Sha } from "../kernel.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
+import { draftActions } from "./drafts.ts";
 import { heldUntil } from "./failed-action-retries.ts";
 import { actionsBeforeUpgrade } from "./format1/read.ts";
 import { nextPollAt, publishAt } from "./poll-and-status-intervals.ts";
@@ -55,6 +56,7 @@ function runActions(run: Run): TimedAction[] {
     else list.push(...briefActions(run, election, { unit: null, attempt, onto }));
   }
   if (started.repository === null) return list;
+  if (!untried && !unloaded) list.push(...draftActions(run));
   list.push(...childOrders(run), ...rerunActions(run), ...fixedBaseActions(run));
   list.push(...remarkActions(run), ...riskActions(run));
   if (live) list.push(...childClosings(run));

@@ -101,6 +101,8 @@ export interface Started {
   readonly reviewsStructure?: true;
   /** Conformance tests go by topic and share helpers. Not in older runs, or with an answer book. */
   readonly testsByTopic?: true;
+  /** Solvers read the issue, not the brief. Not in older runs, or with an answer book. */
+  readonly solvesIndependently?: true;
   readonly ciRoute: CiRoute;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];

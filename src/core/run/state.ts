@@ -22,6 +22,7 @@ import type { StopRule } from "../election/stop-rule.ts";
 import type { Check, CiReading } from "../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
+import type { Draft } from "./event.ts";
 import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, Spend, SpendSum } from "./spend.ts";
 import type { Started } from "./started.ts";
@@ -119,6 +120,8 @@ export interface Run {
   /** What the run mined from the history; read it with `riskOf`. */
   readonly risk?: Risk;
   readonly briefing: Briefing;
+  /** By the number of its solver, the newest of what was written beside the brief. */
+  readonly drafts?: Readonly<Record<number, Draft>>;
   readonly planning?: Planning;
   /** Since when the latest brief could be approved. */
   readonly briefAt?: Instant;
@@ -226,6 +229,10 @@ export interface Run {
 }
 
 export const isOver = ({ phase }: Run): boolean => ["done", "failed"].includes(phase.kind);
+
+/** Whether the run's next brief waits for approval, whatever it plans. */
+export const isGated = ({ started, planning }: Run): boolean =>
+  started.mode === "plan" || started.config.approval === "always" || planning?.isGated === true;
 
 /** Whether a setup agent is at work. No other agent is called before the base is tested. */
 export const isSettingUp = ({ started, baseTests, spend }: Run): boolean =>

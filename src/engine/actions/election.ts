@@ -1,7 +1,10 @@
 // The actions of an election, which draw a sample or observe a version of the code, and the paid
 // model calls through which an agent works.
+import type { Answer } from "../../core/election/election.ts";
 import { thinkingUsedUpText } from "../../core/prompts/tools.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import { continuationOf, isDraftAction } from "../../core/run/drafts.ts";
+import type { Draft } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
 import { dueActionsIn } from "../../core/run/next.ts";
 import { withUnseenImages } from "../../core/run/samples.ts";
@@ -44,9 +47,18 @@ export async function drawSample(
   };
   const { call, model, blind, ...own } = openCalls(action, context);
   const answer = await agents.sample(action, { ...place, ...own }, call);
+  if (isDraftAction(action)) {
+    return [{ kind: "drafted", at: ports.clock.now(), attempt, n: task.n, ...draftIn(answer) }];
+  }
   const sample = { role: task.role, round: task.round, n: task.n, model, answer };
   const unseen = blind.size + lost.length > 0 && { unseenImages: { models: [...blind], lost } };
   return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample, ...unseen }];
+}
+
+function draftIn(answer: Answer): Pick<Draft, "diff" | "solution"> {
+  if (answer.kind !== "code")
+    return { diff: ("draft" in answer && answer.draft) || "", solution: null };
+  return { diff: [answer.diff, answer.suite?.diff ?? ""].join("\n").trim(), solution: answer };
 }
 
 async function baseFor(unit: number | null, { run, trees }: Pick<ActionContext, "run" | "trees">) {
@@ -95,6 +107,7 @@ export function openCalls(
   const { loaded, ports, agents, spending, signal } = context;
   const unit = action.kind === "sample" ? action.unit : null;
   const key = keyOf(action);
+  const savedAs = action.kind === "sample" ? keyOf(continuationOf(action)) : key;
   const drawn = drawFor(loaded.run, action, agents.models, conversation);
   const name = agents.models[drawn.how.model];
   const blind = new Set<string>();
@@ -123,7 +136,7 @@ export function openCalls(
     model: drawn.model,
     blind,
     windowTokens: ports.model.windowTokens?.(drawn.how) ?? null,
-    saved: loaded.conversations.of(conversation ? `${key}/${conversation}` : key),
+    saved: loaded.conversations.of(conversation ? `${key}/${conversation}` : savedAs),
     onStep: (step: string): void => {
       if (loaded.steps.has(action)) loaded.steps.set(action, step);
     },

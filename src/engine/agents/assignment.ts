@@ -1,7 +1,13 @@
 // One agent's assignment: what it is shown, and how its answers are checked.
 import { setupHeading, type Unit } from "../../core/brief/brief.ts";
 import { issueText } from "../../core/brief/issue.ts";
-import { requirementsText, unitText } from "../../core/brief/text.ts";
+import {
+  openPointsOf,
+  requirementsText,
+  resultsToday,
+  termsOf,
+  unitText,
+} from "../../core/brief/text.ts";
 import { guideCharsMax, guidesText } from "../../core/context/agents-md-instructions.ts";
 import { codeExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import type { Sources } from "../../core/context/file.ts";
@@ -12,6 +18,7 @@ import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { spoilSample, type HandedAnswer } from "../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
+import { readsIssue, solvesWholeIssue } from "../../core/run/drafts.ts";
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { openPrompts } from "../../core/text/templates.ts";
@@ -61,6 +68,8 @@ export interface AgentAssignment {
   readonly asked: AgentQuestion;
   /** Replaces the first two messages, which are otherwise made from `asked`. */
   readonly opening?: (variant: number) => { readonly system: string; readonly user: string };
+  /** Identifies a conversation that goes on under another question; by default, task and form. */
+  readonly subject?: string;
   /** The share that it gets of the answers that an agent may hand in, and of `repliesMax`. */
   readonly effort: number;
   /** What the agent sees, where that is not the context's tree. */
@@ -160,19 +169,33 @@ export const unitWithRequirements = (context: UnitContext): string =>
 export function unitWithoutMeans(context: UnitContext): string {
   const { run, unit, index } = context;
   const isWhole = run.plan.units.length === 1 && requirementsOf(run, index).length > 0;
-  return unitWords(
-    isWhole && !isNewCode(unit) ? { ...context, unit: { ...unit, does: "" } } : context,
-  );
+  const seen = isWhole && !isNewCode(unit) ? { ...unit, does: "" } : unit;
+  return [unitWords({ ...context, unit: seen }), ...openPointsOf(unit)].join("\n");
 }
 
 /** That text with the unit's requirements. */
 export const goalsOf = (context: UnitContext): string =>
   `${unitWithoutMeans(context)}\n${requirementsText(requirementsOf(context.run, context.index))}`;
 
+/**
+ * What an author of code or tests is told of its unit. Authors who share a reading of the issue
+ * share its mistakes, so they get only the issue's own words, and what was measured.
+ */
+export function unitForAuthors(context: UnitContext): string {
+  const { run, index, unit } = context;
+  if (!readsIssue(run, index)) return unitWithRequirements(context);
+  const requirements = requirementsOf(run, index);
+  const quotes = requirements.flatMap(({ quote }) => (quote === "" ? [] : `- ${quote}`));
+  const work = solvesWholeIssue(run, index)
+    ? [prompts("wholeIssue"), ...termsOf(unit)]
+    : [unitText(unit), prompts("partOfIssue"), ...quotes];
+  return [...work, ...resultsToday(requirements)].join("\n");
+}
+
 /** What every agent of a unit reads first. */
 export function unitSections(
   context: UnitContext,
-  words = unitWithRequirements(context),
+  words = unitForAuthors(context),
 ): readonly Section[] {
   const { run, index } = context;
   const others = run.plan.units.filter((_, i) => i !== index).slice(0, 40);

@@ -7,3 +7,9 @@ project: >-
 addedTestsStay: |-
   {{unit}}
   The tests that this pull request added stay, except where what is asked for outdates them.
+
+wholeIssue: >-
+  All that the issue asks for.
+
+partOfIssue: >-
+  Read in the issue what that takes. These of its words are this unit's:

@@ -2,7 +2,13 @@
 // failed. A proposed brief is tried on today's code.
 import { pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
 import { briefMistakes, type BriefBounds } from "../../core/brief/checks-before-ballot.ts";
-import { commandIn, contractMistakes, readBrief, withTestUnits } from "../../core/brief/read.ts";
+import {
+  commandIn,
+  contractMistakes,
+  readBrief,
+  withoutDesign,
+  withTestUnits,
+} from "../../core/brief/read.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { installSettings, unitLinesMax } from "../../core/config/settings.ts";
@@ -14,9 +20,10 @@ import { askApproval, askBrief, readApproval } from "../../core/prompts/brief.ts
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { followsPlan, writesDrafts } from "../../core/run/drafts.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { requirementsOf } from "../../core/run/unit/election-rules.ts";
+import { requirementsOf, testWriters } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Tree } from "../../core/tree.ts";
@@ -142,7 +149,9 @@ export async function briefAssignment(
 
 /** Adds to a brief what follows from it and from the run, so that its author need not write it. */
 function completeBrief(written: Brief, bounds: BriefBounds, run: Run): Brief {
-  const tested = withRunnableTests(withTestUnits(written, bounds.isTest), run);
+  const isWhole = !bounds.isFollowed && (run.phase.kind === "briefing" || run.units.length === 1);
+  const plain = isWhole ? withoutDesign(written) : written;
+  const tested = withRunnableTests(withTestUnits(plain, bounds.isTest), run);
   const proved = withProofs(tested, run);
   return withModules(proved, bounds.modules, bounds.issue);
 }
@@ -236,6 +245,8 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     issue: issueWithMaterial(run),
     language: config.language,
     splits: Boolean(run.planning?.split),
+    hasDrafts: index === null && writesDrafts(run),
+    isFollowed: followsPlan(run) || !testWriters(config).withTests,
     given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
     unitsMax: index === null ? unitsMax : free,
     ...specScopeOf(run, index === null ? null : (run.plan.units[index] ?? null)),

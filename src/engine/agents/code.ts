@@ -1,17 +1,15 @@
 // The assignment of writing or repairing code, and of a unit whose work is only tests. A try runs
 // types, tests, refused inputs and contracts.
-import { filesMaxOf } from "../../core/brief/brief.ts";
 import { testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import { isDocument } from "../../core/context/vendored-files.ts";
 import type { Lessons, Patch, TaskOf } from "../../core/election/election.ts";
-import { moveForm } from "../../core/patch/apply.ts";
-import { mentionsWorkflows } from "../../core/patch/workflow-and-generated-files.ts";
-import { askCode, askOnlyTests, refusedText } from "../../core/prompts/code.ts";
+import { diffOf } from "../../core/patch/diff.ts";
+import { askOnlyTests, refusedText } from "../../core/prompts/code.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { solvesWholeIssue } from "../../core/run/drafts.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
-import { openPrompts } from "../../core/text/templates.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
@@ -19,11 +17,7 @@ import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
 import { plantedFault } from "../../core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/type-check.ts";
 import { contractTries } from "../../features/contracts/engine.ts";
-import {
-  tryDocumentation,
-  withDocumentation,
-  withNamedDocuments,
-} from "../../features/conventions/engine.ts";
+import { tryDocumentation } from "../../features/conventions/engine.ts";
 import {
   asModuleAssignment,
   comparableCells,
@@ -31,13 +25,11 @@ import {
   typesControl,
 } from "../../features/modules/engine.ts";
 import { missingExports } from "../../features/modules/model/interface.ts";
-import { importSection, settingsSection } from "../../features/new-project/prompts.ts";
-import { proofSection, refsWithTheorems, tryProofs } from "../../features/proofs/engine.ts";
+import { tryProofs } from "../../features/proofs/engine.ts";
 import { onlyProves } from "../../features/proofs/run.ts";
 import { reviewedEdits } from "../../features/review-comments/engine.ts";
-import { testDuties } from "../../features/specification/run.ts";
 import { withSummary } from "../../features/summary/engine.ts";
-import { dutySections, joinPatches, tryDuty } from "../../features/whole-program/engine/checks.ts";
+import { joinPatches, tryDuty } from "../../features/whole-program/engine/checks.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
 import {
@@ -46,7 +38,6 @@ import {
   evidenceSections,
   isLargeUnit,
   issueOf,
-  searchesItself,
   unitSections,
   unitWithRequirements,
   type AgentAssignment,
@@ -54,6 +45,7 @@ import {
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
+import { codeQuestion, withOwnDraft } from "./code-question.ts";
 import { failTry, openPatching } from "./patching.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import {
@@ -65,21 +57,23 @@ import {
   treeAfterEdits,
   tryTests,
 } from "./test-runs-in-tries.ts";
-import { testSections, trySuite } from "./tests.ts";
-
-const prompts = openPrompts("src/engine/agents/code.yaml");
+import { trySuite } from "./tests.ts";
 
 type LaterCheck = (
   checked: CheckedAnswer,
   context: UnitContext,
 ) => CheckedAnswer | Promise<CheckedAnswer>;
 
-/** A repair starts from the version that it repairs. */
+/**
+ * A repair starts from the version that it repairs.
+ * @param shown what its author is told, where that is less than its answer is held to.
+ */
 export async function codeAssignment(
   task: TaskOf<"code" | "repair">,
   context: UnitContext,
+  shown = context,
 ): Promise<AgentAssignment> {
-  const { unit, read } = context;
+  const { run, unit, index } = context;
   if (unit.onlyTests) return onlyTestsAssignment(task, context);
   const withTests = task.role === "code" && task.withTests === true;
   const reviewed = (["code", "tests"] as const)
@@ -88,7 +82,7 @@ export async function codeAssignment(
   const start = task.role === "repair" ? task.version.edits : reviewed;
   const { check: tryContracts, finish, found } = contractTries(context);
   const refactors = unit.duty?.kind === "refactoring";
-  const writes = withTests || refactors ? "both" : "code";
+  const writes = withTests || refactors || shown !== context ? "both" : "code";
   const patches = openPatching(context, writes, start, async (own, added) => {
     const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
     // Each check passes on an answer that an earlier one has refused.
@@ -103,52 +97,41 @@ export async function codeAssignment(
     for (const check of checks) checked = await check(checked, context);
     return checked;
   });
-  const chars = codeCharsFor(
-    context,
-    !isLargeUnit(unit) ? 20_000 : searchesItself(context) ? 32_000 : 62_000,
-  );
-  const refs = refsWithTheorems(withNamedDocuments(unit, context.tree), context);
-  const code = await read(patches.tree(), (sources) =>
-    codeOf(refs, sources, unitWithRequirements(context), chars),
-  );
-  const state = context.run.units[context.index];
-  const red = state?.ciLog ? (state.pushedWon?.diff ?? "") : "";
-  const { attempt, diff = "" } = (task.role === "code" && state?.missed) || {};
-  const missed = attempt === state?.attempt ? diff : "";
-  const sections = [
-    ...unitSections(context),
-    importSection(context.run.plan),
-    settingsSection(context.run.plan, context.tree),
-    ...evidenceSections(context),
-    ["the change that CI ran on", red],
-    ["the change that failed", missed],
-    ...(await dutySections(context)),
-    ["workflows", mentionsWorkflows(issueOf(context.run)) ? prompts("workflows") : ""],
-    proofSection(context),
-    checksSectionOf(context.run),
-    ["code", code],
-    ...(withTests ? await testSections(context, patches.tree()) : []),
-  ] as const;
-  const filesPerUnitMax = filesMaxOf(unit, context.run.started.config.limits.filesPerUnitMax);
-  const duties = withTests ? testDuties(context.run, unit) : null;
-  const asked = withDocumentation(
-    askCode(sections, task, filesPerUnitMax, duties, refactors),
-    context,
-  );
-  const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
-  const lost = missed ? prompts("failedInSuite") : red && prompts("failedInCi");
-  const told = lost && start.length === 0 ? `${asked.task} ${lost}` : asked.task;
-  const effort = isLargeUnit(unit) || withTests ? 1 : 2 / 3;
-  const memory = { ...patches.memory, found };
+  const seen = { tree: patches.tree(), isEdited: start.length > 0 };
   const assignment = {
     task,
-    asked: { ...asked, task: told, form },
-    effort,
+    asked: await codeQuestion(task, shown, seen),
+    ...(task.role === "code" && solvesWholeIssue(run, index) && { subject: issueOf(run) }),
+    effort: isLargeUnit(unit) || withTests ? 1 : 2 / 3,
     ...patches,
-    memory,
+    memory: { ...patches.memory, found },
     finish,
   };
   return asModuleAssignment(withSummary(assignment, context), context);
+}
+
+/**
+ * The assignment of a draft. It ends with the first answer that can be read, which is tried once
+ * there is a unit.
+ */
+export async function draftAssignment(
+  task: TaskOf<"code">,
+  shown: UnitContext,
+): Promise<AgentAssignment> {
+  const usual = await codeAssignment(task, { ...shown, sandbox: null }, shown);
+  return {
+    ...usual,
+    async check(reply) {
+      const checked = await usual.check(reply);
+      const { answer } = checked;
+      if (checked.malformed) return checked;
+      const changes = changesBetween(shown.tree, usual.tree?.() ?? shown.tree);
+      return {
+        answer:
+          answer.kind === "spoiled" ? { ...answer, draft: diffOf(shown.tree, changes) } : answer,
+      };
+    },
+  };
 }
 
 const failedTry = ({ diff }: Patch, cause: string) => ({
@@ -333,7 +316,7 @@ async function onlyTestsAssignment(
     checksSectionOf(run),
     ...shown,
   ] as const;
-  const asked = askOnlyTests(sections, task);
+  const asked = withOwnDraft(askOnlyTests(sections, task), task, context);
   return withSummary({ task, asked, effort: 2 / 3, ...patches }, context);
 }
 

@@ -92,6 +92,8 @@ interface Progress {
   turns: readonly Turn[];
   /** A reply that is paid for, and not yet carried out. */
   pending: AnsweredSample | null;
+  /** What its tools gave, once only its answer is left to check. */
+  results?: readonly string[] | undefined;
   /** The last answer that was read, and the last one that counts. */
   last: AnyResult | null;
   usable: AnyResult | null;
@@ -171,7 +173,7 @@ export async function converseIn<Result extends AnyResult>(
 ): Promise<Result | SpoiledAnswer> {
   const { prompt, ...talk } = await beginConversation(assignment, context, terms);
   const { progress, workspace } = talk;
-  const save = () => context.saved?.save(JSON.stringify(progress));
+  const save = () => saveProgress(talk);
   try {
     for (;;) {
       if (progress.pending === null) {
@@ -182,7 +184,7 @@ export async function converseIn<Result extends AnyResult>(
       }
       const end = await takeTurn(progress.pending, talk);
       if (end) return end as Result | SpoiledAnswer;
-      progress.pending = null;
+      [progress.pending, progress.results] = [null, undefined];
       await save();
     }
   } finally {
@@ -221,7 +223,7 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
   // An author's saved draft stays valid if less code is shown after a restart, so only its task
   // identifies it. Other agents refer to what they were shown, so all of that must be the same.
   const question = assignment.draft
-    ? assignment.asked.task + assignment.asked.form
+    ? (assignment.subject ?? assignment.asked.task + assignment.asked.form)
     : first.system + first.user;
   const fresh: Progress = {
     subject: digest(publicFingerprint(draft.first) + question),
@@ -241,6 +243,9 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
   const { nonce } = terms;
   return { prompt, assignment, context, nonce, tools, draft, workspace, free, progress };
 }
+
+const saveProgress = ({ context, progress }: Conversation) =>
+  context.saved?.save(JSON.stringify(progress));
 
 /** Continues from what was saved, if that is about the same. */
 function restoreProgress(fresh: Progress, json: string | null): Progress {
@@ -339,14 +344,16 @@ async function useTools(uses: readonly ToolUse[], talk: Conversation) {
   if (!answer && isLast) return { results: [], checked: await withoutAnswer(talk) };
   const used = digest(JSON.stringify([others, draft.edits()]));
   const charsMax = Math.max(1000, Math.floor((talk.free * 0.7) / Math.max(1, others.length)));
-  const results: string[] = [];
+  const results = [...(progress.results ?? [])];
   let hasFailed = false;
-  for (const use of others) {
+  for (const use of progress.results ? [] : others) {
     const result = await useTool(use, talk, charsMax);
     results.push(result.text);
     hasFailed ||= result.hasFailed;
   }
   if (answer && (!hasFailed || isLast)) {
+    progress.results = results;
+    if (others.length > 0) await saveProgress(talk);
     context.onStep?.("is checked");
     return { results, checked: await assignment.check(answer) };
   }

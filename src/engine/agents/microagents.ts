@@ -6,7 +6,8 @@ import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { conversationTokens, nonceOf } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { keyOf } from "../../core/run/action.ts";
+import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import { continuationOf, continuesDraft, isDraftAction } from "../../core/run/drafts.ts";
 import { variantOf } from "../../core/run/sample-origin.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
@@ -25,11 +26,12 @@ import { conformanceAssignment } from "../../features/whole-program/engine/confo
 import { isBranchVersion } from "../../features/whole-program/model/conformance-round.ts";
 import { openIndexes, parseInSlices, type Indexes, type TimeSlices } from "../tree/indexes.ts";
 import { changesBetween } from "../tree/trees.ts";
-import type { Agents } from "./agents.ts";
-import type { AgentAssignment, AgentContext } from "./assignment.ts";
+import type { Agents, Workplace } from "./agents.ts";
+import type { AgentAssignment, AgentContext, UnitContext } from "./assignment.ts";
 import { resultBallotAssignment, runOnVersion, scriptAssignment } from "./behaviour.ts";
 import { approvalAssignment, briefAssignment } from "./brief.ts";
-import { codeAssignment } from "./code.ts";
+import { withoutBrief } from "./code-question.ts";
+import { codeAssignment, draftAssignment } from "./code.ts";
 import { converse, inShrinkingRoom } from "./conversation.ts";
 import { testsAssignment } from "./tests.ts";
 
@@ -68,11 +70,12 @@ export function openAgents(
     async sample(action, place, call) {
       const { started, plan } = place.run;
       const { task } = action;
+      const seat = continuationOf(action);
       const index = action.unit ?? place.run.planning?.split?.unit ?? null;
       const unit = index === null ? null : (plan.units[index] ?? null);
       const terms = {
         // One marker for all samples of a question, so that their prompts begin alike.
-        nonce: nonceOf(started.seed, keyOf({ ...action, task: { ...task, n: 0 } })),
+        nonce: nonceOf(started.seed, keyOf({ ...seat, task: { ...task, n: 0 } })),
         variant: variantOf(started, task.n),
         workspace: digest(`${started.seed} ${started.run} ${keyOf(action)}`),
       };
@@ -82,23 +85,34 @@ export function openAgents(
         const own = index !== null && unit ? { ...context, index, unit } : null;
         const refused = own && task.role === "code" ? await refuseMistypedContracts(own) : null;
         if (refused) return refused;
-        const usual = await assignmentFor(task, context);
+        const shown = (await isWithoutBrief(action, place)) ? await withoutBrief(context) : null;
+        const usual = await assignmentFor(task, context, shown);
         if (usual === null) return { kind: "script", text: "" };
         const assignment = withEnvironmentComplaint(own ? withRemarks(usual, own) : usual, context);
-        const answer = await converse(assignment, context, terms, measured);
+        const answer = await converse(assignment, shown ?? context, terms, measured);
         return assignment.finish?.(answer) ?? answer;
       });
     },
   };
 }
 
+/** A solver that continues its draft gets the same first messages, which the provider caches. */
+async function isWithoutBrief(action: ActionOf<"sample">, { run, saved }: Workplace) {
+  if (action.unit === null) return isDraftAction(action);
+  return continuesDraft(run, action.unit, action.task) && Boolean(await saved?.load());
+}
+
+/** @param shown what the author of a draft knows; null for every other agent. */
 function assignmentFor(
   task: Task,
   context: AgentContext,
+  shown: UnitContext | null,
 ): AgentAssignment | Promise<AgentAssignment | null> {
   if (task.role === "reading") return readingAssignment(task, context);
   const { index, unit } = context;
   const own = index !== null && unit !== null ? { ...context, index, unit } : null;
+  if (shown && task.role === "code")
+    return own ? codeAssignment(task, own, shown) : draftAssignment(task, shown);
   if (own?.unit.duty?.kind === "conformance") return conformanceAssignment(task, own);
   if (task.role === "brief")
     return (mayStartProject(context.run) && !context.unit ? starterAssignment : briefAssignment)(

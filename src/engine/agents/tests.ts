@@ -21,6 +21,7 @@ import {
   evidenceSections,
   goalsOf,
   isLargeUnit,
+  unitForAuthors,
   unitSections,
   unitWithRequirements,
   type AgentAssignment,
@@ -60,10 +61,7 @@ export async function testsAssignment(
   );
   const asked = askTests(
     [
-      ...unitSections(
-        context,
-        task.role === "amend" ? goalsOf(context) : unitWithRequirements(context),
-      ),
+      ...unitSections(context, task.role === "amend" ? goalsOf(context) : unitForAuthors(context)),
       importSection(context.run.plan),
       ...evidenceSections(context),
       checksSectionOf(run),

@@ -13,6 +13,7 @@ import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts
 import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isCommand } from "../../run/commands.ts";
+import { isDraftAction } from "../../run/drafts.ts";
 import type { CommandEvent, ElectionRef, Event, EventOf } from "../../run/event.ts";
 import { actualSpend } from "../../run/spend.ts";
 import type { Run } from "../../run/state.ts";
@@ -87,6 +88,8 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
       return startedLine(event);
     case "answered":
       return answeredLine(event, run);
+    case "drafted":
+      return draftedLine(event);
     case "specLoaded":
       return event.spec && `specification: ${event.spec.paths.join(", ")}`;
     case "rehearsed":
@@ -292,6 +295,11 @@ function answeredLine(event: EventOf<"answered">, run: Run): string {
   return electionLine(event, run, `${name}: ${flat(answerSummary(answer), 160)}`, decides);
 }
 
+function draftedLine({ n, diff, solution }: EventOf<"drafted">): string {
+  const size = solution ? `, ${many(solution.lines, "changed line")}` : "";
+  return `solution ${n + 1}: ${diff === "" ? "nothing written yet" : `written${size}`}`;
+}
+
 /** `u1 ran version 3fa2c1d: 24 calls, 6 of 6 new tests pass`. */
 function observedLine(event: EventOf<"observed">, run: Run): string {
   const { of, cells, suites } = event.observation;
@@ -421,7 +429,8 @@ export function activityLine(run: Run, action: Action, step: string | null): str
     return `setup agent: ${flat(step, stepCharsMax)}`;
   const unit = "unit" in action ? action.unit : undefined;
   const id = typeof unit === "number" ? unitIdOf(run, unit) : null;
-  const subject = unit === null && action.kind === "sample" ? "brief" : id;
+  const subject =
+    unit === null && action.kind === "sample" && !isDraftAction(action) ? "brief" : id;
   const what = subject === null ? nameOf(action) : `${subject} ${nameOf(action)}`;
   return step === null ? what : `${what}: ${flat(step, stepCharsMax)}`;
 }

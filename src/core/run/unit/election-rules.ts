@@ -19,7 +19,7 @@ export const requirementsOf = (run: Run, i: number): readonly Requirement[] =>
  * Who writes a unit's tests. A model that is chosen for tests needs an author of its own, and a
  * short prompt asks for code alone.
  */
-function testWriters({ vote, roles, shortPrompts }: Started["config"]) {
+export function testWriters({ vote, roles, shortPrompts }: Started["config"]) {
   const testAuthors = Math.max(vote.testAuthors, roles?.tests || shortPrompts ? 1 : 0);
   return { testAuthors, withTests: testAuthors === 0 };
 }

@@ -5,14 +5,9 @@ import { isSameIssue, issueRefusal } from "../../../core/brief/issue.ts";
 import { briefText } from "../../../core/brief/text.ts";
 import { choiceIn } from "../../../core/config/base-line-and-label.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
-import {
-  deriveFromPlan,
-  isGated,
-  restartBriefing,
-  withoutBrief,
-} from "../../../core/run/elected-brief.ts";
+import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run/elected-brief.ts";
 import type { EventOf } from "../../../core/run/event.ts";
-import { isOver, type Phase, type Run } from "../../../core/run/state.ts";
+import { isGated, isOver, type Phase, type Run } from "../../../core/run/state.ts";
 import { markStatusStale, withUnitPlan } from "../../../core/run/unit/plan.ts";
 import { pointersOf } from "../../specification/run.ts";
 import {

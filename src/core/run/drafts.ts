@@ -1,0 +1,108 @@
+// Solvers read the issue for themselves, so the first of them need not wait for the brief. Each
+// writes a draft beside it. In a plan of one unit, that agent then goes on as the unit's solver of
+// the same number; in any other plan, the solvers of that number are shown its draft.
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import { isModular } from "../../features/modules/run.ts";
+import { hasProvers } from "../../features/proofs/run.ts";
+import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
+import { asksQuestion } from "../brief/issue.ts";
+import type { Seat, Task } from "../election/election.ts";
+import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
+import type { EventOf } from "./event.ts";
+import { isGated, type Run } from "./state.ts";
+import { testWriters, usesSandbox } from "./unit/election-rules.ts";
+
+/**
+ * Whether authors are held to the words of any plan: a person approves them, or they divide a large
+ * program. Short prompts have nothing else.
+ */
+export function followsPlan(run: Run): boolean {
+  const { solvesIndependently, parent, config } = run.started;
+  if (!solvesIndependently || isGated(run) || config.shortPrompts) return true;
+  const isLarge = parent !== undefined || run.spec !== undefined || run.withoutCode !== undefined;
+  return isLarge || hasProvers(run.started);
+}
+
+/** Whether the authors of unit `i` take what to build from the issue, and not from the plan. */
+export const readsIssue = (run: Run, i: number): boolean =>
+  !followsPlan(run) && !isModular(run) && !run.plan.units[i]?.duty && !isAmendment(run, i);
+
+/** Whether the authors of unit `i` solve the whole issue. */
+export const solvesWholeIssue = (run: Run, i: number): boolean =>
+  run.plan.units.length === 1 && readsIssue(run, i);
+
+/** Whether solvers start beside the run's brief. A question is not worth their cost. */
+export const writesDrafts = (run: Run): boolean =>
+  !followsPlan(run) &&
+  usesSandbox(run) &&
+  testWriters(run.started.config).withTests &&
+  !asksQuestion(run.started.issue);
+
+/** Whether an action asks for a draft. No other author of code works without a unit. */
+export const isDraftAction = ({ unit, task }: ActionOf<"sample">): boolean =>
+  unit === null && task.role === "code";
+
+/** Whether the draft with this number is due. They are as many as could decide an election. */
+function lacksDraft(run: Run, n: number): boolean {
+  if (n >= run.rule.unanimous || run.merged > 0 || !writesDrafts(run)) return false;
+  if (run.drafts?.[n]?.attempt === run.briefing.attempt) return false;
+  if (run.phase.kind === "briefing") return run.branch.head === null;
+  const isUnderWay = run.phase.kind === "units" && !run.plan.units.every(isChild);
+  return isUnderWay && run.units.every(({ attempt }) => attempt === 1);
+}
+
+export function draftActions(run: Run): TimedAction[] {
+  const ref = { unit: null, attempt: run.briefing.attempt, onto: run.started.base.head };
+  const task = { role: "code", round: 0, refused: [], scripts: [], withTests: true } as const;
+  return Array.from({ length: run.rule.unanimous }, (_, n) => n)
+    .filter((n) => lacksDraft(run, n))
+    .map((n) => [{ kind: "sample", ...ref, task: { ...task, n } }, 0]);
+}
+
+/** Whether a unit's solver waits for the draft with its number. */
+export const awaitsDraft = (run: Run, { role, n }: Task): boolean =>
+  role === "code" && lacksDraft(run, n);
+
+export function recordDraft(run: Run, event: EventOf<"drafted">): Run {
+  const { attempt, n, diff, solution } = event;
+  if (attempt < (run.drafts?.[n]?.attempt ?? 0) || run.merged > 0) return run;
+  return { ...run, drafts: { ...run.drafts, [n]: { attempt, diff, solution } } };
+}
+
+/**
+ * The action under whose key a conversation is saved and worded. For a draft, that is the solver
+ * who continues it.
+ */
+export const continuationOf = (action: ActionOf<"sample">): ActionOf<"sample"> =>
+  isDraftAction(action) ? { ...action, unit: 0, attempt: 1 } : action;
+
+/** Whether this solver of unit `i` is the agent that wrote a draft, on the same files. */
+export function continuesDraft(run: Run, i: number, { role, n }: Seat): boolean {
+  const { attempt, phase, prepared } = run.units[i] ?? {};
+  const isSameTree = phase?.kind === "voting" && phase.onto === run.started.base.head && !prepared;
+  const hasDraft = role === "code" && run.drafts?.[n]?.attempt === run.briefing.attempt;
+  const isSameWork = solvesWholeIssue(run, i) && !run.plan.units[i]?.onlyTests;
+  return hasDraft && attempt === 1 && isSameTree && isSameWork;
+}
+
+/** Whether a saved conversation is that of a draft, which a solver may yet continue. */
+export function isDraftConversation(run: Run, key: string): boolean {
+  const seats = Array.from({ length: run.rule.unanimous }, (_, n) => n).filter(
+    (n) => key === sampleKey({ unit: 0, attempt: 1 }, { role: "code", round: 0, n }),
+  );
+  const hasNoElection = (run.units[0]?.phase.kind ?? "waiting") === "waiting";
+  return seats.some((n) => lacksDraft(run, n) || (hasNoElection && run.drafts?.[n]));
+}
+
+/** The run as the author of a draft sees it: the issue is its one unit and its one requirement. */
+export function withIssueAsPlan({ drafts = {}, ...run }: Run, files: readonly string[]) {
+  const earlier = Object.entries(drafts).filter(([, one]) => one.attempt < run.briefing.attempt);
+  const { title } = run.started.issue;
+  const plain = { quote: title, example: null, read: false, measure: null };
+  const requirement: Requirement = { id: "R1", kind: "must", says: title, ...plain };
+  const work = { requirements: [requirement.id], files, lines: 100 };
+  const unit: Unit = { ...emptyLists, id: "u1", title, does: "", ...work };
+  const plan = { requirements: [requirement], plan: { units: [unit] }, units: [] };
+  const seen: Run = { ...run, ...plan, drafts: Object.fromEntries(earlier) };
+  return { run: seen, unit };
+}

@@ -1,0 +1,202 @@
+// Solvers read the issue for themselves, and begin beside the brief: real agents in a whole run.
+import { describe, expect, it } from "vitest";
+import { defaultConfig } from "../../src/core/config/settings.ts";
+import { assert } from "../../src/core/kernel.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import type { Event } from "../../src/core/run/event.ts";
+import type { Started } from "../../src/core/run/started.ts";
+import { textAt } from "../../src/core/tree.ts";
+import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import { treeOf } from "../core/patch/trees.ts";
+import { maintainer } from "../core/run/facts.ts";
+import {
+  append,
+  imports,
+  right,
+  source,
+  suite,
+  swap,
+  testCase,
+  usage,
+} from "./agents/workplace.ts";
+import { realAgents } from "./real.ts";
+import { minute, stage, type Play } from "./stage.ts";
+
+const issue = { number: 7, title: "Round halves outwards", body: "round(-2.5) should be -3" };
+const files = {
+  [source]: "export function round(x) {\n  return Math.round(x);\n}\n",
+  "src/money.mjs": 'export const currency = "zloty";\n',
+  [suite]: imports + testCase("rounds halves up", 2.5, 3),
+};
+
+const unitLines = (title: string, path: string, tests = suite): string =>
+  `unit: ${title}\ndoes: Use a lookup table.\nchoice: The table is called HALVES.\n` +
+  `open: What minus zero gives.\nfiles: ${path}\ntests: ${tests}\n` +
+  "must: Halves are also filtered.\nquote: round(-2.5) should be -3\n";
+const oneUnit = `kind: change\n${unitLines("Round halves", source)}`;
+const twoUnits = oneUnit + unitLines("Name the currency", "src/money.mjs", "none");
+const question = "kind: question\nquestion: And ceil?\noption: Too\noption: Not";
+
+const solution = (n: number, code = right): string =>
+  swap(`${code} /* solver ${n} */`) + append(testCase("rounds negative halves", -2.5, -3));
+
+/** The new test passes only with the right code. */
+const sandbox: Sandbox = {
+  async run({ tree }) {
+    const has = (words: string) => [...tree.keys()].some((p) => textAt(tree, p)?.includes(words));
+    const isRed = has("negative halves") && !has("Math.sign");
+    const added = has("negative halves") ? [`${isRed ? "not " : ""}ok 2 - negative halves`] : [];
+    const lines = ["TAP version 13", "ok 1 - rounds halves up", ...added, `1..${1 + added.length}`];
+    return { kind: "finished", code: Number(isRed), output: lines.join("\n"), ms: 1 };
+  },
+};
+
+interface Scene extends Pick<Play, "dies" | "commitMs"> {
+  readonly terms?: Partial<Started>;
+  readonly brief?: (prompt: Prompt) => string;
+  readonly code?: (n: number, prompt: Prompt) => string;
+  /** How long the agents of a role think, in virtual milliseconds. */
+  readonly thinksMs?: Readonly<Record<string, number>>;
+}
+
+function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }: Scene = {}) {
+  const prompts: Prompt[] = [];
+  const events: Event[] = [];
+  const replyTo = (prompt: Prompt): string => {
+    const { task } = prompt.about;
+    if (task.role === "brief") return brief(prompt);
+    if (task.role === "code") return code(task.n, prompt);
+    if (task.role === "approval") return "approve: A";
+    return `fine: ${[...prompt.user.matchAll(/^ *\[(\d+)\]/gmu)].map(([, n]) => n).join(" ")}`;
+  };
+  const one = stage({
+    ...scene,
+    base: treeOf(files),
+    config: { vote: { ...defaultConfig.vote, scripts: 0 }, test: "node --test" },
+    terms: { issue, solvesIndependently: true, ...scene.terms },
+    agents: (usual) => ({ ...realAgents, models: usual.models }),
+    sandbox: () => sandbox,
+    watch: (event) => void events.push(event),
+    model: (usual) => ({
+      ...usual,
+      async sample(prompt) {
+        prompts.push(prompt);
+        const ms = scene.thinksMs?.[prompt.about.task.role] ?? 1000;
+        await new Promise<void>((resolve) => one.time.at(one.time.now() + ms, resolve));
+        return { kind: "answered", text: `ANSWER\n${replyTo(prompt)}`, finish: "stop", usage };
+      },
+    }),
+  });
+  const of = (role: string) => prompts.filter(({ about }) => about.task.role === role);
+  return { one, events, of };
+}
+
+function textOf(prompt: Prompt | undefined): string {
+  assert(prompt !== undefined, "the agent was asked");
+  return prompt.system + prompt.user;
+}
+
+const design = /lookup table|HALVES|minus zero|also filtered/u;
+
+describe("the solvers of a plan's only unit", () => {
+  it.each([
+    ["before the brief", { brief: minute }],
+    ["after the brief", { code: minute }],
+  ])("are paid once when they answer %s, and never see it", async (_, thinksMs) => {
+    const { one, of } = playing({ thinksMs });
+    await one.play(900);
+    expect([of("brief").length, of("code").length]).toEqual([1, 2]);
+    await one.play(10 * minute);
+    expect(one.run().units[0]?.phase).toMatchObject({ kind: "merged", won: { votes: 2 } });
+    expect(of("code")).toHaveLength(2);
+    expect(of("code").map(textOf).join()).not.toMatch(design);
+    expect(textOf(of("review")[0])).toContain("What minus zero gives");
+    expect(one.run().plan.units[0]?.choices).toBeUndefined();
+  });
+
+  it("hear in their own conversation what the try of their draft finds", async () => {
+    const { one, of } = playing({
+      code: (n, { turns }) =>
+        turns?.length ? swap(right, "Math.floor(x)") : solution(n, "Math.floor(x)"),
+    });
+    await one.play(10 * minute);
+    const [draft, next] = of("code").filter(({ about }) => about.task.n === 0);
+    expect(next?.turns?.[0]?.feedback).toContain("negative halves");
+    expect(textOf(next)).toBe(textOf(draft));
+    expect(one.run().units[0]?.phase.kind).toBe("merged");
+  });
+
+  it("see no design either when they are asked later", async () => {
+    const { one, of } = playing({ code: (n) => (n === 0 ? "I cannot." : solution(n)) });
+    await one.play(10 * minute);
+    const later = of("code").filter(({ about }) => about.task.n === 2);
+    expect(later).toHaveLength(1);
+    expect(textOf(later[0])).not.toMatch(design);
+    expect(textOf(later[0])).not.toContain("/* solver");
+  });
+
+  it("are not paid again after a crash between draft and try", async () => {
+    const { one, of, events } = playing({ thinksMs: { brief: minute }, commitMs: 20 });
+    await one.play(30_000);
+    expect(events.filter(({ kind }) => kind === "drafted")).toHaveLength(2);
+    one.die();
+    await one.play(10 * minute);
+    expect(one.run().units[0]?.phase.kind).toBe("merged");
+    expect(of("code")).toHaveLength(2);
+  });
+});
+
+describe("a draft", () => {
+  it("goes to the solver with its number, in the unit that it concerns", async () => {
+    const { one, of } = playing({
+      brief: () => twoUnits,
+      code: (n, { about }) =>
+        about.unit?.id === "u2" ? swap("euro", "zloty", "src/money.mjs") : solution(n),
+      thinksMs: { code: minute },
+    });
+    await one.play(5 * minute);
+    const inUnit = (id: string) =>
+      of("code")
+        .slice(2)
+        .filter(({ about }) => about.unit?.id === id)
+        .map(textOf);
+    expect(inUnit("u1").map((text) => text.match(/solver \d/gu))).toEqual([
+      ["solver 0"],
+      ["solver 1"],
+    ]);
+    expect(inUnit("u2").join()).not.toMatch(/solver \d/u);
+    // Units must fit together, but what the brief makes of the issue stays with the ballots.
+    expect(inUnit("u1")[0]).toContain("beyond the issue: The table is called HALVES");
+    expect(inUnit("u1")[0]).not.toMatch(/also filtered|minus zero/u);
+  });
+
+  it("is shown to its author again, with a person's answer to the brief's question", async () => {
+    const { one, of } = playing({
+      brief: ({ user }) => (user.includes("Their decision") ? oneUnit : question),
+    });
+    await one.play(minute);
+    const answer = { kind: "chosen", at: one.time.now(), by: maintainer, unit: null } as const;
+    void one.engine().tell(one.started.run, { ...answer, text: "B" });
+    await one.play(10 * minute);
+    expect(of("code")).toHaveLength(4);
+    expect(textOf(of("code")[2])).toMatch(/Their decision: Not[^]*solver 0/u);
+    expect(one.run().units[0]?.phase.kind).toBe("merged");
+  });
+
+  it.each<[string, Partial<Started>]>([
+    ["a plan that a person approves", { mode: "plan" }],
+    ["a question", { issue: { ...issue, title: "How are halves rounded?" } }],
+  ])("is not written for %s", async (_, terms) => {
+    const { one, of } = playing({ terms, thinksMs: { brief: minute } });
+    await one.play(30_000);
+    expect([of("brief").length, of("code").length]).toEqual([1, 0]);
+  });
+});
+
+it("gives solvers the plan that a person has approved", async () => {
+  const { one, of } = playing({ terms: { mode: "plan" } });
+  await one.play(minute);
+  void one.engine().tell(one.started.run, { kind: "approved", at: one.time.now(), by: maintainer });
+  await one.play(minute);
+  expect(textOf(of("code")[0])).toMatch(/lookup table[^]*HALVES[^]*also filtered/u);
+});
