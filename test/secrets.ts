@@ -24,6 +24,7 @@ export const shaped: readonly (readonly [name: string, text: string, secret: str
   after("sk-proj-", `${random("c", 70)}_${random("d", 80)}`),
   after("sk-ant-", `api03-${random("e", 90)}`),
   after("AIza", random("f", 35)),
+  after("AQ.", random("aq", 50)),
   after("npm_", random("g", 36)),
   after("Authorization: Bearer ", random("h", 30)),
   after('"authorization":"token ', random("i", 40)),

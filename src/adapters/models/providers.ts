@@ -14,8 +14,8 @@ export interface Endpoint {
   readonly mayLackVersion: boolean;
   /** The Azure deployment in the address, which answers whatever the model is called here. */
   readonly deployment: string | null;
-  /** The model for somebody who names none. */
-  readonly defaultModel: string;
+  /** The model for somebody who names none; null where the provider has neither of the usual. */
+  readonly defaultModel: string | null;
 }
 
 export const defaultModels = { openai: "gpt-6.2-sol", anthropic: "claude-sonnet-5-5" } as const;
@@ -47,6 +47,10 @@ const providers: readonly Provider[] = [
   { host: /^api\.fireworks\.ai$/, path: "/inference/v1", api: "chat" },
 ];
 
+/** Hosts that serve neither of the default models. */
+const ownModelsOnly =
+  /^(generativelanguage\.googleapis\.com|api\.(groq\.com|x\.ai|fireworks\.ai|mistral\.ai))$/;
+
 /** Providers show the address of one operation as often as the base address. */
 const operations: readonly (readonly [RegExp, Api])[] = [
   [/\/chat\/completions$/, "chat"],
@@ -63,6 +67,7 @@ const keyPrefixes = [
   ["sk-or-", "openrouter.ai"],
   ["gsk_", "api.groq.com"],
   ["AIza", "generativelanguage.googleapis.com"],
+  ["AQ.", "generativelanguage.googleapis.com"],
   ["xai-", "api.x.ai/v1"],
 ] as const;
 
@@ -99,7 +104,9 @@ export function readEndpoint(address: string, chosen: Api | null): Result<Endpoi
     query: provider ? {} : Object.fromEntries(url.searchParams),
     mayLackVersion: path === "",
     deployment,
-    defaultModel: deployment ?? provider?.defaultModel ?? usualModel,
+    defaultModel:
+      deployment ??
+      (ownModelsOnly.test(url.hostname) ? null : (provider?.defaultModel ?? usualModel)),
   });
 }
 

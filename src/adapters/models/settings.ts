@@ -93,7 +93,7 @@ export function parseModelSettings(env: Env): Result<ModelSettings, readonly str
   const one = (name: Variable, min: number, max: number, standard: number): number =>
     readNumbers(env, name, min, max, 1, standard, complain)[0] ?? standard;
   const { access, calledAs } = readAccess(env, complain);
-  const names = readNames(env, access?.defaultModel ?? defaultModels.openai, complain);
+  const names = readNames(env, access, complain);
   const each = (name: Variable, min: number, max: number, standard: number): readonly number[] =>
     readNumbers(env, name, min, max, names.length, standard, complain);
   const [input, output, cacheRead] = (
@@ -193,8 +193,11 @@ function readAccess(env: Env, complain: ComplainOfSetting) {
   };
 }
 
-function readNames(env: Env, standard: string, complain: ComplainOfSetting): readonly string[] {
-  const names = (env["QUORUM_MODEL"]?.trim() || standard).split(",").map((n) => n.trim());
+function readNames(env: Env, at: Endpoint | null, complain: ComplainOfSetting): readonly string[] {
+  const given = env["QUORUM_MODEL"]?.trim() || at?.defaultModel;
+  if (at && !given)
+    complain("QUORUM_MODEL", `is missing, and ${new URL(at.baseUrl).host} has no default model`);
+  const names = (given ?? defaultModels.openai).split(",").map((n) => n.trim());
   if (names.some((n) => !/^[\x21-\x7e]{1,100}$/.test(n)))
     complain("QUORUM_MODEL", "contains no name");
   else if (names.length > modelsMax) complain("QUORUM_MODEL", `names ${names.length} models`);

@@ -21,7 +21,7 @@ const shapes: readonly (readonly [name: string, shape: RegExp])[] = [
   ["a GitLab token", /\bglpat-[A-Za-z0-9_-]{20,64}\b/],
   ["a Slack token", /\bxox[abeoprs]-[A-Za-z0-9-]{10,250}\b/],
   ["a Slack webhook", /hooks\.slack\.com\/services\/T\w{6,12}\/B\w{6,12}\/\w{20,30}/],
-  ["a Google API key", /\bAIza[A-Za-z0-9_-]{35}\b/],
+  ["a Google API key", /\b(?:AIza[A-Za-z0-9_-]{35}|AQ\.Ab[A-Za-z0-9_-]{40,250})\b/],
   ["a Stripe key", /\b[rs]k_live_[A-Za-z0-9]{16,250}\b/],
   ["an OpenAI key", /\bsk-(?:proj-|svcacct-)?[A-Za-z0-9_-]{32,250}\b/],
   ["an Anthropic key", /\bsk-ant-[A-Za-z0-9_-]{20,250}\b/],

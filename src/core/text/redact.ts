@@ -41,7 +41,7 @@ const shapes = [
   shape("eC1hY2Nlc3MtdG9rZW46", credential),
   shape("github_pat_", atLeast(16, String.raw`\w`), isRandom),
   shape(`${start}sk-(?:proj-|svcacct-|ant-|or-)?`, key(16), isRandom),
-  shape(`${start}(?:AIza|gsk_|xai-|hf_|npm_|[rs]k_live_)`, key(24), isRandom),
+  shape(`${start}(?:AIza|AQ\\.|gsk_|xai-|hf_|npm_|[rs]k_live_)`, key(24), isRandom),
   shape(`${start}(?:glpat|xox[abeoprs])-`, key(16)),
   // Without its signature, a JSON web token is only data.
   shape(String.raw`(?<![\w-])eyJ[\w-]+\.eyJ[\w-]+\.`, key(16)),

@@ -45,7 +45,7 @@ describe("the address", () => {
     ["localhost:1234/v1", "http://localhost:1234/v1", "chat"],
     ["http://localhost:11434/api/chat", "http://localhost:11434", "chat"],
   ])("%s is %s, which speaks %s", (OPENAI_BASE_URL, baseUrl, api) => {
-    expect(settingsOf({ OPENAI_BASE_URL })).toMatchObject({ baseUrl, api });
+    expect(settingsOf({ OPENAI_BASE_URL, QUORUM_MODEL: "a" })).toMatchObject({ baseUrl, api });
   });
 
   it("of an Azure deployment names the model", () => {
@@ -77,9 +77,6 @@ describe("the key", () => {
       { ...anthropic, apiKey: "sk-ant-own" },
     ],
     [{ OPENAI_API_KEY: '"sk-ant-a"' }, { ...anthropic, apiKey: "sk-ant-a" }],
-    [{ OPENAI_API_KEY: "gsk_a" }, { baseUrl: "https://api.groq.com/openai/v1" }],
-    [{ OPENAI_API_KEY: "xai-a" }, { baseUrl: "https://api.x.ai/v1" }],
-    [{ OPENAI_API_KEY: "AIzaA" }, { baseUrl: expect.stringContaining(".googleapis.com/") }],
     [both, { api: "responses", apiKey: "sk-abc" }],
     [
       { ...both, OPENAI_API_KEY: "", ANTHROPIC_BASE_URL: "https://gateway.example" },
@@ -88,6 +85,21 @@ describe("the key", () => {
     [{ ...both, OPENAI_API_KEY: "", OPENAI_BASE_URL: "localhost:8080" }, { apiKey: "none" }],
   ])("of %j goes to its own provider", (env, expected) => {
     expect(settingsOf(env)).toMatchObject({ ...expected, notes: [] });
+  });
+
+  const google = "https://generativelanguage.googleapis.com/v1beta/openai";
+  it.each([
+    ["gsk_a", "https://api.groq.com/openai/v1"],
+    ["xai-a", "https://api.x.ai/v1"],
+    ["AIzaA", google],
+    ["AQ.Ab8", google],
+  ])("%s goes to %s, which has no default model", (OPENAI_API_KEY, baseUrl) => {
+    expect(settingsOf({ OPENAI_API_KEY, QUORUM_MODEL: "a" })).toMatchObject({ baseUrl });
+    const missing = `QUORUM_MODEL is missing, and ${new URL(baseUrl).host} has no default model`;
+    expect(read({ OPENAI_API_KEY })).toEqual({
+      ok: false,
+      error: [expect.stringContaining(missing)],
+    });
   });
 });
 

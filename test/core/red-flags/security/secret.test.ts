@@ -10,6 +10,7 @@ examples("secret", {
     body(`g("${key("sk_live_", "a1".repeat(12))}");`),
     body(`g("${key("sk-ant-", "a1".repeat(20))}");`),
     body(`g("${key("AIza", "b".repeat(35))}");`),
+    body(`g("${key("AQ.", `Ab${"c1".repeat(24)}`)}");`),
     body(`g("${key("xoxb-", "1234567890-abc")}");`),
     body(`g("${key("postgres://admin:", "hunter22@db.internal/x")}");`),
     file("notes.txt", key("-----BEGIN RSA ", "PRIVATE KEY-----")),
