@@ -19,7 +19,7 @@ import {
   type CallOutcome,
   type ModelServer,
 } from "./server-state.ts";
-import { imagesField, isImagesField, type RequestField, type WireRequest } from "./wire.ts";
+import { imagesField, type RequestField, type WireRequest } from "./wire.ts";
 
 /** How long nobody asks a server again that refused our key or account. */
 const blockMs = 60_000;
@@ -81,11 +81,15 @@ function emptyAnswer(
 /** Servers refuse images with any status: the model takes none, or not this file, or too many. */
 const imageWords = /\bimages?\b|image_url|_image|multi-?modal|\bvision\b(?!-)|\(413:/i;
 
-/** How Ollama, vLLM, llama.cpp, OpenRouter and strict gateways say that tools cannot be called. */
+/**
+ * How Ollama, vLLM, llama.cpp, OpenRouter and strict gateways say that tools cannot be called. Over
+ * chat completions, some of OpenAI's models call them only without reasoning, which is worth more.
+ */
 const toolWords = new RegExp(
   "(not|n't) support.{0,20}\\b(tools?|function.?call)|support tool use|auto-tool-choice|--jinja|" +
     "\\b(tools|tool (use|call(s|ing))|function.?call(s|ing))\\W{1,3}(is|are) (not|un)|" +
-    "(unknown|unrecogni[sz]ed|unsupported).{0,30}\\btools\\b",
+    "(unknown|unrecogni[sz]ed|unsupported).{0,30}\\btools\\b|" +
+    "\\btools with .{1,30} are not supported",
   "i",
 );
 
@@ -110,10 +114,31 @@ function adaptTo(failure: Refusal, server: ModelServer, request: WireRequest): C
       return callFailure(`the output limit was refused (${because})`, { lasting: true });
     case "unsupported":
       return retryWithout(failure.fields, because, server, request);
+    case "reasoning refused":
+      return retryEarlierTurns(failure, server, request);
     case "unexplained":
       return retryUnexplained(because, server, request);
     case "not found":
       return retryNotFound(because, server, request);
+  }
+}
+
+/** The fault is in the earlier turns, so effort, caching and tools stay as they are. */
+function retryEarlierTurns(
+  { fault, because: said }: Extract<Refusal, { readonly kind: "reasoning refused" }>,
+  server: ModelServer,
+  request: WireRequest,
+): CallRetry {
+  const { fallbacks } = request.history;
+  if (fallbacks.length === 0) return retryUnexplained(said, server, request);
+  switch (fault) {
+    case "invalid":
+      return retryWithout(fallbacks, said, server, request);
+    case "unsupported":
+      return retryWithout(["earlier reasoning", ...fallbacks], said, server, request);
+    case "missing":
+      restoreFields(server, ["earlier reasoning"]);
+      return retryWithout(fallbacks.slice(-1), said, server, request);
   }
 }
 
@@ -147,7 +172,9 @@ function retryWithout(
 ): CallRetry {
   const field = fields.find((one) => !without.has(one));
   if (field === undefined) {
-    const advice = "check QUORUM_MODEL and OPENAI_BASE_URL";
+    const advice = server.hasAnswered
+      ? "it answers other requests, so retry, or name another model in QUORUM_MODEL"
+      : "check QUORUM_MODEL and OPENAI_BASE_URL";
     return callFailure(`the model server refused the request (${said}); ${advice}`, {
       lasting: true,
     });
@@ -160,7 +187,9 @@ function retryWithout(
 function nameOf(field: RequestField): string {
   if (field === "root") return "an address without /v1";
   if (field === "responses") return "the Responses API";
-  return isImagesField(field) ? "these images" : `"${field}"`;
+  if (field.startsWith("images ")) return "these images";
+  if (/^(earlier )?reasoning\b/.test(field)) return "the reasoning of these earlier replies";
+  return /^(earlier )?turns\b/.test(field) ? "these earlier replies" : `"${field}"`;
 }
 
 /** What a server that has never answered may lack. Without Responses, it gets chat completions. */
@@ -180,6 +209,7 @@ function retryUnexplained(said: string, server: ModelServer, request: WireReques
   const { images = [], tools = [] } = request.prompt;
   const suspects: readonly RequestField[] = [
     ...(images.length > 0 ? [imagesField(images)] : []),
+    ...request.history.fallbacks,
     ...(server.hasAnswered ? [] : extras[server.access.api]),
     ...(tools.length > 0 && !server.hasAnswered ? (["tools"] as const) : []),
   ];

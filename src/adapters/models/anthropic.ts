@@ -88,7 +88,7 @@ function bodyOf(request: WireRequest): Anthropic.MessageCreateParams {
     system: prompt.system,
     messages: [
       { role: "user", content: openingParts(request).map(blockOf) },
-      ...(prompt.turns ?? []).flatMap((turn) => messagesOfTurn(turn, model)),
+      ...(prompt.turns ?? []).flatMap(messagesOfTurn),
     ],
     ...(tools.length > 0 && { tools }),
     ...(effort && { thinking: { type: "adaptive" as const }, output_config: { effort } }),
@@ -108,9 +108,9 @@ const ownBlocks = z.array(z.custom<Block>());
 const toolInput = z.looseObject({}).catch({});
 const textBlocks = (text: string): Block[] => (text.trim() === "" ? [] : [{ type: "text", text }]);
 
-function messagesOfTurn(turn: Turn, model: string): readonly Anthropic.MessageParam[] {
+function messagesOfTurn(turn: Turn): readonly Anthropic.MessageParam[] {
   const { calls = [], feedback } = turn;
-  const reply = ownBlocks.safeParse(nativeReply(turn, model)).data ?? [
+  const reply = ownBlocks.safeParse(nativeReply(turn)).data ?? [
     ...textBlocks(replyText(turn)),
     ...calls.map(({ id, name, arguments: given }): Block => ({
       type: "tool_use",

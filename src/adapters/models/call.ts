@@ -194,7 +194,7 @@ const noReply = callFailure(
  */
 function sampleOfReply(
   reply: WireReply,
-  { prompt, model, images, outputTokensMax: limit }: WireRequest,
+  { api, prompt, model, images, history, outputTokensMax: limit }: WireRequest,
   usage: Usage,
   reasoningTokens: number,
 ): AnsweredSample {
@@ -206,6 +206,9 @@ function sampleOfReply(
   // A call that was cut off is incomplete, and one that nobody offered cannot be answered.
   const calls = ending === "stop" && prompt.tools?.length ? reply.calls : [];
   const hasCalls = calls.length > 0;
+  // Where tools are offered, DeepSeek also wants the reasoning of a reply without calls back.
+  const isWanted = hasCalls || (api === "chat" && Boolean(prompt.tools?.length));
+  const json = isWanted && native !== undefined ? JSON.stringify(native) : null;
   return {
     kind: "answered",
     text,
@@ -213,7 +216,7 @@ function sampleOfReply(
     usage,
     ...(ending === "limit" && thinks && { thinkingCutAt: prompt.outputTokensMax }),
     ...(hasCalls && { calls }),
-    ...(hasCalls && native !== undefined && { native: { model, json: JSON.stringify(native) } }),
+    ...(json !== null && { native: { model, json, after: history.digest } }),
     ...((prompt.images?.length ?? 0) > images.length && { imagesLeftOut: true }),
   };
 }

@@ -2,9 +2,11 @@
 import OpenAI from "openai";
 import { z } from "zod";
 import type { Turn } from "../../core/prompts/prompt.ts";
+import { joinDeltas } from "./chat-deltas.ts";
 import {
   clientOptions,
   dataUrl,
+  nativeReply,
   openingParts,
   readJson,
   replyText,
@@ -75,15 +77,26 @@ function openingOf(parts: readonly MessagePart[], host: string) {
   });
 }
 
+const fields = z.record(z.string(), z.unknown());
+
+/** The fields of a reply and of its calls that only its server knows, such as a signature. */
+const ownFields = z.object({
+  message: fields,
+  calls: z.array(z.object({ call: fields, function: fields })),
+});
+
 function messagesOfTurn(turn: Turn): OpenAI.ChatCompletionMessageParam[] {
   const { calls = [], feedback } = turn;
-  const toolCalls = calls.map(({ id, name, arguments: given }) => ({
+  const own = ownFields.safeParse(nativeReply(turn)).data;
+  const toolCalls = calls.map(({ id, name, arguments: given }, i) => ({
+    ...own?.calls[i]?.call,
     id,
     type: "function" as const,
-    function: { name, arguments: given },
+    function: { ...own?.calls[i]?.function, name, arguments: given },
   }));
   return [
     {
+      ...own?.message,
       role: "assistant",
       content: replyText(turn),
       ...(calls.length > 0 && { tool_calls: toolCalls }),
@@ -108,21 +121,18 @@ const content = z.union([
     .transform((parts) => parts.map((one) => (textual.has(one.type) ? one.text : "")).join("")),
 ]);
 
-const toolCall = z.object({
-  index: z.number().nullish(),
+const toolCall = z.looseObject({
   id: text,
-  function: z.object({ name: text, arguments: text }).prefault({ name: "", arguments: "" }),
+  function: z.looseObject({ name: text, arguments: text }).prefault({ name: "", arguments: "" }),
 });
 
-const message = z.object({
+const message = z.looseObject({
   content: content.nullish().transform((given) => given ?? ""),
   refusal: text,
-  reasoning_content: text,
-  reasoning: text,
   tool_calls: z.array(toolCall).catch([]),
 });
 
-const noMessage = { refusal: "", reasoning_content: "", reasoning: "", tool_calls: [] };
+const noMessage = { refusal: "", tool_calls: [] };
 
 const chunk = z.object({
   choices: z.array(
@@ -144,19 +154,7 @@ function assembleChunks(events: readonly unknown[]): unknown {
   const choices = events.flatMap((event) => chunk.safeParse(event).data?.choices[0] ?? []);
   const reason = choices.findLast(({ finish_reason }) => finish_reason)?.finish_reason;
   if (!reason) return null;
-  const deltas = choices.map(({ delta }) => delta);
-  const joined = (key: "content" | "refusal" | "reasoning_content" | "reasoning") =>
-    [key, deltas.map((delta) => delta[key]).join("")] as const;
-  const pieces = deltas.flatMap((delta) => delta.tool_calls);
-  const calls = [...Map.groupBy(pieces, ({ index, id }) => index ?? id).values()].map((own) => ({
-    id: own.find(({ id }) => id)?.id,
-    function: {
-      name: own.find((piece) => piece.function.name)?.function.name,
-      arguments: own.map((piece) => piece.function.arguments).join(""),
-    },
-  }));
-  const texts = (["content", "refusal", "reasoning_content", "reasoning"] as const).map(joined);
-  const whole = { ...Object.fromEntries(texts), tool_calls: calls };
+  const whole = joinDeltas(choices.map(({ delta }) => delta));
   const counted = events.findLast((event) => withUsage.safeParse(event).success);
   return {
     choices: [{ finish_reason: reason, message: whole }],
@@ -191,16 +189,41 @@ export function readCompletion(body: unknown): WireReply | null {
   if (!read.success) return null;
   const [choice] = read.data.choices;
   if (!choice) return { text: "", thought: "", refusal: null, ending: "stop", calls: [] };
-  const { content: all, refusal, reasoning_content, reasoning, tool_calls } = choice.message;
+  const { content: all, refusal, tool_calls: calls, ...others } = choice.message;
+  const reasoning = text.parse(others["reasoning_content"]) || text.parse(others["reasoning"]);
   const answer = all.replace(thoughts.test(all) ? thoughts : unopened, "");
   return {
     text: answer,
-    thought: (reasoning_content || reasoning) + all.slice(0, all.length - answer.length),
+    thought: reasoning + all.slice(0, all.length - answer.length),
     refusal: refusal || null,
     ending: endings.find(([words]) => words.test(choice.finish_reason ?? ""))?.[1] ?? "unknown",
-    calls: tool_calls.map((call, i) => ({ id: call.id || `call_${i}`, ...call.function })),
+    calls: calls.map(({ id, function: { name, arguments: given } }, i) => ({
+      id: id || `call_${i}`,
+      name,
+      arguments: given,
+    })),
+    native: ownFieldsOf(choice.message),
   };
 }
+
+/** Undefined for a reply that has only the fields that every server knows. */
+function ownFieldsOf(reply: z.output<typeof message>): z.output<typeof ownFields> | undefined {
+  const own = {
+    message: fieldsBeyond(reply, ["role", "content", "refusal", "tool_calls", "annotations"]),
+    calls: reply.tool_calls.map((call) => ({
+      call: fieldsBeyond(call, ["index", "id", "type", "function"]),
+      function: fieldsBeyond(call.function, ["name", "arguments"]),
+    })),
+  };
+  const all = [own.message, ...own.calls.flatMap((one) => [one.call, one.function])];
+  return all.some((one) => Object.keys(one).length > 0) ? own : undefined;
+}
+
+/** Many servers list each field that they know as null. An empty text may be wanted back. */
+const fieldsBeyond = (given: object, known: readonly string[]): Record<string, unknown> =>
+  Object.fromEntries(
+    Object.entries(given).filter(([key, value]) => !known.includes(key) && value !== null),
+  );
 
 const count = z.number().int().min(0).max(1e9);
 const orNone = count.catch(0);

@@ -29,6 +29,12 @@ export type ModelFailure =
       readonly fields: readonly RequestField[];
       readonly because: string;
     }
+  /** The reasoning of earlier replies is lacking, is not accepted here, or is accepted nowhere. */
+  | {
+      readonly kind: "reasoning refused";
+      readonly fault: "missing" | "invalid" | "unsupported";
+      readonly because: string;
+    }
   /** The output limit is more than the model allows. */
   | { readonly kind: "limit refused"; readonly because: string }
   /** The request was refused for no reason that is known here, which may not recur. */
@@ -77,6 +83,15 @@ const ifRefused = (words: string): string => `^(?=.*(${refusalWords})).*\\b(${wo
 const effortWords =
   "reasoning.effort|\\beffort\\b|output_config|budget_tokens|\\badaptive\\b|" +
   ifRefused("thinking|reasoning|encrypted content");
+/** How servers name the reasoning that goes back with earlier replies. */
+const replayWords = new RegExp(
+  "thought.?signature|signature.{0,20}thinking|thinking\\W{1,3}blocks?\\b|" +
+    "content\\[\\]\\.thinking|reasoning_content|reasoning.details|extra_content|thinking_blocks|" +
+    "messages\\W{1,3}\\d.{0,120}\\breasoning\\b|type 'reasoning'|'reasoning' item|" +
+    "encrypted.content.{0,80}(verified|decrypted)",
+  "i",
+);
+const missingWords = /missing|must be (passed back|preserved)|must start with|required 'reasoning/i;
 const fieldNames: readonly (readonly [RequestField, RegExp])[] = [
   ["temperature", /\btemperature\b/i],
   ["seed", /(\b|_)seed\b/i],
@@ -202,6 +217,10 @@ function failureOfApiError(error: APIError, now: Instant): ModelFailure {
     return lastingFailure(
       `the server does not offer this model (${said}); name another in QUORUM_MODEL`,
     );
+  if (isRefused && /anthropic-workspace-id/i.test(message))
+    return lastingFailure(
+      `the key names no workspace (${said}); set OPENAI_API_KEY to a key made for one workspace`,
+    );
   const isFlagged = flaggedWords.test(message) || moderated.safeParse(error.error).success;
   if (status === 403 && isFlagged) return { kind: "filtered" };
   if (status === 401 || status === 403 || (status === 400 && badKeyWords.test(message)))
@@ -256,11 +275,18 @@ function failureOfBadRequest(message: string, said: string): ModelFailure {
   if (flaggedWords.test(message)) return { kind: "filtered" };
   if (/output limit was reached/i.test(message)) return { kind: "limit reached" };
   if (tooLongWords.test(message)) return tooLongFailure(said);
+  if (replayWords.test(message))
+    return { kind: "reasoning refused", fault: faultOfReasoning(message), because: said };
   const fields = fieldsIn(message);
   if (fields.includes("max_tokens") && !fields.includes("temperature") && sizeWords.test(message))
     return { kind: "limit refused", because: said };
   if (fields.length > 0) return { kind: "unsupported", fields, because: said };
   return { kind: "unexplained", because: said };
+}
+
+function faultOfReasoning(message: string) {
+  if (missingWords.test(message)) return "missing";
+  return new RegExp(refusalWords, "i").test(message) ? "unsupported" : "invalid";
 }
 
 const fieldsIn = (message: string): readonly RequestField[] =>

@@ -46,7 +46,7 @@ function bodyOf(request: WireRequest): OpenAI.Responses.ResponseCreateParams {
     instructions: prompt.system,
     input: [
       { role: "user", content: openingParts(request).map(contentOf) },
-      ...(prompt.turns ?? []).flatMap((turn) => itemsOfTurn(turn, model)),
+      ...(prompt.turns ?? []).flatMap(itemsOfTurn),
     ],
     max_output_tokens: request.outputTokensMax,
     store: false,
@@ -70,10 +70,10 @@ function contentOf(part: MessagePart): OpenAI.Responses.ResponseInputContent {
 
 const ownItems = z.array(z.custom<Item>());
 
-function itemsOfTurn(turn: Turn, model: string): readonly Item[] {
+function itemsOfTurn(turn: Turn): readonly Item[] {
   const { calls = [], feedback } = turn;
   const text = replyText(turn);
-  const reply = ownItems.safeParse(nativeReply(turn, model)).data ?? [
+  const reply = ownItems.safeParse(nativeReply(turn)).data ?? [
     ...(text === "" ? [] : [{ role: "assistant", content: text } as const]),
     ...calls.map(({ id, name, arguments: given }): Item => ({
       type: "function_call",

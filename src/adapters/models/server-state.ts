@@ -7,6 +7,7 @@ import type { Limit, Limits } from "../../engine/limits/rates-and-pauses.ts";
 import type { Clock } from "../../engine/ports.ts";
 import type { ServerKnowledge } from "../../engine/stores.ts";
 import { thinkingLog, type ThinkingLog } from "./call-cost.ts";
+import { withAcceptedTurns } from "./earlier-turns.ts";
 import type { CallRetry } from "./failure-causes.ts";
 import { CacheWarming } from "./prompt-cache.ts";
 import type { Api } from "./providers.ts";
@@ -14,8 +15,8 @@ import type { ModelSetting } from "./settings.ts";
 import { truncationLog, type TruncationLog } from "./truncated-prompts.ts";
 import {
   imagesField,
+  isContentField,
   isField,
-  isImagesField,
   type RequestField,
   type ServerAccess,
   type WireRequest,
@@ -23,7 +24,7 @@ import {
 
 /** Added to the output limit where reasoning counts toward it, so that the answer keeps its own. */
 const reasoningTokens = 16_000;
-/** So many refused prompts and sets of images are remembered. */
+/** So many refused prompts, conversations and sets of images are remembered. */
 export const rememberedMax = 100;
 
 export interface ModelServer {
@@ -86,7 +87,7 @@ const reasoningRoomOf = (server: ModelServer): number =>
 /** Later requests go without this field. */
 export function leaveFieldOut(server: ModelServer, field: RequestField): void {
   const all = [...new Set([...server.unsupported, field])];
-  const forgotten = all.filter(isImagesField).slice(0, -rememberedMax);
+  const forgotten = all.filter(isContentField).slice(0, -rememberedMax);
   server.unsupported = new Set(all.filter((one) => !forgotten.includes(one)));
 }
 
@@ -106,14 +107,15 @@ export function requestOf(server: ModelServer, prompt: Prompt, draw: Draw): Wire
   const { setting, access, unsupported: without } = server;
   const { images = [] } = prompt;
   const wanted = prompt.outputTokensMax + reasoningRoomOf(server);
-  return {
+  return withAcceptedTurns({
+    api: apiOf(server),
     model: access.deployment ?? setting.name,
     prompt: without.has("tools") ? withoutTools(prompt) : prompt,
     draw,
     outputTokensMax: Math.min(wanted, server.outputTokensMax),
     without,
     images: images.length > 0 && without.has(imagesField(images)) ? [] : images,
-  };
+  });
 }
 
 /** A conversation may have begun with a model that calls tools, so its calls become text. */

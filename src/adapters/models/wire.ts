@@ -4,12 +4,13 @@ import { hash } from "node:crypto";
 import { createParser } from "eventsource-parser";
 import type { Draw, Image, Prompt, ToolCall, Turn } from "../../core/prompts/prompt.ts";
 import { httpFetch } from "../http.ts";
-import type { Endpoint } from "./providers.ts";
+import type { Api, Endpoint } from "./providers.ts";
 
 /**
  * What a server may refuse, and is not sent again once it did. `max_tokens` is then sent under its
  * other name, `responses` stands for that API, and `root` for an address without `/v1`. Without
- * `tools`, agents use them in plain text.
+ * `tools`, agents use them in plain text. Without `earlier reasoning`, replies go back with only
+ * their text and calls, and without `earlier turns` they are retold in the first message.
  */
 const requestFields = [
   "temperature",
@@ -22,20 +23,28 @@ const requestFields = [
   "tools",
   "responses",
   "root",
+  "earlier reasoning",
+  "earlier turns",
 ] as const;
 
-/** Images are refused by the set, so that one broken file does not hide those of other issues. */
-export type RequestField = (typeof requestFields)[number] | `images ${string}`;
+/**
+ * Images are refused by the set, and turns by the conversation, so that one broken file or reply
+ * costs other issues nothing.
+ */
+export type RequestField =
+  (typeof requestFields)[number] | `${"images" | "reasoning" | "turns"} ${string}`;
 
-export const isImagesField = (text: string): boolean => text.startsWith("images ");
+/** Whether the field names the content of one request, by its digest. */
+export const isContentField = (text: string): boolean => /^(images|reasoning|turns) /.test(text);
 
 export const isField = (text: string): text is RequestField =>
-  isImagesField(text) || requestFields.some((field) => field === text);
+  isContentField(text) || requestFields.some((field) => field === text);
 
 export const imagesField = (images: readonly Image[]): RequestField =>
   `images ${hash("sha256", images.map(({ base64 }) => base64).join())}`;
 
 export interface WireRequest {
+  readonly api: Api;
   /** As the server calls it. */
   readonly model: string;
   readonly prompt: Prompt;
@@ -45,6 +54,14 @@ export interface WireRequest {
   readonly without: ReadonlySet<RequestField>;
   /** The prompt's images, or none if they were refused. */
   readonly images: readonly Image[];
+  readonly history: History;
+}
+
+export interface History {
+  /** Of all that the request shows the model, and so of what the reply's reasoning follows. */
+  readonly digest: string;
+  /** What to leave out, in this order, if the server refuses the earlier turns. */
+  readonly fallbacks: readonly RequestField[];
 }
 
 export interface TokenCounts {
@@ -67,7 +84,7 @@ export interface WireReply {
   /** `limit`: the output limit was reached. `unknown`: it may be incomplete for another reason. */
   readonly ending: "stop" | "limit" | "filter" | "unknown";
   readonly calls: readonly ToolCall[];
-  /** The reply in the API's own form, where the model needs it back with the results of calls. */
+  /** What the server wants back with this reply, in its API's own form. */
   readonly native?: unknown;
 }
 
@@ -94,7 +111,8 @@ export type MessagePart =
   | { readonly kind: "image"; readonly image: Image };
 
 /** The user's first message: each image after its name, then the text, cut at its cache mark. */
-export function openingParts({ prompt, images, without }: WireRequest): readonly MessagePart[] {
+export function openingParts(request: Omit<WireRequest, "history">): readonly MessagePart[] {
+  const { prompt, images, without } = request;
   const { user, sharedChars = 0 } = prompt;
   const pictures = (prompt.images ?? []).flatMap((image): MessagePart[] =>
     images.length > 0
@@ -121,9 +139,7 @@ export const dataUrl = ({ mediaType, base64 }: Image): string =>
 export const replyText = ({ reply, calls }: Turn): string =>
   reply.trim() !== "" ? reply : calls?.length ? "" : "(no reply)";
 
-/** The turn's reply as its model wrote it; null for another model's, which would be refused. */
-export const nativeReply = ({ native }: Turn, model: string): unknown =>
-  native?.model === model ? JSON.parse(native.json) : null;
+export const nativeReply = ({ native }: Turn): unknown => JSON.parse(native?.json ?? "null");
 
 // HTTP for model servers: bounded bodies, and no redirects, which could leak the key.
 

@@ -43,6 +43,8 @@ export interface ToolCall {
 interface NativeReply {
   readonly model: string;
   readonly json: string;
+  /** The digest of the history that it followed. After another, a server may refuse it. */
+  readonly after?: string;
 }
 
 /** What the model replied, then what it was told: the results of its calls, and `feedback`. */

@@ -289,12 +289,13 @@ async function takeTurn(sample: AnsweredSample, talk: Conversation): Promise<Any
 
 /** Each tool call gets its result. In a reply of text, all results are the feedback. */
 function turnOf(sample: AnsweredSample, reply: string, told: string[], notes: string[]): Turn {
+  const native = sample.kind === "answered" && sample.native && { native: sample.native };
   if (sample.kind !== "answered" || !sample.calls?.length) {
-    return { reply, feedback: [...told, ...notes].join("\n") };
+    return { reply, ...native, feedback: [...told, ...notes].join("\n") };
   }
   const calls = sample.calls.map((one, i) => ({ ...one, result: told[i] ?? "Not carried out." }));
   const feedback = [...told.slice(calls.length), ...notes].join("\n");
-  return { reply, calls, ...(sample.native && { native: sample.native }), feedback };
+  return { reply, calls, ...native, feedback };
 }
 
 function repliesNote({ repliesLeft }: Progress, { limits }: Surroundings): string {

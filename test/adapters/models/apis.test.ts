@@ -242,6 +242,16 @@ describe("a request", () => {
     expect(JSON.stringify(sent[0]?.body)).not.toContain("sealed");
   });
 
+  it("for the Responses API has no reasoning that followed another history", async () => {
+    const { ask, sent } = serving(responses, [200, given.response], [200, given.response]);
+    const first = await ask();
+    const native = first.kind === "answered" && first.native && { native: first.native };
+    const turns = [{ reply: "", calls: [{ ...call, result: "" }], ...native, feedback: "" }];
+    await ask({ ...full, user: "Another issue.", turns });
+    expect(JSON.stringify(turns)).toContain("sealed");
+    expect(JSON.stringify(sent[1]?.body)).not.toContain("sealed");
+  });
+
   it("for OpenRouter marks the shared prefix", async () => {
     const { ask, sent } = serving({ OPENAI_BASE_URL: "openrouter.ai" }, [
       200,
@@ -430,6 +440,16 @@ it("prices the whole of a long call by its tier", async () => {
   const listPrices = { ...responses, QUORUM_PRICE_IN: "", QUORUM_PRICE_OUT: "" };
   const sample = await serving(listPrices, [200, long]).ask();
   expect(sample.usage?.microUsd).toBe(300_000 * 4 + 10 * 15);
+});
+
+it("asks for a key of one workspace where Anthropic misses the workspace", async () => {
+  const env = { OPENAI_BASE_URL: "", OPENAI_API_KEY: "", ANTHROPIC_API_KEY: "sk-ant-0123456789" };
+  const words =
+    "anthropic-workspace-id is required when authenticating with an identity-linked key";
+  expect(await serving(env, [400, error(words)]).ask()).toMatchObject({
+    lasting: true,
+    because: expect.stringMatching(/set ANTHROPIC_API_KEY to a key made for one workspace$/),
+  });
 });
 
 it("names the key's variable as this user has it", async () => {

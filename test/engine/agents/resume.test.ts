@@ -14,6 +14,7 @@ import {
   source,
   swap,
   testCase,
+  usage,
   workplace,
 } from "./workplace.ts";
 
@@ -41,6 +42,15 @@ async function askBothWays(
 }
 
 describe("after a crash", () => {
+  it("a reply without calls still has the reasoning that its server wants back", async () => {
+    const native = { model: "m", json: "{}", after: "a" };
+    const reply = { kind: "answered", text: "Hm.", finish: "stop", native, usage } as const;
+    const stored = withStore(workplace());
+    await expect(ask(stored, coding, reply, new Error("killed"))).rejects.toThrow("killed");
+    const { prompts } = await ask(stored, coding, `ANSWER\n${swap(right)}`);
+    expect(prompts[0]?.turns).toMatchObject([{ reply: "Hm.", native }]);
+  });
+
   it("an edit of a workflow is still handed to a person", async () => {
     const first = `${swap(right)}@@ .github/workflows/ci.yml new\n${fenced("on: push")}`;
     expect(await askBothWays(workplace(), coding, first, "ANSWER as it is")).toMatchObject({
