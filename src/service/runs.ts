@@ -51,7 +51,7 @@ const noSuchRun =
   "There is no such run, or its data was deleted. `/quorum run` on the issue starts a new one.";
 
 /** Waits that suit GitHub: reads may lag, and people do not need an edit every second. */
-export const githubPace: Pace = { quietMs: 60_000, lookMs: 120_000, publishMs: 10_000 };
+export const githubPace = { quietMs: 60_000, lookMs: 120_000, publishMs: 10_000 } satisfies Pace;
 
 export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly runs: Runs } {
   const { ports, agents, log, pace, models, pushUnverified } = frame;

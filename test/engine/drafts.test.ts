@@ -20,7 +20,7 @@ import {
   usage,
 } from "./agents/workplace.ts";
 import { realAgents } from "./real.ts";
-import { minute, stage, type Play } from "./stage.ts";
+import { minute, stage, type Play, type Stage } from "./stage.ts";
 
 const issue = { number: 7, title: "Round halves outwards", body: "round(-2.5) should be -3" };
 const files = {
@@ -53,6 +53,8 @@ const sandbox: Sandbox = {
 
 interface Scene extends Pick<Play, "dies" | "commitMs"> {
   readonly terms?: Partial<Started>;
+  /** How long the first run of the base's tests takes, and what it prints instead of a report. */
+  readonly baseTests?: { readonly ms: number; readonly output?: string };
   readonly brief?: (prompt: Prompt) => string;
   readonly code?: (n: number, prompt: Prompt) => string;
   /** How long the agents of a role think, in virtual milliseconds. */
@@ -69,20 +71,27 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
     if (task.role === "approval") return "approve: A";
     return `fine: ${[...prompt.user.matchAll(/^ *\[(\d+)\]/gmu)].map(([, n]) => n).join(" ")}`;
   };
-  const one = stage({
+  const sleep = (ms: number) =>
+    new Promise<void>((resolve) => one.time.at(one.time.now() + ms, resolve));
+  const one: Stage = stage({
     ...scene,
     base: treeOf(files),
     config: { vote: { ...defaultConfig.vote, scripts: 0 }, test: "node --test" },
     terms: { issue, solvesIndependently: true, ...scene.terms },
     agents: (usual) => ({ ...realAgents, models: usual.models }),
-    sandbox: () => sandbox,
+    sandbox: () => ({
+      async run(job) {
+        const { ms = 0, output } = scene.baseTests ?? {};
+        if (job.command === "node --test" && one.run().baseTests === "due") await sleep(ms);
+        return output ? { kind: "finished", code: 1, output, ms } : sandbox.run(job);
+      },
+    }),
     watch: (event) => void events.push(event),
     model: (usual) => ({
       ...usual,
       async sample(prompt) {
         prompts.push(prompt);
-        const ms = scene.thinksMs?.[prompt.about.task.role] ?? 1000;
-        await new Promise<void>((resolve) => one.time.at(one.time.now() + ms, resolve));
+        await sleep(scene.thinksMs?.[prompt.about.task.role] ?? 1000);
         return { kind: "answered", text: `ANSWER\n${replyTo(prompt)}`, finish: "stop", usage };
       },
     }),
@@ -199,4 +208,23 @@ it("gives solvers the plan that a person has approved", async () => {
   void one.engine().tell(one.started.run, { kind: "approved", at: one.time.now(), by: maintainer });
   await one.play(minute);
   expect(textOf(of("code")[0])).toMatch(/lookup table[^]*HALVES[^]*also filtered/u);
+});
+
+describe("the tests on the base", () => {
+  it("run beside brief and drafts once they take long, and no answer is tried before", async () => {
+    const { one, of } = playing({ baseTests: { ms: 3 * minute } });
+    await one.play(2 * minute);
+    expect([of("brief").length, of("approval").length, of("code").length]).toEqual([1, 1, 2]);
+    expect(textOf(of("code")[0])).toContain("node --test");
+    expect(one.run()).toMatchObject({ baseTests: "due", units: [{ phase: { kind: "waiting" } }] });
+    await one.play(10 * minute);
+    expect(one.run().units[0]?.phase.kind).toBe("merged");
+    expect(of("code")).toHaveLength(2);
+  });
+
+  it("cost no model call if they fail at once", async () => {
+    const { one } = playing({ baseTests: { ms: 2000, output: "node: not found" } });
+    await one.play(minute);
+    expect(one.run()).toMatchObject({ phase: { kind: "failed" }, spend: { calls: 0 } });
+  });
 });

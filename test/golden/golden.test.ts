@@ -37,6 +37,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   called: true,
   answered: true,
   drafted: true,
+  baseTrying: true,
   tested: true,
   specLoaded: true,
   riskLearned: true,

@@ -232,6 +232,20 @@ export const stories: Readonly<Record<string, Story>> = {
       config: { vote: defaultConfig.vote },
       terms: { solvesIndependently: true },
     }),
+  "beside-base-tests": () => {
+    const one: Stage = stage({
+      plan: planOf(unit("u1")),
+      config: { vote: defaultConfig.vote },
+      terms: { solvesIndependently: true },
+      sandbox: (usual) => ({
+        async run(job) {
+          await new Promise<void>((resolve) => one.time.at(one.time.now() + minute, resolve));
+          return usual.run(job);
+        },
+      }),
+    });
+    return one.play(minute - 1000).then(() => one);
+  },
   "accepts-guesses": () =>
     played({ config: { vote: defaultConfig.vote }, terms: { acceptsGuesses: true } }),
   "settles-by-ballot": () =>

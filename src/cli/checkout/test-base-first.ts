@@ -1,6 +1,8 @@
-// Tests the base before a run starts, because even the model's self-check is paid for.
+// Tests the base before a run starts, because even the model's self-check is paid for. A suite that
+// takes long goes on inside the run, beside its agents.
 import { hash } from "node:crypto";
 import { z } from "zod";
+import { machineClock } from "../../adapters/clock.ts";
 import { asksQuestion } from "../../core/brief/issue.ts";
 import { no, ok } from "../../core/kernel.ts";
 import { findingLines } from "../../core/report/evidence.ts";
@@ -15,6 +17,7 @@ import type {
   SandboxOutcome,
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
+import { trialPatienceMs, watchLongTrials } from "../../engine/verification/long-trial.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
 import { findVerifiers } from "../../engine/verification/tests-or-provers.ts";
 import { openCacheFile, openLocalSetups } from "../setup-agent.ts";
@@ -53,24 +56,34 @@ export async function preflight(
 ): Promise<{
   readonly lines: readonly string[];
   readonly sandbox: Sandbox;
-  readonly needsSetup?: true;
+  /** The run has yet to find the tests, or to see them end. */
+  readonly isOpen?: true;
 }> {
   const { project, settings, notes } = await readScoped(checkout, scope, test);
   const sideJobs = rememberSideJobs(
     sandbox,
     openCacheFile(checkout, ".jobs.json", { isQuiet: true }),
   );
-  const { recording, replaying } = openReplay(sandbox, sideJobs.sandbox);
-  const result = await findVerifiers(
+  const { recording, replaying, handOver } = openReplay(sandbox, sideJobs.sandbox);
+  const long = Promise.withResolvers<null>();
+  const watch = watchLongTrials(machineClock, trialPatienceMs, () => long.resolve(null));
+  const trying: typeof watch.trying = (...trial) => {
+    meanwhile(project.base.tree);
+    watch.trying(...trial);
+  };
+  const search = findVerifiers(
     project,
     settings,
     stoppableSandbox(recording, stop),
-    { trying: () => meanwhile(project.base.tree) },
+    { ...watch, trying },
     { known: openLocalSetups(checkout) },
   );
+  const result = await Promise.race([search, long.promise]).finally(() => watch.end());
+  const named = settings.project ? [`project: ${projectText(settings.project)}`] : [];
+  handOver();
+  if (result === null) return { lines: named, sandbox: replaying, isOpen: true };
   sideJobs.finish(result.kind === "found" && !result.shortfall ? result.job : null);
   if (result.kind === "empty") return { lines: [], sandbox };
-  const named = settings.project ? [`project: ${projectText(settings.project)}`] : [];
   const noteLines = notes.map((note) => `note: ${flat(note, 800)}`);
   if (result.shortfall !== undefined) {
     const lines = [
@@ -78,7 +91,7 @@ export async function preflight(
       `detection is not enough: ${flat(result.shortfall, 1500)}`,
       "a setup agent will look for a recipe within the run's budget; later runs reuse it",
     ];
-    return { lines: [...named, ...lines], sandbox: replaying, needsSetup: true };
+    return { lines: [...named, ...lines], sandbox: replaying, isOpen: true };
   }
   const mayAnswer = result.kind === "unusable" && scope.issue && asksQuestion(scope.issue);
   if (result.kind !== "found" && result.kind !== "proofs" && !mayAnswer) {
@@ -98,9 +111,13 @@ export async function preflight(
   return { lines: [...named, ...lines], sandbox: replaying };
 }
 
-/** `replaying` gives each outcome and each failed install of `recording` once more. */
+/**
+ * `replaying` gives each outcome and each failed install of `recording` once more, also of jobs
+ * that are still running. After `handOver`, `recording` starts nothing.
+ */
 function openReplay(sandbox: Sandbox, searching: Sandbox) {
-  const outcomes = new Map<string, SandboxOutcome>();
+  const outcomes = new Map<string, Promise<SandboxOutcome>>();
+  const handedOver = new AbortController();
   const failures = new Map<string, PrepareFailure>();
   const keyOf = ({ recipe, folder }: SandboxProject): string => JSON.stringify([recipe, folder]);
   const prepare = async (by: Sandbox, project: SandboxProject, signal?: JobSignal) =>
@@ -113,11 +130,13 @@ function openReplay(sandbox: Sandbox, searching: Sandbox) {
   const recording: Sandbox = {
     ...sandbox,
     async run(job) {
-      const outcome = await searching.run(job);
+      handedOver.signal.throwIfAborted();
+      const outcome = searching.run(job);
       outcomes.set(jobKey(job), outcome);
       return outcome;
     },
     async prepare(project, signal) {
+      handedOver.signal.throwIfAborted();
       const prepared = await prepare(searching, project, signal);
       if (!prepared.ok && prepared.error.lasting) failures.set(keyOf(project), prepared.error);
       return prepared;
@@ -127,14 +146,25 @@ function openReplay(sandbox: Sandbox, searching: Sandbox) {
     ...sandbox,
     async run(job) {
       const key = outcomes.size === 0 || job.workspace ? "" : jobKey(job);
-      return take(outcomes, key) ?? sandbox.run(job);
+      const known = take(outcomes, key);
+      return known ? untilAborted(known, job.signal) : sandbox.run(job);
     },
     async prepare(project, signal) {
       const failure = take(failures, keyOf(project));
       return failure ? no(failure) : prepare(sandbox, project, signal);
     },
   };
-  return { recording, replaying };
+  return { recording, replaying, handOver: () => handedOver.abort() };
+}
+
+/** A run that ends does not wait for a job that was started before it. */
+function untilAborted(outcome: Promise<SandboxOutcome>, signal: JobSignal | undefined) {
+  const ended = Promise.withResolvers<SandboxOutcome>();
+  const abort = () => ended.resolve({ kind: "unavailable", because: "the run has ended" });
+  signal?.addEventListener("abort", abort);
+  return Promise.race([outcome, ended.promise]).finally(() =>
+    signal?.removeEventListener("abort", abort),
+  );
 }
 
 // Remembers what the search for a test command ran besides the suite that it chose: other commands,

@@ -135,7 +135,7 @@ export const verb: Verb = {
             () => preflight(checkout, scope, sandbox, stop, testing),
           );
           tested.lines.forEach(say);
-          ready = { sandbox: tested.sandbox, hasShownFindings: !tested.needsSetup };
+          ready = { sandbox: tested.sandbox, hasShownFindings: !tested.isOpen };
         };
         const chosen = await doing("checking the model", () =>
           chooseModel(

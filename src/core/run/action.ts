@@ -113,7 +113,7 @@ const table = {
   },
   /** Mines the history of the base branch, beside the run's work. */
   learnRisk: { key: () => "learnRisk", access: "read", events: ["riskLearned"] },
-  /** Checks, before any model call, that the test command names its tests on the base. */
+  /** Finds the test command, and checks that it names its tests on the base. */
   testBase: {
     key: () => "rehearse",
     access: "compute",

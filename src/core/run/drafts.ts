@@ -81,7 +81,7 @@ export function continuesDraft(run: Run, i: number, { role, n }: Seat): boolean 
   const { attempt, phase, prepared } = run.units[i] ?? {};
   const isSameTree = phase?.kind === "voting" && phase.onto === run.started.base.head && !prepared;
   const hasDraft = role === "code" && run.drafts?.[n]?.attempt === run.briefing.attempt;
-  const isSameWork = solvesWholeIssue(run, i) && !run.plan.units[i]?.onlyTests;
+  const isSameWork = writesDrafts(run) && solvesWholeIssue(run, i) && !run.plan.units[i]?.onlyTests;
   return hasDraft && attempt === 1 && isSameTree && isSameWork;
 }
 

@@ -94,6 +94,9 @@ export interface Draft {
   readonly solution: Solution | null;
 }
 
+/** The command that is being tried on the base, with the environment that it runs in. */
+export type BaseTrial = Pick<BaseTestFindings, "test" | "recipe">;
+
 export type Event =
   | Started
   /** A process resumed the run; the outcomes of its unfinished writes are unknown. */
@@ -127,6 +130,8 @@ export type Event =
       readonly unseenImages?: UnseenImages;
     })
   | (Draft & { readonly kind: "drafted"; readonly at: Instant; readonly n: number })
+  /** The base's tests take long, so agents begin. Null: they must wait for a setup agent. */
+  | { readonly kind: "baseTrying"; readonly at: Instant; readonly trial: BaseTrial | null }
   /** The test command was run on the base; `because` says why it cannot judge anything. */
   | {
       readonly kind: "rehearsed";

@@ -40,7 +40,7 @@ import {
 } from "./run-branch.ts";
 import { recordModelCall, recordObservation, recordSample } from "./samples.ts";
 import type { Run } from "./state.ts";
-import { recordBaseTest } from "./test-commands.ts";
+import { recordBaseTest, recordBaseTrial } from "./test-commands.ts";
 import { recordVerification } from "./unit/attempts.ts";
 import { recordDeferral } from "./unit/deferred-merge.ts";
 import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
@@ -128,6 +128,8 @@ function routeEvent(run: Run, event: Event): Run {
       return recordLoadedSpec(run, event);
     case "riskLearned":
       return { ...run, risk: event.risk };
+    case "baseTrying":
+      return recordBaseTrial(run, event);
     case "rehearsed":
       return recordBaseTest(run, event);
     case "observed":

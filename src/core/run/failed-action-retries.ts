@@ -97,6 +97,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   observed: (key, event) => key === observeKey(event, event.observation.of),
   verified: (key, event) => key === keyOf({ ...event, kind: "verify" }),
   specLoaded: (key) => key === "loadSpec",
+  baseTrying: null,
   rehearsed: (key) => key === "rehearse",
   checked: (key) => key === "checkPull",
   measured: (key, event) => key === keyOf({ ...event, kind: "measure" }),

@@ -49,14 +49,15 @@ function runActions(run: Run): TimedAction[] {
   const unloaded = mustLoadSpec(run);
   if (unloaded) list.push([{ kind: "loadSpec" }, 0]);
   else if (untried && (phase.kind === "briefing" || opens)) list.push([{ kind: "testBase" }, 0]);
-  if (phase.kind === "briefing" && !untried && !unloaded) {
+  const mayAsk = !unloaded && (!untried || run.baseTrial !== undefined);
+  if (phase.kind === "briefing" && mayAsk) {
     const { attempt, election } = run.briefing;
     const onto = run.branch.head ?? started.base.head;
     if (run.spec?.unread?.length) list.push(...readingActions(run));
     else list.push(...briefActions(run, election, { unit: null, attempt, onto }));
   }
   if (started.repository === null) return list;
-  if (!untried && !unloaded) list.push(...draftActions(run));
+  if (mayAsk) list.push(...draftActions(run));
   list.push(...childOrders(run), ...rerunActions(run), ...fixedBaseActions(run));
   list.push(...remarkActions(run), ...riskActions(run));
   if (live) list.push(...childClosings(run));

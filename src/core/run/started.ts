@@ -45,6 +45,8 @@ export interface Pace {
   readonly lookMs: number;
   /** Between two edits of the status comment. */
   readonly publishMs: number;
+  /** How long the base's tests run before agents begin beside them. Absent: the usual time. */
+  readonly trialMs?: number;
 }
 
 /** The commit of a pull request that a run checks. */

@@ -22,7 +22,7 @@ import type { StopRule } from "../election/stop-rule.ts";
 import type { Check, CiReading } from "../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
-import type { Draft } from "./event.ts";
+import type { BaseTrial, Draft } from "./event.ts";
 import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, Spend, SpendSum } from "./spend.ts";
 import type { Started } from "./started.ts";
@@ -155,6 +155,10 @@ export interface Run {
   readonly baseTests: "due" | "passed" | "unusable";
   /** The test command and its results on the base; absent in older journals. */
   readonly findings?: BaseTestFindings;
+  /** Stands in for `findings` while agents work beside the tests on the base. */
+  readonly baseTrial?: BaseTrial;
+  /** What those agents had taken when they had to wait for a setup agent. */
+  readonly spendBeforeSetup?: SpendSum & { readonly calls: number };
   /** The result of a setup agent that applies, and what this run paid for it, if anything. */
   readonly setup?: Setup;
   readonly setupSpend?: SpendSum & { readonly calls: number };
@@ -234,9 +238,16 @@ export const isOver = ({ phase }: Run): boolean => ["done", "failed"].includes(p
 export const isGated = ({ started, planning }: Run): boolean =>
   started.mode === "plan" || started.config.approval === "always" || planning?.isGated === true;
 
-/** Whether a setup agent is at work. No other agent is called before the base is tested. */
-export const isSettingUp = ({ started, baseTests, spend }: Run): boolean =>
-  started.hasSetupAgent === true && baseTests === "due" && spend.calls > 0;
+/** Whether a setup agent is at work. No other agent is called meanwhile. */
+export const isSettingUp = (run: Run): boolean =>
+  run.started.hasSetupAgent === true &&
+  run.baseTests === "due" &&
+  run.baseTrial === undefined &&
+  run.spend.calls > (run.spendBeforeSetup?.calls ?? 0);
+
+/** The test command and its environment, as far as they are known. */
+export const testTermsOf = ({ findings, baseTrial }: Run): BaseTrial | undefined =>
+  findings ?? baseTrial;
 
 /** A failed action, remembered until it succeeds. */
 export interface Retry {

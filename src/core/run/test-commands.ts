@@ -5,11 +5,12 @@ import { setupWith } from "../verify/test-command-order.ts";
 import type { EventOf } from "./event.ts";
 import { actualSpend } from "./spend.ts";
 import type { Started } from "./started.ts";
-import type { Run } from "./state.ts";
+import { testTermsOf, type Run } from "./state.ts";
 import { markStatusStale } from "./unit/plan.ts";
 
 /** Use this in place of `config.test` and `config.setup`. `test` is null while none is known. */
-export function commandsOf({ started: { config }, findings }: Run) {
+export function commandsOf(run: Run) {
+  const [{ config }, findings] = [run.started, testTermsOf(run)];
   const test = findings?.test.command ?? config.test;
   return {
     test: test && withJunitFiles(test),
@@ -19,7 +20,7 @@ export function commandsOf({ started: { config }, findings }: Run) {
 
 /** The test command as people and agents read it; empty while none is known. */
 export const shownTestCommand = (run: Run): string =>
-  run.findings?.test.shown ?? run.findings?.test.command ?? run.started.config.test ?? "";
+  testTermsOf(run)?.test.shown ?? testTermsOf(run)?.test.command ?? run.started.config.test ?? "";
 
 /** Whether a run may continue with CI alone if it detects no usable test command. */
 export function mayUseCiAlone(started: Started): boolean {
@@ -40,13 +41,33 @@ export const ciNotAllowed =
 export const whereToSet = ({ workflowToken }: Started): string =>
   workflowToken ? ". For the Action, set it under `env:` in the workflow file" : "";
 
+function spendSoFar({ spend }: Run) {
+  const { spent: microUsd, tokens, calls } = actualSpend(spend);
+  return { microUsd, tokens, calls };
+}
+
+/** Agents begin beside the base's tests, unless they have had to wait for a setup agent before. */
+export function recordBaseTrial(before: Run, { trial }: EventOf<"baseTrying">): Run {
+  if (before.baseTests !== "due" || before.spendBeforeSetup) return before;
+  const { baseTrial: _ended, ...run } = before;
+  return trial ? { ...run, baseTrial: trial } : { ...run, spendBeforeSetup: spendSoFar(run) };
+}
+
+/** What a setup agent took; null where none was called. */
+function setupSpendOf(run: Run): Run["setupSpend"] | null {
+  const [all, others] = [spendSoFar(run), run.spendBeforeSetup];
+  const calls = all.calls - (others?.calls ?? 0);
+  if (run.baseTrial || calls <= 0) return null;
+  const microUsd = all.microUsd - (others?.microUsd ?? 0);
+  return { microUsd, tokens: all.tokens - (others?.tokens ?? 0), calls };
+}
+
 /** The run after its tests were tried on the base. */
 export function recordBaseTest(before: Run, event: EventOf<"rehearsed">): Run {
   const { findings, provers, setup } = event;
-  // No other agent works before the base is tested.
-  const { spent: microUsd, tokens, calls } = actualSpend(before.spend);
-  const paid = calls > 0 && { setupSpend: { microUsd, tokens, calls } };
-  const run = setup ? { ...before, setup, ...paid } : before;
+  const { baseTrial: _ended, ...tried } = before;
+  const setupSpend = setupSpendOf(before);
+  const run = setup ? { ...tried, setup, ...(setupSpend && { setupSpend }) } : tried;
   if (provers) return markStatusStale({ ...run, baseTests: "passed", proverLines: provers });
   if (event.because === null)
     return markStatusStale({ ...run, baseTests: "passed", ...(findings && { findings }) });

@@ -5,6 +5,7 @@ import type { Sha } from "../../core/kernel.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { buildFile } from "../../core/red-flags/whole-files.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import { writesDrafts } from "../../core/run/drafts.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
@@ -31,6 +32,7 @@ import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
 import { treeDigest, withFiles } from "../tree/trees.ts";
 import type { SetupMeans } from "../verification/find-tests.ts";
+import { trialPatienceMs, watchLongTrials } from "../verification/long-trial.ts";
 import { noSandboxError, projectOf, runJob } from "../verification/sandbox.ts";
 import { testVerdict } from "../verification/suite-run.ts";
 import { findVerifiers } from "../verification/tests-or-provers.ts";
@@ -55,7 +57,10 @@ export async function testBase(
     project: run.started.project,
   };
   const means = setupMeansOf(action, context);
-  const result = await findVerifiers(project, settings, sandbox.trials, {}, means);
+  const watch = watchBaseTests(context);
+  const result = await findVerifiers(project, settings, sandbox.trials, watch, means).finally(() =>
+    watch?.end(),
+  );
   const hasCi = mayUseCiAlone(run.started);
   const event = {
     kind: "rehearsed",
@@ -81,6 +86,14 @@ export async function testBase(
     return [{ ...event, because: result.because, ...(mayAnswer && { mayAnswer }) }];
   }
   throw new OutsideError(result.because, { outcome: "none" });
+}
+
+/** Lets the brief and the drafts begin while a long suite runs. */
+function watchBaseTests({ run, loaded, ports: { clock }, spending }: ActionContext) {
+  if (!writesDrafts(run)) return undefined;
+  return watchLongTrials(clock, run.started.pace.trialMs ?? trialPatienceMs, (trial) =>
+    spending.charge(loaded, { kind: "baseTrying", at: clock.now(), trial }),
+  );
 }
 
 /**

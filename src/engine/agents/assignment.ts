@@ -19,7 +19,7 @@ import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { spoilSample, type HandedAnswer } from "../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import { readsIssue, solvesWholeIssue } from "../../core/run/drafts.ts";
-import type { Run } from "../../core/run/state.ts";
+import { testTermsOf, type Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -126,9 +126,9 @@ export const issueSections = (run: Run): readonly Section[] => [
   ],
 ];
 
-export const recipeSection = ({ findings }: Run): Section => [
+export const recipeSection = (run: Run): Section => [
   "environment",
-  recipeForAgents(findings?.recipe),
+  recipeForAgents(testTermsOf(run)?.recipe),
 ];
 
 export const projectSection = ({ started: { project } }: Run): Section => [

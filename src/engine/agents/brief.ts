@@ -378,8 +378,8 @@ async function doubtOutdatedTests(
   { units }: ChangeBrief,
   { run, sandbox, tree }: Workplace,
 ): Promise<readonly string[]> {
-  // Only a whole suite that names its tests shows which do not exist.
-  if (run.findings?.test.part || run.findings?.test.byExitCode) return [];
+  // Only a whole suite that has named its tests shows which do not exist.
+  if (run.baseTrial || run.findings?.test.part || run.findings?.test.byExitCode) return [];
   const outdated = units.flatMap((unit) => unit.outdated);
   if (sandbox === null || outdated.length === 0) return [];
   const names = [...(await reportOf(sandbox, tree)).tests.keys()];

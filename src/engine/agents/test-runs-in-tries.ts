@@ -6,7 +6,7 @@ import { applyEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { checksSection } from "../../core/prompts/weak-evidence.ts";
-import type { Run } from "../../core/run/state.ts";
+import { testTermsOf, type Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Path, type Tree } from "../../core/tree.ts";
 import { deletionsToNarrow, withoutCases } from "../../core/verify/affected-tests.ts";
@@ -45,8 +45,8 @@ export function treeAfterEdits(tree: Tree, edits: readonly Edit[]): Tree {
   return withChanges(tree, changes.value);
 }
 
-export const checksSectionOf = ({ findings, started }: Run): Section =>
-  checksSection(findings?.test, commandLimitMs(started.config.limits));
+export const checksSectionOf = (run: Run): Section =>
+  checksSection(testTermsOf(run)?.test, commandLimitMs(run.started.config.limits));
 
 /** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
 export async function reportOf(

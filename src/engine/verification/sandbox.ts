@@ -3,7 +3,7 @@
 import { installSettings, type Config } from "../../core/config/settings.ts";
 import { assert, ok } from "../../core/kernel.ts";
 import type { Started } from "../../core/run/started.ts";
-import type { Run } from "../../core/run/state.ts";
+import { testTermsOf, type Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { samplePart } from "../../core/verify/affected-tests.ts";
@@ -365,7 +365,7 @@ export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Sandb
   const { review, amendments } = run;
   const head = (review?.update ?? amendments?.merges)?.base ?? review?.base?.common ?? base.head;
   const tree = await trees.at(run, head);
-  const recipe = run.findings?.recipe ?? run.started.inheritedRecipe;
+  const recipe = testTermsOf(run)?.recipe ?? run.started.inheritedRecipe;
   const project = {
     ...baseProject(repository, { head, tree }, config, chosen?.path),
     ...(recipe && { recipe }),

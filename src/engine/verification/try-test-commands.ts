@@ -74,7 +74,7 @@ export type Inspection =
 
 export interface InspectionProgress {
   prepared?(prepared: PreparedNotes): void;
-  trying?(test: TestCommand): void;
+  trying?(test: TestCommand, project: SandboxProject): void;
   tried?(trial: Trial): void;
 }
 
@@ -190,7 +190,7 @@ function jobOf(test: TestCommand, { project, settings }: Search): SandboxJob {
 type FailedInspection = Exclude<Inspection, { readonly kind: "found" }>;
 
 async function tryCommand(test: TestCommand, search: Search): Promise<Trial | FailedInspection> {
-  search.progress.trying?.(test);
+  search.progress.trying?.(test, search.project);
   const outcome = await search.sandbox.run(jobOf(test, search));
   if (outcome.kind !== "unavailable") return trialOf(test, outcome);
   const because = `the sandbox cannot load this repository: ${outcome.because}`;

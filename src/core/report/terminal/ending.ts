@@ -204,7 +204,9 @@ function whatNext(run: Run, place: LocalRunPlace): string {
   if (run.phase.kind === "failed" && run.baseTests === "unusable") {
     const found = run.answersOnly
       ? "found that the issue needs a change"
-      : "found no program to start";
+      : run.withoutCode
+        ? "found no program to start"
+        : "began while the tests ran";
     const paid = spend.calls === run.setupSpend?.calls ? "paid only for the setup agent" : found;
     const calls = spend.calls === 0 ? "made no model calls" : paid;
     return `Quorum ${calls} and ${kept}. Fix the cause, ${again}`;

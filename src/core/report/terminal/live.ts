@@ -92,6 +92,7 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
       return draftedLine(event);
     case "specLoaded":
       return event.spec && `specification: ${event.spec.paths.join(", ")}`;
+    case "baseTrying":
     case "rehearsed":
       return baseTestedLine(event, run);
     case "filesPrepared":
@@ -225,13 +226,17 @@ function childText(event: ChildEvent): string {
   }
 }
 
-function baseTestedLine({ because, tests, findings }: EventOf<"rehearsed">, run: Run): string {
+function baseTestedLine(event: EventOf<"baseTrying" | "rehearsed">, run: Run): string {
+  if (event.kind === "baseTrying") {
+    return event.trial ? "agents begin while the base is tested" : "agents wait for a setup agent";
+  }
+  const { because, tests, findings } = event;
   if (findings) return `tests on the base: ${resultText(findings)}`;
   if (run.proverLines) return run.proverLines.join("; ");
   if (run.withoutCode !== undefined) return noCodeText;
   if (run.answersOnly !== undefined) return `only a question can be answered: ${run.answersOnly}`;
   if (run.ciOnly !== undefined) return `CI alone verifies this run: ${run.ciOnly}`;
-  if (because !== null && run.setupSpend) return `the tests cannot be run: ${because}`;
+  if (because !== null && run.spend.calls > 0) return `the tests cannot be run: ${because}`;
   if (because !== null) return `failed before the first model call: ${because}`;
   return `the test command reports ${many(tests, "test")} on the base`;
 }

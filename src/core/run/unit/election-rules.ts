@@ -33,11 +33,14 @@ export function unitContext(run: Run, i: number): TransitionContext {
   assert(planUnit !== undefined, `unit ${i} is in the state but not in the plan`);
   const { vote, limits } = run.started.config;
   const observes = usesSandbox(run);
+  // A brief that was written beside the base's tests may name tests that nothing can run.
+  const areUnrunnable = run.started.solvesIndependently && run.findings?.test.isBuildOnly;
+  const hasTests = planUnit.tests.length > 0 && !areUnrunnable;
   return withDuty(run, i, {
     unit: planUnit,
     rules: {
       rule: run.rule,
-      ...(planUnit.tests.length > 0 ? testWriters(run.started.config) : { testAuthors: 0 }),
+      ...(hasTests ? testWriters(run.started.config) : { testAuthors: 0 }),
       scripts: observes ? vote.scripts : 0,
       ballots: vote.ballots,
       observes,
