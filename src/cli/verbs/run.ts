@@ -43,7 +43,10 @@ import { requireGit } from "../versions.ts";
 
 const say = (line: string): void => console.log(visible(line));
 
-export const verb: Verb = {
+/** Stands between a run and its model and sandbox, to measure them. */
+export type RunObserver = Pick<ReturnType<typeof openTiming>, "model" | "sandbox">;
+
+export const verb = {
   usage:
     "npm run quorum -- run --repo PATH --issue FILE.md [--test 'npm test'] [--model openai]\n" +
     "npm run quorum -- run --repo PATH --issue FILE.md --model book --answers FILE",
@@ -99,7 +102,7 @@ export const verb: Verb = {
     },
     timing: { type: "boolean", help: "at the end, show where the time went" },
   },
-  run: (values, terminal) =>
+  run: (values, terminal, observer?: RunObserver) =>
     runInterruptibly(async (interrupt) => {
       requireLinux();
       requireGit();
@@ -114,7 +117,7 @@ export const verb: Verb = {
       const doing = <T>(what: string, job: () => Promise<T>) =>
         progress.during(() => ({ activities: [what] }), job);
       const opened = await doing("testing the sandbox", () => openLocalSandbox(provisions));
-      const sandbox = timing?.sandbox(opened) ?? opened;
+      const sandbox = (timing ?? observer)?.sandbox(opened) ?? opened;
       const ended = new AbortController();
       const ahead = readAhead(ended.signal);
       try {
@@ -145,7 +148,7 @@ export const verb: Verb = {
             stop,
             options.saved !== null,
             testBase,
-            timing?.model,
+            (timing ?? observer)?.model,
           ),
         );
         try {
@@ -173,7 +176,7 @@ export const verb: Verb = {
         await waitAtMost(graceMs, sandbox.close());
       }
     }),
-};
+} satisfies Verb;
 
 interface RunOptions {
   /** What `--keep` names. */
