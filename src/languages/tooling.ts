@@ -27,6 +27,8 @@ export interface Tooling {
   ) => readonly TestCandidate[];
   /** The commands that do in turn what a build does; none if it cannot be split. */
   readonly splitBuild?: (tree: Tree, command: string) => readonly string[];
+  /** Names the parts that tests do without unless their command has a build step. */
+  readonly optionalBuild?: (tree: Tree) => string | null;
   /** The build, type check and linter, which verify a repository that has no tests. */
   readonly checks?: (tree: Tree) => readonly Check[];
 }
@@ -47,7 +49,16 @@ export interface ToolchainNeed {
   /** The name of its main program. */
   readonly program: string;
   /** A semver range or a channel, and the file that names it; null if any version will do. */
-  readonly version: { readonly range: string; readonly source: string } | null;
+  readonly version: NamedVersion | null;
+  /** What the manifest requires, also where another file or a recipe chooses the version. */
+  readonly required?: NamedVersion;
+}
+
+export interface NamedVersion {
+  readonly range: string;
+  readonly source: string;
+  /** An installed version in this wider range is used, rather than a download. */
+  readonly ifInstalled?: string;
 }
 
 export interface InstallOptions {
@@ -55,6 +66,8 @@ export interface InstallOptions {
   readonly scripts: boolean | "offline";
   /** As in the runs of earlier releases, which installed the projects of Bun and Deno with npm. */
   readonly usesOnlyNode?: boolean;
+  /** The whole repository is tested, so packages that its tests cannot reach may be left out. */
+  readonly isForTop?: boolean;
 }
 
 /**

@@ -92,7 +92,7 @@ export function openConda(
   const channel = openChannel(bench, stage, settings);
 
   async function provide(request: CondaRequest, access: Access): Outcome<CondaEnvironment> {
-    const { label, main, isAlone = false } = request;
+    const { label, main, isAlone = false, headers } = request;
     const specs = parseSpecs(request.packages ?? []);
     if (!specs.ok) return specs;
     const name = main && parseSpec(main.name);
@@ -105,7 +105,8 @@ export function openConda(
     let versions: Result<readonly string[], PrepareFailure> | undefined;
     for (const [index, range] of ranges.entries()) {
       const preferred = (index > 0 ? nearby : null) ?? main?.preferred ?? "*";
-      const key = keyOf(access.scope, prefix, name, range, preferred, specs.value, isAlone);
+      const options = [specs.value, isAlone, ...(headers ? [headers] : [])];
+      const key = keyOf(access.scope, prefix, name, range, preferred, ...options);
       const cached = await channel.find(key);
       if (cached !== null) return ok(await environmentIn(cached, prefix, name, true));
       const all = [...specs.value];
@@ -117,7 +118,7 @@ export function openConda(
         all.unshift(spec);
       }
       const source = [...(name ? [`${name} ${range}`] : []), ...specs.value].join(", ");
-      const command = micromamba.createCommand(prefix, all, isAlone);
+      const command = micromamba.createCommand(prefix, all, request);
       const made = await channel.create(key, command, source, access);
       return made.ok ? ok(await environmentIn(made.value, prefix, name, false)) : made;
     }

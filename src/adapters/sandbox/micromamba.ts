@@ -3,6 +3,7 @@
 import semver from "semver";
 import type { Brand } from "../../core/kernel.ts";
 import { shellWord } from "../../languages/manifests.ts";
+import type { CondaRequest } from "./provision.ts";
 
 export const channel = "https://conda.anaconda.org/conda-forge/";
 
@@ -58,13 +59,17 @@ export const searchCommand = (name: CondaSpec): string =>
 export function createCommand(
   prefix: string,
   specs: readonly CondaSpec[],
-  isAlone: boolean,
+  { isAlone, headers }: Pick<CondaRequest, "isAlone" | "headers">,
 ): string {
   const places = `--prefix /w/${results.environment} --relocate-prefix ${prefix}`;
   const options = `--yes --skip-run-link-scripts ${isAlone ? "--no-deps " : ""}${places}`;
   const create = withIndex("create", `${options} ${specs.map(shellWord).join(" ")}`);
+  const folder = shellWord(`${results.environment}/include/${headers?.folder}`);
+  const links = (headers?.names ?? [])
+    .map(shellWord)
+    .map((name) => `(! cd ${folder} 2>/dev/null || [ -e ${name} ] || ln -s ../${name} .)`);
   // Jobs may run as other users than the one who owns the files.
-  return `${create} && chmod -R a+rX ${results.environment}`;
+  return [create, ...links, `chmod -R a+rX ${results.environment}`].join(" && ");
 }
 
 // Only text that was parsed as a spec reaches micromamba.

@@ -121,6 +121,8 @@ export interface CondaRequest {
   readonly packages?: readonly string[] | undefined;
   /** Leaves out the packages that these depend on. */
   readonly isAlone?: boolean | undefined;
+  /** Entries of `include` that are linked into one of its folders, unless that has its own. */
+  readonly headers?: { readonly folder: string; readonly names: readonly string[] } | undefined;
 }
 
 export interface CondaEnvironment {

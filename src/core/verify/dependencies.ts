@@ -49,7 +49,9 @@ export function installsOf(project: Scope): readonly Install[] {
 export function dependenciesOf(project: Scope): readonly Dependencies[] {
   const { manifests, folder: own = "" } = project;
   const { scripts } = project.install;
-  const install = project.recipe ? { scripts } : { scripts: scripts === true, usesOnlyNode: true };
+  const install = project.recipe
+    ? { scripts, isForTop: own === "" }
+    : { scripts: scripts === true, usesOnlyNode: true };
   const trees = new Map(foldersUpFrom(own).map((folder) => [folder, subtree(manifests, folder)]));
   return supportedLanguages.flatMap((support) => {
     const { tooling } = support;
@@ -82,10 +84,26 @@ export function dependenciesOf(project: Scope): readonly Dependencies[] {
     return {
       tooling,
       folder,
-      installs: installs.map((one) => installInFolder(one, folder)),
+      installs: installs
+        .map((one) =>
+          one.precompile && isMinor(support, trees.get(own)) ? withoutPrecompile(one) : one,
+        )
+        .map((one) => installInFolder(one, folder)),
       toolchains: toolchains.map(versioned),
     };
   });
+}
+
+/** Whether a language has less than a tenth of the source files, and so hardly the main suite. */
+function isMinor(support: (typeof supportedLanguages)[number], tree: Tree = new Map()): boolean {
+  const sources = [...tree.keys()].flatMap((path) => supportAt(path) ?? []);
+  return 10 * sources.filter((one) => one === support).length < sources.length;
+}
+
+/** Its packages are then compiled by the first build that needs them. */
+function withoutPrecompile(install: Install): Install {
+  const { precompile: _, ...rest } = install;
+  return rest;
 }
 
 /** The folder whose install a package in this manifest belongs to. */

@@ -1,5 +1,13 @@
 // What the test workflow runs: as commands for the sandbox, and as the tests that are left to CI.
-import { hasFile, inFolder, isInFolder, pathFrom, shellWord } from "../../languages/manifests.ts";
+import {
+  hasFile,
+  inFolder,
+  isInFolder,
+  pathFrom,
+  shellWord,
+  subtree,
+} from "../../languages/manifests.ts";
+import { supportedLanguages } from "../../languages/table.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 import { callsRunner, testedBy, type WorkflowStep } from "../recipe/job.ts";
 import {
@@ -103,8 +111,12 @@ function commandOf(
 
 const browserSuite = /e2e|end.to.end|browser|playwright|cypress/iu;
 
-/** A note on the workflows' tests of other languages, folders and browsers; none without any. */
-export function leftToCi(tree: Tree, folder: string, test: FoundCommand): readonly string[] {
+/** A note on optional extensions, and on the workflows' other languages, folders and browsers. */
+export function leftToCi(
+  tree: Tree,
+  folder: string,
+  test: FoundCommand & { readonly build: FoundCommand | null },
+): readonly string[] {
   const main = mainTestJob(tree, folder);
   const place = (main && testsOf(main, folder)[0]?.folder) ?? folder;
   const isConfined = place !== folder && test.command.startsWith(inFolder(place, ""));
@@ -115,7 +127,10 @@ export function leftToCi(tree: Tree, folder: string, test: FoundCommand): readon
   const steps = testJobsIn(tree).flatMap((job) =>
     testsOf(job, folder).flatMap((step) => (isLeft(step) ? stepText(job, step) : [])),
   );
-  return steps.length === 0 ? [] : [`Left to CI: ${[...new Set(steps)].slice(0, 3).join("; ")}.`];
+  const own = subtree(tree, folder);
+  const unbuilt = supportedLanguages.flatMap(({ tooling }) => tooling?.optionalBuild?.(own) ?? []);
+  const all = [...new Set([...(test.build ? [] : unbuilt), ...steps])].slice(0, 4);
+  return all.length === 0 ? [] : [`Left to CI: ${all.join("; ")}.`];
 }
 
 const stepText = ({ source }: TestJob, { program, folder }: WorkflowStep): string =>

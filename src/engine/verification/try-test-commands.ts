@@ -424,6 +424,7 @@ function isWorthTrying(
   if (trials.filter(({ outcome }) => outcome.kind === "limit").length >= limitsMax) return false;
   // The same command is repeated only with a build step, which may fix an error or produce tests.
   const same = trials.find(({ test }) => test.command === next.command);
+  if (same && next.build === null && hasPassingTests(same)) return false;
   if (same)
     return same.outcome.kind === "finished" && (same.outcome.code !== 0 || same.report.complete);
   if (last.test.command !== settings.test) return true;
@@ -471,9 +472,12 @@ function findingsOf(
 ): BaseTestFindings {
   const { test, counts, report, outcome } = trial;
   const isReplaced =
-    first.problem !== null && first.test.command !== test.command && !test.isBuildOnly;
-  const command = shortCommandText(first.test);
-  const replaced = `\`${command}\` (${first.test.source}) is not used: ${first.problem}`;
+    first.problem !== null &&
+    (first.test.command !== test.command || !test.build) &&
+    !test.isBuildOnly;
+  const unused = first.test.command === test.command ? first.test.build : first.test;
+  const replaced =
+    unused && `\`${shortCommandText(unused)}\` (${unused.source}) is not used: ${first.problem}`;
   return {
     test,
     counts,
@@ -481,7 +485,11 @@ function findingsOf(
       .slice(0, 5)
       .map((name) => name.slice(0, 200)),
     ...prepared,
-    warnings: [...prepared.warnings, ...(trial.warnings ?? []), ...(isReplaced ? [replaced] : [])],
+    warnings: [
+      ...prepared.warnings,
+      ...(trial.warnings ?? []),
+      ...(isReplaced && replaced ? [replaced] : []),
+    ],
     ...(test.build && { buildMs: Math.ceil(outcome.ms) }),
   };
 }

@@ -50,6 +50,10 @@ export function planNodeInstalls(tree: Tree, options: InstallOptions): readonly 
   if (packages.length === 1 && workspace.root.dependencies.length === 0) return [];
   const manager = managerOf(tree, options);
   const local = localPackages(tree, workspace);
+  // Other package managers hoist the packages of all workspaces, so any test may use them.
+  const mayFilter = options.isForTop && manager.program === "pnpm" && local.length === 0;
+  const unused = mayFilter ? unusedMembers(tree, workspace) : [];
+  const filters = unused.map(({ folder }) => ` --filter ${shellWord(`!./${folder.slice(0, -1)}`)}`);
   const files = new Set([
     manager.lockfile,
     ...local.map((one) => one.manifest),
@@ -64,7 +68,7 @@ export function planNodeInstalls(tree: Tree, options: InstallOptions): readonly 
   const steps = [
     ...(scripts === true ? [`export ${localHeaders}`] : []),
     ...managerSetup(tree, manager),
-    installCommand(manager, scripts === true),
+    installCommand(manager, scripts === true) + filters.join(""),
     "rm -rf ~/.npm ~/.cache/yarn ~/.cache/pnpm ~/.bun/install/cache",
     ...(scripts === true ? [removeOwnBuild] : []),
     ...(scripts === false ? [listScripts] : []),
@@ -77,7 +81,7 @@ export function planNodeInstalls(tree: Tree, options: InstallOptions): readonly 
       ...(buildsLater && { build: build.join("\n") }),
       ...(manager.spec === null ? {} : { managerOnly: managerSteps(manager.spec).join(" && ") }),
       ...(local.length > 0 && { refresh: refreshCommand(local) }),
-      source: manager.lockfile ?? "package.json",
+      source: (manager.lockfile ?? "package.json") + withoutText(unused),
       inputs: paths
         .filter((path) => files.has(path) || settingsFiles.test(path) || settingsFolders.test(path))
         .sort(),
@@ -362,6 +366,54 @@ export function workspaceOf(tree: Tree): Workspace | null {
     .sort();
   return { root, members: members.map((folder) => packageAt(tree, folder)) };
 }
+
+/** Calls a script or a program in other packages, whichever they are. */
+const reachesMembers = /\s(?:-r|--recursive|-F|--filter)\b|\b(?:turbo|nx|lerna|wireit)\b/u;
+const ownTest = /(?:^|\/)(?:__)?(?:tests?|specs?)(?:__)?\/|[._-](?:test|spec)\.\w+$/u;
+
+/**
+ * The workspaces beside a tested top package that have no tests and that nothing else names, such
+ * as a website. Their packages are often most of the install.
+ */
+function unusedMembers(tree: Tree, { root, members }: Workspace): readonly WorkspacePackage[] {
+  const scripts = [...root.scripts].filter(([name]) =>
+    /test|build|compile|generate|codegen|prepare|install|lint|type|check/u.test(name),
+  );
+  const commands = [
+    ...scripts.map(([, text]) => text),
+    ...["yml", "yaml"].map((ending) => readText(tree, `.github/quorum.${ending}`)),
+  ].join("\n");
+  // Without a build of its own, the top is built by building every workspace.
+  if (!root.scripts.has("test") || !root.scripts.has("build") || reachesMembers.test(commands)) {
+    return [];
+  }
+  const paths = [...tree.keys()];
+  const imported = paths
+    .filter((path) => /\.[cm]?[jt]sx?$/u.test(path))
+    .filter((path) => !members.some(({ folder }) => path.startsWith(folder)))
+    .flatMap((path) => readText(tree, path)?.match(/(?<=["'`])\.{1,2}\/[^"'`\n]+/gu) ?? []);
+  const named = [commands, ...imported].join("\n");
+  const isUsed = ({ folder, name, scripts: own }: WorkspacePackage): boolean =>
+    own.has("test") ||
+    paths.some((path) => path.startsWith(folder) && ownTest.test(path.slice(folder.length))) ||
+    root.dependencies.includes(name) ||
+    named.includes(folder.slice(0, -1)) ||
+    (name !== "" && commands.includes(name));
+  const used = new Set(members.filter(isUsed));
+  // A set's iterator also visits what is added meanwhile.
+  for (const { dependencies } of used) {
+    for (const one of members) if (dependencies.includes(one.name)) used.add(one);
+  }
+  return members.filter((one) => !used.has(one));
+}
+
+const withoutText = (unused: readonly WorkspacePackage[]): string =>
+  unused.length === 0
+    ? ""
+    : `, without the untested ${unused
+        .map(({ folder }) => folder.slice(0, -1))
+        .slice(0, 5)
+        .join(", ")}`;
 
 export const hasMember = (tree: Tree, folder: string): boolean =>
   workspaceOf(tree)?.members.some((one) => one.folder === `${folder}/`) === true;

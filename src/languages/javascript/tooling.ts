@@ -144,6 +144,7 @@ function denoCandidates(tree: Tree, source: string): readonly TestCandidate[] {
 // The version of Node.js that a repository names.
 
 /** The initials of the long-term releases: Argon is 4, Boron is 6, and so on. */
+const engines = "engines in package.json";
 const initials = "abcdefghijklmnopqrstuvwxyz";
 
 /** Files that pin a version come before the ranges that the package supports. */
@@ -158,14 +159,18 @@ export function nodeNeeds(tree: Tree): readonly ToolchainNeed[] {
     matched(".tool-versions", /^node(?:js)?[ \t]+(\S+)/mu),
     ["mise.toml", field(readToml(tree, "mise.toml"), "tools", "node")],
     ["volta in package.json", field(manifest, "volta", "node")],
-    ["engines in package.json", field(manifest, "engines", "node")],
+    [engines, field(manifest, "engines", "node")],
     ["a workflow", oldestInWorkflows(tree)],
   ] as const;
-  const [version = null] = named.flatMap(([source, value]) => {
+  const versions = named.flatMap(([source, value]) => {
     const range = rangeOf(stringsOf(value)[0] ?? "");
-    return range === null ? [] : [{ range, source }];
+    if (range === null) return [];
+    // Later releases of one major version of Node.js run the same code.
+    const isPinned = /^\d+(?:\.\d+){1,2}$/u.test(range);
+    return { range, source, ...(isPinned && { ifInstalled: `^${range}` }) };
   });
-  return [{ program: "node", version }];
+  const required = versions.find(({ source }) => source === engines);
+  return [{ program: "node", version: versions[0] ?? null, ...(required && { required }) }];
 }
 
 /** Workflows may test on several versions; anything from the oldest on will do. */

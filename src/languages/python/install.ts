@@ -17,6 +17,7 @@ import {
   extensionBuild,
   forDevelopment,
   forTests,
+  hasOptionalRust,
   isPackage,
   neededByTests,
   requirementsOf,
@@ -76,11 +77,14 @@ export function planPythonInstalls(tree: Tree, { scripts }: InstallOptions): rea
     "uv.toml",
     ...folders.flatMap((folder) => manifests.map((name) => `${folder}/${name}`)),
   ]);
+  const call = `python3 -I -c ${shellWord(installer)} ${shellWord(JSON.stringify(plan))}`;
+  // The editable install would ask for crates to build what it then deletes.
+  const noCrates = hasOptionalRust(tree) ? "CARGO_NET_OFFLINE=true " : "";
   return [
     {
       manager,
       source: manager === "pip" ? sources.join(", ") || (sessions[0]?.source ?? "") : lock,
-      command: `python3 -I -c ${shellWord(installer)} ${shellWord(JSON.stringify(plan))}`,
+      command: noCrates + call,
       ...(scripts === "offline" && { build: `python3 -I -c ${shellWord(buildSources)}` }),
       shown: manager === "uv" ? "uv sync --frozen" : "uv pip install",
       inputs: [...tree.keys()].filter((path) => inputs.has(path)),

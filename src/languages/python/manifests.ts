@@ -78,21 +78,31 @@ export function extensionBuild(tree: Tree): FoundCommand | null {
   return { command, source: "pyproject.toml" };
 }
 
-export function versionOf(tree: Tree): ToolchainNeed["version"] {
+/** Whether the package declares that it works without its Rust extensions, which build slowly. */
+export const hasOptionalRust = (tree: Tree): boolean =>
+  /RustExtension\([^()]*\boptional *= *(?!False)\w/.test(readText(tree, "setup.py") ?? "");
+
+/** Files that pin a version come before the ranges that the package supports. */
+export function pythonNeed(tree: Tree): ToolchainNeed {
   const match = (source: string, pattern: RegExp) =>
     [source, pattern.exec(readText(tree, source) ?? "")?.[1]] as const;
+  const firstOf = (named: readonly (readonly [string, unknown])[]) => {
+    const [source, text] = named.find(([, one]) => typeof one === "string") ?? [];
+    if (source === undefined || typeof text !== "string") return null;
+    return { range: text.split(/\|+/).map(rangeOf).join(" || "), source };
+  };
   const project = readToml(tree, "pyproject.toml");
-  const named = [
+  const pinned = firstOf([
     match(".python-version", /^(3\.\d+)/m),
     match(".tool-versions", /^python +(3\.\d+)/m),
+  ]);
+  const required = firstOf([
     ["pyproject.toml", field(project, "project", "requires-python")],
     ["pyproject.toml", field(project, "tool", "poetry", "dependencies", "python")],
     match("setup.cfg", /^python_requires *= *(.+)/m),
     match("setup.py", /python_requires *= *["']([^"']+)/),
-  ] as const;
-  const [source, text] = named.find(([, one]) => typeof one === "string") ?? [];
-  if (source === undefined || typeof text !== "string") return null;
-  return { range: text.split(/\|+/).map(rangeOf).join(" || "), source };
+  ]);
+  return { program: "python3", version: pinned ?? required, ...(required && { required }) };
 }
 
 /** A PEP 440 or Poetry specifier as a semver range. Semver has no exclusions: they are left out. */

@@ -4,6 +4,7 @@ import { hasFile, readText, shellWord } from "../manifests.ts";
 import type { FoundCommand, TestCandidate } from "../tooling.ts";
 import {
   extensionBuild,
+  hasOptionalRust,
   requirementsOf,
   sessionsOf,
   sourceRoots,
@@ -73,7 +74,13 @@ export function testCandidates(
     ),
     ...hints.flatMap(({ command, source }) => candidate("hint", source, wordsOf(command))),
   ];
-  return all.filter((one, i) => all.findIndex(({ command }) => command === one.command) === i);
+  const distinct = all.filter(
+    (one, i) => all.findIndex(({ command }) => command === one.command) === i,
+  );
+  if (build === null) return distinct;
+  // Many packages fall back on Python where their extensions cannot be built.
+  const builds = hasOptionalRust(tree) ? [null, build] : [build, null];
+  return distinct.flatMap((one) => builds.map((step) => ({ ...one, build: step })));
 }
 
 /** unittest does not look into folders that are not packages. */

@@ -12,15 +12,21 @@ import {
 } from "../packages.ts";
 import type { Starter, Tooling } from "../tooling.ts";
 import { hasMember, planPythonInstalls, registries } from "./install.ts";
-import { neededByTests, requirementsOf, usesPython, versionOf } from "./manifests.ts";
+import {
+  hasOptionalRust,
+  neededByTests,
+  pythonNeed,
+  requirementsOf,
+  usesPython,
+} from "./manifests.ts";
 import { testCandidates } from "./test-commands.ts";
 
 export const tooling: Tooling = {
-  toolchains: (tree) =>
-    usesPython(tree) ? [{ program: "python3", version: versionOf(tree) }] : [],
+  toolchains: (tree) => (usesPython(tree) ? [pythonNeed(tree)] : []),
   installs: (tree, options) => (usesPython(tree) ? planPythonInstalls(tree, options) : []),
   recipePrelude: { scriptsOff: "export PIP_ONLY_BINARY=:all: UV_NO_BUILD=1" },
   hasMember,
+  optionalBuild: (tree) => (hasOptionalRust(tree) ? "the Rust extensions of setup.py" : null),
   testCandidates: (tree, hints) => (usesPython(tree) ? testCandidates(tree, hints) : []),
 };
 

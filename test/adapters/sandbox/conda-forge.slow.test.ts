@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { InstallSettings } from "../../../src/adapters/sandbox/install/registries.ts";
 import { platform } from "../../../src/adapters/sandbox/micromamba.ts";
-import { assert } from "../../../src/core/kernel.ts";
+import { assert, ok } from "../../../src/core/kernel.ts";
 import type { Recipe } from "../../../src/core/recipe/recipe.ts";
 import type { SandboxProject } from "../../../src/core/verify/sandbox-port.ts";
 import { write } from "../../cli/halves.ts";
@@ -30,9 +30,9 @@ const projectOf = (
 const running = (download: string) => ({ download, files: [], path: noJava.path });
 
 /** On a host with Node 2.0.0, besides the system's and Quorum's own. */
-async function open(install: InstallSettings) {
+async function open(install: InstallSettings, version = "2.0.0") {
   const home = scratch();
-  write(home, { "node/bin/node": "#!/bin/sh\necho host 2.0.0" });
+  write(home, { "node/bin/node": `#!/bin/sh\necho host ${version}` });
   chmodSync(join(home, "node/bin/node"), 0o755);
   const sandbox = await opened({ install, env: { HOME: home, PATH: `${home}/node/bin` } });
   onTestFinished(() => sandbox.close());
@@ -95,6 +95,38 @@ describe.skipIf(!isolates || micromamba === undefined)("conda-forge", () => {
     };
     expect(await output(disabled, "node -v")).not.toContain("3.2.0");
     expect(requests).toEqual([]);
+  });
+
+  it("is not asked if the host has a later release of a pinned Node", async () => {
+    const { settings, requests } = await tinyChannel([printing("nodejs", "2.0.0", "node")]);
+    const { prepare } = await open(settings(), "2.3.0");
+    const project = projectOf({}, { "package.json": "{}", ".nvmrc": "2.0.0" });
+    const lines = [expect.stringMatching(/^toolchain: Node 2\.3\.0 from \/.*asks for 2\.0\.0/u)];
+    expect([await prepare(project), requests]).toEqual([ok({ lines, warnings: [] }), []]);
+  });
+
+  it.each([
+    ["a version file", {}, { ".nvmrc": "3" }],
+    ["a recipe", { toolchains: { node: "3" } }, {}],
+  ])("gives the release that the manifest requires of a line in %s", async (_, recipe, files) => {
+    const { output } = await open((await tinyChannel(nodes)).settings(), "3.0.0");
+    const needing = (node: string) =>
+      projectOf(recipe, { ...files, "package.json": JSON.stringify({ engines: { node } }) });
+    expect(await output(needing(">=3.1.0"), "node")).toBe("node 3.2.0\n");
+    expect(await output(needing(">=2"), "node")).toBe("host 3.0.0\n");
+    expect(await output(needing(">=5"), "node")).toBe("host 3.0.0\n");
+  });
+
+  it("puts the headers of Node's libraries where node-gyp looks for them", async () => {
+    const node = printing("nodejs", "3.0.0", "node");
+    const headers = { "uv.h": "shared\n", "zlib.h": "shared\n", "node/zlib.h": "own\n" };
+    const files = Object.entries(headers).map(([name, text]) => [`include/${name}`, text] as const);
+    const channel = await tinyChannel([
+      { ...node, files: { ...node.files, ...Object.fromEntries(files) } },
+    ]);
+    const { output } = await open(channel.settings());
+    const command = "cd /opt/conda/node/include/node && cat uv.h zlib.h";
+    expect(await output(projectOf({ toolchains: { node: "3" } }), command)).toBe("shared\nown\n");
   });
 
   it("blames a failed install on the lack of Node 3.4.1, but not of 3.2.1", async () => {

@@ -134,3 +134,15 @@ it("takes a project's setup, budget and style commands before the repository's",
   ]);
   expect(tools("api")).toEqual([]);
 });
+
+it.each([
+  [5, true],
+  [30, false],
+])("compiles the crates beside %i files of Python in advance: %s", (count, isCompiled) => {
+  const sources = Array.from({ length: count }, (_, i) => [`a${i}.py`, ""] as const);
+  const manifests = treeOf({ "Cargo.toml": "", "src/lib.rs": "", ...Object.fromEntries(sources) });
+  const installs = dependenciesOf({ manifests, install: { scripts: false } }).flatMap(
+    (one) => one.installs,
+  );
+  expect(installs.map(({ precompile }) => precompile !== undefined)).toEqual([isCompiled]);
+});

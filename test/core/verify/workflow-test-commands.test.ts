@@ -117,7 +117,13 @@ describe("candidates", () => {
 });
 
 describe("the tests that are left to CI", () => {
-  const test = { command: pytest, source: "a test" };
+  const test = { command: pytest, source: "a test", build: null };
+
+  it("include optional extensions, unless they are built", () => {
+    const tree = treeOf({ "setup.py": 'RustExtension("a", optional=True)' });
+    expect(leftToCi(tree, "", test)).toEqual(["Left to CI: the Rust extensions of setup.py."]);
+    expect(leftToCi(tree, "", { ...test, build: test })).toEqual([]);
+  });
 
   it.each<[readonly string[], string | null]>([
     [["pytest"], null],

@@ -111,6 +111,28 @@ describe("the chosen command", () => {
     });
   });
 
+  describe("of a package with an extension", () => {
+    const tree = treeOf({ "setup.py": "setup(ext_modules=[a])", "a.c": "", "test_a.py": "" });
+    const inspect = (run: (job: SandboxJob) => Promise<SandboxOutcome>) =>
+      inspectBase({ ...project, base: { ...project.base, tree } }, defaultConfig, { run });
+
+    it("does without a build that fails, and says so", async () => {
+      const failure = { ...ended("error: no compiler"), code: 1 };
+      expect(await inspect(async ({ setup }) => (setup ? failure : tap(true)))).toMatchObject({
+        findings: {
+          test: { build: null },
+          warnings: [expect.stringMatching(/build_ext.* is not used: .*no compiler/u)],
+        },
+      });
+    });
+
+    it("is not repeated without a build that works", async () => {
+      const setups: unknown[] = [];
+      await inspect(async ({ setup }) => (setups.push(setup), tap(true, false)));
+      expect(setups).not.toContain(null);
+    });
+  });
+
   it("is looked for in the main language first", () => {
     const mixed = treeOf({ ...files, "go.mod": "module a\n", "a.go": "", "a_test.go": "" });
     expect(testCandidates(mixed, defaultConfig)[0]?.command).toContain("go test");

@@ -53,6 +53,30 @@ describe("the install", () => {
     expect(planNodeInstalls(tree, off)[0]?.inputs).toEqual(inputs);
   });
 
+  it.each<[object, Files, string]>([
+    [{}, {}, "lib site"],
+    [{}, { "site/a.test.js": "" }, ""],
+    [{}, { "lib/test/a.js": "" }, "site"],
+    [{}, { "test/a.js": 'import "../lib/a.js";' }, "site"],
+    [{ dependencies: { "@a/lib": "workspace:*" } }, {}, "site"],
+    [{ scripts: { test: "jest", build: "pnpm -r build" } }, {}, ""],
+    [{ scripts: { test: "jest" } }, {}, ""],
+    [{}, { ".github/quorum.yml": "setup: cd site && pnpm build" }, ""],
+  ])("of pnpm with %j and %j leaves out the workspaces '%s'", (manifest, files, left) => {
+    const tree = repository(
+      { scripts: { test: "jest", build: "tsc" }, ...manifest },
+      {
+        "pnpm-workspace.yaml": "packages: [lib, site]",
+        "lib/package.json": '{"name":"@a/lib"}',
+        "site/package.json": '{"name":"@a/site","dependencies":{"@a/lib":"workspace:*"}}',
+        ...files,
+      },
+    );
+    const command = (isForTop: boolean) => planNodeInstalls(tree, { ...off, isForTop })[0]?.command;
+    expect((command(true)?.match(/(?<=--filter '!\.\/)\w+/gu) ?? []).join(" ")).toBe(left);
+    expect(command(false)).not.toContain("--filter");
+  });
+
   it("names the packages whose scripts it skipped", () => {
     const output = [
       "./node_modules/.pnpm/@a+b@1/node_modules/@a/b/package.json",

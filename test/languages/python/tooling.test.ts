@@ -55,6 +55,16 @@ describe("the test command", () => {
       candidates({ "setup.py": "setup(ext_modules=[a])", "a.c": "" })[0]?.build?.command,
     ).toContain("--force");
   });
+
+  it.each([
+    ['ext_modules=[Extension("a")]', [true, false]],
+    ['rust_extensions=[RustExtension("a", optional=False)]', [true, false]],
+    ['rust_extensions=[RustExtension("a", optional=is_optional)]', [false, true]],
+  ])("is tried with and without the build of %s in the order %j", (extensions, order) => {
+    const found = candidates({ "setup.py": `setup(${extensions})`, "a.rs": "" }).slice(0, 2);
+    expect(found.map(({ build }) => build !== null)).toEqual(order);
+    expect(found[0]?.command).toBe(found[1]?.command);
+  });
 });
 
 describe("the install", () => {
@@ -98,6 +108,16 @@ describe("the install", () => {
       tooling.installs?.(treeOf({ "requirements.txt": "mkdocs" }), { scripts: false }),
     ).toEqual([]);
   });
+});
+
+it("keeps the manifest's oldest Python beside a version file", () => {
+  const files = {
+    ".python-version": "3.13.3",
+    ...toml("[project]", 'requires-python = ">=3.13.3"'),
+  };
+  expect(tooling.toolchains?.(repository(files))).toMatchObject([
+    { version: { range: "3.13" }, required: { range: ">=3.13.3" } },
+  ]);
 });
 
 it.each<[Files, string]>([

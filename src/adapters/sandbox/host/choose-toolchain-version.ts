@@ -141,7 +141,7 @@ export function openToolchains(
       broken.add(setUp);
     }
     const closer: string[] = [];
-    for (const range of widerRangesOf(need.version?.range ?? "*")) {
+    for (const range of rangesFor(need)) {
       for await (const file of candidates(program)) {
         const [origin, version] = [rootOf(file), await versionAt(file)];
         if (version === null || !satisfies({ origin, version }, range)) continue;
@@ -156,9 +156,10 @@ export function openToolchains(
   }
 
   /** @param fetch null if only the host's toolchains may be used. */
-  async function choose(need: HostNeed, fetch: CondaFetch | null): Promise<HostPart> {
+  async function choose(given: HostNeed, fetch: CondaFetch | null): Promise<HostPart> {
+    const need = withRequirement(given);
     const found = await searches(JSON.stringify(need), () => findOnHost(need));
-    if (fetch === null || (need.prefersHost && found.chosen !== null))
+    if (fetch === null || (need.prefersHost && found.chosen !== null) || willDo(found))
       return describeChoice(found, null);
     const fetched = await fetchToolchain(need.program, found.closer, fetch);
     if (!fetched.ok) return describeChoice(found, fetched.error);
@@ -193,6 +194,38 @@ export function openToolchains(
   return { at, chooseAll };
 }
 
+/** The part of a range from the manifest's oldest version on, if the range has such a part. */
+function raiseToRequired(range: string, { required }: ToolchainNeed): string {
+  const [own, least] = [
+    semver.validRange(range) && semver.minVersion(range),
+    leastOf(required?.range ?? "*"),
+  ];
+  if (!own || least === null || semver.gte(own, least)) return range;
+  const floor = `>=${least.version}`;
+  const parts = range.split(/ *\|\| */u).map((one) => (one === "*" ? floor : `${one} ${floor}`));
+  const possible = parts.filter((one) => leastOf(one) !== null);
+  return possible.length > 0 ? possible.join(" || ") : range;
+}
+
+/** A file or a workflow often names only a line, such as 3.13, whose first releases are too old. */
+function withRequirement(need: HostNeed): HostNeed {
+  const { version, required } = need;
+  if (version === null || required === undefined) return need;
+  const range = raiseToRequired(version.range, need);
+  const source = `${version.source} with ${required.source}`;
+  return range === version.range ? need : { ...need, version: { range, source } };
+}
+
+/** From the range that is asked for to any version. Those that the manifest allows come first. */
+function rangesFor(need: ToolchainNeed): readonly string[] {
+  const wider = widerRangesOf(need.version?.range ?? "*");
+  return [...new Set([...wider.map((range) => raiseToRequired(range, need)), ...wider])];
+}
+
+const willDo = ({ asked: { version }, chosen }: HostMatch): boolean =>
+  chosen !== null &&
+  [version?.range ?? "*", version?.ifInstalled ?? []].flat().some((one) => satisfies(chosen, one));
+
 /** @returns null if there is nothing to ask conda-forge for. */
 async function fetchToolchain(
   program: string,
@@ -209,6 +242,7 @@ async function fetchToolchain(
     main: { name, ranges, preferred },
     packages: [...packages, ...(hasCompiler ? [] : linker)],
     isAlone,
+    headers: conda.headers,
   });
   if (!fetched.ok) return fetched;
   const { provision, prefix, version } = fetched.value;
@@ -231,10 +265,8 @@ const satisfies = (
 ): boolean => semver.satisfies(version, range) || basename(origin).startsWith(`${range}-`);
 
 /** @param failure why conda-forge gave nothing better. */
-function describeChoice(
-  { asked, chosen, broken }: HostMatch,
-  failure: PrepareFailure | null,
-): HostPart {
+function describeChoice(match: HostMatch, failure: PrepareFailure | null): HostPart {
+  const { asked, chosen, broken } = match;
   const { title } = kitOf(asked.program);
   const { range, source } = asked.version ?? { range: "*", source: null };
   const warnings = [...broken].map((file) => `${file} does not start in the sandbox.`);
@@ -245,7 +277,7 @@ function describeChoice(
     isTooOld ? { env: { QUORUM_NODE: insideNode } } : {},
   );
   const line = chosen && `toolchain: ${title} ${chosen.version} from ${chosen.origin}`;
-  if (chosen !== null && satisfies(chosen, range)) {
+  if (chosen !== null && willDo(match)) {
     const reason = source === null ? "" : ` (${source} asks for ${range})`;
     return { provision, identity: line, lines: [line + reason], warnings, version: chosen.version };
   }

@@ -6,6 +6,7 @@ import { basename, dirname, join } from "node:path";
 import semver from "semver";
 import { realPathOf } from "../find-tools.ts";
 import { platform } from "../micromamba.ts";
+import type { CondaRequest } from "../provision.ts";
 
 interface Kit {
   readonly title: string;
@@ -49,6 +50,7 @@ interface CondaKit {
   /** Leaves out its dependencies, which are another toolchain. */
   readonly isAlone?: boolean;
   readonly packages?: readonly string[];
+  readonly headers?: CondaRequest["headers"];
   /** Packages that it needs on a host without a C compiler. */
   readonly linker?: readonly string[];
   /** Variables for a host that has one. */
@@ -94,7 +96,12 @@ const kits: Readonly<Record<string, Kit>> = {
     locate: ["node", "-p", "process.execPath"],
     parts: ["bin/{npm,npx}", "include/node", "lib/node_modules/npm", libraries],
     companions: ["npm", "npx"],
-    conda: { name: "nodejs", preferred: "<=24" },
+    conda: {
+      name: "nodejs",
+      preferred: "<=24",
+      // Node's own releases bundle these libraries, so node-gyp looks for them only there.
+      headers: { folder: "node", names: ["uv.h", "uv", "openssl", "zlib.h", "zconf.h"] },
+    },
   },
   bun: {
     title: "Bun",
