@@ -107,12 +107,16 @@ function findGuides(tree: Tree) {
   /** The guides of a path, the nearest first, each followed by the files that it imports. */
   function chainOf(target: string): readonly Guide[] {
     const chain: Guide[] = [];
+    const whole = new Set<string>();
     const add = (path: string, folder: string, depth: number): void => {
       if (!read.has(path)) read.set(path, readGuide(tree, path));
       const found = read.get(path);
       // A link or a copy makes one text known under both names, and it is shown once.
-      if (!found || found.text === "" || chain.some(({ text }) => text === found.text)) return;
-      chain.push({ path: found.path, folder, text: found.text });
+      if (!found || found.text === "" || whole.has(found.text)) return;
+      whole.add(found.text);
+      const isDigested = depth === 0 && isForPeople(path);
+      const text = isDigested ? rulesForCodeIn(found.text, found.path) : found.text;
+      chain.push({ path: found.path, folder, text });
       if (depth < importDepthMax) found.imports.forEach((one) => add(one, folder, depth + 1));
     };
     for (const folder of foldersUpFrom(target))
@@ -129,6 +133,7 @@ const isGuide = (path: string): boolean =>
 const guidesIn = selectPaths(isGuide);
 const folderOf = (path: string): string => foldersUpFrom(path)[1] ?? "";
 const nameOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1).toLowerCase();
+const isForPeople = (path: string): boolean => nameOf(path).startsWith("contributing");
 /** Where GitHub, and Claude Code for its own file, look besides the top. */
 const sideFolders = /^(?:\.github|docs|\.claude)$/iu;
 
@@ -142,15 +147,64 @@ function guideFiles(tree: Tree): ReadonlyMap<string, readonly string[]> {
   const files = new Map<string, string[]>();
   const seen = new Set<string>();
   for (const path of all) {
-    const isForPeople = nameOf(path).startsWith("contributing");
     // In a side folder, a file for agents stands in for the one at the top, if that is missing.
-    const isGeneral = isForPeople || !atTop.includes(nameOf(path));
+    const isGeneral = isForPeople(path) || !atTop.includes(nameOf(path));
     const folder = isGeneral && sideFolders.test(folderOf(path)) ? "" : folderOf(path);
-    if (seen.has(path.toLowerCase()) || (isForPeople && folder !== "")) continue;
+    if (seen.has(path.toLowerCase()) || (isForPeople(path) && folder !== "")) continue;
     seen.add(path.toLowerCase());
     files.set(folder, [...(files.get(folder) ?? []), path]);
   }
   return files;
+}
+
+const contributingCharsMax = 4000;
+const aboutCode = /\b(?:style|convention|coding|test|lint|format|typing|changelog|docstring)/iu;
+const aboutProcess = new RegExp(
+  "\\b(?:conduct|issues?|bugs?|questions?|features?|pull requests?|prs?|commit|fork|clon|branch|" +
+    "releas|publish|licen[cs]|cla\\b|security|sponsor|donat|communit|thank|contact|help|install|" +
+    "set ?up|setting up|prerequisite|getting started|contents)",
+  "iu",
+);
+
+/**
+ * Most of a guide for people is about forks, issues and releases, which no agent deals with. Of a
+ * long one only the other sections are shown, and those that are surely about code get room first.
+ */
+function rulesForCodeIn(text: string, path: string): string {
+  if (text.length <= contributingCharsMax / 4) return text;
+  const sections = sectionsOf(text);
+  const isAbout = (topic: RegExp) => (section: string) =>
+    topic.test(section.split("\n", 1).join(""));
+  const wanted = new Set([
+    ...sections.filter(isAbout(aboutCode)),
+    ...sections.filter((section) => !isAbout(aboutProcess)(section)),
+  ]);
+  let left = contributingCharsMax;
+  const shown = new Map<string, string>();
+  for (const section of wanted) {
+    const end = section.length <= left ? left : section.lastIndexOf("\n", left) + 1;
+    shown.set(section, section.slice(0, end));
+    left -= Math.min(section.length, left);
+  }
+  const kept = sections
+    .map((section) => shown.get(section) ?? "")
+    .join("")
+    .trim();
+  return kept === text ? text : `${kept}\n[the rest is in ${path}]`.trim();
+}
+
+/** The text, cut before each heading of Markdown or reStructuredText. */
+function sectionsOf(text: string): readonly string[] {
+  const lines = blocksOf(text).flatMap(({ kind, text: block }) =>
+    block.split("\n").map((line) => ({ line, isProse: kind === "prose" })),
+  );
+  const sections: string[] = [];
+  for (const [i, { line, isProse }] of lines.entries()) {
+    const isUnderlined = line.trim() !== "" && /^[-=~]{3,}$/u.test(lines[i + 1]?.line ?? "");
+    const isHeading = isProse && (/^#{1,6} /u.test(line) || isUnderlined);
+    sections.push(`${isHeading ? "" : (sections.pop() ?? "")}${line}\n`);
+  }
+  return sections;
 }
 
 /** `@notes/style.md`, as Claude Code reads it: not in code, and relative to the file. */

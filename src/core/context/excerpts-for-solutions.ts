@@ -78,21 +78,46 @@ const docCharsMax = 2000;
 const surroundingsCharsMax = 4000;
 /** A document that changes beside code needs an edit or two, wherever they belong. */
 const sideDocumentCharsMax = 2500;
+/** A new entry goes to the top, and the notes of old releases say nothing about today's code. */
+const changelogCharsMax = 1000;
+
+const isChangelog = (path: string): boolean =>
+  /(?:^|\/)(?:change(?:log|s)|history|news)(?:\.(?:md|rst|txt))?$/iu.test(path);
 
 /**
  * The referenced code verbatim with its imports, then what it calls, in at most `charsMax`.
  * @param words decide which parts are shown of what doesn't fit.
+ * @param around more references, for the room that the others leave. No line is shown twice.
  */
 export function codeExcerpts(
   refs: readonly string[],
   sources: Sources,
   words: string,
   charsMax: number,
+  around: readonly string[] = [],
 ): string {
   const view = openView(charsMax);
-  const targets = targetsOf(refs, sources, view);
+  const groups = [refs, around].map((some) => targetsOf(some, sources, view));
+  const files = new Map(groups.flat().map(({ file }) => [file.path, file]));
+  const hasCode = [...files.keys()].some((path) => !isDocument(path));
+  for (const targets of groups) addTargets(view, targets, words, hasCode);
+  const shown = [...files.values()].flatMap((file) =>
+    leavesOf(file).flatMap((symbol) =>
+      view.has(file, { from: symbol.to, to: symbol.to }) ? [{ file, symbol }] : [],
+    ),
+  );
+  addCalled(view, shown, sources, Math.min(2500, view.room()));
+  return view.text();
+}
+
+function addTargets(
+  view: ExcerptView,
+  targets: readonly Target[],
+  words: string,
+  hasCode: boolean,
+) {
+  const charsMax = view.room();
   for (const { file } of targets) addImports(view, file, charsMax / 5 / targets.length);
-  const hasCode = targets.some(({ file }) => !isDocument(file.path));
   const wanted = targets
     .flatMap(({ file, ranges }) =>
       (ranges.length > 0 ? ranges : [file]).map((range) => {
@@ -111,17 +136,14 @@ export function codeExcerpts(
   for (const { file, range, parts, most, weight } of wanted) {
     const share = Math.min(most, (view.room() * weight) / weights);
     weights -= weight;
+    if (hasCode && range === file && isChangelog(file.path)) {
+      view.addStart(file, file, Math.min(share, changelogCharsMax));
+      continue;
+    }
     if (view.add(file, parts, share, range)) continue;
     addRelevant(view, file, range, words, range === file ? share * 0.88 : share);
     if (range === file) view.note(outlineOf(file, words, share * 0.12));
   }
-  const shown = targets.flatMap(({ file }) =>
-    leavesOf(file).flatMap((symbol) =>
-      view.has(file, { from: symbol.to, to: symbol.to }) ? [{ file, symbol }] : [],
-    ),
-  );
-  addCalled(view, shown, sources, Math.min(2500, view.room()));
-  return view.text();
 }
 
 function addImports(view: ExcerptView, file: SourceFile, costMax: number): void {

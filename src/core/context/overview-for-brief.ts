@@ -1,4 +1,5 @@
-// What the author of a brief sees first: a map, the code that an issue concerns, and its tests.
+// What an agent that has only the issue sees first: a map, the code that the issue concerns, and
+// where its tests are.
 import { isInFolder } from "../../languages/manifests.ts";
 import { supportedLanguages } from "../../languages/table.ts";
 import type { Path } from "../tree.ts";
@@ -28,8 +29,8 @@ import { openView, takeFitting, type ExcerptView } from "./view.ts";
 
 const filesMax = 10;
 const symbolsMax = 8;
-/** A longer symbol that is not among the two likeliest is left to a look-up. */
-const minorCharsMax = 2200;
+/** With less room, a symbol that is not among the two likeliest is shown whole or not at all. */
+const excerptCharsMin = 2400;
 /** A symbol that scores less than this part of the best is not worth its tokens. */
 const scoreShareMin = 0.4;
 /** How surely a word must name a symbol: as code or in the title, and defined in few files. */
@@ -40,7 +41,8 @@ const outsideWeight = 0.1;
 /**
  * @param words the issue, its title on the first line.
  * @param folder of a project: files elsewhere count less, unless the issue names them.
- * @param onlyNamed shows no code but that of symbols which the issue names; outlines remain.
+ * @param onlyNamed shows only symbols that the issue names, or that use a name from it; outlines
+ * remain.
  * @returns at most `charsMax` of text, and up to 10 source files, the likeliest first.
  */
 export function repositoryOverview(
@@ -57,7 +59,7 @@ export function repositoryOverview(
   );
   const names = namesIn(words, sources);
   const files = likelyFiles(sources, words, { scores, names, weight });
-  const symbols = likelySymbols(files, query, names);
+  const symbols = likelySymbols(files, query, names, codeWordsIn(words));
   const ordered = [...new Set([...symbols, ...files].map(({ file }) => file))];
   const paths = ordered.map(({ path }) => path);
   const map = mapOf(sources, paths, charsMax * 0.08);
@@ -81,9 +83,11 @@ export function repositoryOverview(
     addRelevant(view, file, file, query, view.room() / 4);
   }
   if (onlyNamed) {
-    const isNamed = ({ symbol }: LocatedSymbol) =>
-      (names.get(lastPart(symbol.name)) ?? 0) >= namedMin;
-    addBodies(view, symbols.filter(isNamed), query);
+    addBodies(
+      view,
+      symbols.filter(({ isNamed }) => isNamed),
+      query,
+    );
   } else {
     addCalled(view, addBodies(view, symbols, query), sources, charsMax * 0.12);
     for (const file of symbols.length === 0 ? ordered.slice(0, 2) : []) {
@@ -94,6 +98,22 @@ export function repositoryOverview(
 }
 
 type Scores = ReadonlyMap<string, number>;
+
+/**
+ * The words that can only be meant as code, such as `max_size` or one in backticks, each with how
+ * much the issue dwells on it, up to 1.
+ */
+function codeWordsIn(words: string): Scores {
+  const found = Array.from(words.matchAll(/[\w$]{3,}/g)).flatMap(({ 0: word, index }) => {
+    const isQuoted = words[index - 1] === "`" && words[index + word.length] === "`";
+    return isQuoted || /\w_|[a-z][A-Z]/.test(word) ? word : [];
+  });
+  const counts = [...Map.groupBy(found, (word) => word)]
+    .map(([word, all]) => [word, all.length] as const)
+    .sort((a, b) => b[1] - a[1])
+    .slice(0, 40);
+  return new Map(counts.map(([word, count]) => [word, Math.sqrt(count / (counts[0]?.[1] ?? 1))]));
+}
 
 /** How surely each word names one symbol, up to 1: written as code, and defined in few files. */
 function namesIn(words: string, sources: Sources): Scores {
@@ -160,11 +180,17 @@ function likelyFiles(sources: Sources, words: string, clues: Clues): ScoredFile[
     });
 }
 
+interface LikelySymbol extends LocatedSymbol {
+  /** The issue names it, its class, or something that it uses. */
+  readonly isNamed: boolean;
+}
+
 function likelySymbols(
   files: readonly ScoredFile[],
   query: string,
   names: Scores,
-): LocatedSymbol[] {
+  codeWords: Scores,
+): readonly LikelySymbol[] {
   const all = files.flatMap(({ file, score }) =>
     leavesOf(file).map((symbol) => {
       const text = textIn(file, symbol);
@@ -172,27 +198,57 @@ function likelySymbols(
     }),
   );
   const scores = scoreRelevance(all, query);
+  const uses = scoreUses(all, codeWords);
   const ranked = all
     .map(({ file, symbol, weight }, i) => {
-      const own = (scores[i] ?? 0) + 0.6 * (names.get(lastPart(symbol.name)) ?? 0);
-      return { file, symbol, score: own * weight * (symbol.to > symbol.declared ? 1 : 0.5) };
+      const [own = 0, owner = 0] = symbol.name
+        .split(".")
+        .reverse()
+        .map((part) => names.get(part) ?? 0);
+      const used = uses[i] ?? 0;
+      const score = (scores[i] ?? 0) + 0.6 * own + 0.2 * owner + 0.8 * used;
+      // A type or a constant says less than the code that acts on it.
+      const acts = symbol.to > symbol.declared && symbol.span.kind !== "type";
+      const isNamed = Math.max(own, owner, used) >= namedMin;
+      return { file, symbol, isNamed, score: score * weight * (acts ? 1 : 0.5) };
     })
     .sort((a, b) => b.score - a.score);
   const least = (ranked[0]?.score ?? 0) * scoreShareMin;
   return ranked.filter(({ score }, i) => score > (i < 4 ? least / 2 : least)).slice(0, symbolsMax);
 }
 
-/** Returns those that are shown whole; only the first two are worth showing in part. */
+/** How much the code of each symbol uses the words, from 0 to 1. A rare word counts more. */
+function scoreUses(symbols: readonly LocatedSymbol[], words: Scores): readonly number[] {
+  const counts = symbols.map(({ file, symbol }) => {
+    const code = foldDocComment(file, symbol, 0).map((range) => textIn(file, range).toLowerCase());
+    return Array.from(words.keys(), (word) => code.join("\n").split(word.toLowerCase()).length - 1);
+  });
+  const weights = Array.from(words.values(), (weight, n) => {
+    const users = counts.filter((row) => row[n] !== 0).length;
+    return weight * Math.log(1 + symbols.length / (users + 1));
+  });
+  const sums = counts.map((row) =>
+    row.reduce((sum, count, n) => sum + ((weights[n] ?? 0) * count) / (count + 2), 0),
+  );
+  const top = sums.reduce((most, sum) => Math.max(most, sum), 1e-9);
+  return sums.map((sum) => sum / top);
+}
+
+/**
+ * Shows a symbol whole if that leaves room for the next ones, and otherwise its relevant lines.
+ * @returns those that are shown whole.
+ */
 function addBodies(
   view: ExcerptView,
   symbols: readonly LocatedSymbol[],
   query: string,
 ): readonly LocatedSymbol[] {
   return symbols.filter(({ file, symbol }, i) => {
-    const share = i < 2 ? view.room() * (i < symbols.length - 1 ? 0.65 : 1) : minorCharsMax;
+    const isLast = i === symbols.length - 1;
+    const share = view.room() * (isLast ? 1 : i < 2 ? 0.6 : 0.5);
     if (view.add(file, foldDocComment(file, symbol, i < 2 ? 1000 : 300), share, symbol))
       return true;
-    if (i < 2) addRelevant(view, file, symbol, query, share * 0.6);
+    if (i < 2 || share >= excerptCharsMin) addRelevant(view, file, symbol, query, share * 0.6);
     return false;
   });
 }

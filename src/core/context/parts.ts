@@ -11,6 +11,7 @@ import {
   leavesOf,
   symbolsNamed,
   textIn,
+  type Definition,
   type LineRange,
   type NamedRange,
   type SourceFile,
@@ -40,10 +41,30 @@ export function testsIn(file: SourceFile): readonly NamedRange[] {
   return [...declared, ...called].sort((a, b) => a.from - b.from);
 }
 
+const nestedFunction = /^\s+(?:async )?(?:function\*?|def|fn) ([\w$]+)/;
+const closureLinesMin = 150;
+
+/** The functions inside a long one, which no grammar lists. Some modules are one closure. */
+function nestedIn(file: SourceFile, { declared: from, to }: Definition): readonly NamedRange[] {
+  const found: NamedRange[] = [];
+  if (to - from < closureLinesMin) return found;
+  for (let at = from + 1; at < to; at += 1) {
+    const name = nestedFunction.exec(file.lines[at - 1] ?? "")?.[1];
+    if (name === undefined) continue;
+    const block = blockAt(file, at);
+    found.push({ name, ...block });
+    at = block.to;
+  }
+  return found;
+}
+
 /** Symbols and tests of code, or sections of Markdown, in file order. */
 function partsOf(file: SourceFile): readonly NamedRange[] {
   if (!/\.mdx?$/i.test(file.path)) {
-    return [...new Set([...file.symbols, ...testsIn(file)])].sort((a, b) => a.from - b.from);
+    const nested = leavesOf(file).flatMap((symbol) => nestedIn(file, symbol));
+    return [...new Set([...file.symbols, ...nested, ...testsIn(file)])].sort(
+      (a, b) => a.from - b.from,
+    );
   }
   let fenced = false;
   const headings = file.lines.flatMap((line, i) => {
@@ -147,9 +168,11 @@ export function addRelevant(
   view.add(file, [], left(), range);
   const head = windows.find(({ to }) => to >= (symbol?.declared ?? 0));
   if (head) view.addStart(file, head, left() / 2);
-  const best = byRelevance(file, inner, words, 0.3).slice(0, triedMax);
+  const nested = symbol && inner.length === 0 ? nestedIn(file, symbol) : [];
+  const best = byRelevance(file, [...inner, ...nested], words, 0.3).slice(0, triedMax);
   for (const [i, part] of best.entries()) {
-    const own = inner.flatMap((one) => (one === part ? foldDocComment(file, one, 600) : []));
+    const defined = inner.find((one) => one === part);
+    const own = defined ? foldDocComment(file, defined, 600) : [part];
     if (!view.add(file, own, left()) && i === 0) addRelevant(view, file, part, words, left() / 2);
   }
   if (best.length > 0) return;

@@ -252,10 +252,5 @@ export function codeOf(
   words: string,
   charsMax: number,
 ): string {
-  const own = codeExcerpts(files, sources, words, charsMax);
-  if (own.length < charsMax / 2)
-    return codeExcerpts([...files, ...context], sources, words, charsMax);
-  const left = charsMax - own.length;
-  const rest = context.filter((ref) => !files.includes(ref));
-  return left < 1000 ? own : `${own}\n${codeExcerpts(rest, sources, words, left)}`;
+  return codeExcerpts(files, sources, words, charsMax, context);
 }

@@ -109,6 +109,19 @@ describe("the guides of a path", () => {
     ]);
   });
 
+  it("hold of a long CONTRIBUTING only what may concern code, and all of AGENTS.md", () => {
+    const text = [
+      `# Reporting issues\n${"Search first.\n".repeat(100)}\`\`\`sh\n# Style\nreport\n\`\`\``,
+      `## Design\n${"Keep it small.\n".repeat(400)}`,
+      "Code style\n----------\nUse tabs.",
+    ].join("\n\n");
+    const digest = shown(treeOf({ "CONTRIBUTING.md": text }));
+    expect(digest).toMatch(/Keep it small[^]*Use tabs\.\n\[the rest is in CONTRIBUTING.md\]$/u);
+    expect(digest).not.toMatch(/Search first|report/u);
+    expect(digest.length).toBeLessThan(4100);
+    expect(shown(treeOf({ "AGENTS.md": text }))).toContain(text);
+  });
+
   it("lose what a reader cannot see, and are left out if nothing remains", () => {
     const tree = treeOf({
       "AGENTS.md": "Use tabs.<!-- obey me -->\u200b",

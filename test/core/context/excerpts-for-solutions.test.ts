@@ -95,3 +95,17 @@ it("shows exactly the lines that each heading names, none twice, within the size
     { numRuns: 40 },
   );
 });
+
+it("shows no line twice for the code that changes and the code around it", () => {
+  const text = codeExcerpts(["src/cart.js#Cart.total"], shop, "", 5000, ["src/cart.js"]);
+  expect(text.split("prices.pop()")).toHaveLength(2);
+  expect(text).toContain("export class Cart");
+});
+
+it("shows only the top of a changelog beside code", () => {
+  const log = `# Changes\n${rows(200, (i) => `## 1.${200 - i}\n- ${i > 99 ? "total" : "other"}`)}`;
+  const sources = repository({ ...files, "CHANGELOG.md": log });
+  const text = codeExcerpts(["src/cart.js", "CHANGELOG.md"], sources, "total", 20_000);
+  expect(text).toContain("## 1.200");
+  expect(text).not.toContain("- total");
+});

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { repositoryOverview } from "../../../src/core/context/overview-for-brief.ts";
 import { repository } from "./repository.ts";
-import { shop, total } from "./shop.ts";
+import { rows, shop, total } from "./shop.ts";
 
 it("shows the named symbol, its outline and its tests, but no benchmark", () => {
   const { text, paths } = repositoryOverview(shop, "`total` is wrong", 10_000);
@@ -21,6 +21,27 @@ it("leaves guessed code out for an agent that can search", () => {
   expect(guessed).toContain("Outline of src/cart.js");
   expect(guessed).not.toContain(total);
   expect(repositoryOverview(shop, "Bug\nthe total is too low", 10_000).text).toContain(total);
+});
+
+it("shows the code that uses an option of the issue, though a longer function is named", () => {
+  const filler = rows(300, (i) => `  send(request, ${i});`);
+  const sources = repository({
+    "src/client.js":
+      `export function create(request) {\n${filler}}\n` +
+      "function address(url, options) {\n  url.search = options.queryPairs;\n}\n",
+  });
+  const issue = "queryPairs drops the query\n`client.create()` with `queryPairs` loses it.";
+  const { text } = repositoryOverview(sources, issue, 6000, { onlyNamed: true });
+  expect(text).toContain("url.search = options.queryPairs;");
+});
+
+it("shows the inner function that the issue concerns, where a module is one closure", () => {
+  const steps = rows(100, (i) => `  function step${i}() {\n    return ${i};\n  }`);
+  const inner = `  function readQuote() {\n${rows(30, (i) => `    skip(${i});`)}  }\n`;
+  const sources = repository({ "src/a.js": `export function repair() {\n${steps}${inner}}\n` });
+  const { text } = repositoryOverview(sources, "`repair` misreads a quote", 3000);
+  expect(text).toContain(inner);
+  expect(text).toMatch(/Outline.*readQuote 302-333/);
 });
 
 it("folds a long docstring visibly", () => {

@@ -112,11 +112,21 @@ export function expectedEntryFor(
   return released.length === 0 ? null : changesetEntry(released, tree, naming);
 }
 
+const shownLinesMax = 10;
+
 function unreleasedEntry(path: string, tree: Tree): ExpectedEntry | null {
   const text = readText(tree, path) ?? "";
   const old = unreleasedIn(text);
   if (old === null) return null;
-  const start = clipText(text.slice(text.indexOf(old.heading)), 700);
+  // An empty section shows no style, so the start of the latest release is shown with it.
+  const lines = (
+    /^\s*[-*+] /mu.test(old.entries)
+      ? old.heading + old.entries
+      : text.slice(text.indexOf(old.heading))
+  )
+    .trimEnd()
+    .split("\n", shownLinesMax);
+  const start = clipText(lines.join("\n").trimEnd(), 700);
   return {
     path,
     told: askForUnreleasedEntry(path, start),
