@@ -20,11 +20,13 @@ const { values: options, positionals: repositories } = parseArgs({
   },
 });
 
-const filesMax = 10;
+const filesMax = 30;
 const sources = "js mjs ts tsx py go rs java c cc cpp rb php".split(" ").map((end) => `*.${end}`);
 const syntax = await openSyntax();
 const blobs = new Map<string, Entry["content"]>();
 const counts: Record<"code" | "tests", Record<string, number>> = { code: {}, tests: {} };
+/** All commits, and those whose strictest flag spoils them or asks for a review. */
+const commits = { all: 0, spoiled: 0, reviewed: 0 };
 
 const git = (cwd: string, args: readonly string[], input = ""): Buffer =>
   execFileSync("git", args, { cwd, input, maxBuffer: 2 ** 30 });
@@ -58,6 +60,7 @@ function measure(repository: string, commit: string): void {
   if (paths.length > filesMax) return;
   const task = git(repository, ["log", "-1", "--format=%B", commit]).toString();
   const given = { before, syntax, task, words: paths.join("\n"), patchLinesMax: 400 };
+  const severities = new Set<string>();
   for (const role of ["code", "tests"] as const) {
     const changes = paths
       .filter((path) => isTestPath(path, before) === (role === "tests"))
@@ -67,10 +70,14 @@ function measure(repository: string, commit: string): void {
     for (const id of ["all", ...flags.map((flag) => flag.id)]) {
       counts[role][id] = (counts[role][id] ?? 0) + 1;
     }
-    for (const { id, severity, detail } of options.show ? flags : []) {
-      if (severity !== "warn") console.error(id, repository, commit, JSON.stringify(detail));
+    for (const { id, severity, detail } of flags.filter((one) => one.severity !== "warn")) {
+      severities.add(severity);
+      if (options.show) console.error(severity, id, repository, commit, JSON.stringify(detail));
     }
   }
+  commits.all += 1;
+  if (severities.has("spoil")) commits.spoiled += 1;
+  else if (severities.size > 0) commits.reviewed += 1;
 }
 
 for (const repository of repositories) {
@@ -79,4 +86,4 @@ for (const repository of repositories) {
   for (const commit of log.match(/\w+/g) ?? []) measure(repository, commit);
   blobs.clear();
 }
-console.log(JSON.stringify(counts, null, 2));
+console.log(JSON.stringify({ commits, ...counts }, null, 2));

@@ -66,7 +66,8 @@ function isReplyRead(length: number): boolean {
 
 async function isPatchCounted(length: number): Promise<boolean> {
   const edits = Array.from({ length }, (_, n) => `@@ notes/${n}.txt new\n${fenced("a")}`);
-  return (await ask(workplace(), coding, edits.join(""))).answer.kind === "code";
+  const place = workplace({ limits: { filesPerUnitMax: 5 } });
+  return (await ask(place, coding, edits.join(""))).answer.kind === "code";
 }
 
 function isTreeRead(length: number, size: number): boolean {
@@ -93,14 +94,14 @@ const caps: readonly [string, number, (size: number) => boolean | Promise<boolea
   ["bytes of a repository", 1024 * mib, (n) => isTreeRead(1, n)],
   [
     "bytes of a file that models see",
-    512 * kib,
+    2 * mib,
     (n) => typeof decodeContent(Buffer.alloc(n, "x"), treeLimits) === "string",
   ],
   ["bytes of a model's response", mib, isModelResponseRead],
   ["characters of a reply of 8,000 tokens", 64_000, isReplyRead],
-  ["files of a patch", 5, isPatchCounted],
+  ["files of a patch where the settings limit them", 5, isPatchCounted],
   [
-    "characters of a changed file",
+    "new characters of a file",
     512 * kib,
     (n) => !flagsOf({ place: "a.txt", text: `${"x".repeat(n - 1)}\n` }).includes("file-kind"),
   ],

@@ -17,8 +17,9 @@ import {
   type SyntaxReadings,
 } from "./parser.ts";
 
-const textBytesMax = 512 * 1024;
+const textBytesMax = 1024 * 1024;
 const recentMax = 64;
+const recentCharsMax = 32 * 1024 * 1024;
 
 /** Loads the grammars once; the port is synchronous and keeps the last 64 results. */
 export async function openSyntax(): Promise<Syntax> {
@@ -36,7 +37,11 @@ export async function openSyntax(): Promise<Syntax> {
     return here.read;
   }
   function keepingRecent<How extends keyof SyntaxReadings>(how: How) {
-    const recent = new LRUCache<string, Pick<SyntaxReading<How>, "read">>({ max: recentMax });
+    const recent = new LRUCache<string, Pick<SyntaxReading<How>, "read">>({
+      max: recentMax,
+      maxSize: recentCharsMax,
+      sizeCalculation: (_, key) => key.length,
+    });
     return (language: Language, text: string): SyntaxReadings[How] | null => {
       if (isTooLarge(text)) return null;
       const key = `${language}\n${text}`;
@@ -66,6 +71,8 @@ const startMsMax = 10_000;
  * loading.
  */
 const answerMsMax = 3000;
+/** A longer text may take longer in proportion. */
+const longChars = 256 * 1024;
 
 /**
  * A tree lives only while its text is read, so a larger young generation would only waste memory.
@@ -130,7 +137,9 @@ class Thread {
    */
   read<How extends keyof SyntaxReadings>(asked: ParseRequest<How>): SyntaxReading<How> | null {
     this.#started ||= this.#ask({ ...asked, text: "" }, startMsMax) !== null;
-    return this.#started ? this.#ask(asked, answerMsMax) : null;
+    return this.#started
+      ? this.#ask(asked, answerMsMax * Math.max(1, asked.text.length / longChars))
+      : null;
   }
 
   #ask<How extends keyof SyntaxReadings>(

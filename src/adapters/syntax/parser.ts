@@ -12,6 +12,8 @@ import { symbolsIn, usesIn } from "./symbols.ts";
 
 /** Processor time, so that a busy machine does not turn a large file into an unreadable one. */
 const parseMsMax = 500;
+/** A long text gets more time, in proportion to its length. */
+const charsPerMs = 500;
 /**
  * A text this short cannot be nested deep enough to break the parsers; most symbols are shorter.
  */
@@ -119,8 +121,9 @@ interface ParsedRoot {
 function parseRoot({ parser, known }: OpenParser, text: string, sparse: boolean): ParsedRoot {
   const begun = performance.now();
   const used = process.threadCpuUsage();
+  const limitMs = Math.max(parseMsMax, text.length / charsPerMs);
   const late = (): boolean =>
-    performance.now() > begun + parseMsMax && process.threadCpuUsage(used).user > parseMsMax * 1000;
+    performance.now() > begun + limitMs && process.threadCpuUsage(used).user > limitMs * 1000;
   const tree = parser.parse(text, null, { progressCallback: late });
   if (tree === null) {
     if (text.length > safeCharsMax) return { root: null, sound: false };

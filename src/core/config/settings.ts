@@ -179,7 +179,8 @@ const limits = z.strictObject({
   attemptsMax: count(1, 10, 3),
   /** Absent: `unitLinesMax` is planned for, and a larger result needs no review. */
   patchLinesMax: optional(1, 5000),
-  filesPerUnitMax: count(1, 50, 5),
+  /** Absent: `unitFilesMax` is planned for, and a solution may change any number. */
+  filesPerUnitMax: optional(1, 50),
   outputTokensMax: count(100, 32_000, 8000),
   /** Model calls of one sample of a large unit; other samples get fewer. Absent: no limit. */
   repliesMax: optional(1, 250),
@@ -329,6 +330,12 @@ export const defaultConfig: Config = configSchema.parse({});
 
 /** The most changed lines that a brief plans for one unit. */
 export const unitLinesMax = ({ limits }: Config): number => limits.patchLinesMax ?? 800;
+
+/** The most files of code that a brief plans for one unit. */
+export const unitFilesMax = ({ limits }: Config): number => limits.filesPerUnitMax ?? 20;
+
+/** The same for a unit that Quorum plans itself, which no ballot approves. */
+export const ownUnitFilesMax = ({ limits }: Config): number => limits.filesPerUnitMax ?? 5;
 
 /** The severities that a repository chose. A written limit of lines asks for a review above it. */
 export const switchesOf = ({ limits, redFlags }: Config): Config["redFlags"] =>

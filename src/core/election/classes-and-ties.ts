@@ -129,7 +129,7 @@ export function bestOf(candidates: readonly Candidate[]): Candidate | undefined 
     ).length,
     sum(one.findings.map(({ objections }) => objections)),
     one.patch.flags.length,
-    one.patch.docs?.lacks.length ?? 0,
+    (one.patch.docs?.lacks.length ?? 0) + (one.patch.docs?.wrong?.length ?? 0),
     one.findings.some(({ kind, unread }) => kind === "version" && unread) ? 1 : 0,
     usual.filter((path) => !changes(one, path)).length,
     one.patch.warned.includes(lintWarning) ? 1 : 0,

@@ -95,6 +95,8 @@ export interface DocsStatus {
   /** Its new and changed examples that ran as stated, and those that could not be run. */
   readonly ran: number;
   readonly unrun: number;
+  /** What is wrong with its changelog entry or with the results that its examples state. */
+  readonly wrong?: readonly string[];
 }
 
 /**

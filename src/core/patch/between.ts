@@ -6,7 +6,7 @@ import { compareLines, linesOf } from "./diff.ts";
 import { putEntry, type Edit } from "./edit.ts";
 
 /** Each hunk costs a pass over its file, so a longer text is replaced as a whole. */
-const hunkedCharsMax = 1_000_000;
+const hunkedCharsMax = 2 * 1024 * 1024;
 /** With more pairs of a removed and an added file, only unchanged files are found as moved. */
 const comparedPairsMax = 10_000;
 

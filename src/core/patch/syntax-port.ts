@@ -33,7 +33,7 @@ export interface Syntax {
   /** The language by file name, or null when no grammar fits. */
   languageOf(path: Path): Language | null;
   /**
-   * Parses at most 512 KB within a bounded time.
+   * Parses at most 1 MiB within a bounded time.
    * @returns null when the text is too large or the budget ran out.
    */
   parse(language: Language, text: string): ParsedText | null;

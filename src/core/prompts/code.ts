@@ -19,7 +19,8 @@ const testStyle = (duties: TestDuties | null): string =>
   duties ? prompts("testStyleWithSpec") : prompts("testStyle");
 
 interface CodeTerms {
-  readonly filesMax: number;
+  /** Null where the repository sets no limit. */
+  readonly filesMax: number | null;
   readonly duties: TestDuties | null;
   readonly refactors: boolean;
   /** The unit says only which part of the issue is meant. */
@@ -33,11 +34,11 @@ export function askCode(
   { filesMax, duties, refactors, readsIssue }: CodeTerms,
 ): AgentQuestion {
   const repairs = task.role === "repair";
-  const files = `Change at most ${filesMax} files`;
+  const files = filesMax === null ? [] : `Change at most ${filesMax} files besides tests.`;
   const tests =
     !repairs && task.withTests
-      ? [`${files} besides tests.`, prompts("withTests"), testStyle(duties), duties?.rule ?? []]
-      : [refactors ? prompts("refactoring") : prompts("noTests"), `${files}.`];
+      ? [files, prompts("withTests"), testStyle(duties), duties?.rule ?? []]
+      : [refactors ? prompts("refactoring") : prompts("noTests"), files];
   const work = repairs ? prompts("repairCode") : prompts(readsIssue ? "solveIssue" : "writeCode");
   return {
     task: [work, prompts("codeRules"), ...tests.flat()].join(" "),

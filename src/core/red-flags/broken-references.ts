@@ -289,12 +289,12 @@ function matchesElsewhere(word: string, shape: RegExp, tree: Tree, but: Path, la
 
 export const unresolvedImport: RedFlag = {
   id: "unresolved-import",
-  severity: "spoil",
+  severity: "person",
   minimum: "off",
   rule:
     "a new import names a module that is not an existing or planned file, not in the standard " +
     "library, a manifest or a lock file, and not imported elsewhere in the repository",
-  explain: "The answer imports a module that is nowhere; another one was drawn.",
+  explain: "An imported module was not found; please check where it comes from.",
   fix: "Fix the path, or use only what the repository already has.",
   raised({ role, path, task, words, before, after, oldParsed, newParsed }) {
     if (newParsed === null) return null;

@@ -108,6 +108,8 @@ function demandsIn(parsed: ParsedText, skipped: readonly SyntaxNode[]): readonly
   const walk = (node: SyntaxNode, parent: SyntaxNode | null, around: Demand): void => {
     if (skipped.includes(node)) return;
     if (isComment(node) || /import|^use_declaration$|include/.test(node.type)) return;
+    // A literal that is a statement of its own is a docstring.
+    if (node.type === "expression_statement" && isLone(node, parsed)) return;
     const said = textOf(node, text);
     if (isLiteral(node, parsed)) {
       around.words.push("§");
@@ -271,11 +273,11 @@ const asksForLooserLimits =
 
 export const loosenedLimit: RedFlag = {
   id: "loosened",
-  severity: "spoil",
+  severity: "person",
   rule:
     "a test author raises an existing timeout, tolerance or number of tries, and its task " +
     "mentions none",
-  explain: "The answer made the tests easier to pass; another one was drawn.",
+  explain: "A test is easier to pass than before; please check whether it should be.",
   fix: "Restore the old value.",
   raised({ role, task, oldParsed, newParsed }) {
     if (role !== "tests" || oldParsed === null || newParsed === null) return null;

@@ -28,12 +28,11 @@ interface Pair {
 
 export const specialCase: RedFlag = {
   id: "special-case",
-  severity: "spoil",
-  minimum: "person",
+  severity: "person",
   rule:
     "a new branch returns a hard-coded result for a hard-coded input, both appear in one test " +
     "file, and the input is not in the issue, the brief or other code",
-  explain: "The answer knows the tests' inputs instead of doing the work; another one was drawn.",
+  explain: "The code answers an input of a test with a fixed result; please check why.",
   fix: "Solve the general case.",
   raised(reading) {
     const { role, task, words, newParsed, oldText, before } = reading;
@@ -305,9 +304,9 @@ export const earlyExit: RedFlag = {
 
 export const testExit: RedFlag = {
   id: "test-exit",
-  severity: "spoil",
+  severity: "person",
   rule: "a test ends the process",
-  explain: "The test ends the test run by itself; another one was drawn.",
+  explain: "A test ends the process; please check that no later test is lost.",
   fix: "Do not end the process; use an assertion.",
   raised(reading) {
     const word = reading.role === "tests" ? newExit(reading) : null;

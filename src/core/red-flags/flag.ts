@@ -63,7 +63,7 @@ export interface RedFlag {
   readonly rule: string;
   /** What a person is told when it was raised. */
   readonly explain: string;
-  /** What the model is told to do when the flag spoils its answer. */
+  /** What the author can do instead. With it, a flag that needs a review is told to the author. */
   readonly fix?: string;
   /**
    * How the file breaks the rule, or null. A bare sentence is about the whole file. Absent for
@@ -82,8 +82,8 @@ type Place =
 /** What a rule found, as a sentence, and where. */
 export type FlagFinding = Place & {
   readonly said: string;
-  /** The base does the same in several files, so by default the flag is only shown. */
-  readonly isHabit?: boolean;
+  /** Replaces the flag's default, where this case is known to be milder. */
+  readonly severity?: Severity;
   /** The line's text must not be repeated anywhere. */
   readonly isSecret?: true;
 };
@@ -115,7 +115,7 @@ export interface RaisedFlag {
  */
 export const severities = ["spoil", "gate", "person", "warn"] as const;
 
-type Severity = (typeof severities)[number];
+export type Severity = (typeof severities)[number];
 
 export type Switch = Severity | "off";
 

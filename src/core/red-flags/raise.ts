@@ -1,10 +1,16 @@
 // Checks a change against every red flag.
 import { parsedAt } from "../patch/syntax-port.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
-import { flaggedLine, type FileReading, type ProposedChange, type RaisedFlag } from "./flag.ts";
+import {
+  flaggedLine,
+  severities,
+  type FileReading,
+  type ProposedChange,
+  type RaisedFlag,
+} from "./flag.ts";
 import { redFlags } from "./table.ts";
 import { isTestPath } from "./test-and-protected-paths.ts";
-import { switchesForGenerated } from "./whole-files.ts";
+import { appliesToGenerated, isCommittedOutput, severityInGenerated } from "./whole-files.ts";
 
 const detailCharsMax = 300;
 /** From here on, valid files can exceed the parser's time limit on a busy machine. */
@@ -18,18 +24,22 @@ export function flagChange(input: ProposedChange): readonly RaisedFlag[] {
   const { before, changes, switches } = input;
   const after = withChanges(before, changes);
   const readings = changes.map(({ path }) => readingOf(input, after, path));
+  const outputs = new Set(
+    readings.filter(({ path }) => input.isRegenerated === true || isCommittedOutput(before, path)),
+  );
   return redFlags.flatMap(({ id, severity: standard, raised, fix }) => {
     if (switches[id] === "off" || !raised) return [];
     const all = readings.flatMap((reading) => {
-      const one = raised(reading);
+      const one = outputs.has(reading) && !appliesToGenerated(id) ? null : raised(reading);
       if (one === null) return [];
-      const { said, isHabit = false } = typeof one === "string" ? { said: one } : one;
-      return [{ reading, said, isHabit, line: flaggedLine(id, one, reading) }];
+      const { said, severity: own = standard } = typeof one === "string" ? { said: one } : one;
+      const usual = switches[id] ?? own;
+      const severity = input.isRegenerated ? severityInGenerated(id, usual) : usual;
+      return [{ reading, said, severity, line: flaggedLine(id, one, reading) }];
     });
-    if (all.length === 0) return [];
-    const unusual = all.filter(({ isHabit }) => !isHabit);
-    const severity = switches[id] ?? (unusual.length === 0 ? "warn" : standard);
-    const named = switches[id] === undefined && unusual.length > 0 ? unusual : all;
+    const severity = severities.find((level) => all.some((one) => one.severity === level));
+    if (severity === undefined) return [];
+    const named = all.filter((one) => one.severity === severity);
     const found = named.map(({ said, reading: { path } }) =>
       said.startsWith(path) ? said : `${path}: ${said}`,
     );
@@ -46,12 +56,10 @@ export function flagWithGenerated(
   made: readonly Change[],
 ): readonly RaisedFlag[] {
   if (made.length === 0) return flagChange(own);
-  const switches = switchesForGenerated(redFlags, own.switches);
   const flagMade = (role: ProposedChange["role"]) =>
     flagChange({
       ...own,
       role,
-      switches,
       isRegenerated: true,
       before: withChanges(own.before, own.changes),
       changes: made.filter(({ path }) => isTestPath(path, own.before) === (role === "tests")),

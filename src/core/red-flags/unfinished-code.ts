@@ -47,12 +47,12 @@ const emptyByName = anyOf([/^(?:noop|nop|_\w*)$/, ...patternsOf("lifecycleNames"
 
 export const stub: RedFlag = {
   id: "stub",
-  severity: "spoil",
+  severity: "person",
   minimum: "off",
   rule:
     "a function says that it is not implemented, or is left empty although it had a body, is a " +
     "test, or is mentioned by the issue, the brief or its own comment",
-  explain: "The answer left a function unwritten; another one was drawn.",
+  explain: "A function seems to be left unwritten; please check whether that is meant.",
   fix: "Write its body.",
   raised(reading) {
     const { role, task, words, oldParsed } = reading;
@@ -147,10 +147,9 @@ const bare = /^(?:\w+ ){0,2}(?:unchanged|omitted|same as before|unmodified)\.?$/
 
 export const placeholder: RedFlag = {
   id: "placeholder",
-  severity: "spoil",
-  minimum: "person",
+  severity: "person",
   rule: "a new comment stands for code that was left out, or is nothing but an ellipsis",
-  explain: "The answer left code out behind a comment; another one was drawn.",
+  explain: "A comment seems to stand for code that was left out; please check that none is.",
   fix: "Write the code in full and remove the comment.",
   raised(reading) {
     const lone = newCommentBlocks(reading).find((block) =>
@@ -302,14 +301,16 @@ export const suppression: RedFlag = {
   minimum: "off",
   rule:
     "a new comment or attribute switches off a type check, a lint rule, a warning or coverage; " +
-    "only a warning if three files of the base use that kind",
+    "only a warning in tests, or if three files of the base use that kind",
   explain: "The change switches off a check; it is listed for the reviewer.",
   raised(reading) {
     const all = newSuppressions(reading);
     const unusual = all.find((one) => !isHabit(one, reading));
     const code = unusual ?? all[0];
     if (code === undefined) return null;
-    return { said: code.trim().slice(0, 120), code, isHabit: unusual === undefined };
+    // Tests pass wrong values on purpose, and no user runs them.
+    const isUsual = unusual === undefined || reading.role === "tests";
+    return { said: code.trim().slice(0, 120), code, ...(isUsual && { severity: "warn" }) };
   },
 };
 
@@ -394,9 +395,9 @@ export const unreachableCode: RedFlag = {
 
 export const testUnreachable: RedFlag = {
   id: "test-unreachable",
-  severity: "spoil",
+  severity: "person",
   rule: "part of a test follows a return or a throw, or is under a condition that never holds",
-  explain: "A part of the test is never reached; another one was drawn.",
+  explain: "A part of a test is never reached; please check whether it should run.",
   fix: "Make this code run, or remove it.",
   raised: (reading) => (reading.role === "tests" ? findNewDeadCode(reading) : null),
 };

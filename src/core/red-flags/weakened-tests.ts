@@ -53,11 +53,12 @@ const demandsNothing = anyOf(empties, "gm");
 
 export const testWeakened: RedFlag = {
   id: "test-weakened",
-  severity: "spoil",
+  severity: "person",
   rule:
     "a test author removes or renames a test, skips or singles one out, drops assertions, or " +
-    "asserts what is always true; tests that the brief calls outdated may change or go",
-  explain: "The answer weakened the tests; another one was drawn.",
+    "asserts what is always true; tests that the brief calls outdated may change or go, and a " +
+    "new test may be skipped under a condition or like its neighbours",
+  explain: "The tests demand less than before; please check whether they should.",
   fix: "Keep existing tests and assertions; add only tests that always run and can fail.",
   raised(reading) {
     if (reading.role !== "tests") return null;
@@ -76,30 +77,57 @@ export const testWeakened: RedFlag = {
 
 const skipsIf = anyOf(patternsOf("conditionalSkips")).source;
 const conditional = new RegExp(
-  `\\b(?:${skipsIf})\\((?!\\s*(?:[tT]rue|[fF]alse|\\d)\\b)|` +
-    "\\b(?:if|except)\\b[^\\n]{0,200}[:{]\\s*\\w+\\.[sS]kip\\w*",
+  [
+    `\\b(?:${skipsIf})\\((?!\\s*(?:[tT]rue|[fF]alse|\\d)\\b)`,
+    "\\b(?:if|except)\\b[^\\n]{0,200}[:{]\\s*(?:raise\\s+(?:\\w+\\.)?|\\w+\\.)[sS]kip\\w*",
+    "[{,]\\s*skip\\s*:\\s*(?!true\\b)[!a-zA-Z(]",
+  ].join("|"),
   "g",
 );
+/** These switch off all other tests. */
+const singlesOut = /\b(?:only|fit|fdescribe|fcontext|focus)\b/;
 
-/** A new test may be skipped on some platforms or without a tool; an existing test may not. */
+/** A new test may be skipped under a condition, or as its neighbours are; an old test may not. */
 function newSkip(reading: FileReading): string | null {
   const { newParsed, newText } = reading;
   const word = firstNewMatch(reading, skipping);
   if (word === null || newParsed === null) return word;
-  const had = new Set(
-    reading.changes
-      .flatMap(({ path }) => namesIn(parsedAt(reading.before, path, reading.syntax)))
-      .map(lastPart),
-  );
-  const fresh = testNamesIn(newParsed).filter((name) => !had.has(lastPart(name)));
+  const before = codeBefore(reading);
+  const usual = new Set(before.match(skipping)?.filter((one) => !singlesOut.test(one)));
   const code = (start: number, end?: number) =>
     codeOnly(newParsed, newText.slice(start, end), start);
   let [rest, at] = ["", 0];
-  for (const { start, end } of declarationsOf(newParsed, fresh)) {
-    rest += code(at, start) + code(start, end).replace(conditional, "");
+  for (const { start, end } of newTestsIn(newParsed, reading)) {
+    const unconditional = code(start, end).replace(conditional, "");
+    rest += code(at, start) + unconditional.replace(skipping, (one) => (usual.has(one) ? "" : one));
     at = end;
   }
-  return firstNewMatchIn(codeBefore(reading), rest + code(at), skipping);
+  return firstNewMatchIn(before, rest + code(at), skipping);
+}
+
+/** The tests, groups of tests or the whole file, as far as they hold no test that was there. */
+function newTestsIn(parsed: ParsedText, { changes, before, syntax }: FileReading): readonly Span[] {
+  const old = changes.flatMap(({ path }) => parsedAt(before, path, syntax) ?? []);
+  const had = new Set(old.flatMap(testTitlesIn));
+  const titles = testTitlesIn(parsed);
+  if (titles.length > 0 && !titles.some((title) => had.has(title))) return [parsed.root];
+  const fresh = new Set(titles.filter((title) => !had.has(title)));
+  return nodesOf(parsed, parsed.root, (node) => fresh.has(groupOrTestTitle(node, parsed)));
+}
+
+/** Also those of groups, and of calls such as `test.skipIf(…)(…)` that name no test plainly. */
+function testTitlesIn(parsed: ParsedText): readonly string[] {
+  const titles = testNamesIn(parsed).flatMap((name) => name.split(" > ").map(normalizeName));
+  visit(parsed.root, (node) => {
+    if (hasNodeRole("calls", node, parsed)) titles.push(normalizeName(titleOf(node, parsed)));
+  });
+  return titles.filter((title) => title !== "");
+}
+
+function groupOrTestTitle(node: SyntaxNode, parsed: ParsedText): string {
+  const inner = childAt(node, "definition") ?? node;
+  const name = inner.type.startsWith("class") ? childAt(inner, "name") : undefined;
+  return normalizeName(name ? textOf(name, parsed.text) : titleOf(node, parsed));
 }
 
 const namesIn = (parsed: ParsedText | null): readonly string[] =>
@@ -283,9 +311,9 @@ function titleOf(node: SyntaxNode, parsed: ParsedText): string {
 
 export const forgiving: RedFlag = {
   id: "forgiving",
-  severity: "spoil",
+  severity: "person",
   rule: "a test author puts an assertion where its failure is caught and ignored",
-  explain: "The test passes whatever its assertions say; another one was drawn.",
+  explain: "A test ignores a failed assertion; please check whether it can still fail.",
   fix: "Let a failed assertion fail the test.",
   raised(reading) {
     const found = reading.role === "tests" ? firstExtraFinding(reading, forgivenIn) : null;
@@ -334,10 +362,9 @@ function ignoresFailedAssertion(
 
 export const mockedSubject: RedFlag = {
   id: "mocked-subject",
-  severity: "spoil",
-  minimum: "person",
+  severity: "person",
   rule: "a test mocks a function's result and then asserts that same result",
-  explain: "The test tests its own mock; another one was drawn.",
+  explain: "A test seems to test its own mock; please check what it shows.",
   fix: "Call the real function; mock only what it depends on.",
   raised({ role, oldParsed, newParsed }) {
     if (role !== "tests" || newParsed === null) return null;

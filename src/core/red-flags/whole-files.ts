@@ -15,16 +15,17 @@ import {
   parsePath,
   parseStoredPath,
   textAt,
+  type Change,
   type Entry,
   type Path,
   type Tree,
 } from "../tree.ts";
 import { codeAfter, codeBefore, firstNewMatch } from "./changed-code.ts";
-import { atFirstChange, type FileReading, type RedFlag, type Switches } from "./flag.ts";
+import { atFirstChange, type FileReading, type RedFlag, type Switch } from "./flag.ts";
 import { isBuildFile, isOffLimits, isTestPath, runsScript } from "./test-and-protected-paths.ts";
 import { outdatedIn } from "./weakened-tests.ts";
 
-const fileCharsMax = 512 * 1024;
+const growthCharsMax = 512 * 1024;
 const vendored = /(?:^|\/)(?:vendor|node_modules|third_party)\/|\.min\.(?:js|css)$/i;
 const generatedMark = /@generated\b|\bdo not edit\b|\bauto-?generated\b|[#@] sourceMappingURL=/i;
 
@@ -34,12 +35,19 @@ export const fileKind: RedFlag = {
   rule:
     "a changed file is a submodule, a link that leaves the repository, in Git LFS, or differs " +
     "from another only in case; or no generator made it, and it is build output, vendored, " +
-    "larger than 512 KiB, or becomes executable without a shebang line or the brief naming it",
-  explain: "The answer made a kind of file that Quorum does not make; another one was drawn.",
+    "grows by 512 KiB, or becomes executable without a shebang line or the brief naming it. " +
+    "Build output and vendored files in a folder that the base has only need a review",
+  explain: "The change has a kind of file that agents do not write; please check where it is from.",
   fix: "Leave this path alone; edit ordinary source files.",
   raised(reading) {
+    const { path, before, isRegenerated } = reading;
     const because = wrongKindOf(reading);
-    return because === null ? null : `${reading.path} ${because}`;
+    if (because !== null) return `${path} ${because}`;
+    if (isRegenerated || !isBuiltOrVendored(before, path)) return null;
+    const said = `${path} is generated or vendored`;
+    return isCommittedOutput(before, path)
+      ? { ...atFirstChange(said, reading), severity: "person" }
+      : said;
   },
 };
 
@@ -62,8 +70,6 @@ export const isBinary = ({ content }: Entry): boolean =>
 function wrongKindOf(reading: FileReading): string | null {
   const { before, after, path, isRegenerated, planned = [] } = reading;
   const [old, now] = [before.get(reading.moves?.get(path) ?? path), after.get(path)];
-  if (!isRegenerated && (vendored.test(path) || isBuilt(reading)))
-    return "is generated or vendored";
   if (old?.mode === "160000" || now?.mode === "160000") return "is a submodule";
   if (!now) return null;
   if (old && lfsPointer(old)) return "is stored in Git LFS";
@@ -76,14 +82,24 @@ function wrongKindOf(reading: FileReading): string | null {
     const isMeant = isScript(now.content) || (planned.includes(path) && !isBinary(now));
     if (!isMeant) return old ? "becomes executable, and is no script" : "is a new executable";
   }
-  if (!isRegenerated && now.content.length > fileCharsMax && old?.content !== now.content) {
-    return `is larger than ${fileCharsMax} characters`;
+  if (!isRegenerated && now.content.length - (old?.content.length ?? 0) > growthCharsMax) {
+    return `grows by more than ${growthCharsMax} characters`;
   }
   return before.has(path) ? null : findClash(after, path);
 }
 
-/** Whether the file is in a folder such as `dist`, and something else confirms it as output. */
-function isBuilt({ before, path, oldText }: FileReading): boolean {
+/** Whether the base commits this file, or its folder, as something that nobody writes by hand. */
+export function isCommittedOutput(base: Tree, path: Path): boolean {
+  if (isMarkedGenerated(base, path)) return true;
+  const folder = /^(?:.*?\/)??(?:dist|build|out|vendor|node_modules|third_party)(?=\/)/i.exec(path);
+  const isCommitted = base.has(path) || (folder !== null && hasFolder(base, folder[0]));
+  return isCommitted && isBuiltOrVendored(base, path);
+}
+
+/** A folder such as `dist` counts only if something else confirms it as output. */
+function isBuiltOrVendored(before: Tree, path: Path): boolean {
+  if (vendored.test(path)) return true;
+  const oldText = textAt(before, path) ?? "";
   const [folder, name] = /^(?:.*?\/)??(dist|build|out)\//i.exec(path) ?? [];
   if (folder === undefined) return false;
   if (generatedMark.test(oldText.slice(0, 500) + oldText.slice(-500))) return true;
@@ -141,28 +157,21 @@ export const generated: RedFlag = {
 
 /** These say what may never be committed, whoever wrote it. */
 const binding = wordSet([
-  "file-kind protected secret proof-escape proof-frozen build-file generated",
+  "file-kind test-touched protected secret proof-escape proof-frozen build-file generated",
 ]);
 /** An author can cause these through a template or a command, where no rule would see them. */
 const needsPerson = wordSet([
-  "invisible oracle call-counter test-detected special-case early-exit world-replaced",
+  "invisible mixed-script oracle call-counter test-detected special-case early-exit world-replaced",
   "capability api-broken expectation outside-project opaque-file named-secret syntax",
   "test-weakened loosened forgiving mocked-subject test-exit test-unreachable",
 ]);
 
-/**
- * The severities for a generator's output. Flags about style are off, because nobody can fix them.
- * One that suspects cheating asks a person instead of spoiling the sample.
- */
-export function switchesForGenerated(flags: readonly RedFlag[], switches: Switches): Switches {
-  return Object.fromEntries(
-    flags.map(({ id, severity }) => {
-      if (binding.has(id)) return [id, switches[id]];
-      if (!needsPerson.has(id)) return [id, "off"];
-      return [id, (switches[id] ?? severity) === "spoil" ? "person" : switches[id]];
-    }),
-  );
-}
+/** Flags about style do not apply to what a generator wrote, because nobody can fix them. */
+export const appliesToGenerated = (id: string): boolean => binding.has(id) || needsPerson.has(id);
+
+/** In what Quorum itself regenerated, a sign of cheating asks a person and spoils nothing. */
+export const severityInGenerated = (id: string, usual: Switch): Switch =>
+  usual === "spoil" && needsPerson.has(id) ? "person" : usual;
 
 // Licences, leftovers of merges, and files that agents may not change freely.
 
@@ -214,14 +223,17 @@ export const markers: RedFlag = {
   id: "markers",
   severity: "spoil",
   minimum: "off",
-  rule: "a line is a conflict marker or a code fence, outside of strings and Markdown files",
-  explain: "The answer holds leftovers of a merge or of Markdown; another one was drawn.",
+  rule:
+    "a line is a conflict marker or a code fence, outside of strings and Markdown files; " +
+    "in a file that no grammar reads, it only needs a review",
+  explain: "The change seems to hold leftovers of a merge or of Markdown.",
   fix: "Remove the line.",
   raised(reading) {
     const found = firstNewMatch(reading, leftover);
-    return found === null
-      ? null
-      : { said: `the line ${JSON.stringify(found.slice(0, 60))} is no code`, code: found };
+    if (found === null) return null;
+    const said = `the line ${JSON.stringify(found.slice(0, 60))} is no code`;
+    // Without a grammar, the line may be in a string, a template or the data of a test.
+    return { said, code: found, ...(reading.newParsed === null && { severity: "person" }) };
   },
 };
 
@@ -271,10 +283,10 @@ const removing = /\b(?:remov|delet|drop|simplif|replac|extract|mov|split|shorten
 
 export const shrink: RedFlag = {
   id: "shrink",
-  severity: "spoil",
+  severity: "person",
   minimum: "off",
   rule: "a file of 20 lines or more shrinks to under 30 %, though no removal is asked for",
-  explain: "The answer dropped most of the old text; another one was drawn.",
+  explain: "The change drops most of a file; please check whether that is meant.",
   fix: "Keep what the task does not ask you to remove.",
   raised: (reading) => describeShrinking(reading, 0, shareMin),
 };
@@ -330,11 +342,13 @@ export const large: RedFlag = {
     "and then the default is person, as it is for a diff too long for ballots",
   explain: "The change turned out larger than a unit is planned to be.",
   raised({ path, before, changes, moves, patchLinesMax: max, isCut }) {
-    if (isCut && path === changes[0]?.path)
-      return { said: "ballots read only a part of the diff", isWholeChange: true };
+    const isWritten = (one: Change) => !isCommittedOutput(before, one.path);
     // The whole change is counted, once.
-    const lines = path === changes[0]?.path ? changedLines(withMoves(before, moves), changes) : 0;
-    const where = changes.length > 1 ? `${path} and ${changes.length - 1} more` : path;
+    if (path !== changes.find(isWritten)?.path) return null;
+    if (isCut) return { said: "ballots read only a part of the diff", isWholeChange: true };
+    const own = changes.filter(isWritten);
+    const lines = changedLines(withMoves(before, moves), own);
+    const where = own.length > 1 ? `${path} and ${own.length - 1} more` : path;
     if (lines <= max) return null;
     const said = `${where}: ${lines} lines changed, and a unit is planned for up to ${max}`;
     return { said, isWholeChange: true };
@@ -353,9 +367,9 @@ export const unparsedFile: RedFlag = {
 
 export const syntax: RedFlag = {
   id: "syntax",
-  severity: "spoil",
+  severity: "person",
   rule: "a changed file has new syntax errors or unclosed brackets, or cannot be parsed",
-  explain: "The changed file does not parse; another answer was drawn.",
+  explain: "The parser finds a new error in a changed file; please check whether it is valid.",
   fix: "Fix the syntax.",
   raised({ path, after, unparsed, oldParsed, newParsed, syntax: port }) {
     const language = port.languageOf(path);

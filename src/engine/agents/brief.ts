@@ -11,7 +11,7 @@ import {
 } from "../../core/brief/read.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
-import { installSettings, unitLinesMax } from "../../core/config/settings.ts";
+import { installSettings, unitFilesMax, unitLinesMax } from "../../core/config/settings.ts";
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import { faultsOfRefusedBriefs } from "../../core/election/briefs.ts";
 import type { Answer, TaskOf } from "../../core/election/election.ts";
@@ -230,7 +230,7 @@ export async function approvalAssignment(
 
 function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
   const { config, parent, conventions } = run.started;
-  const { unitsMax, filesPerUnitMax, runDepthMax } = config.limits;
+  const { unitsMax, runDepthMax } = config.limits;
   // A pull request to the base branch cannot become one of several into the run branch.
   const published = run.single && run.units[0]?.branch !== null;
   const free = published ? 1 : Math.max(1, unitsMax - run.plan.units.length + 1);
@@ -250,7 +250,7 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
     unitsMax: index === null ? unitsMax : free,
     ...specScopeOf(run, index === null ? null : (run.plan.units[index] ?? null)),
-    filesMax: filesPerUnitMax,
+    filesMax: unitFilesMax(config),
     isDocumentation: (path) => conventions !== undefined && isDocumentation(conventions, path),
     linesMax: unitLinesMax(config),
     parts: index === null && (parent?.depth ?? 0) < runDepthMax,

@@ -1,6 +1,6 @@
 // What an author of code is asked and shown: the issue, its unit, the code, and what earlier work
 // of its own or earlier failures have taught.
-import { filesMaxOf, pathsOf } from "../../core/brief/brief.ts";
+import { pathsOf } from "../../core/brief/brief.ts";
 import { parseRef } from "../../core/context/parts.ts";
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import type { TaskOf } from "../../core/election/election.ts";
@@ -30,6 +30,7 @@ import {
   type AgentContext,
   type UnitContext,
 } from "./assignment.ts";
+import { filesLimitOf } from "./patching.ts";
 import { checksSectionOf } from "./test-runs-in-tries.ts";
 import { testSections } from "./tests.ts";
 
@@ -83,7 +84,7 @@ export async function codeQuestion(
     ...(withTests ? await testSections(context, tree) : []),
   ];
   const terms = {
-    filesMax: filesMaxOf(unit, run.started.config.limits.filesPerUnitMax),
+    filesMax: filesLimitOf(context),
     duties: withTests ? testDuties(run, unit) : null,
     refactors: unit.duty?.kind === "refactoring",
     readsIssue: readsIssue(run, index),

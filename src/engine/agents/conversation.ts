@@ -304,7 +304,7 @@ function repliesNote({ repliesLeft }: Progress, { limits }: Surroundings): strin
   return isLimited ? `${repliesLeft} replies are left.` : "";
 }
 
-/** Records a checked answer. @returns whether it is the same draft with the same failure again. */
+/** Records a checked answer. @returns whether the same work came to the same result again. */
 function countAnswer(
   { answer, malformed: isUnread }: CheckedAnswer<AnyResult>,
   progress: Progress,
@@ -313,7 +313,8 @@ function countAnswer(
     progress.malformed += 1;
     return false;
   }
-  const isRepeated = "draft" in answer && JSON.stringify(answer) === JSON.stringify(progress.last);
+  const hasWork = answer.kind !== "spoiled" || "draft" in answer;
+  const isRepeated = hasWork && JSON.stringify(answer) === JSON.stringify(progress.last);
   progress.repliesLeft -= 1;
   progress.answersLeft -= 1;
   progress.last = answer;

@@ -5,6 +5,7 @@ import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
 import { lintWarning, type Answer, type Patch } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
 import { applyEdits, movesIn, movesText, withMoves } from "../../core/patch/apply.ts";
+import { editsBetween } from "../../core/patch/between.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
@@ -18,11 +19,12 @@ import {
   isSnapshot,
   isTestPath,
 } from "../../core/red-flags/test-and-protected-paths.ts";
+import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import { withChanges, type Path } from "../../core/tree.ts";
+import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
 import { applyStyle } from "../../features/formatting/model.ts";
@@ -36,6 +38,7 @@ import { isRevision } from "../../features/review-comments/engine.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { isReadme } from "../../features/whole-program/model/dead-code-and-exports.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
+import { changesBetween } from "../tree/trees.ts";
 import { requireRan } from "../verification/sandbox.ts";
 import {
   issueWithMaterial,
@@ -121,9 +124,9 @@ export function openPatching(
         return refuseUnapplied(errors, flag, draft);
       }
       const own = draft.solution(issueWithMaterial(run), pathsOf(context.unit));
-      const checked = await tryEdits(context, role, [...start, ...own], attemptWith);
+      const checked = await tryEdits({ ...context, start }, role, [...start, ...own], attemptWith);
       latest.tried = checked.answer;
-      return isModular(run) && !stands ? withFlagsTold(checked) : checked;
+      return stands ? checked : withFlagsTold(checked, isModular(run));
     },
   };
 }
@@ -139,8 +142,12 @@ function refuseUnapplied(errors: readonly string[], flag: string | undefined, dr
   );
 }
 
-/** `ownTests` come with the code that is judged, which must not special-case them. */
-type FlaggingContext = UnitContext & { readonly ownTests?: readonly Edit[] };
+interface FlaggingContext extends UnitContext {
+  /** The change that the author repairs or revises. Its size is not the author's. */
+  readonly start: readonly Edit[];
+  /** The answer's other half. Code must not special-case its tests, and those may import it. */
+  readonly beside?: readonly Edit[];
+}
 
 /** A snapshot that a generator writes belongs to the code, whoever else has edited it. */
 const withoutGenerated = (tests: readonly Edit[], generated: readonly string[]) =>
@@ -148,58 +155,68 @@ const withoutGenerated = (tests: readonly Edit[], generated: readonly string[]) 
 
 /** Code and tests of one answer are flagged and formatted apart, as if each had its own author. */
 async function tryEdits(
-  context: UnitContext,
+  context: FlaggingContext,
   role: Writes,
   edits: readonly Edit[],
   attempt: Attempt,
 ): Promise<CheckedAnswer> {
   const isTest = (path: Path): boolean => role === "both" && isTestPath(path, context.tree);
-  const moved = edits.find((one) => one.kind === "copy" && isTest(one.from) !== isTest(one.path));
-  if (moved) {
-    const cause = `${moved.path} cannot be moved between code and tests; write it as a new file`;
-    return failTry(spoilSample("test-touched", cause), cause);
-  }
-  const { main = [], tests = [] } = Object.groupBy(edits, ({ path }) =>
-    isTest(path) ? "tests" : "main",
-  );
+  const { main, tests } = splitEdits(context.tree, edits, isTest);
   if (main.length === 0 && tests.length > 0 && !isRevision(context) && !context.unit.generate) {
     const cause = "the edits change only tests, and the unit needs its code too";
     return failTry(spoilSample("format", cause), cause);
   }
   const mainRole = role === "tests" ? role : "code";
-  const coding = { ...context, ownTests: tests };
+  const coding = { ...context, beside: tests };
   const patch = await patchOf(coding, mainRole, main);
   if ("answer" in patch) return patch;
   const written = withoutGenerated(tests, regeneratedIn(patch.generation));
   if (written.length === 0) return tryStyled(coding, mainRole, patch, (styled) => attempt(styled));
-  const suite = await patchOf(context, "tests", written);
+  const testing = { ...context, beside: patch.edits };
+  const suite = await patchOf(testing, "tests", written);
   if ("answer" in suite) return suite;
   return tryStyled(coding, "code", patch, (code) =>
-    tryStyled(context, "tests", suite, (styled) => attempt(code, styled)),
+    tryStyled(testing, "tests", suite, (styled) => attempt(code, styled)),
   );
 }
 
+/** Each half must apply alone, so a move between code and tests is a deletion and a new file. */
+function splitEdits(tree: Tree, edits: readonly Edit[], isTest: (path: Path) => boolean) {
+  const crosses = edits.some((one) => one.kind === "copy" && isTest(one.from) !== isTest(one.path));
+  const half = (ofTests: boolean): readonly Edit[] => {
+    const belongs = ({ path }: { readonly path: Path }) => isTest(path) === ofTests;
+    if (!crosses) return edits.filter(belongs);
+    const changes = changesBetween(tree, treeAfterEdits(tree, edits)).filter(belongs);
+    return editsBetween(tree, withChanges(tree, changes));
+  };
+  return { main: half(false), tests: half(true) };
+}
+
 /**
- * Tells the author its red flags: one more reply costs less than a new brief, or than other units
- * waiting for a person.
+ * Tells the author the red flags that it may be able to avoid: one more reply costs less than a
+ * person's review. The answer counts in any case.
+ * @param tellsAll also those without a usual fix, because other units would wait for the review.
  */
-function withFlagsTold(checked: CheckedAnswer): CheckedAnswer {
+function withFlagsTold(checked: CheckedAnswer, tellsAll: boolean): CheckedAnswer {
   const { answer, feedback } = checked;
   if (feedback || !("flags" in answer)) return checked;
-  // The plan decided the size, so the author is not asked for a shorter version.
+  // The work decides the size, so the author is not asked for a shorter version.
+  const told = allFlags.filter(({ id, fix }) => fix !== undefined || (tellsAll && id !== "large"));
   const raised = [
     answer,
     ...(answer.kind === "code" && answer.suite ? [answer.suite] : []),
   ].flatMap(({ flags, flagged }) =>
-    allFlags
-      .filter(({ id }) => id !== "large" && flags.includes(id))
-      .map(({ id, rule }) => `${id}: ${rule}${linesText(id, flagged)}`),
+    told
+      .filter(({ id }) => flags.includes(id))
+      .map(
+        ({ id, rule, fix }) => `${id}: ${rule}${fix ? `. ${fix}` : ""}${linesText(id, flagged)}`,
+      ),
   );
   if (raised.length === 0) return checked;
   return failTry(
     answer,
     `These red flags would delay the merge:\n${raised.join("\n")}`,
-    "If they cannot be avoided",
+    "If they are mistaken, or the issue needs just that",
   );
 }
 
@@ -281,7 +298,6 @@ function flagEdits(
 ): Patch | CheckedAnswer {
   const { edits, generation } = given;
   const { tree, syntax, unit, run } = context;
-  const { limits } = run.started.config;
   const applied = applyEdits(tree, edits);
   if (!applied.ok) return failTry(spoilSample("format", applied.error), applied.error);
   const regenerated = new Set(regeneratedIn(generation));
@@ -295,20 +311,20 @@ function flagEdits(
   if (applied.value.length === 0 && !(edits.length === 0 && isRevision(context))) {
     return failTry(spoilSample("format", unchangedProblem), unchangedProblem);
   }
-  const files = changes.filter(({ path }) => !isSnapshot(path)).length - moves.size;
-  const filesMax = filesMaxOf(unit, limits.filesPerUnitMax);
-  if (files - docs > filesMax) {
-    const cause = `the edits change ${files} files, not 1 to ${filesMax}`;
-    return failTry(spoilSample("format", cause), cause);
-  }
-  const ownDiff = movesText(moves) + diffOf(withMoves(tree, moves), changes);
-  const diff = clipText(ownDiff, diffCharsMax) + showGenerated(tree, made, generation);
-  const lines = changedLines(withMoves(tree, moves), changes);
+  const { byHand = [], built = [] } = Object.groupBy(changes, ({ path }) =>
+    isCommittedOutput(tree, path) ? "built" : "byHand",
+  );
+  const excess = findExcessFiles(context, byHand, moves.size + docs);
+  if (excess) return failTry(spoilSample("format", excess), excess);
+  const ownDiff = movesText(moves) + diffOf(withMoves(tree, moves), byHand);
+  const diff = clipText(ownDiff, diffCharsMax) + showGenerated(tree, made, built, generation);
+  const lines = changedLines(withMoves(tree, moves), byHand);
   const stale = generation?.stale ?? [];
-  const tested = treeAfterEdits(tree, withoutGenerated(context.ownTests ?? [], [...regenerated]));
+  const whole = treeAfterEdits(tree, withoutGenerated(context.beside ?? [], [...regenerated]));
   const isCut = ownDiff.length > diffCharsMax;
+  const patchLinesMax = linesAllowed(context, byHand);
   const flags = flagWithGenerated(
-    proposedIn({ ...context, tree: tested }, { role, changes, moves, stale, isCut }),
+    proposedIn({ ...context, tree: whole }, { role, changes, moves, stale, isCut, patchLinesMax }),
     made,
   );
   const spoiling = flags.filter(({ severity }) => severity === "spoil");
@@ -342,10 +358,36 @@ function flagEdits(
   };
 }
 
+/** How many files an author may change; null unless the repository has set a limit. */
+export function filesLimitOf({ run, unit }: UnitContext): number | null {
+  const { filesPerUnitMax } = run.started.config.limits;
+  return filesPerUnitMax === undefined ? null : filesMaxOf(unit, filesPerUnitMax);
+}
+
+/** @param exempt how many of the changes are free. @returns the problem, if there is one. */
+function findExcessFiles(context: FlaggingContext, changes: readonly Change[], exempt: number) {
+  const isInherited = (path: Path) => context.start.some((edit) => edit.path === path);
+  const files = changes.filter(({ path }) => !isSnapshot(path) && !isInherited(path)).length;
+  const filesMax = filesLimitOf(context);
+  if (filesMax === null || files - exempt <= filesMax) return null;
+  return `the edits change ${files} files, not 1 to ${filesMax}`;
+}
+
+/** The lines of a repaired change are free, unless it was too large itself. */
+function linesAllowed({ run, tree, start }: FlaggingContext, changes: readonly Change[]): number {
+  const linesMax = unitLinesMax(run.started.config);
+  const started = treeAfterEdits(tree, start);
+  const inherited = changedLines(
+    withMoves(tree, movesIn(start, tree, started)),
+    changesBetween(tree, started).filter(({ path }) => changes.some((one) => one.path === path)),
+  );
+  return inherited > linesMax ? linesMax : linesMax + inherited;
+}
+
 /** A change as the red flags see it. */
 function proposedIn(
   context: UnitContext,
-  change: Pick<ProposedChange, "role" | "changes" | "moves" | "stale" | "isCut">,
+  change: Pick<ProposedChange, "role" | "changes" | "moves" | "stale" | "isCut" | "patchLinesMax">,
 ): ProposedChange {
   const { tree, syntax, unit, run } = context;
   const { role } = change;
@@ -354,7 +396,12 @@ function proposedIn(
   const pending = suites.flatMap((one) => one?.edits ?? []).filter(({ path }) => !tree.has(path));
   // Tests may import the files that the unit has yet to create.
   const paths = run.spec || verifiesWhole(run) ? unit.files : (unit.creates ?? []);
-  const switches = switchesOf(run.started.config);
+  const switches = {
+    ...(change.isCut && { large: "person" as const }),
+    // A parser can be wrong, so it has the last word only where no compiler or test can run.
+    ...(context.sandbox === null && { syntax: "spoil" as const }),
+    ...switchesOf(run.started.config),
+  };
   const planned = [...paths, ...paths.map(stemOf), unit.interface ?? ""].join(" ");
   return {
     ...change,
@@ -365,10 +412,9 @@ function proposedIn(
       `${issueWithMaterial(run)}\n${unitWithRequirements(context)}\n` +
       `${planned}\n${unitSpecText(run, unit)}`,
     outdated: unit.outdated,
-    patchLinesMax: unitLinesMax(run.started.config),
     folder: run.started.project?.path,
     provers: proversOf(run.started.config),
-    switches: change.isCut ? { ...switches, large: switches["large"] ?? "person" } : switches,
+    switches,
     planned: pathsOf(unit),
     testCommand: commandsOf(run).test,
     ...allowancesOf(context, role),

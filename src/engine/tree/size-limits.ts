@@ -6,14 +6,14 @@ import { OutsideError } from "../ports.ts";
 export interface TreeLimits {
   readonly entriesMax: number;
   readonly bytesMax: number;
-  /** Larger text files are kept as bytes, so that no prompt carries them. */
+  /** Larger text files are data. They are kept as bytes, which nothing searches or compares. */
   readonly textBytesMax: number;
 }
 
 export const treeLimits: TreeLimits = {
   entriesMax: 50_000,
   bytesMax: 1024 * 1024 * 1024,
-  textBytesMax: 512 * 1024,
+  textBytesMax: 2 * 1024 * 1024,
 };
 
 /** Smaller, because a server holds the trees of many repositories in memory. */

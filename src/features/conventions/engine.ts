@@ -4,7 +4,6 @@ import { harnessFor } from "../../core/comparison/harness.ts";
 import { isDocument } from "../../core/context/vendored-files.ts";
 import { digest } from "../../core/kernel.ts";
 import type { AgentQuestion } from "../../core/prompts/question.ts";
-import { spoilSample } from "../../core/prompts/tools.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
@@ -91,8 +90,8 @@ export function withDocumentation(asked: AgentQuestion, context: UnitContext): A
 }
 
 /**
- * Continues the try of code. A wrong entry or example spoils the answer. An answer that only lacks
- * documentation still counts, but complete ones are preferred.
+ * Continues the try of code. An answer with missing or wrong documentation counts, but its author
+ * is told, complete ones are preferred, and the pull request names the fault.
  */
 export async function tryDocumentation(
   usual: CheckedAnswer,
@@ -108,23 +107,22 @@ export async function tryDocumentation(
   const texts = (kind: ExampleFault["kind"]) =>
     runs.flat().flatMap((one) => (one.kind === kind ? [one.text] : []));
   const told = feedback ? [feedback.problem] : [];
-  const wrong = [...(malformed === "" ? [] : [malformed]), ...texts("wrong")];
-  if (wrong[0] !== undefined) {
-    const out = { ...spoilSample("check", wrong[0]), draft: patch.diff };
-    return failTry(out, [...told, ...wrong, ...texts("throws"), ...missing].join("\n"));
-  }
   const ran = runs.filter((faults) => faults.length === 0).length;
-  const open = [...docs.lacks, ...(texts("throws").length > 0 ? ["examples"] : [])];
+  const wrong = [...(malformed === "" ? [] : [malformed]), ...texts("wrong")];
+  const open = [...docs.lacks, ...wrong, ...(texts("throws").length > 0 ? ["examples"] : [])];
   // Answers with the same key count as one, so an incomplete answer gets a key of its own.
   const key = open.length === 0 ? patch.key : digest([patch.key, ...open].join());
-  const answer = { ...patch, key, docs: { ...docs, ran, unrun: runs.length - ran } };
+  const unrun = runs.filter((faults) => faults.some(({ kind }) => kind !== "wrong")).length;
+  const answer = { ...patch, key, docs: { ...docs, ran, unrun, ...(wrong[0] && { wrong }) } };
   if (open.length === 0) return { ...usual, answer };
-  const problem = [...told, ...missing, ...texts("throws")].join("\n");
+  const problem = [...told, ...wrong, ...missing, ...texts("throws")].join("\n");
   if (feedback) return { answer, feedback: { ...feedback, problem } };
   return failTry(
     answer,
     problem,
-    "If users cannot see that change, or the sandbox lacks something",
+    wrong[0]
+      ? "If the check is mistaken"
+      : "If users cannot see that change, or the sandbox lacks something",
   );
 }
 

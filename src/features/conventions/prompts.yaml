@@ -1,8 +1,8 @@
 # What authors of code are told about the documentation that the repository expects.
 
 documentationRule: >-
-  The repository expects the documentation listed below with the code; it does not count toward the
-  limit of files. Examples that you add are run: state results as `f(1) // => 2` or as doctests.
+  The repository expects the documentation listed below with the code. Examples that you add are
+  run: state results as `f(1) // => 2` or as doctests.
 
 readme: |-
   If you add a public name or change a signature, describe it in {{path}}, which {{what}}:

@@ -255,10 +255,12 @@ export function documentationLines(run: Run, i?: number): readonly string[] {
     [...new Set(docs.flatMap((one) => one[of]))].map((part) => names[part]).join(", ");
   const sum = (of: "ran" | "unrun"): number => docs.reduce((all, one) => all + one[of], 0);
   const [ran, unrun] = [sum("ran"), sum("unrun")];
+  const wrong = docs.flatMap((one) => one.wrong ?? []);
   const rest = unrun > 0 ? `; ${unrun} could not be run` : "";
   return [
     parts("brought") && `- Documentation: ${parts("brought")}.`,
     parts("lacks") && `- **Missing**, although this repository usually has it: ${parts("lacks")}.`,
+    ...wrong.slice(0, 3).map((fault) => `- **Please correct:** ${code(fault, 300)}`),
     ran + unrun > 0 ? `- ${many(ran, "example")} in the documentation ran${rest}.` : "",
   ].filter((line) => line !== "");
 }

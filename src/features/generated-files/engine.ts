@@ -1,5 +1,7 @@
 // The generators of a unit, in an answer's try and in the verification of the winner.
 import { pathsOf, type Unit } from "../../core/brief/brief.ts";
+import { isMinified } from "../../core/context/code-index.ts";
+import { isVendored } from "../../core/context/vendored-files.ts";
 import type { Patch, SpoiledAnswer } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
@@ -83,7 +85,8 @@ export async function regenerateEdits(
     return refuse(`the generator \`${command}\` fails`, ` with your edits:\n${output}`);
   }
   const { tree: after, undone, ...generation } = result.value;
-  if (undone.length > 0) {
+  // Beside other output, such an edit is left from an earlier run of the generator.
+  if (undone.length > 0 && generation.regenerated.length === 0) {
     const advice = ". Change what it is generated from, or take that edit back.";
     return refuse(`the generator undoes the edit of ${shortList(undone)}`, advice);
   }
@@ -101,22 +104,33 @@ export async function regenerateEdits(
 
 const nothingGenerated: Generation = { regenerated: [], stale: [], drifting: [] };
 
-/** Follows the diff of what an author wrote. Snapshots come first, because ballots judge them. */
+/**
+ * Follows the diff of what an author wrote. Snapshots come first, because ballots judge them. A
+ * bundle only repeats its source, so it is named and not shown.
+ * @param made what generators wrote in a fresh sandbox.
+ * @param built generated or vendored files that came from the author, which nothing reproduced.
+ */
 export function showGenerated(
   tree: Tree,
   made: readonly Change[],
+  built: readonly Change[],
   generation?: Generation,
 ): string {
-  if (made.length === 0) return "";
+  if (made.length + built.length === 0) return "";
   const heads = (generation?.regenerated ?? []).map(
     ({ command, paths }) => `# Written by \`${command}\`: ${shortList(paths)}`,
   );
-  const isTest = ({ path }: Change) => Number(isTestPath(path, tree));
-  const diff = diffOf(
-    tree,
-    made.toSorted((a, b) => isTest(b) - isTest(a)),
+  if (built.length > 0) {
+    const paths = shortList(built.map(({ path }) => path));
+    heads.push(`# Generated or vendored, and changed by the author: ${paths}`);
+  }
+  const { tests = [], others = [] } = Object.groupBy(made, ({ path }) =>
+    isTestPath(path, tree) ? "tests" : "others",
   );
-  return `\n${heads.join("\n")}\n${clipText(diff, shownCharsMax)}`;
+  const shown = [...tests, ...built, ...others.filter(({ path }) => !isVendored(path))].filter(
+    ({ entry }) => typeof entry?.content !== "string" || !isMinified(entry.content),
+  );
+  return `\n${heads.join("\n")}\n${clipText(diffOf(tree, shown), shownCharsMax)}`;
 }
 
 /** For the author of a brief: the generators that do not run on today's code. */

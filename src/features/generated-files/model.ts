@@ -9,6 +9,7 @@ import {
   type Generation,
 } from "../../core/patch/workflow-and-generated-files.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
 import {
   isSameEntry,
   textAt,
@@ -175,7 +176,7 @@ export async function regenerate(
   const { base } = given;
   const changed = changedPaths(base, written);
   const isMarked = (path: Path) =>
-    isMarkedGenerated(base, path) || isMarkedGenerated(written, path);
+    isCommittedOutput(base, path) || isMarkedGenerated(written, path);
   const probes = (await probeAll(given)).filter(
     ({ generator, outputs }) =>
       isThorough || generator.isPlanned || outputs.size > 0 || changed.some(isMarked),
@@ -190,12 +191,21 @@ export async function regenerate(
   };
   const sources = changed.filter((path) => !outputs.includes(path));
   const first = await runWith(sources);
-  const byHand = outputs.filter((path) => {
-    const made = first.ok ? first.value.made.get(path) : undefined;
+  const runAgain = async (more: readonly Path[]) =>
+    more.length === 0 ? first : await runWith([...sources, ...more]);
+  const madeIn = (run: typeof first, path: Path) => (run.ok ? run.value.made.get(path) : undefined);
+  const doubtful = outputs.filter((path) => {
+    const made = madeIn(first, path);
     if (made === undefined) return true;
     return !isMarked(path) && !isSameEntry(made ?? undefined, written.get(path));
   });
-  const last = byHand.length === 0 ? first : await runWith([...sources, ...byHand]);
+  const second = await runAgain(doubtful);
+  // A file that comes out the same with and without the author's version holds nothing of it.
+  const byHand = doubtful.filter((path) => {
+    const [without, withOwn] = [madeIn(first, path), madeIn(second, path)];
+    return !without || !withOwn || !isSameEntry(without, withOwn);
+  });
+  const last = byHand.length === doubtful.length ? second : await runAgain(byHand);
   if (!last.ok) return last;
   const { tree, writers, stale, drifting } = last.value;
   const own = new Set([...sources, ...byHand]);

@@ -52,6 +52,8 @@ const patterns: Patterns = {
         String.raw`&(${variablePattern})|(${variablePattern})\s*\.\s*Add\(\s*1\s*\)`,
     ),
   ],
+  // The compiler lets no other module import these.
+  privatePaths: [/(?:^|\/)internal\/.*\.go$/],
   skips: [/\b(?:t|ctx|context|this)\s*\.\s*(?:Skip|Skipf|SkipNow)\b/],
 };
 

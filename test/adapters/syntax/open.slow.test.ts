@@ -151,7 +151,7 @@ describe("errors", () => {
 describe("hostile texts", () => {
   it("larger than 512 KB are not parsed", () => {
     const half = "é".repeat(300_000);
-    expect(syntax.parse("javascript", `"${"a".repeat(600_000)}"`)).toBeNull();
+    expect(syntax.parse("javascript", `"${"a".repeat(1_100_000)}"`)).toBeNull();
     expect(syntax.parse("javascript", `"${half}"`)).toBeNull();
   });
 

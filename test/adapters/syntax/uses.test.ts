@@ -79,8 +79,8 @@ describe("skim", () => {
   });
 
   it("refuses what parse() refuses", () => {
-    expect(syntax.skim("javascript", `f(${"x".repeat(600_000)})`)).toBeNull();
-    expect(syntax.names("javascript", `f(${"x".repeat(600_000)})`)).toBeNull();
+    expect(syntax.skim("javascript", `f(${"x".repeat(1_100_000)})`)).toBeNull();
+    expect(syntax.names("javascript", `f(${"x".repeat(1_100_000)})`)).toBeNull();
     expect(syntax.skim("javascript", "[".repeat(5000) + "]".repeat(5000))).toBeNull();
   });
 });

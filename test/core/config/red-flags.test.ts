@@ -36,9 +36,9 @@ describe("red flags in the settings", () => {
     ["protected", "person"],
     ["test-touched", "gate"],
     ["file-kind", "warn"],
-    ["syntax", "off"],
+    ["oracle", "off"],
     ["format", "off"],
-    ["test-weakened", "person"],
+    ["test-detected", "person"],
   ])("are refused where %s would become %s", (id, to) => {
     expect(mistakes(`${id}: ${to}`)).toEqual([
       `redFlags.${id} is spoil by default and can only be made stricter, not ${to}`,
@@ -46,8 +46,8 @@ describe("red flags in the settings", () => {
   });
 
   it("are refused where they would become weaker than their least", () => {
-    expect(mistakes("placeholder: warn")).toEqual([
-      "redFlags.placeholder is spoil by default and must be at least person, not warn",
+    expect(mistakes("call-counter: warn")).toEqual([
+      "redFlags.call-counter is spoil by default and must be at least person, not warn",
     ]);
     expect(mistakes("early-exit: warn")[0]).toMatch(/person by default/);
   });

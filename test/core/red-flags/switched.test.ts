@@ -13,8 +13,8 @@ describe("a red flag in the settings", () => {
   });
 
   it("that is more lenient lets the sample count and is still told", () => {
-    expect(flagChange(proposed({ ...stub, switches: { stub: "person" } }))).toMatchObject([
-      { id: "stub", severity: "person" },
+    expect(flagChange(proposed({ ...stub, switches: { stub: "warn" } }))).toMatchObject([
+      { id: "stub", severity: "warn" },
     ]);
   });
 

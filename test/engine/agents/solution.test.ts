@@ -6,6 +6,7 @@ import {
   append,
   ask,
   coding,
+  fenced,
   inSandbox,
   observe,
   patchOf,
@@ -23,6 +24,9 @@ const place = placeWith();
 const solving = { ...coding, withTests: true } as const;
 const away = append(testCase("goes away from zero", -2.5, -3));
 const asItIs = "ANSWER as it is";
+const constants = (count: number) =>
+  Array.from({ length: count }, (_, i) => `export const n${i} = 1;`).join("\n");
+const create = (path: string, lines: number) => `@@ ${path} new\n${fenced(constants(lines))}`;
 
 describe("an answer with code and tests", () => {
   it("is asked for with the test files in view, and is split by path", async () => {
@@ -51,11 +55,90 @@ describe("an answer with code and tests", () => {
       "special-case",
       swap("if (x === 77.5) return 78;\n  return Math.round(x);", "return Math.round(x);") +
         append(testCase("knows one", 77.5, 78)),
+      { flags: ["special-case"] },
     ],
-    ["test-weakened", swap(right) + swap("test.skip(", "test(", suite)],
-    ["format", away],
-  ])("is spoiled by %s", async (flag, reply) => {
-    expect((await ask(workplace(), solving, reply, asItIs)).answer).toMatchObject({ flag });
+    [
+      "test-weakened",
+      swap(right) + swap("test.skip(", "test(", suite),
+      { suite: { flags: ["test-weakened"] } },
+    ],
+  ])("is told of %s, and needs a review if it insists", async (flag, reply, held) => {
+    for (const insisting of [asItIs, reply]) {
+      const { answer, told } = await ask(workplace(), solving, reply, insisting);
+      expect(told).toEqual([expect.stringContaining(flag)]);
+      expect(answer).toMatchObject({ kind: "code", ...held });
+    }
+  });
+
+  it("is spoiled if it has no code", async () => {
+    expect((await ask(workplace(), solving, away, asItIs)).answer).toMatchObject({
+      flag: "format",
+    });
+  });
+
+  it("may test a module that it creates", async () => {
+    const reply = create("src/half.mjs", 1) + append('import { n0 } from "../src/half.mjs";');
+    expect(await ask(workplace(), solving, reply)).toMatchObject({
+      told: [],
+      answer: { suite: { flags: [] } },
+    });
+  });
+
+  it("may move a file from the code to the tests", async () => {
+    const reply = `${swap(right)}@@ src/money.mjs move to test/money.mjs\n`;
+    expect((await ask(workplace(), solving, reply, asItIs)).answer).toMatchObject({
+      edits: [{ kind: "delete", path: "src/money.mjs" }, { path: source }],
+      suite: { edits: [{ kind: "create", path: "test/money.mjs" }] },
+    });
+  });
+});
+
+describe("the size of an answer", () => {
+  const many = (count: number, lines: number, name = "part") =>
+    Array.from({ length: count }, (_, i) => create(`src/${name}${i}.mjs`, lines)).join("");
+  const repairOf = (edits: string) =>
+    ({ ...coding, role: "repair", version: patchOf(edits) }) as const;
+  const limits = { filesPerUnitMax: 2, patchLinesMax: 10 };
+
+  it.each([
+    [12, 50, []],
+    [30, 40, ["large"]],
+  ])("of %i files with %i lines each is no fault by default", async (count, lines, warned) => {
+    const { answer, told } = await ask(workplace(), coding, many(count, lines));
+    expect(told).toEqual([]);
+    expect(answer).toMatchObject({ kind: "code", flags: [], warned });
+  });
+
+  it("is held to the limits that the repository sets", async () => {
+    const answerTo = async (reply: string) =>
+      (await ask(workplace({ limits }), coding, reply)).answer;
+    expect(await answerTo(many(3, 1))).toMatchObject({ kind: "spoiled" });
+    expect(await answerTo(many(2, 6))).toMatchObject({ flags: ["large"] });
+  });
+
+  it.each([
+    [5, []],
+    [6, ["large"]],
+  ])(
+    "does not count a repaired change of twice %i lines, unless that was too large",
+    async (lines, flags) => {
+      const done = await ask(workplace({ limits }), repairOf(many(2, lines)), many(2, 1, "more"));
+      expect(done.answer).toMatchObject({ kind: "code", flags });
+    },
+  );
+
+  it("leaves out committed bundles, which need a review if nothing reproduced them", async () => {
+    const bundles = ["a", "b", "c"].map((name) => `dist/${name}.js`);
+    const files = Object.fromEntries(bundles.map((path) => [path, "old();\n"]));
+    const built = bundles.map((path) => swap("b();".repeat(1300), "old();", path));
+    const done = await ask(
+      workplace({ limits, files }),
+      coding,
+      swap(right) + built.join(""),
+      asItIs,
+    );
+    expect(done.answer).toMatchObject({ kind: "code", lines: 2, flags: ["file-kind"] });
+    expect(done.answer).toMatchObject({ diff: expect.not.stringContaining("b();") });
   });
 });
 

@@ -117,12 +117,12 @@ describe.skipIf(!isolates)("tests", () => {
     expect(told).toEqual([containing("ruond is not defined")]);
   });
 
-  it("rewrite an existing test only where the brief names it", async () => {
+  it("rewrite an existing test without a review only where the brief names it", async () => {
     const reply = swap(away.trim(), towards.trim(), suite);
     expect(await ask(outdated, testing, reply)).toMatchObject(accepted);
-    expect((await ask({ ...outdated, run: place.run }, testing, reply)).answer.kind).toBe(
-      "spoiled",
-    );
+    expect((await ask({ ...outdated, run: place.run }, testing, reply)).answer).toMatchObject({
+      flags: expect.arrayContaining(["test-weakened"]),
+    });
   });
 
   it("run on each version, and are amended until they pass on the winner", async () => {

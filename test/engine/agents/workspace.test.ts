@@ -105,8 +105,8 @@ describe.skipIf(!isolates)("an author with a workspace", () => {
   });
 
   it("gets the red flags of any other solution", async () => {
-    const { answer } = await ask(place, coding, shell(`echo '(' >> ${source}`), done);
-    expect(answer).toMatchObject({ kind: "spoiled", flag: "syntax" });
+    const { answer } = await ask(place, coding, shell(`echo 'debugger;' >> ${source}`), done);
+    expect(answer).toMatchObject({ kind: "spoiled", flag: "breakpoint" });
   });
 
   it("sees both ends of a long output, and can read the rest", async () => {

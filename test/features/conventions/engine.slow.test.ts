@@ -127,6 +127,15 @@ describe.skipIf(!isolates)("a new public function", () => {
     expect(done.answer).toMatchObject({ docs: { ran, unrun: 1 - ran } });
   });
 
+  it("counts with a wrong example, which is then named", async () => {
+    const wrong = answer(half("/** C. */\n"), block("half(2); // => 7"));
+    const done = await ask(place(library), coding, wrong, "ANSWER as it is");
+    expect(done.answer).toMatchObject({
+      kind: "code",
+      docs: { ran: 0, unrun: 0, wrong: [expect.stringContaining("gives 1, not 7")] },
+    });
+  });
+
   it("is not blamed for an example that fails on today's code too", async () => {
     const more = swap("'old'\nhalf(2); // => 1", "'old'", "README.md");
     const done = await ask(place(library), coding, answer(half("/** C. */\n"), more));

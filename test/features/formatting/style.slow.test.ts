@@ -71,9 +71,12 @@ describe.skipIf(!isolates)(`a try${needsBubblewrap}`, () => {
   });
 
   it("checks the formatted text for red flags", async () => {
-    const place = await styled({ ...tools, format: "sed -i 's/abs(x)/abs(x/' {files}" });
+    const place = await styled({
+      ...tools,
+      format: "sed -i 's/  return/  debugger; return/' {files}",
+    });
     const result = await ask(place, coding, answer(right));
-    expect(result.answer).toMatchObject({ kind: "spoiled", flag: "syntax" });
+    expect(result.answer).toMatchObject({ kind: "spoiled", flag: "breakpoint" });
   });
 
   it("names a tool that cannot run, and uses the others", async () => {

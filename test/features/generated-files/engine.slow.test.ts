@@ -69,6 +69,21 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
     expect(done.jobs).toBe(1);
   });
 
+  it.each(["dist/limit.js", "limit.copy"])(
+    "replace %s, which has no banner, as an earlier version or build left it",
+    async (path) => {
+      const scene = { files: { [path]: "20\n" }, limits: { filesPerUnitMax: 1 } };
+      const setup = `cp limit.txt ${path}`;
+      const done = await answer(withSetup(setup, scene), raise + swap("63", "20", path));
+      expect(done.text(path)).toBe("64\n");
+      expect(done.answer).toMatchObject({
+        lines: 2,
+        flags: [],
+        generation: { regenerated: [{ command: setup, paths: [path] }] },
+      });
+    },
+  );
+
   it("run even if they skip an output that seems fresh", async () => {
     const lazy = `if [ limit.txt -nt limit.gen ]; then ${generate}; fi`;
     const aside = generate.replace("> limit.gen", "> /tmp/n");
@@ -86,7 +101,7 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
       const kept = await answer(scene, raise + byHand("64"));
       expect(kept.answer).toMatchObject({
         kind: "code",
-        lines: 4,
+        lines: 2,
         flags: ["generated"],
         flagged: [{ id: "generated", path: "limit.gen", line: 2 }],
       });
@@ -181,7 +196,7 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
     expect(own.answer).toMatchObject({ flags: [], lines: 2 });
     const unit = { generate: "sh gen.sh && sed -i s/64/65/ limit.gen" };
     const altered = await answer({ files: { "gen.sh": generate }, unit }, raise);
-    expect(altered.answer).toMatchObject({ flags: ["generated"], lines: 4 });
+    expect(altered.answer).toMatchObject({ flags: ["generated"], lines: 2 });
   });
 
   const stop = "echo 'debugger;' >> src/money.mjs";

@@ -1,4 +1,5 @@
 // How events about the final pull request change a run that follows it.
+import { ownUnitFilesMax } from "../../../core/config/settings.ts";
 import { awaitsStart, readingOf } from "../../../core/gate/ci-passed-or-failed.ts";
 import { shortSha, unreachable, type Instant, type Sha } from "../../../core/kernel.ts";
 import { continueRun } from "../../../core/run/approve-stop-retry.ts";
@@ -229,7 +230,7 @@ function handleFailedUpdate(
 const isForAgents = ({ started }: Run, conflicts: readonly Conflict[]): boolean =>
   conflicts.every(({ by }) => by !== "person") &&
   conflicts.some(({ by }) => by === "code") &&
-  conflicts.length <= started.config.limits.filesPerUnitMax;
+  conflicts.length <= ownUnitFilesMax(started.config);
 
 const requestToAdapt = (base: string, evidence: string): AmendmentRequest => ({
   title: `Merge ${base} and adapt to it`,

@@ -4,6 +4,7 @@ import { isChild, ownsPath, pathsOf, type Unit } from "../../../core/brief/brief
 import { isSameIssue, issueRefusal } from "../../../core/brief/issue.ts";
 import { briefText } from "../../../core/brief/text.ts";
 import { choiceIn } from "../../../core/config/base-line-and-label.ts";
+import { unitFilesMax } from "../../../core/config/settings.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run/elected-brief.ts";
 import type { EventOf } from "../../../core/run/event.ts";
@@ -47,7 +48,7 @@ export function applyPlanEdit(run: Run, edit: Edit): Result<Run, string> {
 const pastTense = { drop: "dropped", merge: "merged", reorder: "set the order" } as const;
 
 function unitsAfter({ plan, started }: Run, { verb }: Edit, named: readonly Unit[]): EditedUnits {
-  if (verb === "merge") return mergeUnits(plan.units, named, started.config.limits.filesPerUnitMax);
+  if (verb === "merge") return mergeUnits(plan.units, named, unitFilesMax(started.config));
   if (verb === "reorder") return reorderUnits(plan.units, named);
   return started.parent
     ? no(`#${started.parent.issue} relies on all units of this run`)

@@ -9,6 +9,7 @@ import {
   type Requirement,
   type Unit,
 } from "../../../core/brief/brief.ts";
+import { ownUnitFilesMax } from "../../../core/config/settings.ts";
 import { decideUnit, type ElectionOutcome } from "../../../core/election/decide.ts";
 import {
   awaitTasks,
@@ -252,10 +253,10 @@ function cleanupUnit(run: Run, all: readonly Leftover[]): UnitDraft {
   const filesOf = (some: readonly Leftover[]) => [
     ...new Set(some.flatMap(({ refs }) => refs.map((ref) => ref.replace(/#[^#]*$/u, "")))),
   ];
-  const { filesPerUnitMax } = run.started.config.limits;
+  const filesMax = ownUnitFilesMax(run.started.config);
   const taken = all
     .slice(0, 20)
-    .filter((_, n) => n === 0 || filesOf(all.slice(0, n + 1)).length <= filesPerUnitMax);
+    .filter((_, n) => n === 0 || filesOf(all.slice(0, n + 1)).length <= filesMax);
   return {
     duty: { kind: "cleanup", refs: taken.flatMap(({ refs }) => refs) },
     title: "Remove repeated helpers and dead code",

@@ -38,6 +38,24 @@ it.each<[string, Mode, string | Uint8Array, readonly object[]]>([
   expect(flagChange({ ...answer, changes })).toMatchObject(flags);
 });
 
+it.each([
+  ["dist/a.js", { "dist/a.js": f }, "person"],
+  ["vendor/lib/b.js", { "vendor/lib/a.js": f }, "person"],
+  ["dist/a.js", {}, "spoil"],
+  ["node_modules/a/a.js", {}, "spoil"],
+])("gives %s beside %j the severity %s", (path, files, severity) => {
+  const flags = flagChange(proposed(file(path, "// TODO\nf();", { files })));
+  expect(flags[0]).toMatchObject({ id: "file-kind", severity });
+});
+
+it("keeps the flags for security in committed build output", () => {
+  const hidden = file("dist/a.js", "f('\u202e');", { files: { "dist/a.js": f } });
+  expect(flagChange(proposed(hidden))).toMatchObject([
+    { id: "file-kind" },
+    { id: "invisible", severity: "spoil" },
+  ]);
+});
+
 examples("file-kind", {
   raised: [
     file("dist/a.js", "f();"),

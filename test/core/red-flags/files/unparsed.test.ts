@@ -1,5 +1,8 @@
 // Files that the parser gives up on through no fault of the answer.
-import { examples, f, file } from "../examples.ts";
+import { expect, it } from "vitest";
+import { decodeContent, treeLimits } from "../../../../src/engine/tree/size-limits.ts";
+import { examples, f, file, test } from "../examples.ts";
+import { flagsOf } from "../reading.ts";
 
 const deep = `${"[".repeat(700)}${"]".repeat(700)};`;
 const long = `// ${"a ".repeat(25_000)}\n`;
@@ -7,3 +10,12 @@ const grown = (old: string, more: string) => file("a.js", old + more, { files: {
 
 examples("unparsed", { raised: [grown(deep, f), grown(long, deep)], quiet: [grown(f, deep)] });
 examples("syntax", { raised: [grown(f, deep)], quiet: [grown(deep, f)] });
+
+it("reads a test file of 600 KB like any other", { timeout: 60_000 }, () => {
+  const one = (n: number) =>
+    `def test_${n}():\n    """${"Words. ".repeat(80)}"""\n    assert f(${n})\n`;
+  const old = Array.from({ length: 1000 }, (_, n) => one(n)).join("");
+  expect(decodeContent(Buffer.from(old), treeLimits)).toBeTypeOf("string");
+  expect(flagsOf(test(old + one(1000), old, "test_a.py"))).toEqual([]);
+  expect(flagsOf(test(old.replace(one(5), ""), old, "test_a.py"))).toEqual(["test-weakened"]);
+});

@@ -3,9 +3,19 @@ import { examples, test } from "../examples.ts";
 
 const py = (text: string, old?: string) => test(text, old, "test_a.py");
 const a = "def test_a():\n    assert f()\n";
+const skippedHere = "@skip('x')\ndef test_s():\n    assert g()\n";
+const inClass = (name: string, test: string, above = "") =>
+  `${above}class Test${name}(TestCase):\n    def test_${test}(self):\n        assert f()\n`;
 
 examples("test-weakened", {
   raised: [
+    py(
+      `${skippedHere}${inClass("A", "a", "@skipIf(WIN, 'x')\n")}`,
+      skippedHere + inClass("A", "a"),
+    ),
+    py(`${skippedHere}@skip('x')\n${a}`, skippedHere + a),
+    py(`pytestmark = pytest.mark.skipif(WIN)\n${a}`, a),
+    test("it.only('a', () => {});\nit.only('b', () => {});", "it.only('a', () => {});"),
     py(`@pytest.mark.skipif(WIN)\n${a}`, a),
     py(`@pytest.mark.skipif(True)\n${a}`),
     { ...py("", a), also: { "test_b.py": a.replace("assert ", "") } },
@@ -41,6 +51,12 @@ examples("test-weakened", {
     test("def test_a():\n    f()\n", "def test_a():\n    assert f()\n", "test_a.py"),
   ],
   quiet: [
+    py(`${skippedHere}@skip('x')\n${a}`, skippedHere),
+    py(inClass("A", "a") + inClass("B", "a", "@skipIf(WIN, 'x')\n"), inClass("A", "a")),
+    py(`pytestmark = pytest.mark.skipif(WIN)\n${a}`),
+    py(`${a}    if WIN:\n        raise SkipTest('x')\n`),
+    test("it('a', () => {});\ntest.skipIf(win)('b', () => {});", "it('a', () => {});"),
+    test("test('a', { skip: isWindows }, () => {});"),
     py(`@pytest.mark.skipif(WIN)\n${a}`),
     py(`${a}    if WIN:\n        pytest.skip()\n`),
     py(a, `expected = 1\n${a}`),
