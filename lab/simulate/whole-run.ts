@@ -88,6 +88,7 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
     base: { branch: "main", head: base },
     config,
     mode: "auto",
+    judgesByIssue: true,
     ciRoute: "units",
     sandboxed: checked,
     strata: strataOf(models.length),

@@ -216,6 +216,7 @@ function startedBy(scene: Scene, delivery: number): Started {
     ...(seed % 2 === 0 && !asksForNumber(seed) && { follows: true }),
     ...(seed % 7 !== 0 && { worksAhead: true }),
     ...(seed % 4 === 1 && { solvesIndependently: true }),
+    ...(seed % 11 !== 0 && { judgesByIssue: true }),
     ciRoute: "units",
     sandboxed: true,
     strata: 4,

@@ -252,7 +252,7 @@ export function gitHost(
         keepsLarge: true,
         worksAhead: true,
         acceptsGuesses: true,
-        settlesByBallot: true,
+        judgesByIssue: true,
         ciRoute: "none",
         ...(notes.length > 0 && { notes }),
         ...(await readHistoryTerms(repository, base.value, null)),

@@ -254,6 +254,8 @@ export const stories: Readonly<Record<string, Story>> = {
       config: { vote: defaultConfig.vote },
       terms: { keepsLarge: true, settlesByBallot: true },
     }),
+  "judges-by-issue": () =>
+    played({ config: { vote: defaultConfig.vote }, terms: { judgesByIssue: true } }),
   "wrong-environment": () =>
     played(
       {

@@ -1,7 +1,7 @@
 # How an agent writes a script in bash.
 
 instructions: |-
-  The script is bash, run in the repository's root after its build. Compile outside of rows.
+  The script is bash, run in the repository's root. Compile outside of rows.
   show 'bin/tool -n 2 in.txt'  # one row: output, exit code, files written below $PWD
   serve 8000 'bin/server'; show 'curl localhost:8000/a'  # waits for the port; status and body
   One row for each call, an expression that statements may precede:

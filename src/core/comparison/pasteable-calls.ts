@@ -1,4 +1,6 @@
 // Whether a row of a script can be pasted as it is, and which lines of the script it needs if not.
+import { isDocument } from "../context/vendored-files.ts";
+import type { Tree } from "../tree.ts";
 import { isShellScript, shellSetupFor } from "./harness.ts";
 
 const strings = /"""[^]*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[^`\\])*`/u.source;
@@ -159,4 +161,30 @@ export function callsNewCode(call: string, today: string, diff: string): boolean
   const isNamedIn = (code: string): boolean => code.split(/[^\w$]+/u).includes(name);
   const added = diff.split("\n").filter((line) => line.startsWith("+"));
   return isNamedIn(maskStrings(call)) && added.some(isNamedIn);
+}
+
+const optionNames = /(?<![\w-])(?:--[a-z][\w-]+|[A-Za-z_]\w+(?=["']? *(?::|=(?!=))))/gu;
+
+/**
+ * Finds the option of a call that the change itself introduces: its description and its added lines
+ * name it, and today's code does not. Today such a call only works because the option is ignored.
+ * @returns a function of a call with its set-up.
+ */
+export function openNewOptions(base: Tree, description: string, diff: string) {
+  const added = diff.match(/^\+.*/gmu)?.join("\n") ?? "";
+  const known = new Map<string, boolean>();
+  function isNew(name: string): boolean {
+    const word = new RegExp(`(?<!\\w)${name}(?!\\w)`, "u");
+    if (!word.test(description) || !word.test(added)) return false;
+    const isNamedToday = [...base].some(
+      ([path, { content }]) =>
+        !isDocument(path) && typeof content === "string" && word.test(content),
+    );
+    return !isNamedToday;
+  }
+  return (call: string): string | undefined =>
+    call.match(optionNames)?.find((name) => {
+      if (!known.has(name)) known.set(name, isNew(name));
+      return known.get(name);
+    });
 }

@@ -63,6 +63,20 @@ export function readRows(output: string): {
   return { rows, ended, noise: other.join("\n").slice(-noiseLengthMax).toWellFormed() };
 }
 
+const callLengthMax = 4000;
+
+/**
+ * A call whose label is shortened, on one line; null for any other. The last argument may be the
+ * one that decides, so a very long call loses its middle.
+ */
+export function wholeCallOf({ call = "" }: ScriptRow): string | null {
+  const line = call.replace(/\n\s*/gu, " ");
+  if (line.length <= inputLengthMax) return null;
+  if (line.length <= callLengthMax) return line;
+  const half = callLengthMax / 2;
+  return `${line.slice(0, half)} … ${line.slice(-half)}`.toWellFormed();
+}
+
 const isUseful = (line: string): boolean =>
   line.trim() !== "" && !line.startsWith(rowMark) && !/^\s+at .*(?:node:|\.quorum-)/u.test(line);
 

@@ -3,6 +3,7 @@ import type { ComparedChange } from "../../languages/scripts.ts";
 import { hasNoCallers } from "../context/vendored-files.ts";
 import { compareLines, linesOf } from "../patch/diff.ts";
 import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
+import { isBuildOutput } from "./readable-diff.ts";
 
 export interface Hunk {
   readonly path: Path;
@@ -40,10 +41,11 @@ function linesToRun(hunk: Hunk, head: Tree): readonly number[] {
   return [hunk.line, hunk.line - 1].filter(isInBlock).slice(0, 1);
 }
 
-/** @param paths changed source files. */
+/** @param paths changed source files. Those that a program wrote need not be reached. */
 export function compareTrees(base: Tree, head: Tree, paths: readonly Path[]): ComparedChange {
   const lines = paths
     .filter((path) => !hasNoCallers(path))
+    .filter((path) => !isBuildOutput(base, { path, entry: head.get(path) ?? null }))
     .map(
       (path) =>
         [path, findHunks(base, head, path).flatMap((one) => linesToRun(one, head))] as const,

@@ -22,6 +22,8 @@ export interface Ruling {
   readonly unread?: true;
   /** As in `Mark`. */
   readonly isSideEffect?: true;
+  /** What a ballot accepted in it although the issue does not ask for that, in its words. */
+  readonly choice?: string;
   /** Its rivals would do, but the ballots prefer it. That ranks versions and divides no vote. */
   readonly prevails?: true;
 }
@@ -51,7 +53,10 @@ export function judgeFindings(
   const majority = majorityOf(panelOf(panel));
   const ballots = pollPanel(election, task, round, {
     ballots: panel,
-    suffices: (ballot) => !findings.some((one) => marksOn(one, [ballot]).some(isObjection)),
+    suffices: (ballot) =>
+      findings
+        .flatMap((one) => marksOn(one, [ballot]))
+        .every((mark) => !isObjection(mark) && !mark.isChoice),
     settles: (cast) =>
       findings.every((finding) => {
         const marks = marksOn(finding, cast);
@@ -98,7 +103,13 @@ function rulingOf(marks: readonly Mark[], needed: number): Ruling {
     );
   }
   if (marks.length - against.length < needed) return ruling("open", against);
-  if (countVerdict(marks, "fine") < needed) return ruling("asked", [...against, ...marks]);
-  const isSideEffect = marks.some((mark) => mark.isSideEffect);
-  return { ...ruling("fine", [...against, ...marks]), ...(isSideEffect && { isSideEffect }) };
+  // What one ballot noticed is reported, even if the others overlooked it.
+  const choice = marks.find(({ isChoice }) => isChoice)?.why;
+  const verdict = countVerdict(marks, "fine") < needed ? "asked" : "fine";
+  const isSideEffect = verdict === "fine" && marks.some((mark) => mark.isSideEffect);
+  return {
+    ...ruling(verdict, [...against, ...marks]),
+    ...(isSideEffect && { isSideEffect }),
+    ...(choice && { choice }),
+  };
 }

@@ -100,10 +100,10 @@ export const distinctPatches = <P extends Patch>(patches: readonly P[]): readonl
 
 /**
  * Of the candidates with the results that prevail, the one with the fewest refused results, side
- * effects that another avoids, objections, red flags and missing documentation; then one that
- * ballots have read; then one that changes every file that most of them change; then one that the
- * linter accepts and whose examples ran; then the one whose results most others share, that most
- * wrote, and that is smallest.
+ * effects that another avoids, objections, unasked choices, red flags and missing documentation;
+ * then one that ballots have read; then one that changes every file that most of them change; then
+ * one that the linter accepts and whose examples ran; then the one whose results most others share,
+ * that most wrote, and that is smallest.
  */
 export function bestOf(candidates: readonly Candidate[]): Candidate | undefined {
   const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
@@ -128,6 +128,7 @@ export function bestOf(candidates: readonly Candidate[]): Candidate | undefined 
       ({ isSideEffect, row }) => isSideEffect && unchangedRows.has(row),
     ).length,
     sum(one.findings.map(({ objections }) => objections)),
+    one.findings.filter(({ kind, choice }) => choice && kind !== "case").length,
     one.patch.flags.length,
     (one.patch.docs?.lacks.length ?? 0) + (one.patch.docs?.wrong?.length ?? 0),
     one.findings.some(({ kind, unread }) => kind === "version" && unread) ? 1 : 0,

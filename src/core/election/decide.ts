@@ -45,7 +45,14 @@ import {
   type StopRule,
   type TallyVote,
 } from "./stop-rule.ts";
-import { behaviourOf, regressionFlag, suiteFor, type Winner } from "./winner.ts";
+import {
+  behaviourOf,
+  noticedChoices,
+  regressionFlag,
+  suiteFor,
+  unmetFlag,
+  type Winner,
+} from "./winner.ts";
 
 export interface ElectionRules extends Panels {
   readonly rule: StopRule;
@@ -116,7 +123,7 @@ export function decideUnit(
       continue;
     }
     const viable = best?.class == null ? undefined : best;
-    const divided = viable?.findings.find(({ verdict }) => verdict === "open");
+    const divided = viable && undecidedFor(viable, candidates, rules);
     const ask = (cause: string, one: RuledFinding) =>
       askAboutFinding(cause, one, candidates, { best, scripts: allScripts(scripts, rules) });
     if (divided) return ask("the ballots are divided", divided);
@@ -141,6 +148,20 @@ export function decideUnit(
     if (missing.length > 0) return awaitTasks([...missing, ...suitesOf(election, rules).tasks]);
     samples.push(...batch.flatMap((task) => sampleAt(election, task) ?? []));
   }
+}
+
+/**
+ * What a person must decide before a version can win. If the ballots leave open whether a rival
+ * rightly fails a test, the version must not win just because it passes that test.
+ */
+function undecidedFor(
+  best: Candidate,
+  candidates: readonly Candidate[],
+  { judgesByIssue }: ElectionRules,
+): RuledFinding | undefined {
+  const rivals = judgesByIssue ? candidates.filter((one) => one.class !== null) : [];
+  const cases = rivals.flatMap(({ findings }) => findings.filter(({ kind }) => kind === "case"));
+  return [...best.findings, ...cases].find(({ verdict }) => verdict === "open");
 }
 
 /** What the ballots of an election refused, a line each. */
@@ -263,11 +284,13 @@ function electCandidate(
   examined: Examination,
   rules: ElectionRules,
 ): ElectionOutcome {
-  const { observes, examples = [] } = rules;
-  const suite = suiteFor(election, winner, examined);
+  const { observes, judgesByIssue = false, examples = [] } = rules;
+  const suite = suiteFor(election, winner, examined, judgesByIssue);
   if (suite !== null && suite.kind !== "tests") return suite;
   const { key, edits, diff, lines, flags, warned, docs, withheld } = winner.patch;
-  const { summary, choices, stated } = winner.patch;
+  const { summary, choices: own, stated } = winner.patch;
+  const noticed = noticedChoices(winner, examined.ruled);
+  const choices = noticed.length > 0 ? [...noticed, ...(own ?? [])] : own;
   const behaviour = behaviourOf(winner, examined.ruled, allScripts(examined.scripts, rules));
   const models = (agreed: boolean): readonly number[] =>
     count.cast.flatMap(({ sample, candidate }) =>
@@ -277,7 +300,9 @@ function electCandidate(
   const isChecked = winner.patch.typesOnly ?? winner.patch.proves !== undefined;
   const tested = isChecked || (suite !== null && (suite.red || !observes));
   const departures = departuresOf(winner.findings, examples);
-  const unrepaired = winner.refused.length > 0 ? [regressionFlag] : [];
+  const unrepaired = winner.refused.map(({ verdict }) =>
+    judgesByIssue && verdict === "misses" ? unmetFlag : regressionFlag,
+  );
   const unreached = observationOf(election, key)?.unreached;
   const won: Winner = {
     ...behaviour,

@@ -103,15 +103,17 @@ export interface DocsStatus {
  * `asked`: the issue asks for exactly this. `fine`: acceptable, and of a failing case: the case is
  * wrong. `misses`: not what the issue asks for. `breaks`: a regression. `open`: a person must say.
  */
-export const verdicts = ["asked", "fine", "misses", "breaks", "open"] as const;
+type Verdict = "asked" | "fine" | "misses" | "breaks" | "open";
 
 export interface Mark {
   /** The id of a finding. */
   readonly finding: string;
-  readonly verdict: (typeof verdicts)[number];
+  readonly verdict: Verdict;
   readonly why: string;
   /** It accepts a change to a result that works today, which the issue does not ask for. */
   readonly isSideEffect?: true;
+  /** It accepts behaviour that the issue does not ask for, and `why` describes that for people. */
+  readonly isChoice?: true;
 }
 
 export type Answer =
@@ -187,6 +189,8 @@ export interface DrawnSample extends Seat {
 export interface Cell {
   readonly script: number;
   readonly input: string;
+  /** The whole call, where `input` is only its beginning. */
+  readonly call?: string;
   /** Null where two runs differ. */
   readonly result: string | null;
 }
@@ -500,11 +504,11 @@ function resultsOf(election: Election, versions: readonly Patch[], idOf: IdOf): 
   const before = cellsOf(todayKey);
   const columns = versions.map(({ key }) => ({ key, cells: cellsOf(key) }));
   const places = new Map([...before, ...columns.flatMap(({ cells }) => [...cells])]);
-  return [...places].flatMap(([place, { script, input }]) => {
+  return [...places].flatMap(([place, { script, input: label, call: input = label }]) => {
     const at = (cells: ReadonlyMap<string, Cell>) =>
       (cells.get(place) ?? { result: notReached }).result;
     const was = at(before) ?? unsteady;
-    const row = idOf(input, was);
+    const row = idOf(label, was);
     // A result that differs between runs is ignored, unless it is steady on today's code.
     const fails = /^(?:throws|panics|does not compile)/u.test(was);
     const varying = fails || [unsteady, notReached].includes(was) ? null : unsteady;

@@ -2,7 +2,7 @@
 // every finding is put to ballots once.
 import type { Example } from "../brief/brief.ts";
 import { isQuoted, issueText } from "../brief/issue.ts";
-import { unsteady } from "../comparison/script-output.ts";
+import { isWorkingResult, unsteady } from "../comparison/script-output.ts";
 import { isRefused, judgeFindings, type RuledFinding, type Ruling } from "./ballot-verdicts.ts";
 import { distinctPatches, markPrevailingResults } from "./classes-and-ties.ts";
 import {
@@ -18,6 +18,7 @@ import {
   type ObservationTask,
   type OpenElection,
   type Patch,
+  type ResultFinding,
   type Solution,
   type Suite,
 } from "./election.ts";
@@ -42,6 +43,10 @@ export interface Panels {
   readonly settlesByBallot?: boolean;
   /** Those of the unit's requirements. */
   readonly examples?: readonly Example[];
+  /** As in `Started`. */
+  readonly judgesByIssue?: boolean;
+  /** One ballot may accept the changed calls that it spells out. */
+  readonly issue?: Parameters<typeof issueText>[0];
 }
 
 export interface Examination {
@@ -120,6 +125,25 @@ function isContested(
   );
 }
 
+/** The size of the panel on these findings; null where a first ballot may decide alone. */
+function panelFor(all: readonly Finding[], before: Examination, panels: Panels): number | null {
+  const { ballots, issue, judgesByIssue } = panels;
+  const changed = all
+    .filter((one) => one.kind === "result")
+    .filter(({ today, result }) => isWorkingResult(today) && result !== today);
+  if (judgesByIssue && changed.length > 0) {
+    // No setting lets one ballot accept that a call which returned now fails.
+    const isFailing = changed.some(({ result }) => !isWorkingResult(result));
+    if (isFailing) return panelOf(ballots === 1 ? null : ballots);
+    const squeeze = (text: string): string => text.replace(/\s/gu, "").replaceAll("'", '"');
+    const words = squeeze(issue ? issueText(issue) : "");
+    const isExample = ({ script, input }: ResultFinding): boolean =>
+      script === 0 && words.includes(squeeze(input));
+    if (!changed.every(isExample)) return panelOf(ballots);
+  }
+  return isContested(all, before, panels) ? panelOf(ballots) : ballots;
+}
+
 /** @param solutions those that were examined `before`, and new ones. */
 export function examineSolutions(
   election: Election,
@@ -160,7 +184,7 @@ export function examineSolutions(
   if (findings.some(({ required }) => required || unseen)) {
     const shown = versionsToRead(versions, findings);
     const task = { role: "review", versions: shown, suites, scripts, findings } as const;
-    const panel = isContested(all, before, panels) ? panelOf(panels.ballots) : panels.ballots;
+    const panel = panelFor(all, before, panels);
     const refusals = [...new Set(before.ruled.filter(isRefused).map(({ why }) => why))];
     const result = judgeFindings(election, { ...task, refusals }, rounds, panel);
     if (result.kind !== "ruled") return result;

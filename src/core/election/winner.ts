@@ -96,8 +96,25 @@ export interface Winner extends Behaviour, Pick<Patch, "summary" | "choices" | "
   readonly docs?: DocsStatus;
 }
 
-/** The flag of a winner with a refused result that could not be repaired. */
-export const regressionFlag = "regression";
+/** The flags of a winner that could not be repaired: it breaks a call, or misses the issue. */
+export const [regressionFlag, unmetFlag] = ["regression", "unmet"] as const;
+
+/** What ballots noticed in a version, or between it and its rivals, that the issue leaves open. */
+export function noticedChoices(
+  { findings }: Candidate,
+  ruled: readonly RuledFinding[],
+): readonly string[] {
+  const noticed = ruled.filter((one) => one.kind === "case" || findings.includes(one));
+  const lineOf = (one: RuledFinding, why: string): string => {
+    if (one.kind === "version") return why;
+    if (one.kind === "result") return findingLine({ ...one, why });
+    const who = findings.includes(one) ? "another solution passes" : "another solution fails";
+    return `${who} the test "${one.name}", and this one does not: ${why}`;
+  };
+  return [...Map.groupBy(noticed, ({ choice }) => choice)].flatMap(([why, [first]]) =>
+    why && first ? lineOf(first, why) : [],
+  );
+}
 
 /**
  * What a version changes for callers.
@@ -155,16 +172,18 @@ const keptMax = 6;
  * The tests that are merged with a winner; null where the unit has none. They are one author's, so
  * that they read as one piece, corrected to drop wrong cases and to add the inputs that some
  * version got wrong.
+ * @param mayNotFit whether tests may rely on names that only their author's code has.
  */
 export function suiteFor(
   election: Election,
   winner: Candidate,
   { suites, ruled, scripts }: Examination,
+  mayNotFit: boolean,
 ): OpenElection | BlockedElection | AnswerOf<"tests"> | null {
   const runs = observationOf(election, winner.patch.key)?.suites ?? [];
   // Tests that were written with the code fit it best, so they win where they are as good.
   const own = winner.patch.suite?.key;
-  const [best] = suites
+  const ranked = suites
     .map((suite) => ({
       suite,
       wrong: winner.findings.filter((one) => one.kind === "case" && one.suite === suite.key),
@@ -180,6 +199,9 @@ export function suiteFor(
         Number(b.suite.key === own) - Number(a.suite.key === own) ||
         b.passed.length - a.passed.length,
     );
+  // Tests that do not even load on the winner would have to be written anew.
+  const fitting = mayNotFit ? ranked.filter((one) => !one.wrong[0] || one.passed[0]) : [];
+  const best = fitting[0] ?? ranked[0];
   if (!best) return null;
   const { wrong, passed } = best;
   // Failing on today's code, cases may have had other names, or none.
@@ -196,7 +218,7 @@ export function suiteFor(
   const corrected = collectAnswers(election, "tests", task, 0, 1);
   if (corrected.tasks.length > 0) return awaitTasks(corrected.tasks);
   const cause = `wrong test cases could not be taken out: ${corrected.cause}`;
-  return (
-    corrected.answers[0] ?? (wrong.length === 0 ? suite : blockElection(cause, winner.patch.diff))
-  );
+  const passing = [best, ...fitting].find((one) => one.wrong.length === 0);
+  const uncorrected = passing && { ...passing.suite, cases: passing.passed };
+  return corrected.answers[0] ?? uncorrected ?? blockElection(cause, winner.patch.diff);
 }

@@ -4,14 +4,17 @@ import { letterOf } from "../brief/brief.ts";
 import { readFields } from "../brief/fields.ts";
 import { callKey } from "../comparison/pasteable-calls.ts";
 import { absentCodeResult, escapeInvisible, isWorkingResult } from "../comparison/script-output.ts";
-import { verdicts, type Finding, type Mark, type TaskOf } from "../election/election.ts";
+import type { Finding, Mark, Solution, TaskOf } from "../election/election.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { clipAround, clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
 import { scriptsText } from "./code.ts";
 import type { AgentQuestion, Section } from "./question.ts";
+import { choicesText } from "./script.ts";
 
 const prompts = openPrompts("src/core/prompts/ballot.yaml");
+
+type NewOptions = ReadonlyMap<string, string>;
 
 /** The same for findings that differ only in how their call is spelled. */
 const twinKey = (one: Finding): string =>
@@ -38,11 +41,13 @@ export function markRepeats(marks: readonly Mark[], all: readonly Finding[]): re
  * @param sections end with the versions.
  * @param given with its findings in numbered order.
  * @param isNew whether all of the code is new, so that its absence today says nothing.
+ * @param newOptions by the id of a finding, the option of its call that the change introduces.
  */
 export function askResultBallot(
   sections: readonly Section[],
   given: TaskOf<"review">,
   isNew = false,
+  newOptions: NewOptions = new Map(),
 ): AgentQuestion {
   const findings = given.findings.map((one) =>
     isNew && one.kind === "result" && absentCodeResult.test(one.today)
@@ -60,7 +65,7 @@ export function askResultBallot(
     return [...rows.values()]
       .map((row) =>
         groupByCall(row)
-          .map((call) => escapeInvisible(rowText(call, ballot)))
+          .map((call) => escapeInvisible(rowText(call, ballot, newOptions)))
           .join("\n(a different call, in a later script) "),
       )
       .join("\n");
@@ -71,7 +76,8 @@ export function askResultBallot(
     sections: [
       ...sections,
       ["refused earlier, whatever the unit says", ballot.refusals?.join("\n") ?? ""],
-      ...failing.map(({ diff }): Section => ["new tests", diff]),
+      ["what their authors say that they chose", choicesText(given.versions)],
+      ...failing.map(({ key, diff }): Section => [suiteName(key, given.versions), diff]),
       [
         "what the calls rely on",
         hasCalls ? scriptsText(withoutRepeatedImports(given.scripts)) : "",
@@ -80,6 +86,11 @@ export function askResultBallot(
       ["unchanged", listFindings(false)],
     ],
   };
+}
+
+function suiteName(key: string, versions: readonly Solution[]): string {
+  const own = versions.findIndex(({ suite }) => suite?.key === key);
+  return own < 0 ? "new tests" : `new tests, written with version ${letterOf(own)}`;
 }
 
 const withoutRepeatedImports = (scripts: readonly string[]): readonly string[] =>
@@ -96,7 +107,11 @@ function groupByCall(row: readonly Finding[]): readonly (readonly Finding[])[] {
   return [...Map.groupBy(row, (one) => one.kind === "result" && one.script).values()];
 }
 
-function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review">): string {
+function rowText(
+  row: readonly Finding[],
+  { versions, findings }: TaskOf<"review">,
+  newOptions: NewOptions,
+): string {
   const results = row
     .flatMap((one) => (one.kind === "result" ? [one.today, one.result] : []))
     .filter((text) => text !== "");
@@ -120,7 +135,10 @@ function rowText(row: readonly Finding[], { versions, findings }: TaskOf<"review
       return (
         `${number} ${one.input} still gives ` + clipAround(one.result, [`${one.result}.`], 200)
       );
-    const today = one.today && `  today: ${clipAround(one.today, results, Math.min(240, chars))}\n`;
+    const option = newOptions.get(one.id);
+    const when = option ? `today, which ignores the new option ${option}` : "today";
+    const today =
+      one.today && `  ${when}: ${clipAround(one.today, results, Math.min(240, chars))}\n`;
     const head = i === 0 ? `${one.input}\n${today}` : "";
     const result = one.result === one.today ? "as today" : clipAround(one.result, results, chars);
     return `${head}  ${number} ${who}: ${result}`;
@@ -132,14 +150,26 @@ const nextEntry = /\n *(?=(?:[-*] )?[[#]?\d)|; (?=\d+ [-–—] \D|\d+: )/u;
 const numbers = /^(?:[-*] )?(?:[[#]?\d+\]?(?:[-–]\[?\d+\]?)?[, ]*(?:and )?)+/u;
 const nothing = /^\W*(?:$|none\b|nothing\b|n\/a\b)/iu;
 
-function markOf(finding: Finding, verdict: Mark["verdict"], why: string): Mark {
-  const mark = { finding: finding.id, verdict, why };
+/** A ballot's words. Objections come last, so that they prevail over a range with their number. */
+const words = ["asked", "fine", "choice", "misses", "breaks", "open"] as const;
+
+/** @param isNewUse whether the call uses a new option, so that no caller relies on it today. */
+function markOf(
+  finding: Finding,
+  word: (typeof words)[number],
+  why: string,
+  isNewUse: boolean,
+): Mark {
+  const mark: Mark =
+    word === "choice"
+      ? { finding: finding.id, verdict: "fine", why, isChoice: true }
+      : { finding: finding.id, verdict: isNewUse && word === "breaks" ? "misses" : word, why };
   if (finding.kind !== "result") return mark;
   // Only a change can be asked for. Ballots that accept an unchanged result with different words
   // must not count as disagreeing.
   if (finding.result === finding.today)
-    return verdict === "asked" ? { ...mark, verdict: "fine" } : mark;
-  return verdict === "fine" && isWorkingResult(finding.today)
+    return word === "asked" ? { ...mark, verdict: "fine" } : mark;
+  return mark.verdict === "fine" && isWorkingResult(finding.today) && !isNewUse
     ? { ...mark, isSideEffect: true }
     : mark;
 }
@@ -148,12 +178,12 @@ function markOf(finding: Finding, verdict: Mark["verdict"], why: string): Mark {
 export function readResultBallot(
   text: string,
   findings: readonly Finding[],
+  newOptions: NewOptions = new Map(),
 ): Result<readonly Mark[], string> {
   const marks = new Map<string, Mark>();
-  const fields = readFields(text, verdicts);
+  const fields = readFields(text, words);
   if (fields.length === 0) return no("There is no line with a verdict, such as `fine: 1 2`.");
-  // Objections come last, so that they prevail over a range that takes their number in.
-  for (const verdict of verdicts) {
+  for (const verdict of words) {
     const values = fields.flatMap(({ key, value }) => (key === verdict ? [value] : []));
     for (const line of values.flatMap((value) => value.split(nextEntry))) {
       const list = numbers.exec(line)?.[0] ?? "";
@@ -161,6 +191,8 @@ export function readResultBallot(
         return no(`The line \`${verdict}:\` has to begin with the numbers of findings.`);
       }
       const why = clipText(line.slice(list.length).replace(/^(?:[–—:. ]|-(?!\d))+/u, ""), 400);
+      if (verdict === "choice" && list !== "" && why === "")
+        return no("The line `choice:` has to say what was chosen, because people read it.");
       for (const [, from, to = from] of list.matchAll(/(\d+)\]?(?:[-–]\[?(\d+))?/gu)) {
         if (Number(from) < 1 || Number(to) > findings.length) {
           return no(
@@ -168,7 +200,7 @@ export function readResultBallot(
           );
         }
         for (const one of findings.slice(Number(from) - 1, Number(to))) {
-          marks.set(one.id, markOf(one, verdict, why));
+          marks.set(one.id, markOf(one, verdict, why, newOptions.has(one.id)));
         }
       }
     }
@@ -187,4 +219,23 @@ export function readResultBallot(
   return left.length > 0
     ? no(`No verdict was given on ${left.join(" ")}.`)
     : ok([...marks.values()]);
+}
+
+/**
+ * What a ballot is told that calls different results of one call asked for; null if it does not.
+ * They would divide the vote, and further solutions cost far more than another reply.
+ */
+export function objectToRivals(marks: readonly Mark[], findings: readonly Finding[]) {
+  const asked = findings
+    .filter((one) => one.kind === "result")
+    .filter(({ id }) => marks.some((mark) => mark.finding === id && mark.verdict === "asked"));
+  const rivals = [...Map.groupBy(asked, ({ row }) => row).values()]
+    .flatMap(groupByCall)
+    .filter((call) => call.length > 1)
+    .map((call) => call.map((one) => findings.indexOf(one) + 1).join(" and "));
+  if (rivals.length === 0) return null;
+  return {
+    problem: prompts("rivals", { numbers: rivals.join("; ") }),
+    next: prompts("nextBallot"),
+  };
 }

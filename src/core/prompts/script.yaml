@@ -10,7 +10,8 @@ task: >-
 
 differences: >-
   First of all, where the versions differ, find an input of real use on which they give different
-  results. Contrive none that no caller would send.
+  results. Contrive none that no caller would send, and use no name or file that only one of them
+  has.
 
 rowsRule: >-
   Each row is one call that a reader can paste: literal arguments, no helper function of yours, no
@@ -25,6 +26,22 @@ anglePaths: >-
 angleToday: >-
   what works today, with empty and missing values, other accepted types, options together, reuse and
   mutation of objects, order, and errors.
+
+# Whether the build runs.
+
+built: >-
+  `{{command}}` runs on each side before the script, so what it writes is up to date. Do not build
+  in the script.
+
+unbuilt: >-
+  No build runs before the script. Built files are missing or lack the change, so start from the
+  source.
+
+# What an author is told whose script works on only some versions.
+
+sharedScript: >-
+  If the script relies on a name or file that the issue does not prescribe, send it again, whole and
+  without that. If the version is at fault, answer `none`.
 
 # What an author is told whose script leaves changed lines unreached.
 

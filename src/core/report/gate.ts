@@ -2,7 +2,7 @@
 // meaning of red flags, and the buttons.
 import { advisoryList } from "../../features/new-packages/report.ts";
 import { lintWarning } from "../election/election.ts";
-import { regressionFlag, type Winner } from "../election/winner.ts";
+import { regressionFlag, unmetFlag, type Winner } from "../election/winner.ts";
 import { conditionNames, needsPerson, type GateCondition, type GateVerdict } from "../gate/gate.ts";
 import { unreachable } from "../kernel.ts";
 import { placeText } from "../red-flags/flag.ts";
@@ -115,6 +115,17 @@ const regressionMeaning =
   "and the attempt to fix that failed. Merge it only if you accept what is listed " +
   "under “Check these first”.";
 
+const unmetMeaning =
+  `- \`${unmetFlag}\`: Most agents found that a result is not what the issue asks for, and the ` +
+  "attempt to fix that failed. It is listed under “Check these first”.";
+
+/** The flags that no rule of the table of red flags raises. */
+const otherMeanings = new Map<string, string>([
+  [regressionFlag, regressionMeaning],
+  [unmetFlag, unmetMeaning],
+  [lintWarning, lintMeaning],
+]);
+
 /**
  * A bullet on what each flag of a winner means, with the unit's lines that raised it.
  * @param show makes a path or a line of code inert where the text is shown.
@@ -126,12 +137,7 @@ export function flagMeanings(
 ): readonly string[] {
   const all = [winnerOf(state), state?.manual].flatMap((one) => one?.flagged ?? []);
   return [...new Set(flags)].flatMap((id) => {
-    const [meaning] =
-      id === regressionFlag
-        ? [regressionMeaning]
-        : id === lintWarning
-          ? [lintMeaning]
-          : explainFlags([id]);
+    const meaning = otherMeanings.get(id) ?? explainFlags([id])[0];
     const own = all.filter((one) => one.id === id);
     const lines = own.map(
       (one) => `  - ${show(placeText(one))}${one.text && `: ${show(one.text)}`}`,

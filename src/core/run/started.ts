@@ -97,8 +97,13 @@ export interface Started {
   readonly worksAhead?: true;
   /** A brief's wrong guess at a result needs no review. In older runs it holds the gate. */
   readonly acceptsGuesses?: true;
-  /** In a large unit, ballots settle what they can. Older runs buy votes on every difference. */
+  /** In a large unit, ballots settle what they can. Runs with `judgesByIssue` do not need it. */
   readonly settlesByBallot?: true;
+  /**
+   * Ballots settle what they can in units of any size, two of them judge a changed working call,
+   * and a miss is no regression. In older runs one ballot may accept such a call.
+   */
+  readonly judgesByIssue?: true;
   /** An agent plans refactorings for a whole program. Not in older runs, or with an answer book. */
   readonly reviewsStructure?: true;
   /** Conformance tests go by topic and share helpers. Not in older runs, or with an answer book. */

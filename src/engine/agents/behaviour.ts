@@ -3,8 +3,13 @@
 import { letterOf } from "../../core/brief/brief.ts";
 import { requirementsText } from "../../core/brief/text.ts";
 import { unreachedText } from "../../core/comparison/coverage.ts";
-import { isDirectCall } from "../../core/comparison/pasteable-calls.ts";
-import { compareTrees } from "../../core/comparison/undo-one-edit.ts";
+import { isDirectCall, openNewOptions, setupFor } from "../../core/comparison/pasteable-calls.ts";
+import {
+  isBuildOutput,
+  isBundle,
+  leftOutText,
+  numberedDiff,
+} from "../../core/comparison/readable-diff.ts";
 import {
   todayKey,
   type Answer,
@@ -13,56 +18,55 @@ import {
   type TaskOf,
 } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
-import { diffOf, linesOf } from "../../core/patch/diff.ts";
+import { movesIn, movesText, withMoves } from "../../core/patch/apply.ts";
+import { linesOf } from "../../core/patch/diff.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import {
   askResultBallot,
   markRepeats,
   numberFindings,
+  objectToRivals,
   readResultBallot,
 } from "../../core/prompts/ballot.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { askScript, nextScript, rowsRule } from "../../core/prompts/script.ts";
+import { askScript, buildSection, nextScript, rowsRule } from "../../core/prompts/script.ts";
 import { fencedIn, spoilSample } from "../../core/prompts/tools.ts";
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { ActionOf } from "../../core/run/action.ts";
+import { isGated } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import { textAt, type Tree } from "../../core/tree.ts";
+import { textAt, withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { withContract } from "../../features/contracts/model/brief.ts";
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { comparableCells } from "../../features/modules/engine.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
 import { provedSection } from "../../features/proofs/engine.ts";
+import { isRevision } from "../../features/review-comments/engine.ts";
 import { checkedSection } from "../../features/whole-program/engine/checks.ts";
-import type { Harness, ProbeJob } from "../../languages/scripts.ts";
+import type { Harness } from "../../languages/scripts.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { requireRan } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
 import {
   codeCharsFor,
   codeOf,
   goalsOf,
+  issueWithMaterial,
   refsToRead,
   refuseMalformed,
   unitSections,
   unitWithoutMeans,
   unitWithRequirements,
   type AgentAssignment,
-  type AgentContext,
   type CheckedAnswer,
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
-import { recordCalls, runProbe, variationsOf, varyCalls } from "./probes.ts";
-import {
-  cellsOf,
-  changedSources,
-  examplesScript,
-  harnessOf,
-  isSlip,
-  unreachedBy,
-} from "./scripts.ts";
+import { runProbe } from "./probes.ts";
+import { cellsOf, examplesScript, harnessOf, isSlip, unreachedBy } from "./scripts.ts";
 import { failuresIn, leavesIn, treeAfterEdits, tryTests } from "./test-runs-in-tries.ts";
 
 const prompts = openPrompts("src/engine/agents/behaviour.yaml");
@@ -77,7 +81,8 @@ export async function scriptAssignment(
   if (sandbox === null || harness === null) return null;
   if (task.versions.every(({ typesOnly }) => typesOnly)) return null;
   // Long diffs show enough of today's code themselves.
-  const long = task.versions.reduce((sum, { diff }) => sum + diff.length, 0) > 20_000;
+  const diffs = versionSections(task.versions, tree);
+  const long = diffs.reduce((sum, [, diff]) => sum + diff.length, 0) > 20_000;
   const code = long
     ? ""
     : await read(tree, (sources) =>
@@ -88,7 +93,6 @@ export async function scriptAssignment(
           codeCharsFor(context, 5000),
         ),
       );
-  const versions = task.versions.map(({ edits }) => treeAfterEdits(tree, edits));
   const latest: LatestScript = { usable: null, linesMax: null };
   return {
     task,
@@ -96,9 +100,9 @@ export async function scriptAssignment(
     asked: askScript(
       [
         ...unitSections(context, goalsOf(context)),
+        buildSection(commandsOf(context.run).setup),
         ["today's code", code],
-        ...versionSections(task.versions, tree),
-        await variedSection(versions, context),
+        ...diffs,
       ],
       task,
       harness.instructions,
@@ -107,8 +111,8 @@ export async function scriptAssignment(
     effort: 1 / 2,
     check({ body }) {
       // Only the first author is asked to cover every path through the change.
-      const covered = task.n === 0 ? versions : [];
-      const trying = { ...context, sandbox, harness, version: versions[0] ?? tree, covered };
+      const covered = task.n === 0 ? task.versions : [];
+      const trying = { ...context, sandbox, harness, versions: task.versions, covered };
       return checkScript(fencedIn(body), latest, trying);
     },
   };
@@ -125,10 +129,13 @@ interface LatestScript {
 
 interface ScriptContext extends SandboxedContext {
   readonly harness: Harness;
-  readonly version: Tree;
+  readonly versions: readonly Patch[];
   /** The versions whose changed lines the script should run. */
-  readonly covered: readonly Tree[];
+  readonly covered: readonly Patch[];
 }
+
+const works = ({ rows, ended }: Awaited<ReturnType<typeof runProbe>>): boolean =>
+  ended && rows.filter(({ result }) => !isSlip(result)).length * 2 > rows.length;
 
 async function checkScript(
   text: string | null,
@@ -141,29 +148,35 @@ async function checkScript(
       ? { answer: usable }
       : refuseMalformed("The reply holds no complete fenced block.");
   }
-  const { harness, sandbox, version, tree } = trying;
+  const { harness, sandbox, versions, tree } = trying;
   const runOn = (one: Tree) => runProbe({ harness, script: text }, { tree: one, sandbox });
-  const works = ({ rows, ended }: Awaited<ReturnType<typeof runOn>>): boolean =>
-    ended && rows.filter(({ result }) => !isSlip(result)).length * 2 > rows.length;
-  const after = await runOn(version);
+  // The observations of the versions reuse these runs.
+  const runs = await Promise.all(versions.map(({ edits }) => runOn(treeAfterEdits(tree, edits))));
+  const failed = runs.find((one) => !works(one));
+  const answer = { kind: "script", text } as const;
   // A script that works today and fails on a version has found something.
-  if (!works(after) && !works(await runOn(tree))) {
+  if (failed && !works(await runOn(tree))) {
     if (usable) return { answer: usable };
-    const slip = after.rows.find(({ result }) => isSlip(result));
-    const problem = `The script fails on version A:\n${slip?.result ?? ""}\n${after.noise}`;
-    return {
-      answer: spoilSample("check", problem),
-      feedback: { problem, next: nextScript.corrected },
-    };
+    const slip = failed.rows.find(({ result }) => isSlip(result))?.result ?? "";
+    const letter = letterOf(runs.indexOf(failed));
+    const problem = `The script fails on version ${letter}:\n${slip}\n${failed.noise}`;
+    if (!runs.some(works)) {
+      return {
+        answer: spoilSample("check", problem),
+        feedback: { problem, next: nextScript.corrected },
+      };
+    }
+    latest.usable = answer;
+    return { answer, feedback: { problem, next: nextScript.shared } };
   }
 
-  const answer = { kind: "script", text } as const;
   const unreached = await findUnreachedIn(text, trying);
   const lines = unreached.flatMap((one) => one.lines).length;
   if (usable) return { answer: lines <= (linesMax ?? lines) ? answer : usable };
-  const hidden = after.rows.map(({ input }) => input).filter((one) => !isDirectCall(one, text));
+  const rows = (runs.find(works) ?? failed)?.rows ?? [];
+  const hidden = rows.map(({ input }) => input).filter((one) => !isDirectCall(one, text));
   // A few such rows are shown with their set-up, which costs less than another reply.
-  const isReadable = 3 * hidden.length <= after.rows.length;
+  const isReadable = 3 * hidden.length <= rows.length;
   if (isReadable && lines === 0) return { answer };
   latest.usable = answer;
   latest.linesMax = isReadable ? lines - 1 : null;
@@ -177,11 +190,11 @@ async function checkScript(
 
 /** The changed lines that neither a script nor the brief's examples run, with their text. */
 async function findUnreachedIn(script: string, trying: ScriptContext) {
-  const { harness, covered, run, index } = trying;
+  const { harness, covered, run, index, tree } = trying;
   const scripts = [script, examplesScript(harness, requirementsOf(run, index))];
   const all = covered.map(async (version, i) =>
     (await unreachedBy(trying, harness, version, scripts)).map(({ path, lines }) => {
-      const texts = linesOf(textAt(version, path) ?? "");
+      const texts = linesOf(textAt(treeAfterEdits(tree, version.edits), path) ?? "");
       const place = `version ${letterOf(i)}, ${path}`;
       return { place, lines: lines.map((line) => `${line}: ${texts[line - 1]?.trim()}`) };
     }),
@@ -192,59 +205,44 @@ async function findUnreachedIn(script: string, trying: ScriptContext) {
 const quoteUnreached = (all: Awaited<ReturnType<typeof findUnreachedIn>>): string =>
   clipText(all.flatMap(({ place, lines }) => [place, ...lines]).join("\n"), 4000);
 
+/** Room for twice the lines that a unit is planned to have. */
+const diffCharsMax = 120_000;
+
+/** What a version's author wrote, and the generated files that a reader is spared. */
+function readableParts({ edits, generation }: Patch, base: Tree) {
+  const after = treeAfterEdits(base, edits);
+  const moves = movesIn(edits, base, after);
+  const before = withMoves(base, moves);
+  const all = changesBetween(before, after);
+  const made = regeneratedIn(generation);
+  // Ballots judge rewritten snapshots, and the generator's output where that is the whole change.
+  const isOnlyMade = all.every(({ path }) => made.includes(path));
+  const isSpared = (one: Change): boolean =>
+    isOnlyMade ? isBundle(base, one) : made.includes(one.path) || isBuildOutput(base, one);
+  const shown = all.filter((one) => isTestPath(one.path, base) || !isSpared(one));
+  const spared = all.flatMap((one) => (shown.includes(one) ? [] : one.path));
+  const diff = movesText(moves) + numberedDiff(before, shown);
+  return { tree: withChanges(before, shown), diff, spared };
+}
+
 /**
  * Every version under its letter. Solutions of one unit are often nearly equal, so one is shown as
  * what it changes in an earlier one wherever that is shorter than its own diff.
  */
 function versionSections(versions: readonly Patch[], base: Tree): readonly Section[] {
   const whole: { readonly letter: string; readonly tree: Tree }[] = [];
-  return versions.map(({ edits, diff }, i): Section => {
-    const [letter, tree] = [letterOf(i), treeAfterEdits(base, edits)];
+  return versions.map((version, i): Section => {
+    const [letter, { tree, diff, spared }] = [letterOf(i), readableParts(version, base)];
+    const textOf = (shown: string) => clipText(shown, diffCharsMax) + leftOutText(spared);
     const [nearest] = whole
-      .map((one) => ({ ...one, diff: diffOf(one.tree, changesBetween(one.tree, tree)) }))
+      .map((one) => ({ ...one, diff: numberedDiff(one.tree, changesBetween(one.tree, tree)) }))
       .toSorted((a, b) => a.diff.length - b.diff.length);
     if (nearest && nearest.diff !== "" && nearest.diff.length < diff.length) {
-      return [`version ${letter}, as a diff from version ${nearest.letter}`, nearest.diff];
+      return [`version ${letter}, as a diff from version ${nearest.letter}`, textOf(nearest.diff)];
     }
     whole.push({ letter, tree });
-    return [`version ${letter}`, diff];
+    return [`version ${letter}`, textOf(diff)];
   });
-}
-
-/** Recording costs a run of the suite, which pays only if that is quick and makes many calls. */
-const [testsMin, suiteMsMax] = [100, 30_000];
-const [versionsMax, callsMax, limitMs] = [2, 8, 5000];
-
-/**
- * What varying the calls of today's tests shows about a unit's versions. A script's author chooses
- * among these calls, so that no input which only a machine would send divides an election.
- */
-async function variedSection(versions: readonly Tree[], context: AgentContext): Promise<Section> {
-  const name = "calls whose result a version changes, found by machine; include those of real use";
-  const { run, tree: base, sandbox, syntax } = context;
-  const [{ findings }, { test: command }] = [run, commandsOf(run)];
-  const isQuick = !findings?.test.part && (findings?.test.time?.baseMs ?? Infinity) <= suiteMsMax;
-  const isWorthIt = isQuick && (findings?.counts.passed ?? 0) >= testsMin;
-  if (!sandbox || !command || !isWorthIt) return [name, ""];
-
-  const outputOf = async (job: ProbeJob) => requireRan(await sandbox.command(job, 1)).output;
-  const lines = new Set<string>();
-  let recorded: readonly string[] | null = null;
-  for (const [i, tree] of versions.slice(0, versionsMax).entries()) {
-    // No test of today calls a new file.
-    const edited = changedSources(base, tree).filter((path) => base.has(path));
-    const change = compareTrees(base, tree, edited);
-    if (variationsOf(change).length === 0) continue;
-    recorded ??= [await outputOf(recordCalls({ tree, command }, change, syntax))];
-    const { probes } = await varyCalls(change, { tree, recorded, syntax, limitMs }, outputOf);
-    const calls = probes.flatMap(({ setup, suspects }) =>
-      suspects.map(({ call }) => ({ setup, call })),
-    );
-    for (const { setup, call } of calls.slice(0, callsMax)) {
-      lines.add(setup).add(`${letterOf(i)}: ${clipText(call, 300)}`);
-    }
-  }
-  return [name, [...lines].join("\n")];
 }
 
 /** A ballot on results. Every other one sees the versions in reverse, so no place is favoured. */
@@ -254,14 +252,10 @@ export function resultBallotAssignment(
 ): AgentAssignment {
   const versions = given.n % 2 === 0 ? given.versions : given.versions.toReversed();
   const task = { ...given, versions, findings: numberFindings(given.findings) };
-  // Without the results that the brief expects: where one is wrong, ballots must not inherit it.
   const requirements = requirementsOf(context.run, context.index);
-  const sentences = requirementsText(
-    requirements.map((one) => withContract({ ...one, example: null }, null, "")),
-  );
   const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
   const sections = [
-    ...unitSections(context, `${unitWithoutMeans(context)}\n${sentences}`),
+    ...unitSections(context, unitToJudge(context)),
     checkedSection(context),
     provedSection(context),
     [
@@ -271,16 +265,57 @@ export function resultBallotAssignment(
     ...versionSections(versions, context.tree),
   ];
   const shown = { ...task, scripts: [setup, ...task.scripts] };
+  const [isNew, newOptions] = [isNewCode(context.unit), newOptionsIn(shown, context)];
+  const told = { isToldOfRivals: false };
   return {
     task,
-    asked: askResultBallot(sections, shown, isNewCode(context.unit)),
+    asked: askResultBallot(sections, shown, isNew, newOptions),
     effort: 1 / 2,
+    memory: { told },
     check({ body }) {
-      const marks = readResultBallot(body, task.findings);
+      const marks = readResultBallot(body, task.findings, newOptions);
       if (!marks.ok) return refuseMalformed(marks.error);
-      return { answer: { kind: "review", marks: markRepeats(marks.value, given.findings) } };
+      const answer = { kind: "review", marks: markRepeats(marks.value, given.findings) } as const;
+      // In new code, accepted results never divide the vote.
+      const feedback = !isNew && !told.isToldOfRivals && objectToRivals(marks.value, task.findings);
+      if (!feedback) return { answer };
+      told.isToldOfRivals = true;
+      return { answer, feedback };
     },
   };
+}
+
+/**
+ * The unit as a ballot reads it. Unless a person stands behind it, each requirement is shown beside
+ * the issue's words. Expected results are left out, so that ballots inherit no wrong one.
+ */
+function unitToJudge(context: UnitContext): string {
+  const { run, index, unit } = context;
+  const isAskedByPerson = isGated(run) || isAmendment(run, index) || isRevision(context);
+  const isReading = !isAskedByPerson && !unit.duty && !run.started.parent;
+  const lines = requirementsOf(run, index).flatMap((one) => [
+    requirementsText([withContract({ ...one, example: null }, null, "")]),
+    ...(isReading && one.quote ? [`  from the words: ${one.quote}`] : []),
+  ]);
+  return [...(isReading ? [prompts("oneReading")] : []), unitWithoutMeans(context), ...lines].join(
+    "\n",
+  );
+}
+
+/** By the id of a finding, the option of its call that the versions introduce. */
+function newOptionsIn(
+  { versions, scripts, findings }: TaskOf<"review">,
+  { run, tree }: UnitContext,
+) {
+  const diffs = versions.map(({ diff }) => diff).join("\n");
+  const newOptionOf = openNewOptions(tree, issueWithMaterial(run), diffs);
+  const pairs = findings.flatMap((one) => {
+    if (one.kind !== "result") return [];
+    const setup = setupFor(one.input, scripts[one.script] ?? "");
+    const option = newOptionOf([...setup, one.input].join("\n"));
+    return option ? [[one.id, option] as const] : [];
+  });
+  return new Map(pairs);
 }
 
 /** Runs the brief's examples, all scripts and each author's tests on one version. */
@@ -303,8 +338,9 @@ export async function runOnVersion(
     const failed = failuresIn({ ...tried, failed: leavesIn(tried.failed) });
     return { suite: key, passed, failed };
   });
-  const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
-  const unreached = harness ? await unreachedBy(base, harness, after, [...scripts, examples]) : [];
+  const missed =
+    harness && version ? unreachedBy(base, harness, version, [...scripts, examples]) : [];
+  const [cells, tried, unreached] = await Promise.all([shown, Promise.all(runs), missed]);
   return {
     of: version?.key ?? todayKey,
     cells: cells ? comparableCells(cells, run, unit) : [],

@@ -2,3 +2,8 @@
 
 documentation: >-
   The repository expects documentation with a change; its wording is free.
+
+# What a ballot is told about a unit that no person has approved.
+
+oneReading: >-
+  This is one agent's reading. What it adds to the issue's words is not asked for.

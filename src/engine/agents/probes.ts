@@ -11,7 +11,12 @@ import {
 } from "../../core/comparison/changed-and-slow-calls.ts";
 import { markLines, type UnreachedLines } from "../../core/comparison/coverage.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
-import { isWorkingResult, readRows, type ScriptRow } from "../../core/comparison/script-output.ts";
+import {
+  isWorkingResult,
+  readRows,
+  wholeCallOf,
+  type ScriptRow,
+} from "../../core/comparison/script-output.ts";
 import { undoHunk, type Hunk } from "../../core/comparison/undo-one-edit.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -66,7 +71,8 @@ export async function observeSteadily(probe: Probe, version: Side, base: Side) {
   const differences = isSlow ? findDifferences(probe, await runTwice(base), runs) : [];
   return rows.map(({ input, result }) => {
     const slowdown = differences.find(({ label, slowMs }) => slowMs && label === input);
-    return { input, result: slowdown?.after ?? result };
+    const call = runs[0].flatMap((row) => (row.input === input && wholeCallOf(row)) || [])[0];
+    return { input, ...(call && { call }), result: slowdown?.after ?? result };
   });
 }
 

@@ -3,14 +3,16 @@ import { pathsOf, type Requirement, type Unit } from "../../core/brief/brief.ts"
 import type { UnreachedLines } from "../../core/comparison/coverage.ts";
 import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
 import { compareTrees } from "../../core/comparison/undo-one-edit.ts";
-import type { Cell } from "../../core/election/election.ts";
+import type { Cell, Patch } from "../../core/election/election.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import type { Path, Tree } from "../../core/tree.ts";
+import type { Tree } from "../../core/tree.ts";
+import { regeneratedIn } from "../../features/generated-files/model.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import { changesBetween } from "../tree/trees.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 import { findUnreached, observeSteadily } from "./probes.ts";
+import { treeAfterEdits } from "./test-runs-in-tries.ts";
 
 /** The harness for the code that a unit changes; null where that is no code that can be called. */
 export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>
@@ -55,19 +57,18 @@ export async function cellsOf(
   return (await Promise.all(cells)).flat();
 }
 
-/** The files that a version changes, without tests. */
-export const changedSources = (base: Tree, version: Tree): readonly Path[] =>
-  changesBetween(base, version).flatMap(({ path }) => (isTestPath(path, base) ? [] : path));
-
-/** The lines of a version's change that no script runs. */
+/** The lines that a version's author wrote and no script runs. */
 export async function unreachedBy(
   { tree, sandbox, syntax }: Today & { readonly syntax: Syntax },
   harness: Harness,
-  version: Tree,
+  { edits, generation }: Pick<Patch, "edits" | "generation">,
   scripts: readonly string[],
 ): Promise<readonly UnreachedLines[]> {
   const probes = scripts.filter(Boolean).map((script) => ({ harness, script }));
   if (probes.length === 0) return [];
-  const change = compareTrees(tree, version, changedSources(tree, version));
-  return findUnreached(probes, change, sandbox, syntax);
+  const version = treeAfterEdits(tree, edits);
+  const written = changesBetween(tree, version)
+    .map(({ path }) => path)
+    .filter((path) => !isTestPath(path, tree) && !regeneratedIn(generation).includes(path));
+  return findUnreached(probes, compareTrees(tree, version, written), sandbox, syntax);
 }

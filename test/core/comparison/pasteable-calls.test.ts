@@ -5,9 +5,11 @@ import {
   callsNewCode,
   isCode,
   isDirectCall,
+  openNewOptions,
   setupFor,
   wholeSetupFor,
 } from "../../../src/core/comparison/pasteable-calls.ts";
+import { treeOf } from "../patch/trees.ts";
 
 it.each([
   ['withBase("/a b", "/a")', true],
@@ -154,4 +156,20 @@ it("keeps the line that takes a call's function out of an object", () => {
   const needed = ['import * as lib from "./a.js";', "const { format, parse } = lib;"];
   const script = [...needed, "show(() => parse(1));"].join("\n");
   expect(wholeSetupFor("parse(1)", script)).toEqual(needed);
+});
+
+it.each([
+  ["new Finder(list, { wordMatch: 'all' }).find('a')", "wordMatch"],
+  ['find({"wordMatch": "all"})', "wordMatch"],
+  ["find(list, wordMatch=True)", "wordMatch"],
+  ["find --every-word a", "--every-word"],
+  ["find('wordMatch')", undefined],
+  ["find({ limit: 1 })", undefined],
+  ["find({ total: 1 })", undefined],
+  ["find({ planned: 1 })", undefined],
+])("finds the option that a change introduces in %s", (call, option) => {
+  const base = treeOf({ "a.js": "use(limit, wordMatches);", "README.md": "wordMatch is to come" });
+  const description = "Add `wordMatch` and `--every-word`, keep `limit`; `planned` comes later.";
+  const diff = ' use(planned);\n+use(limit, wordMatch, total, "--every-word");';
+  expect(openNewOptions(base, description, diff)(call)).toBe(option);
 });

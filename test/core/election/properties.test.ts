@@ -3,9 +3,11 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { unsteady } from "../../../src/core/comparison/script-output.ts";
 import { decideUnit } from "../../../src/core/election/decide.ts";
-import { recordElectionEntry, verdicts } from "../../../src/core/election/election.ts";
+import { recordElectionEntry } from "../../../src/core/election/election.ts";
 import { spoiled } from "../run/facts.ts";
 import { play, rules, type World } from "./world.ts";
+
+const verdicts = ["asked", "fine", "misses", "breaks", "open"] as const;
 
 const version = fc
   .tuple(

@@ -1,12 +1,13 @@
 // What authors of scripts and ballots are shown, and what becomes of their answers.
 import { describe, expect, it } from "vitest";
-import type { Finding } from "../../../src/core/election/election.ts";
+import { findingsOf, type Finding, type Patch } from "../../../src/core/election/election.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import { unit } from "../../core/run/facts.ts";
 import {
   ask,
   fenced,
   inSandbox,
+  observe,
   patchOf,
   right,
   script,
@@ -39,8 +40,8 @@ describe("a ballot", () => {
     const task = review(result("f(1)", "1", "2"));
     const [seen = ""] = (await ask(workplace(), task, "asked: 1")).seen;
     expect(seen.split("Shared line 450.")).toHaveLength(2);
-    expect(seen).toMatch(/version B, as a diff from version A[^]*-first\(\);\n\+second\(\);/u);
-    expect(seen).toMatch(/version C, as a diff from version A[^]*-first\(\);\n\+third\(\);/u);
+    expect(seen).toMatch(/version B, as a diff from version A[^]*-first\(\);\n904 \+second\(\);/u);
+    expect(seen).toMatch(/version C, as a diff from version A[^]*-first\(\);\n904 \+third\(\);/u);
     expect(seen).not.toContain("lack of room");
   });
 
@@ -71,6 +72,79 @@ describe("a ballot", () => {
     });
   });
 
+  it("sees no generated or minified file, but snapshots", async () => {
+    const created = (path: string, text: string) => `@@ ${path} new\n${fenced(text)}`;
+    const written = patchOf(
+      swap(right) +
+        created("lib/round.js", "generated();") +
+        created("web/all.js", "minified();".repeat(600)) +
+        created("test/round.snap", "snapshot"),
+    );
+    const paths = written.edits.map(({ path }) => path).filter((path) => /^lib|snap$/u.test(path));
+    const generation = { regenerated: [{ command: "make", paths }], stale: [], drifting: [] };
+    const task = { ...review(result("f(1)", "1", "2")), versions: [{ ...written, generation }] };
+    const [seen = ""] = (await ask(workplace(), task, "asked: 1")).seen;
+    expect(seen).toContain(
+      `1  export function round(x) {\n  -  return Math.round(x);\n2 +  return`,
+    );
+    expect(seen).toMatch(/1 \+snapshot[^]*not shown: lib\/round.js, web\/all.js/u);
+    expect(seen).not.toMatch(/generated\(|minified\(/u);
+  });
+
+  it("takes a wrong result of a new option for a miss, and of no other", async () => {
+    const place = workplace({ files: { "src/old.mjs": "export const f = ({ digits }) => 1;" } });
+    const issue = {
+      number: 7,
+      title: "Rounding",
+      body: "Add the option `halfMode` beside `digits`.",
+    };
+    const run = { ...place.run, started: { ...place.run.started, issue } };
+    const task = {
+      ...review(result("f({ halfMode: 1 })", "1", "2"), result("f({ digits: 1 })", "1", "2")),
+      versions: [{ ...patchOf(swap(right)), diff: "+use(halfMode, digits);" }],
+    };
+    const { answer, seen } = await ask({ ...place, run }, task, "breaks: 1 2 - it is wrong");
+    expect(answer).toMatchObject({ marks: [{ verdict: "misses" }, { verdict: "breaks" }] });
+    expect(seen[0]?.match(/ignores the new option \w+/gu)).toEqual([
+      "ignores the new option halfMode",
+    ]);
+  });
+
+  it("must say what it accepts that the issue does not ask for", async () => {
+    const task = review(result("f(1)", "throws E", "2"));
+    const { answer, told } = await ask(workplace(), task, "choice: 1", "choice: 1 - it is sorted");
+    expect(told).toEqual([expect.stringContaining("has to say what was chosen")]);
+    expect(answer).toMatchObject({
+      marks: [{ verdict: "fine", why: "it is sorted", isChoice: true }],
+    });
+  });
+
+  it.each([
+    ["fine: 1 2", "fine"],
+    ["asked: 1 2", "asked"],
+  ])(
+    "that asks for two results of one call is told so once, and says %j",
+    async (reply, verdict) => {
+      const rivals = ["a", "b"].map((text, i) => ({
+        ...result("f(1)", "1", text),
+        versions: keys.slice(i, i + 1),
+      }));
+      const { answer, told } = await ask(workplace(), review(...rivals), "asked: 1 2", reply);
+      expect(told).toEqual([expect.stringContaining("cannot ask for each: 1 and 2")]);
+      expect(answer).toMatchObject({ marks: [{ verdict }, { verdict }] });
+    },
+  );
+
+  it("is told that the brief is only a reading, unless a person has approved it", async () => {
+    const place = workplace();
+    const approved = { ...place.run, started: { ...place.run.started, mode: "plan" } } as const;
+    const task = review(result("f(1)", "1", "2"));
+    const seenIn = async (run: typeof place.run) =>
+      (await ask({ ...place, run }, task, "asked: 1")).seen[0];
+    expect(await seenIn(place.run)).toContain("one agent's reading");
+    expect(await seenIn(approved)).not.toContain("one agent's reading");
+  });
+
   it("reads the unit's text only beside other units, with what overruled it", async () => {
     const alone = workplace({ unit: { does: "Use the exponent style of Decimal." } });
     const units = [...alone.run.plan.units, unit("u2")];
@@ -96,6 +170,37 @@ describe.skipIf(!isolates)("the author of a script", () => {
   });
 
   it.each([
+    [null, "No build runs before the script"],
+    ["true", "`true` runs on each side before the script"],
+  ])("is told whether a build runs: %j", async (build, words) => {
+    const { seen } = await ask(sandboxed({ config: { setup: build } }), task, fenced(direct));
+    expect(seen[0]).toContain(words);
+  });
+
+  it("is asked once to do without a file that only one version has", async () => {
+    const own = patchOf(`${swap(right)}@@ src/half.mjs new\n${fenced("export const half = 1;")}`);
+    const partial = `import { half } from "./src/half.mjs";\n${script("round(half)")}`;
+    const versions = [own, patchOf(swap("Math.trunc(x)"))];
+    expect(
+      await ask(sandboxed(), { ...task, versions }, fenced(partial), fenced(direct)),
+    ).toMatchObject({
+      answer: { kind: "script", text: direct },
+      told: [expect.stringMatching(/fails on version B[^]*does not prescribe/u)],
+    });
+  });
+
+  it("need not reach the lines of generated files", async () => {
+    const body = "export function f() {\n  return 1;\n}";
+    const built = patchOf(`${swap(right)}@@ lib/a.mjs new\n${fenced(body)}`);
+    const paths = built.edits.slice(1).map(({ path }) => path);
+    const generation = { regenerated: [{ command: "make", paths }], stale: [], drifting: [] };
+    const toldOf = async (only: Patch) =>
+      (await ask(sandboxed(), { ...task, versions: [only] }, fenced(direct))).told;
+    expect(await toldOf(built)).toEqual([expect.stringContaining("lib/a.mjs")]);
+    expect(await toldOf({ ...built, generation })).toEqual([]);
+  });
+
+  it.each([
     ["direct calls", fenced(direct), direct],
     ["the same again", fenced(hidden), hidden],
     ["a script that fails", fenced(script("ruond(1)")), hidden],
@@ -105,4 +210,17 @@ describe.skipIf(!isolates)("the author of a script", () => {
       told: [expect.stringMatching(/can paste[^]*put\(1\.5\)/u)],
     });
   });
+});
+
+it.skipIf(!isolates)("keeps the last argument of a long call for the ballots", async () => {
+  const call = `round(-2.5, "${"word ".repeat(100)}", { last: true })`;
+  const [place, one] = [sandboxed(), patchOf(swap(right))];
+  const observations = await Promise.all(
+    [null, one].map((side) =>
+      observe(place, { version: side, scripts: [script(call)], suites: [] }),
+    ),
+  );
+  const findings = findingsOf({ samples: [], observations }, [one], false);
+  const { seen } = await ask(place, { ...review(...findings), versions: [one] }, "asked: 1 2");
+  expect(seen[0]).toContain(`${call}\n  today: -2`);
 });

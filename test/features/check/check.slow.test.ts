@@ -68,6 +68,7 @@ async function check(
   agent: CheckAgent | null = null,
   probes: readonly WrittenProbe[] = [],
   sandbox = shared(),
+  description = "Tidy up",
 ) {
   const tree = withFiles(new Map(), base);
   const repository = { installation: 0, id: 1, owner: "a", name: "b" };
@@ -75,7 +76,7 @@ async function check(
     project: baseProject(repository, { head: sha("a".repeat(40)), tree }, defaultConfig),
     settings: defaultConfig,
     head: withFiles(tree, changed),
-    description: "Tidy up",
+    description,
     trustsManifests: true,
     probes,
   };
@@ -230,6 +231,16 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
   it("counts no line of a benchmark", async () => {
     const { coverage } = await check(library, careless);
     expect(coverage?.lines).toBe(2);
+  });
+
+  it("shows a wrong result of a new option, but not as a regression", async () => {
+    const call = "```sh\nshow 'sh greet --twice'\n```";
+    const { agent } = scripted({ probe: [call], "ballot 1": [bad], "ballot 2": [bad] });
+    const head = program('[ "$1" = --twice ] || echo "hello ${1:-world}"');
+    expect(await check(greeting, head, agent, [], shared(), "Add --twice.")).toMatchObject({
+      verdict: "passed",
+      findings: [{ kind: "difference", call: "sh greet --twice" }],
+    });
   });
 
   it.each([

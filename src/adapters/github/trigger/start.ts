@@ -268,7 +268,7 @@ async function startRun(
     keepsLarge: true,
     worksAhead: true,
     acceptsGuesses: true,
-    settlesByBallot: true,
+    judgesByIssue: true,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),
     ...(await readHistoryTerms(context.repository(place.repository), base, sender)),

@@ -24,7 +24,7 @@ export function testWriters({ vote, roles, shortPrompts }: Started["config"]) {
   return { testAuthors, withTests: testAuthors === 0 };
 }
 
-/** Above this planned size, any two solutions differ in some edge case, so votes never settle. */
+/** In runs without `judgesByIssue`, only votes settle the differences up to this planned size. */
 const votedLinesMax = 150;
 
 /** What the transitions of one unit need to know. */
@@ -32,6 +32,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
   const planUnit = run.plan.units[i];
   assert(planUnit !== undefined, `unit ${i} is in the state but not in the plan`);
   const { vote, limits } = run.started.config;
+  const { issue, judgesByIssue, settlesByBallot } = run.started;
   const observes = usesSandbox(run);
   // A brief that was written beside the base's tests may name tests that nothing can run.
   const areUnrunnable = run.started.solvesIndependently && run.findings?.test.isBuildOnly;
@@ -45,7 +46,9 @@ export function unitContext(run: Run, i: number): TransitionContext {
       ballots: vote.ballots,
       observes,
       isNew: isNewCode(planUnit),
-      settlesByBallot: run.started.settlesByBallot === true && planUnit.lines > votedLinesMax,
+      settlesByBallot:
+        judgesByIssue ?? (settlesByBallot && planUnit.lines > votedLinesMax) ?? false,
+      ...(judgesByIssue && { judgesByIssue, issue }),
       read: openRounds(run, i).length > 0 || requirementsOf(run, i).some(({ read }) => read),
       examples: requirementsOf(run, i).flatMap(({ example }) => example ?? []),
       originOf: (sample) => originOf(run.started, sample),

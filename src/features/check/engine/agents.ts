@@ -1,10 +1,15 @@
 // The agents of a check: one writes probes, and others vote on what these show.
 import { unreachedText } from "../../../core/comparison/coverage.ts";
 import { harnessFor, shellHarness } from "../../../core/comparison/harness.ts";
+import {
+  isBuildOutput,
+  leftOutText,
+  numberedDiff,
+} from "../../../core/comparison/readable-diff.ts";
 import { isAuxiliary } from "../../../core/context/vendored-files.ts";
 import { digest } from "../../../core/kernel.ts";
-import { diffOf } from "../../../core/patch/diff.ts";
 import { conversationTokens, nonceOf, type Section } from "../../../core/prompts/question.ts";
+import { buildSection } from "../../../core/prompts/script.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../../core/recipe/recipe.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -65,7 +70,7 @@ export async function askForProbes(
   const sections: Section[] = [
     ...changeSections(context),
     ["environment", recipeForAgents(context.head.terms.project.recipe)],
-    ["the build, which runs before a probe", clipText(context.head.terms.setup ?? "", 600)],
+    buildSection(context.head.terms.setup),
     ["differences that are known already", known.slice(0, 8).map(differenceText).join("\n")],
     ["changed lines that nothing has run yet", unreached()],
   ];
@@ -150,9 +155,13 @@ export async function askForBallots(
 
 function changeSections({ base, changes, description }: CheckContext): readonly Section[] {
   const diff = (some: readonly Change[], charsMax: number): string => {
-    const whole = diffOf(base.tree, some);
+    const built = some.filter((one) => isBuildOutput(base.tree, one));
+    const whole = numberedDiff(
+      base.tree,
+      some.filter((one) => !built.includes(one)),
+    );
     const note = whole.length > charsMax ? "\n[`git diff` and `git status` show the rest]" : "";
-    return clipText(whole, charsMax) + note;
+    return clipText(whole, charsMax) + note + leftOutText(built.map(({ path }) => path));
   };
   const rest = changes.others.filter((one) => !changes.source.includes(one));
   return [

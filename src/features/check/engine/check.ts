@@ -1,7 +1,8 @@
 // Checks a change: runs it beside its base, and says what is different for callers.
-import { callKey } from "../../../core/comparison/pasteable-calls.ts";
+import { callKey, openNewOptions } from "../../../core/comparison/pasteable-calls.ts";
 import { switchesOf } from "../../../core/config/settings.ts";
 import { hasNoCallers } from "../../../core/context/vendored-files.ts";
+import { diffOf } from "../../../core/patch/diff.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
 import { flagChange } from "../../../core/red-flags/raise.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
@@ -30,7 +31,12 @@ import {
   type CheckMeans,
 } from "./context.ts";
 import { observeVaried, testChange, type SeenDifference, type TestedChange } from "./observe.ts";
-import { buildFindings, failsNow, judgeByRule } from "./regressions-and-causes.ts";
+import {
+  buildFindings,
+  exemptNewOptions,
+  failsNow,
+  judgeByRule,
+} from "./regressions-and-causes.ts";
 
 const namesMax = 200;
 
@@ -107,7 +113,7 @@ async function installChange(context: CheckContext): Promise<string | null> {
 }
 
 async function compareCalls(context: CheckContext, { recorded }: TestedChange) {
-  const { agent, onStep } = context;
+  const { agent, base, description, onStep } = context;
   if (variationsOf(context.compared).length > 0) onStep?.("varying the calls of the tests");
   const observed = [await observeVaried(recorded, context), ...(await repeatProbes(context))];
   if (agent && context.changes.product.length > 0) {
@@ -117,7 +123,9 @@ async function compareCalls(context: CheckContext, { recorded }: TestedChange) {
   }
   const seen = selectDistinct(observed.flatMap((one) => one.seen));
   if (seen.length > 0) onStep?.("judging the differences and finding their causes");
-  const voted = agent && seen.length > 0 ? await askForBallots(context, agent, seen) : [];
+  const cast = agent && seen.length > 0 ? await askForBallots(context, agent, seen) : [];
+  const diff = diffOf(base.tree, context.changes.source);
+  const voted = exemptNewOptions(cast, seen, openNewOptions(base.tree, description, diff));
   const rest = judgeByRule(seen).filter((_, i) => !voted.some(({ about }) => about.includes(i)));
   const rulings = [...voted, ...rest];
   return {

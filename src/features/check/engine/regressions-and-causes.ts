@@ -29,6 +29,25 @@ export const judgeByRule = (seen: readonly SeenDifference[]): readonly CheckRuli
     return { ...own, kind: "regression", reason };
   });
 
+/**
+ * No caller passes an option today that the change introduces. A wrong result for one is still
+ * shown to people, but it is no regression.
+ */
+export function exemptNewOptions(
+  rulings: readonly CheckRuling[],
+  seen: readonly Pick<SeenDifference, "setup" | "call">[],
+  newOptionOf: (call: string) => string | undefined,
+): readonly CheckRuling[] {
+  const isNew = seen.map(({ setup, call }) => newOptionOf(`${setup}\n${call}`) !== undefined);
+  return rulings.flatMap((ruling): readonly CheckRuling[] => {
+    if (ruling.kind !== "regression") return [ruling];
+    return [
+      { ...ruling, about: ruling.about.filter((index) => !isNew[index]) },
+      { ...ruling, kind: "difference", about: ruling.about.filter((index) => isNew[index]) },
+    ];
+  });
+}
+
 export async function buildFindings(
   seen: readonly SeenDifference[],
   rulings: readonly CheckRuling[],
@@ -126,7 +145,7 @@ async function traceCall(shown: SeenDifference, hunks: readonly Hunk[], context:
   };
 }
 
-/** Models count the lines of a diff only roughly. */
+/** A ballot may name a neighbour of the changed line, as it must for one that was removed. */
 const isNamed = ({ path, line, added }: Hunk, place: CheckRuling["place"]): boolean =>
   place?.path === path && place.line >= line - 2 && place.line <= line + added + 1;
 

@@ -1,0 +1,147 @@
+// Elections among solutions that each read the issue for themselves.
+import { describe, expect, it } from "vitest";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
+import type { Finding, Mark } from "../../../src/core/election/election.ts";
+import type { Started } from "../../../src/core/run/started.ts";
+import { unitContext } from "../../../src/core/run/unit/election-rules.ts";
+import { code, opened, planOf, sandboxed, spoiled, tests, unit } from "../run/facts.ts";
+import { play, winner, type World } from "./world.ts";
+
+function rulesOf(terms: Partial<Started> = { judgesByIssue: true }, ballots: number | null = null) {
+  const plan = planOf({ ...unit("u1"), tests: ["test/a.test.js"] });
+  const config = { ...sandboxed.config, vote: { ...defaultConfig.vote, ballots } };
+  const issue = { number: 7, title: "Say more", body: "`f( 0 )` should be new." };
+  return unitContext(opened(plan, { ...sandboxed, strata: 4, config, issue, ...terms }), 0).rules;
+}
+const older = rulesOf({});
+
+/** Solution n brings the suite `suite n`. */
+const worldOf = (world: World): World => ({
+  rules: rulesOf(),
+  ...world,
+  answer: (task) =>
+    world.answer?.(task) ??
+    (task.role === "code"
+      ? { ...code(world.code[task.n % world.code.length] ?? ""), suite: tests(`suite ${task.n}`) }
+      : undefined),
+});
+
+const ballotsIn = (world: World): number => play(worldOf(world)).asked("review").length;
+const isOn = (result: string) => (one: Finding) => one.kind === "result" && one.result === result;
+
+describe("a first ballot that objects to nothing", () => {
+  it.each<[string, World, number]>([
+    ["the issue's own example", { code: ["new"], script: 0 }, 1],
+    ["calls that fail today", { code: ["new new old"], today: "throws throws old" }, 1],
+    ["an example that only the brief has", { code: ["new new"], script: 0 }, 2],
+    ["another working call", { code: ["new"] }, 2],
+    ["an example that now fails", { code: ["throws"], script: 0 }, 2],
+    ["a working call, under a setting of one", { code: ["new"], rules: rulesOf(undefined, 1) }, 1],
+    ["a failure, under a setting of one", { code: ["throws"], rules: rulesOf(undefined, 1) }, 2],
+    ["a failure, in an older run", { code: ["throws"], rules: older }, 1],
+  ])("on a change of %s is joined by others or not", (_, world, ballots) => {
+    expect(ballotsIn(world)).toBe(ballots);
+  });
+
+  it("does not let a crash through that the others see", () => {
+    const judge: World["judge"] = (one, n) => (n > 0 && isOn("throws")(one) ? "breaks" : undefined);
+    const world = { code: ["new throws"], repair: "new old", judge };
+    expect(winner(worldOf(world))).toMatchObject({ key: "new old", repaired: true, flags: [] });
+    expect(winner(worldOf({ ...world, rules: older })).key).toBe("new throws");
+  });
+});
+
+it.each([
+  ["new new wrong", rulesOf(), ["unmet"]],
+  ["new new crash", rulesOf(), ["regression"]],
+  ["new new wrong", older, ["regression"]],
+])("flags a winner %j that could not be repaired: %#", (version, rules, flags) => {
+  expect(winner(worldOf({ code: [version], rules })).flags).toEqual(flags);
+});
+
+describe("two solutions that differ", () => {
+  it.each([
+    ["ballots accept both results", ["new plain", "new terse"], "new plain"],
+    ["the issue asks for one of them", ["new plain", "new new"], "new new"],
+  ])("decide without a third if %s", (_, versions, key) => {
+    expect(winner(worldOf({ code: versions }))).toMatchObject({ key, samples: 2, votes: 2 });
+  });
+
+  const failsForeign: World["fails"] = (version, suite) =>
+    (version === "new") === (suite === "suite 0") ? undefined : "Cannot find module";
+
+  it("decide without a third if neither's tests load on the other, and keep their own", () => {
+    const { end, asked } = play(worldOf({ code: ["new", "new#2"], fails: failsForeign }));
+    expect(end).toMatchObject({ won: { key: "new", samples: 2, cases: ["suite 0 works"] } });
+    expect(asked("amend")).toEqual([]);
+  });
+
+  it("ask a person if ballots leave open whether the loser rightly fails a test", () => {
+    const world: World = {
+      code: ["new", "new#2"],
+      fails: (version, suite) => (version === "new#2" && suite === "suite 0" ? "1 != 2" : ""),
+      judge: (one) => (one.kind === "case" ? "open" : undefined),
+    };
+    expect(play(worldOf(world)).end).toMatchObject({
+      kind: "blocked",
+      question: { text: expect.stringContaining("1 != 2") },
+    });
+    expect(play(worldOf({ ...world, rules: older })).end.kind).toBe("elected");
+  });
+
+  it("are not blocked by a suite that cannot be corrected, if another passes", () => {
+    const world: World = {
+      code: ["new"],
+      fails: (_, suite) => (suite === "suite 0" ? "another wording" : undefined),
+      answer({ role, n }) {
+        if (role === "amend") return spoiled("no answer");
+        const suite = { ...tests(`suite ${n}`), red: n === 0 };
+        return role === "code" ? { ...code("new"), suite } : undefined;
+      },
+    };
+    expect(winner(worldOf(world))).toMatchObject({ cases: ["suite 1 works"], read: true });
+    expect(play(worldOf({ ...world, rules: older })).end.kind).toBe("blocked");
+  });
+});
+
+describe("what one ballot notices that the issue does not ask for", () => {
+  const noticing = (isNoticed: (one: Finding) => boolean, world: World): World =>
+    worldOf({
+      ...world,
+      answer(task) {
+        if (task.role !== "review" || task.n > 0) return undefined;
+        const marks = task.findings.map((one): Mark => {
+          const mark = { finding: one.id, verdict: "fine", why: "" } as const;
+          return isNoticed(one) ? { ...mark, why: "it also filters", isChoice: true } : mark;
+        });
+        return { kind: "review", marks };
+      },
+    });
+
+  it("gets a second ballot, and is listed although that one overlooks it", () => {
+    const world = noticing(({ kind }) => kind === "version", { code: ["new"], script: 0 });
+    expect(play(world).asked("review").length).toBeGreaterThan(1);
+    expect(winner(world).choices).toEqual(["it also filters"]);
+  });
+
+  it("is listed with its call", () => {
+    expect(winner(noticing(isOn("less"), { code: ["new less"] })).choices).toEqual([
+      "`f(1)` gives `less`: it also filters",
+    ]);
+  });
+
+  it("is listed where only a test shows it", () => {
+    const fails: World["fails"] = (version, suite) =>
+      version === "new#2" && suite === "suite 0" ? "no" : undefined;
+    const world = noticing(({ kind }) => kind === "case", { code: ["new", "new#2"], fails });
+    expect(winner(world).choices).toEqual([
+      'another solution fails the test "a case", and this one does not: it also filters',
+    ]);
+  });
+
+  it("makes a version yield to one without it", () => {
+    const isFirst = (one: Finding) => one.kind === "version" && one.versions.includes("new");
+    const won = winner(noticing(isFirst, { code: ["new", "new#2"] }));
+    expect([won.key, won.choices]).toEqual(["new#2", undefined]);
+  });
+});
