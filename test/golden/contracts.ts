@@ -8,7 +8,6 @@ import { minute, stage, type Stage } from "../engine/stage.ts";
 import { breach, refusedBy, roundContract, roundText } from "../features/contracts/facts.ts";
 
 const holds = { kind: "holds", library: "fast-check 4.10.2", seed: 1, tried: 40 };
-const survivor = { path: roundContract.path, line: 2, before: "x < 0", after: "x <= 0" };
 
 export async function contracts(): Promise<Stage> {
   const one = stage({
@@ -17,7 +16,6 @@ export async function contracts(): Promise<Stage> {
     config: { approval: "always" },
     agents: (usual) => ({
       ...usual,
-      strength: async () => ({ kind: "measured", killed: 1, total: 2, survivors: [survivor] }),
       async sample(action, place, call) {
         const answer = await usual.sample(action, place, call);
         const [contract = ""] = place.run.requirements.filter(hasContract).map(contractKey);
@@ -30,7 +28,7 @@ export async function contracts(): Promise<Stage> {
       async run(job) {
         const outcome = await inner.run(job);
         return job.library
-          ? { ...outcome, output: `${contractResultMark}0 ${JSON.stringify(holds)}\n` }
+          ? { ...outcome, output: `${contractResultMark}${JSON.stringify(holds)}\n` }
           : outcome;
       },
     }),

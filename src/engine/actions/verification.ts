@@ -16,7 +16,8 @@ import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
 import type { Sandbox, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
-import { withUnitContracts } from "../../features/contracts/engine.ts";
+import { startContracts } from "../../features/contracts/engine.ts";
+import { contractsOf } from "../../features/contracts/run/record.ts";
 import { verifyFinalTree } from "../../features/final-pull-request/engine.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { explainStale } from "../../features/generated-files/engine.ts";
@@ -204,6 +205,7 @@ async function judgeUnit(
   const deletions = { unaffected: only(affected ?? []), others: only(paths) };
   const candidate = { base, prepared, tree, elected, outdated, runs, script, deletions };
   const change = { base, tree, refs: run.plan.units[unit]?.files ?? [] };
+  const withContracts = startContracts(sandbox, tree, contractsOf(run, unit));
   const judged = await judgeWithProofs(run, change, sandbox, () =>
     judgeWithinLimit(run, candidate, sandbox, affected),
   );
@@ -213,12 +215,7 @@ async function judgeUnit(
     const stale = await explainStale({ run, tree: base, sandbox }, planned, tree);
     if (stale !== null) return testVerdict("failed", stale, judged.tests);
   }
-  return await withUnitContracts(
-    judged,
-    unit,
-    { base: withFiles(base, preparedFiles(run, unit)), tree },
-    { run, sandbox, agents },
-  );
+  return await withContracts(judged);
 }
 
 /**

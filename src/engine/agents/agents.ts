@@ -6,7 +6,6 @@ import type { RaisedFlag } from "../../core/red-flags/flag.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
-import type { Contract, ContractStrength } from "../../features/contracts/model/contract.ts";
 import type { SavedConversation } from "../loop/conversations.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 
@@ -43,8 +42,6 @@ export interface Agents {
   observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
   /** The test files that the change from `base` to `tree` can touch; null for all. */
   affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
-  /** How many mutants of its function in the tree a contract detects. */
-  strength?(sandbox: RunSandbox, tree: Tree, contract: Contract): Promise<ContractStrength>;
   /** The red flags on changes that people made to a unit's tree. */
   flag(
     unit: number,

@@ -14,7 +14,7 @@ import { openPrompts } from "../../core/text/templates.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { checkChange } from "../../features/check/engine/check.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
-import { measureStrength, refuseMistypedContracts } from "../../features/contracts/engine.ts";
+import { refuseMistypedContracts } from "../../features/contracts/engine.ts";
 import { flagManual } from "../../features/manual-commits/engine.ts";
 import { starterAssignment } from "../../features/new-project/engine.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
@@ -66,7 +66,6 @@ export function openAgents(
     },
     check: (change, means) => checkChange(change, { ...means, syntax }),
     flag: flagManual(syntax),
-    strength: (sandbox, tree, contract) => measureStrength(sandbox, syntax, tree, contract),
     async sample(action, place, call) {
       const { started, plan } = place.run;
       const { task } = action;

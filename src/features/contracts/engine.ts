@@ -1,18 +1,15 @@
-// Runs contracts in the sandbox: on today's code for a brief, on each answer of a unit, in a
-// verification, and on mutants to measure their strength.
+// Runs contracts in the sandbox: on today's code for a brief, on each answer of a unit, and in a
+// verification.
 import type { Brief } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import type { Answer, Breach } from "../../core/election/election.ts";
-import { applyEdits } from "../../core/patch/apply.ts";
-import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
-import { textAt, type Tree } from "../../core/tree.ts";
+import type { Tree } from "../../core/tree.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import type { ActionContext } from "../../engine/actions/context.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
 import { failTry } from "../../engine/agents/patching.ts";
-import { failuresIn, treeAfterEdits, tryTests } from "../../engine/agents/test-runs-in-tries.ts";
+import { treeAfterEdits } from "../../engine/agents/test-runs-in-tries.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
 import { testVerdict } from "../../engine/verification/suite-run.ts";
@@ -25,13 +22,7 @@ import {
   statesRule,
   withContract,
 } from "./model/brief.ts";
-import type {
-  Contract,
-  ContractNotRun,
-  ContractResult,
-  ContractStrength,
-} from "./model/contract.ts";
-import type { ContractsChecked } from "./model/event.ts";
+import type { Contract, ContractNotRun, ContractResult } from "./model/contract.ts";
 import {
   contractJob,
   defaultSeed,
@@ -40,16 +31,9 @@ import {
   whyUnsupported,
 } from "./model/job.ts";
 import { resultText } from "./model/parse-and-write.ts";
-import { mutantsFor, strengthOf } from "./model/weak-contract-mutants.ts";
 import { breachOffer, breachText } from "./prompts.ts";
 import { isContractByPerson } from "./run/edits.ts";
-import {
-  breachesCaughtIn,
-  contractKey,
-  contractsOf,
-  hasContract,
-  type ContractedRequirement,
-} from "./run/record.ts";
+import { contractKey, contractsOf, hasContract, type ContractedRequirement } from "./run/record.ts";
 
 /**
  * One job for each contract, so each has the whole time limit and is not run twice on a tree.
@@ -66,11 +50,11 @@ export const checkContracts = (
       const place = locateContract(tree, contract);
       if (!place.ok) return place.error;
       const { runner, path } = place.value;
-      const job = contractJob(tree, runner, [{ contract, path }], seed);
+      const job = contractJob(tree, runner, { contract, path }, seed);
       const resultOf = async (time: number) => {
         const outcome = requireRan(await sandbox.command(job, time));
         const isWhole = outcome.kind === "finished" && outcome.code === 0;
-        return (isWhole ? readContractResult(outcome.output, 0) : null) ?? missingResultOf(outcome);
+        return (isWhole ? readContractResult(outcome.output) : null) ?? missingResultOf(outcome);
       };
       const first = await resultOf(1);
       return isOutage(first) ? await resultOf(2) : first;
@@ -92,41 +76,6 @@ function missingResultOf(
       ? `The job exceeded its limit of ${limits[outcome.which]}.`
       : `The job ended with code ${outcome.code} and no result.${last && ` It printed: ${last}`}`;
   return { kind: "not run", cause: "stopped", because };
-}
-
-/**
- * Measures how many mutants of its function a contract kills. One job runs the contract on the tree
- * and, if it holds there, on at most 24 mutants. Those that do not fit into the time limit are left
- * out. Throws OutsideError where the sandbox cannot run it.
- */
-export async function measureStrength(
-  sandbox: Pick<RunSandbox, "command">,
-  syntax: Syntax,
-  tree: Tree,
-  contract: Contract,
-  seed = defaultSeed,
-): Promise<ContractStrength> {
-  const place = locateContract(tree, contract);
-  if (!place.ok) return { kind: "not measured", because: place.error.because };
-  const { runner, path } = place.value;
-  const text = textAt(tree, path) ?? "";
-  const mutants = mutantsFor(syntax, path, text, contract.name);
-  if (!mutants.ok) return { kind: "not measured", because: mutants.error };
-  const trials = [
-    { contract, path },
-    ...mutants.value.map((mutant) => ({ contract, path, mutant })),
-  ];
-  const outcome = requireRan(await sandbox.command(contractJob(tree, runner, trials, seed), 1));
-  const own = readContractResult(outcome.output, 0) ?? missingResultOf(outcome);
-  if (own.kind !== "holds") {
-    const because = `The contract does not hold on the code itself. ${resultText(own)}`;
-    return { kind: "not measured", because };
-  }
-  const results = mutants.value.map((mutant, index) => ({
-    mutant,
-    result: readContractResult(outcome.output, index + 1),
-  }));
-  return strengthOf(path, text, results);
 }
 
 // Contracts in the tries of agents: a brief's on today's code, and a unit's on each answer.
@@ -234,11 +183,6 @@ export function contractTries(context: UnitContext) {
 
 // Contracts in a verification: code passes only if each of them ran and held.
 
-type VerificationContext = Pick<ActionContext, "run" | "sandbox" | "agents">;
-
-/** Refused answers of one unit on which its new tests are run; each takes a job. */
-const retestedMax = 6;
-
 /** Counter-examples come first in `broken`. Throws OutsideError if sandbox or registry fail. */
 export async function checkAllContracts(
   sandbox: RunSandbox,
@@ -263,70 +207,25 @@ export async function checkAllContracts(
   };
 }
 
-/** The verdict of the tests, or a failure if they passed and a contract does not hold. */
-export async function withContracts(
-  judged: Judgement,
+/**
+ * Starts the contracts on a tree, so that they run beside its tests.
+ * @returns what gives the verdict of those tests, or a failure if they passed and a contract broke.
+ */
+export function startContracts(
   sandbox: RunSandbox,
   tree: Tree,
   all: readonly ContractedRequirement[],
-): Promise<Judgement> {
-  if (judged.verdict !== "passed" || all.length === 0) return judged;
-  const { held, broken } = await checkAllContracts(sandbox, tree, all);
-  const lines = broken.map(({ of, result }) => `the contract of ${of.id}: ${resultText(result)}`);
-  if (lines.length > 0) return testVerdict("failed", lines.join("\n"), judged.tests);
-  const results = held.map(({ of, result }) => ({ contract: contractKey(of), result }));
-  return { ...judged, contracts: { held: results, retested: [] } };
-}
-
-/**
- * Like `withContracts`, for a unit. Strength and retests only inform people, so they are measured
- * once, when its code first passes.
- */
-export async function withUnitContracts(
-  tested: Judgement,
-  unit: number,
-  { base, tree }: { readonly base: Tree; readonly tree: Tree },
-  context: VerificationContext,
-): Promise<Judgement> {
-  const { run, sandbox, agents } = context;
-  const [all, phase] = [contractsOf(run, unit), run.units[unit]?.phase];
-  const judged = await withContracts(tested, sandbox, tree, all);
-  if (!judged.contracts) return judged;
-  const isFirst = phase?.kind === "elected" && phase.proof === null;
-  const known = isFirst ? [] : (run.units[unit]?.contracts?.held ?? []);
-  const own = all.filter(({ id }) => run.plan.units[unit]?.requirements.includes(id));
-  const held = judged.contracts.held.map(async (one) => {
-    const isMeasured = known.some(({ contract }) => contract === one.contract);
-    const of = isMeasured ? undefined : own.find((mine) => contractKey(mine) === one.contract);
-    const strength = of && (await agents.strength?.(sandbox, tree, of.contract));
-    return { ...one, ...(strength && { strength }) };
-  });
-  const contracts = {
-    held: await Promise.all(held),
-    retested: isFirst ? await retestRefused(unit, base, context) : [],
+): (judged: Judgement) => Promise<Judgement> {
+  const checking = checkAllContracts(sandbox, tree, all);
+  // An outage matters only once the tests have passed.
+  const ended = checking.catch(() => null);
+  return async (judged) => {
+    await ended;
+    if (judged.verdict !== "passed" || all.length === 0) return judged;
+    const { held, broken } = await checking;
+    const lines = broken.map(({ of, result }) => `the contract of ${of.id}: ${resultText(result)}`);
+    if (lines.length > 0) return testVerdict("failed", lines.join("\n"), judged.tests);
+    const results = held.map(({ of, result }) => ({ contract: contractKey(of), result }));
+    return { ...judged, contracts: { held: results } };
   };
-  return { ...judged, contracts };
-}
-
-/**
- * Runs the winner's new tests on answers that contracts refused. Tries see only the existing tests,
- * so they cannot tell what the new ones would have caught.
- */
-async function retestRefused(
-  i: number,
-  tree: Tree,
-  { run, sandbox }: VerificationContext,
-): Promise<ContractsChecked["retested"]> {
-  const [unit, phase] = [run.plan.units[i], run.units[i]?.phase];
-  const tests = phase?.kind === "elected" ? (phase.won?.tests ?? []) : [];
-  if (!unit || tests.length === 0) return [];
-  const drafts = [...new Map(breachesCaughtIn(run, i).map((one) => [one.key, one])).values()]
-    .filter(({ edits }) => applyEdits(tree, [...edits, ...tests]).ok)
-    .slice(0, retestedMax);
-  return await Promise.all(
-    drafts.map(async ({ key, edits }) => {
-      const tried = await tryTests({ run, tree, sandbox }, unit, edits, tests);
-      return { key, passed: failuresIn(tried).length === 0 };
-    }),
-  );
 }

@@ -26,7 +26,7 @@ import {
 import type { MergedTree } from "../../engine/tree/merge.ts";
 import { changesBetween, withFiles } from "../../engine/tree/trees.ts";
 import { judgeWithinLimit, type Judgement } from "../../engine/verification/verify-winner.ts";
-import { withContracts } from "../contracts/engine.ts";
+import { startContracts } from "../contracts/engine.ts";
 import { hasContract } from "../contracts/run/record.ts";
 import { preparedFiles } from "../new-packages/run.ts";
 import { judgeWithProofs } from "../proofs/engine.ts";
@@ -252,9 +252,10 @@ export async function verifyFinalTree(
     runs: 1,
     script: run.findings?.test.script && { ...run.findings.test.script, run: sandbox.step },
   };
+  const withContracts = startContracts(sandbox, tree, run.requirements.filter(hasContract));
   const judged = await judgeWithProofs(run, { base, tree, refs: [] }, sandbox, () =>
     judgeWithinLimit(run, candidate, sandbox),
   );
   if (judged.verdict === "inconclusive") sandbox.forget();
-  return await withContracts(judged, sandbox, tree, run.requirements.filter(hasContract));
+  return await withContracts(judged);
 }

@@ -9,11 +9,10 @@ import { explainRun } from "../../../src/core/report/why.ts";
 import { questionOf } from "../../../src/core/run/question.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { childView } from "../../../src/features/child-runs/report.ts";
-import type { ContractStrength } from "../../../src/features/contracts/model/contract.ts";
 import { contractsText } from "../../../src/features/contracts/report.ts";
 import { withChildContracts } from "../../../src/features/contracts/run/edits.ts";
 import {
-  catchesOf,
+  breachesCaughtIn,
   contractKey,
   contractsOf,
   requirementForChild,
@@ -133,7 +132,7 @@ describe("after the approval", () => {
 
 describe("a pushed unit is verified again", () => {
   const result = { kind: "holds", library: "fast-check 4.10.2", seed: 1, tried: 81 } as const;
-  const contracts = { held: [{ contract: contractKey(contracted), result }], retested: [] };
+  const contracts = { held: [{ contract: contractKey(contracted), result }] };
   const held = verified(0, "passed", { contracts });
   const due = (run: Run) =>
     next(run, 0).flatMap((one) => ("unit" in one && one.unit === 0 ? one.kind : []));
@@ -171,7 +170,7 @@ describe("when no answer meets a contract", () => {
   it("the question says so if it could not run", () => {
     const run = plus(working, refusals(breach({ ran: false, problem: "There is no file." })));
     expect(questionOf(run)?.question.text).toContain("could not be run: There is no");
-    expect(catchesOf(run).refused).toBe(0);
+    expect(breachesCaughtIn(run, 0)).toEqual([]);
   });
 
   it("it is not blamed for answers that fail otherwise", () => {
@@ -193,7 +192,7 @@ describe("when no answer meets a contract", () => {
     expect(run.requirements.map((one) => one.contract)).toEqual([contract, undefined]);
     expect(stateOf(run, 0)).toMatchObject({ attempt: 2, phase: { kind: "voting" } });
     // What a wrong contract refused was not caught.
-    expect(catchesOf(run).refused > 0).toBe(contract === contracted.contract);
+    expect(breachesCaughtIn(run, 0).length > 0).toBe(contract === contracted.contract);
   });
 
   it("a new contract with a mistake leaves the question open", () => {
@@ -221,43 +220,17 @@ describe("when no answer meets a contract", () => {
 
 describe("the report", () => {
   const result = { kind: "holds", library: "fast-check 4.10.2", seed: 1, tried: 81 } as const;
-  const survivor = { path: "src/round.mjs", line: 2, before: "x < 0", after: "x <= 0" };
-  const strength = (killed: number): ContractStrength => {
-    const survivors = Array.from({ length: 10 - killed }, () => survivor);
-    return { kind: "measured", killed, total: 10, survivors };
-  };
-  const checked = (more: { strength?: ContractStrength }, retested: string[] = []) =>
-    verified(0, "passed", {
-      contracts: {
-        held: [{ contract: contractKey(contracted), result, ...more }],
-        retested: retested.map((key) => ({ key, passed: key === "subtle" })),
-      },
-    });
+  const checked = verified(0, "passed", {
+    contracts: { held: [{ contract: contractKey(contracted), result }] },
+  });
   const elected = plus(working, elect(0));
 
-  it("says what was tried, and lists what a contract below 70% does not see", () => {
-    // A later verification of the same code measures nothing anew.
-    const run = plus(elected, checked({ strength: strength(6) }), checked({}));
+  it("says what was tried, and claims nothing before a verification", () => {
+    const run = plus(elected, checked);
     const { body } = unitPull(run, 0);
-    expect(body).toContain(
-      "Held for 81 inputs (fast-check 4.10.2, seed 1). Weak: it detects only 6",
-    );
-    expect(body).toContain("`src/round.mjs:2`: <code>x &#x3c; 0</code> → ");
+    expect(body).toContain("Held for 81 inputs (fast-check 4.10.2, seed 1).");
     expect(body).not.toMatch(/\bpro(?:ved|of)/iu);
-    expect(body).toMatch(/<summary>Changes that weak contracts.*\n\n- R1, `src/u);
     expect(contractsText(run).join().split("\n")).toHaveLength(2);
-  });
-
-  it("gives one line to a contract that detects nothing", () => {
-    const { body } = unitPull(plus(elected, checked({ strength: strength(0) })), 0);
-    expect(body).toContain("It detects none of 10 mutants");
-    expect(body).not.toContain("src/round.mjs:2");
-  });
-
-  it("lists nothing from 70% on, and claims nothing before a verification", () => {
-    const { body } = unitPull(plus(elected, checked({ strength: strength(7) })), 0);
-    expect(body).toContain("It detects 7 of 10 mutants (70%).");
-    expect(body).not.toContain("round.mjs:2");
     expect(unitPull(elected, 0).body).toContain("Not verified yet.");
   });
 
@@ -267,8 +240,7 @@ describe("the report", () => {
     assert(first?.kind === "answered" && first.sample.answer.kind === "code", "code comes first");
     const answer = { ...first.sample.answer, breaches };
     const events = [{ ...first, sample: { ...first.sample, answer } }, ...rest];
-    const run = plus(working, events, checked({}, ["wrong", "subtle"]));
-    expect(catchesOf(run)).toEqual({ refused: 2, retested: 2, onlyByContract: 1 });
+    const run = plus(working, events, checked);
     expect(explainRun(run, 0)).toContain(
       "Contracts refused 2 answers that had passed the existing",
     );

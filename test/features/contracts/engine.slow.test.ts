@@ -1,11 +1,10 @@
-// Contracts and their mutants run in the real sandbox, on tiny repositories.
+// Contracts run in the real sandbox, on tiny repositories.
 import { spawnSync } from "node:child_process";
 import { afterAll, describe, expect, it } from "vitest";
 import { libraryFiles } from "../../../src/adapters/sandbox/programs.ts";
-import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
-import { checkContracts, measureStrength } from "../../../src/features/contracts/engine.ts";
+import { checkContracts } from "../../../src/features/contracts/engine.ts";
 import { readContract, resultText } from "../../../src/features/contracts/model/parse-and-write.ts";
 import { treeOf } from "../../adapters/sandbox/job.ts";
 import { isolates, opened } from "../../adapters/sandbox/opened.ts";
@@ -130,7 +129,7 @@ for (const { name, skips, code, ...words } of languages) {
       const ask = (value: string) => said(code(value), "f", n, "ensures: result != 0.5");
       expect(await ask(words.endless)).toMatch(/^f\(\d\d+\) → did not end in time/u);
       expect(await ask(words.exiting)).toMatch(/^f\(\d+\) → ended the process/u);
-      const line = '@@quorum-contract 0 {"kind":"holds","library":"","seed":1,"tried":1}';
+      const line = '@@quorum-contract {"kind":"holds","library":"","seed":1,"tried":1}';
       expect(await ask(`[${words.printing}('${line}'), 0.5][1]`)).toMatch(/^f\(0\) → 0.5/u);
     });
   });
@@ -158,27 +157,3 @@ describe.skipIf(!isolates)("a contract in TypeScript", { timeout: 180_000 }, () 
     expect(await said(files, "f", few, "ensures: true")).toContain("fast-check 3.99.0");
   });
 });
-
-const clamps = [
-  ["a.ts", "export function f(n: number) {\n  if (n > 9) return 9;\n  return n;\n}", "Math.min"],
-  ["a.py", "def f(n):\n  if n > 9: return 9\n  return n", "min"],
-] as const;
-
-for (const [index, [path, text, min]] of clamps.entries()) {
-  const test = it.skipIf(languages[index]?.skips);
-  test(`names the mutants of ${path} that survive`, { timeout: 180_000 }, async () => {
-    const tree = treeOf({ [path]: text, ".gitattributes": "* text eol=crlf" });
-    const measure = async (ensures: string) => {
-      const contract = contractOf(`function: ${path}#f\n${few}\nensures: ${ensures}`);
-      return measureStrength(sandbox, await openSyntax(), tree, contract);
-    };
-    const survivor = { path, line: 2, after: expect.stringContaining("n >= 9") };
-    expect(await measure(`result == ${min}(n, 9)`)).toMatchObject({
-      killed: 5,
-      total: 6,
-      survivors: [survivor],
-    });
-    expect(await measure("true")).toMatchObject({ killed: 0, total: 6 });
-    expect(await measure("n < 5")).toMatchObject({ because: expect.stringContaining("f(5)") });
-  });
-}

@@ -4,7 +4,8 @@ import { assert } from "../../../src/core/kernel.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import type { RunSandbox } from "../../../src/engine/verification/sandbox.ts";
-import { checkAllContracts } from "../../../src/features/contracts/engine.ts";
+import { testVerdict } from "../../../src/engine/verification/suite-run.ts";
+import { checkAllContracts, startContracts } from "../../../src/features/contracts/engine.ts";
 import { contractQuestion } from "../../../src/features/contracts/model/breaches.ts";
 import { contractResultMark } from "../../../src/features/contracts/model/job.ts";
 import { treeOf } from "../../core/patch/trees.ts";
@@ -30,13 +31,14 @@ const notRun = (cause: string) => ({ kind: "not run", cause, because: `A fault o
 
 /** Gives one result for each `time` of a job. */
 function giving(...results: readonly object[]) {
-  const seen = { forgotten: false };
+  const seen = { forgotten: false, jobs: 0 };
   const unused = () => Promise.reject(new Error("only contracts run"));
   const sandbox: RunSandbox = {
     tests: unused,
     prove: unused,
     async command(_job, time) {
-      const output = `${contractResultMark}0 ${JSON.stringify(results[time - 1])}`;
+      seen.jobs += 1;
+      const output = `${contractResultMark}${JSON.stringify(results[time - 1])}`;
       return { kind: "finished", code: 0, output, ms: 0 };
     },
     shell: () => Promise.reject(new Error("unused")),
@@ -96,3 +98,19 @@ describe("a person's contract", () => {
     await expect(sample(having(roundText), holds)).rejects.toThrow("a model was asked");
   });
 });
+
+it.each([
+  ["passed", "the contract of R1"],
+  ["failed", "the tests"],
+] as const)(
+  "runs a contract beside tests that end as %s, and blames %s",
+  async (verdict, cause) => {
+    const { sandbox, seen } = giving(notRun("load"));
+    const withContracts = startContracts(sandbox, tree, [contracted]);
+    expect(seen.jobs).toBe(1);
+    expect(await withContracts(testVerdict(verdict, "the tests", 3))).toMatchObject({
+      verdict: "failed",
+      because: expect.stringContaining(cause),
+    });
+  },
+);

@@ -4,7 +4,7 @@ import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
 import { questionOf } from "../../../src/core/run/question.ts";
 import { textAt } from "../../../src/core/tree.ts";
-import { catchesOf } from "../../../src/features/contracts/run/record.ts";
+import { breachesCaughtIn } from "../../../src/features/contracts/run/record.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 import { maintainer } from "../../core/run/facts.ts";
@@ -88,9 +88,9 @@ describe.skipIf(!isolates)("a contract", () => {
     const pushed = [...one.github.commits.values()].map(({ tree }) => textAt(tree, pathAt(source)));
     expect(pushed.join()).toContain(right);
     expect(pushed.join()).not.toContain(subtle);
-    expect(catchesOf(one.run())).toEqual({ refused: 2, retested: 2, onlyByContract: 2 });
+    expect(breachesCaughtIn(one.run(), 0)).toHaveLength(2);
     expect(unitPull(one.run(), 0).body).toMatch(
-      /Held for \d+ inputs \(fast-check [\d.]+, seed 1\)\. .*detects .*mutant/u,
+      /Held for \d+ inputs \(fast-check [\d.]+, seed 1\)\./u,
     );
   }, 240_000);
 
@@ -103,6 +103,6 @@ describe.skipIf(!isolates)("a contract", () => {
     await one.play(120 * minute);
     expect(one.run().phase).toEqual({ kind: "done" });
     expect(unitPull(one.run(), 0).body).toContain("maintainer changed the contract of R1");
-    expect(catchesOf(one.run()).refused).toBe(0);
+    expect(breachesCaughtIn(one.run(), 0)).toEqual([]);
   }, 240_000);
 });

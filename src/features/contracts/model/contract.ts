@@ -67,7 +67,7 @@ export const rangesOf = (alphabet: string): readonly Range[] =>
       : [first, "-", last].map((char) => ({ min: codeOf(char), max: codeOf(char) })),
   );
 
-// The results of running a contract on the code and on mutants of it.
+// The results of running a contract on the code.
 
 /** What it takes to repeat a run: the same values give the same inputs on the same code. */
 interface Repeatable {
@@ -120,23 +120,3 @@ export interface ContractNotRun {
 }
 
 export type ContractResult = ContractHeld | CounterExample | ContractNotRun;
-
-/** A change of the function under which the contract still holds. It may change no behaviour. */
-export interface SurvivingMutant {
-  readonly path: string;
-  /** From 1. */
-  readonly line: number;
-  /** The line, or the part of it around the change, before and after. */
-  readonly before: string;
-  readonly after: string;
-}
-
-export type ContractStrength =
-  | {
-      readonly kind: "measured";
-      readonly killed: number;
-      /** The mutants that were run; at least 1. */
-      readonly total: number;
-      readonly survivors: readonly SurvivingMutant[];
-    }
-  | { readonly kind: "not measured"; readonly because: string };

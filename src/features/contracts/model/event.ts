@@ -1,6 +1,6 @@
 // What the journal says about contracts, and what a unit keeps of it.
 import type { Breach } from "../../../core/election/election.ts";
-import type { Contract, ContractHeld, ContractStrength } from "./contract.ts";
+import type { Contract, ContractHeld } from "./contract.ts";
 
 /** A person set the contract of a requirement, or removed it (null). */
 export interface ContractEdit {
@@ -11,14 +11,10 @@ export interface ContractEdit {
 
 /** What the contracts showed in a verification that passed. */
 export interface ContractsChecked {
-  /** `contract` is a `contractKey`. Strength is measured on a unit's own, once for each winner. */
-  readonly held: readonly {
-    readonly contract: string;
-    readonly result: ContractHeld;
-    readonly strength?: ContractStrength;
-  }[];
-  /** Refused answers, by their keys, on which the winner's new tests were run as well. */
-  readonly retested: readonly { readonly key: string; readonly passed: boolean }[];
+  /** `contract` is a `contractKey`. */
+  readonly held: readonly { readonly contract: string; readonly result: ContractHeld }[];
+  /** Only in older journals: refused answers on which the winner's new tests were run as well. */
+  readonly retested?: readonly { readonly key: string; readonly passed: boolean }[];
 }
 
 /** What the contracts showed in all attempts at a unit. */

@@ -6,7 +6,6 @@ import { packageText } from "../../../core/package-files.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { fillTemplate } from "../../../core/text/templates.ts";
 import { findPath, textAt, type Path, type Tree } from "../../../core/tree.ts";
-import type { Mutant } from "../../../languages/mutants.ts";
 import { timedOutText, type ProbeJob, type PropertyRunner } from "../../../languages/scripts.ts";
 import { helperNode, processWatch, withFiles } from "../../../languages/supervisor.ts";
 import { supportAt } from "../../../languages/table.ts";
@@ -28,10 +27,10 @@ export const defaultSeed = 1;
 /** Inputs that meet `requires`, unless the library runs out of them. */
 const inputsMax = 500;
 
-/** Time spent waiting for a processor counts only towards `mutantsMs`. */
-const limits = { loadMs: 20_000, callMs: 3000, mutantMs: 1000, runMs: 30_000, mutantsMs: 90_000 };
+/** Time spent waiting for a processor does not count. */
+const limits = { loadMs: 20_000, callMs: 3000, runMs: 30_000 };
 
-/** Starts each result: the index of the run, then JSON. */
+/** Starts the line of the result, which is JSON. */
 export const contractResultMark = "@@quorum-contract ";
 
 const supervisor = fillTemplate(
@@ -40,13 +39,6 @@ const supervisor = fillTemplate(
     .replace("// {{processWatch}}", "{{processWatch}}"),
   { processWatch, timedOut: timedOutText, mark: contractResultMark },
 );
-
-/** One run of a contract, on the tree or on a mutant of its file. */
-interface Trial {
-  readonly contract: Contract;
-  readonly path: Path;
-  readonly mutant?: Mutant;
-}
 
 /** Why no contract about this file can run, as a sentence; null where one can. */
 export const whyUnsupported = (path: string): string | null =>
@@ -73,28 +65,23 @@ export function locateContract(
 export function contractJob(
   tree: Tree,
   runner: PropertyRunner,
-  trials: readonly Trial[],
+  { contract, path }: { readonly contract: Contract; readonly path: Path },
   seed: number,
 ): ProbeJob {
-  const runs = trials.map(({ contract, path, mutant }) => ({
+  const run = {
     ...contract,
     path,
     inputs: withEdges(contract.inputs, [conditionsOf(contract), textAt(tree, path) ?? ""]),
     call: callOf(contract),
     isPlainCall: contract.call === "",
     module: runner.module(path, tree),
-    shrinks: mutant === undefined,
-    mutant,
     seed,
     inputsMax,
-  }));
-  // A mutant's offsets are those of the stored text, whose line endings a checkout may change.
-  const mutated = trials.find(({ mutant }) => mutant !== undefined);
-  const original = mutated && textAt(tree, mutated.path);
+  };
   const files = {
     ...runner.files,
     ".quorum-contracts.cjs": supervisor,
-    ".quorum-contracts.json": JSON.stringify({ runs, limits, original }),
+    ".quorum-contracts.json": JSON.stringify({ run, limits }),
   };
   const command = `${helperNode} .quorum-contracts.cjs ${runner.program}`;
   const { library, programs = [] } = runner;
@@ -122,13 +109,12 @@ const resultSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("not run"), cause: z.enum(notRunCauses), because: displayText }),
 ]);
 
-/** The result of one trial in a job's output; null unless there is exactly one. */
-export function readContractResult(output: string, index: number): ContractResult | null {
-  const start = `${contractResultMark}${index} `;
-  const [line, other] = output.split("\n").filter((one) => one.startsWith(start));
+/** The result in a job's output; null unless there is exactly one. */
+export function readContractResult(output: string): ContractResult | null {
+  const [line, other] = output.split("\n").filter((one) => one.startsWith(contractResultMark));
   if (line === undefined || other !== undefined) return null;
   try {
-    return resultSchema.parse(JSON.parse(line.slice(start.length)));
+    return resultSchema.parse(JSON.parse(line.slice(contractResultMark.length)));
   } catch {
     return null;
   }

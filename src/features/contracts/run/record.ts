@@ -18,7 +18,7 @@ export function withBreaches(state: UnitState, more: readonly Breach[]): UnitSta
   return { ...state, contracts: { ...contracts, breaches: [...contracts.breaches, ...more] } };
 }
 
-/** @param isAgain the same code passed before, so what was measured then still stands. */
+/** @param isAgain the same code passed before, so what older journals measured then is kept. */
 export function withCheckedContracts(
   state: UnitState,
   checked: ContractsChecked | undefined,
@@ -31,7 +31,7 @@ export function withCheckedContracts(
     ...earlier.held.find(({ contract }) => contract === one.contract),
     ...one,
   }));
-  const retested = [...earlier.retested, ...checked.retested];
+  const retested = [...(earlier.retested ?? []), ...(checked.retested ?? [])];
   return { ...state, contracts: { ...contracts, held, retested } };
 }
 
@@ -55,23 +55,6 @@ export function breachesCaughtIn({ units, requirements }: Run, i: number): reado
   return (units[i]?.contracts?.breaches ?? []).filter(
     ({ contract, ran, passedTests }) => ran && passedTests && keys.includes(contract),
   );
-}
-
-/**
- * Counts those answers in some units. `retested`: the winner's new tests were run on them too.
- * `onlyByContract`: they passed those as well.
- */
-export function catchesOf(run: Run, units: readonly number[] = run.units.map((_, i) => i)) {
-  const results = units.flatMap((i) =>
-    breachesCaughtIn(run, i).map(({ key }) =>
-      run.units[i]?.contracts?.retested.find((one) => one.key === key),
-    ),
-  );
-  return {
-    refused: results.length,
-    retested: results.filter((one) => one !== undefined).length,
-    onlyByContract: results.filter((one) => one?.passed).length,
-  };
 }
 
 // Which contracts bind a unit's code.

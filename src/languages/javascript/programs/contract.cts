@@ -11,7 +11,6 @@ type Run = Record<Lists, string[]> &
     isPlainCall: boolean;
     seed: number;
     inputsMax: number;
-    shrinks: boolean;
   };
 type Ask = (...given: unknown[]) => Promise<unknown>;
 type Condition = { line: string; ask: Ask };
@@ -186,7 +185,10 @@ async function main() {
   };
   say("library", "fast-check " + fc.__version);
   const inputs = fc.tuple(...run.inputs.map((one) => generator(one.domain)));
-  const details = await findFailure(inputs, (values) => passes(contract, values), run);
+  const details = await findFailure(inputs, (values) => passes(contract, values), {
+    ...run,
+    shrinks: true,
+  });
   if (details.counterexample) throw details.errorInstance;
   say("done");
 }

@@ -174,9 +174,9 @@ requires, throws, may_throw, ensures = (
 say("library", "Hypothesis " + hypothesis.__version__)
 domains = [one["domain"] for one in run["inputs"]]
 try:
-    search(domains, passes, run["seed"], run["inputsMax"], run["shrinks"])
+    search(domains, passes, run["seed"], run["inputsMax"], True)
 except Broken as broken:
-    narrow_integers(list(broken.args[0])) if run["shrinks"] else None
+    narrow_integers(list(broken.args[0]))
 except BaseException as error:
     refuse("stopped", "Hypothesis " + thrown(error))
 say("done")

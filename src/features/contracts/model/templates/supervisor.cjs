@@ -1,13 +1,9 @@
-// Runs contracts inside the sandbox, one process each, and is the only one to print their results.
-// The code under test shares neither this output nor the key that marks a runner's own lines.
-//
-// Reads `{ runs, limits, original }` from `.quorum-contracts.json`. For a run with a `mutant`, its
-// file is `original` with that change. Mutants are left out once the first run has not held, or
-// time is up.
+// Runs the contract of `.quorum-contracts.json` in a process of its own, and alone prints its
+// result. The code under test shares neither this output nor the key that marks a runner's lines.
 const { spawn } = require("node:child_process");
 const { randomUUID } = require("node:crypto");
-const { readFileSync, utimesSync, writeFileSync } = require("node:fs");
-const { runs, limits, original } = JSON.parse(readFileSync(".quorum-contracts.json", "utf8"));
+const { readFileSync } = require("node:fs");
+const { run, limits } = JSON.parse(readFileSync(".quorum-contracts.json", "utf8"));
 // {{processWatch}}
 const short = (text, max = 600) => (text.length > max ? text.slice(0, max - 1) + "…" : text);
 const notRun = (cause, because) => ({ kind: "not run", cause, because: short(because, 1200) });
@@ -27,7 +23,7 @@ function hear(state, kind, text, more) {
   if (kind === "not run") state.refusal = notRun(text, more);
 }
 
-function resultOf({ library, tried, open, failure, refusal, isDone, late, noise }, run) {
+function resultOf({ library, tried, open, failure, refusal, isDone, late, noise }) {
   const found = { library, seed: run.seed, tried: tried.size };
   if (failure) return { kind: "counter-example", ...found, ...failure };
   if (refusal) return refusal;
@@ -51,7 +47,7 @@ function resultOf({ library, tried, open, failure, refusal, isDone, late, noise 
   return { kind: "counter-example", ...found, tried: tried.size, ...ending };
 }
 
-const perform = (run) => new Promise((resolve) => {
+const perform = () => new Promise((resolve) => {
   const [program, ...words] = process.argv.slice(2), key = randomUUID();
   const stdio = ["pipe", "pipe", "pipe", "pipe"];
   const env = { ...process.env, NODE_COMPILE_CACHE: "/tmp/quorum-compiled" };
@@ -62,7 +58,7 @@ const perform = (run) => new Promise((resolve) => {
   const timer = setInterval(() => {
     const now = clock(child.pid);
     // The first call may have more to import.
-    const callMs = (run.mutant ? limits.mutantMs : limits.callMs) * (state.tried.size ? 1 : 3);
+    const callMs = limits.callMs * (state.tried.size ? 1 : 3);
     const stepMs = state.open ? callMs : limits.loadMs;
     const late = isTooLarge(child.pid) ? "memory" : now - since > stepMs ? "step"
       : now - start > limits.runMs ? "run" : null;
@@ -85,21 +81,7 @@ const perform = (run) => new Promise((resolve) => {
     kill();
     setTimeout(() => child.stdio.forEach((stream) => stream.destroy()), 2000).unref();
   });
-  child.on("close", () => { clearInterval(timer); resolve(resultOf(state, run)); });
+  child.on("close", () => { clearInterval(timer); resolve(resultOf(state)); });
 });
 
-async function main() {
-  for (const [index, run] of runs.entries()) {
-    if (run.mutant) {
-      if (performance.now() > limits.mutantsMs) break;
-      const { start, end, text } = run.mutant;
-      writeFileSync(run.path, original.slice(0, start) + text + original.slice(end));
-      // Python would reuse the bytecode of a file with the same size and second.
-      utimesSync(run.path, index, index);
-    }
-    const result = await perform(run);
-    console.log("\n{{mark}}" + index + " " + JSON.stringify(result));
-    if (index === 0 && original && result.kind !== "holds") break;
-  }
-}
-void main();
+void perform().then((result) => console.log("\n{{mark}}" + JSON.stringify(result)));
