@@ -22,6 +22,7 @@ import { readFolder } from "./folder.ts";
 import { workOnForge, type ForgeResult } from "./forge-host.ts";
 import { failuresOfFormat1, heldBackFailures, wrongUnits } from "./heldback.ts";
 import { openPlain } from "./no-sandbox.ts";
+import { playSeeds } from "./seeds.ts";
 import { contentWritesIn } from "./writes.ts";
 
 const sample = packageFile("sample");
@@ -34,18 +35,25 @@ export const verb: Verb = {
   usage:
     "npm run demo\n" +
     "npm run demo -- --model openai   (OPENAI_API_KEY, OPENAI_BASE_URL, QUORUM_MODEL)\n" +
-    "npm run demo -- --action\n\n" +
+    "npm run demo -- --action\n" +
+    "npm run demo -- --seeds 50\n\n" +
     "QUORUM_SEED chooses what the answer book answers (default 1).",
   options: {
     action: { type: "boolean", help: "run as jobs of a workflow; one is killed, one cancelled" },
     model: { type: "string", value: "NAME", help: "`book`, which is bundled, or `openai`" },
     answers: { type: "string", value: "FILE", help: "another answer book for the sample" },
+    seeds: {
+      type: "string",
+      value: "N",
+      help: "play N seeds from QUORUM_SEED, and count wrong merges",
+    },
   },
   run: (values, terminal) =>
     runInterruptibly(async (interrupt) => {
       const isAction = values["action"] === true;
       if (isAction && values["model"] === "openai") throw new Misuse(noModelInAction);
       requireGit();
+      if (values["seeds"] !== undefined) return playSeeds(values, interrupt.signal);
       const began = performance.now();
       const seconds = (): number => (performance.now() - began) / 1000;
       const seed = process.env["QUORUM_SEED"]?.trim() || "1";
