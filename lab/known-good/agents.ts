@@ -114,7 +114,7 @@ function ballotOn({ findings }: TaskOf<"review">): string {
 function recipeOf({ install, build, test, path, toolchains, env }: Entry, tree: Tree): string {
   const named = install.split(/[\s"']+/u).filter((word) => findPath(tree, word) !== null);
   // The download of a recipe runs no install scripts.
-  const scripts = /^npm /u.test(install) && { build: "npm rebuild" };
+  const scripts = install.startsWith("npm ") && { build: "npm rebuild" };
   const recipe = {
     ...(Object.keys(toolchains).length > 0 && { toolchains }),
     ...(Object.keys(env).length > 0 && { env }),

@@ -1,4 +1,4 @@
-// `node lab/known-good/draw.ts CLONE…`: prints the commit that the rule in README.md chooses in each.
+// `node lab/known-good/draw.ts CLONE…`: prints the commit of each that the rule of a batch picks.
 import { gitRepository } from "../../src/adapters/git/repository.ts";
 import { sha } from "../../src/core/kernel.ts";
 import { isProtectedPath, isTestPath } from "../../src/core/red-flags/test-and-protected-paths.ts";

@@ -40,9 +40,9 @@ export interface RunResult {
   readonly ms: number;
 }
 
-function linesOf<T>(file: string): readonly T[] {
+function linesOf(file: string): readonly unknown[] {
   const lines = existsSync(file) ? readFileSync(file, "utf8").split("\n").filter(Boolean) : [];
-  return lines.map((line) => JSON.parse(line) as T);
+  return lines.map((line) => JSON.parse(line) as unknown);
 }
 
 function readJournal(file: string) {
@@ -99,7 +99,7 @@ export function readResult(
   { ms, ending }: { readonly ms: number; readonly ending: string | null },
 ): RunResult {
   const { run, spoiled } = readJournal(join(folder, "run/journal.db"));
-  const calls = linesOf<LoggedCall>(join(folder, "calls.jsonl"));
+  const calls = linesOf(join(folder, "calls.jsonl")) as readonly LoggedCall[];
   const differing = findDiffering(entry, folder);
   // The plain script runs no changed line, and its author is rightly told so.
   const told = calls.filter(({ role, objection }) => objection !== "" && role !== "script");
@@ -111,7 +111,7 @@ export function readResult(
     reason: isVerified ? null : (ending ?? (run ? outcomeText(run).join(" ") : lastWords())),
     refusals: [...told.map(({ role, objection }) => `${role}: ${objection}`), ...spoiled],
     neededSetupAgent: calls.some(({ role }) => role === "setup"),
-    suiteRuns: countSuiteRuns(linesOf(join(folder, "jobs.jsonl")), run),
+    suiteRuns: countSuiteRuns(linesOf(join(folder, "jobs.jsonl")) as readonly LoggedJob[], run),
     ms,
   };
 }

@@ -102,7 +102,10 @@ export function bubblewrapOptions(
   ].flat();
 }
 
-/** The script of the shell inside. It prints the mark, $1, before any generated code runs. */
+/**
+ * The script of the shell inside. It prints the mark, $1, before any generated code runs, and again
+ * after a setup that passed.
+ */
 const insideScript = ({ copies }: JobStorage, { shell, start, stop }: Script): string =>
   [
     "exec 2>&1",
@@ -111,7 +114,7 @@ const insideScript = ({ copies }: JobStorage, { shell, start, stop }: Script): s
     ),
     ...(start === undefined ? [] : [`${start} || exit`]),
     `printf '%s\\n' "$1"`,
-    'if [ -n "$2" ]; then /bin/sh -c "$2" || exit; fi',
+    'if [ -n "$2" ]; then /bin/sh -c "$2" || exit; printf %s "$1"; fi',
     stop === undefined ? `exec ${shell} -c "$3"` : `${shell} -c "$3"; code=$?; ${stop}; exit $code`,
   ].join("; ");
 

@@ -85,7 +85,7 @@ export async function runJob(
   if (typeof storage !== "string") {
     await rm(join(storage.tree, ".git"), { recursive: true, force: true });
   }
-  return job.signal?.aborted ? abortedOutcome : outcomeOf(ended, mark, provision);
+  return job.signal?.aborted ? abortedOutcome : outcomeOf(ended, { ...job, mark }, provision);
 }
 
 /** Runs a command in a workspace's folder, and returns only when none of its processes is left. */
@@ -106,7 +106,7 @@ export async function runInKept(
   // Bubblewrap reports no exit code when it is killed itself.
   return outcomeOf(
     storage.stop?.aborted ? { ...ended, status: '"exit-code": 137' } : ended,
-    mark,
+    { ...job, mark },
     provision,
   );
 }
@@ -182,19 +182,24 @@ function launch(
 }
 
 /** A reached limit decides. Otherwise a job has finished only with its mark and an exit code. */
-function outcomeOf(ended: ProcessEnd, mark: string, { servers }: Provision): SandboxOutcome {
+function outcomeOf(
+  ended: ProcessEnd,
+  { mark, setup }: SandboxJob & { readonly mark: string },
+  { servers }: Provision,
+): SandboxOutcome {
   const { limit, ms } = ended;
   const started = ended.output.startsWith(`${mark}\n`);
-  const output = started ? ended.output.slice(mark.length + 1) : "";
+  const [first = "", ...rest] = (started ? ended.output.slice(mark.length + 1) : "").split(mark);
+  const printed = { output: first + rest.join(mark), ...(setup && { setupChars: first.length }) };
   if (limit !== null && !started && servers !== undefined) {
     return unavailableOutcome(`The services reached the job's ${limit} limit while they started.`);
   }
-  if (limit !== null) return { kind: "limit", which: limit, output, ms };
+  if (limit !== null) return { kind: "limit", which: limit, ...printed, ms };
   const said = (ended.complaint || ended.output).trim() || "it gave no reason";
   if (!started) return unavailableOutcome(`The sandbox could not start: ${said}.`);
   const code = /"exit-code": (\d+)/u.exec(ended.status)?.[1];
   if (code === undefined) {
     return unavailableOutcome("The sandbox was terminated before its command finished.");
   }
-  return { kind: "finished", code: Number(code), output, ms };
+  return { kind: "finished", code: Number(code), ...printed, ms };
 }

@@ -172,7 +172,13 @@ function untilAborted(outcome: Promise<SandboxOutcome>, signal: JobSignal | unde
 
 const sideJobsShape = z.record(
   z.string(),
-  z.object({ atMs: z.number(), code: z.number(), output: z.string(), ms: z.number() }),
+  z.object({
+    atMs: z.number(),
+    code: z.number(),
+    output: z.string(),
+    ms: z.number(),
+    setupChars: z.number().default(0),
+  }),
 );
 
 /** The machine may change in ways that no key holds. */
@@ -197,13 +203,14 @@ export function rememberSideJobs(
     const old = known[key];
     if (old !== undefined && Date.now() - old.atMs < ageMsMax) {
       kept.set(key, old);
-      return { kind: "finished", code: old.code, output: old.output, ms: old.ms, savedMs: old.ms };
+      const { atMs: _, ...outcome } = old;
+      return { kind: "finished", ...outcome, savedMs: old.ms };
     }
     const outcome = await sandbox.run(job);
     if (outcome.kind !== "finished") return outcome;
-    const { code, output, ms, savedMs = 0 } = outcome;
+    const { code, output, ms, savedMs = 0, setupChars = 0 } = outcome;
     if (ms - savedMs > slowMs && code !== notFound && output.length <= outputCharsMax) {
-      kept.set(key, { atMs: Date.now(), code, output, ms });
+      kept.set(key, { atMs: Date.now(), code, output, ms, setupChars });
     }
     return outcome;
   };

@@ -1,4 +1,4 @@
-// What agents are told where a repository's tests are missing, nameless or long.
+// What agents are told about the build, and where tests are missing, nameless or long.
 import { openPrompts } from "../text/templates.ts";
 import type { TestCommand } from "../verify/test-command-order.ts";
 import { shortCommandText } from "../verify/usable-test-command.ts";
@@ -9,11 +9,23 @@ const prompts = openPrompts("src/core/prompts/weak-evidence.yaml");
 /** An agent that runs a longer suite in its shell wastes more time than it can gain. */
 const longMs = 60_000;
 
-/** Empty for a quick suite that names its tests. */
-export const checksSection = (test: TestCommand | undefined, shellMs: number): Section => [
+/** @param setup the settings' `setup`. */
+export const checksSection = (
+  test: TestCommand | undefined,
+  shellMs: number,
+  setup: string | null = null,
+): Section => [
   "how Quorum checks a change",
-  test?.time ? [...evidenceNote(test), ...durationNote(test, shellMs)].join(" ") : "",
+  test?.time
+    ? [...buildNote(test, setup), ...evidenceNote(test), ...durationNote(test, shellMs)].join(" ")
+    : "",
 ];
+
+function buildNote({ build, isBuildOnly }: TestCommand, setup: string | null): readonly string[] {
+  const steps = new Set([setup ?? [], build ? shortCommandText(build) : []].flat());
+  if (steps.size > 0) return [prompts("built", { build: [...steps].join(" && ") })];
+  return isBuildOnly ? [] : [prompts("unbuilt")];
+}
 
 function evidenceNote(test: TestCommand): readonly string[] {
   if (!test.isBuildOnly) return test.byExitCode ? [prompts("exitCodeOnly")] : [];

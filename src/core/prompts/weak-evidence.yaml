@@ -1,4 +1,11 @@
-# What agents are told where a repository's tests are missing, nameless or long.
+# What agents are told about the build, and where tests are missing, nameless or long.
+
+built: >-
+  Quorum runs `{{build}}` on each version before tests and scripts. In your shell, run it yourself
+  after an edit if you need its output.
+
+unbuilt: >-
+  No separate build runs before tests and scripts.
 
 noTests: >-
   This repository has no tests, and nothing could run one: plan and write none. Quorum

@@ -109,6 +109,8 @@ export type SandboxOutcome =
       readonly ms: number;
       /** The part of `ms` that did not pass, because the build came from a snapshot. */
       readonly savedMs?: number;
+      /** So many characters of `output` come from `setup`: all of them, if it failed. */
+      readonly setupChars?: number;
       /** Present for a job with a `workspace`. */
       readonly files?: FilesAfter;
     }
@@ -118,6 +120,7 @@ export type SandboxOutcome =
       readonly output: string;
       readonly ms: number;
       readonly savedMs?: number;
+      readonly setupChars?: number;
       readonly files?: FilesAfter;
     }
   /**

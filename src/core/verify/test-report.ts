@@ -85,7 +85,11 @@ export function readFailures({ runner }: TestReport, output: string): readonly T
 export const exitCodeRunner = "exit code";
 
 /** Every try of a unit is compared with one outcome of the base, which lists the whole suite. */
-const reportOf = memoizeWeakly(({ output }: { readonly output: string }) => readReport(output));
+/** A build may run a test runner too, whose summary says nothing about the suite. */
+const reportOf = memoizeWeakly(
+  (outcome: { readonly output: string; readonly setupChars?: number }) =>
+    readReport(outcome.output.slice(outcome.setupChars ?? 0)),
+);
 
 /** What a run of the test command says, by the evidence that the base allowed. */
 export function readOutcome(

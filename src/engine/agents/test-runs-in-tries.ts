@@ -46,7 +46,11 @@ export function treeAfterEdits(tree: Tree, edits: readonly Edit[]): Tree {
 }
 
 export const checksSectionOf = (run: Run): Section =>
-  checksSection(testTermsOf(run)?.test, commandLimitMs(run.started.config.limits));
+  checksSection(
+    testTermsOf(run)?.test,
+    commandLimitMs(run.started.config.limits),
+    run.started.config.setup,
+  );
 
 /** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
 export async function reportOf(

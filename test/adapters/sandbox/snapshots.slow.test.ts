@@ -168,6 +168,42 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     expect(await printed("cat made", {}, { workspace })).toBe("proxy=\n");
   });
 
+  it("tells the setup's output from the command's, with a kept build and without", async () => {
+    const { run } = repository(sources, "echo build; [ ! -e broken ]");
+    const parts = async (edits: Files) => {
+      const { output, setupChars } = finished(await run("echo tests", edits));
+      return [output.slice(0, setupChars), output.slice(setupChars)];
+    };
+    expect(await parts({})).toEqual(["build\n", "tests\n"]);
+    expect(await parts({ "src/a.js": "new\n" })).toEqual(["build\n", "tests\n"]);
+    expect(await parts({ broken: "" })).toEqual(["build\n", ""]);
+  });
+
+  describe("of a version", () => {
+    const base = { ...sources, "test/a.test.js": "old\n", "test/b.test.js": "" };
+    const [edit, onDemand] = [{ "src/a.js": "new\n" }, { buildsOnDemand: true }];
+
+    it("serves all its jobs, whatever their tests and scripts", async () => {
+      const { printed } = repository(base, `${slowOnBase}; ${copying}`);
+      const command = "cat out/a.js stamp";
+      await printed("true");
+      const all = await Promise.all([
+        printed(command, edit),
+        printed(command, { ...edit, ".quorum-script": "1" }, onDemand),
+        printed(command, { ...edit, "test/a.test.js": "new\n", "test/b.test.js": null }, onDemand),
+      ]);
+      expect([...new Set(all)]).toEqual([expect.stringMatching(/^new\n/u)]);
+      expect(await printed(command, { "src/a.js": "other\n" })).toMatch(/^other\n/u);
+    });
+
+    it("is built with the tests that a job leaves out, if the build needs them", async () => {
+      const { printed } = repository(base, `${slowOnBase}; cat test/a.test.js test/b.test.js >out`);
+      const edits = { "test/a.test.js": "new\n", "test/b.test.js": null };
+      expect(await printed("cat out; ls test", edits, onDemand)).toBe("new\na.test.js\n");
+      expect(await printed("cat out", edits)).toContain("No such file");
+    });
+  });
+
   describe("with a slow build on demand", () => {
     const { run, printed } = repository(sources, `${slowOnBase}; ${copying}; echo built`);
     const [edit, onDemand] = [{ "src/a.js": "new\n" }, { buildsOnDemand: true }];
@@ -190,8 +226,10 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       ["links to the output", "ln out/a.js link; cat link", edit],
       ["moves the output", "mv out moved; cat moved/a.js", edit],
       ["looks for new output", "cat out/c.js", { "src/c.js": "new\n" }],
-    ])("is built again for a command that %s", async (_, command, edits) => {
-      expect(await printed(command, edits, onDemand)).toBe("built\nnew\n");
+    ])("is built again for a command that %s", async (name, command, edits) => {
+      // Each row needs a version of its own, or it would get the build of an earlier one.
+      const own = { ...edits, "src/b.js": name };
+      expect(await printed(command, own, onDemand)).toBe("built\nnew\n");
     });
 
     it("is built again when a source was deleted", async () => {
@@ -200,14 +238,15 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
   });
 
   describe.concurrent("with a slow build of several steps", () => {
-    const edit = { "src/a.js": "new\n" };
     const scripted = (steps: readonly string[], place = "the setup") => {
       const all = [...steps.map((step, i) => `echo step${i}; ${step}`), slowOnBase];
       const build = all.map((step) => `sh -c '${step}'`).join(" && ");
       const base = { ...sources, "package.json": JSON.stringify({ scripts: { build } }) };
       const { printed } = repository(base, place === "the setup" ? build : "npm run build");
-      return async (command: string) =>
-        (await printed(command, edit, { buildsOnDemand: true })).match(/^\w+$/gmu)?.join(" ");
+      return async (command: string, text = "new\n") =>
+        (await printed(command, { "src/a.js": text }, { buildsOnDemand: true }))
+          .match(/^\w+$/gmu)
+          ?.join(" ");
     };
 
     it.each(["the setup", "a script"])(
@@ -215,7 +254,9 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       async (place) => {
         const tried = scripted(["cp src/a.js one", "cp src/a.js two", "cat one >three"], place);
         expect(await tried("cat two")).toBe("step1 new");
-        expect(await tried("cat three")).toBe("step0 step2 new");
+        expect(await tried("cat three", "newer\n")).toBe("step0 step2 newer");
+        // A version that needs steps again is built whole, once.
+        expect(await tried("cat two")).toBe("step0 step1 step2 new");
       },
     );
 

@@ -4,7 +4,7 @@ import { array, assert, constantFrom, oneof, property, string } from "fast-check
 import { describe, expect, it } from "vitest";
 import { plainLines } from "../../../src/core/test-output/reader.ts";
 import { readTap } from "../../../src/core/test-output/tap.ts";
-import { readReport } from "../../../src/core/verify/test-report.ts";
+import { readOutcome, readReport } from "../../../src/core/verify/test-report.ts";
 import { processorMs } from "../../processor.ts";
 
 const output = (name: string): string =>
@@ -174,4 +174,11 @@ it("reads a title that holds a line separator of Unicode", () => {
   const title = "rejects a\u2028b";
   const { tests, complete } = readReport(`TAP version 13\nok 1 - ${title}\n1..1\n`);
   expect([[...tests], complete]).toEqual([[[title, "passed"]], true]);
+});
+
+it("does not take a failed build that runs a test runner for an empty suite", () => {
+  const printed = "No test files found, exiting with code 1\n";
+  const outcome = { kind: "finished", code: 1, output: printed, ms: 1 } as const;
+  expect(readOutcome(outcome).complete).toBe(true);
+  expect(readOutcome({ ...outcome, setupChars: printed.length }).complete).toBe(false);
 });

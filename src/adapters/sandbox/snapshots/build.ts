@@ -1,10 +1,11 @@
-// Builds a base once, and sorts what that wrote into layers: one for each compiler's cache, and one
+// Builds a tree once, and sorts what that wrote into layers: one for each compiler's cache, and one
 // for all other output. The build is the repository's code, so no link in its folders is followed.
 import { chmodSync, lchownSync, lstatSync, mkdirSync, renameSync, unlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkOutFiles } from "../../../core/checkout/files.ts";
 import { packageText } from "../../../core/package-files.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { fillTemplate } from "../../../core/text/templates.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
@@ -42,6 +43,8 @@ export interface BuiltBase {
   readonly caches: readonly number[];
   /** It has a list of its output's files, by which a job can tell whether it read one. */
   readonly isListed: boolean;
+  /** False only if `setup` was seen to read sources, and to leave every test file alone. */
+  readonly readsTests: boolean;
 }
 
 export interface BuildTask {
@@ -86,15 +89,16 @@ export async function buildBase(
   const before = stampsIn(output.tree, tree);
   await sleep(clockTickMs);
 
-  const setup = { setup: `${copyGit}\n${job.setup}`, command: markIfContained };
-  const built = job.setup
-    ? await runWithinSpace(builder, { ...job, ...setup }, provision, draft)
-    : null;
+  const step = { ...job, setup: `${copyGit}\n${job.setup}`, command: markIfContained };
+  const watched = { ...provision, recordsReads: true };
+  const built = job.setup ? await runWithinSpace(builder, step, watched, draft) : null;
   if (built && (built.kind !== "finished" || built.code !== 0)) return built;
   const isContained = built === null || isPresent(join(draft, "tmp/quorum-contained"));
   await removePaths(output.tree, [".git"]);
   const after = stampsIn(output.tree, tree);
   const rewritten = new Set([...before.keys()].filter((at) => before.get(at) !== after.get(at)));
+  const read = filesRead(output.tree, [...before.keys()], sourcesAtMs);
+  const readsTests = read.length === 0 || [...read, ...rewritten].some((p) => isTestPath(p, tree));
 
   const filled = await fillCaches(builder, task, draft);
   if (filled && filled.kind !== "finished") return filled;
@@ -123,9 +127,14 @@ export async function buildBase(
     isWhole,
     rewritten: [...rewritten],
     caches: kept,
+    readsTests,
     isListed: isWhole && (await listOutput(draft)),
   };
 }
+
+/** None on a file system that does not record reads. */
+const filesRead = (folder: string, paths: readonly string[], sinceMs: number) =>
+  paths.filter((path) => (statOf(join(folder, path))?.atimeMs ?? 0) > sinceMs + 1);
 
 const isPresent = (path: string): boolean => statOf(path) !== undefined;
 

@@ -17,6 +17,8 @@ import type { Mount } from "../provision.ts";
 
 /** Setting a file's time copies it into the job's memory. */
 const [filesMax, bytesMax] = [5000, 32 * 1024 * 1024];
+/** Each call of npm adds a log, and each of Vitest reads how long the last one's files took. */
+const bookkeeping = /\/\.npm\/_logs\/|\/\.vite(?:st)?\/(?:.*\/)?results\.json$/u;
 const listFile = "output.list";
 const insideList = "/opt/output.list";
 const outdatedFile = ".quorum-outdated";
@@ -29,8 +31,7 @@ export async function listOutput(folder: string): Promise<boolean> {
   for (const [top, inside] of Object.entries({ [tree]: insideTree, [home]: insideHome })) {
     await walkFolder(top, (path) => {
       const entry = lstatSync(path);
-      // Each call of npm adds a log, and deletes the oldest.
-      if (!entry.isFile() || path.includes("/.npm/_logs/")) return;
+      if (!entry.isFile() || bookkeeping.test(String(path))) return;
       bytes += entry.size;
       const below = path.subarray(Buffer.byteLength(top));
       paths.push(Buffer.concat([Buffer.from(inside), below, Buffer.of(0)]));

@@ -1,6 +1,6 @@
-// Starts jobs from a snapshot of their built base, which is cached like an install. A job on the
-// base gets all of it and skips `setup`. A job on a changed tree gets only the compilers' caches
-// that are valid for it, and runs `setup`. Without a snapshot, a job builds everything itself.
+// Starts jobs from a snapshot of their built tree, which is cached like an install, so that they
+// skip `setup`. Where compilers have caches, only the base gets a snapshot: a changed tree runs
+// `setup` with the caches that are valid for it. Without a snapshot, a job does the whole build.
 import { hash } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
-import type { Change, Tree } from "../../../core/tree.ts";
+import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
 import {
   cachesOf,
   isRenewedIn,
@@ -52,6 +52,8 @@ type SnapshotLookup = Snapshot | SandboxOutcome | null;
 interface Request extends Omit<BuildTask, "tree"> {
   readonly base: Tree;
   readonly changes: readonly Change[];
+  /** What else decides a build: the base commit, the project and its toolchains. */
+  readonly scope: readonly string[];
 }
 
 const recordFile = "snapshot.json";
@@ -64,10 +66,11 @@ const record = z.object({
   rewritten: z.array(z.string()),
   caches: z.array(z.number()),
   isListed: z.boolean(),
+  readsTests: z.boolean().default(true),
 });
 const dayMs = 24 * 60 * 60_000;
 const rememberedMax = 1000;
-/** Running a command a second time would cost more than skipping a shorter build saves. */
+/** Keeping or skipping a shorter build would cost more than it saves. */
 const slowBuildMs = 1000;
 
 /** Scripts and contracts bring files that no build reads. */
@@ -95,24 +98,61 @@ export type RunFromSnapshot = (
 export function openSnapshots(builder: Builder, settings: InstallSettings): RunFromSnapshot {
   const store = openStore(builder, settings);
   const runOnDemand = openOnDemand(builder);
+  /** The bases whose build fails without the test files that a job leaves out. */
+  const needAllTests = new Map<string, true>();
+
+  /** Runs a job whose tree differs from the snapshot's in nothing that the build reads. */
+  async function runBuilt(request: Request, snapshot: Snapshot): Promise<SandboxOutcome> {
+    const built = { ...request.job, tree: withoutRewritten(request, snapshot), setup: null };
+    const release = holdFolder(snapshot.folder);
+    const outcome = await builder
+      .run(built, provisionFor(request, snapshot, true))
+      .finally(release);
+    if (outcome.kind === "unavailable") return outcome;
+    const [output, ms] = [snapshot.output + outcome.output, snapshot.ms + outcome.ms];
+    return { ...outcome, output, ms, savedMs: snapshot.ms, setupChars: snapshot.output.length };
+  }
+
+  /** @returns null if no such version has a snapshot, or can be built. */
+  async function runOnVersion(request: Request, ofBase: Snapshot, mayBuild: boolean) {
+    const versions = versionsOf(request, ofBase, needAllTests.has(ofBase.folder));
+    for (const [i, changes] of versions.entries()) {
+      const base = withChanges(request.base, changes);
+      const own = {
+        ...request,
+        base,
+        changes: request.changes.filter((c) => !changes.includes(c)),
+      };
+      const found = changes.length === 0 ? ofBase : await store(own, mayBuild);
+      if (found !== null && !("kind" in found) && found.isWhole) {
+        if (i > 0) remember(needAllTests, ofBase.folder, true);
+        return runBuilt(own, found);
+      }
+      if (!mayBuild) break;
+    }
+    return null;
+  }
 
   async function runFrom(request: Request, snapshot: Snapshot): Promise<SandboxOutcome> {
-    const { job, changes } = request;
+    const { job, changes, caches } = request;
     if (job.workspace !== undefined) {
       // A workspace has its own copy of every file of the tree, which would hide the build's.
       const isBuilt = changes.length === 0 && snapshot.isWhole && snapshot.rewritten.length === 0;
       const own = isBuilt ? { ...job, setup: null } : job;
       return builder.run(own, provisionFor(request, snapshot, isBuilt));
     }
-    if (changes.length === 0 && snapshot.isWhole) {
-      const built = { ...job, tree: withoutRewritten(request, snapshot), setup: null };
-      const outcome = await builder.run(built, provisionFor(request, snapshot, true));
-      if (outcome.kind === "unavailable") return outcome;
-      const [output, ms] = [snapshot.output + outcome.output, snapshot.ms + outcome.ms];
-      return { ...outcome, output, ms, savedMs: snapshot.ms };
-    }
-    const unbuilt = job.buildsOnDemand && job.setup ? await runOnDemand(request, snapshot) : null;
-    return unbuilt ?? builder.run(job, provisionFor(request, snapshot, false));
+    const runPlainly = () => builder.run(job, provisionFor(request, snapshot, false));
+    if (!snapshot.isWhole) return runPlainly();
+    if (changes.length === 0) return runBuilt(request, snapshot);
+    if (!job.setup || snapshot.ms < slowBuildMs) return runPlainly();
+    // With a compiler's cache, a build only repeats the work for the changed files.
+    const keepsVersions = caches.length === 0;
+    return (
+      (keepsVersions ? await runOnVersion(request, snapshot, false) : null) ??
+      (job.buildsOnDemand ? await runOnDemand(request, snapshot) : null) ??
+      (keepsVersions ? await runOnVersion(request, snapshot, true) : null) ??
+      runPlainly()
+    );
   }
 
   return async (job, provision, scope) => {
@@ -126,9 +166,9 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     const changes = changesBetween(base, job.tree).filter(
       ({ path }) => base.has(path) || !isQuorums(path),
     );
-    const request = { job, provision, caches, base, changes };
+    const request = { job, provision, caches, base, changes, scope: [project.base.head, ...scope] };
     const isWorthBuilding = changes.length === 0 || hasCaches || job.buildsOnDemand === true;
-    const found = await store(request, [project.base.head, ...scope], isWorthBuilding);
+    const found = await store(request, isWorthBuilding);
     if (job.signal?.aborted) return abortedOutcome;
     if (found === null || "kind" in found) {
       // On the unchanged base, the job would reach the same limit as the build did.
@@ -142,11 +182,31 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
   };
 }
 
+/**
+ * The changes with which a job's version is built, in the order in which to try them. Jobs of one
+ * version differ in their test files, so a job that builds on demand shares a build that reads
+ * none. If the build does read them, it may fail for the lack of those that the job leaves out.
+ */
+function versionsOf(
+  { job, base, changes }: Request,
+  { readsTests }: Snapshot,
+  needsAllTests: boolean,
+): readonly (readonly Change[])[] {
+  if (!job.buildsOnDemand) return [changes];
+  if (!readsTests) return [changes.filter(({ path }) => !isTestPath(path, base))];
+  const withAllTests = changes.filter(({ path, entry }) => entry || !isTestPath(path, base));
+  return needsAllTests || withAllTests.length === changes.length
+    ? [withAllTests]
+    : [changes, withAllTests];
+}
+
 /** @returns a function that runs a job without the whole build, or gives null if it cannot. */
 function openOnDemand(builder: Builder) {
   /** The steps that a command needs, by the test files left out. Null: the whole build. */
   const needs = new Map<string, readonly BuildStep[] | null>();
   const traces = new Map<string, Promise<readonly BuildStep[]>>();
+  /** The code for which a job ran steps. A second job builds it whole, for all later ones. */
+  const stepped = new Map<string, SandboxJob>();
 
   function stepsOf(watched: WatchedJob, commands: readonly string[]) {
     if (commands.length < 2) return [];
@@ -163,7 +223,7 @@ function openOnDemand(builder: Builder) {
       snapshot.isListed &&
       !snapshot.caches.some((index) => caches[index]?.holdsOutput) &&
       deleted.every((path) => isTestPath(path, base));
-    if (!isWatchable || snapshot.ms < slowBuildMs) return null;
+    if (!isWatchable) return null;
     const provision = combineProvisions(provisionFor(request, snapshot, true), {
       mounts: [listMount(folder)],
       recordsReads: true,
@@ -180,7 +240,17 @@ function openOnDemand(builder: Builder) {
     const commands = rewritten.length === 0 && isDeepStrictEqual(before, after) ? before : [];
     const key = hash("sha256", JSON.stringify([folder, job.command, deleted, commands]));
     let chosen = needs.has(key) ? needs.get(key) : [];
+    const code = treeDigest(
+      withChanges(
+        base,
+        changes.filter(({ path }) => !isTestPath(path, base)),
+      ),
+    );
     while (chosen) {
+      if (chosen.length > 0 && caches.length === 0) {
+        if ((stepped.get(folder + code) ?? job) !== job) return null;
+        remember(stepped, folder + code, job);
+      }
       const ran = await runAfterSteps(chosen, watched);
       if (ran?.used.length === 0) return ran.outcome;
       const needed = ran && stepsWriting(ran.used, await stepsOf(watched, commands), chosen);
@@ -250,8 +320,8 @@ function openStore(builder: Builder, settings: InstallSettings) {
     });
   }
 
-  async function obtain(request: Request, scope: readonly string[], mayBuild: boolean) {
-    const { job, provision, base, caches } = request;
+  async function obtain(request: Request, mayBuild: boolean) {
+    const { job, provision, base, caches, scope } = request;
     const cache = makeCacheFolder(settings.folder, builder.owner);
     const key = JSON.stringify([
       [process.arch, ...scope, treeDigest(base), treeDigest(builder.generated)],
@@ -277,8 +347,8 @@ function openStore(builder: Builder, settings: InstallSettings) {
     return isOwn || (built !== null && !("kind" in built)) ? built : null;
   }
 
-  return (request: Request, scope: readonly string[], mayBuild: boolean): Promise<SnapshotLookup> =>
-    obtain(request, scope, mayBuild).catch(() => null);
+  return (request: Request, mayBuild: boolean): Promise<SnapshotLookup> =>
+    obtain(request, mayBuild).catch(() => null);
 }
 
 /** Null also if this machine's clock is behind it, because an edit would then look old. */

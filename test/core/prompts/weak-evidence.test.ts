@@ -1,0 +1,15 @@
+// Agents are told whether a build runs before their tests and scripts.
+import { expect, it } from "vitest";
+import { checksSection } from "../../../src/core/prompts/weak-evidence.ts";
+
+const test = { command: "npm test", source: "package.json", time: { baseMs: 1, limitMs: 1000 } };
+const build = { command: "npm run build", source: "package.json" };
+
+it.each([
+  [null, null, "No separate build runs"],
+  [build, null, "Quorum runs `npm run build` on each version"],
+  [null, "make", "Quorum runs `make` on each version"],
+  [build, "make", "Quorum runs `make && npm run build` on each version"],
+])("names the build %j after the setup %j", (detected, setup, sentence) => {
+  expect(checksSection({ ...test, build: detected }, 1000, setup)[1]).toContain(sentence);
+});
