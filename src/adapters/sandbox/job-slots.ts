@@ -44,7 +44,7 @@ export function openRunner(
     provision: Provision,
     storage: Placement["storage"] | KeptFolders,
   ): Promise<SandboxOutcome> {
-    const slot = await slots.take(job.project?.id);
+    const slot = await slots.take(job.project?.id, job.isExclusive);
     let folder: string | null = null;
     try {
       if (job.signal?.aborted) return abortedOutcome;
@@ -98,8 +98,11 @@ export function openRunner(
 
 /** A fixed number of slots for concurrent jobs. Waiting jobs form a fair queue by project. */
 interface Slots {
-  /** Resolves with the number of a free slot, from 0. */
-  take(project?: string): Promise<number>;
+  /**
+   * Resolves with the number of a free slot, from 0.
+   * @param isExclusive waits until all slots are free, and keeps the others empty meanwhile.
+   */
+  take(project?: string, isExclusive?: boolean): Promise<number>;
   give(slot: number): void;
   readonly taken: number;
 }
@@ -107,17 +110,30 @@ interface Slots {
 /** @param count at least 1. */
 export function openSlots(count: number): Slots {
   const free = Array.from({ length: count }, (_, i) => i).reverse();
-  const waiting = new FairQueue<(slot: number) => void>();
+  const waiting = new FairQueue<{ isExclusive: boolean; start(slot: number): void }>();
+  let isHeldAlone = false;
+
+  /** Nothing overtakes an exclusive job, or a busy machine would never start it. */
+  function startWaiting(): void {
+    for (let [next] = waiting.inTurn(); next && !isHeldAlone; [next] = waiting.inTurn()) {
+      const slot = next.item.isExclusive && free.length < count ? undefined : free.pop();
+      if (slot === undefined) return;
+      waiting.serve(next.item);
+      isHeldAlone = next.item.isExclusive;
+      next.item.start(slot);
+    }
+  }
+
   return {
-    take: (project) => {
-      const slot = free.pop();
-      if (slot !== undefined) return Promise.resolve(slot);
-      return new Promise((resolve) => waiting.add(project, resolve));
-    },
+    take: (project, isExclusive = false) =>
+      new Promise((start) => {
+        waiting.add(project, { isExclusive, start });
+        startWaiting();
+      }),
     give: (slot) => {
-      const [next] = waiting.inTurn();
-      if (next && waiting.serve(next.item)) next.item(slot);
-      else free.push(slot);
+      free.push(slot);
+      isHeldAlone = false;
+      startWaiting();
     },
     get taken() {
       return count - free.length;

@@ -187,14 +187,14 @@ function outcomeOf(
   { mark, setup }: SandboxJob & { readonly mark: string },
   { servers }: Provision,
 ): SandboxOutcome {
-  const { limit, ms } = ended;
+  const { limit, ms, silentMs } = ended;
   const started = ended.output.startsWith(`${mark}\n`);
   const [first = "", ...rest] = (started ? ended.output.slice(mark.length + 1) : "").split(mark);
   const printed = { output: first + rest.join(mark), ...(setup && { setupChars: first.length }) };
   if (limit !== null && !started && servers !== undefined) {
     return unavailableOutcome(`The services reached the job's ${limit} limit while they started.`);
   }
-  if (limit !== null) return { kind: "limit", which: limit, ...printed, ms };
+  if (limit !== null) return { kind: "limit", which: limit, ...printed, ms, silentMs };
   const said = (ended.complaint || ended.output).trim() || "it gave no reason";
   if (!started) return unavailableOutcome(`The sandbox could not start: ${said}.`);
   const code = /"exit-code": (\d+)/u.exec(ended.status)?.[1];

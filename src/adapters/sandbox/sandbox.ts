@@ -13,6 +13,7 @@ import { openHost, type HostWorkflow, type LocalCheckout } from "./host/host.ts"
 import { readInstallSettings, type InstallSettings } from "./install/registries.ts";
 import { openRunner, openSlots } from "./job-slots.ts";
 import { unavailableOutcome, type SandboxMachine } from "./job.ts";
+import { withKeptOutcomes } from "./kept-outcomes.ts";
 import { limitsOf, type JobLimits } from "./memory-and-space-limits.ts";
 import { openProjects } from "./project-dependencies.ts";
 import type { Conda, Workshop } from "./provision.ts";
@@ -142,7 +143,11 @@ function assembleSandbox(
   );
   const workshop: Workshop = { ...bench, host, conda };
   const builder = { ...bench, generated: machine.generated, spaceMaxMb: machine.limits.spaceMaxMb };
-  const snapshots = openSnapshots(builder, wanted.install);
+  const snapshots = withKeptOutcomes(
+    openSnapshots(builder, wanted.install),
+    builder,
+    wanted.install,
+  );
   const projects = openProjects(workshop, snapshots, wanted.install, local?.path);
   const test = () => selfTest(projects, wanted.arch, stage.folder);
   const work = withRetests(projects, test, wanted.retest ?? {}, end.signal);

@@ -40,6 +40,8 @@ export interface ProcessEnd {
   readonly complaint: string;
   readonly status: string;
   readonly ms: number;
+  /** The time from the last output to the end. */
+  readonly silentMs: number;
 }
 
 /** JSON reports of large suites take several MiB. */
@@ -123,7 +125,9 @@ export function supervise(launch: Launch): Promise<ProcessEnd> {
       limit ??= which;
       killAll();
     };
+    let printedAt = began;
     const output = captureStream(child.stdout, outputMaxBytes, (total) => {
+      printedAt = performance.now();
       if (total > outputMaxBytes) stop("output");
     });
     const complaint = captureStream(child.stderr, complaintKeptBytes);
@@ -156,6 +160,7 @@ export function supervise(launch: Launch): Promise<ProcessEnd> {
         complaint: failure + complaint.text(),
         status: status.text(),
         ms: Math.round(performance.now() - began),
+        silentMs: Math.round(performance.now() - printedAt),
       });
     child.on("error", (error) => {
       stopWatching();
@@ -203,6 +208,7 @@ const notStarted: ProcessEnd = {
   complaint: "",
   status: "",
   ms: 0,
+  silentMs: 0,
 };
 
 /**

@@ -131,7 +131,7 @@ function openReplay(sandbox: Sandbox, searching: Sandbox) {
     ...sandbox,
     async run(job) {
       handedOver.signal.throwIfAborted();
-      const outcome = searching.run(job);
+      const outcome = searching.run({ ...job, mayReuseOutcome: true });
       outcomes.set(jobKey(job), outcome);
       return outcome;
     },
@@ -168,7 +168,7 @@ function untilAborted(outcome: Promise<SandboxOutcome>, signal: JobSignal | unde
 }
 
 // Remembers what the search for a test command ran besides the suite that it chose: other commands,
-// planted faults and probes of linters. The next run on the same commit repeats only that suite.
+// planted faults and probes of linters. The sandbox itself keeps the outcome of that suite.
 
 const sideJobsShape = z.record(
   z.string(),

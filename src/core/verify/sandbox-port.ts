@@ -19,6 +19,13 @@ export interface SandboxJob {
    * whether `setup` works on this tree, so it must not be the only evidence for a change.
    */
   readonly buildsOnDemand?: boolean;
+  /** It starts once no other job runs on its machine, and none starts until it ends. */
+  readonly isExclusive?: boolean;
+  /**
+   * It is the suite on a commit. An outcome of the same job with the same toolchains and packages
+   * will do, even from another process.
+   */
+  readonly mayReuseOutcome?: boolean;
   /** Wall time for setup and command together, in milliseconds. */
   readonly limitMs: number;
   /** Additional CI-like variables; never secrets. Names that could hold one are refused. */
@@ -119,6 +126,8 @@ export type SandboxOutcome =
       readonly which: "wall" | "output" | "memory";
       readonly output: string;
       readonly ms: number;
+      /** For how long it had printed nothing when it was stopped. */
+      readonly silentMs?: number;
       readonly savedMs?: number;
       readonly setupChars?: number;
       readonly files?: FilesAfter;

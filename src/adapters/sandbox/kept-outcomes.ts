@@ -1,0 +1,74 @@
+// Keeps the outcome of a commit's suite in the cache folder, for later runs and other processes.
+import { hash } from "node:crypto";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { z } from "zod";
+import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { readOutcome } from "../../core/verify/test-report.ts";
+import { namesWith } from "../../core/verify/usable-test-command.ts";
+import { treeDigest } from "../../engine/tree/trees.ts";
+import { jobKey } from "../../engine/verification/sandbox.ts";
+import { makeCacheFolder, publishDraft, withDraft } from "./install/cache.ts";
+import type { InstallSettings } from "./install/registries.ts";
+import type { Builder } from "./snapshots/build.ts";
+import { openFingerprints, type RunFromSnapshot } from "./snapshots/snapshots.ts";
+
+const recordFile = "outcome.json";
+const record = z.object({
+  code: z.number(),
+  output: z.string(),
+  setupChars: z.number().exactOptional(),
+  ms: z.number(),
+});
+const dayMs = 86_400_000;
+/** A quicker suite is repeated, because a fresh result is worth that much. */
+const slowMs = 2000;
+
+/**
+ * Many failures suggest that the machine lacks something, which its owner may install. No key shows
+ * that, so such an outcome is not kept.
+ */
+function isWorthKeeping(outcome: SandboxOutcome): boolean {
+  if (outcome.kind !== "finished" || outcome.ms < slowMs) return false;
+  const report = readOutcome(outcome);
+  const [passed, failed] = [namesWith(report, "passed"), namesWith(report, "failed")];
+  return report.complete && passed.length > 10 * failed.length;
+}
+
+/** A cache that cannot be read or written only costs the time of the job. */
+export function withKeptOutcomes(
+  run: RunFromSnapshot,
+  builder: Pick<Builder, "folder" | "owner" | "generated">,
+  settings: Pick<InstallSettings, "folder">,
+): RunFromSnapshot {
+  const fingerprintOf = openFingerprints(builder.folder);
+
+  async function placeOf(...[job, provision, scope]: Parameters<RunFromSnapshot>) {
+    const cache = makeCacheFolder(settings.folder, builder.owner);
+    const key = JSON.stringify([
+      // Tests may depend on the date, so an outcome serves only on its own day.
+      [recordFile, Math.floor(Date.now() / dayMs), process.arch, ...scope],
+      [jobKey(job), treeDigest(builder.generated), job.env, provision.env, provision.path],
+      provision.mounts.flatMap(({ entry }) => entry ?? []),
+      await Promise.all(provision.layers.map(fingerprintOf)),
+    ]);
+    return { cache, folder: join(cache, hash("sha256", key).slice(0, 32)) };
+  }
+
+  return async (job, provision, scope) => {
+    const mayReuse = job.mayReuseOutcome && !job.isExclusive && !job.workspace;
+    const place = mayReuse ? await placeOf(job, provision, scope).catch(() => null) : null;
+    if (place === null) return run(job, provision, scope);
+    const known = await readFile(join(place.folder, recordFile), "utf8")
+      .then((text) => record.parse(JSON.parse(text)))
+      .catch(() => null);
+    if (known) return { kind: "finished", ...known, savedMs: known.ms };
+    const outcome = await run(job, provision, scope);
+    if (!isWorthKeeping(outcome)) return outcome;
+    await withDraft(place.cache, async (draft) => {
+      await writeFile(join(draft, recordFile), JSON.stringify(outcome), { mode: 0o600 });
+      await publishDraft(draft, place.folder, []);
+    }).catch(() => null);
+    return outcome;
+  };
+}

@@ -1,0 +1,45 @@
+// The suite's outcome on a commit serves later processes, unless anything about its job differs.
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { withKeptOutcomes } from "../../../src/adapters/sandbox/kept-outcomes.ts";
+import { combineProvisions } from "../../../src/adapters/sandbox/provision.ts";
+import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import { job, projectWith, treeOf } from "./job.ts";
+
+const tree = treeOf({ "a.js": "" });
+const project = projectWith(tree);
+const green = "TAP version 13\nok 1 - a\n1..1\n";
+
+/** @returns how often the job really ran in two processes that share a cache. */
+async function timesRun(second: Partial<SandboxJob>, toolchain = "node 24", output = green) {
+  const folder = mkdtempSync(join(tmpdir(), "quorum-kept-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  let times = 0;
+  const outcome = { kind: "finished", code: 0, output, ms: 9000 } as const;
+  const start = async () => ((times += 1), outcome);
+  const builder = { folder: "/stage", owner: null, generated: treeOf({}) };
+  const open = () => withKeptOutcomes(start, builder, { folder: join(folder, "cache") });
+  const suite = job("test", { tree, project, mayReuseOutcome: true });
+  await open()(suite, combineProvisions(), ["node 24"]);
+  const later = await open()({ ...suite, ...second }, combineProvisions(), [toolchain]);
+  expect(later).toMatchObject(outcome);
+  return times;
+}
+
+it("runs the suite of a commit once", async () => {
+  expect(await timesRun({})).toBe(1);
+});
+
+it.each<[string, Partial<SandboxJob>, string?, string?]>([
+  ["other files", { tree: treeOf({ "a.js": "1" }) }],
+  ["another command", { command: "check" }],
+  ["another recipe", { project: { ...project, recipe: { source: "", env: { A: "1" } } } }],
+  ["another toolchain", {}, "node 22"],
+  ["a job that must run", { mayReuseOutcome: false }],
+  ["a job that runs alone", { isExclusive: true }],
+  ["a suite that mostly fails", {}, "node 24", green.replace("ok", "not ok")],
+])("runs it again for %s", async (_, second, toolchain = "node 24", output = green) => {
+  expect(await timesRun(second, toolchain, output)).toBe(2);
+});
