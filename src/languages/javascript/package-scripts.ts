@@ -11,6 +11,8 @@ export interface ScriptStep {
   /** For a runner, with the options for its report. */
   readonly text: string;
   /** As the script has it. */
+  readonly written: string;
+  /** What runs, without the options that only shape a runner's report. */
   readonly shown: string;
 }
 
@@ -59,12 +61,13 @@ export function stepsOf(command: string, { root, members }: Workspace): readonly
 
   function ofCommand(one: Command, scope: Scope): readonly ScriptStep[] {
     const { owner, context } = scope;
-    const step = (kind: ScriptStep["kind"], written: Command): readonly ScriptStep[] => [
+    const step = (kind: ScriptStep["kind"], run: Command): readonly ScriptStep[] => [
       {
         kind,
         folder: owner.folder,
-        text: context + commandText(written),
-        shown: one.words.join(" "),
+        text: context + commandText(run),
+        written: one.words.join(" "),
+        shown: run.words.filter((word) => word[0] !== "-" || one.words.includes(word)).join(" "),
       },
     ];
     const words = withoutLauncher(one.words, owner);

@@ -1,5 +1,5 @@
 // The commands that may run a package's tests, best first, and the scripts that check it otherwise.
-import type { Tree } from "../../core/tree.ts";
+import { selectPaths, type Tree } from "../../core/tree.ts";
 import { shellWord } from "../manifests.ts";
 import {
   mapScript,
@@ -22,7 +22,7 @@ import { reportFile, runnerPackages, stepsOf, type ScriptStep } from "./package-
 
 const npm: PackageManager = { program: "npm", isBerry: false, spec: null, lockfile: null };
 const testScript = "the test script of package.json";
-const watchOption = / --watch(?:All)?(?: |$)/u;
+const watchOption = /(?: --watch(?:All)?|\bvitest (?:watch|dev))(?: |$)/u;
 const needsNetwork = /^(?:npx )?(?:p?npm|yarn)(?:@\S+)? audit(?: |$)/u;
 const otherScripts = ["test:unit", "test-unit", "unit", "tests", "test:run", "test:ci"];
 
@@ -62,6 +62,7 @@ export function testCandidates(
   const placed = <T extends FoundCommand>(one: T): T => (commitsPackages(tree) ? onPath(one) : one);
   return distinct.map((one) => {
     const beside = scriptBeside(
+      tree,
       one,
       builds.includes(one.build) ? one.build : null,
       workspace,
@@ -83,6 +84,7 @@ export function testCandidates(
  * @param build one that the script needs and does not run.
  */
 function scriptBeside(
+  tree: Tree,
   candidate: TestCandidate,
   build: FoundCommand | null,
   workspace: Workspace,
@@ -109,10 +111,23 @@ function scriptBeside(
   const command = testScriptCall(manager);
   const isOmitted =
     command === candidate.command ||
-    all.some(({ shown, text }) => watchOption.test(shown) || needsNetwork.test(text));
+    // The whole script would run the suite once more, and could show nothing new.
+    (candidate.source === testScript && !mayDemandCoverage(tree)) ||
+    all.some(({ written, text }) => watchOption.test(written) || needsNetwork.test(text));
   if (isOmitted && steps.length === 0) return null;
   return { whole: isOmitted ? null : built(command, [command]), steps };
 }
+
+const coverageSettings =
+  /(?:^|\/)(?:package\.json|\.(?:c8|nyc|tap)rc[^/]*|(?:vite|vitest|jest|nyc|c8)\.[^/]*)$/u;
+const coverageDemand = /threshold|check-?coverage|--(?:100|lines|test-coverage-)|"(?:tap|borp)":/iu;
+const filesDemandingCoverage = selectPaths(
+  (path, { content }) =>
+    coverageSettings.test(path) && typeof content === "string" && coverageDemand.test(content),
+);
+
+/** Quorum runs the tests without coverage, so only the script itself enforces a threshold. */
+const mayDemandCoverage = (tree: Tree): boolean => filesDemandingCoverage(tree).length > 0;
 
 /** A repository that commits node_modules has no install, which would put its programs on PATH. */
 const onPath = <T extends FoundCommand>(found: T): T => ({

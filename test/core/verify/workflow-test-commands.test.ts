@@ -26,7 +26,7 @@ describe("candidates", () => {
   });
 
   it("prepare the whole test script like the tests", () => {
-    const files = { "package.json": JSON.stringify({ scripts: { test: "ava && tsd" } }) };
+    const files = { "package.json": JSON.stringify({ scripts: { test: "c8 --100 ava && tsd" } }) };
     const tree = repository(job(["cp .env.example .env", "npm test"]), files);
     expect(testCandidates(tree, defaultConfig)[0]?.script?.whole).toMatchObject({
       command: "cp .env.example .env && (npm test\n)",

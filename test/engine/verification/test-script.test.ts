@@ -22,14 +22,23 @@ function detected(test: string) {
 it.each([
   ["node --test", undefined, undefined],
   ["c8 --100 ava", "npm test", []],
-  ["tsc --noEmit && ava && npm run check", "npm test", ["tsc --noEmit", "node api.js"]],
-  ["tsc && ava && tsd", "npm test", ["tsc; tsd"]],
+  ["tsc --noEmit && ava && npm run check", undefined, ["tsc --noEmit", "node api.js"]],
+  ["vitest run", undefined, undefined],
+  ["tsc && ava && tsd", undefined, ["tsc; tsd"]],
   ["node --test && node smoke.js", undefined, ["node smoke.js"]],
   ["tsd && jest --watch", undefined, ["tsd"]],
   ["ava && tsd && npm audit", undefined, ["tsd"]],
 ])("`%s` is enforced as %s, or as %j", (test, whole, steps) => {
   const { script } = detected(test);
   expect([script?.whole?.command, script?.steps.map((one) => one.command)]).toEqual([whole, steps]);
+});
+
+it.each([
+  ["vitest watch src", "vitest run src"],
+  ["c8 jest --watch --bail lib", "jest lib"],
+  ["mocha -R dot --exit", "mocha --exit"],
+])("`%s` is shown as what runs, `%s`", (test, shown) => {
+  expect(detected(test).shown).toBe(shown);
 });
 
 it.each<[string[], string[], string]>([
@@ -39,7 +48,7 @@ it.each<[string[], string[], string]>([
   [["npm test", "xo"], ["npm test", "xo"], "1 named test"],
   [["npm test", "xo"], ["npm test", "xo", "tsd"], "`tsd` passes on the base"],
 ])("with %j failing on the base and %j on the change: %s", async (before, after, text) => {
-  const { script } = detected("xo && ava && tsd");
+  const { script } = detected("xo && c8 --100 ava && tsd");
   const run = async (command: string, of: Tree, time: number) => {
     const names = [command, `${command} in run ${time}`];
     return ended("why", (of === base ? before : after).some((one) => names.includes(one)) ? 1 : 0);
