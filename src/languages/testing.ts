@@ -16,7 +16,7 @@ export interface Testing {
   readonly standalonePaths?: RegExp;
   /** Recognizes more such files by their content. */
   readonly isStandalone?: (path: string, text: string) => boolean;
-  /** Test files that may share helpers, which only a suite that is too long leaves out. */
+  /** Test files that may share helpers, and so are left out only with all that use them. */
   readonly compiledTests?: { readonly paths: RegExp; readonly sharesFolder: boolean };
   /** The module names that a text imports. Absent where code is also loaded without an import. */
   readonly importsIn?: (text: string) => readonly string[];

@@ -49,16 +49,19 @@ describe("new tests of a unit", () => {
   });
 
   it.each([
-    ["second", [green, ran({ a: true, b: true, c: false })], 2],
-    ["third", [green, green, ran({ a: true, b: true })], 3],
-  ] as const)("are unstable when the %s run differs", async (_, runs, wanted) => {
-    const { said, times } = await judged(runs);
-    expect(said).toMatchObject({
-      verdict: "failed",
-      because: "runs of the same tree differ in its own tests: c",
-    });
-    expect(times).toBe(wanted);
-  });
+    ["second", [green, ran({ a: true, b: true, c: false })], 3],
+    ["third", [green, green, ran({ a: true, b: true })], 4],
+  ] as const)(
+    "are unstable when the %s run differs, and the next one alone",
+    async (_, runs, wanted) => {
+      const { said, times } = await judged(runs);
+      expect(said).toMatchObject({
+        verdict: "failed",
+        because: "runs of the same tree differ in its own tests: c",
+      });
+      expect(times).toBe(wanted);
+    },
+  );
 
   it("are not blamed for older tests that differ, which decide as they always did", async () => {
     const { said } = await judged([green, ran({ a: false, b: true, c: true })]);
@@ -79,8 +82,9 @@ describe("new tests of a unit", () => {
 describe("new tests that code fails", () => {
   const red = ran({ a: true, b: false, c: true }, "expected 3, got 4");
 
-  it("fail the unit, even if they would pass the second time", async () => {
-    const { said } = await judged([red, green]);
+  it("fail the unit if they also fail with no other job beside them", async () => {
+    expect((await judged([red, green])).said.verdict).toBe("passed");
+    const { said } = await judged([red, red, green]);
     expect(said.verdict).toBe("failed");
     expect(said.because).toContain("failed: b");
   });

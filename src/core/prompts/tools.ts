@@ -132,8 +132,11 @@ export type AnsweredSample = Exclude<Sample, { readonly kind: "faltered" }>;
 export interface HandedAnswer {
   readonly kind: "answer";
   readonly body: string;
-  /** `as it is`: the earlier answer stands. `anew`: earlier edits are thrown away. */
-  readonly mode: "as it is" | "anew" | null;
+  /**
+   * `as it is`: the earlier answer stands. `again`: it is tried once more. `anew`: earlier edits
+   * are thrown away.
+   */
+  readonly mode: "as it is" | "again" | "anew" | null;
 }
 
 type Reply =
@@ -176,6 +179,7 @@ function readAnswer(text: string): HandedAnswer {
   const mode = head[1] === "as it is" || head[1] === "anew" ? head[1] : null;
   const rest = text.slice(head.index + head[0].length).trim();
   if (/^as it is\.?$/iu.test(rest)) return { kind: "answer", body: "", mode: "as it is" };
+  if (/^again[.*`]*$/iu.test(rest)) return { kind: "answer", body: "", mode: "again" };
   const wrapped = text.slice(0, head.index).split(/^```/mu).length % 2 === 0;
   return { kind: "answer", body: wrapped ? rest.replace(/```$/u, "") : rest, mode };
 }

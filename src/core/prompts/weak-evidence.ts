@@ -17,7 +17,12 @@ export const checksSection = (
 ): Section => [
   "how Quorum checks a change",
   test?.time
-    ? [...buildNote(test, setup), ...evidenceNote(test), ...durationNote(test, shellMs)].join(" ")
+    ? [
+        ...buildNote(test, setup),
+        ...evidenceNote(test),
+        ...setAsideNote(test),
+        ...durationNote(test, shellMs),
+      ].join(" ")
     : "",
 ];
 
@@ -32,6 +37,9 @@ function evidenceNote(test: TestCommand): readonly string[] {
   const command = shortCommandText(test);
   return [prompts("noTests", { runsChecks: command === "" ? "" : `runs \`${command}\`, ` })];
 }
+
+const setAsideNote = ({ setAside }: TestCommand): readonly string[] =>
+  setAside ? [prompts("setAside", { files: setAside.join(", ") })] : [];
 
 function durationNote(
   { part, time, isBuildOnly }: TestCommand,

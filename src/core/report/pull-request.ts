@@ -186,7 +186,9 @@ function testLines(run: Run, i: number): readonly string[] {
       (left) => `  - … and ${left} more`,
     ),
     ...partLines(phase.proof ?? {}),
-    ...(red.length > 0 ? ["- These tests fail with and without this change:"] : []),
+    ...(red.length > 0
+      ? ["- Set aside, because they also fail without this change, or pass when repeated:"]
+      : []),
     ...fitLines(
       red.map((name) => `  - ${code(name, 120)}`),
       800,

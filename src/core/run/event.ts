@@ -303,7 +303,7 @@ type SandboxEvent =
       readonly tests: number;
       /** With `passed`: names of the unit's own new tests, and how often each passed. */
       readonly own?: { readonly names: readonly string[]; readonly runs: number };
-      /** The first tests that fail both on the base and with the unit. */
+      /** The first tests that are set aside: they fail on the base too, or pass when repeated. */
       readonly red?: readonly string[];
       /** With `passed`, where the whole suite is too long to run. */
       readonly part?: PartRun;

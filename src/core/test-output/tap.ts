@@ -127,8 +127,19 @@ function readDocument(lines: readonly string[]): TestReport | null {
   }
   const open = yamlIndent !== null;
   if (!unannounced) return reportOf(levels, garbled || open || !endsWithDuration(lines));
+  if (levels[0] && isAbortedAva(lines, levels[0])) levels[0].planned = levels[0].seen;
   const nests = lines.some((text) => (point.exec(text)?.[1] ?? "") !== "");
   return reportOf(levels, garbled || open || nests || lines.some((text) => swallowed.test(text)));
+}
+
+/**
+ * After a timeout or a failed hook, ava's plan counts tests that got no point, and leaves out
+ * points that are no tests. Its count of passed tests still shows that none was forged or lost.
+ */
+function isAbortedAva(lines: readonly string[], { planned, leaves }: Level): boolean {
+  const passed = leaves.filter(({ status }) => status === "passed").length;
+  const hasFailure = leaves.some(({ status }) => status === "failed");
+  return planned !== null && hasFailure && lines.includes(`# pass ${passed}`);
 }
 
 function levelAt(levels: Level[], depth: number): Level {

@@ -9,6 +9,7 @@ import { stemOf } from "../context/file.ts";
 import { isDocument } from "../context/vendored-files.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
 import { doubtfulTests, isTestPath } from "../red-flags/test-and-protected-paths.ts";
+import { withoutRepeatNumber } from "../test-output/reader.ts";
 import {
   layersOf,
   selectPaths,
@@ -26,7 +27,7 @@ const hasImports = memoizeByText((path) => supportAt(path)?.testing.importsIn !=
 
 /**
  * Imports are matched by name, so that aliases need no resolving, and files with equal names count
- * as one. A test that imports no file of the repository may reach any.
+ * as one. A test that starts programs, or imports a computed name, may reach any file.
  * @param index of the tree before the change: a file with new imports is among the changed ones.
  * @param tree with the change.
  * @returns null where it cannot be known, or where no test seems to be touched.
@@ -42,14 +43,8 @@ export function affectedTests(
   const reached = importersOf(code, index, tree, namesOf);
   const tests = new Set(caseFilesIn(tree));
   if ([...reached].some((path) => !tests.has(path) && sharedSetup.test(path))) return null;
-  if (![...reached].some((path) => tests.has(path))) return null;
-  const sources = index.files.filter(({ path }) => !tests.has(path) && hasImports(path));
-  const known = new Set<number>();
-  for (const { path } of sources) for (const name of namesOf(path)) known.add(name);
-  for (const { path, facts } of index.files) {
-    if (!reached.has(path) && facts.imports.some((name) => known.has(name))) tests.delete(path);
-  }
-  return [...tests];
+  const affected = [...reached].filter((path) => tests.has(path));
+  return affected.length === 0 ? null : affected;
 }
 
 /** The files that import each name. All tries on one commit share it. */
@@ -173,40 +168,63 @@ export function withoutCases(tree: Tree, deletions: readonly Change[]): Tree {
   return withChanges(withoutAnyCaseFile(base), [...restored, ...others]);
 }
 
+/** Looking for more tests than these costs more than it can save. */
+const namedMax = 500;
+
 /**
- * The deletions that leave only the wanted test files, those that they or the command name, and
- * those that hold an outdated test. A wanted fixture stands for the test files that name it; where
- * none does, any test may read it, and nothing is deleted.
- * @param base still has the outdated tests that the change removes or renames.
+ * The deletions that leave only the wanted test files, those that they or the command need, and
+ * those that hold a named test. A wanted fixture stands for the test files that name it. Nothing is
+ * deleted where no file would stay, or where a named test is not found.
+ * @param base still has the named tests that the change removes or renames.
  */
 export function deletionsToNarrow(
   { base, tree }: { readonly base: Tree; readonly tree: Tree },
   wanted: readonly string[],
-  outdated: readonly string[],
+  testNames: readonly string[],
   command: string,
 ): readonly Change[] {
-  const files = caseFilesIn(tree);
-  const containing = (text: string) =>
-    files.filter((path) => [tree, base].some((one) => textAt(one, path)?.includes(text)));
+  if (testNames.length > namedMax) return [];
+  const files = suiteFilesIn(tree);
+  const [isWanted, isInSuite] = [new Set(wanted), new Set<string>(files)];
+  const containing = memoizeByText((text) =>
+    files.filter((path) => [tree, base].some((one) => textAt(one, path)?.includes(text))),
+  );
   const reading = wanted
-    .filter((path) => !isCaseFile(path) && !files.some((one) => one === path))
-    .map((path) => containing(path.slice(path.lastIndexOf("/") + 1)));
-  const holding = outdated.map((name) => {
-    const title =
-      name
-        .replace(/\[.*$/u, "")
-        .split(/::| > /u)
-        .at(-1) ?? "";
-    return containing(title.replace(/^\w+\.(?=\w+$)/u, ""));
-  });
-  const found = [...reading, ...holding];
-  if (found.some(({ length }) => length === 0)) return [];
-  const kept = [...files.filter((path) => wanted.includes(path)), ...found.flat()];
-  const texts = [command, ...kept.map((path) => textAt(tree, path))].join("\n");
-  return files
-    .filter((path) => !kept.includes(path) && !texts.includes(nameOf(path)))
-    .map((path) => ({ path, entry: null }));
+    .filter((path) => !isCaseFile(path) && !isInSuite.has(path))
+    .flatMap((path) => {
+      const byName = containing(path.slice(path.lastIndexOf("/") + 1));
+      return byName.length > 0 ? byName : containing(moduleName(path));
+    });
+  // Any part of a name may be computed, so the one that the fewest files have is believed.
+  const holding = testNames.map((name) =>
+    partsOfTestName(name)
+      .map((part) => (isInSuite.has(part) ? files.filter((one) => one === part) : containing(part)))
+      .reduce((a, b) => (b.length > 0 && (a.length === 0 || b.length <= a.length) ? b : a), []),
+  );
+  const kept = [...files.filter((path) => isWanted.has(path)), ...reading, ...holding.flat()];
+  if (kept.length === 0 || holding.some(({ length }) => length === 0)) return [];
+  return partWith(kept, files, tree, command).deletions;
 }
+
+/** Its file, groups and title, without parameters. */
+const partsOfTestName = (name: string): readonly string[] =>
+  withoutRepeatNumber(name)
+    .replace(/\[.*$/su, "")
+    .split(/::| > /u)
+    .map((part) => part.replace(/^\w+\.(?=\w+$)/u, ""))
+    .filter((part) => part.length > 2);
+
+/** The tree without the test files that would keep the others from running. */
+export const withoutSetAside = (
+  tree: Tree,
+  test?: { readonly setAside?: readonly Path[] },
+): Tree =>
+  test?.setAside
+    ? withChanges(
+        tree,
+        test.setAside.map((path) => ({ path, entry: null })),
+      )
+    : tree;
 
 // The part of a long suite that the sandbox runs.
 
@@ -232,12 +250,14 @@ export const partRunOf = ({ files, deletions }: SuitePart): PartRun => ({
 
 /** The test files that can be left out, in the order of their paths. */
 export function suiteFilesIn(tree: Tree, folder = ""): readonly Path[] {
-  const compiled = [...tree.keys()].filter(
-    (path) => supportAt(path)?.testing.compiledTests?.paths.test(path) && isTestPath(path, tree),
-  );
+  const compiled = compiledTestsIn(tree).filter((path) => isTestPath(path, tree));
   const inside = folder === "" ? "" : `${folder}/`;
   return [...caseFilesIn(tree), ...compiled].filter((path) => path.startsWith(inside)).sort();
 }
+
+const compiledTestsIn = selectPaths(
+  (path) => supportAt(path)?.testing.compiledTests?.paths.test(path) === true,
+);
 
 export const charsIn = (tree: Tree, paths: readonly Path[]): number =>
   paths.reduce((sum, path) => sum + (tree.get(path)?.content.length ?? 0), 0);
@@ -263,37 +283,125 @@ export function samplePart(tree: Tree, { command, folder }: Suite): SuitePart {
 }
 
 /**
- * The test files that the change edits, and as many of those that it affects as fit. First come
- * those that are named after a changed file, then those that mention one.
+ * The test files that the change edits, and as many of the nearest others as fit.
  * @param affected by imports; null where any may be.
  */
 export function partFor(
-  { base, tree, changed }: { base: Tree; tree: Tree; changed: readonly Path[] },
+  { base, tree, changed }: ChangedTree,
   affected: readonly string[] | null,
   { command, folder, charsMax }: Suite & { readonly charsMax: number },
 ): SuitePart {
   const all = suiteFilesIn(tree, folder);
   const chosen = all.filter((path) => changed.includes(path));
+  const ranked = rankByNearness({ base, tree, changed }, all, affected)
+    .filter(({ nearness }) => nearness > 0 || affected === null)
+    .map(({ path }) => path);
+  chosen.push(...firstThatFit(ranked, chosen, { all, tree, charsMax }));
+  // Many runners print no report if they find no test, and the base lacks the new files.
+  if (!chosen.some((path) => base.has(path))) {
+    const { files } = samplePart(base, { command, folder });
+    chosen.push(...files.filter((path) => tree.has(path)).slice(0, 1));
+  }
+  return partWith(chosen, all, tree, command);
+}
+
+interface ChangedTree {
+  readonly base: Tree;
+  readonly tree: Tree;
+  readonly changed: readonly Path[];
+}
+
+/** Tests that take this long are worth running in every try. */
+const tryMs = 5000;
+const tryShareMin = 1 / 5;
+
+/**
+ * The existing test files to run between the whole suite on the base and that on the winner. Of a
+ * quick suite, those are all that the change affects. In many libraries every test imports all of
+ * the code, so of a slower suite they are the nearest fifth.
+ * @param affected by imports; null where any may be.
+ * @returns null for the whole suite; none where no test is near.
+ */
+export function testsNear(
+  change: ChangedTree,
+  affected: readonly string[] | null,
+  { baseMs = 0, folder }: { baseMs?: number | undefined; folder?: string | undefined },
+): readonly string[] | null {
+  if (baseMs <= tryMs) return affected;
+  const { tree } = change;
+  const all = suiteFilesIn(tree, folder);
+  if (all.length === 0) return null;
+  const reached = affected && new Set(affected);
+  const ranked = rankByNearness(change, all, affected)
+    .filter(({ path, nearness }) => (reached ? reached.has(path) : nearness > 0))
+    .map(({ path }) => path);
+  const charsMax = Math.max(tryShareMin, tryMs / baseMs) * charsIn(tree, all);
+  return firstThatFit(ranked, [], { all, tree, charsMax });
+}
+
+/**
+ * The test files that the change leaves alone. First come those that are named after a changed
+ * file, then those that import it, lie beside it, or mention it or a rare name of its new lines.
+ */
+function rankByNearness(
+  { base, tree, changed }: ChangedTree,
+  all: readonly Path[],
+  affected: readonly string[] | null,
+) {
   const others = changed.filter((path) => !all.includes(path));
   const stems = [...new Set(others.map((path) => stemOf(path).toLowerCase()))];
-  const folders = new Set(others.map(folderOf));
-  const nearnessOf = (path: Path): number => {
-    const mentions = (text: string): boolean =>
-      stems.some((one) => text.toLowerCase().includes(one));
-    return (
-      8 * Number(mentions(path.slice(path.lastIndexOf("/") + 1))) +
-      4 * Number(affected?.includes(path) ?? false) +
-      2 * Number(folders.has(folderOf(path))) +
-      Number(mentions(textAt(tree, path) ?? ""))
-    );
+  const [folders, reached] = [new Set(others.map(folderOf)), new Set(affected)];
+  const mentions = (text: string): boolean => {
+    const lower = text.toLowerCase();
+    return stems.some((one) => lower.includes(one));
   };
-  const ranked = all
-    .filter((path) => !chosen.includes(path))
+  const rarities = new Map<Path, number>();
+  const names = others
+    .filter((path) => supportAt(path) !== undefined && !isDocument(path))
+    .flatMap((path) => changedNames(textAt(base, path) ?? "", textAt(tree, path) ?? ""));
+  for (const name of [...new Set(names)].slice(0, changedNamesMax)) {
+    const users = all.filter((path) => textAt(tree, path)?.includes(name));
+    if (users.length > Math.max(1, all.length / 2)) continue;
+    for (const path of users) rarities.set(path, (rarities.get(path) ?? 0) + 1 / users.length);
+  }
+  const nearnessOf = (path: Path): number =>
+    8 * Number(mentions(path.slice(path.lastIndexOf("/") + 1))) +
+    4 * Number(reached.has(path)) +
+    2 * Number(folders.has(folderOf(path))) +
+    Number(mentions(textAt(tree, path) ?? "")) +
+    Math.min(1, (rarities.get(path) ?? 0) / 4);
+  return all
+    .filter((path) => !changed.includes(path))
     .map((path) => ({ path, nearness: nearnessOf(path) }))
-    .filter(({ nearness }) => nearness > 0 || affected === null)
     .sort((a, b) => b.nearness - a.nearness);
+}
+
+const changedNamesMax = 100;
+const definition = /\b(?:def|func|function|class)\b/u;
+
+/** The names in the lines that only one of two texts has, and in the definitions above those. */
+function changedNames(before: string, after: string): readonly string[] {
+  const namesIn = (text: string, other: string): readonly string[] => {
+    const common = new Set(other.split("\n"));
+    let head = "";
+    return text.split("\n").flatMap((line) => {
+      if (definition.test(line)) head = line;
+      const isCode = !common.has(line) && !/^\s*(?:#|\/[/*]|\*)/u.test(line);
+      return (isCode && `${head} ${line}`.slice(0, 500).match(/[a-z_]\w{3,}/giu)) || [];
+    });
+  };
+  return [...namesIn(before, after), ...namesIn(after, before)];
+}
+
+/** The first of the ranked files that fit, with those that they need, beside the `given` ones. */
+function firstThatFit(
+  ranked: readonly Path[],
+  given: readonly Path[],
+  { all, tree, charsMax }: { all: readonly Path[]; tree: Tree; charsMax: number },
+): readonly Path[] {
+  const chosen = [...given];
   let room = charsMax;
-  for (const [i, { path }] of ranked.slice(0, rankedMax).entries()) {
+  for (const [i, path] of ranked.slice(0, rankedMax).entries()) {
     const added = withNeeded([path], all, tree).filter((one) => !chosen.includes(one));
     const chars = charsIn(tree, added);
     // The nearest file is the likeliest to break, so it runs whatever its size.
@@ -302,12 +410,7 @@ export function partFor(
     room -= chars;
     if (room <= 0) break;
   }
-  // Many runners print no report if they find no test, and the base lacks the new files.
-  if (!chosen.some((path) => base.has(path))) {
-    const { files } = samplePart(base, { command, folder });
-    chosen.push(...files.filter((path) => tree.has(path)).slice(0, 1));
-  }
-  return partWith(chosen, all, tree, command);
+  return chosen.slice(given.length);
 }
 
 /** The chosen files of a suite, with those that they or the command need. */
@@ -332,13 +435,23 @@ export function withNeeded(
   tree: Tree,
 ): readonly Path[] {
   const kept = new Set(paths);
+  const { byName, byFolder } = groupsOf(all);
   // A set's iterator also visits what is added meanwhile.
   for (const path of kept) {
-    const words = new Set(textAt(tree, path)?.match(/[\w-]+(?:\.(?:test|spec)\b)?/gu));
-    const folder = supportAt(path)?.testing.compiledTests?.sharesFolder ? folderOf(path) : null;
-    for (const other of all) {
-      if (words.has(nameOf(other)) || folderOf(other) === folder) kept.add(other);
-    }
+    const [text, testing] = [textAt(tree, path) ?? "", supportAt(path)?.testing];
+    const words = new Set(text.match(/[\w-]+(?:\.(?:test|spec)\b)?/gu));
+    // Files such as `test/retry.js` have names that any text may use as words.
+    const imports = testing?.importsIn?.(text) ?? [anyFile];
+    const isUsed = (other: Path): boolean =>
+      [moduleName(other), anyFile, anyProgram].some((name) => imports.includes(name));
+    const named = [...words].flatMap((word) => byName.get(word) ?? []).filter(isUsed);
+    const beside = testing?.compiledTests?.sharesFolder ? byFolder.get(folderOf(path)) : [];
+    for (const other of [...named, ...(beside ?? [])]) kept.add(other);
   }
   return [...kept];
 }
+
+const groupsOf = memoizeWeakly((all: readonly Path[]) => ({
+  byName: Map.groupBy(all, (path) => nameOf(path)),
+  byFolder: Map.groupBy(all, (path) => folderOf(path)),
+}));

@@ -8,7 +8,7 @@ import { readableLines } from "./usable-test-command.ts";
 
 /** What the base's own tests say before a change: their statuses, and which are flaky. */
 export interface Baseline extends TestReport {
-  /** Names whose status differed between two runs of the base; they are not in `tests`. */
+  /** Tests whose result varies without the change, or with the load; they are not in `tests`. */
   readonly flaky: readonly string[];
   /** The exit code of the first run, if known. */
   readonly code?: number | null;
@@ -30,6 +30,16 @@ export function steadyBaseline(first: TestReport | Baseline, second: TestReport)
   const complete = first.complete && second.complete && first.runner === second.runner;
   return { ...first, tests, complete, flaky };
 }
+
+/** The baseline in which these tests decide nothing. */
+export const withTestsSetAside = (base: Baseline, names: readonly string[]): Baseline =>
+  names.length === 0
+    ? base
+    : {
+        ...base,
+        tests: new Map([...base.tests].filter(([name]) => !names.includes(name))),
+        flaky: [...base.flaky, ...names],
+      };
 
 const extensions = supportedLanguages
   .filter(({ testing }) => testing.namesStartWithFile)
@@ -118,20 +128,6 @@ export function errorsOf(report: TestReport, output: string, names: readonly str
     const error = said.map(({ text }) => clipText(withoutNoise(text), 700)).join("\n");
     return { name, error: error || tailOf(output, 700) };
   });
-}
-
-/**
- * The tests that passed on the base and fail now, if they are few enough to suspect chance: at most
- * two, beside others that pass, and with no other new failure.
- */
-export function flakySuspects(base: Baseline, after: TestReport): readonly string[] {
-  const results = [...after.tests].filter(([name]) => !base.flaky.includes(name));
-  const failed = results.flatMap(([name, status]) =>
-    status === "failed" && base.tests.get(name) !== "failed" ? name : [],
-  );
-  const passed = results.filter(([, status]) => status === "passed");
-  const areFew = failed.length <= 2 && failed.length <= passed.length;
-  return areFew && failed.every((name) => base.tests.get(name) === "passed") ? failed : [];
 }
 
 /** The packages that fail to compile only after a change. */

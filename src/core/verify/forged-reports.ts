@@ -6,6 +6,7 @@ import type { TestReport } from "../test-output/reader.ts";
 import {
   isSameEntry,
   pathsReplaced,
+  textAt,
   withChanges,
   type Change,
   type Entry,
@@ -46,6 +47,27 @@ export function controlTree(tree: Tree): Tree | null {
 
 /** Most files get the same failing test as last time, and then need not be hashed again. */
 const controls = new WeakMap<Entry, Change & { readonly n: number }>();
+
+export const isControlTest = (name: string): boolean => /quorum[ _]?control/iu.test(name);
+
+/** Ways to print, to end the process, or to reach either by a computed name. */
+const printing = [
+  /\b(?:f?print(?:f|ln)?|puts|console|std(?:out|err)|_?exit|abort|write(?:File)?Sync)\b/iu,
+  /\b(?:process|sys|os|syscall|global(?:This)?)[.[]|\b(?:eval|Function|__import__)\(/u,
+];
+
+/**
+ * Whether a change adds source that could print a report. It might do so only when a distant test
+ * calls it, so its control needs the whole suite.
+ */
+export const mayPrintReport = (base: Tree, tree: Tree): boolean =>
+  pathsReplaced(base, tree)
+    .filter((path) => supportAt(path) !== undefined && !isTestPath(path, base))
+    .some((path) => {
+      const old = new Set(textAt(base, path)?.split("\n"));
+      const lines = textAt(tree, path)?.split("\n") ?? [];
+      return lines.some((line) => !old.has(line) && printing.some((one) => one.test(line)));
+    });
 
 /** Whether the control's failing tests can be seen: beside the same run without them. */
 export function seesFailure(plain: ReportWithCode, control: ReportWithCode): boolean {

@@ -17,7 +17,7 @@ import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { Config } from "../config/settings.ts";
 import type { RecipeSettings } from "../recipe/workflows.ts";
 import { isTestPath } from "../red-flags/test-and-protected-paths.ts";
-import { textAt, type Tree } from "../tree.ts";
+import { textAt, type Path, type Tree } from "../tree.ts";
 import { workflowCommands, type WorkflowCommands } from "./workflow-test-commands.ts";
 
 export interface TestCommand extends FoundCommand {
@@ -37,6 +37,8 @@ export interface TestCommand extends FoundCommand {
     /** A workflow runs the suite on pushes or pull requests. */
     readonly isInWorkflows: boolean;
   };
+  /** Test files that hang on the base, or end its run early. No job has them. */
+  readonly setAside?: readonly Path[];
   /** How long it took on the base, and was allowed to. Absent in the runs of earlier releases. */
   readonly time?: { readonly baseMs: number; readonly limitMs: number };
   /** On the base it needed more than `limits.testSeconds`, and gets more. */

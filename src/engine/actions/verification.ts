@@ -10,7 +10,6 @@ import type { Run } from "../../core/run/state.ts";
 import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
-import { deletionsToNarrow } from "../../core/verify/affected-tests.ts";
 import { restoreProtectedFiles } from "../../core/verify/forged-reports.ts";
 import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
 import type { Sandbox, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
@@ -197,13 +196,8 @@ async function judgeUnit(
   const runs = phase.proof === null && phase.won ? run.started.config.limits.testRuns : 1;
   const prepared = [...preparedFiles(run, unit), ...reviewedBuildFiles(run, unit, changes)];
   const script = run.findings?.test.script && { ...run.findings.test.script, run: sandbox.step };
-  const only = (wanted: readonly Path[]) =>
-    wanted.length === 0 || run.findings?.test.byExitCode
-      ? []
-      : deletionsToNarrow({ base, tree }, wanted, outdated, commandsOf(run).test ?? "");
   const affected = (await agents.affected?.(base, tree)) ?? null;
-  const deletions = { unaffected: only(affected ?? []), others: only(paths) };
-  const candidate = { base, prepared, tree, elected, outdated, runs, script, deletions };
+  const candidate = { base, prepared, tree, elected, outdated, runs, script };
   const change = { base, tree, refs: run.plan.units[unit]?.files ?? [] };
   const withContracts = startContracts(sandbox, tree, contractsOf(run, unit));
   const judged = await judgeWithProofs(run, change, sandbox, () =>

@@ -32,6 +32,7 @@ import { withSummary } from "../../features/summary/engine.ts";
 import { joinPatches, tryDuty } from "../../features/whole-program/engine/checks.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
+import { testsNearIn } from "../verification/verify-winner.ts";
 import {
   codeCharsFor,
   codeOf,
@@ -46,9 +47,10 @@ import {
   type UnitContext,
 } from "./assignment.ts";
 import { codeQuestion, withOwnDraft } from "./code-question.ts";
-import { failTry, openPatching } from "./patching.ts";
+import { failTestRun, failTry, openPatching } from "./patching.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import {
+  brokenRunText,
   checksSectionOf,
   failuresIn,
   failuresText,
@@ -185,8 +187,9 @@ async function tryExisting(
   const { unit } = context;
   const answer = { kind: "code", ...patch } as const;
   const wanted = await testFilesFor(after, tests, context);
+  if (wanted?.length === 0) return null;
   const rewritten = tests?.edits.map(({ path }) => path);
-  const tried = await tryTests(context, unit, patch.edits, [], wanted, rewritten);
+  const tried = await tryTests(context, unit, patch.edits, [], wanted ?? [], rewritten);
   if (context.run.findings?.test.isBuildOnly && failuresIn(tried).length > 0) {
     const problem = `The repository's checks fail with your edits:\n${tried.tail}`;
     return failTry(failedTry(patch, "the build, type check or linter fails"), problem);
@@ -203,7 +206,7 @@ async function tryExisting(
   }
   if (tried.broken !== null && unit.outdated.length > 0) {
     // The authors' rewritten tests decide when the version is observed.
-    const problem = `With your edits, ${tried.broken}:\n${tried.tail}`;
+    const problem = `With your edits, ${brokenRunText(tried)}`;
     return tests ? { answer } : failTry(answer, problem, "If an outdated test alone is the cause");
   }
   const counts = (name: string): boolean => !isOutdated(name, unit.outdated);
@@ -213,6 +216,10 @@ async function tryExisting(
     // A failure may end the run before later tests.
     lost: tried.failed.length > 0 ? [] : tried.lost.filter(counts),
   });
+  if (failures.length > 0 && tried.hasSucceeded && tried.failed.length === 0) {
+    const problem = `The test command succeeds, but its report differs:\n${failuresText(failures)}`;
+    return failTestRun(answer, problem, "If your edits are not at fault");
+  }
   if (failures.length > 0) {
     const cause =
       tried.broken ?? `existing tests fail: ${shortList(failures.map(({ name }) => name))}`;
@@ -221,7 +228,7 @@ async function tryExisting(
     const edits = rewrites ? "your code (only those named outdated may change)" : "your edits";
     const problem = `Existing tests fail with ${edits}:\n${failuresText(failures)}`;
     const objects = rewrites && mayRebrief(context);
-    return failTry({ ...failedTry(patch, cause), ...(objects && { objects }) }, problem, offer);
+    return failTestRun({ ...failedTry(patch, cause), ...(objects && { objects }) }, problem, offer);
   }
   if (tried.objects && !tests) {
     const problem = `No test fails, but the test command does:\n${tried.tail}`;
@@ -231,18 +238,19 @@ async function tryExisting(
 }
 
 /**
- * The test files that a try runs; empty means all. All run once an attempt at the unit has failed,
- * and where the author edits unrelated tests, because later runs see those only as edited.
+ * The existing test files that a try runs; null means all. All run once an attempt at the unit has
+ * failed. Those that the author edits always run, because later runs see them only as edited.
  */
 async function testFilesFor(after: Tree, tests: Patch | undefined, context: UnitContext) {
   const { run, index, tree, read } = context;
-  const canRunAll = !run.findings?.test.part;
-  if (canRunAll && run.units[index]?.evidence.length) return [];
+  const isLong = run.findings?.test.part !== undefined;
+  if (!isLong && run.units[index]?.evidence.length) return null;
   const changed = changesBetween(tree, after).map(({ path }) => path);
-  const affected =
-    (await read(tree, (sources) => affectedTests(sources.index, after, changed))) ?? [];
-  const editsOthers = tests?.edits.some(({ path }) => tree.has(path) && !affected.includes(path));
-  return canRunAll && editsOthers ? [] : affected;
+  const affected = await read(tree, (sources) => affectedTests(sources.index, after, changed));
+  if (isLong) return affected;
+  const near = testsNearIn(run, { base: tree, tree: after }, affected);
+  const edited = (tests?.edits ?? []).map(({ path }) => path).filter((path) => tree.has(path));
+  return near && [...near, ...edited];
 }
 
 /**
@@ -323,7 +331,7 @@ async function onlyTestsAssignment(
 async function tryOnToday(patch: Patch, context: UnitContext): Promise<CheckedAnswer> {
   const { sandbox, unit, tree } = context;
   if (sandbox === null) return { answer: { kind: "code", ...patch, newCases: [] } };
-  const refuse = (cause: string, problem: string) => failTry(failedTry(patch, cause), problem);
+  const refuse = (cause: string, problem: string) => failTestRun(failedTry(patch, cause), problem);
   const tried = await tryTests({ ...context, sandbox }, unit, [], patch.edits);
   const failures = failuresIn(tried);
   if (failures.length > 0) {

@@ -66,6 +66,12 @@ export function failTry(answer: Answer, problem: string, offer?: string): Checke
   return { answer, feedback: { problem, next } };
 }
 
+/** The same where tests ran, whose failure may be chance. */
+export function failTestRun(answer: Answer, problem: string, offer?: string): CheckedAnswer {
+  const next = `${failTry(answer, problem, offer).feedback?.next} ${prompts("runAgain")}`;
+  return { answer, feedback: { problem, next } };
+}
+
 /** What an author may edit. */
 type Writes = "code" | "tests" | "both";
 
@@ -114,7 +120,9 @@ export function openPatching(
       if (stands && latest.tried !== null && !hasNewWork) return { answer: latest.tried };
       const read = readEdits(body, draft.tree());
       if (!read.ok) return refuseMalformed(read.error);
-      if (read.value.length === 0 && !stands && !hasNewWork)
+      const repeats = mode === "again" && hasEdits;
+      if (repeats) context.sandbox?.forget("changes");
+      if (read.value.length === 0 && !stands && !repeats && !hasNewWork)
         return refuseMalformed("The reply holds no edit.");
       if (mode === "anew" && read.value.length > 0) draft.clear();
       [latest.tried, latest.toolUses] = [null, draft.toolUses()];

@@ -3,3 +3,6 @@
 furtherEdits: >-
   Reply with ANSWER and only further edits, to the files as they are with yours applied; or with
   `ANSWER anew` and all your edits, to the files as you first saw them.
+
+runAgain: >-
+  If the failure has nothing to do with your edits, reply `ANSWER again`, and the tests run again.

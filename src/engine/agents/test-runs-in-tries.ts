@@ -7,34 +7,37 @@ import type { Edit } from "../../core/patch/edit.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { checksSection } from "../../core/prompts/weak-evidence.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
-import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Path, type Tree } from "../../core/tree.ts";
-import { deletionsToNarrow, withoutCases } from "../../core/verify/affected-tests.ts";
+import { suiteFilesIn, withoutCases } from "../../core/verify/affected-tests.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
 import {
   baselineOf,
   casesOf,
   errorsOf,
-  flakySuspects,
   isOutdated,
   newlyUnbuilt,
   retiredIn,
-  steadyBaseline,
   tailOf,
+  withTestsSetAside,
   type CaseChanges,
 } from "../../core/verify/flaky-and-outdated-tests.ts";
 import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
-import { causeIn } from "../../core/verify/usable-test-command.ts";
+import { causeIn, namesWith } from "../../core/verify/usable-test-command.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { pathIn } from "../../languages/manifests.ts";
+import { repeatAlone, repeatsOfTry } from "../verification/flaky-test-reruns.ts";
 import { machineFault } from "../verification/machine-faults.ts";
 import {
   requireRan,
+  testsOn,
   withoutFiles,
   type RunSandbox,
+  type TestOutcome,
   type TestScope,
 } from "../verification/sandbox.ts";
-import { partOf } from "../verification/verify-winner.ts";
+import { testsWithout, type RunTests } from "../verification/suite-run.ts";
+import { narrowingOf, partOf } from "../verification/verify-winner.ts";
 import type { Workplace } from "./agents.ts";
 
 /** The tree with edits that are known to apply, because they were applied to it before. */
@@ -53,106 +56,156 @@ export const checksSectionOf = (run: Run): Section =>
   );
 
 /** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
-export async function reportOf(
+export const reportOf = async (
   sandbox: RunSandbox,
   tree: Tree,
   time = 1,
   scope: TestScope = "base",
   base = tree,
-) {
-  const tested = await sandbox.tests(tree, time, scope, base);
+) => reportIn(await sandbox.tests(tree, time, scope, base));
+
+function reportIn(tested: TestOutcome) {
   const outcome = requireRan(tested);
   const limit = outcome.kind === "limit" ? outcome.which : null;
   const code = outcome.kind === "finished" ? outcome.code : null;
   return { ...readOutcome(outcome, tested.byExitCode), output: outcome.output, limit, code };
 }
 
-interface TriedTests extends Pick<CaseChanges, "fresh" | "lost"> {
+type SuiteReport = ReturnType<typeof reportIn>;
+
+export interface TriedTests extends Pick<CaseChanges, "fresh" | "lost"> {
   readonly failed: SuiteRun["failed"];
+  /** Tests that fail and do not count: they fail on today's code too, or pass alone. */
+  readonly setAside: readonly string[];
   /** Why the run says nothing about single cases, in a few words; null where it does. */
   readonly broken: string | null;
   /** A limit of the sandbox ended the run. */
   readonly hitLimit?: true;
   /** No case fails and the command does, as under a threshold of coverage or a linter. */
   readonly objects: boolean;
+  /** The command exited with 0, whatever was read from its output. */
+  readonly hasSucceeded: boolean;
   readonly tail: string;
 }
 
+/** What is tried, and how its whole suite is run. */
+interface Trying {
+  readonly run: Run;
+  readonly base: Tree;
+  readonly changed: Tree;
+  readonly outdated: readonly string[];
+  readonly code: readonly Edit[];
+  readonly tests: readonly Edit[];
+  readonly whole: RunTests;
+}
+
 /**
- * Runs the tests with code, new tests, or both, and compares them with the unchanged tree.
+ * Runs the tests with code, new tests, or both, and compares them with the unchanged tree. A result
+ * of only some files that would refuse the edits is replaced by that of the whole suite.
  * @param wanted the only test files to run, where those work without the others; none for all.
  * @param required test files that run even where the suite is too long for all that are wanted.
  */
 export async function tryTests(
   { run, tree, sandbox: given }: Workplace & { readonly sandbox: RunSandbox },
-  { outdated }: Pick<Unit, "outdated">,
+  { outdated, onlyTests }: Pick<Unit, "outdated" | "onlyTests">,
   code: readonly Edit[],
   tests: readonly Edit[],
   wanted: readonly string[] = tests.map(({ path }) => path),
   required: readonly Path[] = [],
 ): Promise<TriedTests> {
   const changed = treeAfterEdits(tree, combineEdits(code, tests));
-  const byExitCode = run.findings?.test.byExitCode === true;
   const withTests = { base: tree, tree: treeAfterEdits(tree, tests) };
   const change = tests.length > 0 ? withTests : { base: tree, tree: changed };
   const near = partOf(run, change, wanted.length > 0 ? wanted : null, required);
   const sandbox = near ? withoutFiles(given, near.deletions) : given;
-  const others =
-    wanted.length === 0 || byExitCode || near
-      ? []
-      : deletionsToNarrow(withTests, wanted, outdated, commandOf(run));
-  const part = (of: Tree, time = 1) =>
-    reportOf(sandbox, withoutCases(of, others), time, "part", tree);
-  if (others.length > 0 && tests.length === 0) {
-    const clean = asOnBase(await reportOf(sandbox, tree), await part(changed));
-    if (clean) return clean;
+  const whole = testsOn(sandbox, tree);
+  const trying = { run, base: tree, changed, outdated, code, tests, whole };
+  const isWhole = wanted.length === 0 || near !== null;
+  const deletions = isWhole ? [] : narrowingOf(run, withTests)(wanted, outdated);
+  const part = testsWithout(whole, deletions);
+  const [onBase, first] = await Promise.all([
+    workingBase(trying, sandbox),
+    (part ?? whole)(changed, 1).then(reportIn),
+  ]);
+  if (part === null) return compareRuns(trying, whole, onBase, first);
+
+  const isNew = suiteFilesIn(withoutCases(tree, deletions)).length === 0;
+  const before =
+    isNew || (tests.length === 0 && endsAsOnBase(first, onBase))
+      ? restrictedTo(first, onBase)
+      : reportIn(await part(tree, 1));
+  if (before.complete) {
+    const tried = await compareRuns(trying, part, before, first);
+    const needsOthers = casesOf(baselineOf(onBase), before).failed.some((one) =>
+      onBase.tests.has(one),
+    );
+    const mustPass = code.length > 0 || onlyTests === true;
+    const isRefusal = tried.failed.length > 0 && (needsOthers || onlyTests === true);
+    if (tried.hitLimit || !(isRefusal || isSurprise(tried, trying, mustPass))) return tried;
   }
-  const alone = others.length === 0 ? null : await part(tree);
-  const narrowed =
-    alone?.complete === true &&
-    alone.tests.size + tests.length > 0 &&
-    casesOf(baselineOf(await reportOf(sandbox, tree)), alone).failed.length === 0;
-  const report = (of: Tree, time: number) =>
-    narrowed ? part(of, time) : reportOf(sandbox, of, time, of === tree ? "base" : "change", tree);
-  const before = await report(tree, 1);
-  if (run.findings) requireWorkingBase(before, sandbox);
-  let after = await report(changed, 1);
+  return compareRuns(trying, whole, onBase, reportIn(await whole(changed, 1)));
+}
+
+/** Whether a result may come from leaving files out, from a skipped build, or from a parser. */
+function isSurprise(tried: TriedTests, { tests, outdated }: Trying, mustPass: boolean): boolean {
+  if (tried.broken !== null) return mustPass;
+  // A failure may end the run before later tests.
+  if (tried.failed.length > 0) return false;
+  const hasLost = tried.lost.some((name) => !isOutdated(name, outdated));
+  const showsNothing = !mustPass && tests.length > 0 && tried.fresh.length === 0;
+  return hasLost || showsNothing || tried.objects;
+}
+
+/** @param repeat runs the tests of which `after` is the report. */
+async function compareRuns(
+  trying: Trying,
+  repeat: RunTests,
+  before: SuiteReport,
+  after: SuiteReport,
+): Promise<TriedTests> {
+  const { run, outdated, tests } = trying;
+  const byExitCode = run.findings?.test.byExitCode === true;
   const retired = tests.length === 0 ? [] : retiredIn(before, after, outdated);
-  let cases = casesOf(baselineOf(before), after, retired);
-  let isExcused = false;
-  // Where one result stands for all tests, new tests are meant to turn it red.
-  const suspects = byExitCode && code.length === 0 ? [] : [...cases.failed, ...cases.lost];
-  if (suspects.some((name) => before.tests.has(name))) {
-    const again = await report(tree, 2);
-    if (byExitCode) requireWorkingBase(again, sandbox);
-    const baseline = steadyBaseline(before, again);
-    // Equal answers share an outcome, so one chance failure would count against all of them.
-    if (flakySuspects(baseline, after).some((name) => !isOutdated(name, outdated)))
-      after = await report(changed, 2);
-    cases = casesOf(baseline, after, retired);
-    isExcused = baseline.flaky.some((name) => after.tests.get(name) === "failed");
-  }
+  const excused = await findExcused(trying, repeat, before, after);
+  const cases = casesOf(withTestsSetAside(baselineOf(before), excused), after, retired);
+  const failing = namesWith(after, "failed");
   // Runners report a file that does not load as one failed test of that name, or by exit code.
   const named = tests.map(({ path }) => pathIn(run.started.project?.path ?? "", path));
   const unloaded = cases.failed.some((name) => named.some((path) => name.endsWith(path)));
-  const unexplained = after.code !== 0 && cases.failed.length === 0 && !isExcused;
+  const unexplained = after.code !== 0 && failing.length === 0;
   const absent =
     cases.lost.length > 0 || (before.code === 0 && tests.length > 0 && cases.fresh.length === 0);
   const unbuilt = newlyUnbuilt(before, after).length > 0;
   const unrun = !after.complete || unbuilt || (unexplained && absent);
   // An exit code cannot say whether only outdated tests fail; the rewritten tests will.
-  const isUnclear = byExitCode && after.code !== 0 && tests.length === 0 && outdated.length > 0;
+  const isUnclear =
+    byExitCode && cases.failed.length > 0 && tests.length === 0 && outdated.length > 0;
   return {
     ...cases,
     failed: byExitCode
       ? cases.failed.map((name) => ({ name, error: tailOf(after.output, 4000) }))
       : errorsOf(after, after.output, cases.failed),
+    setAside: failing.filter((name) => !cases.failed.includes(name)),
     broken:
       after.limit === null ? brokenText(unrun, unloaded, isUnclear) : stoppedText(after.limit),
     ...(after.limit !== null && { hitLimit: true }),
-    objects: unexplained && before.code === 0 && !narrowed,
+    objects: unexplained && before.code === 0,
+    hasSucceeded: after.code === 0,
     tail: tailOf(after.output),
   };
+}
+
+/** The existing tests that fail, and are not broken by the edits. */
+function findExcused(trying: Trying, all: RunTests, before: SuiteReport, after: SuiteReport) {
+  const { run, base, changed: tree, outdated, code, tests, whole } = trying;
+  // Where one result stands for all tests, new tests are meant to turn it red.
+  if (after.limit !== null || (run.findings?.test.byExitCode && code.length === 0)) return [];
+  const names = casesOf(baselineOf(before), after).failed.filter(
+    (name) => (tests.length === 0 || before.tests.has(name)) && !isOutdated(name, outdated),
+  );
+  const own = testsWithout(whole, narrowingOf(run, { base, tree })([], names));
+  const doubt = { base, tree, names, report: after, output: after.output, all, own };
+  return repeatAlone(doubt, repeatsOfTry);
 }
 
 function brokenText(isUnrun: boolean, isUnloaded: boolean, isUnclear: boolean): string | null {
@@ -161,28 +214,36 @@ function brokenText(isUnrun: boolean, isUnloaded: boolean, isUnclear: boolean): 
   return isUnclear ? "the test command fails" : null;
 }
 
-const commandOf = (run: Run): string => commandsOf(run).test ?? "";
-
 const stoppedText = (limit: string): string =>
   limit === "wall" ? "the tests did not end in time" : `the tests hit the ${limit} limit`;
 
-type SuiteReport = Awaited<ReturnType<typeof reportOf>>;
-
-/** The tests ran when the run began. If they no longer do, no author can help. */
-function requireWorkingBase(base: SuiteReport, sandbox: RunSandbox): void {
-  if (base.complete && (base.runner !== exitCodeRunner || base.code === 0)) return;
+/** The tests ran when the run began. If they no longer do, even alone, no author can help. */
+async function workingBase({ run, base, whole }: Trying, sandbox: RunSandbox) {
+  const works = ({ complete, runner, code }: SuiteReport): boolean =>
+    !run.findings || (complete && (runner !== exitCodeRunner || code === 0));
+  const first = reportIn(await whole(base, 1));
+  const report = works(first) ? first : reportIn(await whole(base, 1, "whole alone"));
+  if (works(report)) return report;
   sandbox.forget();
-  throw machineFault(`no longer work: ${causeIn(base.output) || "they print nothing"}`);
+  throw machineFault(`no longer work: ${causeIn(report.output) || "they print nothing"}`);
 }
 
-/**
- * If every test of a part ends as in the whole suite on the base, that part need not run on the
- * base alone. Null otherwise.
- */
-function asOnBase(base: SuiteReport, part: SuiteReport): TriedTests | null {
-  const same = [...part.tests].every(([name, status]) => base.tests.get(name) === status);
-  if (!same || !part.complete || part.code !== 0 || part.tests.size === 0) return null;
-  return { fresh: [], lost: [], failed: [], broken: null, objects: false, tail: "" };
+/** Then that part need not run on the base. */
+const endsAsOnBase = (part: SuiteReport, base: SuiteReport): boolean =>
+  part.complete &&
+  part.tests.size > 0 &&
+  [...part.tests].every(([name, status]) => base.tests.get(name) === status) &&
+  (part.code === 0 || namesWith(part, "failed").length > 0);
+
+/** The base's report with only the tests of a part. */
+function restrictedTo(part: SuiteReport, base: SuiteReport): SuiteReport {
+  const tests = new Map(
+    [...part.tests.keys()].flatMap((name) => {
+      const status = base.tests.get(name);
+      return status ? [[name, status] as const] : [];
+    }),
+  );
+  return { ...base, tests, code: [...tests.values()].includes("failed") ? base.code : 0 };
 }
 
 const isInside = (name: string, group: string): boolean =>
@@ -195,8 +256,9 @@ export const leavesIn = (failed: SuiteRun["failed"]): SuiteRun["failed"] =>
 const failedMax = 20;
 
 /** All that keeps a run from passing, as failing cases. */
-export function failuresIn({ broken, tail, failed, lost }: TriedTests): SuiteRun["failed"] {
-  if (broken !== null) return [{ name: "(all cases)", error: `${broken}\n${tail}` }];
+export function failuresIn(tried: TriedTests): SuiteRun["failed"] {
+  const { broken, failed, lost } = tried;
+  if (broken !== null) return [{ name: "(all cases)", error: brokenRunText(tried) }];
   const gone = lost.slice(0, 3).map((name) => ({ name, error: "It no longer runs." }));
   return [...failed.slice(0, failedMax), ...gone];
 }
@@ -204,3 +266,17 @@ export function failuresIn({ broken, tail, failed, lost }: TriedTests): SuiteRun
 /** The first failing cases with their errors, for an agent. */
 export const failuresText = (failures: SuiteRun["failed"]): string =>
   failures.map(({ name, error }, i) => (i < 4 ? `${name}\n${error}` : name)).join("\n");
+
+/** Why a run is broken, with the names of its failing tests and the end of its output. */
+export function brokenRunText({ broken, failed, setAside, tail }: TriedTests): string {
+  const names = shortList(failed.map(({ name }) => name));
+  const others = shortList(setAside);
+  return [
+    broken,
+    names && `These fail: ${names}`,
+    others && `These are not yours to fix, and do not count: ${others}`,
+    tail,
+  ]
+    .filter(Boolean)
+    .join("\n");
+}

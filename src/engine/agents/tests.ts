@@ -29,13 +29,15 @@ import {
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
-import { failTry, openPatching } from "./patching.ts";
+import { failTestRun, failTry, openPatching } from "./patching.ts";
 import {
+  brokenRunText,
   checksSectionOf,
   failuresIn,
   failuresText,
   reportOf,
   tryTests,
+  type TriedTests,
 } from "./test-runs-in-tries.ts";
 
 /** An author of tests sees today's signatures and never the new code. */
@@ -120,11 +122,11 @@ export async function trySuite(
   ]);
   const suite = today.answer.kind === "tests" ? today.answer : null;
   const answer = suite ? { ...code, suite } : code;
-  const refuse = (problem: string, offer?: string) =>
-    failTry(answer, feedback ? `${feedback.problem}\n${problem}` : problem, offer);
-  const failures = failuresIn(own);
-  if (failures.length > 0) {
-    return refuse(`Your tests fail with your code:\n${failuresText(failures)}`);
+  const refuse = (problem: string, offer?: string, fail = failTry) =>
+    fail(answer, feedback ? `${feedback.problem}\n${problem}` : problem, offer);
+  if (failuresIn(own).length > 0) {
+    const offer = own.hasSucceeded ? "The command succeeds; if its output was misread" : undefined;
+    return refuse(ownFailuresText(own), offer, failTestRun);
   }
   if (own.objects) return refuse(`No test fails, but the test command does:\n${own.tail}`);
   // Tests that pass with the code fail today for lack of it, whatever their error says.
@@ -133,6 +135,19 @@ export async function trySuite(
   }
   const owed = missingCitationText(run, unit, tests);
   return owed ? refuse(owed, "If this unit cannot show them") : { ...usual, answer };
+}
+
+/** An author's files also hold other people's tests, so each failure says whose it is. */
+function ownFailuresText(tried: TriedTests): string {
+  if (tried.broken !== null) return `With your code and tests, ${brokenRunText(tried)}`;
+  const { own = [], existing = [] } = Object.groupBy(failuresIn(tried), ({ name }) =>
+    tried.fresh.includes(name) ? "own" : "existing",
+  );
+  const others = "These tests existed before, pass on today's code, and do not with your edits";
+  return [
+    ...(own.length > 0 ? [`Your new tests fail with your code:\n${failuresText(own)}`] : []),
+    ...(existing.length > 0 ? [`${others}:\n${failuresText(existing)}`] : []),
+  ].join("\n");
 }
 
 const unseenChange = "If the unit changes nothing that a test can see";
@@ -147,7 +162,7 @@ async function tryNewTests(patch: Patch, context: SandboxedContext): Promise<Che
   if (broken !== null) {
     if (lacksNewName(tail, context) || needsNewFile(patch, context)) return { answer };
     const offer = "If that is only because the unit is not built yet";
-    return failTry(answer, `On today's code, ${broken}:\n${tail}`, offer);
+    return failTry(answer, `On today's code, ${brokenRunText(tried)}`, offer);
   }
   // A failing case may end the run before later tests; on the versions they all have to run.
   if (!red && lost.length > 0) {
@@ -218,7 +233,7 @@ async function tryCorrectedTests(
   const failures = failuresIn(tried);
   if (failures.length > 0) {
     const cause = `they fail on the elected code: ${shortList(failures.map(({ name }) => name))}`;
-    return failTry(
+    return failTestRun(
       spoilSample("check", cause),
       `These fail on the accepted code:\n${failuresText(failures)}`,
     );

@@ -1,80 +1,126 @@
-// Repeats tests to find flaky ones: old tests are excused only if they vary on the base, and new
-// ones must pass every time.
+// Repeats the tests that are in doubt, with no other job beside them. An existing test counts
+// against a change only if it fails again and passes on the base. A new one must pass every time.
 import type { Tree } from "../../core/tree.ts";
+import type { TestReport } from "../../core/test-output/reader.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
-import {
-  flakySuspects,
-  steadyBaseline,
-  type Baseline,
-} from "../../core/verify/flaky-and-outdated-tests.ts";
-import {
-  runSuite,
-  testVerdict,
-  type Candidate,
-  type ComparedRuns,
-  type RunTests,
-  type SuiteRun,
-  type TestVerdict,
-} from "./suite-run.ts";
+import { errorsOf, type Baseline } from "../../core/verify/flaky-and-outdated-tests.ts";
+import { readOutcome } from "../../core/verify/test-report.ts";
+import { requireRan, type TestScope } from "./sandbox.ts";
+import { runSuite, testVerdict, type RunTests, type TestVerdict } from "./suite-run.ts";
 
-/** Runs the new tests again: only their files, where they pass without the others. */
+/** Tests that did not pass with a change, and did not fail on its base. */
+interface Doubt {
+  readonly base: Tree;
+  readonly tree: Tree;
+  readonly names: readonly string[];
+  /** The run in which they did not pass. */
+  readonly report: TestReport;
+  readonly output: string;
+  /** Repeats that run. */
+  readonly all: RunTests;
+  /** Runs only the files that hold them; null if those are not known. */
+  readonly own: RunTests | null;
+}
+
+/** How often the change and the base are run at most. */
+interface Repeats {
+  readonly change: number;
+  readonly base: number;
+}
+
+/** An author can ask for another run, so a try is quick. */
+export const repeatsOfTry: Repeats = { change: 1, base: 1 };
+/** Enough to recognize a test that fails every other time in 17 of 18 cases. */
+export const repeatsOfWinner: Repeats = { change: 3, base: 4 };
+
+const aboutTime =
+  /time[d_ -]{0,2}out(?!put)|inactivity|delay|retry|elapsed|deadline|\bE(?:NOMEM|MFILE|AGAIN)\b/iu;
+
+/**
+ * Throws OutsideError if the sandbox cannot run them.
+ * @returns the tests to set aside: those that pass when they are repeated, or fail on the base too.
+ */
+export async function repeatAlone(doubt: Doubt, repeats: Repeats): Promise<readonly string[]> {
+  const { names, all, own, report, output } = doubt;
+  if (names.length === 0) return [];
+  if (own === null) {
+    const fewer = { ...repeats, base: Math.min(2, repeats.base) };
+    return excusedBy(all, doubt, fewer);
+  }
+  const seen = await repeat(own, doubt, repeats);
+  const timed = errorsOf(report, output, seen.passing.slice(0, 200))
+    .filter(({ name, error }) => aboutTime.test(name) || aboutTime.test(error))
+    .map(({ name }) => name);
+  // A test may need the other files, or fail only after them. Then its own file proves nothing.
+  const open = [...seen.passing, ...seen.neverOnBase].filter((name) => !timed.includes(name));
+  const later = await excusedBy(all, { ...doubt, names: open }, repeatsOfTry);
+  return [...seen.flaky, ...timed, ...later];
+}
+
+async function excusedBy(tests: RunTests, doubt: Doubt, repeats: Repeats) {
+  const { passing, flaky, neverOnBase, failedOnBase } = await repeat(tests, doubt, repeats);
+  return [...passing, ...flaky, ...neverOnBase.filter((name) => failedOnBase.has(name))];
+}
+
+/** Sorts the tests by what repeats show. Those that it does not list are broken by the change. */
+async function repeat(tests: RunTests, { base, tree, names }: Doubt, repeats: Repeats) {
+  const statusesIn = async (of: Tree, time: number) => {
+    const outcome = await tests(of, time, "whole alone");
+    return readOutcome(requireRan(outcome), outcome.byExitCode).tests;
+  };
+  let passing = names;
+  for (let time = 2; time <= repeats.change + 1 && passing.length > 0; time += 1) {
+    const statuses = await statusesIn(tree, time);
+    passing = passing.filter((name) => statuses.get(name) === "passed");
+  }
+  const failing = names.filter((name) => !passing.includes(name));
+  const [passedOnBase, failedOnBase] = [new Set<string>(), new Set<string>()];
+  const varies = (name: string): boolean => passedOnBase.has(name) && failedOnBase.has(name);
+  for (let time = 2; time <= repeats.base + 1 && !failing.every(varies); time += 1) {
+    for (const [name, status] of await statusesIn(base, time)) {
+      if (status !== "skipped") (status === "passed" ? passedOnBase : failedOnBase).add(name);
+    }
+  }
+  const neverOnBase = failing.filter((name) => !passedOnBase.has(name));
+  return { passing, flaky: failing.filter(varies), neverOnBase, failedOnBase };
+}
+
+/**
+ * Runs the new tests again: only their own files, where they pass without the others. New cases of
+ * other files, such as rows for a new fixture, are not worth runs of the whole suite.
+ * @returns the tests that passed every time, or the verdict.
+ */
 export async function repeatNewTests(
-  { runs }: Candidate,
-  tree: Tree,
+  { tree, runs }: { readonly tree: Tree; readonly runs: number },
   fresh: readonly string[],
   whole: RunTests,
   own: RunTests | null,
-): Promise<TestVerdict | null> {
-  if (fresh.length === 0 || runs < 2) return null;
-  const failingIn = ({ ran }: SuiteRun) => fresh.filter((name) => ran.tests.get(name) !== "passed");
-  const alone = own && (await runSuite(own, tree, 1));
-  const tests = own && alone?.kind === "ran" && failingIn(alone).length === 0 ? own : whole;
-  for (let time = 2; time <= runs; time += 1) {
-    const next = await runSuite(tests, tree, time);
-    if (next.kind !== "ran")
-      return testVerdict("inconclusive", `in run ${time}, ${next.because}`, 0);
-    const differing = shortList(failingIn(next));
-    if (differing !== "")
-      return testVerdict(
-        "failed",
-        `runs of the same tree differ in its own tests: ${differing}`,
-        0,
-      );
-  }
-  return null;
-}
+): Promise<readonly string[] | TestVerdict> {
+  if (fresh.length === 0 || runs < 2) return fresh;
+  const apart = own && (await runSuite(own, tree, 1));
+  const statuses = apart?.kind === "ran" ? apart.ran.tests : null;
+  const held = fresh.filter((name) => statuses?.has(name));
+  const works = held.length > 0 && held.every((name) => statuses?.get(name) === "passed");
+  const [tests, names] = own && works ? [own, held] : [whole, fresh];
 
-const baseRunsMax = 6;
-
-/**
- * Finds flaky tests that two runs of the base did not show, if a failure does not repeat. A test
- * is excused only when it also fails on the base. One that failed once in five runs of the change
- * leaves the verification inconclusive, which repeats it.
- */
-export async function excuseFlakyTests(
-  base: Tree,
-  tree: Tree,
-  runs: ComparedRuns,
-  tests: RunTests,
-): Promise<Baseline | TestVerdict> {
-  let { baseline } = runs;
-  const suspects = flakySuspects(baseline, runs.after.ran);
-  const passIn = async (time: number): Promise<boolean> => {
-    const next = await runSuite(tests, tree, time);
-    return next.kind === "ran" && suspects.every((name) => next.ran.tests.get(name) === "passed");
-  };
-  if (suspects.length === 0 || !(await passIn(2))) return baseline;
-  for (let time = 3; time <= baseRunsMax; time += 1) {
-    const next = await runSuite(tests, base, time);
-    if (next.kind !== "ran" || !next.ran.complete) break;
-    baseline = steadyBaseline(baseline, next.ran);
-    if (flakySuspects(baseline, runs.after.ran).length === 0) return baseline;
+  async function findDifference(from: number, scope?: TestScope): Promise<TestVerdict | null> {
+    for (let time = from; time <= runs; time += 1) {
+      const next = await runSuite(tests, tree, time, scope);
+      if (next.kind !== "ran")
+        return testVerdict("inconclusive", `in run ${time}, ${next.because}`, 0);
+      const differing = shortList(names.filter((name) => next.ran.tests.get(name) !== "passed"));
+      if (differing === "") continue;
+      const because = `runs of the same tree differ in its own tests: ${differing}`;
+      return testVerdict("failed", because, 0);
+    }
+    return null;
   }
-  for (const time of [3, 4, 5]) if (!(await passIn(time))) return baseline;
-  return testVerdict("inconclusive", `failed in one of five runs: ${shortList(suspects)}`, 0);
+  const first = await findDifference(2);
+  // Other jobs may have been the cause, so the count starts again without them.
+  return (first?.verdict === "failed" ? await findDifference(1, "whole alone") : first) ?? names;
 }
 
 export const flakyNote = ({ flaky }: Baseline): string =>
   flaky.length === 0
     ? ""
-    : `; not counted, because two runs of the base differ in them: ${shortList(flaky)}`;
+    : `; set aside, because they pass alone or also fail on the base: ${shortList(flaky)}`;

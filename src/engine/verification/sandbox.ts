@@ -6,7 +6,7 @@ import type { Started } from "../../core/run/started.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
-import { samplePart } from "../../core/verify/affected-tests.ts";
+import { samplePart, withoutSetAside } from "../../core/verify/affected-tests.ts";
 import type {
   Sandbox,
   SandboxJob,
@@ -26,8 +26,15 @@ import { secretFingerprint } from "../tree/digest.ts";
 import { manifestsFor, treeDigest, type Trees } from "../tree/trees.ts";
 import { withoutMachineFaults } from "./machine-faults.ts";
 
-/** The whole suite on a commit or on a change of it, or a part of the suite on either. */
-export type TestScope = "base" | "change" | "part";
+/**
+ * The whole suite on a commit or on a change of it, or a part of the suite on either. A run that is
+ * `alone` takes no shortcut, and no other job runs beside it.
+ */
+export type TestScope = "base" | "change" | "part" | "whole alone" | "part alone";
+
+const isPart = (scope: TestScope): boolean => scope === "part" || scope === "part alone";
+export const isAlone = (scope: TestScope): boolean =>
+  scope === "whole alone" || scope === "part alone";
 
 interface JobUse extends Pick<KeptOutcome, "owner"> {
   readonly scope: TestScope;
@@ -73,8 +80,8 @@ export interface RunSandbox {
   generate(job: GeneratorJob): Promise<SandboxOutcome>;
   /** A prover's job, which gets neither the repository's `setup` nor its dependencies. */
   prove(job: SandboxJob): Promise<SandboxOutcome>;
-  /** The repository's next jobs find no earlier outcome. */
-  forget(): void;
+  /** The repository's next jobs find no earlier outcome, or only those of whole base commits. */
+  forget(which?: "changes"): void;
 }
 
 export interface TrialSandbox extends Sandbox {
@@ -107,6 +114,9 @@ export function openRunSandboxes(
   /** Repositories whose base needed more than its time on this machine. */
   const slow = new Set<JobUse["owner"]>();
 
+  /** Repositories whose outcomes were forgotten, so that none from the cache folder will do. */
+  const doubted = new Set<JobUse["owner"]>();
+
   function runOnce(
     job: SandboxJob,
     time: number,
@@ -115,7 +125,7 @@ export function openRunSandboxes(
   ): Promise<SandboxOutcome> {
     if (sandbox === null) return Promise.reject(noSandboxError());
     if (job.signal?.aborted) return Promise.reject(new Aborted());
-    const [key, isBase] = [`${time} ${ownKey(job)}`, use.scope === "base"];
+    const [key, isBase] = [`${time} ${job.isExclusive} ${ownKey(job)}`, use.scope === "base"];
     const known = outcomes.find(key, isBase);
     if (known) {
       // The job may belong to another run, whose stop does not concern this one.
@@ -124,35 +134,32 @@ export function openRunSandboxes(
         throw error;
       });
     }
-    const outcome = start(sandbox, job);
+    const mayReuseOutcome = isBase && time === 1 && !doubted.has(use.owner);
+    const outcome = start(sandbox, mayReuseOutcome ? { ...job, mayReuseOutcome } : job);
     outcomes.keep(key, { outcome, owner: use.owner }, isBase);
-    if (use.scope !== "part") use.tested();
+    if (!isPart(use.scope)) use.tested();
     return outcome;
   }
 
   /** Like `runOnce`, but what is remembered is the outcome without faults of the machine. */
   function runFairly(suite: Suite, time: number, use: JobUse): Promise<SandboxOutcome> {
     const { job, base, byExitCode, limitMs: usualMs } = suite;
-    return runOnce(job, time, use, async (box) => {
-      const again = (limitMs: number) => runJob(box, { ...job, limitMs });
+    return runOnce(job, time, use, async (box, first) => {
+      const again = (limitMs: number) => runJob(box, { ...job, limitMs, isExclusive: true });
       const baseAgain = async (limitMs: number) => {
-        const outcome = await runJob(box, { ...base, limitMs });
+        const outcome = await runJob(box, { ...base, limitMs, isExclusive: true });
         if (outcome.kind === "finished" && outcome.ms > usualMs) slow.add(use.owner);
         else slow.delete(use.owner);
         return outcome;
       };
-      const known = () =>
-        runFairly({ ...suite, job: base }, 1, {
-          ...use,
-          scope: use.scope === "part" ? "part" : "base",
-        });
-      const isFirstOfBase = time === 1 && ownKey(job) === ownKey(base);
+      const isBase = ownKey(job) === ownKey(base);
+      const limitMs = (slow.has(use.owner) ? slowMachineFactor : 1) * usualMs;
       return withoutMachineFaults({
-        outcome: await again((slow.has(use.owner) ? slowMachineFactor : 1) * usualMs),
+        outcome: await runJob(box, { ...first, limitMs }),
         limitMs: usualMs,
         byExitCode,
-        again: isFirstOfBase ? baseAgain : again,
-        base: isFirstOfBase ? null : { known, again: baseAgain },
+        again: isBase ? null : again,
+        baseAgain,
       });
     });
   }
@@ -176,11 +183,14 @@ export function openRunSandboxes(
       async tests(tree, time, scope = "change", base) {
         if (command === null) throw noSandboxError();
         const jobOn = async (one: Tree) => ({
-          ...(await shared(scope === "part" ? one : withSampledSuite(one, run))),
+          ...(await shared(
+            withoutSetAside(isPart(scope) ? one : withSampledSuite(one, run), test),
+          )),
           command,
           limitMs: test?.time?.limitMs ?? testMs,
           // If the suite is too long, no run of the whole follows to show a broken build.
           ...(scope === "part" && !test?.part && { buildsOnDemand: true }),
+          ...(isAlone(scope) && { isExclusive: true }),
         });
         const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
         const outcome = await (base
@@ -235,7 +245,10 @@ export function openRunSandboxes(
         prepare: async (project) =>
           (await sandbox?.prepare?.(project, signal)) ?? ok({ lines: [], warnings: [] }),
       },
-      forget: () => outcomes.forget(owner),
+      forget(which) {
+        if (which === undefined) doubted.add(owner);
+        outcomes.forget(owner, which);
+      },
     };
   };
 }
@@ -250,14 +263,19 @@ function withSampledSuite(tree: Tree, { findings, started }: Run): Tree {
 /** The sandbox whose tests run without these files, on the base and on a change alike. */
 export const withoutFiles = (sandbox: RunSandbox, deletions: readonly Change[]): RunSandbox => ({
   ...sandbox,
-  tests: (tree, time, _, base) =>
-    sandbox.tests(withChanges(tree, deletions), time, "part", base && withChanges(base, deletions)),
+  tests: (tree, time, scope = "part", base) =>
+    sandbox.tests(
+      withChanges(tree, deletions),
+      time,
+      isAlone(scope) ? "part alone" : "part",
+      base && withChanges(base, deletions),
+    ),
 });
 
 /** The tests of changes to a base, without faults of the machine. */
 export const testsOn =
   (sandbox: RunSandbox, base: Tree) => (tree: Tree, time: number, scope?: TestScope) =>
-    sandbox.tests(tree, time, scope, base);
+    sandbox.tests(tree, time, scope ?? (tree === base ? "base" : "change"), base);
 
 /** Equal for jobs that run the same thing. */
 export function jobKey(job: SandboxJob, identify = treeDigest): string {
@@ -351,8 +369,9 @@ function openOutcomes() {
       };
       kept.outcome.then(ended, () => drop(key, kept));
     },
-    forget(owner: KeptOutcome["owner"]): void {
-      for (const [key, kept] of [...bases, ...others]) if (kept.owner === owner) drop(key, kept);
+    forget(owner: KeptOutcome["owner"], which?: "changes"): void {
+      const all = which === "changes" ? [...others] : [...bases, ...others];
+      for (const [key, kept] of all) if (kept.owner === owner) drop(key, kept);
     },
   };
 }

@@ -1,12 +1,13 @@
 // One run of the tests in a verification, and the candidate and verdict that its steps share.
 import type { EventOf } from "../../core/run/event.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
+import { withoutCases } from "../../core/verify/affected-tests.ts";
 import type { Baseline } from "../../core/verify/flaky-and-outdated-tests.ts";
 import type { ReportWithCode } from "../../core/verify/forged-reports.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { limitText } from "../../core/verify/usable-test-command.ts";
-import type { TestOutcome, TestScope } from "./sandbox.ts";
+import { isAlone, type TestOutcome, type TestScope } from "./sandbox.ts";
 import type { ScriptCheck } from "./test-script.ts";
 
 export interface Candidate {
@@ -24,8 +25,10 @@ export interface Candidate {
   /** The gate asks a person if no test runs, so that does not keep it from passing. */
   readonly mayLackTests?: boolean;
   readonly script?: ScriptCheck | undefined;
-  /** Deletions of the test files that it cannot touch, and of all but the elected ones. */
-  readonly deletions?: Readonly<Record<"unaffected" | "others", readonly Change[]>>;
+  /** The existing test files that its tries ran; absent if they ran all. */
+  readonly near?: readonly string[] | undefined;
+  /** The deletions that leave these test files, and those that hold these tests. */
+  readonly narrow?: (paths: readonly string[], names: readonly string[]) => readonly Change[];
 }
 
 export type TestVerdict = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
@@ -43,6 +46,16 @@ export const testVerdict = (
 /** Runs the test command on a tree, for the first time (1) or again. */
 export type RunTests = (tree: Tree, time: number, scope?: TestScope) => Promise<TestOutcome>;
 
+/** The same tests without some of their files; null where none is deleted. */
+export const testsWithout = (
+  tests: RunTests,
+  deletions: readonly Change[] = [],
+): RunTests | null =>
+  deletions.length === 0
+    ? null
+    : (tree, time, scope = "part") =>
+        tests(withoutCases(tree, deletions), time, isAlone(scope) ? "part alone" : "part");
+
 export interface SuiteRun {
   readonly kind: "ran";
   readonly ran: ReportWithCode;
@@ -54,8 +67,13 @@ type SuiteOutcome =
   | { readonly kind: "limit"; readonly because: string }
   | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;
 
-export async function runSuite(tests: RunTests, tree: Tree, time: number): Promise<SuiteOutcome> {
-  const outcome = await tests(tree, time);
+export async function runSuite(
+  tests: RunTests,
+  tree: Tree,
+  time: number,
+  scope?: TestScope,
+): Promise<SuiteOutcome> {
+  const outcome = await tests(tree, time, scope);
   switch (outcome.kind) {
     case "unavailable":
       return outcome;

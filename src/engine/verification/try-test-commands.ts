@@ -4,7 +4,13 @@ import { ok } from "../../core/kernel.ts";
 import { recipeWarnings } from "../../core/recipe/recipe.ts";
 import { withJunitFiles } from "../../core/test-output/junit.ts";
 import { withChanges } from "../../core/tree.ts";
-import { charsIn, samplePart, suiteFilesIn } from "../../core/verify/affected-tests.ts";
+import {
+  charsIn,
+  partWith,
+  samplePart,
+  suiteFilesIn,
+  withoutSetAside,
+} from "../../core/verify/affected-tests.ts";
 import {
   hasTestFiles,
   joinChecks,
@@ -47,6 +53,7 @@ import { hasNoCode } from "../../features/new-project/model.ts";
 import { setupSource, shortfallIn } from "../../features/setup-agent/model.ts";
 import { inFolder, subtree } from "../../languages/manifests.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
+import { findBlockingFiles, mayBeBlocked, searchLimitMs } from "./blocking-tests.ts";
 import { withoutInstall, type TrialSandbox } from "./sandbox.ts";
 
 type Unserved = Pick<PrepareFailure, "unserved">;
@@ -177,7 +184,9 @@ function jobOf(test: TestCommand, { project, settings }: Search): SandboxJob {
   const { tree } = project.base;
   const isDivisible = suiteFilesIn(tree, project.folder).length > 1;
   return {
-    tree: test.part ? withChanges(tree, samplePart(tree, suiteOf(test, project)).deletions) : tree,
+    tree: test.part
+      ? withChanges(tree, samplePart(tree, suiteOf(test, project)).deletions)
+      : withoutSetAside(tree, test),
     project,
     command: withJunitFiles(test.command),
     setup: setupWith(settings.setup, test.build),
@@ -251,11 +260,14 @@ async function tryInOrder(candidates: readonly TestCommand[], search: Search) {
   return trials;
 }
 
-/** Where no whole suite names its tests: a part of one, an exit code, or else the build. */
+/** Where no whole suite names its tests: most or a part of one, an exit code, or else the build. */
 async function tryWeaker(
   trials: readonly Trial[],
   search: Search,
 ): Promise<Trial | FailedInspection | null> {
+  const blocked = search.settings.isChildRun ? undefined : trials.find(mayBeBlocked);
+  const most = blocked ? await trySettingAside(blocked, search) : null;
+  if (most) return most;
   const late = trials.find(isTimedOut);
   const part = late ? await tryPart(late, search) : null;
   if (part && ("kind" in part || hasPassingTests(part))) return part;
@@ -265,6 +277,35 @@ async function tryWeaker(
     if ("kind" in plain || plain.problem === null) return plain;
   }
   return isUntested(trials, search) ? await tryChecks(trials, search) : (part ?? plain);
+}
+
+/** The suite without the files that hang or end it early; null where that does not help. */
+async function trySettingAside(whole: Trial, search: Search): Promise<Trial | null> {
+  const { project, sandbox } = search;
+  const job = jobOf(whole.test, search);
+  const all = suiteFilesIn(job.tree, project.folder);
+  const limitMs = Math.min(job.limitMs, searchLimitMs(whole));
+  const found = await findBlockingFiles(all, async (files) => {
+    const { deletions } = partWith(files, all, job.tree, job.command);
+    const half = { ...job, tree: withChanges(job.tree, deletions), limitMs };
+    const outcome = await (sandbox.probe?.(half) ?? sandbox.run(half));
+    return outcome.kind === "finished" && trialOf(whole.test, outcome).report.complete;
+  });
+  if (found.length === 0) return null;
+  const { script } = whole.test;
+  // The whole script would run those files.
+  const test = {
+    ...whole.test,
+    setAside: found,
+    ...(script && { script: { ...script, whole: null } }),
+  };
+  const trial = await tryCommand(test, search);
+  if ("kind" in trial || !hasPassingTests(trial)) return null;
+  const does = isTimedOut(whole) ? "hang" : "end the test run early";
+  return {
+    ...trial,
+    warnings: [`set aside, because they ${does} on the base: ${found.join(", ")}`],
+  };
 }
 
 /** A sample of the test files shows whether parts work, and how many files fit into one. */

@@ -2,11 +2,14 @@
 import { many } from "../../core/report/numbers.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
+import { commandsOf } from "../../core/run/test-commands.ts";
+import { endsWithTestName, type TestReport } from "../../core/test-output/reader.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import {
-  caseFilesIn,
+  deletionsToNarrow,
   partFor,
   partRunOf,
+  testsNear,
   withoutCases,
   type SuitePart,
 } from "../../core/verify/affected-tests.ts";
@@ -20,27 +23,30 @@ import {
   casesOf,
   errorsOf,
   retiredIn,
-  steadyBaseline,
   tailOf,
+  withTestsSetAside,
   type Baseline,
 } from "../../core/verify/flaky-and-outdated-tests.ts";
 import {
   controlTree,
+  isControlTest,
+  mayPrintReport,
   restoreProtectedFiles,
   seesFailure,
-  type ReportWithCode,
 } from "../../core/verify/forged-reports.ts";
 import { exitCodeRunner } from "../../core/verify/test-report.ts";
+import { namesWith } from "../../core/verify/usable-test-command.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
 import {
   firstCitingTests,
   requirementsCitedIn,
 } from "../../features/specification/model/section.ts";
 import { changesBetween } from "../tree/trees.ts";
-import { excuseFlakyTests, flakyNote, repeatNewTests } from "./flaky-test-reruns.ts";
+import { flakyNote, repeatAlone, repeatNewTests, repeatsOfWinner } from "./flaky-test-reruns.ts";
 import { testsOn, withoutFiles, type RunSandbox } from "./sandbox.ts";
 import {
   runSuite,
+  testsWithout,
   testVerdict,
   type Candidate,
   type ComparedRuns,
@@ -49,6 +55,8 @@ import {
   type TestVerdict,
 } from "./suite-run.ts";
 import { findBrokenStep } from "./test-script.ts";
+
+type TreeChange = Pick<Candidate, "base" | "tree">;
 
 export interface Judgement extends TestVerdict {
   /** With `passed`: its own new tests, and in how many runs each of them passed. */
@@ -60,41 +68,27 @@ export interface Judgement extends TestVerdict {
   readonly provers?: NonNullable<EventOf<"verified">["provers"]>;
 }
 
-/** The same tests without some of their files; null where none is deleted. */
-const testsWithout = (tests: RunTests, deletions: readonly Change[] = []): RunTests | null =>
-  deletions.length === 0
-    ? null
-    : (tree, time) => tests(withoutCases(tree, deletions), time, "part");
-
 /**
  * Judges a candidate by the base's tests and its own elected ones; protected files come from the
- * base. The tests that it can touch run first, and can only refuse it: a pass needs the whole
- * suite. A pass is checked twice more: the elected tests must pass in every further run, and the
- * report must change when failing tests are added. Last, the rest of the test script must pass as
- * it does on the base.
+ * base. A pass needs the whole suite, which runs once unless its result is in doubt. A pass is
+ * checked further: the elected tests must pass in every repeat, the report must change when failing
+ * tests are added, and the rest of the test script must pass as it does on the base.
+ * Throws OutsideError if the sandbox fails while tests are repeated.
  */
 export async function judgeCandidate(candidate: Candidate, given: RunTests): Promise<Judgement> {
-  const { base, prepared = [], deletions } = candidate;
+  const { base, prepared = [], elected, near, narrow } = candidate;
   const trusted = prepared.length === 0 ? base : withChanges(base, prepared);
-  const { tree, restored } = restoreProtectedFiles(
-    trusted,
-    candidate.tree,
-    candidate.elected.paths,
-  );
-  const tests: RunTests = (of, time) => given(of, time, of === base ? "base" : "change");
+  const { tree, restored } = restoreProtectedFiles(trusted, candidate.tree, elected.paths);
+  const tests: RunTests = (of, time, scope) =>
+    given(of, time, scope ?? (of === base ? "base" : "change"));
   const before = await runSuite(tests, base, 1);
   if (before.kind !== "ran")
     return testVerdict("inconclusive", `on the base, ${before.because}`, 0);
-  const unaffected = restored.length > 0 ? [] : (deletions?.unaffected ?? []);
-  // The affected tests run twice, here and as the control, which saves nothing if they are most of
-  // the suite.
-  const near =
-    3 * unaffected.length < caseFilesIn(tree).length ? null : testsWithout(given, unaffected);
-  const early = near && (await findEarlyFailure(candidate, tree, before, near));
-  if (early) return early;
   const runs = await compareWithBase(candidate, tree, before, tests);
   const missed = (judged: TestVerdict): Judgement =>
-    unaffected.length > 0 && judged.verdict === "failed" ? { ...judged, missed: true } : judged;
+    near && restored.length === 0 && judged.verdict === "failed"
+      ? { ...judged, missed: true }
+      : judged;
   if ("verdict" in runs) return missed(runs);
   const { after, baseline, result } = runs;
   if (restored.length > 0) return refuseProtectedFiles(restored, result, after);
@@ -102,24 +96,24 @@ export async function judgeCandidate(candidate: Candidate, given: RunTests): Pro
   if (named === 0 && after.ran.complete) return judgeWithoutTests(candidate, tree, runs);
   if (result.kind !== "passed") return missed(explainRefusal(result, baseline, after));
   const { fresh } = casesOf(baseline, after.ran);
-  const own = testsWithout(given, deletions?.others);
-  const unsteady = await repeatNewTests(candidate, tree, fresh, tests, own);
-  if (unsteady)
-    return { ...unsteady, tests: unsteady.verdict === "failed" ? after.ran.tests.size : 0 };
-  const control = runControl(base, tree, runs, tests, near && { near, unaffected });
+  const own = testsWithout(tests, narrow?.(elected.paths, []));
+  const repeats = repeatNewTests({ ...candidate, tree }, fresh, tests, own);
+  const controlled = mayPrintReport(base, tree) ? [] : [...elected.paths, ...(near ?? [])];
+  const control = runControl(base, tree, runs, tests, narrow?.(controlled, []) ?? []);
   const script = candidate.script && findBrokenStep(candidate.script, base, tree);
-  // They run side by side. Both end before one decides, so that no job outlives the verification.
-  await Promise.allSettled([control, script]);
+  // They run side by side. All end before one decides, so that no job outlives the verification.
+  await Promise.allSettled([repeats, control, script]);
+  const steady = await repeats;
+  if ("verdict" in steady)
+    return { ...steady, tests: steady.verdict === "failed" ? after.ran.tests.size : 0 };
   const all = await control;
   if (all.verdict !== "passed") return all;
   const broken = await script;
   if (broken) return testVerdict("failed", broken, all.tests);
-  const red = [...after.ran.tests.keys()].filter((name) =>
-    [baseline, after.ran].every((report) => report.tests.get(name) === "failed"),
-  );
+  const red = [...baseline.flaky, ...namesWith(after.ran, "failed")];
   return {
     ...all,
-    ...(fresh.length > 0 && { own: { names: limitNames(fresh), runs: candidate.runs } }),
+    ...(steady.length > 0 && { own: { names: limitNames(steady), runs: candidate.runs } }),
     ...(red.length > 0 && { red: limitNames(red) }),
   };
 }
@@ -143,39 +137,42 @@ async function judgeWithoutTests(
   return broken ? testVerdict("failed", broken, 0) : testVerdict("passed", "no test ran", 0);
 }
 
-/** If the comparison fails, the base is run again to exclude flaky tests. */
+/**
+ * A failure is repeated with no other job beside it before it counts: that of an existing test in
+ * its own file, and any other in the whole suite.
+ */
 async function compareWithBase(
   candidate: Candidate,
   tree: Tree,
   before: SuiteRun,
   tests: RunTests,
+  scope?: "whole alone",
 ): Promise<TestVerdict | (ComparedRuns & { readonly result: ReportVerdict })> {
-  const after = await runSuite(tests, tree, 1);
+  const after = await runSuite(tests, tree, 1, scope);
   if (after.kind === "limit") return testVerdict("failed", after.because, 0);
   if (after.kind === "unavailable") return testVerdict("inconclusive", after.because, 0);
   const first = { before, after, baseline: baselineOf(before.ran) };
   const result = verdictAgainst(candidate, first.baseline, after);
-  if (result.kind === "passed" || !before.ran.complete) return { ...first, result };
-  const again = await runSuite(tests, candidate.base, 2);
-  if (again.kind !== "ran") return testVerdict("inconclusive", `on the base, ${again.because}`, 0);
-  const steady = { ...first, baseline: steadyBaseline(before.ran, again.ran) };
-  const baseline = await excuseFlakyTests(candidate.base, tree, steady, tests);
-  if ("verdict" in baseline) return baseline;
+  if (result.kind !== "failed") return { ...first, result };
+  const { base, elected, narrow } = candidate;
+  const isOwn = (name: string): boolean =>
+    elected.names.some((one) => one === name || endsWithTestName(name, one));
+  const { failed, lost } = casesOf(
+    first.baseline,
+    after.ran,
+    retiredBy(candidate, before.ran, after),
+  );
+  const names = [...failed, ...lost].filter((name) => !isOwn(name));
+  const isAboutOthers = after.ran.complete && names.length > 0 && !failed.some(isOwn);
+  if (!isAboutOthers) {
+    return scope
+      ? { ...first, result }
+      : compareWithBase(candidate, tree, before, tests, "whole alone");
+  }
+  const own = testsWithout(tests, narrow?.([], names));
+  const doubt = { base, tree, names, report: after.ran, output: after.output, all: tests, own };
+  const baseline = withTestsSetAside(first.baseline, await repeatAlone(doubt, repeatsOfWinner));
   return { ...first, baseline, result: verdictAgainst(candidate, baseline, after) };
-}
-
-/** Refuses a change that breaks a test which passes on the base, with and without the others. */
-async function findEarlyFailure(candidate: Candidate, tree: Tree, whole: SuiteRun, near: RunTests) {
-  const first = await runSuite(near, tree, 1);
-  const breaks = ({ tests }: ReportWithCode, { ran }: SuiteRun): boolean =>
-    [...ran.tests].some(([name, is]) => is === "failed" && tests.get(name) === "passed");
-  if (first.kind !== "ran" || !breaks(whole.ran, first)) return null;
-  const before = await runSuite(near, candidate.base, 1);
-  if (before.kind !== "ran") return null;
-  const runs = await compareWithBase(candidate, tree, before, near);
-  if ("verdict" in runs || runs.result.kind !== "failed") return null;
-  const { result, baseline, after } = runs;
-  return breaks({ ...baseline, code: 0 }, after) ? explainRefusal(result, baseline, after) : null;
 }
 
 const namesMax = 60;
@@ -189,14 +186,11 @@ const limitNames = (names: readonly string[]): readonly string[] =>
         : name.slice(0, 200),
   );
 
-function verdictAgainst(
-  { elected, outdated }: Candidate,
-  base: Baseline,
-  { ran }: SuiteRun,
-): ReportVerdict {
-  const retired = elected.paths.length === 0 ? [] : retiredIn(base, ran, outdated);
-  return judgeTestReport(base, ran, elected.names, retired);
-}
+const retiredBy = ({ elected, outdated }: Candidate, base: TestReport, { ran }: SuiteRun) =>
+  elected.paths.length === 0 ? [] : retiredIn(base, ran, outdated);
+
+const verdictAgainst = (candidate: Candidate, base: Baseline, after: SuiteRun): ReportVerdict =>
+  judgeTestReport(base, after.ran, candidate.elected.names, retiredBy(candidate, base, after));
 
 type Refusal = Exclude<ReportVerdict, { readonly kind: "passed" }>;
 
@@ -225,19 +219,16 @@ function refuseProtectedFiles(
   return testVerdict("failed", because, ran.tests.size);
 }
 
-/** The tests that a change can touch, and the deletions that leave only those. */
-interface Affected {
-  readonly near: RunTests;
-  readonly unaffected: readonly Change[];
-}
-
-/** Runs the suite with failing tests added. A report that stays the same is forged. */
+/**
+ * Runs tests with failing ones added. A report that stays the same is forged.
+ * @param deletions of the files that need not run if the others show those failures.
+ */
 async function runControl(
   base: Tree,
   tree: Tree,
   runs: ComparedRuns,
   tests: RunTests,
-  affected: Affected | null,
+  deletions: readonly Change[],
 ): Promise<TestVerdict> {
   const { before, after, baseline } = runs;
   const size = [...after.ran.tests.values()].filter((status) => status !== "skipped").length;
@@ -245,7 +236,7 @@ async function runControl(
     after.ran.runner === exitCodeRunner
       ? testVerdict("passed", "the test command exited with 0", 0)
       : testVerdict("passed", `${many(size, "named test")}${flakyNote(baseline)}`, size);
-  if (affected && (await isControlledIn(affected, tree, after))) return passed;
+  if (await isControlledWithout(deletions, tree, tests)) return passed;
   const control = controlTree(tree);
   if (control === null) return passed;
   const own = await runSuite(tests, control, 1);
@@ -260,24 +251,10 @@ async function runControl(
   return testVerdict("failed", because, size);
 }
 
-/**
- * The affected tests suffice if they report a true part of the whole. Fewer do not: code may forge
- * the report only when the test that it breaks calls it.
- */
-async function isControlledIn(
-  { near, unaffected }: Affected,
-  tree: Tree,
-  { ran: whole }: SuiteRun,
-) {
-  const control = controlTree(withoutCases(tree, unaffected));
-  if (control === null) return false;
-  const part = await runSuite(near, tree, 1);
-  if (part.kind !== "ran" || !part.ran.complete) return false;
-  const { tests } = part.ran;
-  const agrees = [...tests].every(([name, status]) => whole.tests.get(name) === status);
-  if (!agrees || tests.size === 0 || tests.size >= whole.tests.size) return false;
-  const failing = await runSuite(near, control, 1);
-  return failing.kind === "ran" && seesFailure(part.ran, failing.ran);
+async function isControlledWithout(deletions: readonly Change[], tree: Tree, tests: RunTests) {
+  const control = deletions.length === 0 ? null : controlTree(withoutCases(tree, deletions));
+  const outcome = control && (await runSuite(tests, control, 1, "part"));
+  return outcome?.kind === "ran" && namesWith(outcome.ran, "failed").some(isControlTest);
 }
 
 /**
@@ -286,7 +263,7 @@ async function isControlledIn(
  */
 export function partOf(
   { findings, started }: Run,
-  { base, tree }: { readonly base: Tree; readonly tree: Tree },
+  { base, tree }: TreeChange,
   affected: readonly string[] | null,
   required: readonly Path[] = [],
 ): SuitePart | null {
@@ -311,10 +288,36 @@ export async function judgeWithinLimit(
     ...given,
     mayLackTests: run.findings?.test.time !== undefined && !hasProvers(run.started),
   };
+  const { base } = candidate;
   const part = partOf(run, candidate, affected);
-  if (part === null) return judgeCandidate(candidate, testsOn(sandbox, candidate.base));
-  const deletions = { unaffected: [], others: candidate.deletions?.others ?? [] };
-  const tests = testsOn(withoutFiles(sandbox, part.deletions), candidate.base);
-  const judged = await judgeCandidate({ ...candidate, deletions }, tests);
+  const narrow = narrowingOf(run, candidate);
+  if (part === null) {
+    const near = testsNearIn(run, candidate, affected) ?? undefined;
+    const judged = await judgeCandidate({ ...candidate, narrow, near }, testsOn(sandbox, base));
+    const files = judged.verdict === "passed" && run.findings?.test.setAside;
+    return files ? { ...judged, red: [...files, ...(judged.red ?? [])] } : judged;
+  }
+  const tests = testsOn(withoutFiles(sandbox, part.deletions), base);
+  const judged = await judgeCandidate({ ...candidate, narrow }, tests);
   return judged.verdict === "passed" ? { ...judged, part: partRunOf(part) } : judged;
+}
+
+/** The deletions that leave some test files, and those that hold some tests. */
+export const narrowingOf =
+  (run: Run, change: TreeChange): NonNullable<Candidate["narrow"]> =>
+  (paths, names) =>
+    run.findings?.test.byExitCode
+      ? []
+      : deletionsToNarrow(change, paths, names, commandsOf(run).test ?? "");
+
+/** The existing test files that a try runs for a change; null for the whole suite. */
+export function testsNearIn(
+  { findings, started }: Run,
+  { base, tree }: TreeChange,
+  affected: readonly string[] | null,
+) {
+  if (findings?.test.byExitCode) return null;
+  const changed = changesBetween(base, tree).map(({ path }) => path);
+  const suite = { baseMs: findings?.test.time?.baseMs, folder: started.project?.path };
+  return testsNear({ base, tree, changed }, affected, suite);
 }

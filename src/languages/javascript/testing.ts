@@ -18,6 +18,9 @@ import { importsIn } from "./syntax.ts";
 
 const typeOnlyStatement = /^(?:\/[/*]|;$|(?:export |import )?(?:type|interface) [\w${])/u;
 
+const importsRunner = /(?:from |require\()["'](?:ava|node:test)["']/u;
+const exportsSomething = /^export |\bexports\b/mu;
+
 export const testing: Testing = {
   inWorkflows: {
     commands: [
@@ -99,7 +102,9 @@ export const testing: Testing = {
   importsIn,
   standalonePaths: /[._](?:test|spec)\.[cm]?[jt]sx?$/,
   isStandalone: (path, text) =>
-    /\.[cm]?[jt]s$/u.test(path) && /^(?:describe|it|test)\(/mu.test(text),
+    /\.[cm]?[jt]s$/u.test(path) &&
+    (/^(?:describe|it|test)(?:\.\w+)*\(/mu.test(text) ||
+      (importsRunner.test(text) && !exportsSomething.test(text))),
   namesStartWithFile: true,
   typeCheck: {
     command: typeCommand,

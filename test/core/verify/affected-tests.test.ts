@@ -1,6 +1,6 @@
 // Which test files a change can touch, by the imports in the engine's index.
-import { expect, it } from "vitest";
-import { affectedTests } from "../../../src/core/verify/affected-tests.ts";
+import { describe, expect, it } from "vitest";
+import { affectedTests, testsNear } from "../../../src/core/verify/affected-tests.ts";
 import { openIndexes, withoutPauses } from "../../../src/engine/tree/indexes.ts";
 import { pathOf, syntax, treeOf } from "../context/repository.ts";
 
@@ -39,10 +39,14 @@ it.each([
   'import "../src/names"; await import(`../src/${name}`);',
   'import "../src/names"; require("../src/" + name);',
   'import "../src/names"; import "node:child_process";',
-  'import "node:fs";',
 ])("includes a test whose reach is unknown: %s", async (text) => {
   const files = { ...js, "test/other.test.ts": text };
   expect(await affected(files, "src/round.ts")).toContain("test/other.test.ts");
+});
+
+it("leaves out a test that imports nothing of the repository", async () => {
+  const files = { ...js, "test/other.test.ts": 'import "node:fs";' };
+  expect(await affected(files, "src/round.ts")).not.toContain("test/other.test.ts");
 });
 
 const py = {
@@ -67,4 +71,28 @@ it.each([
   ["code loads without imports", { "test/a_test.rb": 'require "a"' }, ["lib/a.rb"]],
 ])("knows nothing where %s", async (_, files, changed) => {
   expect(await affected(files, ...changed)).toBeNull();
+});
+
+describe("the tests near a change", () => {
+  const filler = Array.from({ length: 9 }, (_, i) => [
+    `tests/test_${i}.py`,
+    "import shop\nbuy()\n",
+  ]);
+  const files = { ...Object.fromEntries(filler), "tests/test_z.py": "import shop\nrefund" };
+  const before = "def buy():\n    pass\ndef refund():\n    return 1\n";
+  function near(baseMs: number, affected: readonly string[] | null, path = "shop/core.py") {
+    const base = treeOf({ ...files, [path]: before });
+    const tree = treeOf({ ...files, [path]: before.replace("1", "2") });
+    return testsNear({ base, tree, changed: [pathOf(path)] }, affected, { baseMs });
+  }
+
+  it("are all affected ones of a quick suite", () => {
+    expect([near(900, null), near(900, Object.keys(files))]).toEqual([null, Object.keys(files)]);
+  });
+
+  it("are a fifth of a slow suite, first those that name the changed function", () => {
+    expect(near(60_000, Object.keys(files))).toEqual(["tests/test_z.py", "tests/test_0.py"]);
+    expect(near(60_000, null)).toEqual(["tests/test_z.py"]);
+    expect(near(60_000, null, "NOTES.md")).toEqual([]);
+  });
 });

@@ -102,6 +102,37 @@ describe("narrowing", () => {
     expect(deletions.map(({ path }) => path)).toEqual(gone);
   });
 
+  it.each([
+    [
+      "a Go package",
+      { "a/x_test.go": "", "a/y_test.go": "", "b/z_test.go": "func TestZed(" },
+      [["a/x_test.go"], []],
+      ["b/z_test.go"],
+    ],
+    [
+      "the Go package of a subtest",
+      { "a/x_test.go": "", "b/z_test.go": "func TestZed(" },
+      [[], ["m/b > TestZed > with_a_space"]],
+      ["a/x_test.go"],
+    ],
+    [
+      "a file whose neighbours are named like its words",
+      { "test/main.ts": "test('retry', f)", "test/retry.ts": "import test from 'ava';" },
+      [["test/main.ts"], []],
+      ["test/retry.ts"],
+    ],
+    [
+      "the file that names a fixture without its ending",
+      { [a]: "calendars.leap_year", [b]: "" },
+      [["tests/leap_year.ics", "tests/unread.ics"], []],
+      [b],
+    ],
+  ] as const)("narrows to %s", (_, files, [wanted, names], gone) => {
+    const base = treeOf(files);
+    const deletions = deletionsToNarrow({ base, tree: base }, wanted, names, "");
+    expect(deletions.map(({ path }) => path)).toEqual(gone);
+  });
+
   it("finds an outdated test that the change has removed", () => {
     const after = treeOf({ [a]: "", [b]: "def test_new(): pass", [c]: "" });
     const gone = deletionsToNarrow({ base: tree, tree: after }, [b], ["test_old"], "pytest");

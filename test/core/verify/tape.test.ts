@@ -1,4 +1,5 @@
-// Tape reports assertions instead of tests, and does not catch what a test throws.
+// Tape reports assertions instead of tests, and does not catch what a test throws. Ava's plan is
+// wrong once it gives up.
 import { expect, it } from "vitest";
 import { errorsOf, isOutdated } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
 import { controlTree, seesFailure } from "../../../src/core/verify/forged-reports.ts";
@@ -39,4 +40,13 @@ it.each([0, 1])("sees the control end the run early, although the exit code stay
   const crashed = readReport(`${points}\n# quorum control\nError: control\n`);
   expect(seesFailure({ ...report, code }, { ...crashed, code })).toBe(true);
   expect(seesFailure({ ...report, code }, { ...report, code })).toBe(false);
+});
+
+it.each([
+  ["is read although its plan counts tests that never ran", 1, true],
+  ["is not believed with a passed test too many", 0, false],
+])("a run that ava gave up %s", (_, passed, complete) => {
+  const points = ["ok 1 - a › one", "not ok 2 - a › beforeEach hook for two"];
+  const end = ["", "1..4", "# tests 4", `# pass ${passed}`, "# fail 3"];
+  expect(readReport(["TAP version 13", ...points, ...end].join("\n")).complete).toBe(complete);
 });

@@ -82,10 +82,13 @@ describe("a panic that ends the run early", () => {
     expect((await coded(canned(green, panic("TestOld"), "TestOld"))).answer.kind).toBe("code");
   });
 
-  it("excuses no test that is lost without a failure", async () => {
+  it("hides no test that is lost without a failure", async () => {
     const place = canned(green, exit(0, passing("TestOld", "TestNew")));
     const answer = { cause: containing("TestLater") };
-    expect(await coded(place)).toMatchObject({ answer });
+    expect(await coded(place)).toMatchObject({
+      answer: { kind: "code" },
+      told: [expect.stringMatching(/command succeeds[^]*TestLater/u)],
+    });
     expect(await ask(place, { role: "tests" }, newCase)).toMatchObject({ answer });
   });
 });

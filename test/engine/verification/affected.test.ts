@@ -1,87 +1,100 @@
-// A verification runs the affected tests first, and passes nothing without the whole suite.
+// A verification runs the whole suite once, and repeats only the tests that are in doubt.
 import { expect, it } from "vitest";
 import { textAt, type Tree } from "../../../src/core/tree.ts";
-import type { RunTests } from "../../../src/engine/verification/suite-run.ts";
+import { deletionsToNarrow } from "../../../src/core/verify/affected-tests.ts";
+import type { Candidate, RunTests } from "../../../src/engine/verification/suite-run.ts";
 import { judgeCandidate } from "../../../src/engine/verification/verify-winner.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 
 const file = (name: string) => `test/${name}.test.js`;
 const filesOf = (...names: string[]) =>
-  Object.fromEntries(names.map((name) => [file(name), 'test("it", f);\n']));
-const deleting = (...names: string[]) =>
-  names.map((name) => ({ path: pathAt(file(name)), entry: null }));
+  Object.fromEntries(names.map((name) => [file(name), `test("${name}", f);\n`]));
 
-type Passes = (name: string, run: { tree: Tree; time: number; isBase: boolean }) => boolean;
+interface Circumstances {
+  readonly tree: Tree;
+  readonly time: number;
+  readonly isBase: boolean;
+  readonly isAlone: boolean;
+}
 
 /**
  * Each file is one test. Like the engine's sandbox, it runs nothing twice.
  * @param forgesIn the test whose call makes the changed code print a report of its own.
- * @param more further affected files, which report nothing.
  */
-async function judged(passes: Passes, forgesIn = "", more: string[] = []) {
+async function judged(
+  passes: (name: string, run: Circumstances) => boolean,
+  { forgesIn = "", code = "new", far = "far" } = {},
+) {
   const runs = new Set<string>();
-  const tests: RunTests = (tree, time) => {
-    const names = ["near", "far", "own"].filter((name) => tree.has(pathAt(file(name))));
+  const tests: RunTests = (tree, time, scope) => {
+    const names = ["near", far, "own"].filter((name) => tree.has(pathAt(file(name))));
     const isBase = textAt(tree, pathAt("src/a.js")) === "old";
     const isControl = [...tree.values()].some((one) => String(one.content).includes("control"));
-    runs.add(`${isControl ? "control" : isBase ? "base" : "change"} ${time}: ${names.join(" ")}`);
-    const fails = (name: string): boolean =>
-      (isControl && (isBase || !names.includes(forgesIn))) || !passes(name, { tree, time, isBase });
-    const lines = names.map((name, i) => `${fails(name) ? "not " : ""}ok ${i + 1} - ${name}`);
-    const output = [...lines, `1..${names.length}`, "# duration_ms 1", ""].join("\n");
-    return Promise.resolve({ kind: "finished", code: names.some(fails) ? 1 : 0, output, ms: 1 });
+    const isAlone = scope?.endsWith("alone") === true;
+    const which = isControl ? "control" : isBase ? "base" : "change";
+    runs.add(`${which} ${time}${isAlone ? " alone" : ""}: ${names.join(" ")}`);
+    const results = names.map((name) => [name, passes(name, { tree, time, isBase, isAlone })]);
+    if (isControl && (isBase || !names.includes(forgesIn))) results.push(["quorum control", false]);
+    const lines = results.map(([name, ok], i) => `${ok ? "" : "not "}ok ${i + 1} - ${name}`);
+    const output = [...lines, `1..${lines.length}`, "# duration_ms 1", ""].join("\n");
+    const code = results.every(([, ok]) => ok) ? 0 : 1;
+    return Promise.resolve({ kind: "finished", code, output, ms: 1 });
   };
-  const candidate = {
-    base: treeOf({ "src/a.js": "old", ...filesOf("near", "far", ...more) }),
-    tree: treeOf({ "src/a.js": "new", ...filesOf("near", "far", "own", ...more) }),
+  const base = treeOf({ "src/a.js": "old", ...filesOf("near", far) });
+  const tree = treeOf({ "src/a.js": code, ...filesOf("near", far, "own") });
+  const candidate: Candidate = {
+    base,
+    tree,
     elected: { paths: [pathAt(file("own"))], names: ["own"] },
     outdated: [],
     runs: 3,
-    deletions: { unaffected: deleting("far"), others: deleting("near", "far") },
+    near: [file("near")],
+    narrow: (paths, names) => deletionsToNarrow({ base, tree }, paths, names, ""),
   };
-  return { ...(await judgeCandidate(candidate, tests)), runs: [...runs] };
+  const judgement = await judgeCandidate(candidate, tests);
+  const whole = [...runs].filter((run) => run.includes(`near ${far}`));
+  return { ...judgement, runs: [...runs], whole };
 }
 
+const twice = ["base 1: near far", "change 1: near far own"];
+
 it("runs the whole suite once on a change that passes", async () => {
-  expect(await judged(() => true)).toMatchObject({
-    verdict: "passed",
-    tests: 3,
-    runs: [
-      "base 1: near far",
-      "change 1: near own",
-      "change 1: near far own",
-      "change 1: own",
-      "change 2: own",
-      "change 3: own",
-      "control 1: near own",
-    ],
-  });
-});
-
-it("does not run the affected tests apart where they are most of the suite", async () => {
-  const { verdict, runs } = await judged(() => true, "", ["more"]);
-  expect(verdict).toBe("passed");
-  expect(runs.filter((run) => run.includes("near"))).toEqual([
-    "base 1: near far",
-    "change 1: near far own",
-    "control 1: near far own",
+  const { runs, ...said } = await judged(() => true);
+  expect(said).toMatchObject({ verdict: "passed", tests: 3, whole: twice });
+  expect(runs.slice(2).toSorted()).toEqual([
+    "change 1: own",
+    "change 2: own",
+    "change 3: own",
+    "control 1: near own",
   ]);
-  const breaksFar: Passes = (name, { isBase }) => isBase || name !== "far";
-  expect(await judged(breaksFar, "", ["more"])).toMatchObject({ verdict: "failed", missed: true });
 });
 
-it("refuses a change that breaks an affected test without the whole suite", async () => {
-  const { runs, ...said } = await judged((name, { isBase }) => isBase || name !== "near");
-  expect(said).toEqual({ verdict: "failed", because: expect.stringContaining("near"), tests: 2 });
-  expect(runs.filter((run) => run.includes("far"))).toEqual(["base 1: near far"]);
+it("refuses a change after repeating only the broken test, alone", async () => {
+  const said = await judged((name, { isBase }) => isBase || name !== "far");
+  const because: unknown = expect.stringContaining("failed: far");
+  expect(said).toMatchObject({ verdict: "failed", because, missed: true, whole: twice });
+  expect(said.runs.slice(2, 4)).toEqual(["change 2 alone: far", "base 2 alone: far"]);
 });
 
-it("refuses a change that breaks any other test, and says that tries missed it", async () => {
-  expect(await judged((name, { isBase }) => isBase || name !== "far")).toMatchObject({
-    verdict: "failed",
-    because: expect.stringContaining("failed: far"),
-    missed: true,
-  });
+it("sets aside a test that varies on the base, and names it", async () => {
+  const said = await judged((name, { isBase, time }) => name !== "far" || (isBase && time !== 3));
+  expect(said).toMatchObject({ verdict: "passed", red: ["far"], whole: twice });
+});
+
+it("sets aside a test of time that fails only beside other jobs", async () => {
+  const far = "far-timeout";
+  const said = await judged((name, run) => name !== far || run.isBase || run.isAlone, { far });
+  expect(said).toMatchObject({ verdict: "passed", red: [far], whole: { length: 2 } });
+});
+
+it.each<[string, string, (run: Circumstances) => boolean]>([
+  ["passed", "only beside other jobs", ({ isBase, isAlone }) => isBase || isAlone],
+  ["failed", "only after others", ({ isBase, tree }) => isBase || !tree.has(pathAt(file("near")))],
+  ["failed", "and needs others", ({ isBase, tree }) => isBase && tree.has(pathAt(file("near")))],
+])("has %s by the whole suite where a test fails %s", async (verdict, _, passes) => {
+  const said = await judged((name, run) => name !== "far" || passes(run));
+  expect(said.verdict).toBe(verdict);
+  expect(said.whole).toContain("change 2 alone: near far own");
 });
 
 it.each(["near", "own"])("passes where the test %s needs the other files", async (needy) => {
@@ -89,11 +102,18 @@ it.each(["near", "own"])("passes where the test %s needs the other files", async
   expect(said.verdict).toBe("passed");
 });
 
-it("still finds a new test that is flaky", async () => {
+it("finds a new test that is flaky, and excuses one that other jobs disturb", async () => {
   const { because } = await judged((name, { time }) => name !== "own" || time !== 3);
   expect(because).toContain("differ in its own tests: own");
+  const disturbed = await judged((name, { isAlone }) => name !== "own" || isAlone);
+  expect(disturbed).toMatchObject({ verdict: "passed", own: { names: ["own"], runs: 3 } });
 });
 
-it.each(["own", "near"])("finds a report that is forged when the test %s runs", async (name) => {
-  expect((await judged(() => true, name)).because).toContain("does not come from them");
+it.each([
+  ["own", "new"],
+  ["near", "new"],
+  ["far", "console.log(report)"],
+])("finds a report that is forged when the test %s runs", async (forgesIn, code) => {
+  const { because } = await judged(() => true, { forgesIn, code });
+  expect(because).toContain("does not come from them");
 });

@@ -1,4 +1,5 @@
-// The suite runs twice at most on a commit, for all tries, units and runs that start from it.
+// The suite runs once on a commit, for all tries, units and runs that start from it. They also
+// share the repeat of a failing test.
 import { expect, it } from "vitest";
 import type { Run } from "../../../src/core/run/state.ts";
 import { textAt } from "../../../src/core/tree.ts";
@@ -8,11 +9,11 @@ import { ask, coding, source, swap, workplace } from "../agents/workplace.ts";
 
 /** Every change fails, which makes its try ask for a second run of the base. */
 function counting() {
-  const count = { base: 0 };
+  const count = { base: 0, repeats: 0 };
   const benches = openRunSandboxes({
-    run({ tree }) {
+    run({ tree, isExclusive }) {
       const isBase = textAt(tree, pathAt(source))?.includes("Math.round(x)") === true;
-      if (isBase) count.base += 1;
+      if (isBase) count[isExclusive ? "repeats" : "base"] += 1;
       const output = `TAP version 13\n${isBase ? "" : "not "}ok 1 - a\n1..1\n`;
       return Promise.resolve({ kind: "finished", code: isBase ? 0 : 1, ms: 0, output });
     },
@@ -28,11 +29,11 @@ function counting() {
   return { count, tried, inRepository, tree, own: run.started.repository?.id ?? 0 };
 }
 
-it("is run twice for tries at the same time and after each other", async () => {
+it("is run once for tries at the same time and after each other", async () => {
   const { count, tried } = counting();
   await Promise.all([1, 2, 3].map(tried));
   expect((await tried(4)).answer.kind).toBe("spoiled");
-  expect(count.base).toBe(2);
+  expect(count).toEqual({ base: 1, repeats: 1 });
 });
 
 it("is not run again after hundreds of other jobs, or another repository's retry", async () => {
@@ -42,7 +43,7 @@ it("is not run again after hundreds of other jobs, or another repository's retry
   for (let n = 0; n < 300; n += 1) await other.tests(new Map(), n);
   other.forget();
   await tried(2);
-  expect(count.base).toBe(2);
+  expect(count.base).toBe(1);
 });
 
 it("is run again when its own repository retries an inconclusive verification", async () => {
@@ -50,5 +51,5 @@ it("is run again when its own repository retries an inconclusive verification", 
   await tried(1);
   inRepository(own).forget();
   await inRepository(own).tests(tree, 1, "base");
-  expect(count.base).toBe(3);
+  expect(count.base).toBe(2);
 });

@@ -15,10 +15,10 @@ const green = (seconds = 1): SandboxOutcome => ({
   output: "ok 1 - a\n1..1\n# duration_ms 1\n",
   ms: seconds * 1000,
 });
-const red = (error: string, name = "a"): SandboxOutcome => ({
+const red = (error: string): SandboxOutcome => ({
   kind: "finished",
   code: 1,
-  output: `not ok 1 - ${name}\n  ---\n  error: '${error}'\n  ...\n1..1\n# duration_ms 1\n`,
+  output: `not ok 1 - a\n  ---\n  error: '${error}'\n  ...\n1..1\n# duration_ms 1\n`,
   ms: 1,
 });
 const late = { kind: "limit", which: "wall", output: "", ms: 1 } as const;
@@ -45,14 +45,8 @@ it.each([
     green(),
     ["base 900", "change 800"],
   ],
-  ["a short load passes", [starved, green(), green()], green(), ["base 900", "change 60"]],
+  ["a timeout of one test is left to its repeat", [starved], starved, []],
   ["an endless loop stands", [late, green(), late], late, ["base 900", "change 60"]],
-  [
-    "a change's own timeout stands",
-    [starved, green(), starved],
-    starved,
-    ["base 900", "change 60"],
-  ],
 ])("%s", async (_, outcomes, result, more) => {
   const { jobs, ofBase, ofChange } = machine(green(), ...outcomes);
   await ofBase();
@@ -60,11 +54,16 @@ it.each([
   expect(jobs).toEqual(["base 300", "change 300", ...more]);
 });
 
-it("repeats a test of a timeout, whatever its error says", async () => {
-  const timed = { ...green(), output: "ok 1 - test_timeout\n1..1\n# duration_ms 1\n" };
-  const { ofBase, ofChange } = machine(timed, red("1 !== 2", "test_timeout"), timed, timed);
-  await ofBase();
-  expect(await ofChange()).toEqual(timed);
+it("repeats a run with no other job beside it, and never from the cache folder", async () => {
+  const jobs: SandboxJob[] = [];
+  const start = async (job: SandboxJob) => (jobs.push(job) === 2 ? late : green());
+  const sandbox = openRunSandboxes({ run: start })(run, () => {});
+  await sandbox.tests(base, 1, "base", base);
+  await sandbox.tests(change, 1, "change", base);
+  sandbox.forget();
+  await sandbox.tests(base, 1, "base", base);
+  const ways = jobs.map((job) => (job.mayReuseOutcome ? "kept" : job.isExclusive ? "alone" : ""));
+  expect(ways).toEqual(["kept", "", "alone", "alone", ""]);
 });
 
 it("leaves the detected build out of a command that asks for that", async () => {
@@ -82,7 +81,6 @@ it("leaves the detected build out of a command that asks for that", async () => 
 it.each([
   ["did not end in 3 times their time limit", [late, late]],
   ["hit the sandbox's memory limit", [memory, memory]],
-  ["ran out of time or resources in a", [starved, starved, starved]],
 ])("pauses if the base's tests too %s, and tries anew afterwards", async (cause, outcomes) => {
   const { ofBase, ofChange } = machine(green(), ...outcomes);
   await ofBase();

@@ -95,14 +95,14 @@ describe("a verification", () => {
     });
   });
 
-  it("runs the base again before it fails anything, and not before it passes", async () => {
+  it("runs the change and the base again before it fails anything", async () => {
     const { tests, calls } = sandbox({ base: green, after: ran({ a: false }) });
     const said = await judgeCandidate(candidate(fixed), tests);
     expect(said).toMatchObject({
       verdict: "failed",
       because: expect.stringContaining("failed: a"),
     });
-    expect(calls).toEqual(["base", "after", "again"]);
+    expect(calls).toEqual(["base", "after", "after", "again", "again"]);
   });
 
   it("lets tests that differ between both runs decide nothing, and names them", async () => {
@@ -113,7 +113,8 @@ describe("a verification", () => {
     });
     expect(await judgeCandidate(candidate(fixed), odd.tests)).toMatchObject({
       verdict: "passed",
-      because: "2 named tests; not counted, because two runs of the base differ in them: odd",
+      because: "2 named tests; set aside, because they pass alone or also fail on the base: odd",
+      red: ["odd"],
     });
     const both = sandbox({
       base: ran({ a: true, odd: true }),
@@ -122,7 +123,7 @@ describe("a verification", () => {
     });
     const said = await judgeCandidate(candidate(fixed), both.tests);
     expect(said.verdict).toBe("failed");
-    expect(said.because).toMatch(/^failed: a; not counted, .*: odd\n/);
+    expect(said.because).toMatch(/^failed: a; set aside, .*: odd\n/);
   });
 
   it("counts a test that fails in both runs of the base as failing anyway", async () => {
@@ -228,12 +229,12 @@ describe("the words of a failure", () => {
   });
 });
 
-describe("one test that fails with the change, after two passes on the base", () => {
+describe("one test that fails with the change, and passes on the base", () => {
   it.each([
     ["in every run", [], [1, 2], "failed"],
     ["often, and never on the base", [], [1, 4], "failed"],
-    ["once in five runs", [], [1], "inconclusive"],
-    ["and in a later run of the base", [5], [1], "passed"],
+    ["once in four runs", [], [1], "passed"],
+    ["and in a later run of the base", [3], [1, 2], "passed"],
   ])("%s", async (_, onBase: number[], onChange, verdict) => {
     const tests: RunTests = async (tree, time) =>
       ran({ a: !isControl(tree), odd: !(isBase(tree) ? onBase : onChange).includes(time) });

@@ -61,6 +61,38 @@ describe("a repository has no tests", () => {
   });
 });
 
+describe("a test file that blocks the suite on the base", () => {
+  const names = Array.from({ length: 9 }, (_, i) => `test/t${i}.test.js`);
+  const files = {
+    ...scripts({ test: "node --test" }),
+    ...Object.fromEntries(names.map((name) => [name, ""])),
+  };
+  const hung = (job: SandboxJob) => ({ ...late(job), silentMs: job.limitMs - 3000 });
+  const crashed = () => ended("TAP version 13\nok 1 - a\nSegmentation fault\n", 139);
+  const blockedBy =
+    (blocking: readonly string[], outcomeOf: (job: SandboxJob) => SandboxOutcome) =>
+    (job: SandboxJob) =>
+      blocking.some((name) => job.tree.has(pathAt(name))) ? outcomeOf(job) : ended(passing);
+
+  it.each([
+    ["hang", hung],
+    ["end the test run early", crashed],
+  ])("is set aside and named if its tests %s", async (does, outcomeOf) => {
+    const blocking = ["test/t2.test.js", "test/t7.test.js"];
+    const { result, test, jobs } = await inspected(files, blockedBy(blocking, outcomeOf));
+    expect([test?.setAside, test?.part]).toEqual([blocking, undefined]);
+    const warning = `set aside, because they ${does} on the base: ${blocking.join(", ")}`;
+    expect(result).toMatchObject({ findings: { warnings: [warning] } });
+    expect(jobs.at(-2)?.limitMs).toBe(20_000);
+  });
+
+  it("is not looked for long where every file blocks", async () => {
+    const { result, jobs } = await inspected(files, blockedBy(names, hung));
+    expect(result.kind).toBe("unusable");
+    expect(jobs.filter(({ limitMs }) => limitMs === 20_000)).toHaveLength(6);
+  });
+});
+
 describe("a suite that runs into its limit", () => {
   const cases = Array.from({ length: 20 }, (_, i) => [`test/t${i}.test.js`, "x".repeat(100)]);
   const files = {
@@ -161,7 +193,7 @@ it("shows the options of Quorum's own with which a command failed", async () => 
   const { result } = await inspected(files, () => ended("Error: unknown option", 1));
   expect(result).toMatchObject({
     because: expect.stringMatching(
-      /^`vitest` on the base: .* code 1: Error: unknown option\..*run --no-coverage/u,
+      /^`vitest run` on the base: .* code 1: Error: unknown option\..*run --no-coverage/u,
     ),
   });
 });

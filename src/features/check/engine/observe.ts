@@ -7,7 +7,7 @@ import { findHunks } from "../../../core/comparison/undo-one-edit.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
-import { partFor } from "../../../core/verify/affected-tests.ts";
+import { partFor, withoutSetAside } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { testLimitMs } from "../../../core/verify/time-limits.ts";
 import {
@@ -117,7 +117,10 @@ export async function testChange(context: CheckContext, found: FoundTests): Prom
   }
   const leftOut = test.part ? deletionsFor(changes.all, test.part.charsMax) : [];
   if (test.part) notes.push("The suite is too long, so only the tests near the change ran.");
-  const jobOn = (tree: Tree) => ({ tree: withChanges(tree, leftOut), command: found.job.command });
+  const jobOn = (tree: Tree) => ({
+    tree: withoutSetAside(withChanges(tree, leftOut), test),
+    command: found.job.command,
+  });
   const run = async ({ terms, tree }: CheckContext["head"], job: ProbeJob = jobOn(tree)) =>
     trialOf(test, requireRan(await context.sandbox.run({ ...terms, ...job, limitMs })));
   const runMarked = () =>

@@ -1,0 +1,155 @@
+// Which tests run between the whole suite on the base and that on the winner, and what decides
+// when a run of only some of them would refuse an answer.
+import { expect, it } from "vitest";
+import { assert } from "../../../src/core/kernel.ts";
+import { textAt } from "../../../src/core/tree.ts";
+import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import { treeAfterEdits } from "../../../src/engine/agents/test-runs-in-tries.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
+import { pathAt } from "../../core/patch/trees.ts";
+import {
+  agents,
+  append,
+  ask,
+  coding,
+  imports,
+  observe,
+  right,
+  source,
+  suite,
+  swap,
+  testCase,
+  workplace,
+} from "./workplace.ts";
+
+const slow = "test/slow.test.mjs";
+const away = "goes away from zero";
+const solving = { ...coding, withTests: true } as const;
+const solution = swap(right) + append(testCase(away, -2.5, -3));
+
+interface Circumstances extends SandboxJob {
+  readonly isFixed: boolean;
+  readonly isWhole: boolean;
+}
+
+/** Null leaves the test out of the report, and "crash" ends the run without one. */
+type Result = boolean | null | "crash";
+
+/** A suite of 20 seconds, with a slow file that imports nothing and others that import all. */
+function repository(resultOf: (title: string, run: Circumstances) => Result = () => true) {
+  const jobs: Circumstances[] = [];
+  async function runTests(job: SandboxJob) {
+    const isFixed = textAt(job.tree, pathAt(source))?.includes("Math.sign") === true;
+    const run = { ...job, isFixed, isWhole: job.tree.has(pathAt(slow)) };
+    if (job.command.startsWith("node --test")) jobs.push(run);
+    const results = [...job.tree.values()]
+      .flatMap(({ content }) => [...String(content).matchAll(/^test\("(.+?)"/gmu)])
+      .map(([, title = ""]) => {
+        const fails = title === "quorum control" || (title === away && !isFixed);
+        return [title, fails ? false : resultOf(title, run)] as const;
+      })
+      .filter(([, result]) => result !== null);
+    const lines = results.map(([title, ok], i) => `${ok ? "" : "not "}ok ${i + 1} - ${title}`);
+    const crashes = results.some(([, result]) => result === "crash");
+    const output = crashes
+      ? "boom"
+      : [...lines, `1..${lines.length}`, "# duration_ms 1"].join("\n");
+    const code = results.every(([, result]) => result === true) ? 0 : 1;
+    return { kind: "finished", code, output, ms: 1 } as const;
+  }
+  const others = Array.from({ length: 9 }, (_, i) => [
+    `test/other${i}.test.mjs`,
+    imports + testCase(`other ${i}`, i, i),
+  ]);
+  const files = { ...Object.fromEntries(others), [slow]: 'test("waits", wait);\n' };
+  const plain = workplace({ files });
+  const time = { baseMs: 20_000, limitMs: 600_000 };
+  const test = { command: "node --test", source: "", build: null, time };
+  const counts = { passed: 11, failed: 0, skipped: 0 };
+  const run = { ...plain.run, findings: { test, counts, red: [], lines: [], warnings: [] } };
+  const sandbox = openRunSandboxes({ run: runTests })(run, () => {});
+  const wholeRuns = () => jobs.filter(({ isWhole }) => isWhole).length;
+  return { place: { ...plain, run, sandbox }, jobs, wholeRuns };
+}
+
+it("runs the whole suite twice for two solutions, their comparison and the winner", async () => {
+  const { place, jobs, wholeRuns } = repository();
+  const other = swap(`${right} + 0`) + append(testCase(away, -3.5, -4));
+  const asked = await Promise.all([solution, other].map((reply) => ask(place, solving, reply)));
+  expect(asked.flatMap(({ told }) => told)).toEqual([]);
+  const [first, second] = asked.map(({ answer }) => answer);
+  assert(first?.kind === "code" && second?.kind === "code", "both answers count");
+  assert(first.suite !== undefined && second.suite !== undefined, "both have tests");
+  const suites = [first.suite, second.suite];
+  for (const version of [first, second])
+    await observe(place, { version, scripts: [], suites, isKnown: true });
+  expect(wholeRuns()).toBe(1);
+
+  const [base, tree] = [
+    place.tree,
+    treeAfterEdits(place.tree, [...first.edits, ...first.suite.edits]),
+  ];
+  const elected = { paths: [pathAt(suite)], names: [away] };
+  const candidate = { base, tree, elected, outdated: [], runs: 3 };
+  const affected = await agents.affected?.(base, tree);
+  const judged = await judgeWithinLimit(place.run, candidate, place.sandbox, affected);
+  expect([judged.verdict, wholeRuns()]).toEqual(["passed", 2]);
+  const filesRun = jobs.filter(({ isWhole }) => !isWhole).map(({ tree }) => tree.size - 2);
+  expect(Math.max(...filesRun)).toBeLessThanOrEqual(4);
+});
+
+it.each<[string, (title: string, run: Circumstances) => Result]>([
+  ["does not build", (_, { isFixed, isWhole }) => (isFixed && !isWhole ? "crash" : true)],
+  ["has no report on the base", (_, { isWhole }) => isWhole || "crash"],
+  ["loses a test", (title, run) => run.isWhole || !run.isFixed || title === away || null],
+  ["needs the other files", (_, { isWhole }) => isWhole],
+])("lets the whole suite decide where a part %s", async (_, resultOf) => {
+  expect(await ask(repository(resultOf).place, solving, solution)).toMatchObject({
+    answer: { kind: "code", suite: { red: true } },
+    told: [],
+  });
+});
+
+it("lets the whole suite decide where a part runs no new case", async () => {
+  const { place, wholeRuns } = repository(
+    (title, { isWhole }) => title !== "keeps" || isWhole || null,
+  );
+  const { told } = await ask(
+    place,
+    { role: "tests" },
+    append(testCase("keeps", 1, 1)),
+    "ANSWER as it is",
+  );
+  expect([told, wholeRuns()]).toEqual([[expect.stringContaining("All your cases pass")], 2]);
+});
+
+it("does not hold a test against an author that fails only beside other jobs", async () => {
+  const { place, jobs } = repository(
+    (title, { isFixed, isExclusive }) =>
+      title !== "rounds halves up" || !isFixed || isExclusive === true,
+  );
+  expect((await ask(place, solving, solution)).told).toEqual([]);
+  expect(jobs.filter(({ isExclusive, isWhole }) => isExclusive && isWhole)).toEqual([]);
+});
+
+it("says whose a failing test is, and names one that failed before as nobody's", async () => {
+  const { place } = repository((title, { isFixed, tree }) => {
+    const hasNewTest = textAt(tree, pathAt(suite))?.includes(away);
+    return title !== "rounds halves up" || !(isFixed && hasNewTest);
+  });
+  const { told } = await ask(place, solving, solution, "ANSWER as it is");
+  expect(told[0]).toMatch(/These tests existed before.*\nrounds halves up/u);
+  expect(told[0]).not.toContain("Your new tests");
+
+  const red = repository((title) => title !== "rounds halves up");
+  expect((await ask(red.place, solving, solution)).told).toEqual([]);
+});
+
+it("runs the tests anew for `ANSWER again`, but not the whole suite on the base", async () => {
+  let failuresLeft = 1;
+  const { place, wholeRuns } = repository((title) => title !== away || (failuresLeft -= 1) < 0);
+  const { answer, told } = await ask(place, solving, solution, "ANSWER again");
+  expect(told).toEqual([expect.stringMatching(/Your new tests fail[^]*`ANSWER again`/u)]);
+  expect([answer.kind, failuresLeft, wholeRuns()]).toEqual(["code", -1, 1]);
+});
