@@ -74,7 +74,7 @@ async function played(code: (prompt: Prompt) => string) {
     }),
   });
   await one.play(60 * minute);
-  const whole = trees.filter((tree) => tree.has(pathAt(far)));
+  const whole = trees.filter((tree) => tree.has(pathAt(far)) && tree.has(pathAt(suite)));
   const wholeWith = (text: string): number =>
     whole.filter((tree) => textAt(tree, pathAt(source))?.includes(text)).length;
   return { one, whole, wholeWith };
@@ -107,7 +107,7 @@ it.skipIf(!isolates)(
     const pushed = [...one.github.commits.values()].map(({ tree }) => textAt(tree, pathAt(source)));
     expect(pushed.join()).toContain(right);
     expect(pushed.join()).not.toContain("floor");
-    expect(wholeWith("Math.round(x)")).toBe(2);
+    expect(wholeWith("Math.round(x)")).toBe(1);
   },
   120_000,
 );
