@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { unitPull } from "../../src/core/report/pull-request.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import { textAt } from "../../src/core/tree.ts";
@@ -40,19 +41,26 @@ const question = "kind: question\nquestion: And ceil?\noption: Too\noption: Not"
 const solution = (n: number, code = right): string =>
   swap(`${code} /* solver ${n} */`) + append(testCase("rounds negative halves", -2.5, -3));
 
-/** The new test passes only with the right code. */
+/** Runs the cases of the one test file, on today's code or on the right one. */
 const sandbox: Sandbox = {
   async run({ tree }) {
-    const has = (words: string) => [...tree.keys()].some((p) => textAt(tree, p)?.includes(words));
-    const isRed = has("negative halves") && !has("Math.sign");
-    const added = has("negative halves") ? [`${isRed ? "not " : ""}ok 2 - negative halves`] : [];
-    const lines = ["TAP version 13", "ok 1 - rounds halves up", ...added, `1..${1 + added.length}`];
-    return { kind: "finished", code: Number(isRed), output: lines.join("\n"), ms: 1 };
+    const read = (wanted: string) =>
+      [...tree.keys()].flatMap((path) => (path === wanted && textAt(tree, path)) || []).join();
+    const isRight = read(source).includes("Math.sign");
+    const round = (x: number) => (isRight ? Math.sign(x) * Math.round(Math.abs(x)) : Math.round(x));
+    const cases = [...read(suite).matchAll(/test\("(.*)".*\n.*round\((.*)\), (.*)\)/gu)].map(
+      ([, title, x, wanted], i) =>
+        `${round(Number(x)) === Number(wanted) ? "" : "not "}ok ${i + 1} - ${title}`,
+    );
+    const output = ["TAP version 13", ...cases, `1..${cases.length}`].join("\n");
+    return { kind: "finished", code: Number(output.includes("not ok")), output, ms: 1 };
   },
 };
 
 interface Scene extends Pick<Play, "dies" | "commitMs"> {
   readonly terms?: Partial<Started>;
+  readonly files?: Readonly<Record<string, string>>;
+  readonly ballot?: string;
   /** How long the first run of the base's tests takes, and what it prints instead of a report. */
   readonly baseTests?: { readonly ms: number; readonly output?: string };
   readonly brief?: (prompt: Prompt) => string;
@@ -69,13 +77,13 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
     if (task.role === "brief") return brief(prompt);
     if (task.role === "code") return code(task.n, prompt);
     if (task.role === "approval") return "approve: A";
-    return `fine: ${[...prompt.user.matchAll(/^ *\[(\d+)\]/gmu)].map(([, n]) => n).join(" ")}`;
+    return `${scene.ballot ?? "fine"}: ${[...prompt.user.matchAll(/^ *\[(\d+)\]/gmu)].map(([, n]) => n).join(" ")} - it does`;
   };
   const sleep = (ms: number) =>
     new Promise<void>((resolve) => one.time.at(one.time.now() + ms, resolve));
   const one: Stage = stage({
     ...scene,
-    base: treeOf(files),
+    base: treeOf({ ...files, ...scene.files }),
     config: { vote: { ...defaultConfig.vote, scripts: 0 }, test: "node --test" },
     terms: { issue, solvesIndependently: true, ...scene.terms },
     agents: (usual) => ({ ...realAgents, models: usual.models }),
@@ -227,4 +235,51 @@ describe("the tests on the base", () => {
     await one.play(minute);
     expect(one.run()).toMatchObject({ phase: { kind: "failed" }, spend: { calls: 0 } });
   });
+});
+
+describe("an existing test that the brief does not call outdated", () => {
+  const old = testCase("rounds -2.5 upwards", -2.5, -2);
+  const withOld = { [suite]: files[suite] + old };
+  const rewritten = swap(testCase("rounds -2.5 outwards", -2.5, -3).trim(), old.trim(), suite);
+  const named = "outdated: rounds -2.5 upwards\n";
+
+  it.each<[string, NonNullable<Scene["code"]>]>([
+    ["at once", () => named + swap(right) + rewritten],
+    ["after its try", (_, { turns }) => (turns?.length ? named : swap(right) + rewritten)],
+  ])("is rewritten if a solver names it %s, and two ballots accept that", async (_, code) => {
+    const { one, of } = playing({ files: withOld, code });
+    await one.play(10 * minute);
+    const won = { outdated: ["rounds -2.5 upwards"], cases: ["rounds -2.5 outwards"] };
+    expect(one.run().units[0]?.phase).toMatchObject({ kind: "merged", won });
+    expect([of("brief").length, of("review").length]).toEqual([1, 2]);
+    expect(textOf(of("review")[0])).toMatch(/authors rewrite[^]*-test\("rounds -2.5 upwards/u);
+    expect(unitPull(one.run(), 0).body).toContain("rewritten as outdated");
+  });
+
+  it("stays if the ballots refuse", async () => {
+    const code = () => named + swap(right) + rewritten;
+    const { one } = playing({ files: withOld, code, ballot: "breaks" });
+    await one.play(10 * minute);
+    expect(one.run().merged).toBe(0);
+  });
+
+  it("stays if nobody names it", async () => {
+    const { one, of } = playing({ files: withOld, code: () => swap(right) + rewritten });
+    await one.play(10 * minute);
+    expect([one.run().merged, of("review").length]).toEqual([0, 0]);
+  });
+});
+
+it("lets a solver change a build file that the brief does not name, for a review", async () => {
+  const { one } = playing({
+    files: { Makefile: "all: round\n" },
+    code: (n) => solution(n) + swap("all: round money", "all: round", "Makefile"),
+  });
+  await one.play(10 * minute);
+  const phase = {
+    kind: "elected",
+    verifiedOnto: expect.any(String),
+    won: { flags: ["build-file"] },
+  };
+  expect(one.run().units[0]?.phase).toMatchObject(phase);
 });

@@ -312,6 +312,7 @@ function electCandidate(
     ...(summary !== undefined && { summary }),
     ...(choices && { choices }),
     ...(stated && { stated }),
+    ...(suite?.outdated && { outdated: suite.outdated }),
     key,
     code: edits,
     diff,

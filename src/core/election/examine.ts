@@ -170,7 +170,14 @@ export function examineSolutions(
     : [];
   if (observing.length > 0) return awaitTasks([], observing);
 
-  const all = findingsOf(election, versions, panels.read, laterSuites(election, suites));
+  // An author alone never decides that an existing test is outdated.
+  const rewritesTests = suites.some(({ outdated }) => outdated);
+  const all = findingsOf(
+    election,
+    versions,
+    panels.read || rewritesTests,
+    laterSuites(election, suites),
+  );
   const fresh = all.filter(({ id }) => !before.rulings.has(id));
   // A result that seemed the only right one is judged again beside a rival: both may do.
   const rivalled = (one: Finding): boolean =>
@@ -184,7 +191,7 @@ export function examineSolutions(
   if (findings.some(({ required }) => required || unseen)) {
     const shown = versionsToRead(versions, findings);
     const task = { role: "review", versions: shown, suites, scripts, findings } as const;
-    const panel = panelFor(all, before, panels);
+    const panel = rewritesTests ? panelOf(panels.ballots) : panelFor(all, before, panels);
     const refusals = [...new Set(before.ruled.filter(isRefused).map(({ why }) => why))];
     const result = judgeFindings(election, { ...task, refusals }, rounds, panel);
     if (result.kind !== "ruled") return result;

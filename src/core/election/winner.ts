@@ -57,7 +57,8 @@ export interface Behaviour {
   readonly open?: readonly OpenResult[];
 }
 
-export interface Winner extends Behaviour, Pick<Patch, "summary" | "choices" | "stated"> {
+export interface Winner
+  extends Behaviour, Pick<Patch, "summary" | "choices" | "stated" | "outdated"> {
   readonly key: string;
   readonly code: readonly Edit[];
   readonly diff: string;

@@ -55,9 +55,11 @@ export function askResultBallot(
       : one,
   );
   const ballot = { ...given, findings };
-  const failing = ballot.suites.filter(({ key }) =>
-    findings.some((one) => one.kind === "case" && one.suite === key),
+  const shownSuites = ballot.suites.filter(
+    ({ key, outdated }) =>
+      outdated ?? findings.some((one) => one.kind === "case" && one.suite === key),
   );
+  const outdated = [...new Set(ballot.suites.flatMap((suite) => suite.outdated ?? []))];
   const hasCalls = findings.some(({ kind }) => kind === "result");
   const listFindings = (required: boolean): string => {
     const some = findings.filter((one) => one.required === required);
@@ -77,7 +79,11 @@ export function askResultBallot(
       ...sections,
       ["refused earlier, whatever the unit says", ballot.refusals?.join("\n") ?? ""],
       ["what their authors say that they chose", choicesText(given.versions)],
-      ...failing.map(({ key, diff }): Section => [suiteName(key, given.versions), diff]),
+      [
+        "existing tests that authors rewrite",
+        outdated.length > 0 ? prompts("outdated", { names: outdated.join("\n") }) : "",
+      ],
+      ...shownSuites.map(({ key, diff }): Section => [suiteName(key, given.versions), diff]),
       [
         "what the calls rely on",
         hasCalls ? scriptsText(withoutRepeatedImports(given.scripts)) : "",

@@ -61,3 +61,9 @@ rivals: >-
 nextBallot: >-
   If each would do, they are fine. If the issue decides, the others are misses. If it matters and
   nothing decides, they are open. Send the whole ballot again.
+
+# Shown where an author calls existing tests outdated.
+
+outdated: |-
+  {{names}}
+  A version breaks what one of them asserts today, unless the issue calls just that wrong.

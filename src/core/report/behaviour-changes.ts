@@ -391,7 +391,12 @@ const objectionTo = ({ kind, why }: ChangedRow): string =>
 /** What the plan and the winners' authors decided without asking. */
 function choicesOf(run: Run, units: readonly { won: Winner | null; j: number }[]) {
   const all = units.flatMap(({ won, j }) =>
-    won ? [...(run.plan.units[j]?.choices ?? []), ...(won.choices ?? [])] : [],
+    won
+      ? [...rewrittenTestsLine(won), ...(run.plan.units[j]?.choices ?? []), ...(won.choices ?? [])]
+      : [],
   );
   return [...new Set(all)];
 }
+
+const rewrittenTestsLine = ({ outdated }: Winner): readonly string[] =>
+  outdated ? [`These existing tests are rewritten as outdated: ${outdated.join("; ")}`] : [];

@@ -5,7 +5,7 @@ import type { Sha } from "../../core/kernel.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { buildFile } from "../../core/red-flags/whole-files.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
-import { writesDrafts } from "../../core/run/drafts.ts";
+import { solvesWholeIssue, writesDrafts } from "../../core/run/drafts.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
@@ -191,7 +191,7 @@ async function judgeUnit(
   const base = withFiles(await trees.at(run, onto), setup);
   const paths = electedTests(phase, changes, base, manual);
   const elected = { paths, names: phase.won?.cases ?? [] };
-  const outdated = run.plan.units[unit]?.outdated ?? [];
+  const outdated = [run.plan.units[unit], phase.won].flatMap((one) => one?.outdated ?? []);
   // A rebuilt unit's tests were run often enough where it was first verified.
   const runs = phase.proof === null && phase.won ? run.started.config.limits.testRuns : 1;
   const prepared = [...preparedFiles(run, unit), ...reviewedBuildFiles(run, unit, changes)];
@@ -221,7 +221,9 @@ function reviewedBuildFiles(run: Run, i: number, changes: readonly Change[]): re
   if (!unit || state?.phase.kind !== "elected") return [];
   const isHeld = [state.phase.won, state.manual].some((one) => one?.flags.includes(buildFile.id));
   const isReviewed = (path: Path) =>
-    isChild(unit) ? !state.manual : isHeld && pathsOf(unit).includes(path);
+    isChild(unit)
+      ? !state.manual
+      : isHeld && (solvesWholeIssue(run, i) || pathsOf(unit).includes(path));
   return changes.filter(({ path }) => isBuildFile(path) && isReviewed(path));
 }
 

@@ -43,6 +43,8 @@ export interface AgentContext extends Workplace {
   readonly index: number | null;
   readonly unit: Unit | null;
   readonly syntax: Syntax;
+  /** The agent may call existing tests outdated that the brief does not. */
+  readonly mayNameOutdated?: boolean;
   /** Characters that the whole conversation may hold. */
   readonly room: number;
   /** Makes something of a tree's sources, in time slices so that other work can go on. */

@@ -65,6 +65,7 @@ import {
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
+import { outdatedWith } from "./outdated-tests.ts";
 import { runProbe } from "./probes.ts";
 import { cellsOf, examplesScript, harnessOf, isSlip, unreachedBy } from "./scripts.ts";
 import { failuresIn, leavesIn, treeAfterEdits, tryTests } from "./test-runs-in-tries.ts";
@@ -332,8 +333,9 @@ export async function runOnVersion(
   const examples = harness ? examplesScript(harness, requirementsOf(run, action.unit)) : "";
   const [base, after] = [{ ...place, sandbox }, treeAfterEdits(tree, code)];
   const shown = harness && cellsOf(base, harness, after, [examples, ...scripts]);
-  const runs = suites.map(async ({ key, edits }) => {
-    const tried = await tryTests({ ...place, sandbox }, unit, code, edits);
+  const runs = suites.map(async (suite) => {
+    const { key, edits } = suite;
+    const tried = await tryTests({ ...place, sandbox }, outdatedWith(unit, suite), code, edits);
     const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
     const failed = failuresIn({ ...tried, failed: leavesIn(tried.failed) });
     return { suite: key, passed, failed };

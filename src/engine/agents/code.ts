@@ -47,6 +47,7 @@ import {
   type UnitContext,
 } from "./assignment.ts";
 import { codeQuestion, withOwnDraft } from "./code-question.ts";
+import { outdatedOffer } from "./outdated-tests.ts";
 import { failTestRun, failTry, openPatching } from "./patching.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import {
@@ -118,9 +119,10 @@ export async function codeAssignment(
  */
 export async function draftAssignment(
   task: TaskOf<"code">,
+  context: UnitContext,
   shown: UnitContext,
 ): Promise<AgentAssignment> {
-  const usual = await codeAssignment(task, { ...shown, sandbox: null }, shown);
+  const usual = await codeAssignment(task, { ...context, sandbox: null }, shown);
   return {
     ...usual,
     async check(reply) {
@@ -223,6 +225,10 @@ async function tryExisting(
   if (failures.length > 0) {
     const cause =
       tried.broken ?? `existing tests fail: ${shortList(failures.map(({ name }) => name))}`;
+    if (context.mayNameOutdated) {
+      const problem = `Existing tests fail with your code:\n${failuresText(failures)}`;
+      return failTestRun(failedTry(patch, cause), `${problem}\n${outdatedOffer}`);
+    }
     const offer = "If they assert just what the issue calls wrong, so that they are outdated";
     const rewrites = tests !== undefined && /^-(?!--)/mu.test(tests.diff);
     const edits = rewrites ? "your code (only those named outdated may change)" : "your edits";

@@ -33,6 +33,7 @@ import { approvalAssignment, briefAssignment } from "./brief.ts";
 import { withoutBrief } from "./code-question.ts";
 import { codeAssignment, draftAssignment } from "./code.ts";
 import { converse, inShrinkingRoom } from "./conversation.ts";
+import { withOutdatedTests } from "./outdated-tests.ts";
 import { testsAssignment } from "./tests.ts";
 
 const prompts = openPrompts("src/engine/agents/microagents.yaml");
@@ -111,7 +112,9 @@ function assignmentFor(
   const { index, unit } = context;
   const own = index !== null && unit !== null ? { ...context, index, unit } : null;
   if (shown && task.role === "code")
-    return own ? codeAssignment(task, own, shown) : draftAssignment(task, shown);
+    return withOutdatedTests(task, own ?? shown, (tried) =>
+      own ? codeAssignment(task, tried, shown) : draftAssignment(task, tried, shown),
+    );
   if (own?.unit.duty?.kind === "conformance") return conformanceAssignment(task, own);
   if (task.role === "brief")
     return (mayStartProject(context.run) && !context.unit ? starterAssignment : briefAssignment)(
@@ -123,10 +126,12 @@ function assignmentFor(
   switch (task.role) {
     case "code":
     case "repair":
-      return codeAssignment(task, own).then((assignment) => withShortPrompt(assignment, task, own));
+      return withOutdatedTests(task, own, (tried) => codeAssignment(task, tried)).then(
+        (assignment) => withShortPrompt(assignment, task, own),
+      );
     case "tests":
     case "amend":
-      return testsAssignment(task, own);
+      return withOutdatedTests(task, own, (tried) => testsAssignment(task, tried));
     case "script":
       return scriptAssignment(task, own);
     case "review":

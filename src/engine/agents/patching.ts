@@ -15,11 +15,13 @@ import { flaggedField, linesText, type ProposedChange } from "../../core/red-fla
 import { flagWithGenerated } from "../../core/red-flags/raise.ts";
 import { redFlags as allFlags } from "../../core/red-flags/table.ts";
 import {
+  isBuildFile,
   isOffLimits,
   isSnapshot,
   isTestPath,
 } from "../../core/red-flags/test-and-protected-paths.ts";
 import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
+import { solvesWholeIssue } from "../../core/run/drafts.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -72,6 +74,12 @@ export function failTestRun(answer: Answer, problem: string, offer?: string): Ch
   return { answer, feedback: { problem, next } };
 }
 
+/** The solvers of a whole issue choose their build files themselves. A person reviews those. */
+function plannedPaths({ run, unit, index }: UnitContext, changed: readonly Path[]) {
+  const own = solvesWholeIssue(run, index) ? changed.filter(isBuildFile) : [];
+  return [...pathsOf(unit), ...own];
+}
+
 /** What an author may edit. */
 type Writes = "code" | "tests" | "both";
 
@@ -94,7 +102,10 @@ export function openPatching(
     // A README that is the specification gets its examples appended, which `tryDuty` checks.
     const isAppended = context.unit.duty?.kind === "readme" && isReadme(path);
     if (run.spec?.paths.includes(path) && !isAppended) return "protected";
-    if (isOffLimits(path, pathsOf(context.unit)) || belongsToOthers(run, path, context.index))
+    if (
+      isOffLimits(path, plannedPaths(context, [path])) ||
+      belongsToOthers(run, path, context.index)
+    )
       return "protected";
     // Conformance tests and their helpers are merged last, and their paths must stay free.
     const waiting = context.unit.duty?.kind === "conformance" ? [] : (run.whole?.last.suites ?? []);
@@ -423,7 +434,10 @@ function proposedIn(
     folder: run.started.project?.path,
     provers: proversOf(run.started.config),
     switches,
-    planned: pathsOf(unit),
+    planned: plannedPaths(
+      context,
+      change.changes.map(({ path }) => path),
+    ),
     testCommand: commandsOf(run).test,
     ...allowancesOf(context, role),
   };

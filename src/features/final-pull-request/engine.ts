@@ -3,6 +3,7 @@ import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
+import { winnerOf } from "../../core/report/numbers.ts";
 import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName } from "../../core/run/names.ts";
@@ -248,7 +249,7 @@ export async function verifyFinalTree(
     tree,
     prepared: changes.filter(({ path }) => isProtectedPath(path)),
     elected: { paths, names: [] },
-    outdated: run.plan.units.flatMap(({ outdated }) => outdated),
+    outdated: [...run.plan.units, ...run.units.map(winnerOf)].flatMap((one) => one?.outdated ?? []),
     runs: 1,
     script: run.findings?.test.script && { ...run.findings.test.script, run: sandbox.step },
   };

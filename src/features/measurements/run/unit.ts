@@ -90,6 +90,7 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
       ? ["an example gives another result than the brief says"]
       : []),
     ...(revised ? [`a new brief changes existing tests: ${outdated.join(", ")}`] : []),
+    ...(won?.outdated ? [`its author changes existing tests: ${won.outdated.join(", ")}`] : []),
   ];
 }
 

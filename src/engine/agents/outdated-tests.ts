@@ -1,0 +1,83 @@
+// A solver may find an existing test outdated that the brief has not named. It says so in its
+// answer, and may then rewrite that test. Ballots judge the change, and a person is told of it.
+import type { Unit } from "../../core/brief/brief.ts";
+import type { Answer, Patch, Task } from "../../core/election/election.ts";
+import { clipText } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
+import type { AgentAssignment, UnitContext } from "./assignment.ts";
+
+const prompts = openPrompts("src/engine/agents/code.yaml");
+
+const [namesMax, nameCharsMax] = [30, 300];
+const outdatedLine = /^[-* ]{0,4}outdated:(.*)\n?/gimu;
+
+export const outdatedOffer = prompts("outdatedOffer");
+
+/** The unit as it is for one author's tests. */
+export const outdatedWith = (unit: Unit, { outdated = [] }: Pick<Patch, "outdated">): Unit => ({
+  ...unit,
+  outdated: [...unit.outdated, ...outdated],
+});
+
+/** The patches that a repair or a correction of tests continues. */
+function continuedBy(task: Task): readonly Patch[] {
+  if (task.role === "repair") return [task.version];
+  return task.role === "amend" ? [task.suite, task.winner] : [];
+}
+
+/** No line is read after the first edit, because the text of a file may hold anything. */
+function readOutdated(body: string) {
+  const end = /^\s*@@\s|$(?![^])/mu.exec(body)?.index ?? body.length;
+  const head = body.slice(0, end);
+  const names = [...head.matchAll(outdatedLine)]
+    .map(([, name = ""]) => clipText(name.trim().replace(/^`(.*)`$/u, "$1"), nameCharsMax))
+    .filter((name) => !/^\W*(?:none)?\W*$/iu.test(name));
+  return { names, rest: head.replace(outdatedLine, "") + body.slice(end) };
+}
+
+function withNames(answer: Answer, outdated: readonly string[]): Answer {
+  if (outdated.length === 0) return answer;
+  if (answer.kind === "tests") return { ...answer, outdated };
+  if (answer.kind !== "code") return answer;
+  return { ...answer, outdated, ...(answer.suite && { suite: { ...answer.suite, outdated } }) };
+}
+
+/** @param open makes the assignment, whose tries then count the named tests as outdated. */
+export async function withOutdatedTests(
+  task: Task,
+  context: UnitContext,
+  open: (context: UnitContext) => Promise<AgentAssignment>,
+): Promise<AgentAssignment> {
+  // An answer book names none, and relies on a new brief.
+  const mayName = Boolean(
+    context.run.started.solvesIndependently && task.role === "code" && task.withTests,
+  );
+  const named = { tests: continuedBy(task).flatMap((one) => one.outdated ?? []) };
+  if (!mayName && named.tests.length === 0) return open(context);
+  const planned = context.unit.outdated;
+  // The assignment's tries read this list, so it grows in place.
+  const outdated = [...planned, ...named.tests];
+  const assignment = await open({
+    ...context,
+    unit: { ...context.unit, outdated },
+    mayNameOutdated: mayName,
+  });
+  const { asked } = assignment;
+  return {
+    ...assignment,
+    ...(mayName && { asked: { ...asked, form: `${asked.form}\n${prompts("nameOutdated")}` } }),
+    memory: { ...assignment.memory, named },
+    async check(reply) {
+      const { names, rest } = mayName ? readOutdated(reply.body) : { names: [], rest: reply.body };
+      const fresh = names.filter((name) => !named.tests.includes(name));
+      named.tests = [...new Set([...named.tests, ...fresh])].slice(0, namesMax);
+      outdated.splice(0, Infinity, ...planned, ...named.tests);
+      const isOnlyNames = fresh.length > 0 && !/^\s*@@\s/mu.test(rest);
+      const mode = isOnlyNames ? "again" : reply.mode;
+      const checked = await assignment.check({ ...reply, body: rest, mode });
+      const own = named.tests.filter((name) => !isOutdated(name, planned));
+      return { ...checked, answer: withNames(checked.answer, own) };
+    },
+  };
+}
