@@ -25,8 +25,6 @@ export interface Tooling {
     tree: Tree,
     hints: readonly FoundCommand[],
   ) => readonly TestCandidate[];
-  /** The commands that do in turn what a build does; none if it cannot be split. */
-  readonly splitBuild?: (tree: Tree, command: string) => readonly string[];
   /** Names the parts that tests do without unless their command has a build step. */
   readonly optionalBuild?: (tree: Tree) => string | null;
   /** The build, type check and linter, which verify a repository that has no tests. */

@@ -280,7 +280,3 @@ export function isValidAfter(cache: BuildCache, base: Tree, changes: readonly Ch
     return sources.test(path) || (path.endsWith(".md") && !isTestPath(path, base));
   });
 }
-
-/** The commands that do, one after another, what a build does; none if it cannot be split. */
-export const splitBuild = (tree: Tree, command: string): readonly string[] =>
-  supportedLanguages.flatMap(({ tooling }) => tooling?.splitBuild?.(tree, command) ?? []);

@@ -4,20 +4,11 @@ import { entriesOf, field, hasFile, shellWord, stringsOf } from "../manifests.ts
 import type { FoundCommand } from "../tooling.ts";
 import {
   localHeaders,
-  managerOf,
-  workspaceOf,
   type PackageManager,
   type Workspace,
   type WorkspacePackage,
 } from "./install.ts";
-import {
-  callsOf,
-  changesShell,
-  commandsOf,
-  commandText,
-  stepsOf,
-  withoutQuotes,
-} from "./package-scripts.ts";
+import { stepsOf } from "./package-scripts.ts";
 
 const buildScripts = ["build", "compile", "generate", "codegen", "prepare", "postinstall"];
 
@@ -50,47 +41,6 @@ export function buildOf(
 function buildAll({ program, isBerry }: PackageManager): string {
   if (isBerry) return "yarn workspaces foreach --all --topological-dev run build";
   return program === "pnpm" ? "pnpm -r run build" : "npm run build --workspaces --if-present";
-}
-
-/** Calls scripts of its own package, and passes them no arguments, variables or options. */
-const plainCall = new RegExp(
-  String.raw`^(?:(?:npm run|(?:pnpm|yarn)(?: run)?) \w[\w:.-]*|(?:run-[sp]|npm-run-all2?)` +
-    String.raw`(?: (?:-[lps]|--(?:parallel|sequential|serial)|[\w*][\w:.*-]*))+)$`,
-  "u",
-);
-/** A script cannot be split if one of its commands changes the shell for the others. */
-const isOneStep = (script: string): boolean => commandsOf(script).some(changesShell);
-
-export function splitBuild(tree: Tree, command: string): readonly string[] {
-  const root = workspaceOf(tree)?.root;
-  if (root === undefined || isOneStep(command)) return [];
-  const run = `${managerOf(tree).program} run`;
-  const left = new Set(root.scripts.keys());
-
-  /** @param wrap gives a command the environment that it has in its place. */
-  const ofText = (text: string, wrap: (one: string) => string): readonly string[] =>
-    commandsOf(text).flatMap((one) => {
-      const calls = plainCall.test(withoutQuotes(commandText(one)))
-        ? callsOf(one.words, root, [])
-        : [];
-      return calls.length > 0
-        ? calls.flatMap(({ script }) => ofScript(script))
-        : wrap(commandText(one));
-    });
-
-  function ofScript(name: string): readonly string[] {
-    const texts = [`pre${name}`, name, `post${name}`].flatMap(
-      (one) => root?.scripts.get(one) ?? [],
-    );
-    // Scripts can call each other without end, so each is followed once.
-    const steps =
-      left.delete(name) && !texts.some(isOneStep)
-        ? texts.flatMap((text) => ofText(text, (one) => `npx -c ${shellWord(one)}`))
-        : [];
-    return steps.length > 1 ? steps : [`${run} ${shellWord(name)}`];
-  }
-
-  return ofText(command, (one) => one);
 }
 
 /**

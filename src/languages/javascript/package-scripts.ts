@@ -125,7 +125,7 @@ const compound = /^(?:[({&]|if|for|while|case)$/u;
 const lengthMax = 4000;
 
 /** The commands that `&&` and `;` separate. A script with control flow stays one opaque word. */
-export function commandsOf(script: string): readonly Command[] {
+function commandsOf(script: string): readonly Command[] {
   const tokens = script.length > lengthMax ? null : script.match(token);
   if (tokens === null || tokens.some((one) => compound.test(one))) {
     return script.trim() === "" ? [] : [{ prefix: [], words: [`( ${script} )`], rest: [] }];
@@ -144,16 +144,16 @@ export function commandsOf(script: string): readonly Command[] {
     });
 }
 
-export function commandText({ prefix, words, rest }: Command): string {
+function commandText({ prefix, words, rest }: Command): string {
   const text = [...prefix, ...words, ...rest].join(" ");
   return rest.includes("||") ? `{ ${text}; }` : text;
 }
 
 /** Whether a command changes the folder, variables or options of the commands after it. */
-export const changesShell = ({ words }: Command): boolean =>
+const changesShell = ({ words }: Command): boolean =>
   /^(?:cd|export|set|unset|\.|)$/u.test(words[0] ?? "");
 
-export const withoutQuotes = (word: string): string => word.replace(/["']/gu, "");
+const withoutQuotes = (word: string): string => word.replace(/["']/gu, "");
 
 /**
  * Separates options from the other words.
@@ -185,7 +185,7 @@ const recursive = /^(?:-r|--recursive|-ws|--ws|--workspaces|workspaces|run-many)
 const verbs = /^(?:-.*|\d+|run|run-script|run-many|workspaces|foreach)$/u;
 
 /** The scripts that a command of `owner` runs, in order; none for any other command. */
-export function callsOf(
+function callsOf(
   words: readonly string[],
   owner: WorkspacePackage,
   members: readonly WorkspacePackage[],

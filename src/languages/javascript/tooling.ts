@@ -24,7 +24,6 @@ import {
   type ToolchainNeed,
   type Tooling,
 } from "../tooling.ts";
-import { splitBuild } from "./build.ts";
 import {
   berryProxy,
   bunNeeds,
@@ -63,7 +62,6 @@ export const tooling: Tooling = {
   },
   hasMember,
   checks: packageChecksOf,
-  splitBuild,
   testCandidates(tree, hints) {
     const settings = denoSettings(tree);
     return settings === null ? testCandidates(tree, hints) : denoCandidates(tree, settings);

@@ -236,43 +236,6 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(await printed("ls out", { "src/b.js": null }, onDemand)).toBe("built\na.js\n");
     });
   });
-
-  describe.concurrent("with a slow build of several steps", () => {
-    const scripted = (steps: readonly string[], place = "the setup") => {
-      const all = [...steps.map((step, i) => `echo step${i}; ${step}`), slowOnBase];
-      const build = all.map((step) => `sh -c '${step}'`).join(" && ");
-      const base = { ...sources, "package.json": JSON.stringify({ scripts: { build } }) };
-      const { printed } = repository(base, place === "the setup" ? build : "npm run build");
-      return async (command: string, text = "new\n") =>
-        (await printed(command, { "src/a.js": text }, { buildsOnDemand: true }))
-          .match(/^\w+$/gmu)
-          ?.join(" ");
-    };
-
-    it.each(["the setup", "a script"])(
-      "runs the steps of %s whose output the command reads, and those that they need",
-      async (place) => {
-        const tried = scripted(["cp src/a.js one", "cp src/a.js two", "cat one >three"], place);
-        expect(await tried("cat two")).toBe("step1 new");
-        expect(await tried("cat three", "newer\n")).toBe("step0 step2 newer");
-        // A version that needs steps again is built whole, once.
-        expect(await tried("cat two")).toBe("step0 step1 step2 new");
-      },
-    );
-
-    it.each([
-      ["skips what exists", ["[ -f out ] || cp src/a.js out"], "step0 new"],
-      ["adds to a file", ["cp src/a.js out", "echo end >>out"], "step0 step1 new end"],
-      ["moves a file", ["cp src/a.js x", "mv x out"], "step0 step1 new"],
-      [
-        "reads a file that does not last",
-        ["cp src/a.js x", "cat x* >out 2>&-; :", "rm x"],
-        "step0 step1 step2 new",
-      ],
-    ])("gives no old output when a step %s", async (_, steps, expected) => {
-      expect(await scripted(steps)("cat out")).toBe(expected);
-    });
-  });
 });
 
 describe.skipIf(!isolates || !hasOverlays)("the caches of compilers", { timeout: 180_000 }, () => {

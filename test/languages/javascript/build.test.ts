@@ -1,6 +1,5 @@
-// Which workspaces of a monorepo are built before its tests, and which steps a build has.
+// Which workspaces of a monorepo are built before its tests.
 import { expect, it } from "vitest";
-import { splitBuild } from "../../../src/languages/javascript/build.ts";
 import { testCandidates } from "../../../src/languages/javascript/test-commands.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 
@@ -42,26 +41,4 @@ it.each([
 it("keeps a build script that does more than build each workspace", () => {
   expect(buildsOf({}, { build: "npm run build -ws" })[0]).toBe("npm run build in p/util, p/lib");
   expect(buildsOf({}, { build: "node make.js && npm run build -ws" })[0]).toBe("npm run build");
-});
-
-it.each([
-  ["run-p b:*", ["npm run b:one", "npx -c 'tsc -b'", "npm run minify"]],
-  ["npm-run-all -s minify 'b:one'", ["npm run minify", "npm run b:one"]],
-  ["npm run hooked", ["npx -c before", "npx -c itself"]],
-  ["tsc && npm run b:two -- --fast", ["npx -c tsc", "npx -c 'npm run b:two -- --fast'"]],
-  ["tsc && A=1 run-p b:*", ["npx -c tsc", "npx -c 'A=1 run-p b:*'"]],
-  ["tsc && npm run build", ["npx -c tsc", "npm run build"]],
-  ["cd lib && tsc && rollup", ["npm run build"]],
-  ["A=1; tsc && rollup", ["npm run build"]],
-])("splits the build `%s` where each step keeps its environment", (build, steps) => {
-  const scripts = {
-    build,
-    "b:one": "babel",
-    "b:two": "tsc -b && npm run minify",
-    minify: "terser",
-    prehooked: "before",
-    hooked: "itself",
-  };
-  const tree = treeOf({ "package.json": JSON.stringify({ scripts }) });
-  expect(splitBuild(tree, "npm run build")).toEqual(steps);
 });

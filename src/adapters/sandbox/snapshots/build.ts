@@ -22,7 +22,7 @@ import {
   type WorkspaceSite,
 } from "../workspaces/folder.ts";
 import { ageFiles, writeTree } from "../write-tree.ts";
-import { listOutput } from "./skip-unread-build-steps.ts";
+import { listOutput } from "./skip-unread-build.ts";
 
 export type Builder = Workbench & Pick<WorkspaceSite, "generated" | "spaceMaxMb">;
 

@@ -5,16 +5,10 @@ import { hash } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
-import {
-  cachesOf,
-  isRenewedIn,
-  isValidAfter,
-  splitBuild,
-} from "../../../core/verify/dependencies.ts";
+import { cachesOf, isRenewedIn, isValidAfter } from "../../../core/verify/dependencies.ts";
 import type {
   SandboxJob,
   SandboxOutcome,
@@ -36,14 +30,7 @@ import type { InstallSettings } from "../install/registries.ts";
 import { combineProvisions, type Layer, type Provision } from "../provision.ts";
 import { abortedOutcome } from "../supervise.ts";
 import { buildBase, cacheLayerIn, type Builder, type BuildTask, type BuiltBase } from "./build.ts";
-import {
-  listMount,
-  runAfterSteps,
-  stepsWriting,
-  traceSteps,
-  type BuildStep,
-  type WatchedJob,
-} from "./skip-unread-build-steps.ts";
+import { listMount, runUnbuilt } from "./skip-unread-build.ts";
 
 type Snapshot = BuiltBase & { readonly folder: string };
 type SnapshotLookup = Snapshot | SandboxOutcome | null;
@@ -200,65 +187,33 @@ function versionsOf(
     : [changes, withAllTests];
 }
 
-/** @returns a function that runs a job without the whole build, or gives null if it cannot. */
+/** @returns a function that runs a job without a build, or gives null if it cannot. */
 function openOnDemand(builder: Builder) {
-  /** The steps that a command needs, by the test files left out. Null: the whole build. */
-  const needs = new Map<string, readonly BuildStep[] | null>();
-  const traces = new Map<string, Promise<readonly BuildStep[]>>();
-  /** The code for which a job ran steps. A second job builds it whole, for all later ones. */
-  const stepped = new Map<string, SandboxJob>();
-
-  function stepsOf(watched: WatchedJob, commands: readonly string[]) {
-    if (commands.length < 2) return [];
-    const steps = traces.get(watched.folder) ?? traceSteps(watched, commands);
-    remember(traces, watched.folder, steps);
-    return steps;
-  }
+  /** The commands that need the build, by the test files left out. */
+  const needBuild = new Map<string, true>();
 
   return async (request: Request, snapshot: Snapshot): Promise<SandboxOutcome | null> => {
     const { job, base, changes, caches } = request;
-    const { folder, rewritten } = snapshot;
+    const { folder } = snapshot;
     const deleted = changes.flatMap(({ path, entry }) => (entry === null ? path : []));
     const isWatchable =
       snapshot.isListed &&
       !snapshot.caches.some((index) => caches[index]?.holdsOutput) &&
       deleted.every((path) => isTestPath(path, base));
-    if (!isWatchable) return null;
+    const key = hash("sha256", JSON.stringify([folder, job.command, deleted]));
+    if (!isWatchable || needBuild.has(key)) return null;
     const provision = combineProvisions(provisionFor(request, snapshot, true), {
       mounts: [listMount(folder)],
       recordsReads: true,
     });
-    const watched = {
+    const outcome = await runUnbuilt({
       ...request,
       job: { ...job, tree: withoutRewritten(request, snapshot) },
       folder,
-      run: (one: SandboxJob) => builder.run(one, provision),
-    };
-    const setup = job.setup ?? "";
-    const [before, after] = [splitBuild(base, setup), splitBuild(job.tree, setup)];
-    // A step may read a committed file before it rewrites it, so that file cannot be removed.
-    const commands = rewritten.length === 0 && isDeepStrictEqual(before, after) ? before : [];
-    const key = hash("sha256", JSON.stringify([folder, job.command, deleted, commands]));
-    let chosen = needs.has(key) ? needs.get(key) : [];
-    const code = treeDigest(
-      withChanges(
-        base,
-        changes.filter(({ path }) => !isTestPath(path, base)),
-      ),
-    );
-    while (chosen) {
-      if (chosen.length > 0 && caches.length === 0) {
-        if ((stepped.get(folder + code) ?? job) !== job) return null;
-        remember(stepped, folder + code, job);
-      }
-      const ran = await runAfterSteps(chosen, watched);
-      if (ran?.used.length === 0) return ran.outcome;
-      const needed = ran && stepsWriting(ran.used, await stepsOf(watched, commands), chosen);
-      if (ran && needed?.length === chosen.length) return ran.outcome;
-      chosen = needed;
-      remember(needs, key, chosen);
-    }
-    return null;
+      run: (one) => builder.run(one, provision),
+    });
+    if (outcome === null) remember(needBuild, key, true);
+    return outcome;
   };
 }
 

@@ -1,5 +1,5 @@
-// Spares a job on a changed tree the steps of its build whose output it does not read. The command
-// runs beside the base's output, whose access times then show what was read.
+// Spares a job on a changed tree its build if it reads none of the output. The command runs beside
+// the base's output, whose access times then show what was read.
 import { isUtf8 } from "node:buffer";
 import { randomBytes } from "node:crypto";
 import { chmodSync, lstatSync, writeFileSync } from "node:fs";
@@ -8,7 +8,6 @@ import { join } from "node:path";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import type { Change, Tree } from "../../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
-import { withFiles } from "../../../languages/supervisor.ts";
 import { supportAt } from "../../../languages/table.ts";
 import { insideHome, insideTree } from "../bubblewrap.ts";
 import { walkFolder } from "../folders.ts";
@@ -21,7 +20,6 @@ const [filesMax, bytesMax] = [5000, 32 * 1024 * 1024];
 const bookkeeping = /\/\.npm\/_logs\/|\/\.vite(?:st)?\/(?:.*\/)?results\.json$/u;
 const listFile = "output.list";
 const insideList = "/opt/output.list";
-const outdatedFile = ".quorum-outdated";
 
 /** Writes the paths of a snapshot's output, as jobs see them. @returns whether it could. */
 export async function listOutput(folder: string): Promise<boolean> {
@@ -61,14 +59,8 @@ const missesFile = new RegExp(
   "u",
 );
 
-/** A part of `setup`, and the files of the output that it writes on the base. */
-export interface BuildStep {
-  readonly command: string;
-  readonly files: ReadonlySet<string>;
-}
-
 /** A job on a changed tree. `run` adds the base's output and the list of it. */
-export interface WatchedJob {
+interface WatchedJob {
   readonly job: SandboxJob;
   readonly base: Tree;
   readonly changes: readonly Change[];
@@ -76,50 +68,12 @@ export interface WatchedJob {
   readonly run: (job: SandboxJob) => Promise<SandboxOutcome>;
 }
 
-const outputIn = async (folder: string): Promise<readonly string[]> =>
-  (await readFile(join(folder, listFile), "utf8")).split("\0").slice(0, -1);
-
-/**
- * Builds the base again step by step, to learn which step writes which files.
- * @returns no steps if they do not work on their own, or hand each other files that do not last.
- */
-export async function traceSteps(
-  { job, base, folder, run }: WatchedJob,
-  commands: readonly string[],
-): Promise<readonly BuildStep[]> {
-  // The pause lets the clock of the file system advance.
-  const traced = commands.map(
-    (command) => `touch /tmp/quorum-step; sleep 0.02; (${command}\n) >/dev/null 2>&1 || exit
-      find ${insideTree} ${insideHome} -name .git -prune -o -type f -cnewer /tmp/quorum-step -print0
-      printf '//\\0'`,
-  );
-  const setup = `xargs -0r rm <${insideList}`;
-  const outcome = await run({ ...job, tree: base, setup, command: traced.join("\n") });
-  if (outcome.kind !== "finished" || outcome.code !== 0) return [];
-  const output = new Set(await outputIn(folder));
-  const written = outcome.output.split("//\0").map((one) => one.split("\0").slice(0, -1));
-  if (written.flat().some((path) => path.startsWith(insideTree) && !output.has(path))) return [];
-  return commands.map((command, index) => ({ command, files: new Set(written[index]) }));
-}
-
-/**
- * Runs only these steps before the command, after removing what they wrote on the base.
- * @returns the outcome and the files of the list that were read or renewed; null if the whole
- * build might give another outcome, no matter which files were read.
- */
-export async function runAfterSteps(steps: readonly BuildStep[], watched: WatchedJob) {
-  const { job, base, changes, folder, run } = watched;
+/** @returns null if the tree's own build might give another outcome. */
+export async function runUnbuilt({ job, base, changes, folder, run }: WatchedJob) {
   const mark = randomBytes(16).toString("hex");
-  const outdated = steps.flatMap(({ files }) => [...files]).join("\0");
-  const setup = [
-    resetTimes,
-    `xargs -0r rm -f <${outdatedFile} && rm ${outdatedFile}`,
-    ...steps.map(({ command }) => `(${command}\n)`),
-  ].join(" && ");
   const command = `(${job.command}\n); code=$?; printf ${mark}
     xargs -0r stat --printf '%X %n\\0' <${insideList} 2>/dev/null; exit $code`;
-  const tree = withFiles(job.tree, { [outdatedFile]: outdated });
-  const outcome = await run({ ...job, tree, setup, command });
+  const outcome = await run({ ...job, setup: resetTimes, command });
   if (outcome.kind !== "finished") return null;
   const [output = "", times] = outcome.output.split(mark);
   const mayAddOutput = changes.some(
@@ -129,20 +83,6 @@ export async function runAfterSteps(steps: readonly BuildStep[], watched: Watche
     return null;
   }
   const found = new Set(times.split("\0"));
-  const used = (await outputIn(folder)).filter((path) => !found.has(`0 ${path}`));
-  return { outcome: { ...outcome, output }, used };
-}
-
-/** The chosen steps and all that write one of the files; null if only the whole build will do. */
-export function stepsWriting(
-  paths: readonly string[],
-  steps: readonly BuildStep[],
-  chosen: readonly BuildStep[],
-): readonly BuildStep[] | null {
-  const needed = steps.filter(
-    (step) => chosen.includes(step) || paths.some((path) => step.files.has(path)),
-  );
-  const isKnown = paths.every((path) => needed.some(({ files }) => files.has(path)));
-  const hasChosen = chosen.every((step) => needed.includes(step));
-  return isKnown && hasChosen && needed.length < steps.length ? needed : null;
+  const listed = (await readFile(join(folder, listFile), "utf8")).split("\0").slice(0, -1);
+  return listed.every((path) => found.has(`0 ${path}`)) ? { ...outcome, output } : null;
 }
