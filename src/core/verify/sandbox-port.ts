@@ -19,7 +19,10 @@ export interface SandboxJob {
    * whether `setup` works on this tree, so it must not be the only evidence for a change.
    */
   readonly buildsOnDemand?: boolean;
-  /** It starts once no other job runs on its machine, and none starts until it ends. */
+  /**
+   * It starts once no other job runs on its machine, and none starts until it ends. It runs `setup`
+   * itself, even where a build is kept.
+   */
   readonly isExclusive?: boolean;
   /**
    * It is the suite on a commit. An outcome of the same job with the same toolchains and packages

@@ -183,7 +183,7 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     const base = { ...sources, "test/a.test.js": "old\n", "test/b.test.js": "" };
     const [edit, onDemand] = [{ "src/a.js": "new\n" }, { buildsOnDemand: true }];
 
-    it("serves all its jobs, whatever their tests and scripts", async () => {
+    it("serves all its jobs, whatever their tests and scripts, but no exclusive one", async () => {
       const { printed } = repository(base, `${slowOnBase}; ${copying}`);
       const command = "cat out/a.js stamp";
       await printed("true");
@@ -193,6 +193,7 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
         printed(command, { ...edit, "test/a.test.js": "new\n", "test/b.test.js": null }, onDemand),
       ]);
       expect([...new Set(all)]).toEqual([expect.stringMatching(/^new\n/u)]);
+      expect(await printed(command, edit, { isExclusive: true })).not.toBe(all[0]);
       expect(await printed(command, { "src/a.js": "other\n" })).toMatch(/^other\n/u);
     });
 

@@ -129,7 +129,8 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
       return builder.run(own, provisionFor(request, snapshot, isBuilt));
     }
     const runPlainly = () => builder.run(job, provisionFor(request, snapshot, false));
-    if (!snapshot.isWhole) return runPlainly();
+    // An exclusive job settles a doubt, which may come from a build that was kept or skipped.
+    if (!snapshot.isWhole || (job.isExclusive && job.setup)) return runPlainly();
     if (changes.length === 0) return runBuilt(request, snapshot);
     if (!job.setup || snapshot.ms < slowBuildMs) return runPlainly();
     // With a compiler's cache, a build only repeats the work for the changed files.
