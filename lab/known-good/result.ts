@@ -23,6 +23,8 @@ export interface LoggedJob {
   readonly setup: string | null;
   /** How many its output names. */
   readonly tests: number;
+  /** Test files were left out. */
+  readonly isNarrowed: boolean;
   /** The exit code, or the limit that it reached. */
   readonly ending: string;
   readonly tail: string;
@@ -83,8 +85,9 @@ function findDiffering({ clone, commit }: Entry, folder: string): readonly strin
   return nearest;
 }
 
-/** A job runs the whole suite if it names nearly as many tests as the base has. */
-function countSuiteRuns(jobs: readonly LoggedJob[], run: Run | null): number {
+/** A job runs the whole suite if it has all files, and names nearly as many tests as the base. */
+function countSuiteRuns(all: readonly LoggedJob[], run: Run | null): number {
+  const jobs = all.filter(({ isNarrowed }) => !isNarrowed);
   if (run?.findings?.test.byExitCode) {
     return jobs.filter(({ command }) => command === commandsOf(run).test).length;
   }

@@ -11,6 +11,7 @@ import { openTerminal } from "../../src/cli/terminal.ts";
 import { Refusal } from "../../src/cli/verb.ts";
 import { verb, type RunObserver } from "../../src/cli/verbs/run.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import type { SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import { readOutcome } from "../../src/core/verify/test-report.ts";
 import { replyTo, type Reply } from "./agents.ts";
 import { entryShape, readCommit } from "./commit.ts";
@@ -68,6 +69,12 @@ function objectionIn({ turns = [], about: { task } }: Prompt): string {
     .trim();
 }
 
+/** Whether a job lacks a file of the base that the commit keeps. */
+const isNarrowed = ({ tree, project }: SandboxJob): boolean =>
+  [...(project?.base.tree.keys() ?? [])].some(
+    (path) => !tree.has(path) && !known.commit.paths.includes(path),
+  );
+
 const observer: RunObserver = {
   model: (model) => ({
     ...model,
@@ -101,6 +108,7 @@ const observer: RunObserver = {
         command: job.command.slice(0, 2000),
         setup: job.setup ?? null,
         tests: tests.size,
+        isNarrowed: isNarrowed(job),
         ending: outcome.kind === "finished" ? String(outcome.code) : outcome.which,
         tail: outcome.output.slice(-1500),
       });
