@@ -29,7 +29,7 @@ async function prepare() {
     void json(incoming).then((body) => {
       const [system, user] = request.parse(body).messages;
       const opening = `${system?.content}\n${user?.content}`;
-      const isSetup = opening.includes("by writing a recipe") && setupPrompts.push(opening) > 0;
+      const isSetup = opening.includes("the simplest recipe") && setupPrompts.push(opening) > 0;
       const usual = () => (opening.includes("file src/add.js") ? selfCheck : replyTo(opening));
       const content = isSetup ? `ANSWER\nenv: {MODE: test}\ntest: ${test}` : usual();
       const choices = [{ finish_reason: "stop", message: { role: "assistant", content } }];
