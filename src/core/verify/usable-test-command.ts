@@ -149,6 +149,13 @@ export const isCutShort = (outcome: SandboxOutcome): boolean =>
   !readReport(outcome.output).complete &&
   countsSoFar(outcome.output).passed > 0;
 
+/** Whether a runner failed amid passing tests, without a report. Some do so at a timeout. */
+export const isAborted = (outcome: SandboxOutcome): boolean =>
+  outcome.kind === "finished" &&
+  outcome.code !== 0 &&
+  !readOutcome(outcome).complete &&
+  countsSoFar(outcome.output.slice(outcome.setupChars)).passed > 0;
+
 export function limitText({
   which,
   output,

@@ -23,7 +23,7 @@ import {
 } from "../../core/verify/flaky-and-outdated-tests.ts";
 import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
-import { causeIn, namesWith } from "../../core/verify/usable-test-command.ts";
+import { causeIn, isAborted, namesWith } from "../../core/verify/usable-test-command.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { pathIn } from "../../languages/manifests.ts";
 import { repeatAlone, repeatsOfTry } from "../verification/flaky-test-reruns.ts";
@@ -125,7 +125,7 @@ export async function tryTests(
   const part = testsWithout(whole, deletions);
   const [onBase, first] = await Promise.all([
     workingBase(trying, sandbox),
-    (part ?? whole)(changed, 1).then(reportIn),
+    runToEnd(part ?? whole, changed),
   ]);
   if (part === null) return compareRuns(trying, whole, onBase, first);
 
@@ -133,7 +133,7 @@ export async function tryTests(
   const before =
     isNew || (tests.length === 0 && endsAsOnBase(first, onBase))
       ? restrictedTo(first, onBase)
-      : reportIn(await part(tree, 1));
+      : await runToEnd(part, tree);
   if (before.complete) {
     const tried = await compareRuns(trying, part, before, first);
     const needsOthers = casesOf(baselineOf(onBase), before).failed.some((one) =>
@@ -143,7 +143,14 @@ export async function tryTests(
     const isRefusal = tried.failed.length > 0 && (needsOthers || onlyTests === true);
     if (tried.hitLimit || !(isRefusal || isSurprise(tried, trying, mustPass))) return tried;
   }
-  return compareRuns(trying, whole, onBase, reportIn(await whole(changed, 1)));
+  return compareRuns(trying, whole, onBase, await runToEnd(whole, changed));
+}
+
+/** A run that its runner gave up is repeated alone, since other jobs may have starved it. */
+async function runToEnd(tests: RunTests, tree: Tree): Promise<SuiteReport> {
+  const first = await tests(tree, 1);
+  const mayBeStarved = !first.byExitCode && isAborted(first);
+  return reportIn(mayBeStarved ? await tests(tree, 1, "whole alone") : first);
 }
 
 /** Whether a result may come from leaving files out, from a skipped build, or from a parser. */

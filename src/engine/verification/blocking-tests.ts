@@ -1,16 +1,16 @@
 // Finds the test files that keep a suite from ending on the base: they hang, or crash the runner.
 import type { Path } from "../../core/tree.ts";
-import { countsSoFar, type Trial } from "../../core/verify/usable-test-command.ts";
+import { isAborted, type Trial } from "../../core/verify/usable-test-command.ts";
 
 const blockingMax = 3;
 const searchMsMin = 20_000;
 
 /** Whether single tests may be why a command is unusable. A slow suite prints until its limit. */
-export function mayBeBlocked({ outcome, report, problem, test }: Trial): boolean {
+export function mayBeBlocked({ outcome, problem, test }: Trial): boolean {
   if (problem === null || test.part || test.setAside || test.byExitCode) return false;
   if (outcome.kind === "limit")
     return outcome.which === "wall" && 2 * (outcome.silentMs ?? 0) > outcome.ms;
-  return outcome.code !== 0 && !report.complete && countsSoFar(outcome.output).passed > 0;
+  return isAborted(outcome);
 }
 
 /** The time for half of the suite: twice as long as the whole of it made progress. */

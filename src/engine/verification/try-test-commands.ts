@@ -37,6 +37,7 @@ import { baseLimitMs, commandLimitMs, testLimitMs } from "../../core/verify/time
 import {
   causeIn,
   countsSoFar,
+  isAborted,
   isCutShort,
   namesWith,
   noCommand,
@@ -200,7 +201,10 @@ type FailedInspection = Exclude<Inspection, { readonly kind: "found" }>;
 
 async function tryCommand(test: TestCommand, search: Search): Promise<Trial | FailedInspection> {
   search.progress.trying?.(test, search.project);
-  const outcome = await search.sandbox.run(jobOf(test, search));
+  const job = jobOf(test, search);
+  const first = await search.sandbox.run(job);
+  const mayBeStarved = !test.byExitCode && isAborted(first);
+  const outcome = mayBeStarved ? await search.sandbox.run({ ...job, isExclusive: true }) : first;
   if (outcome.kind !== "unavailable") return trialOf(test, outcome);
   const because = `the sandbox cannot load this repository: ${outcome.because}`;
   return outcome.lasting ? { kind: "unusable", because } : outcome;

@@ -81,7 +81,9 @@ export async function judgeCandidate(candidate: Candidate, given: RunTests): Pro
   const { tree, restored } = restoreProtectedFiles(trusted, candidate.tree, elected.paths);
   const tests: RunTests = (of, time, scope) =>
     given(of, time, scope ?? (of === base ? "base" : "change"));
-  const before = await runSuite(tests, base, 1);
+  const known = await runSuite(tests, base, 1);
+  const isCut = known.kind === "ran" && !known.ran.complete;
+  const before = isCut ? await runSuite(tests, base, 1, "whole alone") : known;
   if (before.kind !== "ran")
     return testVerdict("inconclusive", `on the base, ${before.because}`, 0);
   const runs = await compareWithBase(candidate, tree, before, tests);

@@ -23,6 +23,9 @@ import { failuresIn, jestDocuments, mochaDocuments, nameMax, reportOf } from "./
 
 const avaResult = /^ {2}(✔(?: \[expected fail\])?|✘ \[[\w ]+\]:|- \[(?:skip|todo)\]) (.+)$/u;
 const avaCount = /^ {2}(\d+) (?:tests? (passed|failed|skipped|todo)|(known) failures?)$/u;
+/** Tests that had not ended when ava gave up waiting. They count as failed. */
+const avaPending = /^ {2}◌ (.+)$/u;
+const avaPendingCount = /^ {2}(\d+) tests? remained pending after a timeout$/u;
 const avaRule = "  ─";
 
 /** Ava counts passed tests only when none failed. */
@@ -44,7 +47,11 @@ export const readAva: ReportReader = (lines) => {
     found.add([withoutAvaFile(name)], status);
   }
   const { passed, failed, skipped } = found.counts;
+  const pending = lines.flatMap((line) => avaPending.exec(line)?.[1] ?? []);
+  for (const name of pending) found.add([withoutAvaFile(name)], "failed");
+  const pendingCounts = lines.map((line) => numberIn(avaPendingCount.exec(line)));
   const complete =
+    pending.length === pendingCounts.reduce((total, count) => total + count, 0) &&
     failed === sum("failed") &&
     skipped === sum("skipped", "todo") &&
     (failed > 0 || passed === sum("passed", "known"));

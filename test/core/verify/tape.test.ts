@@ -50,3 +50,10 @@ it.each([
   const end = ["", "1..4", "# tests 4", `# pass ${passed}`, "# fail 3"];
   expect(readReport(["TAP version 13", ...points, ...end].join("\n")).complete).toBe(complete);
 });
+
+it("counts the tests as failed that are pending when ava's own reporter gives up", () => {
+  const results = ["  ✔ a › one", "", "  ✘ Timed out while running tests", "", "  ◌ a › two"];
+  const end = ["", "  ─", "", "  1 test passed", "  1 test remained pending after a timeout"];
+  const { tests, complete } = readReport([...results, ...end].join("\n"));
+  expect([Object.fromEntries(tests), complete]).toEqual([{ one: "passed", two: "failed" }, true]);
+});

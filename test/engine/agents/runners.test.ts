@@ -142,10 +142,11 @@ it("keeps the last usable answer where a later one is spoiled", async () => {
     canned(green, exit(1, both)),
     coding,
     swap(right),
-    swap("(x +", right),
+    swap(`x;\n  debugger;\n  return ${right}`, right),
     asItIs,
   );
   expect(answer).toMatchObject({ kind: "code", diff: containing(right) });
+  expect(answer).not.toMatchObject({ diff: containing("debugger") });
 });
 
 it("observes a result without the address that differs between runs", async () => {

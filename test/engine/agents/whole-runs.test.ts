@@ -53,7 +53,7 @@ function repository(resultOf: (title: string, run: Circumstances) => Result = ()
     const lines = results.map(([title, ok], i) => `${ok ? "" : "not "}ok ${i + 1} - ${title}`);
     const crashes = results.some(([, result]) => result === "crash");
     const output = crashes
-      ? "boom"
+      ? "ok 1 - a\nboom"
       : [...lines, `1..${lines.length}`, "# duration_ms 1"].join("\n");
     const code = results.every(([, result]) => result === true) ? 0 : 1;
     return { kind: "finished", code, output, ms: 1 } as const;
@@ -131,6 +131,13 @@ it("does not hold a test against an author that fails only beside other jobs", a
   );
   expect((await ask(place, solving, solution)).told).toEqual([]);
   expect(jobs.filter(({ isExclusive, isWhole }) => isExclusive && isWhole)).toEqual([]);
+});
+
+it("repeats alone a run that its runner gives up beside other jobs", async () => {
+  const { place, wholeRuns } = repository(
+    (_, { isFixed, isExclusive }) => !isFixed || isExclusive === true || "crash",
+  );
+  expect([(await ask(place, solving, solution)).told, wholeRuns()]).toEqual([[], 1]);
 });
 
 it("says whose a failing test is, and names one that failed before as nobody's", async () => {

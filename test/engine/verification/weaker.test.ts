@@ -86,6 +86,12 @@ describe("a test file that blocks the suite on the base", () => {
     expect(jobs.at(-2)?.limitMs).toBe(20_000);
   });
 
+  it("is not looked for where the suite ends once no other job runs", async () => {
+    const starved = (job: SandboxJob) => (job.isExclusive ? ended(passing) : crashed());
+    const { test, jobs } = await inspected(files, starved);
+    expect([test?.command, test?.setAside, jobs.length]).toEqual(["npm test", undefined, 2]);
+  });
+
   it("is not looked for long where every file blocks", async () => {
     const { result, jobs } = await inspected(files, blockedBy(names, hung));
     expect(result.kind).toBe("unusable");
