@@ -311,6 +311,13 @@ interface ChangedTree {
   readonly changed: readonly Path[];
 }
 
+interface TimedSuite {
+  readonly baseMs?: number | undefined;
+  readonly folder?: string | undefined;
+  /** Of its tests on the base. Where they start with a file, they show how much that file runs. */
+  readonly names?: readonly string[];
+}
+
 /** Tests that take this long are worth running in every try. */
 const tryMs = 5000;
 const tryShareMin = 1 / 5;
@@ -325,7 +332,7 @@ const tryShareMin = 1 / 5;
 export function testsNear(
   change: ChangedTree,
   affected: readonly string[] | null,
-  { baseMs = 0, folder }: { baseMs?: number | undefined; folder?: string | undefined },
+  { baseMs = 0, folder, names = [] }: TimedSuite,
 ): readonly string[] | null {
   if (baseMs <= tryMs) return affected;
   const { tree } = change;
@@ -335,8 +342,17 @@ export function testsNear(
   const ranked = rankByNearness(change, all, affected)
     .filter(({ path, nearness }) => (reached ? reached.has(path) : nearness > 0))
     .map(({ path }) => path);
-  const charsMax = Math.max(tryShareMin, tryMs / baseMs) * charsIn(tree, all);
-  return firstThatFit(ranked, [], { all, tree, charsMax });
+  const allChars = charsIn(tree, all);
+  const inside = folder ? `${folder}/` : "";
+  const byFile = Map.groupBy(names, (name) => inside + name.split(/::| > /u, 1).join());
+  // A short file can generate thousands of cases, and then counts as their share of the suite.
+  const sizeOf = (path: Path): number =>
+    Math.max(
+      charsIn(tree, [path]),
+      (allChars * (byFile.get(path)?.length ?? 0)) / (names.length || 1),
+    );
+  const charsMax = Math.max(tryShareMin, tryMs / baseMs) * allChars;
+  return firstThatFit(ranked, [], { all, tree, charsMax }, sizeOf);
 }
 
 /**
@@ -398,12 +414,13 @@ function firstThatFit(
   ranked: readonly Path[],
   given: readonly Path[],
   { all, tree, charsMax }: { all: readonly Path[]; tree: Tree; charsMax: number },
+  sizeOf = (path: Path): number => charsIn(tree, [path]),
 ): readonly Path[] {
   const chosen = [...given];
   let room = charsMax;
   for (const [i, path] of ranked.slice(0, rankedMax).entries()) {
     const added = withNeeded([path], all, tree).filter((one) => !chosen.includes(one));
-    const chars = charsIn(tree, added);
+    const chars = added.reduce((sum, one) => sum + sizeOf(one), 0);
     // The nearest file is the likeliest to break, so it runs whatever its size.
     if (chars > room && i > 0) continue;
     chosen.push(...added);

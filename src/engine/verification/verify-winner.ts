@@ -294,7 +294,7 @@ export async function judgeWithinLimit(
   const part = partOf(run, candidate, affected);
   const narrow = narrowingOf(run, candidate);
   if (part === null) {
-    const near = testsNearIn(run, candidate, affected) ?? undefined;
+    const near = (await testsNearIn(run, candidate, affected, sandbox)) ?? undefined;
     const judged = await judgeCandidate({ ...candidate, narrow, near }, testsOn(sandbox, base));
     const files = judged.verdict === "passed" && run.findings?.test.setAside;
     return files ? { ...judged, red: [...files, ...(judged.red ?? [])] } : judged;
@@ -313,13 +313,20 @@ export const narrowingOf =
       : deletionsToNarrow(change, paths, names, commandsOf(run).test ?? "");
 
 /** The existing test files that a try runs for a change; null for the whole suite. */
-export function testsNearIn(
+export async function testsNearIn(
   { findings, started }: Run,
   { base, tree }: TreeChange,
   affected: readonly string[] | null,
+  sandbox: RunSandbox,
 ) {
   if (findings?.test.byExitCode) return null;
+  const baseMs = findings?.test.time?.baseMs;
+  const known = baseMs === undefined ? null : await runSuite(testsOn(sandbox, base), base, 1);
+  const names = known?.kind === "ran" ? [...known.ran.tests.keys()] : [];
   const changed = changesBetween(base, tree).map(({ path }) => path);
-  const suite = { baseMs: findings?.test.time?.baseMs, folder: started.project?.path };
-  return testsNear({ base, tree, changed }, affected, suite);
+  return testsNear({ base, tree, changed }, affected, {
+    baseMs,
+    folder: started.project?.path,
+    names,
+  });
 }

@@ -80,14 +80,25 @@ describe("the tests near a change", () => {
   ]);
   const files = { ...Object.fromEntries(filler), "tests/test_z.py": "import shop\nrefund" };
   const before = "def buy():\n    pass\ndef refund():\n    return 1\n";
-  function near(baseMs: number, affected: readonly string[] | null, path = "shop/core.py") {
+  function near(
+    baseMs: number,
+    affected: readonly string[] | null,
+    path = "shop/core.py",
+    names: string[] = [],
+  ) {
     const base = treeOf({ ...files, [path]: before });
     const tree = treeOf({ ...files, [path]: before.replace("1", "2") });
-    return testsNear({ base, tree, changed: [pathOf(path)] }, affected, { baseMs });
+    return testsNear({ base, tree, changed: [pathOf(path)] }, affected, { baseMs, names });
   }
 
   it("are all affected ones of a quick suite", () => {
     expect([near(900, null), near(900, Object.keys(files))]).toEqual([null, Object.keys(files)]);
+  });
+
+  it("leave out a short file that generates most of the cases", () => {
+    const names = Array.from({ length: 50 }, (_, i) => `tests/test_0.py > test_buy[${i}]`);
+    const chosen = near(60_000, Object.keys(files), "shop/core.py", names);
+    expect(chosen).toEqual(["tests/test_z.py", "tests/test_1.py"]);
   });
 
   it("are a fifth of a slow suite, first those that name the changed function", () => {
