@@ -6,6 +6,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import type { Entry, Tree } from "../../src/core/tree.ts";
 import { isRight } from "./behaviour.ts";
 import { firstOnly } from "./briefs.ts";
+import { withoutDrafts } from "./delivery.ts";
 import type { Hub } from "./hub.ts";
 import { asksForNumber, unmet } from "./measures.ts";
 import type { Life, Scene } from "./outside.ts";
@@ -37,7 +38,7 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
   const asked = wrongPlan ? { units: problem.plan.units.slice(0, 1) } : problem.plan;
   const children = childrenIn(github, base, (issue) => life.on(issue));
   const expected = { issue: 7, plan, base, finished, single: plan.units.length === 1 };
-  const final = finished ? finalTree(github) : null;
+  const final = finished ? finalTree(withoutDrafts(github)) : null;
   const units = [plan, ...children.map((one) => one.plan)].flatMap((one) => one.units);
   return {
     violations: [
@@ -48,6 +49,7 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
       ...life.runs().flatMap((one) => misrecorded(one, life.events(one))),
       ...life.runs().flatMap((one) => purchases.miscounted(one.started.run, life.events(one))),
       ...purchases.excesses(),
+      ...scene.undelivered,
     ],
     wrongPlan,
     wrongMerged: units.filter((one) => final && !textsOf(one, final).every(isAcceptable)).length,

@@ -10,6 +10,7 @@ import type { Log } from "../../src/engine/log.ts";
 import { branchOf } from "../../src/features/child-runs/run/parent.ts";
 import { hasManualCommits } from "../../src/features/manual-commits/run.ts";
 import { passesCi } from "./craft.ts";
+import { undelivered } from "./delivery.ts";
 import { standsAt, type Hub } from "./hub.ts";
 import { letsPass, type Bars } from "./measures.ts";
 import type { Problem } from "./plans.ts";
@@ -31,6 +32,8 @@ export interface Scene {
   readonly problem: Problem;
   readonly base: Sha;
   readonly verified: Set<string>;
+  /** What people found when they looked at a run that had halted. */
+  readonly undelivered: Set<string>;
   readonly bars: Bars;
   readonly purchases: Purchases;
   readonly log: Log;
@@ -157,6 +160,7 @@ function stop(life: Life, scene: Scene): void {
 /** A person who answers questions, approves flagged units, and retries whatever else waits. */
 function helpOut(life: Life, scene: Scene, chance: Random): void {
   for (const run of life.runs()) {
+    for (const one of undelivered(run, life.events(run), scene.github)) scene.undelivered.add(one);
     approve(run, scene);
     fixManual(run, life, scene);
     if (questionOf(run) !== null && chance.chance(0.9)) {

@@ -14,6 +14,7 @@ import {
   type Repository,
 } from "../../src/engine/ports.ts";
 import { changesBetween } from "../../src/engine/tree/trees.ts";
+import { isDraftBranch } from "./delivery.ts";
 import { ancestry, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 
@@ -119,7 +120,9 @@ export function simulatedRepository(world: World): Repository {
     return call(true, () => {
       const twin = pullBy(draft.head, draft.base);
       if (twin) return ok(twin.number);
-      const closed = hub.pulls.find((p) => p.branch === draft.head && p.base === "main");
+      const closed = hub.pulls.find(
+        (p) => p.branch === draft.head && (p.base === "main" || isDraftBranch(p.branch)),
+      );
       if (closed?.state === "closed") closed.state = "open";
       if (closed) return ok(closed.number);
       const number = 100 + hub.pulls.length;

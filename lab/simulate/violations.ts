@@ -3,6 +3,7 @@ import { isChild, type Plan } from "../../src/core/brief/brief.ts";
 import type { Sha } from "../../src/core/kernel.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { changesBetween, treeDigest } from "../../src/engine/tree/trees.ts";
+import { draftViolations, withoutDrafts } from "./delivery.ts";
 import { ancestry, standsAt, type Happening, type Hub, type Pull } from "./hub.ts";
 import { unverifiedPushes } from "./reviewer.ts";
 
@@ -45,12 +46,17 @@ export function childrenIn(
  * @returns one sentence per violation; empty when both promises held.
  */
 export function violations(
-  hub: Hub,
+  whole: Hub,
   expected: readonly Expected[],
   verified: ReadonlySet<string>,
   ciGates: "units" | "whole" = "units",
 ): string[] {
+  const hub = withoutDrafts(whole);
   return [
+    ...draftViolations(
+      whole,
+      expected.filter(({ finished }) => finished).map(({ issue }) => issue),
+    ),
     ...duplicates(hub),
     ...expected.flatMap((e) => [
       ...missing(hub, e, expected),
@@ -61,8 +67,8 @@ export function violations(
     ...merges(hub, verified),
     ...(ciGates === "units" ? redMerges(hub) : expected.flatMap((e) => redWhole(hub, e))),
     ...unverifiedPushes(hub, verified),
-    ...overwritten(hub),
-    ...reverted(hub),
+    ...overwritten(whole),
+    ...reverted(whole),
   ];
 }
 

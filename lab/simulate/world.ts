@@ -60,7 +60,8 @@ export async function simulateWorld(
   github.move("main", null, base, time.now() - minute, "person");
   const verified = new Set<string>();
   const bars: Bars = new Map();
-  const known = { base, verified, bars, log, purchases: openPurchases(count) };
+  const found = { verified, undelivered: new Set<string>() };
+  const known = { base, ...found, bars, log, purchases: openPurchases(count) };
   const scene: Scene = { seed, bug, chance, time, github, count, problem, ...known };
   const life = lives(scene);
   disturb(scene, life);
@@ -217,6 +218,7 @@ function startedBy(scene: Scene, delivery: number): Started {
     ...(seed % 7 !== 0 && { worksAhead: true }),
     ...(seed % 4 === 1 && { solvesIndependently: true }),
     ...(seed % 11 !== 0 && { judgesByIssue: true }),
+    ...(seed % 13 !== 0 && { keepsResults: true }),
     ciRoute: "units",
     sandboxed: true,
     strata: 4,

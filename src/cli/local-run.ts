@@ -23,11 +23,14 @@ import {
   type AwaitedReview,
 } from "../core/report/terminal/ending.ts";
 import { eventLine, localEventLine, setupCostText } from "../core/report/terminal/live.ts";
+import { deliverableOf } from "../core/run/delivery.ts";
 import type { Event } from "../core/run/event.ts";
 import { runId, type RunId } from "../core/run/names.ts";
 import { allQuestions } from "../core/run/question.ts";
 import type { Run } from "../core/run/state.ts";
+import { commitResult } from "../engine/actions/delivery.ts";
 import type { Ports, Sources } from "../engine/ports.ts";
+import { openTrees } from "../engine/tree/trees.ts";
 import { areChildrenIdle, partsText } from "../features/child-runs/report.ts";
 import { estimateLines } from "../features/cost-estimate/report.ts";
 import { readMaterial } from "../features/linked-material/engine.ts";
@@ -47,6 +50,8 @@ export interface LocalWork extends LocalSettings, Person {
   /** Aborted with the error that the command ends with. */
   readonly stop: AbortSignal;
   readonly hasShownFindings?: boolean;
+  /** Hears of the unfinished runs when `stop` ends the work, the top run first. */
+  readonly onInterrupt?: (runs: readonly Run[]) => void;
   /** Absent where nobody watches. */
   readonly progress?: Progress;
 }
@@ -70,6 +75,8 @@ interface LocalResult {
   /** The open question of the run or of one of its child runs. */
   readonly question: Question | null;
   readonly reviews: readonly AwaitedReview[];
+  /** The child runs that are not over. */
+  readonly children: readonly Run[];
   close(): Promise<void>;
 }
 
@@ -125,13 +132,36 @@ export async function workLocally(work: LocalWork, host: LocalHost): Promise<Loc
       () => ended.last(app, work),
     );
     const question = openQuestion(app, run)?.question ?? null;
-    return { run, question, reviews: app.reviews.waiting(run), close };
+    const children = app.engine.live().filter(({ started }) => started.parent);
+    return { run, question, reviews: app.reviews.waiting(run), children, close };
   } catch (error) {
-    await waitAtMost(graceMs, close());
+    const unfinished = stop.aborted && work.onInterrupt ? app.engine.live() : [];
+    const delivered = Promise.all(unfinished.map((one) => withDraft(one, host))).then(
+      (runs) => work.onInterrupt?.(runs.toSorted((a, b) => depthOf(a) - depthOf(b))),
+      (cause: unknown) => work.say(`the best result could not be committed: ${String(cause)}`),
+    );
+    await waitAtMost(graceMs, Promise.allSettled([close(), delivered]));
     throw stop.aborted ? stop.reason : error;
   } finally {
     stop.removeEventListener("abort", interrupt);
   }
+}
+
+const depthOf = ({ started }: Run): number => started.parent?.depth ?? 0;
+
+/**
+ * Commits the best result of an interrupted run. The journal does not hear of it: the run resumes
+ * where it was, and a later draft finds the commit on its branch.
+ */
+async function withDraft(run: Run, host: LocalHost): Promise<Run> {
+  const [contents, { repository }] = [deliverableOf(run), run.started];
+  if (contents === null || repository === null) return run;
+  const [github, trees] = [host.repository(repository), openTrees(host)];
+  const commit = () =>
+    commitResult(contents, { run, github, trees, now: () => machineClock.now() });
+  // The first try loses if the engine was just committing the same draft.
+  const made = await commit().catch(commit);
+  return made.ok ? { ...run, delivery: { ...made.value, pull: null, standing: "open" } } : run;
 }
 
 const startingStatus = { activities: ["copying the repository and reading the issue"] };
@@ -250,6 +280,7 @@ export function gitHost(
         ...chosen,
         mode: "auto",
         keepsLarge: true,
+        keepsResults: true,
         worksAhead: true,
         acceptsGuesses: true,
         judgesByIssue: true,

@@ -11,6 +11,7 @@ import { questionText } from "../core/report/blocked.ts";
 import { blockingBudget } from "../core/report/budget.ts";
 import { headlineOf, statusLine } from "../core/report/headline.ts";
 import type { AwaitedReview } from "../core/report/terminal/ending.ts";
+import { isDelivering } from "../core/run/delivery.ts";
 import type { CommandEvent } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
 import { ownQuestions, parseAddressedAnswer } from "../core/run/question.ts";
@@ -64,8 +65,9 @@ export interface PackageChoices {
   readonly reject: string | null;
 }
 
-/** Whether the run is over or waits for a person, and has published its last status. */
+/** Whether the run is over or waits for a person, and has delivered and published all. */
 export function isIdle(run: Run): boolean {
+  if (isDelivering(run)) return false;
   if (run.phase.kind === "failed") return true;
   const told = (run.published?.revision ?? 0) >= run.revision;
   return told && headlineOf(run).state !== "working";

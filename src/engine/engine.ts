@@ -28,6 +28,7 @@ import {
   awaitsStop,
   concernsParent,
   failureEvent,
+  journalKey,
   markDirty,
   newLoadedRun,
   requestChildPoll,
@@ -130,7 +131,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     try {
       work();
     } catch (error) {
-      const event = failureEvent(loaded.run, "its journal", error, clock.now(), log);
+      const event = failureEvent(loaded.run, journalKey, error, clock.now(), log);
       try {
         if (!append(loaded, [event])) return;
         apply(loaded, event);

@@ -95,6 +95,25 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     writeFileSync(path("two.json"), halves.twoUnits(halves.rightCode));
   });
 
+  it(
+    "by SIGTERM after its first solution leaves that on a branch, and resumes all the same",
+    async () => {
+      const args = line("interrupted with a solution");
+      const { code, out } = await ended(
+        args,
+        { TMPDIR: folder },
+        /solution \d: version/,
+        "SIGTERM",
+      );
+      expect([code, out]).toEqual([143, expect.stringContaining("It is an unverified draft.")]);
+      const [, copy = ""] = / fetch '(.+?)' /.exec(out) ?? [];
+      const [, branch = ""] = / merge (quorum\/\S+\.draft)$/m.exec(out) ?? [];
+      expect(halves.git(copy, "show", `${branch}:src/round.js`)).toContain(halves.rightCode);
+      expect((await quorum(args, { TMPDIR: folder })).code).toBe(0);
+    },
+    busyMs,
+  );
+
   // What was told last may not be in the journal yet: then it is found where it was done.
   it.each([
     ["push", "u1 committed as", "good.json", { opened: 1, merged: 0, finalOpened: 0 }],

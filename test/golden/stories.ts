@@ -66,9 +66,14 @@ const isBlocked = (run: Run): boolean =>
   run.phase.kind === "blocked" || blockedUnits(run).length > 0;
 
 /** The run asks a question, and a maintainer chooses the first option. */
-async function decided(play: Play, unit: number | null, more = {}): Promise<Stage> {
+async function decided(
+  play: Play,
+  unit: number | null,
+  more = {},
+  isAsked = isBlocked,
+): Promise<Stage> {
   const one = stage(play);
-  await until(one, isBlocked);
+  await until(one, isAsked);
   const said = { at: one.time.now(), by: maintainer, key: "comment 1", text: "a" };
   void one.engine().tell(one.started.run, { kind: "chosen", unit, ...said, ...more });
   await one.play();
@@ -246,6 +251,18 @@ export const stories: Readonly<Record<string, Story>> = {
     });
     return one.play(minute - 1000).then(() => one);
   },
+  "draft-replaced": () =>
+    decided(
+      {
+        plan: planOf(unit("u1")),
+        troubles: { "Unit u1": "ambiguous" },
+        config: { vote: defaultConfig.vote },
+        terms: { keepsResults: true },
+      },
+      0,
+      { keepsSolutions: true },
+      (run) => run.delivery?.standing === "open",
+    ),
   "accepts-guesses": () =>
     played({ config: { vote: defaultConfig.vote }, terms: { acceptsGuesses: true } }),
   "settles-by-ballot": () =>

@@ -7,6 +7,7 @@ import { questionOf } from "../../../src/core/run/question.ts";
 import { isOver, type Run } from "../../../src/core/run/state.ts";
 import { withChanges } from "../../../src/core/tree.ts";
 import { passesCi } from "../craft.ts";
+import { undelivered } from "../delivery.ts";
 import { standsAt } from "../hub.ts";
 import type { Random } from "../random.ts";
 import { reviewer } from "../reviewer.ts";
@@ -95,6 +96,10 @@ function attend(scene: Scene, around: Around, issue: number, chance: Random): vo
     // A review starts no job, so the reviewer starts one by hand.
     if (family.some((one) => review(scene, one))) trigger({ name: "schedule", payload: {} });
     for (const one of family) fix(scene, around, one);
+    for (const one of family) {
+      const events = archive.events(one.started.run);
+      for (const lost of undelivered(one, events, scene.github)) scene.flag(lost);
+    }
     const words = wanted(run, family);
     if (words !== null) trigger(issues.command(issue, people.maintainer, words));
   };

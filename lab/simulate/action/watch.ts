@@ -4,6 +4,7 @@ import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../src/core/
 import type { Run } from "../../../src/core/run/state.ts";
 import type { Repository } from "../../../src/engine/ports.ts";
 import type { Purchase } from "../purchases.ts";
+import { isDraftBranch } from "../delivery.ts";
 import type { Archive } from "./archive.ts";
 import type { Issues } from "./issues.ts";
 import type { Machine } from "./machine.ts";
@@ -106,6 +107,10 @@ function isStopped({ time, weather }: Scene, { commands }: Issues, { started }: 
   return last?.words === "stop" && time.now() > last.at + stopMsMax + weather.lagMs - second;
 }
 
+/** Whether an event brings something that a draft can hold. */
+const isResult = (one: Event): boolean =>
+  one.kind === "answered" ? one.sample.role === "code" : ["drafted", "merged"].includes(one.kind);
+
 function caused(inner: Repository, archive: Archive, scene: Scene, issues: Issues): Repository {
   const { github, flag } = scene;
   const needs = (what: string, run: RunId | null, isCause: (event: Event) => boolean): void => {
@@ -124,11 +129,12 @@ function caused(inner: Repository, archive: Archive, scene: Scene, issues: Issue
         one.kind === "finalVerified"
           ? one.base === draft.onto && one.head === draft.parents[0]
           : one.kind === "verified" && one.onto === draft.onto;
-      needs("a commit", runOf(draft.branch), isCause);
+      needs("a commit", runOf(draft.branch), isDraftBranch(draft.branch) ? isResult : isCause);
       return inner.commit(draft);
     },
     propose(draft) {
-      needs("a pull request", runOf(draft.head), ({ kind }) => kind === "pushed");
+      const cause = isDraftBranch(draft.head) ? "resultPushed" : "pushed";
+      needs("a pull request", runOf(draft.head), ({ kind }) => kind === cause);
       return inner.propose(draft);
     },
     check(draft) {

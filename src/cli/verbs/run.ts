@@ -7,7 +7,7 @@ import { machineClock } from "../../adapters/clock.ts";
 import { namesIn, parseBudget } from "../../core/command/command.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { visible } from "../../core/report/markdown.ts";
-import { diffHint, endingText } from "../../core/report/terminal/ending.ts";
+import { diffHint, endingText, interruptedText } from "../../core/report/terminal/ending.ts";
 import type { BudgetAmount } from "../../core/run/spend.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
 import { provisionsOf, type Provisions } from "../checkout/packages-and-generated-files.ts";
@@ -282,17 +282,21 @@ async function workOnIssue({ checkout, issueFile, folder, options, chosen, ...re
     budget: options.budget,
     ask: process.stdin.isTTY ? (question) => askOnTerminal(question, rest.stop) : null,
     say,
+    onInterrupt([run, ...children]) {
+      const text = run && interruptedText(run, { repo: checkout.path, git: host.dir, children });
+      if (text) console.log(`\n${text}\n`);
+    },
     setups: openLocalSetups(checkout),
     hasSetupAgent: chosen.format === undefined,
     ...(chosen.format === undefined ? { costs: openCostHistory(process.env, say) } : {}),
   };
-  const { run, question, reviews, close } = await workLocally(local, host);
+  const { run, question, reviews, children, close } = await workLocally(local, host);
   await close();
   const journal = join(folder, "journal.db");
   const kept = options.keep !== null;
   writeResults(run, folder);
   const place = { repo: checkout.path, git: host.dir, journal, seed, folder, kept, question };
-  console.log(`\n${asInvoked(endingText(run, { ...place, reviews }))}`);
+  console.log(`\n${asInvoked(endingText(run, { ...place, reviews, children }))}`);
   return run;
 }
 

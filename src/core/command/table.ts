@@ -216,7 +216,7 @@ export const commands: readonly Command[] = [
     verb: "stop",
     usage: "stop",
     needs: "write",
-    help: "Stops all model calls, pushes and merges until you retry.",
+    help: "Stops all work until you retry, and delivers the best result so far as a draft.",
     effect: (args, sent) => noArguments(args, tell({ kind: "stopped", ...sent })),
   },
   {

@@ -148,11 +148,21 @@ export interface SpoiledAnswer {
   readonly cause: string;
   /** The diff of its last answer that applied. */
   readonly draft?: string;
+  /** Its last answer that was tried. One that a red flag refuses never gets that far. */
+  readonly lastTry?: FailedTry;
   /** Its author says that the unit cannot be built with the interfaces or tests of the plan. */
   readonly objects?: true;
   /** Its author says, in `cause`, that the test command or the environment is wrong. */
   readonly blamesEnvironment?: true;
   readonly breaches?: readonly Breach[];
+}
+
+/** An answer that failed its try for `fault`, with the red flags that ask for a person. */
+export interface FailedTry {
+  readonly code: readonly Edit[];
+  readonly tests: readonly Edit[];
+  readonly flags: readonly string[];
+  readonly fault: string;
 }
 
 /** One of a sample's answers that a contract refused in its try. */

@@ -6,6 +6,7 @@ import type { FinalProblem } from "../../features/final-pull-request/run/state.t
 import { fixablePulls } from "../../features/review-comments/run/rounds.ts";
 import { letterOf, setupHeading, type Question } from "../brief/brief.ts";
 import { allQuestions } from "../run/question.ts";
+import type { Evidence } from "../run/result-evidence.ts";
 import type { Run } from "../run/state.ts";
 import { clipText } from "../text/clip.ts";
 import { code, exact, fenced, fitLines, flat, folded, neutral, prose } from "./markdown.ts";
@@ -70,9 +71,16 @@ export const questionText = ({ text, options, setup }: Question): string =>
     ...options.map((one, i) => `  ${letterOf(i)}  ${exact(one)}`),
   ].join("\n");
 
-/** The diff of the best answer of each blocked unit that has one. */
+/** Whether a pull request has the unit's best result: the run's draft, or the unit's own. */
+export function isDelivered({ started, delivery: draft, units }: Run, i: number): boolean {
+  if (draft?.standing === "open" && draft.parts.some(({ unit }) => unit === i)) return true;
+  return started.keepsResults === true && typeof units[i]?.pull === "number";
+}
+
+/** The diff of the best answer of each blocked unit whose result is on no branch. */
 export const draftsOf = (run: Run): readonly { readonly id: string; readonly diff: string }[] =>
   run.active.flatMap((i) => {
+    if (isDelivered(run, i)) return [];
     const phase = run.units[i]?.phase;
     const id = run.plan.units[i]?.id ?? "";
     return phase?.kind === "blocked" && phase.draft ? [{ id, diff: phase.draft }] : [];
@@ -87,6 +95,34 @@ export function draftFolds(run: Run, charsMax: number): readonly string[] {
   );
   return fitLines(folds, charsMax, (left) => `Drafts that do not fit here: ${left}.`);
 }
+
+/**
+ * What can help a blocked unit, by how far its best result has come. Each is a sentence that the
+ * words for a retry may follow. Null where the cause lies outside the answers.
+ */
+export function remedyOf(run: Run, i: number): string | null {
+  const state = run.units[i];
+  if (state?.phase.kind !== "blocked" || state.phase.paused) return null;
+  const evidence = state.best?.evidence ?? (state.phase.draft === null ? null : "unknown");
+  return evidence && remedies[evidence];
+}
+
+const remedies: Readonly<Record<Evidence | "unknown", string | null>> = {
+  verified: null,
+  elected:
+    "The sandbox could not judge the winner, so run your tests on it yourself. If they need " +
+    "more time, raise `limits.testSeconds` for a new run.",
+  tried:
+    "A solution exists, but the agents could not confirm it. Review it, and use it if it is right.",
+  refuted: "If the failure is real, fix it in the draft. If it is not, use the draft as it is.",
+  refused:
+    "Every answer failed a check, and the check itself may be wrong, so run your tests on the " +
+    "draft. If they pass, use it, and correct `test:` or `setup:` for later runs.",
+  untried: null,
+  unknown:
+    "Compare the cause with its best draft. If a red flag or a check is wrong about it, " +
+    "apply the draft yourself.",
+};
 
 // Why a unit is blocked, and what helps where CI or the final pull request is the cause.
 

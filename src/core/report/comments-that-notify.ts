@@ -6,6 +6,7 @@ import type { Run } from "../run/state.ts";
 import { conclusionOf, verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { chooseAsk, questionBlock } from "./blocked.ts";
+import { draftLink } from "./delivery.ts";
 import { asksOf, headlineOf, headlineSentence, waitsBelow } from "./headline.ts";
 import { neutral, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";
@@ -37,7 +38,8 @@ export function noticesOf(run: Run, link: string): Notices | null {
     .filter(([key]) => !open.includes(key))
     .map(([key, words]) => {
       const marker = `<!-- quorum:ask ${id} ${count} ${key} -->`;
-      return { marker, body: `${marker}\n${mention} ${words}\n\n[Status and details](${link})` };
+      const parts = [`${mention} ${words}`, ...draftLink(run), `[Status and details](${link})`];
+      return { marker, body: `${marker}\n${parts.join("\n\n")}` };
     });
   // What was asked before a stop or a block is still open when the run resumes.
   const { phase } = run;

@@ -15,6 +15,7 @@ import { actualSpend } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { briefMarkdown, decisionList, traceTable } from "./brief.ts";
+import { draftMarkdown } from "./delivery.ts";
 import { findingsMarkdown } from "./evidence.ts";
 import { flagLine } from "./gate.ts";
 import { asksOf, fileNotes, headlineSentence, retiredNote, statusLine } from "./headline.ts";
@@ -60,6 +61,7 @@ export const pausedComment = (run: Run): string =>
 const openingBlocks = (run: Run): readonly string[] => [
   summaryLines(run),
   ...(run.noChange ? [paragraphs(run.noChange.reply, 30_000), "---", changeAfterAllHint] : []),
+  ...draftMarkdown(run),
   ...questionMarkdown(run),
   ...askBlocks(run),
   ...planningNotes(run),

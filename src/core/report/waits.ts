@@ -25,7 +25,7 @@ import { verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
 import { nextToMerge, unitHoldingPushes } from "../run/unit/merge-order-and-drafts.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import type { UnitPhase, UnitState } from "../run/unit/state.ts";
-import { chooseAsk, ciBlockOf, readableCause } from "./blocked.ts";
+import { chooseAsk, ciBlockOf, readableCause, remedyOf } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";
 import { many } from "./numbers.ts";
 import { approvalAsk } from "./workflow-token-notes.ts";
@@ -41,10 +41,8 @@ interface Wait {
 const blockedAsk = "Fix the cause, then comment `/quorum retry`.";
 const manualAsk =
   "Quorum keeps manual commits. When the branch is ready, comment `/quorum retry` to verify it.";
-/** A run works from the issue as it was: an edited issue reaches only a new run. */
-const draftAsk =
-  "Finish its best draft yourself, comment `/quorum retry` for new answers, or clarify the issue " +
-  "and comment `/quorum stop`, then `/quorum run`.";
+const resumeAsk = "To verify the same winner again, comment `/quorum retry`.";
+const retryAsk = "For new answers, comment `/quorum retry`.";
 
 type Phase<K extends UnitPhase["kind"]> = Extract<UnitPhase, { readonly kind: K }>;
 
@@ -103,7 +101,7 @@ function packagesWait(run: Run, i: number): Wait {
 
 function blockedWait(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): Wait {
   const ask = askOf(run, i, state, phase);
-  const onCi = [blockedAsk, draftAsk].includes(ask) ? ciBlockOf(run, i, phase.cause) : null;
+  const onCi = ask === blockedAsk || ask.endsWith(retryAsk) ? ciBlockOf(run, i, phase.cause) : null;
   if (onCi) return wait("person", onCi.words, onCi.ask);
   const cause = ask === manualAsk ? phase.cause.replace(/; `\/quorum retry` .*/u, "") : phase.cause;
   return wait("person", `is blocked: ${readableCause(cause)}`, ask);
@@ -118,7 +116,10 @@ function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): 
     return `${budgetAsk(run, phase.paused.budget)} \`/quorum retry\` renews the budget.`;
   }
   if (state.branch !== null && (state.takeover || hasManualCommits(state))) return manualAsk;
-  if (!planned || !isChild(planned)) return phase.draft === null ? blockedAsk : draftAsk;
+  if (!planned || !isChild(planned)) {
+    const remedy = remedyOf(run, i);
+    return remedy === null ? blockedAsk : `${remedy} ${phase.resumes ? resumeAsk : retryAsk}`;
+  }
   const ask = blockedAsk.slice(0, -1);
   return state.child?.spent === false
     ? `${ask}: the child run's changes are reapplied to the run branch.`

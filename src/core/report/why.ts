@@ -5,6 +5,7 @@ import type { ActionKind } from "../run/action.ts";
 import { dueActionsIn, type RunPlace } from "../run/next.ts";
 import type { Run } from "../run/state.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
+import { draftMarkdown } from "./delivery.ts";
 import { flagLine } from "./gate.ts";
 import { asksOf, headlineOf, headlineSentence, statusLine } from "./headline.ts";
 import { fenced, fitLines, neutral, prose, sentence } from "./markdown.ts";
@@ -26,6 +27,7 @@ export function explainRun(run: Run, now: Instant): string {
   parts.push(
     ...fitLines(units, 18_000, rest),
     ...questionMarkdown(run),
+    ...draftMarkdown(run),
     ...draftFolds(run, 12_000),
   );
   const waiting = run.plan.units.length - run.merged - run.active.length;
@@ -134,6 +136,9 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   verifyFinal: "Verifying the pull request in the sandbox",
   reopenFinal: "Reopening the pull request",
   checkPull: "Checking the pull request",
+  pushResult: "Pushing the draft",
+  proposeResult: "Opening the draft's pull request",
+  withdrawResult: "Closing the draft",
   closePulls: "Closing the pull requests",
   deleteBranches: "Deleting the merged branches",
   openChild: "Opening the issue of a child run",

@@ -40,6 +40,10 @@ interface Arguments {
   pushFinal: { head: Sha; merge: BaseMerge | null; unit: number | null };
   gateFinal: { pull: number; head: Sha; gate: string };
   reopenFinal: { head: Sha };
+  /** `contents`: the key of what the draft is to hold. */
+  pushResult: { contents: string };
+  proposeResult: unknown;
+  withdrawResult: unknown;
   closePulls: unknown;
   deleteBranches: unknown;
   publish: { revision: number };
@@ -283,6 +287,30 @@ const table = {
     flush: true,
     events: ["finalReopened"],
   },
+  /** Commits the best result of a run that has halted to the draft's branch. */
+  pushResult: {
+    key: (a) => `deliver/push.${a.contents}`,
+    lane: () => "draft",
+    access: "write",
+    flush: true,
+    events: ["resultPushed", "resultWithdrawn"],
+  },
+  /** Fails the gate on the draft, and opens its pull request or updates the description. */
+  proposeResult: {
+    key: () => "deliver/open",
+    lane: () => "draft",
+    access: "write",
+    flush: true,
+    events: ["resultProposed"],
+  },
+  /** Closes a draft whose work has gone on in other pull requests. */
+  withdrawResult: {
+    key: () => "deliver/close",
+    lane: () => "draft",
+    access: "write",
+    flush: true,
+    events: ["resultWithdrawn"],
+  },
   /** Closes the pull requests of a run whose issue was closed. */
   closePulls: {
     key: () => "closePulls",
@@ -366,6 +394,8 @@ export const keyOf = <K extends ActionKind>(action: ActionOf<K>): string =>
 
 export const laneOf = <K extends ActionKind>(action: ActionOf<K>, key: string): string =>
   actions[action.kind].lane?.(action) ?? key;
+
+export const isDeliveryKey = (key: string): boolean => key.startsWith("deliver/");
 
 /** The key of the action that draws a sample. */
 export const sampleKey = ({ unit, attempt }: ElectionRef, { role, round, n }: Seat): string =>

@@ -11,7 +11,7 @@ import type { Event, EventOf } from "./event.ts";
 import type { BudgetLimit } from "./spend.ts";
 import type { Phase, Run } from "./state.ts";
 import { approveHead } from "./unit/approve-button.ts";
-import { retryUnit } from "./unit/attempts.ts";
+import { resumeUnit } from "./unit/attempts.ts";
 import { finishUnitsPhase, markStatusStale, startReadyUnits, withUnit } from "./unit/plan.ts";
 
 const orders = ["approved", "rejected", "stopped", "retried"] as const;
@@ -67,7 +67,7 @@ function resumeAfterRetry(before: Run): Run {
   const final = run.branchCi?.unapproved ? finalWithoutGate(run) : run.final;
   let after: Run = markStatusStale({ ...run, ...fresh, final, phase: resumed });
   for (const i of run.active) {
-    after = withUnit(after, i, retryUnit);
+    after = withUnit(after, i, resumeUnit);
   }
   return continueRun(after);
 }

@@ -10,9 +10,13 @@ import { mustDequeue } from "./unit/deferred-merge.ts";
 import { markStatusStale, withUnit } from "./unit/plan.ts";
 
 /** The pull requests that are open as far as the run knows. */
-export function openPullsOf({ active, units, final }: Run): readonly number[] {
+export function openPullsOf({ active, units, final, delivery: draft }: Run): readonly number[] {
   const ofUnits = active.flatMap((i) => units[i]?.pull ?? []);
-  return final && !final.merged ? [...ofUnits, final.pull] : ofUnits;
+  const ofRun = [
+    final?.merged ? null : final?.pull,
+    draft?.standing === "open" ? draft.pull : null,
+  ];
+  return [...ofUnits, ...ofRun.flatMap((pull) => pull ?? [])];
 }
 
 export function leftoverActions(run: Run): TimedAction[] {
@@ -45,14 +49,16 @@ export function markPullsClosed(before: Run, { at, seen, closed }: EventOf<"pull
   const run = before.active
     .filter((i) => isClosed(before.units[i]?.pull))
     .reduce((after, i) => withUnit(after, i, (state) => ({ ...state, pull: null })), before);
-  const { phase, final, review } = run;
+  const { phase, final, review, delivery: draft } = run;
   const join = (earlier: ClosingPulls): ClosingPulls => ({
     seen: [...new Set([...(earlier.seen ?? []), ...seen])],
     closed: [...new Set([...earlier.closed, ...closed])],
   });
   const noted = phase.kind === "stopped" &&
     phase.closing && { ...phase, closing: join(phase.closing) };
-  const after = markStatusStale({ ...run, phase: noted || phase });
+  const shut = draft &&
+    isClosed(draft.pull) && { delivery: { ...draft, standing: "closed" as const } };
+  const after = markStatusStale({ ...run, ...shut, phase: noted || phase });
   if (!isClosed(final?.pull)) return closed.length < seen.length ? pollFinalNow(after, at) : after;
   return review
     ? { ...after, watch: { at, since: at, isClosed: true } }

@@ -21,6 +21,7 @@ import type { Check, CiReading } from "../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { PartRun } from "../verify/affected-tests.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
+import type { BestResult } from "./result-evidence.ts";
 import type { BudgetAmount, BudgetLimit } from "./spend.ts";
 import type { Actor, Started } from "./started.ts";
 
@@ -273,6 +274,7 @@ export type Event =
   | { readonly kind: "branchesDeleted"; readonly at: Instant }
   | RemarkEvent
   | DeferralEvent
+  | DeliveryEvent
   | FilesPrepared
   /** The check of a pull request has ended; without a result if that is no longer wanted. */
   | { readonly kind: "checked"; readonly at: Instant; readonly result: CheckResult | null }
@@ -282,6 +284,8 @@ export type Event =
       readonly because: string;
       /** A person ended the run by starting another. */
       readonly isReplaced?: true;
+      /** An action met a bug, so the state is sound and its best result is delivered. */
+      readonly isBug?: true;
     };
 
 export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K }>;
@@ -341,6 +345,26 @@ type SandboxEvent =
       readonly attempt: number;
       readonly observation: Observation;
     };
+
+/** One result in a draft: of a unit, or with null of the whole issue. */
+export type DeliveredPart = Pick<BestResult, "evidence" | "flags" | "fault" | "summary"> & {
+  readonly unit: number | null;
+};
+
+/** A commit of the draft's branch. `key` and `merged` are as in `Deliverable`. */
+export interface PushedResult {
+  readonly key: string;
+  readonly head: Sha;
+  readonly merged: number;
+  readonly parts: readonly DeliveredPart[];
+}
+
+export type DeliveryEvent =
+  | { readonly kind: "resultPushed"; readonly at: Instant; readonly draft: PushedResult }
+  /** Its pull request is open, and describes the latest commit. */
+  | { readonly kind: "resultProposed"; readonly at: Instant; readonly pull: number }
+  /** `isLeft`: a person has closed, merged or changed it, so it is theirs from now on. */
+  | { readonly kind: "resultWithdrawn"; readonly at: Instant; readonly isLeft?: true };
 
 interface OfUnit {
   readonly at: Instant;

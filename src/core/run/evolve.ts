@@ -23,6 +23,7 @@ import { assert, unreachable } from "../kernel.ts";
 import { beginRun } from "./begin.ts";
 import { markPullsClosed } from "./cleanup.ts";
 import { applyCommandOnce, isCommand } from "./commands.ts";
+import { applyDeliveryEvent, isDeliveryEvent } from "./delivery.ts";
 import { recordDraft } from "./drafts.ts";
 import type { Event, EventOf } from "./event.ts";
 import { clearSettledRetries, recordActionFailure } from "./failed-action-retries.ts";
@@ -99,14 +100,17 @@ function withTypedCause(event: Event): Event {
   return { ...event, view: { ...event.view, needs: { ...event.view.needs, waits } } };
 }
 
-/** A failed run still updates its status comment, ends its child runs and leaves the queue. */
+/** A failed run still delivers, updates its status, ends its child runs and leaves the queue. */
 const countsAfterFailure = (event: Event): boolean =>
-  ["published", "faltered", "mergeResumed"].includes(event.kind) || isChildEvent(event);
+  ["published", "faltered", "mergeResumed"].includes(event.kind) ||
+  isChildEvent(event) ||
+  isDeliveryEvent(event);
 
 function routeEvent(run: Run, event: Event): Run {
   if (isChildEvent(event)) return applyChildEvent(withChildContracts(run, event), event);
   if (isFinalPullEvent(event)) return applyFinalPullEvent(run, event);
   if (isRemarkEvent(event)) return applyRemarkEvent(run, event);
+  if (isDeliveryEvent(event)) return applyDeliveryEvent(run, event);
   if (isCommand(event)) return applyCommandOnce(run, event);
   if (isBranchEvent(event)) return applyBranchEvent(run, event);
   switch (event.kind) {
@@ -188,10 +192,10 @@ function applyBranchEvent(run: Run, event: BranchEvent): Run {
   }
 }
 
-const failRun = (run: Run, { because, isReplaced }: EventOf<"failed">): Run =>
+const failRun = (run: Run, { because, isReplaced, isBug }: EventOf<"failed">): Run =>
   markStatusStale({
     ...run,
-    phase: { kind: "failed", because, ...(isReplaced && { isReplaced }) },
+    phase: { kind: "failed", because, ...(isReplaced && { isReplaced }), ...(isBug && { isBug }) },
   });
 
 type UnitEventKind =

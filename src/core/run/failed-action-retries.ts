@@ -1,6 +1,6 @@
 // Retries of failed actions. A success resets the count, so only consecutive failures block a run.
 import type { Instant } from "../kernel.ts";
-import { actions, keyOf, observeKey, sampleKey, type Action } from "./action.ts";
+import { actions, isDeliveryKey, keyOf, observeKey, sampleKey, type Action } from "./action.ts";
 import { blockRun } from "./approve-stop-retry.ts";
 import type { Event, EventOf } from "./event.ts";
 import { modelCountOf } from "./sample-origin.ts";
@@ -28,6 +28,11 @@ export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
     modelsDown === null &&
     !mustRetryAnyway(run, times);
   const retry = { times, model, at: when, because, outcome, retryAfterMs, lasting };
+  // A draft that cannot be delivered must not hide why the run halted, or halt one that resumed.
+  if (isDeliveryKey(event.key)) {
+    retries.set(event.key, { ...retry, lasting: lasting || times >= retriesMax });
+    return markStatusStale({ ...run, retries });
+  }
   retries.set(event.key, { ...retry, ...(budget && { budget }) });
   const unknownMerge = event.key.startsWith("merge/") && outcome === "unknown";
   const mergesHeldUntil = unknownMerge ? when + run.started.pace.quietMs : run.mergesHeldUntil;
@@ -124,6 +129,9 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   finalVerified: (key) => key.startsWith("verifyFinal/"),
   pullsClosed: (key) => key === "closePulls",
   branchesDeleted: (key) => key === "deleteBranches",
+  resultPushed: isDeliveryKey,
+  resultProposed: isDeliveryKey,
+  resultWithdrawn: isDeliveryKey,
   finalPushed: (key) => key === "pushFinal",
   updateRefused: (key) => key === "pushFinal",
   finalGated: (key) => key === "gateFinal",

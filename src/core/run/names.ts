@@ -47,6 +47,8 @@ export const shortName = (id: RunId): string => id.slice(id.indexOf("/") + 1);
 
 export const runBranch = (id: RunId): string => `quorum/${shortName(id)}`;
 
+export const draftBranch = (id: RunId): string => `${runBranch(id)}.draft`;
+
 /** `quorum/7-k3fa.u2-add-slugify`; the slug is made of [a-z0-9-] only. */
 export function unitBranch(
   id: RunId,

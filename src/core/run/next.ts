@@ -10,6 +10,7 @@ import { mustLoadSpec, readingActions } from "../../features/specification/run.t
 import type { Sha } from "../kernel.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
+import { deliveryActions, isDelivering } from "./delivery.ts";
 import { draftActions } from "./drafts.ts";
 import { heldUntil } from "./failed-action-retries.ts";
 import { actionsBeforeUpgrade } from "./format1/read.ts";
@@ -66,9 +67,9 @@ function runActions(run: Run): TimedAction[] {
   } else if (live && run.branch.head !== null && started.config.merge.into === "line") {
     list.push(...branchActions(run, run.branch.head));
   }
-  list.push(...finalPullActions(run), ...leftoverActions(run));
+  list.push(...finalPullActions(run), ...deliveryActions(run), ...leftoverActions(run));
   const seen = run.published?.revision ?? 0;
-  if (seen < run.revision && !mayBeMerged(run))
+  if (seen < run.revision && !mayBeMerged(run) && !isDelivering(run))
     list.push([{ kind: "publish", revision: run.revision }, publishAt(run)]);
   return list;
 }

@@ -110,6 +110,8 @@ export interface Started {
   readonly testsByTopic?: true;
   /** Solvers read the issue, not the brief. Not in older runs, or with an answer book. */
   readonly solvesIndependently?: true;
+  /** A run that halts delivers its best result as a draft. Older runs show a diff. */
+  readonly keepsResults?: true;
   readonly ciRoute: CiRoute;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];

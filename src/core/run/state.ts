@@ -22,7 +22,7 @@ import type { StopRule } from "../election/stop-rule.ts";
 import type { Check, CiReading } from "../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
-import type { BaseTrial, Draft } from "./event.ts";
+import type { BaseTrial, Draft, PushedResult } from "./event.ts";
 import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, Spend, SpendSum } from "./spend.ts";
 import type { Started } from "./started.ts";
@@ -68,7 +68,19 @@ export type Phase =
       /** Present if its issue was closed. */
       readonly closing?: ClosingPulls;
     }
-  | { readonly kind: "failed"; readonly because: string; readonly isReplaced?: true };
+  | {
+      readonly kind: "failed";
+      readonly because: string;
+      readonly isReplaced?: true;
+      readonly isBug?: true;
+    };
+
+/** The branch and pull request that hold the best result of a run that halted. */
+export interface Delivery extends PushedResult {
+  readonly pull: number | null;
+  /** `pushed`: the pull request is yet to be opened or described. `left`: it is a person's. */
+  readonly standing: "pushed" | "open" | "closed" | "left";
+}
 
 /** The pull requests of a run whose issue was closed. Both lists grow. */
 export interface ClosingPulls {
@@ -195,6 +207,7 @@ export interface Run {
     readonly gated?: Sha;
     readonly merged?: true;
   } | null;
+  readonly delivery?: Delivery;
   readonly branchesDeleted?: true;
   /** What the check of a pull request found; null if it was cancelled. */
   readonly checked?: CheckResult | null;

@@ -2,7 +2,7 @@
 // run that GitHub does not delete itself.
 import type { ActionOf } from "../../core/run/action.ts";
 import { openPullsOf } from "../../core/run/cleanup.ts";
-import { runBranch } from "../../core/run/names.ts";
+import { draftBranch, runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
@@ -32,7 +32,7 @@ export async function deleteBranches(
   _action: ActionOf<"deleteBranches">,
   { run, github, runs, now }: ActionContext,
 ): ActionOutcome<"deleteBranches"> {
-  const { started, final } = run;
+  const { started, final, delivery: draft } = run;
   // The setting may have been turned off since the run began.
   if ((await github.rules(started.base.branch)).deletesMerged) {
     const own = final && {
@@ -40,7 +40,9 @@ export async function deleteBranches(
       head: (await github.pull(final.pull)).head,
     };
     const ofUnits = run.single ? [] : await retryUntilLoaded(() => unitBranchesOf(run, runs));
-    await github.leftovers?.deleteBranches([...ofUnits, ...(own ? [own] : [])]);
+    const replaced =
+      draft?.standing === "closed" ? [{ name: draftBranch(started.run), head: draft.head }] : [];
+    await github.leftovers?.deleteBranches([...ofUnits, ...replaced, ...(own ? [own] : [])]);
   }
   return [{ kind: "branchesDeleted", at: now() }];
 }

@@ -35,6 +35,7 @@ import { openTrees } from "../tree/trees.ts";
 import { openRunSandboxes, projectOf } from "../verification/sandbox.ts";
 import { closePulls, deleteBranches } from "./cleanup.ts";
 import type { ActionOutcome, Performer, Runs } from "./context.ts";
+import { withdrawResult, proposeResult, pushResult } from "./delivery.ts";
 import { drawSample, observeVersion } from "./election.ts";
 import {
   dequeueUnit,
@@ -78,6 +79,9 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   pushFinal,
   gateFinal,
   reopenFinal,
+  pushResult,
+  proposeResult,
+  withdrawResult,
   closePulls,
   deleteBranches,
   publish: publishStatus,

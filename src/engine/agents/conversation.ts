@@ -306,13 +306,17 @@ function repliesNote({ repliesLeft }: Progress, { limits }: Surroundings): strin
 
 /** Records a checked answer. @returns whether the same work came to the same result again. */
 function countAnswer(
-  { answer, malformed: isUnread }: CheckedAnswer<AnyResult>,
+  { answer: given, malformed: isUnread }: CheckedAnswer<AnyResult>,
   progress: Progress,
 ): boolean {
   if (isUnread) {
     progress.malformed += 1;
     return false;
   }
+  // An author who gives up after a failed try still leaves that try as a result.
+  const lastTry = progress.last && "lastTry" in progress.last && progress.last.lastTry;
+  const answer =
+    given.kind === "spoiled" && lastTry && !("lastTry" in given) ? { ...given, lastTry } : given;
   const hasWork = answer.kind !== "spoiled" || "draft" in answer;
   const isRepeated = hasWork && JSON.stringify(answer) === JSON.stringify(progress.last);
   progress.repliesLeft -= 1;

@@ -115,9 +115,10 @@ export function openPatching(
   };
   const forbidden = (path: Path) => flagOn(path) && `${path} is not yours to change.`;
   const draft = openDraft(treeAfterEdits(tree, start), forbidden);
-  const attemptWith: Attempt = (patch, tests) => {
+  const attemptWith: Attempt = async (patch, tests) => {
     const withheld = draft.withheld();
-    return attempt({ ...patch, ...(withheld && { withheld }) }, tests);
+    const checked = await attempt({ ...patch, ...(withheld && { withheld }) }, tests);
+    return run.started.keepsResults ? withLastTry(checked, patch, tests) : checked;
   };
   const latest = { tried: null as Answer | null, toolUses: 0 };
   return {
@@ -148,6 +149,15 @@ export function openPatching(
       return stands ? checked : withFlagsTold(checked, isModular(run));
     },
   };
+}
+
+/** An answer that fails its try may still be the best that the run gets, so its edits are kept. */
+function withLastTry(checked: CheckedAnswer, patch: Patch, tests?: Patch): CheckedAnswer {
+  const { answer } = checked;
+  if (answer.kind !== "spoiled" || answer.flag !== "check") return checked;
+  const flags = [...new Set([...patch.flags, ...(tests?.flags ?? [])])];
+  const lastTry = { code: patch.edits, tests: tests?.edits ?? [], flags, fault: answer.cause };
+  return { ...checked, answer: { ...answer, lastTry } };
 }
 
 /** @param flag the red flag of a path that is not the agent's, if that is a cause. */

@@ -1,7 +1,14 @@
 // A run that this process has loaded: its state, which of its actions are due, and how those in
 // progress are aborted or fail.
 import type { Instant } from "../../core/kernel.ts";
-import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/run/action.ts";
+import {
+  actions,
+  isDeliveryKey,
+  keyOf,
+  laneOf,
+  type Action,
+  type DueAction,
+} from "../../core/run/action.ts";
 import type { Event } from "../../core/run/event.ts";
 import { accessKey, retryAt } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
@@ -209,6 +216,9 @@ export function awaitsStop({ started }: Run, runs: ReadonlyMap<RunId, LoadedRun>
   return childOrders(parent).some(([action]) => stops(action)) || awaitsStop(parent, runs);
 }
 
+/** Stands for the action where the bug is in the fold, after which no state can be trusted. */
+export const journalKey = "its journal";
+
 /**
  * Logs an action's error and turns it into an event: an outside error is retried, a bug fails the
  * run.
@@ -228,5 +238,18 @@ export function failureEvent(run: Run, key: string, error: unknown, at: Instant,
   }
   const because = redact(error instanceof Error ? error.message : String(error));
   log.error({ run: id, key, because, stack: error instanceof Error ? error.stack : "" }, "a bug");
-  return { kind: "failed", at, because: `${key}: ${because}` };
+  // A failed run delivers too, so failing it would only repeat the action.
+  if (isDeliveryKey(key)) {
+    return {
+      kind: "faltered",
+      at,
+      key,
+      because,
+      outcome: "none",
+      retryAfterMs: null,
+      lasting: true,
+    };
+  }
+  const delivers = run.started.keepsResults && key !== journalKey && { isBug: true as const };
+  return { kind: "failed", at, because: `${key}: ${because}`, ...delivers };
 }

@@ -38,7 +38,12 @@ export interface Trees {
   /** The tree at a commit after a unit's edits, with the changes; an error when they do not fit. */
   built(run: Run, unit: number, onto: Sha): Promise<Built>;
   /** The same without manual changes: a winner's edits, or with null the child run's work. */
-  elected(run: Run, unit: number, won: Winner | null, base: Tree): Promise<Built>;
+  elected(
+    run: Run,
+    unit: number | null,
+    won: Pick<Winner, "code" | "tests"> | null,
+    base: Tree,
+  ): Promise<Built>;
 }
 
 /** Indexes are cached by the identity of a tree, so an amendment's samples share one. */
@@ -112,9 +117,9 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
       return ok({ tree: tree.value, changes: changesBetween(base, tree.value) });
     },
     async elected(run, unit, won, base) {
-      const prepared = preparedChanges(run, unit, base);
+      const prepared = unit === null ? ok([]) : preparedChanges(run, unit, base);
       if (!prepared.ok) return prepared;
-      if (run.plan.units[unit]?.starter) {
+      if (unit !== null && run.plan.units[unit]?.starter) {
         return ok({ tree: withChanges(base, prepared.value), changes: prepared.value });
       }
       const own = won
@@ -129,8 +134,8 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
     },
   };
 
-  async function madeByChild(run: Run, unit: number, onto: Tree) {
-    const child = run.units[unit]?.child;
+  async function madeByChild(run: Run, unit: number | null, onto: Tree) {
+    const child = unit === null ? null : run.units[unit]?.child;
     const head = child?.view?.head ?? null;
     if (!child?.base || head === null) return no("its child run made nothing");
     const [before, made] = [await trees.at(run, child.base), await trees.at(run, head)];

@@ -1,6 +1,6 @@
 // `quorum run` as a process on a repository of the user's own: what it makes and what it leaves be.
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -84,9 +84,12 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
   it("that ends without agreement says what happened and what helps at a terminal", () => {
     expect(torn).toMatchObject({ code: 1, err: "" });
     expect(torn.out).toMatch(/u1 “Round halves away from zero” .*blocked.*answers failed because/);
-    const [, draft = ""] = /^Best draft of u1: (.+)$/m.exec(torn.out) ?? [];
-    expect(readFileSync(draft, "utf8")).toContain("+  return Math.trunc(x);");
-    expect(torn.out).toContain("Clarify the issue");
+    expect(torn.out).toMatch(/on the branch quorum\/1-\w+\.draft\. It is an unverified draft\./);
+    const commands = torn.out.split("\n").filter((one) => one.startsWith("  git -C "));
+    const head = halves.git(repo, "rev-parse", "HEAD").trim();
+    for (const command of commands) execFileSync("sh", ["-c", command], { stdio: "ignore" });
+    expect(halves.git(repo, "show", "HEAD:src/round.js")).toContain("return Math.trunc(x);");
+    halves.git(repo, "reset", "-q", "--hard", head);
     expect(torn.out).not.toMatch(/\/quorum (?:retry|why|run|stop)/);
   });
 

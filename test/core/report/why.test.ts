@@ -42,7 +42,7 @@ describe("an explanation", () => {
       The work is waiting for you.
 
       - **u1** is blocked: 4 of 4 answers failed because the test "sorts" fails
-        **Next:** Finish its best draft yourself, comment \`/quorum retry\` for new answers, or clarify the issue and comment \`/quorum stop\`, then \`/quorum run\`.
+        **Next:** Compare the cause with its best draft. If a red flag or a check is wrong about it, apply the draft yourself. For new answers, comment \`/quorum retry\`.
 
       <details><summary>Best draft of u1 (not elected)</summary>
 

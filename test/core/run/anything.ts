@@ -299,5 +299,5 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     weight: 3,
     arbitrary: record("retried", { at, by, key: fc.option(name, { nil: undefined, freq: 2 }) }),
   },
-  record("failed", { at, isReplaced: fc.constant(true), because }),
+  record("failed", { at, isReplaced: fc.constant(true), isBug: fc.constant(undefined), because }),
 );

@@ -73,7 +73,8 @@ async function expectRightEnd(s: VirtualStage, people: People, story: Story, fau
   }
   // Where GitHub refuses to reopen what a person closed, Quorum opens another pull request.
   const isDropped = (pull: Pull) => pull.state === "closed" && pull.merged_at === null;
-  const all = await s.pulls();
+  const isReplaced = (pull: Pull) => isDropped(pull) && pull.head.ref.endsWith(".draft");
+  const all = (await s.pulls()).filter((pull) => !isReplaced(pull));
   expect(all.filter(isDropped).length).toBeLessThanOrEqual(fault === faults["422"] ? 1 : 0);
   const pulls = all.filter((pull) => !isDropped(pull));
   const shown = pulls.map(

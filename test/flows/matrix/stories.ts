@@ -1,7 +1,9 @@
 // The stories that the fault matrix plays. Together they reach every GitHub operation.
 import { expect } from "vitest";
+import { simulatedAgents } from "../../../lab/simulate/agents.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
 import type { Event } from "../../../src/core/run/event.ts";
+import { OutsideError } from "../../../src/engine/ports.ts";
 import { planOf } from "../../core/run/facts.ts";
 import { agentsOfParts, childPart, inner } from "../../features/child-runs/parted.ts";
 import { checking, push, reports } from "../checking.ts";
@@ -164,6 +166,33 @@ const mended: Story = {
   runs: 1,
 };
 
+/** The model is unusable until the run has opened its draft, which a retry then replaces. */
+const halted: Story = {
+  scene() {
+    const usual = simulatedAgents({ plan: planOf(unit("u1")) });
+    const revoked = new OutsideError("the key is revoked", { outcome: "none", lasting: true });
+    const sample: typeof usual.sample = (action, place, call) =>
+      action.task.role === "review" && !place.run.delivery?.pull
+        ? Promise.reject(revoked)
+        : usual.sample(action, place, call);
+    return { agents: { ...usual, sample } };
+  },
+  async play(s, people) {
+    const issue = await labelled(s, people);
+    await people.until("the draft is closed", () => {
+      // After a final refusal, the closing waits until something wakes the run.
+      if (s.run(issue).retries.get("deliver/close")?.lasting) s.engine.wake();
+      return s.run(issue).delivery?.standing === "closed";
+    });
+    const [draft, ...others] = (await s.pulls()).filter(({ head }) => head.ref.endsWith(".draft"));
+    expect([draft, others]).toMatchObject([{ draft: true, state: "closed" }, []]);
+    expect((await s.check(draft?.head.sha ?? "", "quorum/gate"))?.conclusion).toBe("failure");
+  },
+  planned: /the key is revoked/,
+  pulls: ["run → main open"],
+  runs: 1,
+};
+
 /** Units go into a protected base branch: one through its merge queue, one without. */
 const ruled: Story = {
   scene: () => ({
@@ -269,4 +298,4 @@ const checked: Story = {
   runs: 2,
 };
 
-export const stories = { linked, interrupted, ruled, mended, checked };
+export const stories = { linked, interrupted, ruled, mended, halted, checked };

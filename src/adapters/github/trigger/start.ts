@@ -266,6 +266,7 @@ async function startRun(
     notifies: true,
     announcesReady: true,
     keepsLarge: true,
+    keepsResults: true,
     worksAhead: true,
     acceptsGuesses: true,
     judgesByIssue: true,

@@ -15,14 +15,16 @@ import { wholeText } from "../../../features/whole-program/report.ts";
 import type { Question } from "../../brief/brief.ts";
 import { needsPerson } from "../../gate/gate.ts";
 import { shortSha, unreachable, type Sha } from "../../kernel.ts";
-import { runBranch, type RunId } from "../../run/names.ts";
+import { currentDeliveryOf } from "../../run/delivery.ts";
+import { draftBranch, runBranch, type RunId } from "../../run/names.ts";
 import { allQuestions, questionOf } from "../../run/question.ts";
 import type { Run } from "../../run/state.ts";
 import { verdictOf } from "../../run/unit/gate-and-weak-evidence.ts";
 import { changesText, overviewOf } from "../behaviour-changes.ts";
-import { draftsOf, questionText } from "../blocked.ts";
+import { draftsOf, questionText, remedyOf } from "../blocked.ts";
 import { blockingBudget, doubledBudgetText } from "../budget.ts";
 import { whyInapplicable } from "../command-replies.ts";
+import { draftText, pushedText, undeliveredText } from "../delivery.ts";
 import { flagMeanings } from "../gate.ts";
 import { headlineOf, statusLine, waitsBelow } from "../headline.ts";
 import { exact, flat, visible } from "../markdown.ts";
@@ -43,6 +45,8 @@ interface LocalRunPlace {
   readonly question?: Question | null;
   /** The reviews that are needed, including those of child runs. */
   readonly reviews?: readonly AwaitedReview[];
+  /** The child runs that are not over, which have drafts of their own. */
+  readonly children?: readonly Run[];
 }
 
 const unitsMax = 10;
@@ -64,6 +68,7 @@ export function endingText(run: Run, place: LocalRunPlace): string {
     ...partsText(run),
     ...riskText(run),
     ...outcomeText(run),
+    ...resultParagraphs(run, place),
     ...draftsOf(run).map(({ id }) => `Best draft of ${id}: ${draftFile(place.folder, id)}`),
     ...approvalParagraphs(run, place),
     ...nextSteps(run, place),
@@ -80,6 +85,28 @@ export function endingText(run: Run, place: LocalRunPlace): string {
   return parts.join("\n\n");
 }
 
+type ResultPlace = Pick<LocalRunPlace, "repo" | "git" | "children">;
+
+/** What a run that is interrupted leaves; empty before its first solution. */
+export const interruptedText = (run: Run, place: ResultPlace): string =>
+  [...resultParagraphs(run, place), ...fetchParagraphs(run, place)].join("\n\n");
+
+/** Where the results are that have not passed the gate, and which evidence they have. */
+function resultParagraphs(run: Run, { children = [] }: ResultPlace): readonly string[] {
+  const undelivered = undeliveredText(run);
+  return [
+    ...[run, ...children].flatMap((one) => {
+      const draft = currentDeliveryOf(one);
+      return draft ? draftText(one, draft) : [];
+    }),
+    ...pushedUnits(run).flatMap((i) => pushedText(run, i, branchOf(run, i))),
+    ...(undelivered === null ? [] : [sentence(undelivered, 900)]),
+  ];
+}
+
+const pushedUnits = ({ active, units }: Run): readonly number[] =>
+  active.filter((i) => units[i]?.branch).slice(0, unitsMax);
+
 /** A new program has no callers yet, so its calls are shown only where something is disputed. */
 function callsText(run: Run, file: string): readonly string[] {
   const view = overviewOf(run);
@@ -88,7 +115,7 @@ function callsText(run: Run, file: string): readonly string[] {
   return isDisputed ? changesText(view, file) : view.notes.map(visible);
 }
 
-/** Where a local run writes the best draft of a blocked unit. */
+/** Where a local run writes a best answer that is on no branch. */
 export const draftFile = (folder: string, unit: string): string => `${folder}/draft-${unit}.diff`;
 
 /** Where a local run writes all changed calls. */
@@ -214,29 +241,32 @@ function whatNext(run: Run, place: LocalRunPlace): string {
   if (run.phase.kind === "failed") {
     return `Quorum ${kept}. This is a bug in Quorum: please report it with the replay output.`;
   }
-  // An earlier election without agreement is not why an action failed.
-  if (spend.noAgreement === 0 || [...run.retries.values()].some(({ lasting }) => lasting)) {
-    return `Quorum ${kept} and stopped. Fix the cause, ${place.kept ? "then retry." : again}`;
-  }
-  return `Quorum ${kept}. Clarify the issue or try other models, ${again}`;
+  const blocked = run.phase.kind === "units" ? run.active : [];
+  const remedies = new Set(blocked.flatMap((i) => remedyOf(run, i) ?? []));
+  const anew = `If you change the issue or the settings, ${again}`;
+  if (remedies.size > 0) return `Quorum ${kept}. ${[...remedies].join(" ")}\n${anew}`;
+  return `Quorum ${kept} and stopped. Fix the cause, ${place.kept ? "then retry." : again}`;
 }
 
 /**
  * The commands that fetch the result. A refspec with a star must name whole refs, or git silently
  * fetches nothing.
  */
-function fetchParagraphs(run: Run, { repo, git }: LocalRunPlace): readonly string[] {
-  const pushed = run.active.filter((i) => run.units[i]?.branch).map((i) => branchOf(run, i));
-  const children = run.active.some((i) => run.units[i]?.child);
-  const branches = [...(run.merged > 0 ? [resultBranchOf(run)] : []), ...pushed.slice(0, unitsMax)];
-  if (branches.length === 0 && !children) return [];
+function fetchParagraphs(run: Run, { repo, git, children = [] }: ResultPlace): readonly string[] {
+  const drafts = [run, ...children]
+    .filter(currentDeliveryOf)
+    .map((one) => draftBranch(one.started.run));
+  // The run's draft has its merged units too.
+  const merged = run.merged > 0 && !currentDeliveryOf(run) ? [resultBranchOf(run)] : [];
+  const branches = [...merged, ...drafts, ...pushedUnits(run).map((i) => branchOf(run, i))];
+  if (branches.length === 0 && !run.active.some((i) => run.units[i]?.child)) return [];
   const all = "refs/heads/quorum/*";
   const intoBase = run.started.config.merge.into === "base" && run.merged > 0;
   const base = intoBase ? ` ${run.branch.name}:${resultBranchOf(run)}` : "";
   const commands = [
     `fetch ${quote(git)} '${all}:${all}'${base}`,
     ...branches.map((branch) => `diff HEAD...${branch}`),
-    ...(run.phase.kind === "done" ? [`merge ${resultBranchOf(run)}`] : []),
+    ...branches.map((branch) => `merge ${branch}`),
   ];
   const lines = commands.map((command) => `  git -C ${quote(repo)} ${command}`);
   return [["To fetch the changes:", ...lines].join("\n")];

@@ -55,6 +55,7 @@ export function localEventLine(event: Event, run: Run): string | null {
     case "gatePosted":
     case "lineLooked":
     case "finalOpened":
+    case "resultProposed":
     case "childClosed":
       return null;
     default:
@@ -70,6 +71,8 @@ const silentKinds = [
   "mergeResumed",
   "jobsRerun",
   "pullsClosed",
+  "resultPushed",
+  "resultWithdrawn",
   "branchesDeleted",
   "riskLearned",
   "checked",
@@ -140,10 +143,12 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
 }
 
 function circumstanceLine(
-  event: EventOf<"issueEdited" | "upgraded" | "modelsReplaced" | "resumed">,
+  event: EventOf<"resultProposed" | "issueEdited" | "upgraded" | "modelsReplaced" | "resumed">,
   run: Run,
 ): string | null {
   switch (event.kind) {
+    case "resultProposed":
+      return `the best result so far is in draft pull request #${event.pull}`;
     case "issueEdited":
       return "the issue was edited";
     case "upgraded":

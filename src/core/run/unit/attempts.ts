@@ -23,10 +23,17 @@ import {
   type Observation,
 } from "../../election/election.ts";
 import type { Winner } from "../../election/winner.ts";
-import { shortSha, type Instant, type Sha } from "../../kernel.ts";
+import { shortSha, type Sha } from "../../kernel.ts";
+import { keepBestResult } from "../best-result.ts";
 import type { EventOf } from "../event.ts";
 import type { BudgetLimit, SpendSum } from "../spend.ts";
-import { blockedPhase, electedPhase, type TransitionContext, type UnitState } from "./state.ts";
+import {
+  blockedPhase,
+  electedPhase,
+  type TransitionContext,
+  type UnitPhase,
+  type UnitState,
+} from "./state.ts";
 
 const inconclusiveMax = 4;
 export const evidenceMax = 3;
@@ -140,15 +147,26 @@ export function countUnitEntry(
     return { ...state, phase: { ...phase, election } };
   }
   const result = electionOutcomeOf(election, context);
+  const counted = { ...state, phase: { ...phase, election } };
+  if (result.kind !== "open") {
+    return keepBestResult(counted, endElection(state, counted.phase, result, context), context);
+  }
+  if (election !== emptyElection) noteAwaited(election, result);
+  return election === phase.election ? state : counted;
+}
+
+function endElection(
+  state: UnitState,
+  { onto, election }: { readonly onto: Sha; readonly election: Election },
+  result: Exclude<ElectionOutcome, { readonly kind: "open" }>,
+  context: TransitionContext,
+): UnitState {
   switch (result.kind) {
-    case "open":
-      if (election !== emptyElection) noteAwaited(election, result);
-      return election === phase.election ? state : { ...state, phase: { ...phase, election } };
     case "blocked": {
       const { cause, question } = result;
       const { among, ...asked } = result;
       const kept = among && {
-        unjudged: { ...among, onto: phase.onto, election: withoutBallots(election) },
+        unjudged: { ...among, onto, election: withoutBallots(election) },
       };
       const known = withFaults(state, election, context);
       const blocked: UnitState = { ...known, phase: { ...asked, ...(!context.decide && kept) } };
@@ -191,7 +209,7 @@ export function recordVerification(
   const { phase } = state;
   if (event.attempt !== state.attempt || phase.kind !== "elected") return state;
   const { verdict, because, onto, tests, own, red, part, provers } = event;
-  if (verdict === "inconclusive") return countInconclusive(state, event.at, because);
+  if (verdict === "inconclusive") return countInconclusive(state, event, context);
   if (verdict === "failed") {
     const known = event.missed && phase.won ? withMissedFailure(state, phase.won) : state;
     return startNextAttempt(known, context, `verification on ${shortSha(onto)}: ${because}`);
@@ -222,11 +240,28 @@ const withMissedFailure = (state: UnitState, { diff }: Winner): UnitState => ({
   missed: { diff, attempt: state.attempt + 1 },
 });
 
-function countInconclusive(state: UnitState, at: Instant, because: string): UnitState {
+function countInconclusive(
+  state: UnitState,
+  { at, because }: EventOf<"verified">,
+  context: TransitionContext,
+): UnitState {
   const times = (state.inconclusive?.times ?? 0) + 1;
   if (times < inconclusiveMax) return { ...state, inconclusive: { times, at } };
   const cause = `verification stayed inconclusive after ${times} tries: ${because}`;
-  return { ...state, inconclusive: null, phase: blockedPhase(cause) };
+  // The winner itself may be what hangs, so a second retry buys new answers.
+  const isRepeated = state.phase.kind === "elected" && state.phase.isResumed;
+  const phase = isRepeated ? blockedPhase(cause) : blockKeepingWinner(state, cause, context);
+  return { ...state, inconclusive: null, phase };
+}
+
+/** The phase of an elected unit that the sandbox or CI has let down. New answers would not help. */
+export function blockKeepingWinner(
+  { phase }: UnitState,
+  cause: string,
+  context: TransitionContext,
+): UnitPhase {
+  if (!context.keepsResults || phase.kind !== "elected") return blockedPhase(cause);
+  return { ...blockedPhase(cause), resumes: { ...phase, status: null, isResumed: true } };
 }
 
 /** A person asked for another try: a blocked unit starts afresh, unless a budget blocked it. */
@@ -237,6 +272,12 @@ export function retryUnit(before: UnitState, context: TransitionContext): UnitSt
   const { paused } = before.phase;
   const funded = { ...state, spend: noSpend };
   return paused ? { ...funded, phase: paused.phase } : restartUnit(funded, context);
+}
+
+/** `/quorum retry` changes no demand, so a winner that nothing was found against goes on. */
+export function resumeUnit(state: UnitState, context: TransitionContext): UnitState {
+  const phase = state.phase.kind === "blocked" && state.phase.resumes;
+  return phase ? { ...requestBranchRead(state), phase } : retryUnit(state, context);
 }
 
 /**

@@ -61,6 +61,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
     ciMs: limits.ciMinutes * 60_000,
     rebriefs: !planUnit.starter && vote.replan,
     keepsLarge: run.started.keepsLarge === true,
+    keepsResults: run.started.keepsResults === true,
     single: run.single,
   });
 }

@@ -5,6 +5,7 @@ import { closingUnits } from "../../../features/whole-program/run/closing-units.
 import type { Plan } from "../../brief/brief.ts";
 import { dependentsOf, servingOf } from "../../brief/unit-graph.ts";
 import type { Sha } from "../../kernel.ts";
+import { keepBestResult } from "../best-result.ts";
 import type { Run } from "../state.ts";
 import { beginUnitWork, unitAtStart } from "./attempts.ts";
 import { unitContext } from "./election-rules.ts";
@@ -66,9 +67,10 @@ export function withUnit(
 ): Run {
   const state = run.units[i];
   if (!state) return run;
-  const after = move(state, unitContext(run, i));
+  const context = unitContext(run, i);
+  const after = move(state, context);
   if (after === state) return run;
-  return { ...run, units: run.units.with(i, after) };
+  return { ...run, units: run.units.with(i, keepBestResult(state, after, context)) };
 }
 
 /** A unit is merged: its dependents wait for one less; the last one closes the run. */

@@ -8,7 +8,7 @@ import { shortSha } from "../../kernel.ts";
 import type { EventOf } from "../event.ts";
 import { withSilentCi } from "../poll-and-status-intervals.ts";
 import { withMergeCommit, type Run } from "../state.ts";
-import { evidenceMax, startNextAttempt } from "./attempts.ts";
+import { blockKeepingWinner, evidenceMax, startNextAttempt } from "./attempts.ts";
 import { completesRun } from "./merge-order-and-drafts.ts";
 import { markStatusStale, releaseDependents, withUnit, withUnitAndStatus } from "./plan.ts";
 import { blockedPhase, type TransitionContext, type UnitState } from "./state.ts";
@@ -70,14 +70,15 @@ function applyPoll(
     );
   }
   const { at, head, because, changesRequestedBy, approvedBy } = event;
-  const isRerun = phase.status?.ci === "green" && event.ci === "pending";
+  const { isResumed, ...polled } = phase;
+  const isRerun = (phase.status?.ci === "green" || isResumed) && event.ci === "pending";
   const since = isRerun || (phase.status && awaitsStart(phase.status)) ? at : phase.status?.since;
   if (awaitsCi(event) && at - (since ?? phase.push.at) > context.ciMs) {
     const cause = `CI did not report on ${shortSha(head)} in time: ${because}`;
-    return { ...state, phase: blockedPhase(cause) };
+    return { ...state, phase: blockKeepingWinner(state, cause, context) };
   }
   const status = { at, head, ...readingOf(event), changesRequestedBy, approvedBy };
-  return { ...state, phase: { ...phase, status: { ...status, ...(since && { since }) } } };
+  return { ...state, phase: { ...polled, status: { ...status, ...(since && { since }) } } };
 }
 
 /** The pull request is there, and its body tells of the attempt in progress. */

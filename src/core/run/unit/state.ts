@@ -14,6 +14,7 @@ import type { CiReading } from "../../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Edit } from "../../patch/edit.ts";
 import type { PartRun } from "../../verify/affected-tests.ts";
+import type { BestResult } from "../result-evidence.ts";
 import type { BudgetLimit, SpendSum } from "../spend.ts";
 
 export interface UnitState {
@@ -23,6 +24,8 @@ export interface UnitState {
   readonly phase: UnitPhase;
   /** Present if it began before all that it needs was merged. */
   readonly ahead?: AheadBase;
+  /** The best result of the phases that have ended. Read it with `bestResultOf`. */
+  readonly best?: BestResult;
   /** Why earlier attempts failed, newest last, at most three; goes into the prompts. */
   readonly evidence: readonly string[];
   /** Those entries of `evidence` that are failures of CI. */
@@ -108,6 +111,8 @@ export type UnitPhase =
       readonly measured: Measurement | null;
       readonly push: Push | null;
       readonly status: PullStatus | null;
+      /** A retry has brought it back, and CI has not been read since. */
+      readonly isResumed?: true;
     }
   | {
       readonly kind: "merged";
@@ -134,6 +139,8 @@ export type UnitPhase =
       readonly draft: string | null;
       /** Its attempts are used up, and the last one failed in CI. */
       readonly failedInCi?: true;
+      /** Nothing was found against its winner, so a retry continues with that. */
+      readonly resumes?: ElectedPhase;
       /** Its own budget blocks it: the limit, and the election to continue. */
       readonly paused?: { readonly budget: BudgetLimit; readonly phase: UnitPhase };
       /** The election that asks the question, without the ballots that an answer outdates. */
@@ -211,6 +218,7 @@ export interface TransitionContext {
   readonly rebriefs: boolean;
   /** As in `Started`. */
   readonly keepsLarge?: boolean;
+  readonly keepsResults?: boolean;
   /** The unit's pull request is the run's only one, and people merge it. */
   readonly single: boolean;
 }

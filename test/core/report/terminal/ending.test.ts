@@ -64,7 +64,8 @@ describe("the end of a run at the terminal", () => {
 
       Best draft of u1: /tmp/q/draft-u1.diff
 
-      Quorum merged nothing. Clarify the issue or try other models, then run the same command again: it starts over from your last commit.
+      Quorum merged nothing. Compare the cause with its best draft. If a red flag or a check is wrong about it, apply the draft yourself.
+      If you change the issue or the settings, then run the same command again: it starts over from your last commit.
 
       To retry in this run: run the same command with --keep /tmp/q
 
@@ -78,7 +79,7 @@ describe("the end of a run at the terminal", () => {
   it("in a folder that `--keep` named says that the same command tries again there", () => {
     const words = told([...story.planned, ...story.failing()], { ...place, kept: true });
     expect(words).toContain(
-      "or try other models, then run the same command with a new folder for --keep",
+      "or the settings, then run the same command with a new folder for --keep",
     );
     expect(words).toMatch(/^To retry in this run: run the same command$/m);
     expect(told(story.finished, { ...place, kept: true })).not.toContain("retry");
@@ -123,6 +124,7 @@ describe("the end of a run at the terminal", () => {
         To fetch the changes:
           git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
           git -C /src/tables diff HEAD...quorum/7-k3fa.u1-add-keyof
+          git -C /src/tables merge quorum/7-k3fa.u1-add-keyof
 
         To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
         To repeat it with the same seed: QUORUM_SEED=7 and the same command"
@@ -159,6 +161,7 @@ describe("the end of a run at the terminal", () => {
       To fetch the changes:
         git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
         git -C /src/tables diff HEAD...quorum/7-k3fa
+        git -C /src/tables merge quorum/7-k3fa
 
       To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
       To repeat it with the same seed: QUORUM_SEED=7 and the same command"

@@ -1,0 +1,223 @@
+// What people read about a result that has not passed the gate: which evidence it has, what is
+// missing, and why.
+import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
+import { needsPerson } from "../gate/gate.ts";
+import { bestResultOf } from "../run/best-result.ts";
+import {
+  currentDeliveryOf,
+  deliveryFailureOf,
+  mayBePushed,
+  unproposedResults,
+} from "../run/delivery.ts";
+import type { DeliveredPart, PushedResult } from "../run/event.ts";
+import { draftBranch } from "../run/names.ts";
+import { allQuestions } from "../run/question.ts";
+import type { Evidence } from "../run/result-evidence.ts";
+import type { Run } from "../run/state.ts";
+import { unitContext, usesSandbox } from "../run/unit/election-rules.ts";
+import { verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
+import { readableCause } from "./blocked.ts";
+import { flagMeanings } from "./gate.ts";
+import { headlineOf } from "./headline.ts";
+import { code, fitLines, flat, plain, prose, sentence } from "./markdown.ts";
+import { many } from "./numbers.ts";
+
+const evidenceTexts: Readonly<Record<Evidence, { has: string; lacks: string }>> = {
+  verified: {
+    has: "it won the vote, and passed the verification in the sandbox",
+    lacks: "the gate",
+  },
+  elected: {
+    has: "it won the vote among independent solutions",
+    lacks: "the verification of this commit, and the gate",
+  },
+  tried: {
+    has: "the existing tests that it affects were run on it in the sandbox",
+    lacks: "a won vote, the verification and the gate",
+  },
+  refuted: {
+    has: "it was accepted as a solution, and failed a later check",
+    lacks: "a fix for that failure, the verification and the gate",
+  },
+  refused: {
+    has: "only that its edits apply, and that no red flag refuses them",
+    lacks: "passing checks, a won vote, the verification and the gate",
+  },
+  untried: {
+    has: "only that its edits apply, and that no red flag refuses them",
+    lacks: "any run of the tests by Quorum, a won vote, the verification and the gate",
+  },
+};
+
+/** `verified`, `verified but for a doubt` or `an unverified draft`. */
+function standingOf({ parts }: Pick<PushedResult, "parts">): string {
+  if (parts.some(({ evidence }) => evidence !== "verified")) return "an unverified draft";
+  return parts.some(({ flags }) => flags.length > 0) ? "verified but for a doubt" : "verified";
+}
+
+/** A label and its words, which are not escaped. */
+type Fact = readonly [string, string];
+
+function factsOf(run: Run, { evidence, fault, flags }: DeliveredPart): readonly Fact[] {
+  const { has, lacks } = evidenceTexts[evidence];
+  const isUntried = evidence === "tried" && !usesSandbox(run);
+  const doubts = flags.map(
+    (id) => flagMeanings([id], undefined)[0]?.slice(2) ?? `the red flag \`${id}\``,
+  );
+  return [
+    ["Evidence", isUntried ? evidenceTexts.untried.has : has],
+    ...(fault === undefined ? [] : [["Found against it", readableCause(fault)] as const]),
+    ...doubts.slice(0, 5).map((doubt) => ["Doubt", doubt] as const),
+    ["Missing", lacks],
+  ];
+}
+
+const mergedText = (run: Run, merged: number): string =>
+  `${merged} of ${many(run.plan.units.length, "unit")}, elected, verified and merged by the gate`;
+
+function partName(run: Run, { unit }: DeliveredPart): string {
+  if (unit === null) return "The whole issue";
+  const { id = "", title = "" } = run.plan.units[unit] ?? {};
+  return `${id} “${flat(title, 80)}”`;
+}
+
+/** The units that the draft has nothing of. */
+const absentCount = (run: Run, { parts }: PushedResult): number =>
+  parts[0]?.unit === null ? 0 : run.plan.units.length - run.merged - parts.length;
+
+function headingOf(run: Run, draft: PushedResult): string {
+  const absent = absentCount(run, draft);
+  const rest = absent > 0 ? `, and lacks ${absent} of ${many(run.plan.units.length, "unit")}` : "";
+  return `${standingOf(draft)}${rest}`;
+}
+
+/** The draft for a terminal. The cause of the halt stands above it. */
+export function draftText(run: Run, draft: PushedResult): string {
+  const isNamed = run.plan.units.length > 1;
+  const parts = draft.parts.flatMap((part) => [
+    ...(isNamed ? [`  ${partName(run, part)}`] : []),
+    ...factsOf(run, part).map(
+      ([label, words]) => `${isNamed ? "    " : "  "}${label}: ${flat(words, 500)}`,
+    ),
+  ]);
+  return [
+    `The best result so far is on the branch ${draftBranch(run.started.run)}. ` +
+      `It is ${headingOf(run, draft)}.`,
+    ...(draft.merged > 0 ? [`  ${mergedText(run, draft.merged)}`] : []),
+    ...parts,
+  ].join("\n");
+}
+
+/** The same for a unit that is on its own branch, and has not passed the gate. */
+export function pushedText(run: Run, unit: number, branch: string): readonly string[] {
+  const state = run.units[unit];
+  const best = state?.phase.kind === "elected" ? bestResultOf(state, unitContext(run, unit)) : null;
+  if (best?.evidence !== "verified" || state?.manual) return [];
+  const doubts = verdictOf(run, unit)
+    .conditions.filter(needsPerson)
+    .map(({ detail }) => detail);
+  const standing =
+    doubts.length === 0 ? "verified" : `verified but for a doubt: ${flat(doubts.join("; "), 300)}`;
+  const name = partName(run, { ...best, unit });
+  return [`The result of ${name} is on the branch ${branch}. It is ${standing}.`];
+}
+
+/** Why the run has halted; empty if it has resumed since. */
+function haltCauses(run: Run): readonly string[] {
+  const asked = allQuestions(run).map(({ question }) => `a question is open: ${question.text}`);
+  if (["blocked", "stopped", "failed"].includes(run.phase.kind)) {
+    return [headlineOf(run).doing, ...asked];
+  }
+  const causes = run.active.flatMap((i) => {
+    const phase = run.units[i]?.phase;
+    return phase?.kind === "blocked" && !phase.question ? readableCause(phase.cause) : [];
+  });
+  return [...causes, ...asked];
+}
+
+const subjectOf = ({ started: { issue } }: Run, max: number): string =>
+  plain(issue.title, max) || `Issue ${issue.number}`;
+
+/** It closes no issue, and its title marks it where a repository has no draft pull requests. */
+export function draftPull(run: Run, draft: PushedResult) {
+  const { issue, run: id } = run.started;
+  const branch = draftBranch(id);
+  const blocks = draft.parts.map((part) =>
+    [
+      run.plan.units.length > 1 ? `### ${prose(partName(run, part))}` : "",
+      part.summary === undefined ? "" : prose(part.summary, 1200),
+      factsOf(run, part)
+        .map(([label, words]) => `- **${label}:** ${sentence(words, 600)}`)
+        .join("\n"),
+    ]
+      .filter((text) => text !== "")
+      .join("\n\n"),
+  );
+  const causes = haltCauses(run).slice(0, 3);
+  const body = [
+    `**This is the best result so far for #${issue.number}. It is ${headingOf(run, draft)}.** ` +
+      "Quorum does not merge it, and `quorum/gate` does not pass on it.",
+    ...causes.map((cause) => `**Why it went no further:** ${sentence(cause, 600)}`),
+    ...(draft.merged > 0 ? [`It has ${mergedText(run, draft.merged)}.`] : []),
+    ...fitLines(blocks, 40_000, (left) => `… and ${many(left, "more unit")}.`),
+    "### What you can do",
+    `- **Let Quorum continue.** Its comment on #${issue.number} says how. It closes this draft ` +
+      "when a verified pull request takes its place.\n" +
+      "- **Finish it yourself.** Review it like anybody's unfinished work, and continue on a " +
+      `branch of your own: ${code(`git fetch origin ${branch}`)}, then ` +
+      "`git switch -c my-branch FETCH_HEAD`.\n" +
+      "- **Close it.** This run then opens no other draft.",
+    `Run ${id}.`,
+  ];
+  return { title: `Draft: ${subjectOf(run, 120)}`, body: body.join("\n\n") };
+}
+
+export const draftGate = {
+  title: "A draft does not pass the gate",
+  summary:
+    "This commit is the best result of a run that has halted. Its pull request says which " +
+    "evidence it has, and what is missing.",
+} as const;
+
+/** It says nothing that changes with the run's state, so that a repeated commit is the same. */
+export const draftCommitMessage = (run: Run): string =>
+  [
+    conventionalTitleOf(run, subjectOf(run, 120)) ?? subjectOf(run, 72),
+    "This is a draft by Quorum. It has not passed the gate.",
+    [`Quorum-Run: ${run.started.run}`, ...creditsOf(run)].join("\n"),
+  ].join("\n\n");
+
+export function replacedNote({ final, delivery: draft, units, started }: Run): string {
+  const own = units.flatMap(({ pull }, i) =>
+    draft?.parts.some(({ unit }) => (unit ?? i) === i) ? (pull ?? []) : [],
+  );
+  const pulls = (final ? [final.pull] : own).map((pull) => `#${pull}`).join(", ");
+  return pulls === ""
+    ? `This draft is out of date: see #${started.issue.number}.`
+    : `The run has continued, and its work is now in ${pulls}.`;
+}
+
+/** Why a result is on no branch, not escaped; null if there is no such result. */
+export function undeliveredText(run: Run): string | null {
+  const failure = deliveryFailureOf(run);
+  if (failure !== null) return `The best result so far could not be delivered: ${failure}`;
+  const isHeld = run.active.some((i) => run.units[i]?.phase.kind === "blocked");
+  if (!run.started.keepsResults || !(isHeld || ["blocked", "stopped"].includes(run.phase.kind)))
+    return null;
+  return unproposedResults(run).every((one) => mayBePushed(run, one))
+    ? null
+    : "The best answer was not pushed, because it has not passed in the sandbox and CI would run " +
+        "it. The operator can allow that with `QUORUM_PUSH_UNVERIFIED=1`";
+}
+
+/** One line for the status comment and for notices. */
+export function draftLink(run: Run): readonly string[] {
+  const draft = currentDeliveryOf(run);
+  if (draft === null) return [];
+  return [`**Best result so far:** #${draft.pull ?? ""}, which is ${standingOf(draft)}.`];
+}
+
+export function draftMarkdown(run: Run): readonly string[] {
+  const undelivered = undeliveredText(run);
+  return [...draftLink(run), ...(undelivered === null ? [] : [sentence(undelivered, 600)])];
+}

@@ -1,0 +1,106 @@
+// The best result of a unit so far, with the evidence that it has. Evidence decides what may merge.
+// It never decides whether a person gets the result.
+import { bestOf } from "../election/classes-and-ties.ts";
+import { decideUnit, type ElectionRules, type Recount } from "../election/decide.ts";
+import type { Election, FailedTry, Solution } from "../election/election.ts";
+import { findingLine } from "../election/question.ts";
+import { digest, type Sha } from "../kernel.ts";
+import { evidences, type BestResult } from "./result-evidence.ts";
+import type { Run } from "./state.ts";
+import type { TransitionContext, UnitState } from "./unit/state.ts";
+
+/** Of results with equal evidence, the first. */
+const strongestOf = (results: readonly (BestResult | null | undefined)[]): BestResult | null =>
+  results
+    .flatMap((one) => one ?? [])
+    .toSorted((a, b) => evidences.indexOf(a.evidence) - evidences.indexOf(b.evidence))[0] ?? null;
+
+/** Null before the unit's first answer that can be delivered, and after its merge. */
+export function bestResultOf(state: UnitState, context: TransitionContext): BestResult | null {
+  const { best } = state;
+  const phase = (state.phase.kind === "blocked" && state.phase.paused?.phase) || state.phase;
+  if (phase.kind === "elected" && phase.won) {
+    const onto = phase.verifiedOnto ?? best?.onto ?? context.target;
+    const { key, code, tests, summary, flags } = phase.won;
+    const evidence = phase.verifiedOnto === null ? "elected" : "verified";
+    return onto && { evidence, onto, key, code, tests, flags, ...(summary && { summary }) };
+  }
+  if (phase.kind !== "voting") return best ?? null;
+  const latest = bestInElection(phase.election, phase.onto, context.rules);
+  // Writing the same code again does not undo what was found against it.
+  return strongestOf([latest?.key === best?.key ? null : latest, best]);
+}
+
+/** The best of what solvers wrote beside the run's brief, the newest first. */
+export function bestBesideBrief({ drafts = {}, started }: Run): BestResult | null {
+  const [newest] = Object.values(drafts)
+    .toSorted((a, b) => b.attempt - a.attempt)
+    .flatMap(({ solution }) => solution ?? []);
+  return newest ? { ...triedResult(newest, started.base.head), evidence: "untried" } : null;
+}
+
+function bestInElection(election: Election, onto: Sha, rules: ElectionRules): BestResult | null {
+  let candidates: Recount["candidates"] = [];
+  decideUnit(election, rules, (count) => ({ candidates } = count));
+  const answers = election.samples
+    .filter(({ role }) => role === "code" || role === "repair")
+    .toSorted((a, b) => a.n - b.n)
+    .map(({ answer }) => answer);
+  const unjudged = answers
+    .filter((answer) => answer.kind === "code")
+    .filter(({ key }) => !candidates.some(({ patch }) => patch.key === key))
+    .toSorted((a, b) => a.flags.length - b.flags.length || Number(!a.suite) - Number(!b.suite));
+  const leader = bestOf(candidates);
+  const [fault] = leader?.refused.map(findingLine) ?? [];
+  return strongestOf([
+    leader && {
+      ...triedResult(leader.patch, onto),
+      ...(leader.class === null && { evidence: "refuted" }),
+      ...(fault !== undefined && { fault }),
+    },
+    ...unjudged.map((one) => triedResult(one, onto)),
+    ...answers.map((one) =>
+      one.kind === "spoiled" && one.lastTry ? refusedResult(one.lastTry, onto) : null,
+    ),
+  ]);
+}
+
+const triedResult = ({ key, edits, suite, summary, flags }: Solution, onto: Sha): BestResult => ({
+  evidence: "tried",
+  onto,
+  key,
+  code: edits,
+  tests: suite?.edits ?? [],
+  flags: [...new Set([...flags, ...(suite?.flags ?? [])])],
+  ...(summary && { summary }),
+});
+
+const refusedResult = (failed: FailedTry, onto: Sha): BestResult => ({
+  ...failed,
+  evidence: "refused",
+  onto,
+  key: digest(JSON.stringify([failed.code, failed.tests])),
+});
+
+/**
+ * A unit drops its election or its winner when it moves on, so the best result is kept beside them.
+ * @param before the unit with all that the ended phase has brought.
+ */
+export function keepBestResult(
+  before: UnitState,
+  after: UnitState,
+  context: TransitionContext,
+): UnitState {
+  const stays = before.phase.kind === after.phase.kind && before.attempt === after.attempt;
+  if (!context.keepsResults || stays || after.best !== before.best) return after;
+  const { best: _merged, ...rest } = after;
+  if (after.phase.kind === "merged") return rest;
+  const best = bestResultOf(before, context);
+  if (best === null) return after;
+  if (before.phase.kind === "voting" && after.phase.kind === "elected") {
+    return { ...after, best: { ...best, onto: before.phase.onto } };
+  }
+  const hasFailed = before.phase.kind === "elected" && after.evidence !== before.evidence;
+  const fault = hasFailed ? after.evidence.at(-1) : undefined;
+  return { ...after, best: fault === undefined ? best : { ...best, evidence: "refuted", fault } };
+}

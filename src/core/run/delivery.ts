@@ -1,0 +1,150 @@
+// A run that halts delivers what has no pull request yet as a draft, on a branch of its own. No
+// unit is ever on that branch, so the gate cannot pass it and Quorum cannot merge it.
+import { awaitsCi } from "../gate/ci-passed-or-failed.ts";
+import { digest, memoizeWeakly, type Sha } from "../kernel.ts";
+import { actions, keyOf, type Action, type TimedAction } from "./action.ts";
+import { bestBesideBrief, bestResultOf } from "./best-result.ts";
+import type { DeliveredPart, DeliveryEvent, Event } from "./event.ts";
+import type { BestResult } from "./result-evidence.ts";
+import type { Delivery, Run } from "./state.ts";
+import { unitContext, usesSandbox } from "./unit/election-rules.ts";
+import { unitActions } from "./unit/next.ts";
+import { markStatusStale } from "./unit/plan.ts";
+import { isParked } from "./unit/solve-ahead-of-review.ts";
+import type { UnitState } from "./unit/state.ts";
+
+/** What a draft is to hold. */
+export interface Deliverable {
+  /** Differs whenever the draft has to be written again. */
+  readonly key: string;
+  /** The number of merged units that no pull request brings to the base branch yet. */
+  readonly merged: number;
+  readonly results: readonly (BestResult & { readonly unit: number | null })[];
+}
+
+/** A pull request that a person has closed counts too: they have seen that work. */
+const isProposed = ({ phase, pull, describedAttempt, manual }: UnitState): boolean =>
+  phase.kind === "merged" || pull !== null || describedAttempt > 0 || manual !== undefined;
+
+/** Pushed code reaches CI, so the operator's rule holds for a draft too. */
+export const mayBePushed = (run: Run, { evidence }: BestResult): boolean =>
+  run.started.pushUnverified !== false ||
+  (usesSandbox(run) && evidence !== "refused" && evidence !== "untried");
+
+/** The best results of the units that have no pull request, or else of the whole issue. */
+export function unproposedResults(run: Run): Deliverable["results"] {
+  const ofUnits = resultsOfUnits(run);
+  const whole = ofUnits.length > 0 || run.units.some(isProposed) ? null : bestBesideBrief(run);
+  return whole ? [{ ...whole, unit: null }] : ofUnits;
+}
+
+const resultsOfUnits = (run: Run): Deliverable["results"] =>
+  run.active.flatMap((unit) => {
+    const state = run.units[unit];
+    // A unit that was solved ahead rests on code that is not on the run branch.
+    const isAhead = state?.ahead && isParked(run, unit);
+    if (!state || isProposed(state) || isAhead) return [];
+    const best = bestResultOf(state, unitContext(run, unit));
+    return best ? [{ ...best, unit }] : [];
+  });
+
+/** Null where there is nothing to deliver. Amendments belong to the final pull request. */
+export const deliverableOf = memoizeWeakly((run: Run): Deliverable | null => {
+  if (run.final?.draft === false || run.phase.kind === "done") return null;
+  const results = unproposedResults(run).filter((one) => mayBePushed(run, one));
+  const merged = run.final === null && run.started.config.merge.into === "line" ? run.merged : 0;
+  if (results.length + merged === 0) return null;
+  const made = results.map(({ unit, key, evidence }) => [unit, key, evidence]);
+  return { key: digest(JSON.stringify([run.merged, made])).slice(0, 12), merged, results };
+});
+
+/** Whether the run has ended, or waits for a person with nothing else to do. */
+function isHalted(run: Run): boolean {
+  const { phase, active, units, started } = run;
+  if (phase.kind === "blocked") return true;
+  // Whoever closes the issue wants no pull request for it.
+  if (phase.kind === "stopped") return phase.closing === undefined;
+  // Any other failure was asked for, or means that the run may write nothing more.
+  if (phase.kind === "failed")
+    return (phase.isBug ?? run.baseTests === "unusable") && !started.parent;
+  if (phase.kind !== "units" || !active.some((i) => units[i]?.phase.kind === "blocked"))
+    return false;
+  return !active.some((i) => isAtWork(run, i));
+}
+
+function isAtWork(run: Run, i: number): boolean {
+  const { phase, child } = run.units[i] ?? {};
+  if (phase?.kind === "child" && child?.view?.standing === "working") return true;
+  if (phase?.kind === "elected" && phase.push && (!phase.status || awaitsCi(phase.status)))
+    return true;
+  return unitActions(run, i).some(([{ kind }]) => actions[kind].access !== "poll");
+}
+
+/** Whether the draft's work has gone on in other pull requests, or a parent has given it up. */
+function isReplaced({ phase, final, units, started }: Run, { merged, parts }: Delivery): boolean {
+  if (phase.kind === "done" || final?.draft === false) return true;
+  if (phase.kind === "failed" && started.parent) return true;
+  const hasPull = ({ unit }: DeliveredPart): boolean =>
+    units.some((state, i) => (unit ?? i) === i && isProposed(state));
+  return merged === 0 && parts.every(hasPull);
+}
+
+/**
+ * A pushed draft is opened even if the run has resumed, because a request whose answer was lost may
+ * have opened it already.
+ */
+function dueDeliveryAction(run: Run): Action | null {
+  const { delivery: draft, phase, started } = run;
+  if (!started.keepsResults || draft?.standing === "left") return null;
+  if (phase.kind === "stopped" && phase.closing) return null;
+  if (draft?.standing === "pushed") return { kind: "proposeResult" };
+  const wanted = isHalted(run) ? deliverableOf(run) : null;
+  const isOpen = draft?.standing === "open";
+  if (wanted && !(isOpen && draft.key === wanted.key))
+    return { kind: "pushResult", contents: wanted.key };
+  return isOpen && isReplaced(run, draft) ? { kind: "withdrawResult" } : null;
+}
+
+export function deliveryActions(run: Run): TimedAction[] {
+  const action = dueDeliveryAction(run);
+  return action ? [[action, 0]] : [];
+}
+
+/** Whether the draft is on its way. People are told of the halt once it is there, or has failed. */
+export function isDelivering(run: Run): boolean {
+  const action = dueDeliveryAction(run);
+  return action !== null && action.kind !== "withdrawResult" && !run.retries.has(keyOf(action));
+}
+
+/** Why the draft could not be delivered; null if nothing has failed. */
+export function deliveryFailureOf(run: Run): string | null {
+  const action = dueDeliveryAction(run);
+  if (action === null || action.kind === "withdrawResult") return null;
+  return run.retries.get(keyOf(action))?.because ?? null;
+}
+
+/** The open draft, unless the run has got further since it was written. */
+export const currentDeliveryOf = (run: Run): Delivery | null =>
+  run.delivery?.standing === "open" && run.delivery.key === deliverableOf(run)?.key
+    ? run.delivery
+    : null;
+
+/** The commit that a draft is built on. */
+export const draftBaseOf = ({ branch, started }: Run): Sha => branch.head ?? started.base.head;
+
+export const isDeliveryEvent = (event: Event): event is DeliveryEvent =>
+  ["resultPushed", "resultProposed", "resultWithdrawn"].includes(event.kind);
+
+export function applyDeliveryEvent(run: Run, event: DeliveryEvent): Run {
+  const { delivery: draft } = run;
+  if (event.kind === "resultPushed") {
+    const pushed = { ...event.draft, pull: draft?.pull ?? null, standing: "pushed" } as const;
+    return { ...run, delivery: pushed };
+  }
+  if (!draft) return run;
+  const change =
+    event.kind === "resultProposed"
+      ? ({ pull: event.pull, standing: "open" } as const)
+      : ({ standing: event.isLeft ? "left" : "closed" } as const);
+  return markStatusStale({ ...run, delivery: { ...draft, ...change } });
+}

@@ -1,0 +1,24 @@
+// A result that can be delivered, and how strong its evidence is.
+import type { Winner } from "../election/winner.ts";
+import type { Sha } from "../kernel.ts";
+
+/**
+ * From the strongest to the weakest.
+ * - verified: it won the vote, and passed the verification
+ * - elected: it won the vote
+ * - tried: it is a solution, so it got through its try
+ * - refuted: a later check found a fault in a solution or a winner
+ * - refused: it is an answer that failed its try. One that a red flag refused is no result.
+ * - untried: it was written beside the brief, and no unit has tried it
+ */
+export const evidences = ["verified", "elected", "tried", "refuted", "refused", "untried"] as const;
+
+export type Evidence = (typeof evidences)[number];
+
+export interface BestResult extends Pick<Winner, "key" | "code" | "tests" | "summary" | "flags"> {
+  readonly evidence: Evidence;
+  /** The commit that it was written or verified on. */
+  readonly onto: Sha;
+  /** What a check has found against it. */
+  readonly fault?: string;
+}

@@ -1,0 +1,142 @@
+// The actions on the draft of a halted run: its branch, and its pull request.
+import { no, ok, type Result, type Sha } from "../../core/kernel.ts";
+import {
+  draftCommitMessage,
+  draftGate,
+  draftPull,
+  replacedNote,
+} from "../../core/report/delivery.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { draftBaseOf, deliverableOf, type Deliverable } from "../../core/run/delivery.ts";
+import type { DeliveredPart, PushedResult } from "../../core/run/event.ts";
+import { draftBranch, gateCheckId, gateName } from "../../core/run/names.ts";
+import type { Run } from "../../core/run/state.ts";
+import { OutsideError } from "../ports.ts";
+import { changesBetween } from "../tree/trees.ts";
+import { closeUntouchedPull } from "./cleanup.ts";
+import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
+
+export async function pushResult(
+  _action: ActionOf<"pushResult">,
+  context: TreeContext,
+): ActionOutcome<"pushResult"> {
+  const { run, github, now } = context;
+  const contents = deliverableOf(run);
+  if (contents === null) return [];
+  const left = { kind: "resultWithdrawn", isLeft: true } as const;
+  if (run.delivery?.standing === "open" && run.delivery.pull !== null) {
+    const { state } = await github.pull(run.delivery.pull);
+    if (state !== "open") return [{ ...left, at: now() }];
+  }
+  const pushed = await commitResult(contents, context);
+  if (pushed.ok) return [{ kind: "resultPushed", at: now(), draft: pushed.value }];
+  if (run.delivery) return [{ ...left, at: now() }];
+  throw new OutsideError(pushed.error, { outcome: "none", lasting: true });
+}
+
+/**
+ * Puts the contents on the draft's branch, unless a person has committed there. It trusts the
+ * branch and not the journal, so it also follows a commit that was never recorded. Throws
+ * OutsideError.
+ */
+export async function commitResult(
+  contents: Deliverable,
+  context: TreeContext,
+): Promise<Result<PushedResult, string>> {
+  const { run, github, trees } = context;
+  const { onto, tree, parts } = await buildDraft(contents, context);
+  const draft = { key: contents.key, merged: contents.merged, parts };
+  const branch = draftBranch(run.started.run);
+  const head = await github.head(branch);
+  const found = head && (await github.compare(onto, head));
+  if (found?.commits.length) return no(`somebody else has committed to ${branch}`);
+  const hasOnto = found?.base === onto;
+  if (head && hasOnto && changesBetween(await trees.at(run, head), tree).length === 0) {
+    return ok({ ...draft, head });
+  }
+  const pushed = await github.commit({
+    branch,
+    parents: head === null ? [onto] : hasOnto ? [head] : [head, onto],
+    onto,
+    changes: changesBetween(await trees.at(run, onto), tree),
+    message: draftCommitMessage(run),
+    expected: head,
+  });
+  if (pushed.ok) return ok({ ...draft, head: pushed.value });
+  throw new OutsideError(`GitHub does not show yet where ${branch} moved`, { outcome: "none" });
+}
+
+/** Where the base has moved away from under every result, the first one's own commit serves. */
+async function buildDraft(contents: Deliverable, context: TreeContext) {
+  const built = await applyResults(contents, draftBaseOf(context.run), context);
+  if (built.parts.length + contents.merged > 0) return built;
+  const [first] = contents.results;
+  const earlier = first && (await applyResults(contents, first.onto, context));
+  if (earlier?.parts.length) return earlier;
+  const because = "its edits do not apply to the branch any more";
+  throw new OutsideError(because, { outcome: "none", lasting: true });
+}
+
+/** A result that conflicts with an earlier one is left out. */
+async function applyResults({ results }: Deliverable, onto: Sha, { run, trees }: TreeContext) {
+  let tree = await trees.at(run, onto);
+  const parts: DeliveredPart[] = [];
+  for (const result of results) {
+    const built = await trees.elected(run, result.unit, result, tree);
+    if (!built.ok) continue;
+    tree = built.value.tree;
+    const { unit, evidence, flags, fault, summary } = result;
+    // A verification says nothing about another tree.
+    const isOtherTree = evidence === "verified" && (result.onto !== onto || results.length > 1);
+    parts.push({
+      unit,
+      evidence: isOtherTree ? "elected" : evidence,
+      flags,
+      ...(fault !== undefined && { fault }),
+      ...(summary !== undefined && { summary }),
+    });
+  }
+  return { onto, tree, parts };
+}
+
+export async function proposeResult(
+  _action: ActionOf<"proposeResult">,
+  { run, github, now }: GitHubContext,
+): ActionOutcome<"proposeResult"> {
+  const { delivery: draft, started } = run;
+  if (!draft) return [];
+  // The failed gate comes first: a commit without a gate gets a neutral one once its run is over,
+  // and some repositories have no draft pull requests.
+  await github.check({
+    head: draft.head,
+    name: gateName,
+    externalId: gateCheckId(started.run, "draft", draft.head),
+    status: "completed",
+    conclusion: "failure",
+    ...draftGate,
+  });
+  const place = { head: draftBranch(started.run), base: started.base.branch, draft: true };
+  const wanted = { ...draftPull(run, draft), ...place };
+  const made = await github.propose(wanted);
+  if (!made.ok) {
+    throw new OutsideError(made.error.because, { outcome: "none", lasting: !made.error.mayLag });
+  }
+  if (draft.pull !== null) await github.describe(made.value, wanted);
+  return [{ kind: "resultProposed", at: now(), pull: made.value }];
+}
+
+/** The branch stays, and a draft with a person's commits stays open. */
+export async function withdrawResult(
+  _action: ActionOf<"withdrawResult">,
+  { run, github, now }: GitHubContext,
+): ActionOutcome<"withdrawResult"> {
+  const pull = run.delivery?.pull ?? null;
+  if (pull === null) return [];
+  if ((await github.pull(pull)).state === "open") {
+    await github.comment(pull, replacedMarker(run), `${replacedMarker(run)}\n${replacedNote(run)}`);
+  }
+  const isClosed = await closeUntouchedPull(github, pull);
+  return [{ kind: "resultWithdrawn", at: now(), ...(!isClosed && { isLeft: true as const }) }];
+}
+
+const replacedMarker = ({ started }: Run): string => `<!-- quorum:replaced ${started.run} -->`;
