@@ -10,7 +10,7 @@ import {
   type DrawnSample,
   type Task,
 } from "../../src/core/election/election.ts";
-import { regressionFlag } from "../../src/core/election/winner.ts";
+import { regressionFlag, unmetFlag } from "../../src/core/election/winner.ts";
 import { variantCount } from "../../src/core/prompts/question.ts";
 import { stopRuleOf } from "../../src/core/run/begin.ts";
 import { originOf } from "../../src/core/run/sample-origin.ts";
@@ -43,7 +43,8 @@ export function quorum(issue: Issue, random: Random, config: Config): Outcome {
     const result = electUnit(attempt, brief, truth);
     if (result.kind === "elected") {
       const { flags, key } = result.won;
-      return { merged: flags.includes(regressionFlag) ? null : truthOf(truth, key), ...meter };
+      const isHeld = flags.includes(regressionFlag) || flags.includes(unmetFlag);
+      return { merged: isHeld ? null : truthOf(truth, key), ...meter };
     }
     if (result.question) break;
   }
@@ -118,6 +119,8 @@ function rulesOf(config: Config): ElectionRules {
     rule: stopRuleOf(terms),
     observes: true,
     read: false,
+    judgesByIssue: true,
+    settlesByBallot: true,
     originOf: (one) => originOf(terms, one),
   };
 }

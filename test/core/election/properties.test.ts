@@ -33,6 +33,8 @@ const unruly = fc
       scripts: fc.nat(2),
       observes: fc.boolean(),
       read: fc.boolean(),
+      judgesByIssue: fc.boolean(),
+      settlesByBallot: fc.boolean(),
     }),
   )
   .map(([world, die, panels]): World => ({
