@@ -166,12 +166,14 @@ export function callsNewCode(call: string, today: string, diff: string): boolean
 const optionNames = /(?<![\w-])(?:--[a-z][\w-]+|[A-Za-z_]\w+(?=["']? *(?::|=(?!=))))/gu;
 
 /**
- * Finds the option of a call that the change itself introduces: its description and its added lines
+ * Finds the option of a call that the change itself introduces: its description and its added code
  * name it, and today's code does not. Today such a call only works because the option is ignored.
  * @returns a function of a call with its set-up.
  */
 export function openNewOptions(base: Tree, description: string, diff: string) {
-  const added = diff.match(/^\+.*/gmu)?.join("\n") ?? "";
+  const added = (diff.match(/(?<=^\+).*/gmu) ?? [])
+    .map((line) => line.replace(/(?<!\S)(?:\/\/|#|\/\*) .*|^\s*\* .*/u, ""))
+    .join("\n");
   const known = new Map<string, boolean>();
   function isNew(name: string): boolean {
     const word = new RegExp(`(?<!\\w)${name}(?!\\w)`, "u");

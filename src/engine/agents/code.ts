@@ -302,7 +302,10 @@ async function findRepeatedRefusals(
   const all = [examplesScript(harness, requirementsOf(run, index)), ...scripts];
   const cells = comparableCells(await cellsOf({ tree, sandbox }, harness, after, all), run, unit);
   return results.filter((one) =>
-    cells.some((c) => c.script === one.script && c.input === one.input && c.result === one.result),
+    cells.some(
+      ({ script, input, call = input, result }) =>
+        script === one.script && call === one.input && result === one.result,
+    ),
   );
 }
 

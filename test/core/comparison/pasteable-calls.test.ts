@@ -170,6 +170,6 @@ it.each([
 ])("finds the option that a change introduces in %s", (call, option) => {
   const base = treeOf({ "a.js": "use(limit, wordMatches);", "README.md": "wordMatch is to come" });
   const description = "Add `wordMatch` and `--every-word`, keep `limit`; `planned` comes later.";
-  const diff = ' use(planned);\n+use(limit, wordMatch, total, "--every-word");';
+  const diff = ' use(planned);\n+use(limit, wordMatch, total, "--every-word"); // planned';
   expect(openNewOptions(base, description, diff)(call)).toBe(option);
 });

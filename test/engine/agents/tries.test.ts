@@ -67,8 +67,11 @@ describe.skipIf(!isolates)("code", () => {
     });
   });
 
-  it("is tried against refused results, and still counts if its author keeps them", async () => {
-    const row = { row: "", script: 1, input: "round(-0.5)", today: "-0", result: "-1", why: "no" };
+  it.each([
+    ["a short call", "round(-0.5)"],
+    ["a long call", `round(-0.5, "${"word ".repeat(80)}")`],
+  ])("is tried against the refused result of %s, and counts if it is kept", async (_, input) => {
+    const row = { row: "", script: 1, input, today: "-0", result: "-1", why: "no" };
     const refused = [{ kind: "result", id: "", versions: [], required: true, ...row }] as const;
     const task = { ...coding, refused, scripts: [script(row.input)] };
     expect(await ask(place, task, swap(right), asItIs)).toMatchObject({
