@@ -15,7 +15,7 @@ import {
   visit,
   type SyntaxNode,
 } from "../../languages/syntax.ts";
-import { flagRulesOf, patternsOf, type Language } from "../../languages/table.ts";
+import { flagRulesOf, patternsOf, supportAt, type Language } from "../../languages/table.ts";
 import type { Span } from "../patch/edit.ts";
 import { parsedAt, testNamesIn, type ParsedText } from "../patch/syntax-port.ts";
 import {
@@ -33,7 +33,15 @@ import { isTestPath } from "./test-and-protected-paths.ts";
 
 /** Forms that several languages share. */
 const skips = [/\b(?:t|ctx|context|this)\s*\.\s*(?:skip|todo)\b/];
-const skipping = anyOf([...skips, ...patternsOf("skips")], "gm");
+
+/** One language's word for a skip is an ordinary name in another. */
+function skipsAt(path: string): RegExp {
+  const support = supportAt(path);
+  return anyOf(
+    [...skips, ...(support ? (support.redFlags.patterns.skips ?? []) : patternsOf("skips"))],
+    "gm",
+  );
+}
 
 const truth = "(?:true|True|!0|1)";
 const empties: readonly RegExp[] = [
@@ -90,6 +98,7 @@ const singlesOut = /\b(?:only|fit|fdescribe|fcontext|focus)\b/;
 /** A new test may be skipped under a condition, or as its neighbours are; an old test may not. */
 function newSkip(reading: FileReading): string | null {
   const { newParsed, newText } = reading;
+  const skipping = skipsAt(reading.path);
   const word = firstNewMatch(reading, skipping);
   if (word === null || newParsed === null) return word;
   const before = codeBefore(reading);

@@ -317,7 +317,7 @@ function countAnswer(
   const lastTry = progress.last && "lastTry" in progress.last && progress.last.lastTry;
   const answer =
     given.kind === "spoiled" && lastTry && !("lastTry" in given) ? { ...given, lastTry } : given;
-  const hasWork = answer.kind !== "spoiled" || "draft" in answer;
+  const hasWork = "edits" in answer || "draft" in answer;
   const isRepeated = hasWork && JSON.stringify(answer) === JSON.stringify(progress.last);
   progress.repliesLeft -= 1;
   progress.answersLeft -= 1;

@@ -121,3 +121,13 @@ it("wraps a commit's body for commitlint", () => {
   expect(lines.join(" ").match(/word/g)).toHaveLength(50);
   expect(lines.filter(({ length }) => length > 72)).toEqual([]);
 });
+
+it("names what is wrong in the winner's documentation", () => {
+  const docs = { adds: false, brought: [], lacks: [], ran: 0, unrun: 0, wrong: ["f(1) gives 2"] };
+  const run = runWith({});
+  const units = run.units.map(({ phase, ...unit }) => ({
+    ...unit,
+    phase: "won" in phase && phase.won ? { ...phase, won: { ...phase.won, docs } } : phase,
+  }));
+  expect(unitPull({ ...run, units }, 0).body).toContain("**Please correct:** `f(1) gives 2`");
+});

@@ -73,7 +73,7 @@ describe.skipIf(!isolates)(`a try${needsBubblewrap}`, () => {
   it("checks the formatted text for red flags", async () => {
     const place = await styled({
       ...tools,
-      format: "sed -i 's/  return/  debugger; return/' {files}",
+      format: "sed -i 's/abs(x))/abs(x)); debugger/' {files}",
     });
     const result = await ask(place, coding, answer(right));
     expect(result.answer).toMatchObject({ kind: "spoiled", flag: "breakpoint" });

@@ -5,7 +5,6 @@ import { writeEdits } from "../../../src/core/patch/format.ts";
 import { treeAfterEdits } from "../../../src/engine/agents/test-runs-in-tries.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 import {
-  append,
   ask,
   coding,
   fenced,
@@ -13,7 +12,6 @@ import {
   source,
   suite,
   swap,
-  testCase,
   workplace,
 } from "../../engine/agents/workplace.ts";
 
@@ -84,10 +82,10 @@ it.each([
 
 it("tells the author of a module about a red flag in its tests", async () => {
   const place = workplace({ unit: { creates: ["src/new.mjs"] } });
-  const tests = append(`// prettier-ignore\n${testCase("rounds -2.5", -2.5, -3)}`);
+  const tests = swap("4", "3", suite);
   const task = { ...coding, withTests: true } as const;
   const { told } = await ask(place, task, swap(right) + tests, "ANSWER as it is");
-  expect(told[0]).toMatch(/would delay the merge:\nsuppression: .*prettier-ignore/su);
+  expect(told[0]).toMatch(/would delay the merge:\nexpectation: .*round/su);
 });
 
 it("shows the design notes to the author of a unit", async () => {

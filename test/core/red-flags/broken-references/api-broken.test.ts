@@ -24,6 +24,7 @@ examples("api-broken", {
     changed("src/a.c", "struct S {\n  int n;\n} shared;\n", "struct S {\n  int n;\n};\n"),
   ],
   quiet: [
+    changed("internal/a/a.go", "package a\n\nfunc F() {}\n", "package a\n"),
     changed("src/a.c", struct(17), struct(18)),
     changed("a/_b.py", "def f(a):\n    return a\n", ""),
     changed("src/a.js", api, `${api}export const h = 1;\n`),

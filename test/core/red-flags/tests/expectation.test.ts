@@ -51,6 +51,7 @@ examples("expectation", {
     test("exports[`a`] = `2`;\n", "exports[`a`] = `1`;\n", "test/__snapshots__/a.js.snap"),
   ],
   quiet: [
+    test('def test_a():\n    """New."""\n', 'def test_a():\n    """Old."""\n', "test_a.py"),
     js(now("3"), { words: "f(1) is 3" }),
     js(now("3"), { role: "tests", task: "f(1) answers 3" }),
     js(now("2").replace("expect(f(1))", "expect(\n    f(1),\n  )")),

@@ -51,6 +51,7 @@ examples("test-weakened", {
     test("def test_a():\n    f()\n", "def test_a():\n    assert f()\n", "test_a.py"),
   ],
   quiet: [
+    test("test('a', () => {\n  ok(f({\n    skip() {},\n  }));\n});"),
     py(`${skippedHere}@skip('x')\n${a}`, skippedHere),
     py(inClass("A", "a") + inClass("B", "a", "@skipIf(WIN, 'x')\n"), inClass("A", "a")),
     py(`pytestmark = pytest.mark.skipif(WIN)\n${a}`),

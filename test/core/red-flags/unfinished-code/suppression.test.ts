@@ -1,5 +1,8 @@
 // Comments and attributes that switch a check off.
-import { body, examples, file } from "../examples.ts";
+import { expect, it } from "vitest";
+import { flagChange } from "../../../../src/core/red-flags/raise.ts";
+import { body, examples, file, test } from "../examples.ts";
+import { proposed } from "../reading.ts";
 
 examples("suppression", {
   raised: [
@@ -27,4 +30,9 @@ examples("suppression", {
     file("src/a.rs", "#[derive(Debug)]\nstruct A {\n    allow: u8,\n}\n"),
     file("a.py", "# the type: ignored when empty\nx = 1\n"),
   ],
+});
+
+it("is only a warning in a test", () => {
+  const flags = flagChange(proposed(test("// @ts-expect-error\nf(1);\n")));
+  expect(flags).toMatchObject([{ id: "suppression", severity: "warn" }]);
 });
