@@ -154,7 +154,7 @@ describe("the documentation", () => {
   });
 
   it("names only npm scripts that exist", () => {
-    const names = inPages(/(?<=npm run )[\w:]+/g);
+    const names = inPages(/(?<=npm run )[\w:-]+/g);
     const scripts = /"scripts": \{[^]*?\n {2}\}/.exec(read("package.json"))?.[0] ?? "";
     expect(names).toContain("demo");
     expect(names.filter((name) => !scripts.includes(`"${name}":`))).toEqual([]);

@@ -106,8 +106,8 @@ export function recordedSandbox(inner: Sandbox, into: Recorded, base: Tree): San
   ];
   return {
     run(job: SandboxJob) {
-      // Leaving out a build gives a job nothing.
-      const { tree, project, workspace, buildsOnDemand: _, ...own } = job;
+      // Leaving out a build, or taking an earlier result of the base, gives a job nothing.
+      const { tree, project, workspace, buildsOnDemand: _, mayReuseOutcome: _known, ...own } = job;
       if (fixedLimits.includes(own.limitMs)) own.limitMs = 0;
       // An agent may run any command, in a job that has otherwise just what a test has.
       const rest = workspace?.name ? { ...own, command: config.test } : own;
