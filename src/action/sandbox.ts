@@ -11,6 +11,7 @@ import { openCheckout, type Checkout } from "../cli/checkout/checkout.ts";
 import { provisionsOf } from "../cli/checkout/packages-and-generated-files.ts";
 import { Refusal } from "../cli/verb.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
+import { githubUrl } from "../core/verify/git-sources.ts";
 import type { Log } from "../engine/log.ts";
 import { belowUsrRefusal, openWithSetup, type RunnerMachine } from "./runner-setup.ts";
 
@@ -39,6 +40,7 @@ export async function openRunnerSandbox(
     ...installedByWorkflow(env, log),
     env: withoutSecrets(env),
     workflow: { secrets, tell: (line) => log.info({}, line) },
+    site: env["GITHUB_SERVER_URL"] || githubUrl,
     install: install.value,
     toolFolders: machine.folders,
     retest: { failed },

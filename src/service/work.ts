@@ -3,6 +3,7 @@
 import { machineClock, machineTimeSlices } from "../adapters/clock.ts";
 import { openGithubEdge, type GithubEdge } from "../adapters/github/edge.ts";
 import { pausedInbox, pausedJournal } from "../adapters/github/paused-installations.ts";
+import { gitUrl } from "../adapters/github/repository/git-protocol.ts";
 import { makeTryOut } from "../adapters/github/takeover/try-out.ts";
 import { httpFetch } from "../adapters/http.ts";
 import { parseModelSettings, type ModelSettings } from "../adapters/models/settings.ts";
@@ -105,11 +106,11 @@ export function readMachine(
 
 export async function openMachine(
   { models, install }: MachineSettings,
-  { own, log }: Service,
+  { github, own, log }: Service,
 ): Promise<Machine> {
   const failed = ({ because }: { because: string }): void =>
     log.error({ because }, "the sandbox runs no jobs until its self-test passes again");
-  const sandbox = await openSandbox({ install, retest: { failed } });
+  const sandbox = await openSandbox({ install, site: gitUrl(github.apiUrl), retest: { failed } });
   if (!sandbox.ok) {
     const { because, remedy } = sandbox.error;
     const others = own.databaseUrl ? "other workers run its jobs. If none has a sandbox, " : "";

@@ -144,9 +144,9 @@ it("submodules and LFS files come from the checkout as committed, or are reporte
     return outer;
   };
   const clone = cloned(around(around(committed({ a: "1" }))));
-  expect(cautionsOf((await copied(clone)).tree).join()).toMatch(
-    /lib.+submodule update.+data.+lfs pull/,
-  );
+  const before = (await copied(clone)).tree;
+  expect(cautionsOf(before).join()).toMatch(/data.+lfs pull/);
+  expect([...before.values()].filter(({ submodule: files }) => files)).toEqual([]);
   git(clone, ...submodule, "update", "--init", "--recursive");
   write(clone, { data: "big", "lib/data": "bad", "lib/lib/a": "uncommitted" });
   const { tree } = await copied(clone);

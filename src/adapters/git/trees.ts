@@ -78,7 +78,7 @@ const lfsFileIn = (dir: string, id: string): string => join(dir, "lfs", id);
 /** Reserves room within the tree limits; false if there is not enough. */
 type Reserve = (files: readonly { readonly size: number }[]) => boolean;
 
-/** Skips what the checkout lacks or the limits exclude; `cautionsOf` reports that. */
+/** Skips what the checkout lacks or the limits exclude. The sandbox downloads such submodules. */
 export async function copyExternal(dir: string, from: string, commit: string): Promise<void> {
   let { entriesMax: entries, bytesMax: bytes } = treeLimits;
   const reserve: Reserve = (files) => {

@@ -1,6 +1,12 @@
 // Gives each job what its project needs: the host's toolchains and the layers of its installs.
 import { no, ok } from "../../core/kernel.ts";
+import type { Tree } from "../../core/tree.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
+import {
+  dependencyRepositoriesOf,
+  prefixesOf,
+  submodulePathsIn,
+} from "../../core/verify/git-sources.ts";
 import type {
   PrepareFailure,
   Sandbox,
@@ -11,7 +17,7 @@ import type { Install } from "../../languages/tooling.ts";
 import { holdFolder, layerIn } from "./install/cache.ts";
 import { environmentOf, runOnline, withoutProxySettings } from "./install/install.ts";
 import { cacheKey, openInstaller } from "./install/installer.ts";
-import { routesFor, type InstallSettings } from "./install/registries.ts";
+import { routesOf, type InstallSettings } from "./install/registries.ts";
 import { unavailableOutcome } from "./job.ts";
 import {
   libraryInstall,
@@ -51,16 +57,22 @@ const joinFailures = (all: readonly PrepareFailure[]): PrepareFailure => ({
   lasting: all.every(({ lasting }) => lasting),
 });
 
-const routesOf = (
+const routesWithSources = (
   settings: InstallSettings,
   project: SandboxProject,
   registries: readonly string[],
 ) =>
-  routesFor(
-    settings.registries,
-    settings.isShared ? project.id : null,
-    settings.allowsPublic ? registries : [],
-  );
+  routesOf(settings, project.id, [
+    ...registries,
+    ...dependencyRepositoriesOf(project).flatMap(prefixesOf),
+  ]);
+
+/** An install or a build without a submodule must not be taken for one with it. */
+const presentSubmodules = (tree: Tree): readonly string[] =>
+  submodulePathsIn(tree).flatMap((path) => {
+    const { content, submodule } = tree.get(path) ?? {};
+    return submodule ? [`${path} ${String(content)}`, ...presentSubmodules(submodule)] : [];
+  });
 
 async function planFor(
   workshop: Workshop,
@@ -75,8 +87,9 @@ async function planFor(
   const covered = all.filter((install) => !missing.includes(install));
   const wanted = [...missing, ...covered.flatMap(managerInstallOf)];
   const scope = [checkout, project.id, ...host.identities, ...host.provision.path];
+  scope.push(...presentSubmodules(project.manifests));
   const taskOf = (install: Install, tree = install.tree ?? project.manifests) => {
-    const routes = routesOf(settings, project, install.registries);
+    const routes = routesWithSources(settings, project, install.registries);
     const env = { ...browser.installEnv, ...project.recipe?.env };
     const task = {
       install,
@@ -197,7 +210,7 @@ export function openProjects(
         // The variables of installs would keep the package manager offline.
         const env = { ...host.provision.env, ...withoutProxySettings(job.project.recipe?.env) };
         const provision = { ...combineProvisions(...provisions), env };
-        const routes = routesOf(settings, job.project, registries);
+        const routes = routesWithSources(settings, job.project, registries);
         return await runOnline(workshop, settings, { ...job, registries }, { provision, routes });
       } finally {
         for (const release of releases) release();

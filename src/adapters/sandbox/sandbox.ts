@@ -11,6 +11,7 @@ import { writeEtc } from "./environment.ts";
 import { findTools, npmFolder, systemFolders } from "./find-tools.ts";
 import { openHost, type HostWorkflow, type LocalCheckout } from "./host/host.ts";
 import { readInstallSettings, type InstallSettings } from "./install/registries.ts";
+import { withSubmoduleDownloads, type SubmoduleOptions } from "./install/submodules.ts";
 import { openRunner, openSlots } from "./job-slots.ts";
 import { unavailableOutcome, type SandboxMachine } from "./job.ts";
 import { withKeptOutcomes } from "./kept-outcomes.ts";
@@ -33,6 +34,8 @@ import {
 export interface SandboxOptions extends Partial<JobLimits> {
   readonly local?: LocalCheckout;
   readonly workflow?: HostWorkflow;
+  /** The server that has the projects, such as `https://github.com`. Absent in a local run. */
+  readonly site?: string;
   /** Says where toolchains are, and which limits jobs have; this process's by default. */
   readonly env?: NodeJS.ProcessEnv;
   /** Files that every job finds, unless its tree has one of that name. */
@@ -46,6 +49,7 @@ export interface SandboxOptions extends Partial<JobLimits> {
   /** Where bwrap, setpriv, prlimit and timeout are looked for; the system's folders by default. */
   readonly toolFolders?: readonly string[];
   readonly retest?: Retest;
+  readonly submoduleLimits?: SubmoduleOptions["limits"];
   /** Where toolchains and servers come from; conda-forge by default. */
   readonly conda?: Conda;
 }
@@ -121,6 +125,19 @@ async function stageAll(stage: Stage, wanted: SandboxOptions, arch: Arch) {
   return { system: { etc: writeEtc(stage.newFolder()), node, npm }, seccomp };
 }
 
+function submoduleOptionsOf(
+  wanted: SandboxOptions & { readonly install: InstallSettings },
+): SubmoduleOptions {
+  const { install: settings, local, site, submoduleLimits: limits } = wanted;
+  return {
+    settings,
+    checkout: local?.path,
+    limits,
+    isLocal: site === undefined,
+    remoteOf: ({ id }) => (site ? `${site}/${id}` : (local?.remote ?? null)),
+  };
+}
+
 function assembleSandbox(
   machine: Omit<SandboxMachine, "end">,
   stage: Stage,
@@ -148,7 +165,8 @@ function assembleSandbox(
     builder,
     wanted.install,
   );
-  const projects = openProjects(workshop, snapshots, wanted.install, local?.path);
+  const installed = openProjects(workshop, snapshots, wanted.install, local?.path);
+  const projects = withSubmoduleDownloads(installed, bench, submoduleOptionsOf(wanted));
   const test = () => selfTest(projects, wanted.arch, stage.folder);
   const work = withRetests(projects, test, wanted.retest ?? {}, end.signal);
   const running = new Set<Promise<unknown>>();

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { SandboxOptions } from "../../adapters/sandbox/sandbox.ts";
 import { parseStoredPath, type Entry, type Path, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
+import { remoteOf } from "../init/remote.ts";
 import { ignoredFiles, originOf, type Checkout } from "./checkout.ts";
 import { modulesOf } from "./installed/node.ts";
 import { interpreterOf, venvOf } from "./installed/python.ts";
@@ -23,9 +24,11 @@ export interface Provisions {
 export function provisionsOf(checkout: Checkout, python: string | null = null): Provisions {
   const environment = venvOf(checkout) ?? (python ? interpreterOf(checkout, python) : null);
   const found = [modulesOf(checkout), environment].filter((one) => one !== null);
+  const remote = remoteOf(checkout.path);
   const local = {
     path: checkout.path,
     origin: originOf(checkout),
+    remote: remote && `${remote.site}/${remote.repository}`,
     installed: found.flatMap((one) => (one.ok ? one.value : [])),
     read: (file: string) => checkout.read(file),
   };

@@ -178,11 +178,6 @@ export function cautionsOf(tree: Tree): readonly string[] {
   };
   return [
     ...caution(
-      "Submodules that are not checked out or exceed the size limit are empty in the sandbox",
-      "use `quorum run` after `git submodule update --init --recursive`",
-      ({ mode, submodule }) => mode === "160000" && !submodule,
-    ),
-    ...caution(
       "Git LFS files that are not downloaded or exceed the size limit are pointers in the sandbox",
       "use `quorum run` after `git lfs pull`",
       (entry) => !entry.lfs && lfsPointer(entry) !== null,

@@ -164,6 +164,7 @@ export function isProtectedPath(path: string): boolean {
   const parts = path.toLowerCase().split("/");
   const name = parts.pop() ?? "";
   if (parts.some((part) => folders.has(part))) return true;
+  if (parts.at(-1) === "requirements" && name.endsWith(".txt")) return true;
   if (supportedLanguages.some(({ redFlags }) => redFlags.protectedFiles?.has(name))) return true;
   return files.has(name) || shapes.some((shape) => shape.test(name));
 }

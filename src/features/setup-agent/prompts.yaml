@@ -12,9 +12,10 @@ task: >-
 
   The sandbox has no root, sudo, apt or Docker. The repository is at /w, and commands run there by
   /bin/sh. Only a recipe's download reaches a network, and only the public registries of npm, PyPI,
-  Go, crates.io, Maven, Gradle and RubyGems. Nothing else can be reached, not even GitHub: leave out
-  what needs another address, and name that address in your note. No browser can be downloaded;
-  Playwright, Puppeteer and Karma find the host's Chromium, if it has one.
+  Go, crates.io, Maven, Gradle and RubyGems. Of GitHub, it reaches only the dependencies that the
+  manifests of npm or Cargo name; submodules are already in place. Leave out what needs another
+  address, and name that address in your note. No browser can be downloaded; Playwright, Puppeteer
+  and Karma find the host's Chromium, if it has one.
 
 
   A recipe is accepted if more tests pass than before, a second run from nothing gives the same

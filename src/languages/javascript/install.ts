@@ -1,6 +1,6 @@
 // Finds a JavaScript repository's workspaces and its package manager, and plans the install.
 import { packageText } from "../../core/package-files.ts";
-import type { Tree } from "../../core/tree.ts";
+import { hasFolder, type Tree } from "../../core/tree.ts";
 import {
   entriesOf,
   field,
@@ -37,6 +37,25 @@ export const localHeaders = `npm_config_nodedir="$(node -p 'path.dirname(process
  */
 export const yarnPatience = "echo 'network-timeout 3600000' >> ~/.yarnrc";
 
+const gitGuard = packageText("src/languages/javascript/templates/guard-git-dependencies.cjs");
+const dropFromGit = packageText("src/languages/javascript/templates/drop-git-dependencies.cjs");
+
+/** Keeps the scripts of dependencies from git from running in the commands that follow. */
+export const guardGitDependencies =
+  `printf %s ${shellWord(gitGuard)} >/tmp/guard-git.cjs && ` +
+  'export NODE_OPTIONS="--require /tmp/guard-git.cjs $NODE_OPTIONS"';
+
+/**
+ * Yarn's checksum of a package from git is that of its build, which does not run. The commit's hash
+ * still pins it.
+ */
+const withoutGitChecksums = "sed -i '/^  resolution: .*#commit=/,/^$/{/^  checksum:/d}' yarn.lock";
+
+const packsFromGit = (tree: Tree, { isBerry }: PackageManager): boolean =>
+  isBerry &&
+  (readText(tree, "yarn.lock") ?? "").includes("#commit=") &&
+  !hasFolder(tree, ".yarn/cache");
+
 export const commitsPackages = (tree: Tree): boolean =>
   [...tree.keys()].some((path) => path.startsWith("node_modules/"));
 
@@ -62,13 +81,14 @@ export function planNodeInstalls(tree: Tree, options: InstallOptions): readonly 
   const buildsLater = scripts === "offline" && !forbidsScripts(tree);
   const build = [
     `export ${localHeaders} JOBS=max`,
+    ...(packsFromGit(tree, manager) ? [withoutGitChecksums] : []),
     ...scriptSteps(tree, workspace.root, manager),
     `${removeOwnBuild} || true`,
   ];
   const steps = [
-    ...(scripts === true ? [`export ${localHeaders}`] : []),
+    scripts === true ? `export ${localHeaders}` : guardGitDependencies,
     ...managerSetup(tree, manager),
-    installCommand(manager, scripts === true) + filters.join(""),
+    ...installSteps(tree, manager, packages, { scripts: scripts === true, filters }),
     "rm -rf ~/.npm ~/.cache/yarn ~/.cache/pnpm ~/.bun/install/cache",
     ...(scripts === true ? [removeOwnBuild] : []),
     ...(scripts === false ? [listScripts] : []),
@@ -117,6 +137,27 @@ function yarnRegistry(tree: Tree, { isBerry, lockfile }: PackageManager): readon
   ];
 }
 
+function installSteps(
+  tree: Tree,
+  manager: PackageManager,
+  packages: readonly WorkspacePackage[],
+  { scripts, filters }: { readonly scripts: boolean; readonly filters: readonly string[] },
+): readonly string[] {
+  const call = (one: PackageManager): string => installCommand(one, scripts) + filters.join("");
+  const usual = call(manager);
+  // The lockfile still decides the versions, but need not agree with the manifests.
+  const unfrozen = call({ ...manager, lockfile: null }).replace(" --no-lockfile", "");
+  if (packsFromGit(tree, manager) && !scripts) return [withoutGitChecksums, unfrozen];
+  const usesGit = packages
+    .flatMap(({ manifest }) => dependenciesOf(manifest))
+    .some(([, from]) => /^(?:git|https:|[\w-]+\/)/u.test(stringsOf(from).join()));
+  // npm itself leaves out what it cannot get, and Yarn 2 or later runs nothing without it.
+  if (!usesGit || manager.spec === null || manager.isBerry) return [usual];
+  const manifests = packages.map(({ folder }) => `./${folder}package.json`);
+  const drop = ["node", "-e", dropFromGit, "--", ...manifests].map(shellWord).join(" ");
+  return [`{ ${usual} || { ${drop} && ${unfrozen}; }; }`];
+}
+
 function installCommand({ program, isBerry, lockfile }: PackageManager, scripts: boolean): string {
   const no = lockfile === null ? "no-" : "";
   if (isBerry) {
@@ -147,7 +188,9 @@ const listScripts =
 function skippedScripts(output: string): readonly string[] {
   const listed =
     /^\.\S*\/node_modules\/((?:@[\w.-]+\/)?[\w.-]+)\/(?:package\.json|binding\.gyp)$/gmu;
-  return [...new Set([...output.matchAll(listed)].map(([, name = ""]) => name))].sort();
+  const unprepared = /^Not prepared: ([\w@./-]+)$|package fetched from "(\S+)" has to be built/gmu;
+  const found = [...output.matchAll(listed), ...output.matchAll(unprepared)];
+  return [...new Set(found.map(([, name, url = ""]) => name ?? url))].sort();
 }
 
 // Which package manager a repository uses, and which version of it.

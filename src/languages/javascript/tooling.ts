@@ -27,6 +27,7 @@ import {
 import {
   berryProxy,
   bunNeeds,
+  guardGitDependencies,
   hasMember,
   localHeaders,
   managerOf,
@@ -42,7 +43,8 @@ import { packageChecksOf, testCandidates } from "./test-commands.ts";
 const denoProxy = "DENO_CERT=$SSL_CERT_FILE";
 
 const noScripts =
-  "export npm_config_ignore_scripts=true pnpm_config_ignore_scripts=true YARN_ENABLE_SCRIPTS=0";
+  "export npm_config_ignore_scripts=true pnpm_config_ignore_scripts=true YARN_ENABLE_SCRIPTS=0\n" +
+  guardGitDependencies;
 
 /** A repository uses either Deno, or the manager and the scripts of its package.json. */
 export const tooling: Tooling = {
@@ -219,7 +221,11 @@ export const packaging: Packaging = {
     const manager = managerOf(tree);
     const spec = wanted.version === null ? wanted.name : `${wanted.name}@${wanted.version}`;
     const add = `${addCommand(manager)}${wanted.dev ? " -D" : ""} ${spec}`;
-    const steps = [...managerSetup(tree, manager), `(cd ${shellWord(`./${folder}`)} && ${add})`];
+    const steps = [
+      ...managerSetup(tree, manager),
+      guardGitDependencies,
+      `(cd ${shellWord(`./${folder}`)} && ${add})`,
+    ];
     const hasUrls = manager.lockfile === "yarn.lock" && !manager.isBerry;
     return ok({
       command: (hasUrls ? ["cp yarn.lock /tmp/old.lock", ...steps, restoreHosts] : steps).join(

@@ -84,7 +84,7 @@ const outlivesCall: OutlivesCall = (name, fn, code, parsed) => {
 
 const patterns: Patterns = {
   testLibraries: [/\b(?:pytest|unittest|doctest)\b/],
-  protectedNames: [/^requirements.*\.(?:txt|in)$|^constraints.*\.txt$/, /\.pth$/],
+  protectedNames: [/^(?:\w+[-_.])?requirements.*\.(?:txt|in)$|^constraints.*\.txt$/, /\.pth$/],
   exits: [/\b(?:os|sys)\s*\.\s*(?:_exit|exit|abort|kill)\b/],
   riggedComparisons: [
     /\bdef\s+__(?:eq|ne)__\s*\([^()]*\)[^:\n]*:\s*(?:""\s*)?return\s+(?:True|False)\b/,

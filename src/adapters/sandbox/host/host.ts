@@ -43,6 +43,8 @@ export interface LocalCheckout {
   /** Absolute. */
   readonly path: string;
   readonly origin: Origin | null;
+  /** The address of the repository that it was cloned from, without credentials. */
+  readonly remote?: string | null;
   /** Only what agrees with the last commit. */
   readonly installed: readonly InstalledPackages[];
   /** Files that jobs get together with what is installed, unless their tree has them. */

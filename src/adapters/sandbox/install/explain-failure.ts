@@ -105,6 +105,18 @@ export function describeFailedBuilds(outcome: SandboxOutcome): string[] {
     });
 }
 
+/** Installs print `Not downloaded: NAME from SOURCE`, and go on without the package. */
+export function describeLeftOut(outcome: SandboxOutcome): string[] {
+  const output = "output" in outcome ? outcome.output : "";
+  const lines = output.match(/(?<=^Not downloaded: )[\w@./-]{1,214} from \S{1,200}/gmu) ?? [];
+  // npm names a package twice, by different forms of its address.
+  const byName = new Map(lines.toReversed().map((line) => [line.split(" ")[0], line]));
+  return [...byName.values()]
+    .toSorted()
+    .slice(0, failedBuildsMax)
+    .map((line) => `${line} could not be downloaded, so tests that need it will fail.`);
+}
+
 /** The addresses that a step without a network asked for, and the settings that allow them. */
 export function describeWantedAddresses(
   outcome: SandboxOutcome,
@@ -136,28 +148,43 @@ export function describeWantedAddresses(
   ];
 }
 
-/** One explanation for each kind of problem, with one URL for each host. */
+const isOnGithub = (url: string): boolean =>
+  /^https:\/\/(?:(?:codeload\.)?github|raw\.githubusercontent)\.com\//u.test(url);
+
+/** The host, or on GitHub the repository. */
+function placeOf(url: string): string {
+  const [, , host = "", owner, name = ""] = url.split("/");
+  return isOnGithub(url) ? `${owner}/${name.replace(/\.git$/u, "")}` : host;
+}
+
+/** One explanation for each kind of problem, with one URL for each place. */
 export function describeProblems(
   install: Pick<Install, "registries">,
   problems: Problems,
   settings: InstallSettings,
 ): string[] {
   const explain = (url: string, { kind }: DownloadProblem): string => {
-    const isOff = !settings.allowsPublic && install.registries.some((one) => url.startsWith(one));
+    const isPublic = isOnGithub(url) || install.registries.some((one) => url.startsWith(one));
+    const isOff = isPublic && !settings.allowsPublic;
+    const blocked = isOnGithub(url)
+      ? "Not one of the base's own dependencies from GitHub that Quorum installs, so it is " +
+        "blocked until the file in QUORUM_REGISTRIES_PATH allows it"
+      : "Blocked until the file in QUORUM_REGISTRIES_PATH allows it for this repository";
     return {
-      blocked: isOff
-        ? "Blocked because QUORUM_PUBLIC_REGISTRIES is 0"
-        : "Blocked until the file in QUORUM_REGISTRIES_PATH allows it for this repository",
-      denied: "Denied by the registry; check the credentials in QUORUM_REGISTRIES_PATH",
+      blocked: isOff ? "Blocked because QUORUM_PUBLIC_REGISTRIES is 0" : blocked,
+      denied: isOnGithub(url)
+        ? "Private or deleted; a private repository needs credentials in QUORUM_REGISTRIES_PATH"
+        : "Denied by the registry; check the credentials in QUORUM_REGISTRIES_PATH",
       untrusted: "The certificate is not trusted; name its authority in NODE_EXTRA_CA_CERTS",
       outage: "The registry is unavailable; check the network and HTTPS_PROXY",
     }[kind];
   };
   const groups = new Map<string, Map<string, string>>();
-  for (const [url, problem] of problems) {
+  for (const [asked, problem] of problems) {
+    const url = asked.replace(/\/(?:info\/refs|git-upload-pack)$/u, "");
     const text = url.slice(0, 150) + (problem.kind === "blocked" ? "" : ` (${problem.detail})`);
     const hosts = groups.get(explain(url, problem)) ?? new Map<string, string>();
-    groups.set(explain(url, problem), hosts.set(url.split("/")[2] ?? "", text));
+    groups.set(explain(url, problem), hosts.set(placeOf(url), text));
   }
   return [...groups].map(([cause, hosts]) => `${cause}: ${shortList([...hosts.values()])}.`);
 }

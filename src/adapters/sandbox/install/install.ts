@@ -18,6 +18,7 @@ import { layerIn, type Downloads } from "./cache.ts";
 import {
   buildFailureOf,
   describeFailedBuilds,
+  describeLeftOut,
   describeProblems,
   describeScripts,
   describeWantedAddresses,
@@ -123,7 +124,11 @@ export async function runInstall(
     if (install.precompile !== undefined) await run(install.precompile, { env });
     await makeWritable(draft);
     await removePaths(layer.tree, withSubmodules(tree).keys());
-    const failedBuilds = [...describeFailedBuilds(outcome), ...built.value];
+    const failedBuilds = [
+      ...describeLeftOut(outcome),
+      ...describeFailedBuilds(outcome),
+      ...built.value,
+    ];
     return ok({
       warnings: [
         ...describeScripts(install, "output" in outcome ? outcome.output : ""),

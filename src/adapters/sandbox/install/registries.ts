@@ -21,6 +21,8 @@ export interface Route {
   readonly upstream: string;
   /** The value of the Authorization header. */
   readonly authorization: string | null;
+  /** Where else its answers may redirect to. */
+  readonly redirects?: readonly Route[];
 }
 
 interface Registry extends Route {
@@ -144,9 +146,35 @@ export function routesFor(
   const mirrors = own.map((one) => ({ ...one, url: one.upstream }));
   return [
     ...[...own, ...mirrors].toSorted((a, b) => b.url.length - a.url.length),
-    ...publicUrls.map(asPrefix).map((url) => ({ url, upstream: url, authorization: null })),
+    ...publicUrls.map(asPrefix).map((url) => ({
+      ...publicRoute(url),
+      ...(githubHosts.some((host) => url.startsWith(host.url)) && { redirects: githubHosts }),
+    })),
   ];
 }
+
+const publicRoute = (url: string): Route => ({ url, upstream: url, authorization: null });
+
+/** GitHub redirects to a repository's new name, and to the hosts of archives and releases. */
+const githubHosts = [
+  "https://github.com/",
+  "https://codeload.github.com/",
+  "https://raw.githubusercontent.com/",
+  "https://objects.githubusercontent.com/",
+  "https://release-assets.githubusercontent.com/",
+].map(publicRoute);
+
+/** The routes of a project that would read these public URLs. */
+export const routesOf = (
+  settings: InstallSettings,
+  projectId: string,
+  publicUrls: readonly string[],
+): readonly Route[] =>
+  routesFor(
+    settings.registries,
+    settings.isShared ? projectId : null,
+    settings.allowsPublic ? publicUrls : [],
+  );
 
 /** @returns where a request goes; null if it is not allowed. */
 export function routeRequest(
@@ -158,15 +186,20 @@ export function routeRequest(
   for (const route of routes) {
     const stem = route.url.slice(0, -1);
     const rest = asked.slice(stem.length);
-    // The slash of a scoped package name is sent encoded.
-    const separator = /\/@[^/]+$/u.test(stem) ? /^(?:\/|%2f)/iu : /^\//u;
-    if (!asked.startsWith(stem) || !separator.test(rest)) continue;
+    if (!asked.startsWith(stem) || !separatorAfter(stem).test(rest)) continue;
     const target = URL.parse(route.upstream.slice(0, -1) + rest + url.search);
     return target?.origin === new URL(route.upstream).origin ? { route, target } : null;
   }
   // Yarn's default registry is an alias of npm's, so operators have only one to configure.
   const isYarn = url.origin === "https://registry.yarnpkg.com";
   return isYarn ? routeRequest(routes, new URL(npmRegistryUrl + url.pathname + url.search)) : null;
+}
+
+function separatorAfter(stem: string): RegExp {
+  // The slash of a scoped package name is sent encoded.
+  if (/\/@[^/]+$/u.test(stem)) return /^(?:\/|%2f)/iu;
+  // A git repository has two names, with and without `.git`.
+  return new URL(stem).pathname === "/" ? /^\//u : /^(?:\.git)?(?:\/|$)/u;
 }
 
 /** URL resolves plain dot segments, but servers also decode, fold or strip `;parameters`. */

@@ -29,6 +29,7 @@ import "reflect-metadata";
 import * as x509 from "@peculiar/x509";
 import { EnvHttpProxyAgent, type Dispatcher } from "undici";
 import { packageFile } from "../../../core/package-files.ts";
+import { githubUrl } from "../../../core/verify/git-sources.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { verifiedTls } from "../../http.ts";
 import { insideNode } from "../bubblewrap.ts";
@@ -56,7 +57,25 @@ const certificateVariables = [
   "CARGO_HTTP_CAINFO",
   "GIT_SSL_CAINFO",
 ];
+/** Lockfiles name GitHub by SSH or git's own protocol, neither of which the proxy relays. */
+const githubAliases = [
+  "ssh://git@github.com/",
+  "ssh://git@github.com:",
+  "git+ssh://git@github.com/",
+  "git@github.com:",
+  "git://github.com/",
+  "http://github.com/",
+  "https://git@github.com/",
+  "https://www.github.com/",
+];
 const env = Object.fromEntries([
+  ["GIT_TERMINAL_PROMPT", "0"] as const,
+  ["GIT_CONFIG_COUNT", String(githubAliases.length)] as const,
+  ...githubAliases.flatMap((alias, at) => [
+    [`GIT_CONFIG_KEY_${at}`, `url.${githubUrl}/.insteadOf`] as const,
+    [`GIT_CONFIG_VALUE_${at}`, alias] as const,
+  ]),
+  ["CARGO_NET_GIT_FETCH_WITH_CLI", "true"] as const,
   ...proxyVariables.map((name) => [name, `http://127.0.0.1:${port}`] as const),
   ...certificateVariables.map((name) => [name, `${inside}/ca.pem`] as const),
 ]);
@@ -204,7 +223,10 @@ interface Relay {
 }
 
 const redirectsMax = 5;
-const requestHeaders = /^(?:accept(?:-encoding)?|user-agent|range|if-[a-z-]+)$/u;
+const requestHeaders = /^(?:accept(?:-encoding)?|user-agent|range|if-[a-z-]+|git-protocol)$/u;
+const gitRequestBytesMax = 4 * 1024 * 1024;
+/** Cargo and uv ask GitHub's API for a commit, and ask git if that fails. */
+const commitLookup = /^https:\/\/api\.github\.com\/repos\/[^/]+\/[^/]+\/commits\//u;
 const responseHeaders =
   /^(?:content-(?:type|length|encoding|range)|accept-ranges|etag|last-modified|cache-control)$/u;
 
@@ -245,14 +267,38 @@ async function sendDownload(file: FileHandle, response: ServerResponse): Promise
   await pipeline(file.createReadStream(), response.writeHead(200, headers));
 }
 
+/**
+ * Git reads a repository by a POST that lists the commits which it wants.
+ * @returns null for any other POST. Source: Git documentation, gitprotocol-http(5).
+ */
+async function readGitFetch({ pathname, search }: URL, request: IncomingMessage) {
+  const isFetch =
+    request.method === "POST" &&
+    pathname.endsWith("/git-upload-pack") &&
+    search === "" &&
+    request.headers["content-type"] === "application/x-git-upload-pack-request";
+  if (!isFetch) return null;
+  const parts: Buffer[] = [];
+  let bytes = 0;
+  for await (const part of request as AsyncIterable<Buffer>) {
+    bytes += part.length;
+    if (bytes <= gitRequestBytesMax) parts.push(part);
+  }
+  const headers = pickHeaders(request.headers, /^content-(?:type|encoding)$/u);
+  return bytes > gitRequestBytesMax ? null : { body: Buffer.concat(parts), headers };
+}
+
 async function followRedirects(
   { routes, dispatcher, record, downloads }: Relay,
   asked: URL,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const { method } = request;
-  if (method !== "GET" && method !== "HEAD") return sendAnswer(response, 405, "only GET and HEAD");
+  const fetch = await readGitFetch(asked, request);
+  const method = fetch ? "POST" : (["GET", "HEAD"] as const).find((one) => one === request.method);
+  if (method === undefined) return sendAnswer(response, 405, "only GET, HEAD and git fetch");
+  const first = routeRequest(routes, asked);
+  if (!first && commitLookup.test(asked.href)) return sendAnswer(response, 404, "ask git");
   const name = downloads ? downloadName(routes, asked, request) : null;
   const file = name === null ? null : await downloads?.find(name);
   if (file) return await sendDownload(file, response);
@@ -260,22 +306,23 @@ async function followRedirects(
   response.once("close", () => closed.abort());
   let url = asked;
   for (let redirects = 0; redirects <= redirectsMax; redirects += 1) {
-    const allowed = routeRequest(routes, url);
+    const allowed = routeRequest([...routes, ...(first?.route.redirects ?? [])], url);
     if (allowed === null) {
       // The path of a redirect may be signed.
       record(redirects === 0 ? url : new URL("/", url), { kind: "blocked" });
       return sendAnswer(response, 403, "not an allowed registry");
     }
     const { route, target } = allowed;
-    const { authorization } = route;
     const { statusCode, headers, body } = await dispatcher.request({
       origin: target.origin,
       path: target.pathname + target.search,
       method,
+      body: fetch?.body ?? null,
       headers: {
+        ...fetch?.headers,
         ...pickHeaders(request.headers, requestHeaders),
         ...(name !== null && { "accept-encoding": "identity" }),
-        ...(authorization && { authorization }),
+        ...(route.authorization && { authorization: route.authorization }),
       },
       signal: closed.signal,
     });

@@ -10,6 +10,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { withChanges } from "../../../core/tree.ts";
 import { installsOf } from "../../../core/verify/dependencies.ts";
+import { namesOtherSources } from "../../../core/verify/git-sources.ts";
 import { variationsOf } from "../../../engine/agents/probes.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { findTests } from "../../../engine/verification/find-tests.ts";
@@ -95,7 +96,8 @@ async function findSuite(change: CheckedChange, { sandbox, setup }: CheckMeans) 
   const settings = { ...change.settings, format: false, lint: false } as const;
   const found = await findTests({ project, settings, sandbox }, {}, setup);
   const mayBeRepaired = found.kind === "empty" || (found.kind === "unusable" && !found.isSlow);
-  if (!mayBeRepaired || !trustsManifests) return { found, isOfHead: false };
+  const mayBeBase = mayBeRepaired && trustsManifests && !namesOtherSources(project, head);
+  if (!mayBeBase) return { found, isOfHead: false };
   const changed = { ...project, base: { ...project.base, tree: head }, manifests: head };
   const own = await findTests({ project: changed, settings, sandbox }, {});
   return own.kind === "found" ? { found: own, isOfHead: true } : { found, isOfHead: false };

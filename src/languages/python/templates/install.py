@@ -82,16 +82,34 @@ def requirements_in(read):
             lines.append(line + (" ; " + " and ".join(conditions) if conditions else ""))
     return lines
 
-def build_requirements_in(read):
-    # Python has had a TOML parser only since 3.11.
-    table = re.split(r"(?m)^\[build-system\]", read(r"pyproject\.toml"))[1:]
-    array = r"""\s*=\s*(\[(?:"[^"\n]*"|'[^'\n]*'|#.*\n|[^]"'#])*\])"""
-    declared = re.search(r"(?m)^\s*requires" + array, table[0]) if table else None
-    lines = ast.literal_eval(declared[1]) if declared else ["setuptools", "wheel"]
-    for found in re.findall(r"(?i)\bsetup_requires" + array, read(r"setup\.py")):
+array = r"""\s*=\s*(\[(?:"[^"\n]*"|'[^'\n]*'|#.*\n|[^]"'#])*\])"""
+
+# Python has had a TOML parser only since 3.11.
+def table_in(read, name):
+    found = re.search(r"(?ms)^\[%s\](.*?)(?=^\[|\Z)" % re.escape(name), read(r"pyproject\.toml"))
+    return found[1] if found else ""
+
+def list_in(read, table, key):
+    declared = re.search(r"(?m)^\s*" + re.escape(key) + array, table_in(read, table))
+    return ast.literal_eval(declared[1]) if declared else None
+
+def setup_list_in(read, key):
+    lines = []
+    for found in re.findall(r"(?i)\b" + key + array, read(r"setup\.py")):
         with contextlib.suppress(ValueError, SyntaxError): lines += ast.literal_eval(found)
-    listed = re.search(r"(?m)^setup_requires *=(.*(?:\n[ \t]+.*)*)", read(r"setup\.cfg"))
+    listed = re.search(r"(?m)^" + key + r" *=(.*(?:\n[ \t]+.*)*)", read(r"setup\.cfg"))
     return lines + (listed[1].splitlines() if listed else [])
+
+# uv would build a requirement that is a folder, and so run its code.
+def from_registry(line):
+    return re.fullmatch(r"\w[\w.-]*\s*(\[.*?\])?\s*([<>=!~;(#].*)?", line.strip())
+
+def make_build_environment(folder, read):
+    lines = list_in(read, "build-system", "requires")
+    lines = ["setuptools", "wheel"] if lines is None else lines
+    run(uv, "venv", "--no-project", "--python", sys.executable, folder / "env")
+    run(uv, "pip", "install", "--python", folder / "env", "--only-binary=:all:", "-r", "-",
+        input="\n".join(filter(from_registry, lines + setup_list_in(read, "setup_requires"))))
 
 # Both uv.lock and pylock.toml have these entries.
 def packages_in(lock):
@@ -113,9 +131,7 @@ def download_source(package, pinned_hashes=()):
         sys.exit("error: hash mismatch for " + archive.name)
     read = read_archive(archive)
     sources[package["name"]] = dict(package, requires=requirements_in(read))
-    run(uv, "venv", "--no-project", "--python", sys.executable, folder / "env")
-    run(uv, "pip", "install", "--python", folder / "env", "--only-binary=:all:", "-r", "-",
-        input="\n".join(build_requirements_in(read)))
+    make_build_environment(folder, read)
 
 # The tests may not need the package, so the install goes on and names it.
 @contextlib.contextmanager
@@ -125,6 +141,104 @@ def leaving_out(names):
         for name in sorted(names):
             shutil.rmtree(store / name, ignore_errors=True)
             print("Build failed: %s\n%s" % (name, error), flush=True)
+
+# A requirement from git or from an archive's URL has no metadata before its build. It is downloaded
+# here, kept from uv, and replaced by the requirements that its files state plainly.
+remote_line = re.compile(
+    r"\s*(?:-e\s*|--editable[ =]\s*)?(?:(?P<name>[\w.-]+)\s*(?:\[(?P<extras>.*?)\])?\s*@\s*)?"
+    r"(?P<url>(?:git\+|https?://)\S*[^\s;])\s*(?:;(?P<marker>.*?))?\s*(?:\s(?:--hash|#).*)?")
+remotes = set()
+
+def applies(marker):
+    sys.path += bundled
+    from pip._vendor.packaging.markers import Marker
+    return Marker(marker.strip()).evaluate({"extra": ""})
+
+def clone(url, folder):
+    path, _, ref = url.path.partition("@")
+    git = lambda *words, **options: run("git", "-C", folder, *words, **options)
+    # A build may take its version from the tags.
+    git("clone", "--no-checkout", "--filter=blob:none", "--",
+        "%s://%s%s" % (url.scheme[len("git+"):], url.netloc, path), ".")
+    is_fetched = ref and git("fetch", "origin", "--", ref, check=False).returncode == 0
+    git("checkout", "--detach", "FETCH_HEAD" if is_fetched else ref or "HEAD")
+    git("submodule", "update", "--init", "--recursive", check=False)
+    def read(pattern):
+        file = folder / pattern.replace("\\", "")
+        return file.read_text(errors="replace") if file.is_file() else ""
+    return read
+
+def download_archive(url, folder, hashes):
+    archive = folder / "archive"
+    with urllib.request.urlopen(url.geturl()) as response: archive.write_bytes(response.read())
+    if hashes and hashlib.sha256(archive.read_bytes()).hexdigest() not in hashes:
+        sys.exit("error: hash mismatch for " + url.geturl())
+    return read_archive(archive)
+
+def stated_requirements(read, extras):
+    lines = list_in(read, "project", "dependencies") or setup_list_in(read, "install_requires")
+    if not lines and "requirements.txt" in read(r"setup\.py") + read(r"pyproject\.toml"):
+        lines = read(r"requirements\.txt").splitlines()
+    for extra in extras: lines += list_in(read, "project.optional-dependencies", extra) or []
+    poetry = table_in(read, "tool.poetry.dependencies")
+    lines += re.findall(r"(?m)^(?!python\b)([\w.-]+) *=(?!.*optional *= *true)", poetry)
+    return [line for line in lines if from_registry(line) or remote_line.fullmatch(line)]
+
+# Returns the lines that uv installs in its place.
+def download_remote(found):
+    url = urllib.parse.urlsplit(found["url"])
+    options = dict(urllib.parse.parse_qsl(url.fragment))
+    name, _, extras = options.get("egg", "").rstrip("]").partition("[")
+    repository = re.match(r"/(?:[^/]+/)?([\w.-]+?)(?:\.git)?(?:[/@]|$)", url.path)
+    name = normal(found["name"] or name or (repository[1] if repository else url.hostname))
+    is_wheel, folder = url.path.endswith(".whl"), store / name
+    if name in remotes: return []
+    if not is_wheel:
+        remotes.add(name)
+        excluded.add(name)
+        if not builds_later: return print("Not installed, needs a build:", name, flush=True) or []
+    try:
+        if is_wheel:
+            with urllib.request.urlopen(found["url"]): return [found[0]]
+        (folder / "remote").mkdir(parents=True)
+        hashes = re.findall(r"sha256[:=](\w+)", found[0])
+        if url.scheme.startswith("git+"): read_top = clone(url, folder / "remote")
+        else: read_top = download_archive(url, folder / "remote", hashes)
+    except (SystemExit, Exception) as error:
+        shutil.rmtree(folder, ignore_errors=True)
+        print("Not downloaded: %s from %s\n%s" % (name, found["url"], error), flush=True)
+        return []
+    inner = options.get("subdirectory", ".")
+    (folder / "subdirectory").write_text(inner)
+    read = lambda pattern: read_top(re.escape(inner + "/") * (inner != ".") + pattern)
+    with leaving_out([name]):
+        make_build_environment(folder, read)
+        return stated_requirements(read, re.findall(r"[\w.-]+", found["extras"] or extras))
+    return []
+
+def without_remotes(lines, with_requirements=True):
+    if plan["scripts"] is True: return lines
+    kept = []
+    for line in "\n".join(lines).replace("\\\n", " ").splitlines():
+        found = remote_line.fullmatch(line)
+        if not found: kept.append(line)
+        elif not found["marker"] or applies(found["marker"]):
+            instead = download_remote(found)
+            if instead == [line]: kept.append(line)
+            elif with_requirements: kept += without_remotes(instead)
+    return kept
+
+# The same requirements as lines, from uv.lock.
+def locked_remotes():
+    for one in Path("uv.lock").read_text().split("\n[[package]]")[1:]:
+        source = re.search(r'(?m)^source = { (git|url) = "([^"?#]+)[^"#]*#?(\w*)"(.*)', one)
+        if not source or source[2].endswith(".whl"): continue
+        name, (kind, url, commit, _) = re.search(r'name = "(.+)"', one)[1], source.groups()
+        inner = re.search(r'subdirectory(?:=| = ")([^"&#]+)', source[0])
+        options = ["subdirectory=" + inner[1]] if inner else []
+        options += ["sha256=" + digest for digest in re.findall(r"sha256:(\w+)", one)]
+        url = "git+%s@%s" % (url, commit) if kind == "git" else url
+        yield "%s @ %s#%s" % (name, url, "&".join(options))
 
 def try_resolve(lines, options):
     entry = '[[dependency-metadata]]\nname = "%s"\nrequires-dist = %s'
@@ -153,7 +267,7 @@ def resolve_with_sources(lines, options):
                 download_source(one, re.findall(r"sha256:(\w+)", " ".join(own)))
 
 def install(lines, *options):
-    known = set(unbuilt)
+    known, lines = set(unbuilt), without_remotes(lines, "--no-deps" not in options)
     without_builds(lambda: try_install(lines, *options))
     if not builds_later or set(unbuilt) == known: return
     with leaving_out(set(unbuilt) - known):
@@ -209,9 +323,14 @@ def with_metadata(lines, metadata):
 def from_pip():
     lines = plan["lines"]
     for metadata in installed(): lines = with_metadata(lines, metadata)
+    for file in filter(Path.is_file, map(Path, plan["files"])):
+        stated = file.read_text(errors="replace").splitlines()
+        if any(map(remote_line.fullmatch, stated)):
+            file.write_text("\n".join(without_remotes(stated)))
     install(lines)
 
 def from_uv():
+    without_remotes(list(locked_remotes()), with_requirements=False)
     without_builds(lambda: run(
         uv, "sync", "--frozen", "--inexact", "--all-packages", "--no-install-workspace",
         *plan["options"], *(["--no-build"] if wheels else []),

@@ -112,3 +112,22 @@ it("goes through the operator's proxy", async () => {
   expect((await send(registry.url)).text).toBe("ok");
   expect(tunnels).toEqual([`127.0.0.1:${registry.port}`]);
 });
+
+it("relays a fetch from an allowed git repository, and no push or other POST", async () => {
+  const { url, requests } = await listener((asked, out) => asked.pipe(out));
+  const { send } = await proxied([route(`${url}ann/a/`)]);
+  const post = (path: string, service: string, body = "want") => {
+    const headers = { "content-type": `application/x-git-${service}-request` };
+    return send(url + path, { method: "POST", headers, body });
+  };
+  expect((await post("ann/a.git/git-upload-pack", "upload-pack")).text).toBe("want");
+  const refused = [
+    await post("ann/a.git/git-receive-pack", "receive-pack"),
+    await post("ann/a.git/git-upload-pack", "receive-pack"),
+    await post("ann/a.git/git-upload-pack?service=git-receive-pack", "upload-pack"),
+    await post("ann/a.git/git-upload-pack", "upload-pack", "x".repeat(5_000_000)),
+    await post("ann/a.github.io/git-upload-pack", "upload-pack"),
+  ];
+  expect(refused.map(({ status }) => status)).toEqual([405, 405, 405, 405, 403]);
+  expect(requests).toHaveLength(1);
+});
