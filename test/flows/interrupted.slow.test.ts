@@ -64,8 +64,9 @@ it("merges only complete CI, keeps a manual commit, and continues after a stop",
   const green = new Set(looks().flatMap((look) => (look.ci === "green" ? [look.because] : [])));
   expect([...green]).toEqual(["build, test succeeded; ship skipped; lint neutral"]);
   const pulls = await s.pulls();
-  expect(pulls.map((one) => one.merged_at !== null)).toEqual([true, true, false]);
-  expect(pulls[2]?.body).toContain("by ann in u1: Add notes");
+  expect(pulls.map((one) => one.merged_at !== null)).toEqual([true, false, true, false]);
+  expect(pulls[1]?.head.ref).toMatch(/\.draft$/);
+  expect(pulls[3]?.body).toContain("by ann in u1: Add notes");
   const show = ["-C", s.forge.repositoryDir(name), "show", `${pull.base.ref}:NOTES.md`];
   expect(execFileSync("git", show, { encoding: "utf8" })).toBe("mine\n");
 });

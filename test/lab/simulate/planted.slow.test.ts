@@ -52,7 +52,8 @@ const planted: readonly Planted[] = [
     from: 6,
     seedsMax: 20,
     shows: /was lost or never ended$/,
-    follows: /^it ended as /,
+    // A run that has forgotten its merges writes their files again, and such edits do not apply.
+    follows: /^it ended as |halted without delivering/,
   },
   {
     bug: "no sweep",
