@@ -149,8 +149,8 @@ describe("errors", () => {
 });
 
 describe("hostile texts", () => {
-  it("larger than 512 KB are not parsed", () => {
-    const half = "é".repeat(300_000);
+  it("larger than 1 MiB are not parsed", () => {
+    const half = "é".repeat(600_000);
     expect(syntax.parse("javascript", `"${"a".repeat(1_100_000)}"`)).toBeNull();
     expect(syntax.parse("javascript", `"${half}"`)).toBeNull();
   });
