@@ -8,10 +8,13 @@ import { workflowVariants } from "./workflow-variants.ts";
 /** Its authors publish it as a Go module, which Go checks against its checksum database. */
 const actionlint = "github.com/rhysd/actionlint/cmd/actionlint@v1.7.12";
 
+/** GitHub added this key after that version was released. */
+const unknownQueue = '^unexpected key "queue" for "concurrency" section';
+
 const folder = mkdtempSync(join(tmpdir(), "quorum-workflows-"));
 for (const [name, text] of workflowVariants) writeFileSync(join(folder, name), text);
 const files = globSync([".github/workflows/*.yml", `${folder}/*.yml`]);
-const { status, error } = spawnSync("go", ["run", actionlint, ...files], {
+const { status, error } = spawnSync("go", ["run", actionlint, "-ignore", unknownQueue, ...files], {
   stdio: "inherit",
   // Lets an older Go fetch the version that actionlint needs.
   env: { ...process.env, GOTOOLCHAIN: "auto" },

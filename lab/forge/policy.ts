@@ -39,6 +39,8 @@ interface Unsettled {
   readonly heldRuns?: "take the gate's conclusion";
   /** A new attempt of a workflow run hides the checks that had joined its suite. */
   readonly newAttempts?: "hide the gate";
+  /** Rules do not see a check that joined a suite of Actions, as if a later run had hidden it. */
+  readonly joinedChecks?: "not counted";
   /** An app may not push a changed workflow file even if another branch has the same one. */
   readonly workflowChanges?: "always refused";
   /** Git's services answer only a token that has asked for `info/refs`. */

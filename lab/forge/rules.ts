@@ -21,15 +21,21 @@ const violation = (status: 405 | 422, reasons: readonly string[]): Refusal =>
 
 const when = (holds: unknown, reason: string): readonly string[] => (holds ? [reason] : []);
 
-/** The newest result of a check or status with this name on a commit. */
+/**
+ * The newest result of a check or status with this name on a commit. If there are both, both must
+ * pass. Source: GitHub docs, "Troubleshooting required status checks".
+ */
 export function resultOf(repository: Repository, sha: string, name: string) {
+  const hidesJoined = repository.policy?.joinedChecks === "not counted";
   const run = [...repository.runs.values()]
     .filter((one) => !one.isReplaced)
+    .filter((one) => !hidesJoined || one.isJob || one.suite.app.slug !== "github-actions")
     .findLast((one) => one.suite.headSha === sha && one.name === name);
   const status = repository.statuses.findLast((one) => one.sha === sha && one.context === name);
-  const word = run?.conclusion ?? status?.state ?? "pending";
-  if (word === "pending") return "pending";
-  return ["success", "neutral", "skipped"].includes(word) ? "passed" : "failed";
+  const words = [...(run ? [run.conclusion ?? "pending"] : []), ...(status ? [status.state] : [])];
+  const open = words.filter((word) => !["success", "neutral", "skipped"].includes(word));
+  if (open.some((word) => word !== "pending")) return "failed";
+  return open.length > 0 || words.length === 0 ? "pending" : "passed";
 }
 
 const missingChecks = (repository: Repository, sha: string, { checks = [] }: Ruleset) =>

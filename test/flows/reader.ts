@@ -28,6 +28,12 @@ const check = z.object({
   }),
 });
 
+const commitStatus = z.object({
+  context: z.string(),
+  state: z.string(),
+  description: z.string().nullable(),
+});
+
 const issueShape = z.object({ title: z.string(), body: z.string().nullable(), user });
 
 export type Comment = z.output<typeof comment>;
@@ -54,6 +60,8 @@ export interface Reader {
   pulls(): Promise<readonly Pull[]>;
   /** The newest check of a name on a commit. */
   check(sha: string, named: string): Promise<Check | null>;
+  /** The newest commit status of a name. */
+  commitStatus(sha: string, named: string): Promise<z.output<typeof commitStatus> | null>;
   /** Paths of the files at a commit. */
   files(sha: string): Promise<readonly string[]>;
   /** Where a branch stands; null for none. */
@@ -103,6 +111,10 @@ export function makeReader(root: string, fetcher: typeof fetch, token: string): 
       const path = `commits/${sha}/check-runs?per_page=100`;
       const read = await get(path, z.object({ check_runs: z.array(check) }));
       return read?.check_runs.find((one) => one.name === named) ?? null;
+    },
+    async commitStatus(sha, named) {
+      const all = await get(`commits/${sha}/statuses`, z.array(commitStatus));
+      return all?.find(({ context }) => context === named) ?? null;
     },
     async files(sha) {
       const tree = z.object({ tree: z.array(z.object({ path: z.string() })) });

@@ -25,7 +25,7 @@ export const scopes = {
   issues: "write",
   "pull-requests": "write",
   checks: "write",
-  statuses: "read",
+  statuses: "write",
   actions: "read",
 };
 

@@ -14,8 +14,8 @@ import type { CheckRun, Repository, Status } from "../store.ts";
 import { id, iso, repositoryUrl, visible } from "../world.ts";
 
 const at = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
-/** Source: GitHub's description of "checks/create": limits of the output. */
-const long = z.string().max(65_535);
+/** Source: GitHub's description of "checks/create"; for the unit, github/docs, issue 35252. */
+const long = z.string().refine((text) => Buffer.byteLength(text) <= 65_535, "is too long");
 const output = z
   .object({
     title: z.string().optional(),

@@ -43,7 +43,7 @@ const searchResult = z.object({
 const micromambaMissing =
   "conda-forge is not used, because micromamba is not on PATH. Install micromamba 2.9 or newer " +
   "(https://mamba.readthedocs.io); in a workflow, add the step " +
-  "`uses: mamba-org/setup-micromamba@v2`.";
+  "`uses: mamba-org/setup-micromamba@v3`.";
 
 const refuse = (because: string) => no({ because, lasting: true });
 const keyOf = (...parts: unknown[]): string =>

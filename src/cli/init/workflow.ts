@@ -41,8 +41,8 @@ export const isWritable = (text: string): boolean =>
   !/\$\{\{|[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\ufeff\ufffe\uffff]/u.test(text);
 
 /**
- * The concurrency group has no `queue: max`. Each job reads all that happened since the last one,
- * so one pending job is enough, and a longer queue would only start runners with nothing to do.
+ * Without `queue: max`, GitHub cancels a waiting job when another arrives. No work would be lost,
+ * but the pull request whose push started that job would show a cancelled check.
  */
 export function renderWorkflow(options: WorkflowOptions): string {
   const { action, labels = defaultLabels, hasOtherCi = false, usesApp = false } = options;
@@ -66,7 +66,7 @@ export function renderWorkflow(options: WorkflowOptions): string {
     "    if: >-",
     ...indentLines(6, conditions(labels, hasOtherCi, usesApp).join(" ||\n").split("\n")),
     "    runs-on: ubuntu-24.04",
-    "    concurrency: quorum",
+    "    concurrency: { group: quorum, queue: max }",
     "    steps:",
     `      - uses: ${action}`,
     "        with:",
@@ -105,7 +105,7 @@ const allPermissions = [
   "issues: write",
   "pull-requests: write",
   "checks: write",
-  "statuses: read",
+  "statuses: write",
   "actions: read",
 ];
 

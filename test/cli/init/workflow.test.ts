@@ -3,6 +3,8 @@ import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
+import { makeGroups } from "../../../lab/forge/actions/concurrency.ts";
+import { readWorkflow } from "../../../lab/forge/actions/workflow.ts";
 import { phasePermissions } from "../../../src/adapters/github/api/tokens.ts";
 import {
   isWritable,
@@ -23,15 +25,27 @@ it("has at most 25 lines, also with an App", () => {
   }
 });
 
-it("asks for exactly the permissions that the App's tokens have", () => {
+it("asks for the permissions that the App's tokens have, and to write statuses", () => {
   const { rerun: _optional, ...usual } = phasePermissions;
   const needed = Object.values(usual)
     .flatMap((phase) => Object.entries(phase))
     .filter(([name]) => name !== "metadata")
     .toSorted(([, a], [, b]) => a.localeCompare(b))
     .map(([name, level]) => [name.replace("_", "-"), level]);
-  expect(parsed().permissions).toEqual(Object.fromEntries(needed));
+  expect(parsed().permissions).toEqual({ ...Object.fromEntries(needed), statuses: "write" });
   expect(parsed({ usesApp: true }).permissions).toEqual({ contents: "write" });
+});
+
+it("runs the jobs of pushes that arrive during a long one in turn, and cancels none", async () => {
+  const read = readWorkflow(workflowPath, renderWorkflow({ action }));
+  const rule = read.ok ? read.value.job.concurrency : undefined;
+  if (!rule) throw new Error("The job has no concurrency group.");
+  const groups = makeGroups();
+  const ran: number[] = [];
+  const arrive = (job: number) =>
+    groups.inTurn(rule, new AbortController(), async () => void ran.push(job));
+  await Promise.all([0, 1, 2, 3].map(arrive));
+  expect(ran).toEqual([0, 1, 2, 3]);
 });
 
 it("passes only inputs that the action has", () => {

@@ -1,5 +1,5 @@
-// What CI says about a commit. Also the check runs that Quorum posts itself, which must not be
-// taken for CI.
+// What CI says about a commit. Also the check runs that Quorum posts itself, which like their
+// statuses must not be taken for CI.
 import { isDeepStrictEqual } from "node:util";
 import type { Check } from "../../../core/gate/ci-passed-or-failed.ts";
 import { shortSha, type Instant, type Sha } from "../../../core/kernel.ts";
@@ -7,12 +7,13 @@ import { checkName, gateName, runOfCheck } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { OutsideError, type CheckDraft, type Repository } from "../../../engine/ports.ts";
+import { makeStatusRepeater } from "../action/commit-statuses.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 
 const summaryMax = 4000;
-/** GitHub's own limit on a check run's summary, with room to spare. */
-const postedMax = 60_000;
+/** GitHub's own limit on a check run's summary and on an annotation, with room to spare. */
+const postedBytesMax = 60_000;
 const knownMax = 500;
 
 type CheckPort = Pick<Repository, "checks" | "check">;
@@ -38,16 +39,11 @@ export function makeChecks(api: Api, appId: number, hasButtons = true): CheckPor
   const own = makeOwnChecks(api, appId);
   return {
     async checks(head) {
-      const [runs, statuses] = await Promise.all([
+      const [runs, all] = await Promise.all([
         listCiRuns(api, appId, head),
-        api.list({
-          route: "GET /repos/{owner}/{repo}/commits/{ref}/status",
-          phase: "read",
-          doing: `reading the statuses of ${shortSha(head)}`,
-          parameters: { ref: head },
-          shape: answers.combinedStatus,
-        }),
+        api.list(statusesOf(head)),
       ]);
+      const statuses = all.filter(({ context }) => !isVerdictName(context));
       return [...latestRuns(runs).map(checkOfRun), ...latestStatuses(statuses).map(checkOfStatus)];
     },
     ...own,
@@ -55,19 +51,41 @@ export function makeChecks(api: Api, appId: number, hasButtons = true): CheckPor
   };
 }
 
+const statusesOf = (head: Sha) =>
+  ({
+    route: "GET /repos/{owner}/{repo}/commits/{ref}/status",
+    phase: "read",
+    doing: `reading the statuses of ${shortSha(head)}`,
+    parameters: { ref: head },
+    shape: answers.combinedStatus,
+  }) as const;
+
+/** The checks that a branch rule can require of Quorum. */
+const isVerdictName = (name: string): boolean => name === gateName || name === checkName;
+
 /** The writes to one commit are made one after another, so that none undoes a newer one. */
 function makeOwnChecks(api: Api, appId: number): Pick<Repository, "check"> & OwnChecks {
   const turns = openKeyedLock();
   /** What this process wrote last, which a read may not show yet. */
   const known = new Map<string, { readonly id: number; readonly draft: CheckDraft }>();
   const writtenOn = (head: Sha) => [...known.values()].filter(({ draft }) => draft.head === head);
+  const ownChecks = async (head: Sha) => latestRuns(await listOwnChecks(api, appId, head));
+  const isNewest = async ({ head, name }: CheckDraft, id: number): Promise<boolean> => {
+    const written = writtenOn(head).map((one) => ({ id: one.id, name: one.draft.name }));
+    return ![...written, ...(await ownChecks(head))].some(
+      (run) => run.name === name && run.id > id,
+    );
+  };
+  const repeatAsStatus = makeStatusRepeater(api, (head) => api.listIfPermitted(statusesOf(head)));
   const write = async (draft: CheckDraft, id: number | null): Promise<void> => {
+    // The status comes first, because a retry that finds the check run may write nothing.
+    if (appId === actionsApp.id && isVerdictName(draft.name))
+      await repeatAsStatus(draft, async () => id === null || (await isNewest(draft, id)));
     if (id !== null) await updateCheck(api, id, draft.name, bodyOf(draft));
     known.set(keyOf(draft), { id: id ?? (await postCheck(api, draft)), draft });
     const [oldest = ""] = known.keys();
     if (known.size > knownMax) known.delete(oldest);
   };
-  const ownChecks = async (head: Sha) => latestRuns(await listOwnChecks(api, appId, head));
   return {
     ownChecks,
     check: (draft) =>
@@ -232,7 +250,7 @@ function bodyOf(draft: CheckDraft): object {
     end_line: line,
     annotation_level: level,
     title: title.slice(0, 200),
-    message,
+    message: withinPostedBytes(message),
   }));
   return {
     external_id: draft.externalId,
@@ -240,12 +258,15 @@ function bodyOf(draft: CheckDraft): object {
     ...(done ? { conclusion: draft.conclusion } : {}),
     output: {
       title: draft.title.slice(0, 200),
-      summary: draft.summary.slice(0, postedMax),
+      summary: withinPostedBytes(draft.summary),
       ...(annotations && { annotations }),
     },
     actions: draft.buttons ?? [],
   };
 }
+
+const withinPostedBytes = (text: string): string =>
+  text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(postedBytesMax)).read);
 
 // Which check runs and workflow runs on a commit are Quorum's, and so are not CI.
 
@@ -273,7 +294,7 @@ function isOwnCheck(run: answers.CheckRun, { appId, repositoryId, head }: CheckP
   const id = run.external_id ?? "";
   const isNeutral = run.conclusion === "neutral";
   if (run.name === suiteCheck.name) return id === suiteCheck.externalId && isNeutral;
-  if (run.name !== gateName && run.name !== checkName) return false;
+  if (!isVerdictName(run.name)) return false;
   if (run.app?.id === appId && appId !== actionsApp.id) return true;
   if (id === gateIds.neutral) return isNeutral;
   if (id === gateIds.group) return isNeutral || run.conclusion === "success";

@@ -1,12 +1,27 @@
 // Each request that only jobs make meets each fault of the matrix. Nothing is lost or done twice.
 import { expect, it } from "vitest";
+import { checking, checksAll, push } from "../../../flows/checking.ts";
 import { faults, injector } from "../../../flows/matrix/faults.ts";
 import { operationIn, operationsInSource } from "../../../flows/matrix/operations.ts";
 import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
 import { jobStage, schedule } from "./stage.ts";
 
-const operations = operationsInSource((file) => file.startsWith("action/"));
+const ofStatuses = "action/commit-statuses.ts";
+const operations = operationsInSource((file) => file.startsWith("action/") && file !== ofStatuses);
+
+/** Only the wanted operations meet the fault. */
+const meeting =
+  (faulty: ReturnType<typeof injector>, wanted: readonly string[]) =>
+  (send: typeof fetch): typeof fetch => {
+    const failing = faulty.wrap(send);
+    return (url, init) => {
+      const { pathname } = new URL(url instanceof Request ? url.url : url);
+      const body = typeof init?.body === "string" ? init.body : "";
+      const isWanted = wanted.includes(operationIn(init?.method ?? "GET", pathname, body));
+      return (isWanted ? failing : send)(url, init);
+    };
+  };
 
 // A final refusal ends a job, which says so; the next test has that.
 const passing = Object.entries(faults).filter(([, fault]) => !fault.named);
@@ -14,15 +29,7 @@ const passing = Object.entries(faults).filter(([, fault]) => !fault.named);
 it.each(passing)("a job's requests meet %s", async (_, fault) => {
   const s = await jobStage({ readLagMs: fault.readLagMs ?? 0 });
   const faulty = injector(fault);
-  const wrap = (send: typeof fetch): typeof fetch => {
-    const failing = faulty.wrap(send);
-    return (url, init) => {
-      const { pathname } = new URL(url instanceof Request ? url.url : url);
-      const body = typeof init?.body === "string" ? init.body : "";
-      const isOwn = operations.includes(operationIn(init?.method ?? "GET", pathname, body));
-      return (isOwn ? failing : send)(url, init);
-    };
-  };
+  const wrap = meeting(faulty, operations);
   await s.pass(minute);
   const issue = await s.labelled();
   await s.pass(5000);
@@ -44,6 +51,20 @@ it.each(passing)("a job's requests meet %s", async (_, fault) => {
   expect(s.events.filter(({ kind }) => kind === "started")).toHaveLength(1);
   expect(await s.comments(issue)).toHaveLength(4);
   expect((await s.status(issue))?.body).toContain("/quorum approve");
+});
+
+it.each(passing)("a check's commit status meets %s", async (_, fault) => {
+  const s = await jobStage({ ...checking(checksAll).scene, readLagMs: fault.readLagMs ?? 0 });
+  const [faulty, wanted] = [injector(fault), operationsInSource((file) => file === ofStatuses)];
+  const head = await push(s.admin, "passed");
+  await s.pass(minute);
+  await s.admin.openPull(name, "ann", { title: "Tidy", body: "", head: "feature", base: "main" });
+  await s.pass(minute);
+  expect(await s.job(schedule, { wrap: meeting(faulty, wanted) })).toBe("idle");
+  await s.pass(minute);
+  expect([...new Set(faulty.fired)]).toEqual(wanted);
+  expect((await s.commitStatus(head, "quorum/check"))?.state).toBe("success");
+  expect((await s.check(head, "quorum/check"))?.conclusion).toBe("success");
 });
 
 it.each(["git-receive-pack", "/issues/comments?", "/issues/events?"])(

@@ -74,14 +74,3 @@ it("buys no reply and posts nothing twice when jobs are killed", async () => {
   const posts = s.admin.requests().filter(({ method }) => method === "POST");
   expect(posts.filter(({ path }) => path.endsWith("/check-runs"))).toHaveLength(1);
 });
-
-it("checks and merges its own pull request where the check is required", async () => {
-  const policy = { rulesets: [{ branches: ["main"], checks: ["quorum/check"] }] };
-  const s = await quickStage({ ...checking(`${checksAll}merge: {into: base}\n`).scene, policy });
-  const issue = await s.admin.createIssue(name, "ann", { title: "Do it", body: "Please." });
-  await s.admin.comment(name, "ann", issue, "/quorum run auto");
-  await s.job();
-  await s.approveCi();
-  await s.job();
-  expect(await s.pulls()).toMatchObject([{ merged_at: expect.any(String) }]);
-});

@@ -165,6 +165,15 @@ it("completes the gate that is shown, although another process has posted it sin
   expect((await shown(main, gate.name))?.conclusion).toBe("success");
 });
 
+it("cuts a summary to GitHub's limit in bytes, between characters", async () => {
+  const { github, check: shown } = await tokenRepository();
+  const main = (await github.head("main")) ?? head;
+  const gate = { head: main, name: "quorum/gate", externalId: "id", title: "t" };
+  const summary = `a${"错🎉".repeat(15_000)}`;
+  await github.check({ ...gate, summary, status: "completed", conclusion: "failure" });
+  expect((await shown(main, gate.name))?.output.summary).toBe(`a${"错🎉".repeat(8571)}`);
+});
+
 it("writes nothing to the console when GitHub announces the end of the API's version", async () => {
   const { github } = await tokenRepository();
   const warn = vi.spyOn(console, "warn");
