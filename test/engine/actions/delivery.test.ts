@@ -178,6 +178,7 @@ describe("the best result is a draft pull request", () => {
         Missing: passing checks, a won vote, the verification and the gate
 
       Quorum merged nothing. Every answer failed a check, and the check itself may be wrong, so run your tests on the draft. If they pass, use it, and correct \`test:\` or \`setup:\` for later runs.
+      If you change the issue or the settings, then run the same command with a new folder for --keep: it starts from your last commit.
 
       To retry in this run: run the same command
 
