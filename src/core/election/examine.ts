@@ -191,7 +191,8 @@ export function examineSolutions(
   if (findings.some(({ required }) => required || unseen)) {
     const shown = versionsToRead(versions, findings);
     const task = { role: "review", versions: shown, suites, scripts, findings } as const;
-    const panel = rewritesTests ? panelOf(panels.ballots) : panelFor(all, before, panels);
+    const usual = panelFor(all, before, panels);
+    const panel = rewritesTests ? panelOf(usual) : usual;
     const refusals = [...new Set(before.ruled.filter(isRefused).map(({ why }) => why))];
     const result = judgeFindings(election, { ...task, refusals }, rounds, panel);
     if (result.kind !== "ruled") return result;

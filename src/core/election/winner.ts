@@ -184,7 +184,9 @@ export function suiteFor(
   const runs = observationOf(election, winner.patch.key)?.suites ?? [];
   // Tests that were written with the code fit it best, so they win where they are as good.
   const own = winner.patch.suite?.key;
+  // A winner that passes the existing tests gives no reason to rewrite them, whatever a rival says.
   const ranked = suites
+    .filter(({ outdated }) => !outdated || winner.patch.outdated)
     .map((suite) => ({
       suite,
       wrong: winner.findings.filter((one) => one.kind === "case" && one.suite === suite.key),

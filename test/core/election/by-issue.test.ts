@@ -43,6 +43,15 @@ describe("a first ballot that objects to nothing", () => {
     expect(ballotsIn(world)).toBe(ballots);
   });
 
+  it("is not alone on a failure under a setting of one where tests are rewritten", () => {
+    const outdated = ["old case"];
+    const answer: World["answer"] = ({ role }) =>
+      role === "code"
+        ? { ...code("throws"), outdated, suite: { ...tests("a"), outdated } }
+        : undefined;
+    expect(ballotsIn({ code: ["throws"], rules: rulesOf(undefined, 1), answer })).toBe(2);
+  });
+
   it("does not let a crash through that the others see", () => {
     const judge: World["judge"] = (one, n) => (n > 0 && isOn("throws")(one) ? "breaks" : undefined);
     const world = { code: ["new throws"], repair: "new old", judge };
@@ -74,6 +83,17 @@ describe("two solutions that differ", () => {
     const { end, asked } = play(worldOf({ code: ["new", "new#2"], fails: failsForeign }));
     expect(end).toMatchObject({ won: { key: "new", samples: 2, cases: ["suite 0 works"] } });
     expect(asked("amend")).toEqual([]);
+  });
+
+  it("keep an existing test that only the loser calls outdated", () => {
+    const outdated = ["old case"];
+    const solutions = [
+      { ...code("new"), suite: { ...tests("own"), red: false } },
+      { ...code("new#2"), flags: ["large"], outdated, suite: { ...tests("rival"), outdated } },
+    ];
+    const answer: World["answer"] = ({ role, n }) => (role === "code" ? solutions[n] : undefined);
+    const won = winner(worldOf({ code: ["new"], answer }));
+    expect([won.key, won.cases, won.outdated]).toEqual(["new", ["own works"], undefined]);
   });
 
   it("ask a person if ballots leave open whether the loser rightly fails a test", () => {
