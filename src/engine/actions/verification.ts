@@ -91,8 +91,11 @@ export async function testBase(
 /** Lets the brief and the drafts begin while a long suite runs. */
 function watchBaseTests({ run, loaded, ports: { clock }, spending }: ActionContext) {
   if (!writesDrafts(run)) return undefined;
-  return watchLongTrials(clock, run.started.pace.trialMs ?? trialPatienceMs, (trial) =>
-    spending.charge(loaded, { kind: "baseTrying", at: clock.now(), trial }),
+  return watchLongTrials(
+    clock,
+    run.started.pace.trialMs ?? trialPatienceMs,
+    (trial) => spending.charge(loaded, { kind: "baseTrying", at: clock.now(), trial }),
+    run.baseTrial !== undefined,
   );
 }
 

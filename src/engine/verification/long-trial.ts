@@ -10,14 +10,16 @@ export const trialPatienceMs = 10_000;
  * Watches a search for the tests. Call `end` when the search is over.
  * @param tell hears of each command that outlasts `patienceMs`, and null once a setup agent has to
  * try instead.
+ * @param hasBegun whether agents are at work already, because of an earlier search.
  */
 export function watchLongTrials(
   clock: Clock,
   patienceMs: number,
   tell: (trial: BaseTrial | null) => void,
+  hasBegun = false,
 ): Required<Pick<SetupProgress, "trying" | "tried" | "settingUp">> & { end(): void } {
   let cancel = (): void => {};
-  let [hasTold, isOver] = [false, false];
+  let [hasTold, isOver] = [hasBegun, false];
   function end(): void {
     cancel();
     isOver = true;
