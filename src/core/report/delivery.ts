@@ -154,6 +154,12 @@ export function draftPull(run: Run, draft: PushedResult) {
       .join("\n\n"),
   );
   const causes = haltCauses(run).slice(0, 3);
+  const byQuorum =
+    run.phase.kind === "failed"
+      ? `- **Start a new run** with \`/quorum run\` on #${issue.number}, because this one cannot ` +
+        "continue. A new run neither uses nor closes this draft."
+      : `- **Let Quorum continue.** Its comment on #${issue.number} says how. It closes this ` +
+        "draft when a verified pull request takes its place.";
   const body = [
     `**This is the best result so far for #${issue.number}. It is ${headingOf(run, draft)}.** ` +
       "Quorum does not merge it, and `quorum/gate` does not pass on it.",
@@ -161,8 +167,7 @@ export function draftPull(run: Run, draft: PushedResult) {
     ...(draft.merged > 0 ? [`It has ${mergedText(run, draft.merged)}.`] : []),
     ...fitLines(blocks, 40_000, (left) => `… and ${many(left, "more unit")}.`),
     "### What you can do",
-    `- **Let Quorum continue.** Its comment on #${issue.number} says how. It closes this draft ` +
-      "when a verified pull request takes its place.\n" +
+    `${byQuorum}\n` +
       "- **Finish it yourself.** Review it like anybody's unfinished work, and continue on a " +
       `branch of your own: ${code(`git fetch origin ${branch}`)}, then ` +
       "`git switch -c my-branch FETCH_HEAD`.\n" +

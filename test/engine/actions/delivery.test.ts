@@ -144,6 +144,13 @@ describe("the best result is a draft pull request", () => {
     expect([one.run().phase.kind, one.violations()]).toEqual(["done", []]);
   });
 
+  it("that promises no continuation of a run that has failed", async () => {
+    const run = (await played({ agents: throwing(new Error("oops")) })).run();
+    const body = run.delivery && draftPull(run, run.delivery).body;
+    expect(body).toContain("**Start a new run** with `/quorum run` on #7");
+    expect(body).not.toContain("Let Quorum continue");
+  });
+
   it("that says which evidence it has, what is missing and why", async () => {
     const run = (await played({ agents: failingTries })).run();
     const { title, body } = run.delivery ? draftPull(run, run.delivery) : { title: "", body: "" };
