@@ -6,8 +6,11 @@ import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { unitPull } from "../../src/core/report/pull-request.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Started } from "../../src/core/run/started.ts";
+import type { Run } from "../../src/core/run/state.ts";
 import { textAt } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
+import type { UnitContext } from "../../src/engine/agents/assignment.ts";
+import { withOwnDraft } from "../../src/engine/agents/code-question.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { maintainer } from "../core/run/facts.ts";
 import {
@@ -61,6 +64,9 @@ interface Scene extends Pick<Play, "dies" | "commitMs"> {
   readonly terms?: Partial<Started>;
   readonly files?: Readonly<Record<string, string>>;
   readonly ballot?: string;
+  readonly testAuthors?: number;
+  /** Agents hand in their answers by calling the tool, where they have it. */
+  readonly callsTools?: true;
   /** How long the first run of the base's tests takes, and what it prints instead of a report. */
   readonly baseTests?: { readonly ms: number; readonly output?: string };
   readonly brief?: (prompt: Prompt) => string;
@@ -84,13 +90,16 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
   const one: Stage = stage({
     ...scene,
     base: treeOf({ ...files, ...scene.files }),
-    config: { vote: { ...defaultConfig.vote, scripts: 0 }, test: "node --test" },
+    config: {
+      vote: { ...defaultConfig.vote, scripts: 0, testAuthors: scene.testAuthors ?? 0 },
+      test: scene.terms?.detectsTests ? null : "node --test",
+    },
     terms: { issue, solvesIndependently: true, ...scene.terms },
     agents: (usual) => ({ ...realAgents, models: usual.models }),
     sandbox: () => ({
       async run(job) {
         const { ms = 0, output } = scene.baseTests ?? {};
-        if (job.command === "node --test" && one.run().baseTests === "due") await sleep(ms);
+        if (job.command.includes("--test") && one.run().baseTests === "due") await sleep(ms);
         return output ? { kind: "finished", code: 1, output, ms } : sandbox.run(job);
       },
     }),
@@ -100,7 +109,10 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
       async sample(prompt) {
         prompts.push(prompt);
         await sleep(scene.thinksMs?.[prompt.about.task.role] ?? 1000);
-        return { kind: "answered", text: `ANSWER\n${replyTo(prompt)}`, finish: "stop", usage };
+        const text = `ANSWER\n${replyTo(prompt)}`;
+        const calls = [{ id: "1", name: "answer", arguments: JSON.stringify({ answer: text }) }];
+        const reply = scene.callsTools && prompt.tools ? { text: "", calls } : { text };
+        return { kind: "answered", ...reply, finish: "stop", usage };
       },
     }),
   });
@@ -144,12 +156,25 @@ describe("the solvers of a plan's only unit", () => {
   });
 
   it("see no design either when they are asked later", async () => {
-    const { one, of } = playing({ code: (n) => (n === 0 ? "I cannot." : solution(n)) });
+    const { one, of } = playing({
+      brief: () => `kind: change\n${unitLines("Round halves", `${source}#HALVES, src/HALVES.mjs`)}`,
+      code: (n) => (n === 0 ? "I cannot." : solution(n)),
+    });
     await one.play(10 * minute);
     const later = of("code").filter(({ about }) => about.task.n === 2);
     expect(later).toHaveLength(1);
     expect(textOf(later[0])).not.toMatch(design);
     expect(textOf(later[0])).not.toContain("/* solver");
+    expect(textOf(later[0])).toContain("return Math.round(x)");
+  });
+
+  it("share the brief's names with a separate author of tests, and nothing else", async () => {
+    const { one, of } = playing({ testAuthors: 1, thinksMs: { code: minute, tests: minute } });
+    await one.play(30_000);
+    for (const text of [of("code")[0], of("tests")[0]].map(textOf)) {
+      expect(text).toContain("The table is called HALVES");
+      expect(text).not.toMatch(/lookup table|minus zero|also filtered/u);
+    }
   });
 
   it("are not paid again after a crash between draft and try", async () => {
@@ -185,6 +210,45 @@ describe("a draft", () => {
     // Units must fit together, but what the brief makes of the issue stays with the ballots.
     expect(inUnit("u1")[0]).toContain("beyond the issue: The table is called HALVES");
     expect(inUnit("u1")[0]).not.toMatch(/also filtered|minus zero/u);
+  });
+
+  it.each([
+    ["src/halves.mjs", ["u1", "u2"]],
+    ["lib/halves.mjs", ["u1"]],
+  ])("keeps the file %s, which no unit names", async (path, ids) => {
+    const { one, of } = playing({
+      brief: () => twoUnits,
+      code: (n) => `${solution(n)}@@ ${path} new\n\`\`\`\nexport const half = 0.5;\n\`\`\`\n`,
+      thinksMs: { code: minute },
+    });
+    await one.play(90_000);
+    const shown = of("code").filter((prompt) => textOf(prompt).includes("half = 0.5"));
+    expect(new Set(shown.map(({ about }) => about.unit?.id))).toEqual(new Set(ids));
+  });
+
+  it("is shown to its author, who has no tools any more, if the run falls back to CI", async () => {
+    const { one, of } = playing({
+      terms: { detectsTests: true },
+      files: { "package.json": '{ "scripts": { "test": "node --test" } }' },
+      baseTests: { ms: minute, output: "node: not found" },
+      callsTools: true,
+    });
+    await one.play(10 * minute);
+    expect(one.run().ciOnly).toBeDefined();
+    const [, next] = of("code").filter(({ about }) => about.task.n === 0);
+    expect([next?.tools, next?.turns]).toEqual([undefined, []]);
+    expect(textOf(next)).toContain("solver 0");
+  });
+
+  it("is not offered for an amendment of the code that has replaced it", async () => {
+    const { one } = playing({ thinksMs: { review: 10 * minute } });
+    await one.play(minute);
+    const asked = { task: "", form: "", sections: [] };
+    const task = { role: "code", round: 0, n: 0, refused: [], scripts: [] } as const;
+    const shown = (run: Run) =>
+      withOwnDraft(asked, task, { run, index: 0, unit: run.plan.units[0] } as UnitContext).sections;
+    expect(shown(one.run())).toHaveLength(1);
+    expect(shown({ ...one.run(), amendments: { from: 0 } } as Run)).toEqual([]);
   });
 
   it("is shown to its author again, with a person's answer to the brief's question", async () => {

@@ -40,11 +40,10 @@ function contractLines({ contract, contractNote = "" }: Requirement): string {
 
 /** What a unit builds, and the existing tests that change with it. */
 export const unitText = (unit: Unit): string =>
-  [
-    `${unit.title}. ${unit.does}`,
-    ...(unit.choices ?? []).map((choice) => prompts("choice", { choice })),
-    ...termsOf(unit),
-  ].join("\n");
+  [`${unit.title}. ${unit.does}`, ...choicesOf(unit), ...termsOf(unit)].join("\n");
+
+export const choicesOf = ({ choices = [] }: Unit): readonly string[] =>
+  choices.map((choice) => prompts("choice", { choice }));
 
 /** What Quorum does and allows in a unit, whatever its authors build. */
 export function termsOf(unit: Unit): readonly string[] {

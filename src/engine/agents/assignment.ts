@@ -2,6 +2,7 @@
 import { setupHeading, type Unit } from "../../core/brief/brief.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import {
+  choicesOf,
   openPointsOf,
   requirementsText,
   resultsToday,
@@ -20,7 +21,7 @@ import { spoilSample, type HandedAnswer } from "../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import { readsIssue, solvesWholeIssue } from "../../core/run/drafts.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
-import { requirementsOf } from "../../core/run/unit/election-rules.ts";
+import { requirementsOf, testWriters } from "../../core/run/unit/election-rules.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
@@ -188,8 +189,10 @@ export function unitForAuthors(context: UnitContext): string {
   if (!readsIssue(run, index)) return unitWithRequirements(context);
   const requirements = requirementsOf(run, index);
   const quotes = requirements.flatMap(({ quote }) => (quote === "" ? [] : `- ${quote}`));
+  // Where tests have an author of their own, only the brief's names let them fit the code.
+  const names = testWriters(run.started.config).withTests ? [] : choicesOf(unit);
   const work = solvesWholeIssue(run, index)
-    ? [prompts("wholeIssue"), ...termsOf(unit)]
+    ? [prompts("wholeIssue"), ...names, ...termsOf(unit)]
     : [unitText(unit), prompts("partOfIssue"), ...quotes];
   return [...work, ...resultsToday(requirements)].join("\n");
 }

@@ -1,7 +1,8 @@
 // What an author of code is asked and shown: the issue, its unit, the code, and what earlier work
 // of its own or earlier failures have taught.
-import { pathsOf } from "../../core/brief/brief.ts";
-import { parseRef } from "../../core/context/parts.ts";
+import { ownsPath, pathsOf, type Unit } from "../../core/brief/brief.ts";
+import { fileAt, type Sources } from "../../core/context/file.ts";
+import { parseRef, rangesOf } from "../../core/context/parts.ts";
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import type { TaskOf } from "../../core/election/election.ts";
 import { moveForm } from "../../core/patch/apply.ts";
@@ -13,6 +14,7 @@ import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
 import { withDocumentation, withNamedDocuments } from "../../features/conventions/engine.ts";
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { importSection, settingsSection } from "../../features/new-project/prompts.ts";
 import { proofSection, refsWithTheorems } from "../../features/proofs/engine.ts";
 import { testDuties } from "../../features/specification/run.ts";
@@ -103,15 +105,41 @@ async function codeFor(context: UnitContext, tree: Tree): Promise<string> {
   if (run.units[index] === undefined) return (await overviewOf(context, tree)).text;
   const wanted = !isLargeUnit(unit) ? 20_000 : searchesItself(context) ? 32_000 : 62_000;
   const named = refsWithTheorems(withNamedDocuments(unit, context.tree), context);
-  // Which files to create is the brief's design.
-  const exists = (ref: string) => [...tree.keys()].some((path) => path === parseRef(ref)?.path);
-  const refs = solvesWholeIssue(run, index)
-    ? { ...named, files: named.files.filter(exists) }
-    : named;
-  return context.read(tree, (sources) =>
-    codeOf(refs, sources, unitWithRequirements(context), codeCharsFor(context, wanted)),
-  );
+  return context.read(tree, (sources) => {
+    const refs = solvesWholeIssue(run, index)
+      ? { files: existingOf(named.files, sources), context: existingOf(named.context, sources) }
+      : named;
+    return codeOf(refs, sources, unitWithRequirements(context), codeCharsFor(context, wanted));
+  });
 }
+
+/** Which files and symbols to create is the brief's design. A new symbol leaves only its file. */
+const existingOf = (refs: readonly string[], sources: Sources): readonly string[] =>
+  refs.flatMap((written) => {
+    const ref = parseRef(written, sources.tree);
+    const file = ref && fileAt(ref.path, sources);
+    if (!file) return [];
+    return rangesOf(file, ref).length > 0 ? written : ref.path;
+  });
+
+/** A file's changed mode is a part of its own, before its changed lines. */
+const partStart = /\n(?=diff --git |--- (?:a\/|\/dev\/null).*\n\+\+\+ )/u;
+
+const pathInDiff = (part: string): string =>
+  /^(?:diff --git .* b|--- a|\+\+\+ b)\/(.*)/mu.exec(part)?.[1] ?? "";
+
+/**
+ * The units to which a file of a draft belongs. Its author chose new files without the plan, so
+ * one that no unit names goes to those that work in its folder, or else to the first.
+ */
+function unitsFor(path: string, units: readonly Unit[]): readonly Unit[] {
+  const naming = units.filter((one) => ownsPath(pathsOf(one), path));
+  if (naming.length > 0) return naming;
+  const near = units.filter((one) => pathsOf(one).map(folderOf).includes(folderOf(path)));
+  return near.length > 0 ? near : units.slice(0, 1);
+}
+
+const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
 
 /**
  * Adds the draft with this solver's number, as far as it concerns the unit. No solver sees
@@ -122,14 +150,12 @@ export function withOwnDraft(
   task: TaskOf<"code" | "repair">,
   { run, unit, index }: UnitContext,
 ): AgentQuestion {
-  const { diff = "" } = (task.role === "code" && !unit.duty && run.drafts?.[task.n]) || {};
-  const paths = pathsOf(unit);
-  const concerns = (file: string): boolean =>
-    solvesWholeIssue(run, index) || paths.some((path) => file.split("\n", 2).join().includes(path));
-  const own = diff
-    .split(/\n(?=--- (?:a\/|\/dev\/null).*\n\+\+\+ )/u)
-    .filter(concerns)
-    .join("\n");
+  // An amendment changes code that has replaced the draft.
+  const isFirstWork = task.role === "code" && !unit.duty && !isAmendment(run, index);
+  const { diff = "" } = (isFirstWork && run.drafts?.[task.n]) || {};
+  const concerns = (part: string): boolean =>
+    unitsFor(pathInDiff(part), run.plan.units).some(({ id }) => id === unit.id);
+  const own = diff.split(partStart).filter(concerns).join("\n");
   if (own === "") return asked;
   const sections = [...asked.sections, ["your draft", clipText(own, draftCharsMax)] as const];
   return { ...asked, task: `${asked.task} ${prompts("draft")}`, sections };

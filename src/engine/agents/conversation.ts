@@ -238,7 +238,7 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
     hasRun: false,
     memory: { draft: draft.memory, ...assignment.memory },
   };
-  const progress = restoreProgress(fresh, (await context.saved?.load()) ?? null);
+  const progress = restoreProgress(fresh, (await context.saved?.load()) ?? null, mayRun);
   const free = room + guides[1].length - first.system.length - first.user.length;
   const { nonce } = terms;
   return { prompt, assignment, context, nonce, tools, draft, workspace, free, progress };
@@ -248,9 +248,14 @@ const saveProgress = ({ context, progress }: Conversation) =>
   context.saved?.save(JSON.stringify(progress));
 
 /** Continues from what was saved, if that is about the same. */
-function restoreProgress(fresh: Progress, json: string | null): Progress {
+function restoreProgress(fresh: Progress, json: string | null, hasTools: boolean): Progress {
   const saved = JSON.parse(json ?? "null") as Progress | null;
   if (saved?.subject !== fresh.subject) return fresh;
+  // A run that falls back to CI loses its tools, and no call of one could be read or sent back.
+  const hasCalls = [...saved.turns, saved.pending].some(
+    (one) => one && "calls" in one && one.calls?.length,
+  );
+  if (hasCalls && !hasTools) return fresh;
   for (const [name, part] of Object.entries(fresh.memory)) Object.assign(part, saved.memory[name]);
   return { ...saved, memory: fresh.memory };
 }
