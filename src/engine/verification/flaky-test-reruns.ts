@@ -26,12 +26,14 @@ interface Doubt {
 interface Repeats {
   readonly change: number;
   readonly base: number;
+  /** Runs of all files, of which a test about time must pass one. With 0, its file decides. */
+  readonly forTimed: number;
 }
 
 /** An author can ask for another run, so a try is quick. */
-export const repeatsOfTry: Repeats = { change: 1, base: 1 };
+export const repeatsOfTry: Repeats = { change: 1, base: 1, forTimed: 0 };
 /** Enough to recognize a test that fails every other time in 17 of 18 cases. */
-export const repeatsOfWinner: Repeats = { change: 3, base: 4 };
+export const repeatsOfWinner: Repeats = { change: 3, base: 4, forTimed: 3 };
 
 const aboutTime =
   /time[d_ -]{0,2}out(?!put)|inactivity|delay|retry|elapsed|deadline|\bE(?:NOMEM|MFILE|AGAIN)\b/iu;
@@ -51,10 +53,30 @@ export async function repeatAlone(doubt: Doubt, repeats: Repeats): Promise<reado
   const timed = errorsOf(report, output, seen.passing.slice(0, 200))
     .filter(({ name, error }) => aboutTime.test(name) || aboutTime.test(error))
     .map(({ name }) => name);
+  const starved = await passingOnce(all, { ...doubt, names: timed }, repeats.forTimed);
   // A test may need the other files, or fail only after them. Then its own file proves nothing.
-  const open = [...seen.passing, ...seen.neverOnBase].filter((name) => !timed.includes(name));
+  const open = [...seen.passing, ...seen.neverOnBase].filter((name) => !starved.includes(name));
   const later = await excusedBy(all, { ...doubt, names: open }, repeatsOfTry);
-  return [...seen.flaky, ...timed, ...later];
+  return [...seen.flaky, ...starved, ...later];
+}
+
+async function reportAlone(tests: RunTests, tree: Tree, time: number): Promise<TestReport> {
+  const outcome = await tests(tree, time, "whole alone");
+  return readOutcome(requireRan(outcome), outcome.byExitCode);
+}
+
+/**
+ * The runner's own workers can starve a test about time, so it gets several chances. It needs one
+ * pass, because a lock or a timer that the change leaves behind makes such a test fail too.
+ */
+async function passingOnce(tests: RunTests, { tree, names }: Doubt, runs: number) {
+  if (runs === 0) return names;
+  let failing = names;
+  for (let time = 2; time <= runs + 1 && failing.length > 0; time += 1) {
+    const report = await reportAlone(tests, tree, time);
+    failing = failing.filter((name) => report.tests.get(name) !== "passed");
+  }
+  return names.filter((name) => !failing.includes(name));
 }
 
 async function excusedBy(tests: RunTests, doubt: Doubt, repeats: Repeats) {
@@ -64,20 +86,17 @@ async function excusedBy(tests: RunTests, doubt: Doubt, repeats: Repeats) {
 
 /** Sorts the tests by what repeats show. Those that it does not list are broken by the change. */
 async function repeat(tests: RunTests, { base, tree, names }: Doubt, repeats: Repeats) {
-  const statusesIn = async (of: Tree, time: number) => {
-    const outcome = await tests(of, time, "whole alone");
-    return readOutcome(requireRan(outcome), outcome.byExitCode).tests;
-  };
   let passing = names;
   for (let time = 2; time <= repeats.change + 1 && passing.length > 0; time += 1) {
-    const statuses = await statusesIn(tree, time);
-    passing = passing.filter((name) => statuses.get(name) === "passed");
+    const report = await reportAlone(tests, tree, time);
+    passing = passing.filter((name) => report.tests.get(name) === "passed");
   }
   const failing = names.filter((name) => !passing.includes(name));
   const [passedOnBase, failedOnBase] = [new Set<string>(), new Set<string>()];
   const varies = (name: string): boolean => passedOnBase.has(name) && failedOnBase.has(name);
   for (let time = 2; time <= repeats.base + 1 && !failing.every(varies); time += 1) {
-    for (const [name, status] of await statusesIn(base, time)) {
+    const report = await reportAlone(tests, base, time);
+    for (const [name, status] of report.tests) {
       if (status !== "skipped") (status === "passed" ? passedOnBase : failedOnBase).add(name);
     }
   }

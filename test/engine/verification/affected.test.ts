@@ -81,10 +81,15 @@ it("sets aside a test that varies on the base, and names it", async () => {
   expect(said).toMatchObject({ verdict: "passed", red: ["far"], whole: twice });
 });
 
-it("sets aside a test of time that fails only beside other jobs", async () => {
+it.each([
+  ["at once", 2, { verdict: "passed", red: ["far-timeout"], whole: { length: 3 } }],
+  ["at its third chance", 4, { verdict: "passed", red: ["far-timeout"], whole: { length: 5 } }],
+  ["never", Infinity, { verdict: "failed" }],
+])("judges a test of time that passes after the other files %s", async (_, from, expected) => {
   const far = "far-timeout";
-  const said = await judged((name, run) => name !== far || run.isBase || run.isAlone, { far });
-  expect(said).toMatchObject({ verdict: "passed", red: [far], whole: { length: 2 } });
+  const passes = ({ isBase, tree, time }: Circumstances) =>
+    isBase || !tree.has(pathAt(file("near"))) || time >= from;
+  expect(await judged((name, run) => name !== far || passes(run), { far })).toMatchObject(expected);
 });
 
 it.each<[string, string, (run: Circumstances) => boolean]>([
