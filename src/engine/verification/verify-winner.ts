@@ -157,7 +157,9 @@ async function compareWithBase(
   const result = verdictAgainst(candidate, first.baseline, after);
   if (result.kind !== "failed") return { ...first, result };
   const { base, elected, narrow } = candidate;
+  // A test that does not load on the base is not among the elected names.
   const isOwn = (name: string): boolean =>
+    !before.ran.tests.has(name) ||
     elected.names.some((one) => one === name || endsWithTestName(name, one));
   const { failed, lost } = casesOf(
     first.baseline,

@@ -242,6 +242,15 @@ describe("one test that fails with the change, and passes on the base", () => {
   });
 });
 
+it("sets no new test aside, even one that the election could not name", async () => {
+  const tests: RunTests = async (tree, time) =>
+    ran({ a: !isControl(tree), ...(!isBase(tree) && { fresh: time > 1 }) });
+  expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({
+    verdict: "failed",
+    because: expect.stringContaining("failed: fresh"),
+  });
+});
+
 it("quotes the error of the broken test, not of one that fails anyway", async () => {
   const point = (n: number, name: string, error: string) =>
     `not ok ${n} - ${name}\n  ---\n  error: '${error}'\n  ...\n`;
