@@ -80,8 +80,12 @@ async function passingOnce(tests: RunTests, { tree, names }: Doubt, runs: number
 }
 
 async function excusedBy(tests: RunTests, doubt: Doubt, repeats: Repeats) {
-  const { passing, flaky, neverOnBase, failedOnBase } = await repeat(tests, doubt, repeats);
-  return [...passing, ...flaky, ...neverOnBase.filter((name) => failedOnBase.has(name))];
+  const seen = await repeat(tests, doubt, repeats);
+  // A name may hold a time or a random value, and a test may skip itself by chance.
+  const isGoneAnyway = (name: string): boolean =>
+    seen.isBaseComplete && doubt.report.tests.get(name) !== "failed";
+  const others = seen.neverOnBase.filter((one) => seen.failedOnBase.has(one) || isGoneAnyway(one));
+  return [...seen.passing, ...seen.flaky, ...others];
 }
 
 /** Sorts the tests by what repeats show. Those that it does not list are broken by the change. */
@@ -93,15 +97,17 @@ async function repeat(tests: RunTests, { base, tree, names }: Doubt, repeats: Re
   }
   const failing = names.filter((name) => !passing.includes(name));
   const [passedOnBase, failedOnBase] = [new Set<string>(), new Set<string>()];
+  let isBaseComplete = true;
   const varies = (name: string): boolean => passedOnBase.has(name) && failedOnBase.has(name);
   for (let time = 2; time <= repeats.base + 1 && !failing.every(varies); time += 1) {
     const report = await reportAlone(tests, base, time);
+    isBaseComplete &&= report.complete;
     for (const [name, status] of report.tests) {
       if (status !== "skipped") (status === "passed" ? passedOnBase : failedOnBase).add(name);
     }
   }
   const neverOnBase = failing.filter((name) => !passedOnBase.has(name));
-  return { passing, flaky: failing.filter(varies), neverOnBase, failedOnBase };
+  return { passing, flaky: failing.filter(varies), neverOnBase, failedOnBase, isBaseComplete };
 }
 
 /**

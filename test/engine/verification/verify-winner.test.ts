@@ -242,6 +242,24 @@ describe("one test that fails with the change, and passes on the base", () => {
   });
 });
 
+it.each([
+  [
+    "has another name in each run",
+    "passed",
+    (time: number) => ran({ a: true, [`t${time}`]: true }),
+  ],
+  ["runs on the base every time", "failed", () => ran({ a: true, t1: true })],
+  [
+    "is not reached when the base is repeated",
+    "failed",
+    (time: number) => (time === 1 ? ran({ a: true, t1: true }) : finished("ok 1 - a\n", 1)),
+  ],
+])("where an absent test %s, the change has %s", async (_, verdict, onBase) => {
+  const tests: RunTests = async (tree, time) =>
+    isBase(tree) ? onBase(time) : ran({ a: !isControl(tree), t0: true });
+  expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict });
+});
+
 it("sets no new test aside, even one that the election could not name", async () => {
   const tests: RunTests = async (tree, time) =>
     ran({ a: !isControl(tree), ...(!isBase(tree) && { fresh: time > 1 }) });
