@@ -168,7 +168,8 @@ async function compareWithBase(
   );
   const names = [...failed, ...lost].filter((name) => !isOwn(name));
   const isAboutOthers = after.ran.complete && names.length > 0 && !failed.some(isOwn);
-  if (!isAboutOthers) {
+  // An exit code is the only result, so setting it aside would leave no evidence.
+  if (!isAboutOthers || (after.ran.runner === exitCodeRunner && !scope)) {
     return scope
       ? { ...first, result }
       : compareWithBase(candidate, tree, before, tests, "whole alone");

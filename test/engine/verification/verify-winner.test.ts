@@ -260,6 +260,17 @@ it.each([
   expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict });
 });
 
+it.each([
+  ["passed", "only beside other jobs", 0],
+  ["failed", "alone too", 1],
+])("has %s by an exit code that fails %s", async (verdict, _, alone) => {
+  const tests: RunTests = async (tree, _time, scope) => {
+    const code = scope === "whole alone" ? alone : 1;
+    return { ...finished("", isControl(tree) ? 1 : isBase(tree) ? 0 : code), byExitCode: true };
+  };
+  expect(await judgeCandidate(candidate(fixed), tests)).toMatchObject({ verdict });
+});
+
 it("sets no new test aside, even one that the election could not name", async () => {
   const tests: RunTests = async (tree, time) =>
     ran({ a: !isControl(tree), ...(!isBase(tree) && { fresh: time > 1 }) });
