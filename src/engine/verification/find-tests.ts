@@ -174,7 +174,9 @@ async function tryEarlierRecipe(
 ): Promise<TriedRecipe> {
   const { recipe, test, notes } = accepted;
   const settings = { ...bench.settings, inheritedTest: test };
-  const on = paid && !paid.failure ? { ...bench, settings } : benchFor(proposalOf(accepted), bench);
+  // A file that blocked the suite of an earlier commit may work on this one.
+  const isSettled = paid && !paid.failure && !test.setAside;
+  const on = isSettled ? { ...bench, settings } : benchFor(proposalOf(accepted), bench);
   const tried = await inspectWith(recipeWith(recipe, bench), on, progress);
   return { ...tried, result: withNotes(tried.result, notes) };
 }

@@ -193,6 +193,21 @@ describe("an agent's work", () => {
 });
 
 describe("an earlier recipe", () => {
+  it("sets a file aside only as long as it blocks the suite", async () => {
+    const { find, paid } = repository();
+    const [files, path] = [suite("unit", 8), "tests/unit/test_m3.py"];
+    const hanging = (job: SandboxJob): SandboxOutcome => {
+      const outcome = needy(job);
+      const isRun = outcome.kind === "finished" && outcome.output.includes(path);
+      return isRun ? { kind: "limit", which: "wall", output: "", ms: 10, silentMs: 9 } : outcome;
+    };
+    expect(await find(files, hanging, "run")).toMatchObject({
+      findings: { test: { setAside: [path] }, counts: { passed: 7 } },
+    });
+    expect(await find(files, needy)).toMatchObject({ findings: { counts: { passed: 8 } } });
+    expect(paid.agents).toBe(1);
+  });
+
   it("gives way to detection once it runs far fewer tests", async () => {
     const { find, paid } = repository();
     await find(suite("unit", 20), needy, "run tests/unit");
