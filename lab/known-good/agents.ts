@@ -14,7 +14,7 @@ import { changedTests } from "./outdated.ts";
 /** Commands for the workspace, or an answer. */
 export type Reply = { readonly commands: readonly string[] } | { readonly answer: string };
 
-export interface Knowledge {
+interface Knowledge {
   readonly entry: Entry;
   readonly commit: Commit;
   /** The tests that authors were told fail with their code. */

@@ -22,7 +22,7 @@ export const entryShape = z.strictObject({
 
 export type Entry = z.output<typeof entryShape>;
 
-export const gitIn = (folder: string, ...args: string[]): Buffer =>
+const gitIn = (folder: string, ...args: string[]): Buffer =>
   execFileSync("git", ["-C", folder, "-c", "core.quotePath=false", ...args], {
     env: { PATH: process.env["PATH"], GIT_CONFIG_GLOBAL: "/dev/null", GIT_CONFIG_NOSYSTEM: "1" },
     maxBuffer: Infinity,

@@ -52,7 +52,7 @@ export interface ToolchainNeed {
   readonly required?: NamedVersion;
 }
 
-export interface NamedVersion {
+interface NamedVersion {
   readonly range: string;
   readonly source: string;
   /** An installed version in this wider range is used, rather than a download. */

@@ -62,7 +62,7 @@ export function askBrief(
     "",
     bounds.runsCommands ? `${prompts("keysRule")} ${prompts("generateRule")}` : prompts("keysRule"),
     prompts("openRule"),
-    prompts(bounds.isFollowed ? "choicesForAuthors" : "choicesBetweenUnits"),
+    bounds.isFollowed ? prompts("choicesForAuthors") : prompts("choicesBetweenUnits"),
     ...(packages ? [packagesRule(packages.manifests, parts)] : []),
     ...(settled ? [prompts("settledRule")] : own),
     ...(bounds.spec ? [sectionsRule(bounds.spec)] : []),

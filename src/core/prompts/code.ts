@@ -39,7 +39,8 @@ export function askCode(
     !repairs && task.withTests
       ? [files, prompts("withTests"), testStyle(duties), duties?.rule ?? []]
       : [refactors ? prompts("refactoring") : prompts("noTests"), files];
-  const work = repairs ? prompts("repairCode") : prompts(readsIssue ? "solveIssue" : "writeCode");
+  const write = readsIssue ? prompts("solveIssue") : prompts("writeCode");
+  const work = repairs ? prompts("repairCode") : write;
   return {
     task: [work, prompts("codeRules"), ...tests.flat()].join(" "),
     form: editForm,

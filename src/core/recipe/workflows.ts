@@ -95,7 +95,7 @@ export const testsOf = ({ steps }: WorkflowJob, folder: string): readonly Workfl
     .slice(0, testsMax);
 
 /** The share of a folder's source files that lie where the steps run, in a language they test. */
-export function shareTestedBy(steps: readonly WorkflowStep[], tree: Tree, folder: string): number {
+function shareTestedBy(steps: readonly WorkflowStep[], tree: Tree, folder: string): number {
   const reaches = steps.map((step) => ({
     place: step.folder,
     languages: testedBy(step.program, step.folder, tree),

@@ -115,7 +115,7 @@ export interface RaisedFlag {
  */
 export const severities = ["spoil", "gate", "person", "warn"] as const;
 
-export type Severity = (typeof severities)[number];
+type Severity = (typeof severities)[number];
 
 export type Switch = Severity | "off";
 

@@ -72,7 +72,7 @@ export const questionText = ({ text, options, setup }: Question): string =>
   ].join("\n");
 
 /** Whether a pull request has the unit's best result: the run's draft, or the unit's own. */
-export function isDelivered({ started, delivery: draft, units }: Run, i: number): boolean {
+function isDelivered({ started, delivery: draft, units }: Run, i: number): boolean {
   if (draft?.standing === "open" && draft.parts.some(({ unit }) => unit === i)) return true;
   return started.keepsResults === true && typeof units[i]?.pull === "number";
 }

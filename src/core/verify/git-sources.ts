@@ -91,7 +91,7 @@ export function dependencyRepositoriesOf(project: SandboxProject): readonly stri
 
 export const submodulePathsIn = selectPaths((_, { mode }) => mode === "160000");
 
-export interface SubmoduleSettings {
+interface SubmoduleSettings {
   /** As it is written, which may be relative. */
   readonly url: string;
   /** `update = none`: git does not check it out either, unless it is asked for by name. */

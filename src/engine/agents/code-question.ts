@@ -36,7 +36,7 @@ import { filesLimitOf } from "./patching.ts";
 import { checksSectionOf } from "./test-runs-in-tries.ts";
 import { testSections } from "./tests.ts";
 
-const prompts = openPrompts("src/engine/agents/code.yaml");
+const prompts = openPrompts("src/engine/agents/code-question.yaml");
 
 const draftCharsMax = 60_000;
 /** The likeliest files, whose instructions and conventions the author of a draft is told. */

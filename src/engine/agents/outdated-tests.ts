@@ -7,7 +7,7 @@ import { openPrompts } from "../../core/text/templates.ts";
 import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
 import type { AgentAssignment, UnitContext } from "./assignment.ts";
 
-const prompts = openPrompts("src/engine/agents/code.yaml");
+const prompts = openPrompts("src/engine/agents/outdated-tests.yaml");
 
 const [namesMax, nameCharsMax] = [30, 300];
 const outdatedLine = /^[-* ]{0,4}outdated:(.*)\n?/gimu;

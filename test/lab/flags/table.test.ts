@@ -11,9 +11,9 @@ it("reads as a table, with unknown flags last", () => {
   expect(flagTable({ samples: 10, valid: 8, flags }).split("\n")).toEqual([
     "10 samples, 8 valid.",
     "",
-    "red flag     does   flagged  share   spoiled  marked",
-    "stub         spoil  3        30.0 %  2        1",
-    "constructor  -      1        10.0 %  0        1",
+    "red flag     does    flagged  share   spoiled  marked",
+    "stub         person  3        30.0 %  2        1",
+    "constructor  -       1        10.0 %  0        1",
   ]);
   expect(flagTable(noFlagging)).toContain("No red flag was raised.");
 });

@@ -29,7 +29,7 @@ describe("quorum flags", () => {
     const told = await quorum(["flags", "--journal", file]);
     expect(told).toMatchObject({ code: 0, err: "" });
     expect(told.out).toMatch(/^1 run, 3 samples, 2 valid/);
-    expect(told.out).toMatch(/^stub +spoil +1 +33\.3 % +1 +0$/m);
+    expect(told.out).toMatch(/^stub +person +1 +33\.3 % +1 +0$/m);
     const json = await quorum(["flags", "--journal", file, "--json"]);
     const stub = { flag: "stub", flagged: 1, spoiled: 1, marked: 0 };
     expect(JSON.parse(json.out)).toMatchObject({

@@ -14,7 +14,7 @@ const descriptionCharsMax = 140;
  * Throws OutsideError, but does nothing where the workflow lacks `statuses: write`.
  * @param isNewest whether the draft is of the commit's newest check run of that name.
  */
-export type RepeatAsStatus = (draft: CheckDraft, isNewest: () => Promise<boolean>) => Promise<void>;
+type RepeatAsStatus = (draft: CheckDraft, isNewest: () => Promise<boolean>) => Promise<void>;
 
 export function makeStatusRepeater(
   api: Api,

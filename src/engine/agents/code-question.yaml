@@ -20,13 +20,3 @@ workflows: >-
 draft: >-
   Your draft was written for the whole issue, before all of this was known. It is not in the code:
   take from it what fits.
-
-# For a solver who may find tests outdated that the brief has not named.
-
-nameOutdated: >-
-  Before the edits, write a line `outdated: its name` for each existing test that you change or
-  remove because it asserts what the issue calls wrong.
-
-outdatedOffer: >-
-  If they assert just what the issue calls wrong, rewrite them, and name each in a line
-  `outdated: its name`.
