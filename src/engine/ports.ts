@@ -241,6 +241,8 @@ export interface CheckDraft {
   readonly conclusion: "success" | "failure" | "action_required" | "neutral" | "cancelled" | null;
   readonly title: string;
   readonly summary: string;
+  /** No branch rule is known to require it. */
+  readonly isOptional?: true;
   readonly buttons?: readonly Button[];
   /** At most 50. A check run gets them once. */
   readonly annotations?: readonly {

@@ -154,7 +154,7 @@ describe.runIf(isolates)("with the real sandbox", () => {
     const other = await solved(sandbox, { wrong: "Math.sign(x) * Math.ceil(Math.abs(x))" });
     const status = await other.s.told(other.issue, "needs a person");
     expect(status).toContain("the issue asks for something else");
-    expect(await other.s.pulls()).toEqual([]);
+    expect(await other.s.pulls()).toMatchObject([{ draft: true, merged_at: null }]);
   });
 });
 

@@ -77,3 +77,9 @@ export interface Deferral {
   /** GitHub's words. */
   readonly because: string;
 }
+
+/** Marks a check that no rule of the run requires, which then need not be repeated as a status. */
+export const optionalUnlessRequired = (name: string, rules: RunRules | undefined) =>
+  rules?.base.checks.includes(name) || rules?.own.checks.includes(name)
+    ? {}
+    : ({ isOptional: true } as const);

@@ -1,4 +1,5 @@
 // The actions on a unit's branch and pull request, from the push to the merge.
+import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
 import { gateCheck } from "../../core/report/gate.ts";
@@ -245,6 +246,7 @@ export async function postGate(
     externalId: gateCheckId(run.started.run, planUnit.id, head),
     status: "completed",
     conclusion,
+    ...optionalUnlessRequired(gateName, run.started.rules),
     ...gateCheck(run, unit),
   });
   return [{ kind: "gatePosted", at: now(), unit, head, conclusion }];

@@ -1,4 +1,5 @@
 // The actions on the run as a whole: its branch, its final pull request and its status comment.
+import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
 import { readingOf } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { noticesOf } from "../../core/report/comments-that-notify.ts";
@@ -114,7 +115,13 @@ async function postFinalGate({ head, draft }: ActionOf<"openFinal">, context: Gi
   const { parent, run: id } = run.started;
   // The parent updates this check with its own verdict.
   const externalId = gateCheckId(parent?.run ?? id, parent?.unit ?? "final", head);
-  await github.check({ head, name: gateName, externalId, ...finalGate(run, draft) });
+  await github.check({
+    head,
+    name: gateName,
+    externalId,
+    ...optionalUnlessRequired(gateName, run.started.rules),
+    ...finalGate(run, draft),
+  });
 }
 
 /** Closes the units that GitHub did not mark as merged. */

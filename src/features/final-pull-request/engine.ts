@@ -1,4 +1,5 @@
 // The actions that poll the final pull request and keep it up to date, verified and open.
+import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
@@ -153,7 +154,13 @@ export async function gateFinal(
     (run.single && run.plan.units[0]?.id) || "final",
     head,
   );
-  await github.check({ head, name: gateName, externalId, ...readyFinalGate(run) });
+  await github.check({
+    head,
+    name: gateName,
+    externalId,
+    ...optionalUnlessRequired(gateName, run.started.rules),
+    ...readyFinalGate(run),
+  });
   return [{ kind: "finalGated", at: now(), gate, described }];
 }
 

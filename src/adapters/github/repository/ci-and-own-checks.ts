@@ -79,7 +79,7 @@ function makeOwnChecks(api: Api, appId: number): Pick<Repository, "check"> & Own
   const repeatAsStatus = makeStatusRepeater(api, (head) => api.listIfPermitted(statusesOf(head)));
   const write = async (draft: CheckDraft, id: number | null): Promise<void> => {
     // The status comes first, because a retry that finds the check run may write nothing.
-    if (appId === actionsApp.id && isVerdictName(draft.name))
+    if (appId === actionsApp.id && isVerdictName(draft.name) && !draft.isOptional)
       await repeatAsStatus(draft, async () => id === null || (await isNewest(draft, id)));
     if (id !== null) await updateCheck(api, id, draft.name, bodyOf(draft));
     known.set(keyOf(draft), { id: id ?? (await postCheck(api, draft)), draft });

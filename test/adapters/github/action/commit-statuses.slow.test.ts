@@ -113,6 +113,13 @@ describe("the status", () => {
     expect([s.posts().length, await s.state()]).toEqual([1, "none"]);
   });
 
+  it("is not posted for a gate that no rule requires", async () => {
+    const s = await commitWithGate();
+    await s.github.check({ ...s.gate("success"), isOptional: true });
+    expect((await s.check(s.head, "quorum/gate"))?.conclusion).toBe("success");
+    expect(s.posts()).toEqual([]);
+  });
+
   it("is not posted by an App, whose checks have a suite of their own", async () => {
     const s = await commitWithGate();
     await makeChecks(s.api, appId).check(s.gate("success"));
