@@ -106,6 +106,6 @@ export function replyTo(prompt: string): string {
   if (prompt.includes("You write the tests")) {
     return `ANSWER\n@@ ${test} new\n${fenced(testOf(name, result))}`;
   }
-  if (!prompt.includes("You write the code")) return "ANSWER as it is";
+  if (!prompt.includes("\n<<<<<<< old\n")) return "ANSWER as it is";
   return `ANSWER\n@@ ${code} new\n${fenced(sourceOf(name, result))}`;
 }
