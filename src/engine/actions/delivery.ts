@@ -10,7 +10,7 @@ import type { ActionOf } from "../../core/run/action.ts";
 import { draftBaseOf, deliverableOf, type Deliverable } from "../../core/run/delivery.ts";
 import type { DeliveredPart, PushedResult } from "../../core/run/event.ts";
 import { draftBranch, gateCheckId, gateName } from "../../core/run/names.ts";
-import type { Run } from "../../core/run/state.ts";
+import type { Delivery, Run } from "../../core/run/state.ts";
 import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/trees.ts";
 import { closeUntouchedPull } from "./cleanup.ts";
@@ -99,6 +99,13 @@ async function applyResults({ results }: Deliverable, onto: Sha, { run, trees }:
   return { onto, tree, parts };
 }
 
+const pullOf = (run: Run, draft: Delivery) => ({
+  ...draftPull(run, draft),
+  head: draftBranch(run.started.run),
+  base: run.started.base.branch,
+  draft: true,
+});
+
 export async function proposeResult(
   _action: ActionOf<"proposeResult">,
   { run, github, now }: GitHubContext,
@@ -115,8 +122,7 @@ export async function proposeResult(
     conclusion: "failure",
     ...draftGate,
   });
-  const place = { head: draftBranch(started.run), base: started.base.branch, draft: true };
-  const wanted = { ...draftPull(run, draft), ...place };
+  const wanted = pullOf(run, draft);
   const made = await github.propose(wanted);
   if (!made.ok) {
     throw new OutsideError(made.error.because, { outcome: "none", lasting: !made.error.mayLag });
@@ -125,18 +131,21 @@ export async function proposeResult(
   return [{ kind: "resultProposed", at: now(), pull: made.value }];
 }
 
-/** The branch stays, and a draft with a person's commits stays open. */
+/**
+ * The branch stays, and a draft with a person's commits stays open. Its description names its
+ * successor, because a comment would notify people of nothing that they have to do.
+ */
 export async function withdrawResult(
   _action: ActionOf<"withdrawResult">,
   { run, github, now }: GitHubContext,
 ): ActionOutcome<"withdrawResult"> {
-  const pull = run.delivery?.pull ?? null;
-  if (pull === null) return [];
+  const { delivery: draft } = run;
+  if (!draft || draft.pull === null) return [];
+  const { pull } = draft;
   if ((await github.pull(pull)).state === "open") {
-    await github.comment(pull, replacedMarker(run), `${replacedMarker(run)}\n${replacedNote(run)}`);
+    const words = pullOf(run, draft);
+    await github.describe(pull, { ...words, body: `${replacedNote(run)}\n\n${words.body}` });
   }
   const isClosed = await closeUntouchedPull(github, pull);
   return [{ kind: "resultWithdrawn", at: now(), ...(!isClosed && { isLeft: true as const }) }];
 }
-
-const replacedMarker = ({ started }: Run): string => `<!-- quorum:replaced ${started.run} -->`;

@@ -83,7 +83,7 @@ it("takes `/quorum choose` once, and says why another answers nothing", async ()
     await vi.waitFor(async () => expect(await comments()).toMatch(expected), 30_000);
   };
   try {
-    expect(await comments()).toMatch(/\*\*Question:\*\*.*how warm\?[^]*\+Welcome!/);
+    expect(await comments()).toMatch(/so far:\*\* #2[^]*\*\*Question:\*\*.*how warm\?/);
     await say("/quorum choose C", /Nothing was done: the question has no options/);
     await say("/quorum choose Warmer", /Question:[^]*chose: Warmer/);
     const delivered = admin.deliveries().find((one) => one.body.includes("/quorum choose Warmer"));

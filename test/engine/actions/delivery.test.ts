@@ -272,11 +272,18 @@ describe("no draft is pushed", () => {
 
 describe("a draft", () => {
   it("is closed when a verified pull request takes its place", async () => {
-    const one = await played(asking);
+    const bodies = new Map<number, string>();
+    const one = await played({
+      ...asking,
+      repository: (usual) => ({
+        ...usual,
+        describe: async (pull, { body }) => void bodies.set(pull, body),
+      }),
+    });
     await tell(one, choice);
     expect([one.run().phase.kind, one.violations()]).toEqual(["done", []]);
     expect(one.github.pulls.map(({ state }) => state)).toEqual(["closed", "open"]);
-    expect(one.github.comments.at(-1)?.body).toContain("its work is now in #101.");
+    expect(bodies.get(100)).toContain("its work is now in #101.");
   });
 
   it("is closed with its issue, and opened again when the run halts again", async () => {

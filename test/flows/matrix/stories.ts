@@ -179,11 +179,7 @@ const halted: Story = {
   },
   async play(s, people) {
     const issue = await labelled(s, people);
-    await people.until("the draft is closed", () => {
-      // After a final refusal, the closing waits until something wakes the run.
-      if (s.run(issue).retries.get("deliver/close")?.lasting) s.engine.wake();
-      return s.run(issue).delivery?.standing === "closed";
-    });
+    await people.until("the draft is closed", () => s.run(issue).delivery?.standing === "closed");
     const [draft, ...others] = (await s.pulls()).filter(({ head }) => head.ref.endsWith(".draft"));
     expect([draft, others]).toMatchObject([{ draft: true, state: "closed" }, []]);
     expect((await s.check(draft?.head.sha ?? "", "quorum/gate"))?.conclusion).toBe("failure");
