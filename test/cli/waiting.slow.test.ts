@@ -17,7 +17,8 @@ async function keptRun(prices = {}, limits = "") {
   const folder = mkdtempSync(join(tmpdir(), "quorum-choose-"));
   const [repo, issue] = [join(folder, "repo"), join(folder, "issue.md")];
   mkdirSync(repo);
-  const vote = "vote:\n  proposals: 1\n  ballots: 1\n  runoff: 2\n";
+  // With a separate author of tests, no solver takes the replies that are meant for the brief.
+  const vote = "vote:\n  proposals: 1\n  ballots: 1\n  runoff: 2\n  testAuthors: 1\n";
   const settings = { ".github/quorum.yml": `test: ${halves.nodeTest}\n${vote}${limits}` };
   halves.repository(repo, { ...halves.committed, ...settings });
   halves.write(repo, halves.installed);

@@ -49,7 +49,9 @@ export async function commitResult(
   const branch = draftBranch(run.started.run);
   const head = await github.head(branch);
   const found = head && (await github.compare(onto, head));
-  if (found?.commits.length) return no(`somebody else has committed to ${branch}`);
+  // The draft may rest on people's commits of the run branch, which are not commits to the draft.
+  const isOwn = head === run.delivery?.head;
+  if (found?.commits.length && !isOwn) return no(`somebody else has committed to ${branch}`);
   const hasOnto = found?.base === onto;
   if (head && hasOnto && changesBetween(await trees.at(run, head), tree).length === 0) {
     return ok({ ...draft, head });
@@ -123,7 +125,9 @@ export async function proposeResult(
     ...draftGate,
   });
   const wanted = pullOf(run, draft);
-  const made = await github.propose(wanted);
+  // GitHub may have given it another base since, under which it would not be found.
+  const isOpen = draft.pull !== null && (await github.pull(draft.pull)).state === "open";
+  const made = isOpen ? ok(draft.pull) : await github.propose(wanted);
   if (!made.ok) {
     throw new OutsideError(made.error.because, { outcome: "none", lasting: !made.error.mayLag });
   }
@@ -142,10 +146,13 @@ export async function withdrawResult(
   const { delivery: draft } = run;
   if (!draft || draft.pull === null) return [];
   const { pull } = draft;
-  if ((await github.pull(pull)).state === "open") {
+  const { state, head } = await github.pull(pull);
+  if (state === "open") {
     const words = pullOf(run, draft);
     await github.describe(pull, { ...words, body: `${replacedNote(run)}\n\n${words.body}` });
   }
-  const isClosed = await closeUntouchedPull(github, pull);
+  const isOwn = state === "open" && head === draft.head;
+  if (isOwn) await github.close(pull);
+  const isClosed = isOwn || (await closeUntouchedPull(github, pull));
   return [{ kind: "resultWithdrawn", at: now(), ...(!isClosed && { isLeft: true as const }) }];
 }
