@@ -149,8 +149,10 @@ const mended: Story = {
   async play(s, people) {
     const { admin } = s.forge;
     let first: string | undefined;
-    await admin.disturbCi(name, ({ sha }) =>
-      sha === (first ??= sha) ? { conclusion: "failure", output: "not ok" } : null,
+    await admin.disturbCi(name, ({ sha, branch }) =>
+      !branch.endsWith(".draft") && sha === (first ??= sha)
+        ? { conclusion: "failure", output: "not ok" }
+        : null,
     );
     const issue = await labelled(s, people);
     await people.until("it is ready", () => s.run(issue).merged === 1);
