@@ -34,7 +34,7 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
     expect(code).toBe(0);
   });
 
-  it("delivers nothing for a false theorem, whatever agents try", async () => {
+  it("verifies nothing for a false theorem, whatever agents try", async () => {
     const wrong = "Theorem double_same : forall n, double n = n.";
     const answers = [
       proving(wrong, "Proof. auto. Qed."),
@@ -45,7 +45,7 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
     const settings = { ".github/quorum.yml": "provers: {coq: {}}\nvote: {replan: false}\n" };
     const { code, out } = await prepared(settings).run({ ref: "Facts.v#double_same", answers });
     expect(out).toMatch(/answers failed because/u);
-    expect(out).not.toContain("To fetch the changes");
+    expect(out).toMatch(/an unverified draft[^]*against it: Demo.Facts.double_same is not proved/u);
     expect(code).not.toBe(0);
   });
 

@@ -287,7 +287,7 @@ describe("the tests on the base", () => {
     const { one, of } = playing({ baseTests: { ms: 3 * minute } });
     await one.play(2 * minute);
     expect([of("brief").length, of("approval").length, of("code").length]).toEqual([1, 1, 2]);
-    expect(textOf(of("code")[0])).toContain("node --test");
+    expect(textOf(of("code")[0])).toMatch(/how Quorum checks a change[^]*node --test/u);
     expect(one.run()).toMatchObject({ baseTests: "due", units: [{ phase: { kind: "waiting" } }] });
     await one.play(10 * minute);
     expect(one.run().units[0]?.phase.kind).toBe("merged");

@@ -2,6 +2,7 @@
 
 shell: >-
   shell runs a command in your own copy of the repository, with dependencies and no network.
+  Output beyond 16,000 characters loses its middle.
 
 changesCount: >-
   Your answer includes all that you changed there, so keep scratch files in /tmp. The answer may

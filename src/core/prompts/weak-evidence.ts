@@ -16,7 +16,7 @@ export const checksSection = (
   setup: string | null = null,
 ): Section => [
   "how Quorum checks a change",
-  test?.time
+  test
     ? [
         ...buildNote(test, setup),
         ...evidenceNote(test),
