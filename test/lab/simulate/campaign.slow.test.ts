@@ -7,6 +7,7 @@ const paths = [
   "amendment",
   "answered",
   "decision",
+  "draft beside the brief",
   "flag approved",
   "new brief",
   "repair",
