@@ -28,7 +28,7 @@ it.skipIf(!isolates)(
       ["run", "--repo", at("repo"), "--issue", at("issue.md"), "--answers", at("book.yaml")],
       { XDG_STATE_HOME: folder },
     );
-    expect(out + err).toMatch(/npm test.? passes on the base and fails with the change/);
+    expect(out + err).toMatch(/`! grep Math.abs \S+` passes on the base and fails with the change/);
     expect(code).not.toBe(0);
   },
 );

@@ -51,7 +51,8 @@ const kinds = [
 
 describe("a campaign of 60 worlds", () => {
   it("meets every kind of fault and breaks no promise", async () => {
-    const seeds = Array.from({ length: 60 }, (_, i) => i + 101);
+    // In the last world a person waives a missed measurement, which is rare.
+    const seeds = [...Array.from({ length: 59 }, (_, i) => i + 101), 200];
     const report = await campaign(seeds, null, () => performance.now());
     expect(report.violations).toEqual([]);
     expect(Object.keys(report.faults).filter((kind) => !kinds.includes(kind))).toEqual([]);
