@@ -24,7 +24,7 @@ import { beginRun } from "./begin.ts";
 import { markPullsClosed } from "./cleanup.ts";
 import { applyCommandOnce, isCommand } from "./commands.ts";
 import { applyDeliveryEvent, isDeliveryEvent } from "./delivery.ts";
-import { recordDraft } from "./drafts.ts";
+import { recordDraft } from "./early-solutions.ts";
 import type { Event, EventOf } from "./event.ts";
 import { clearSettledRetries, recordActionFailure } from "./failed-action-retries.ts";
 import type { StoredEvent } from "./format1/event.ts";

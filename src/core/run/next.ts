@@ -11,7 +11,7 @@ import type { Sha } from "../kernel.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
 import { deliveryActions, isDelivering } from "./delivery.ts";
-import { draftActions } from "./drafts.ts";
+import { draftActions } from "./early-solutions.ts";
 import { heldUntil } from "./failed-action-retries.ts";
 import { actionsBeforeUpgrade } from "./format1/read.ts";
 import { nextPollAt, publishAt } from "./poll-and-status-intervals.ts";

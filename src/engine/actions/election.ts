@@ -3,7 +3,7 @@
 import type { Answer } from "../../core/election/election.ts";
 import { thinkingUsedUpText } from "../../core/prompts/tools.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
-import { continuationOf, isDraftAction } from "../../core/run/drafts.ts";
+import { continuationOf, isDraftAction } from "../../core/run/early-solutions.ts";
 import type { Draft } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
 import { dueActionsIn } from "../../core/run/next.ts";

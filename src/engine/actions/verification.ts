@@ -5,7 +5,7 @@ import type { Sha } from "../../core/kernel.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { buildFile } from "../../core/red-flags/whole-files.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
-import { solvesWholeIssue, writesDrafts } from "../../core/run/drafts.ts";
+import { solvesWholeIssue, writesDrafts } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";

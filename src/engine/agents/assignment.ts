@@ -19,7 +19,7 @@ import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { spoilSample, type HandedAnswer } from "../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
-import { readsIssue, solvesWholeIssue } from "../../core/run/drafts.ts";
+import { readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/election-rules.ts";
 import { openPrompts } from "../../core/text/templates.ts";

@@ -20,7 +20,7 @@ import { askApproval, askBrief, readApproval } from "../../core/prompts/brief.ts
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { followsPlan, writesDrafts } from "../../core/run/drafts.ts";
+import { followsPlan, writesDrafts } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/election-rules.ts";

@@ -9,7 +9,7 @@ import { moveForm } from "../../core/patch/apply.ts";
 import { mentionsWorkflows } from "../../core/patch/workflow-and-generated-files.ts";
 import { askCode } from "../../core/prompts/code.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
-import { readsIssue, solvesWholeIssue, withIssueAsPlan } from "../../core/run/drafts.ts";
+import { readsIssue, solvesWholeIssue, withIssueAsPlan } from "../../core/run/early-solutions.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";

@@ -7,7 +7,7 @@ import { diffOf } from "../../core/patch/diff.ts";
 import { askOnlyTests, refusedText } from "../../core/prompts/code.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { solvesWholeIssue } from "../../core/run/drafts.ts";
+import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";

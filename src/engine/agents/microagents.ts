@@ -7,7 +7,7 @@ import { conversationTokens, nonceOf } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
-import { continuationOf, continuesDraft, isDraftAction } from "../../core/run/drafts.ts";
+import { continuationOf, continuesDraft, isDraftAction } from "../../core/run/early-solutions.ts";
 import { variantOf } from "../../core/run/sample-origin.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";

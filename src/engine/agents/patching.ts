@@ -21,7 +21,7 @@ import {
   isTestPath,
 } from "../../core/red-flags/test-and-protected-paths.ts";
 import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
-import { solvesWholeIssue } from "../../core/run/drafts.ts";
+import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";

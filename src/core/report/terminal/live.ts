@@ -13,7 +13,7 @@ import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts
 import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isCommand } from "../../run/commands.ts";
-import { isDraftAction } from "../../run/drafts.ts";
+import { isDraftAction } from "../../run/early-solutions.ts";
 import type { CommandEvent, ElectionRef, Event, EventOf } from "../../run/event.ts";
 import { actualSpend } from "../../run/spend.ts";
 import type { Run } from "../../run/state.ts";

@@ -9,7 +9,7 @@ import type { Election } from "../../election/election.ts";
 import { needsPerson } from "../../gate/gate.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { TimedAction } from "../action.ts";
-import { awaitsDraft } from "../drafts.ts";
+import { awaitsDraft } from "../early-solutions.ts";
 import type { ElectionRef } from "../event.ts";
 import { nextPollAt } from "../poll-and-status-intervals.ts";
 import type { Run } from "../state.ts";
