@@ -106,7 +106,7 @@ function pathsTaken(run: Run, asked: Plan): readonly string[] {
   const taken = {
     answered: run.noChange !== null,
     "single unit": run.single,
-    "draft beside the brief": run.drafts !== undefined,
+    "early solution": run.drafts !== undefined,
     decision: run.decisions.length > 0,
     "new brief": states.some(({ rebriefed }) => rebriefed),
     split: briefedPlan(run).units.length > asked.units.length,

@@ -10,7 +10,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import { textAt } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { UnitContext } from "../../src/engine/agents/assignment.ts";
-import { withOwnDraft } from "../../src/engine/agents/code-question.ts";
+import { withOwnEarlySolution } from "../../src/engine/agents/code-question.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { maintainer } from "../core/run/facts.ts";
 import {
@@ -143,15 +143,15 @@ describe("the solvers of a plan's only unit", () => {
     expect(one.run().plan.units[0]?.choices).toBeUndefined();
   });
 
-  it("hear in their own conversation what the try of their draft finds", async () => {
+  it("hear in their own conversation what the try of their early solution finds", async () => {
     const { one, of } = playing({
       code: (n, { turns }) =>
         turns?.length ? swap(right, "Math.floor(x)") : solution(n, "Math.floor(x)"),
     });
     await one.play(10 * minute);
-    const [draft, next] = of("code").filter(({ about }) => about.task.n === 0);
+    const [early, next] = of("code").filter(({ about }) => about.task.n === 0);
     expect(next?.turns?.[0]?.feedback).toContain("negative halves");
-    expect(textOf(next)).toBe(textOf(draft));
+    expect(textOf(next)).toBe(textOf(early));
     expect(one.run().units[0]?.phase.kind).toBe("merged");
   });
 
@@ -177,7 +177,7 @@ describe("the solvers of a plan's only unit", () => {
     }
   });
 
-  it("are not paid again after a crash between draft and try", async () => {
+  it("are not paid again after a crash between early solution and try", async () => {
     const { one, of, events } = playing({ thinksMs: { brief: minute }, commitMs: 20 });
     await one.play(30_000);
     expect(events.filter(({ kind }) => kind === "drafted")).toHaveLength(2);
@@ -188,7 +188,7 @@ describe("the solvers of a plan's only unit", () => {
   });
 });
 
-describe("a draft", () => {
+describe("an early solution", () => {
   it("goes to the solver with its number, in the unit that it concerns", async () => {
     const { one, of } = playing({
       brief: () => twoUnits,
@@ -246,7 +246,8 @@ describe("a draft", () => {
     const asked = { task: "", form: "", sections: [] };
     const task = { role: "code", round: 0, n: 0, refused: [], scripts: [] } as const;
     const shown = (run: Run) =>
-      withOwnDraft(asked, task, { run, index: 0, unit: run.plan.units[0] } as UnitContext).sections;
+      withOwnEarlySolution(asked, task, { run, index: 0, unit: run.plan.units[0] } as UnitContext)
+        .sections;
     expect(shown(one.run())).toHaveLength(1);
     expect(shown({ ...one.run(), amendments: { from: 0 } } as Run)).toEqual([]);
   });
@@ -283,7 +284,7 @@ it("gives solvers the plan that a person has approved", async () => {
 });
 
 describe("the tests on the base", () => {
-  it("run beside brief and drafts once they take long, and no answer is tried before", async () => {
+  it("run beside brief and solvers if they take long, and no answer is tried before", async () => {
     const { one, of } = playing({ baseTests: { ms: 3 * minute } });
     await one.play(2 * minute);
     expect([of("brief").length, of("approval").length, of("code").length]).toEqual([1, 1, 2]);

@@ -38,7 +38,7 @@ export interface BriefBounds {
   /** A person asked for several units. */
   readonly splits?: boolean;
   /** Solvers are at work on the whole issue. */
-  readonly hasDrafts?: boolean;
+  readonly hasEarlySolutions?: boolean;
   /** Authors take the names of what they add from the brief. */
   readonly isFollowed?: boolean;
   readonly filesMax: number;

@@ -30,7 +30,7 @@ function unitsRule(bounds: BriefBounds): string {
   if (unitsMax === 1) return prompts("oneUnit");
   if (modules) return modulesRule(bounds, modules);
   if (splits) return prompts("severalUnits");
-  if (bounds.hasDrafts) return prompts("unitsBesideDrafts", { linesMax });
+  if (bounds.hasEarlySolutions) return prompts("unitsBesideEarlySolutions", { linesMax });
   return prompts("fewUnits", { linesMax, filesMax });
 }
 

@@ -86,7 +86,7 @@ fewUnits: >-
   features, or what exceeds {{linesMax}} lines or {{filesMax}} files of code, into as few units as
   possible: repeat from `unit:`, with `after: 1` where one needs unit 1.
 
-unitsBesideDrafts: >-
+unitsBesideEarlySolutions: >-
   Agents are solving the whole issue already, so write one unit, also for several fixes. Split only
   what exceeds {{linesMax}} lines of code, into as few units as possible: repeat from `unit:`, with
   `after: 1` where one needs unit 1.

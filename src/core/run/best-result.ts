@@ -32,7 +32,7 @@ export function bestResultOf(state: UnitState, context: TransitionContext): Best
 }
 
 /** The best of what solvers wrote beside the run's brief, the newest first. */
-export function bestBesideBrief({ drafts = {}, started }: Run): BestResult | null {
+export function bestEarlySolution({ drafts = {}, started }: Run): BestResult | null {
   const [newest] = Object.values(drafts)
     .toSorted((a, b) => b.attempt - a.attempt)
     .flatMap(({ solution }) => solution ?? []);

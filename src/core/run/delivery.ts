@@ -3,7 +3,7 @@
 import { awaitsCi } from "../gate/ci-passed-or-failed.ts";
 import { digest, memoizeWeakly, type Sha } from "../kernel.ts";
 import { actions, keyOf, type Action, type TimedAction } from "./action.ts";
-import { bestBesideBrief, bestResultOf } from "./best-result.ts";
+import { bestEarlySolution, bestResultOf } from "./best-result.ts";
 import type { DeliveredPart, DeliveryEvent, Event } from "./event.ts";
 import type { BestResult } from "./result-evidence.ts";
 import type { Delivery, Run } from "./state.ts";
@@ -34,7 +34,7 @@ export const mayBePushed = (run: Run, { evidence }: BestResult): boolean =>
 /** The best results of the units that have no pull request, or else of the whole issue. */
 export function unproposedResults(run: Run): Deliverable["results"] {
   const ofUnits = resultsOfUnits(run);
-  const whole = ofUnits.length > 0 || run.units.some(isProposed) ? null : bestBesideBrief(run);
+  const whole = ofUnits.length > 0 || run.units.some(isProposed) ? null : bestEarlySolution(run);
   return whole ? [{ ...whole, unit: null }] : ofUnits;
 }
 

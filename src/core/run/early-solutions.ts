@@ -1,6 +1,7 @@
 // Solvers read the issue for themselves, so the first of them need not wait for the brief. Each
-// writes a draft beside it. In a plan of one unit, that agent then goes on as the unit's solver of
-// the same number; in any other plan, the solvers of that number are shown its draft.
+// writes an early solution beside it. In a plan of one unit, that agent then goes on as the unit's
+// solver of the same number; in any other plan, the solvers of that number are shown its solution.
+// Journals record one as the event `drafted`, and a run keeps them in `drafts`.
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { isModular } from "../../features/modules/run.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
@@ -32,69 +33,70 @@ export const solvesWholeIssue = (run: Run, i: number): boolean =>
   run.plan.units.length === 1 && readsIssue(run, i);
 
 /** Whether solvers start beside the run's brief. A question is not worth their cost. */
-export const writesDrafts = (run: Run): boolean =>
+export const writesEarlySolutions = (run: Run): boolean =>
   !followsPlan(run) &&
   usesSandbox(run) &&
   testWriters(run.started.config).withTests &&
   !asksQuestion(run.started.issue);
 
-/** Whether an action asks for a draft. No other author of code works without a unit. */
-export const isDraftAction = ({ unit, task }: ActionOf<"sample">): boolean =>
+/** Whether an action asks for an early solution. No other author of code works without a unit. */
+export const isEarlySolutionAction = ({ unit, task }: ActionOf<"sample">): boolean =>
   unit === null && task.role === "code";
 
-/** Whether the draft with this number is due. They are as many as could decide an election. */
-function lacksDraft(run: Run, n: number): boolean {
-  if (n >= run.rule.unanimous || run.merged > 0 || !writesDrafts(run)) return false;
+/** Whether early solution `n` is due. They are as many as could decide an election. */
+function lacksEarlySolution(run: Run, n: number): boolean {
+  if (n >= run.rule.unanimous || run.merged > 0 || !writesEarlySolutions(run)) return false;
   if (run.drafts?.[n]?.attempt === run.briefing.attempt) return false;
   if (run.phase.kind === "briefing") return run.branch.head === null;
   const isUnderWay = run.phase.kind === "units" && !run.plan.units.every(isChild);
   return isUnderWay && run.units.every(({ attempt }) => attempt === 1);
 }
 
-export function draftActions(run: Run): TimedAction[] {
+export function earlySolutionActions(run: Run): TimedAction[] {
   const ref = { unit: null, attempt: run.briefing.attempt, onto: run.started.base.head };
   const task = { role: "code", round: 0, refused: [], scripts: [], withTests: true } as const;
   return Array.from({ length: run.rule.unanimous }, (_, n) => n)
-    .filter((n) => lacksDraft(run, n))
+    .filter((n) => lacksEarlySolution(run, n))
     .map((n) => [{ kind: "sample", ...ref, task: { ...task, n } }, 0]);
 }
 
-/** Whether a unit's solver waits for the draft with its number. */
-export const awaitsDraft = (run: Run, { role, n }: Task): boolean =>
-  role === "code" && lacksDraft(run, n);
+/** Whether a unit's solver waits for the early solution with its number. */
+export const awaitsEarlySolution = (run: Run, { role, n }: Task): boolean =>
+  role === "code" && lacksEarlySolution(run, n);
 
-export function recordDraft(run: Run, event: EventOf<"drafted">): Run {
+export function recordEarlySolution(run: Run, event: EventOf<"drafted">): Run {
   const { attempt, n, diff, solution } = event;
   if (attempt < (run.drafts?.[n]?.attempt ?? 0) || run.merged > 0) return run;
   return { ...run, drafts: { ...run.drafts, [n]: { attempt, diff, solution } } };
 }
 
 /**
- * The action under whose key a conversation is saved and worded. For a draft, that is the solver
- * who continues it.
+ * The action under whose key a conversation is saved and worded. For an early solution, that is
+ * the solver who continues it.
  */
 export const continuationOf = (action: ActionOf<"sample">): ActionOf<"sample"> =>
-  isDraftAction(action) ? { ...action, unit: 0, attempt: 1 } : action;
+  isEarlySolutionAction(action) ? { ...action, unit: 0, attempt: 1 } : action;
 
-/** Whether this solver of unit `i` is the agent that wrote a draft, on the same files. */
-export function continuesDraft(run: Run, i: number, { role, n }: Seat): boolean {
+/** Whether this solver of unit `i` is the agent that wrote an early solution, on the same files. */
+export function continuesEarlySolution(run: Run, i: number, { role, n }: Seat): boolean {
   const { attempt, phase, prepared } = run.units[i] ?? {};
   const isSameTree = phase?.kind === "voting" && phase.onto === run.started.base.head && !prepared;
-  const hasDraft = role === "code" && run.drafts?.[n]?.attempt === run.briefing.attempt;
-  const isSameWork = writesDrafts(run) && solvesWholeIssue(run, i) && !run.plan.units[i]?.onlyTests;
-  return hasDraft && attempt === 1 && isSameTree && isSameWork;
+  const hasSolved = role === "code" && run.drafts?.[n]?.attempt === run.briefing.attempt;
+  const isSameWork =
+    writesEarlySolutions(run) && solvesWholeIssue(run, i) && !run.plan.units[i]?.onlyTests;
+  return hasSolved && attempt === 1 && isSameTree && isSameWork;
 }
 
-/** Whether a saved conversation is that of a draft, which a solver may yet continue. */
-export function isDraftConversation(run: Run, key: string): boolean {
+/** Whether a saved conversation is that of an early solution, which a solver may continue. */
+export function isEarlySolutionConversation(run: Run, key: string): boolean {
   const seats = Array.from({ length: run.rule.unanimous }, (_, n) => n).filter(
     (n) => key === sampleKey({ unit: 0, attempt: 1 }, { role: "code", round: 0, n }),
   );
   const hasNoElection = (run.units[0]?.phase.kind ?? "waiting") === "waiting";
-  return seats.some((n) => lacksDraft(run, n) || (hasNoElection && run.drafts?.[n]));
+  return seats.some((n) => lacksEarlySolution(run, n) || (hasNoElection && run.drafts?.[n]));
 }
 
-/** The run as the author of a draft sees it: the issue is its one unit and its one requirement. */
+/** The run as an early solver sees it: the issue is its one unit and its one requirement. */
 export function withIssueAsPlan({ drafts = {}, ...run }: Run, files: readonly string[]) {
   const earlier = Object.entries(drafts).filter(([, one]) => one.attempt < run.briefing.attempt);
   const { title } = run.started.issue;

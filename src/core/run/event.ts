@@ -86,7 +86,7 @@ export interface ElectionRef {
 }
 
 /** A solver's first answer to the whole issue, written beside the brief and not yet tried. */
-export interface Draft {
+export interface EarlySolution {
   /** Of the run's brief. */
   readonly attempt: number;
   /** Empty where the solver changed nothing. */
@@ -130,7 +130,7 @@ export type Event =
       /** Present if its agent did not get all of the issue's images. */
       readonly unseenImages?: UnseenImages;
     })
-  | (Draft & { readonly kind: "drafted"; readonly at: Instant; readonly n: number })
+  | (EarlySolution & { readonly kind: "drafted"; readonly at: Instant; readonly n: number })
   /** The base's tests take long, so agents begin. Null: they must wait for a setup agent. */
   | { readonly kind: "baseTrying"; readonly at: Instant; readonly trial: BaseTrial | null }
   /** The test command was run on the base; `because` says why it cannot judge anything. */

@@ -24,7 +24,7 @@ import { beginRun } from "./begin.ts";
 import { markPullsClosed } from "./cleanup.ts";
 import { applyCommandOnce, isCommand } from "./commands.ts";
 import { applyDeliveryEvent, isDeliveryEvent } from "./delivery.ts";
-import { recordDraft } from "./early-solutions.ts";
+import { recordEarlySolution } from "./early-solutions.ts";
 import type { Event, EventOf } from "./event.ts";
 import { clearSettledRetries, recordActionFailure } from "./failed-action-retries.ts";
 import type { StoredEvent } from "./format1/event.ts";
@@ -125,7 +125,7 @@ function routeEvent(run: Run, event: Event): Run {
     case "answered":
       return recordSample(run, event);
     case "drafted":
-      return recordDraft(run, event);
+      return recordEarlySolution(run, event);
     case "issueEdited":
       return applyIssueEdit(run, event);
     case "specLoaded":

@@ -11,7 +11,7 @@ import type { Sha } from "../kernel.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
 import { deliveryActions, isDelivering } from "./delivery.ts";
-import { draftActions } from "./early-solutions.ts";
+import { earlySolutionActions } from "./early-solutions.ts";
 import { heldUntil } from "./failed-action-retries.ts";
 import { actionsBeforeUpgrade } from "./format1/read.ts";
 import { nextPollAt, publishAt } from "./poll-and-status-intervals.ts";
@@ -58,7 +58,7 @@ function runActions(run: Run): TimedAction[] {
     else list.push(...briefActions(run, election, { unit: null, attempt, onto }));
   }
   if (started.repository === null) return list;
-  if (mayAsk) list.push(...draftActions(run));
+  if (mayAsk) list.push(...earlySolutionActions(run));
   list.push(...childOrders(run), ...rerunActions(run), ...fixedBaseActions(run));
   list.push(...remarkActions(run), ...riskActions(run));
   if (live) list.push(...childClosings(run));

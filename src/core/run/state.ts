@@ -22,7 +22,7 @@ import type { StopRule } from "../election/stop-rule.ts";
 import type { Check, CiReading } from "../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
-import type { BaseTrial, Draft, PushedResult } from "./event.ts";
+import type { BaseTrial, EarlySolution, PushedResult } from "./event.ts";
 import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, Spend, SpendSum } from "./spend.ts";
 import type { Started } from "./started.ts";
@@ -132,8 +132,8 @@ export interface Run {
   /** What the run mined from the history; read it with `riskOf`. */
   readonly risk?: Risk;
   readonly briefing: Briefing;
-  /** By the number of its solver, the newest of what was written beside the brief. */
-  readonly drafts?: Readonly<Record<number, Draft>>;
+  /** The newest early solution of each solver, by its number. */
+  readonly drafts?: Readonly<Record<number, EarlySolution>>;
   readonly planning?: Planning;
   /** Since when the latest brief could be approved. */
   readonly briefAt?: Instant;

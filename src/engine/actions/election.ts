@@ -3,8 +3,8 @@
 import type { Answer } from "../../core/election/election.ts";
 import { thinkingUsedUpText } from "../../core/prompts/tools.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
-import { continuationOf, isDraftAction } from "../../core/run/early-solutions.ts";
-import type { Draft } from "../../core/run/event.ts";
+import { continuationOf, isEarlySolutionAction } from "../../core/run/early-solutions.ts";
+import type { EarlySolution } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
 import { dueActionsIn } from "../../core/run/next.ts";
 import { withUnseenImages } from "../../core/run/samples.ts";
@@ -47,15 +47,17 @@ export async function drawSample(
   };
   const { call, model, blind, ...own } = openCalls(action, context);
   const answer = await agents.sample(action, { ...place, ...own }, call);
-  if (isDraftAction(action)) {
-    return [{ kind: "drafted", at: ports.clock.now(), attempt, n: task.n, ...draftIn(answer) }];
+  if (isEarlySolutionAction(action)) {
+    return [
+      { kind: "drafted", at: ports.clock.now(), attempt, n: task.n, ...earlySolutionIn(answer) },
+    ];
   }
   const sample = { role: task.role, round: task.round, n: task.n, model, answer };
   const unseen = blind.size + lost.length > 0 && { unseenImages: { models: [...blind], lost } };
   return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample, ...unseen }];
 }
 
-function draftIn(answer: Answer): Pick<Draft, "diff" | "solution"> {
+function earlySolutionIn(answer: Answer): Pick<EarlySolution, "diff" | "solution"> {
   if (answer.kind !== "code")
     return { diff: ("draft" in answer && answer.draft) || "", solution: null };
   return { diff: [answer.diff, answer.suite?.diff ?? ""].join("\n").trim(), solution: answer };

@@ -5,7 +5,7 @@ import type { Sha } from "../../core/kernel.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { buildFile } from "../../core/red-flags/whole-files.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
-import { solvesWholeIssue, writesDrafts } from "../../core/run/early-solutions.ts";
+import { solvesWholeIssue, writesEarlySolutions } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
@@ -88,9 +88,9 @@ export async function testBase(
   throw new OutsideError(result.because, { outcome: "none" });
 }
 
-/** Lets the brief and the drafts begin while a long suite runs. */
+/** Lets the brief and the early solutions begin while a long suite runs. */
 function watchBaseTests({ run, loaded, ports: { clock }, spending }: ActionContext) {
-  if (!writesDrafts(run)) return undefined;
+  if (!writesEarlySolutions(run)) return undefined;
   return watchLongTrials(
     clock,
     run.started.pace.trialMs ?? trialPatienceMs,

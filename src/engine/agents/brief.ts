@@ -20,7 +20,7 @@ import { askApproval, askBrief, readApproval } from "../../core/prompts/brief.ts
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { followsPlan, writesDrafts } from "../../core/run/early-solutions.ts";
+import { followsPlan, writesEarlySolutions } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/election-rules.ts";
@@ -245,7 +245,7 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     issue: issueWithMaterial(run),
     language: config.language,
     splits: Boolean(run.planning?.split),
-    hasDrafts: index === null && writesDrafts(run),
+    hasEarlySolutions: index === null && writesEarlySolutions(run),
     isFollowed: followsPlan(run) || !testWriters(config).withTests,
     given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
     unitsMax: index === null ? unitsMax : free,

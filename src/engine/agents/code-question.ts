@@ -38,8 +38,8 @@ import { testSections } from "./tests.ts";
 
 const prompts = openPrompts("src/engine/agents/code-question.yaml");
 
-const draftCharsMax = 60_000;
-/** The likeliest files, whose instructions and conventions the author of a draft is told. */
+const earlySolutionCharsMax = 60_000;
+/** The likeliest files, whose instructions and conventions an early solver is told. */
 const likelyFilesMax = 3;
 
 const overviewOf = (context: AgentContext, tree: Tree) =>
@@ -49,7 +49,7 @@ const overviewOf = (context: AgentContext, tree: Tree) =>
     }),
   );
 
-/** What the author of a draft knows, and what it is shown again when it goes on. */
+/** What the author of an early solution knows, and what it is shown again when it goes on. */
 export async function withoutBrief(context: AgentContext): Promise<UnitContext> {
   const { paths } = await overviewOf(context, context.tree);
   const { run, unit } = withIssueAsPlan(context.run, paths.slice(0, likelyFilesMax));
@@ -96,7 +96,9 @@ export async function codeQuestion(
   const told = lost && !isEdited ? `${asked.task} ${lost}` : asked.task;
   const work = solvesWholeIssue(run, index) ? issueOf(run) : `${unit.title} ${unit.does}`;
   const question = { ...asked, task: told, form: asked.form + moveForm(work) };
-  return isEdited || lost || state?.pushedWon ? question : withOwnDraft(question, task, context);
+  return isEdited || lost || state?.pushedWon
+    ? question
+    : withOwnEarlySolution(question, task, context);
 }
 
 /** The code that the brief names, or without a brief what the issue's words lead to. */
@@ -129,8 +131,8 @@ const pathInDiff = (part: string): string =>
   /^(?:diff --git .* b|--- a|\+\+\+ b)\/(.*)/mu.exec(part)?.[1] ?? "";
 
 /**
- * The units to which a file of a draft belongs. Its author chose new files without the plan, so
- * one that no unit names goes to those that work in its folder, or else to the first.
+ * The units to which a file of an early solution belongs. Its author chose new files without the
+ * plan, so one that no unit names goes to those that work in its folder, or else to the first.
  */
 function unitsFor(path: string, units: readonly Unit[]): readonly Unit[] {
   const naming = units.filter((one) => ownsPath(pathsOf(one), path));
@@ -142,21 +144,24 @@ function unitsFor(path: string, units: readonly Unit[]): readonly Unit[] {
 const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
 
 /**
- * Adds the draft with this solver's number, as far as it concerns the unit. No solver sees
- * another's draft, so votes stay independent.
+ * Adds the early solution with this solver's number, as far as it concerns the unit. No solver sees
+ * another's, so votes stay independent.
  */
-export function withOwnDraft(
+export function withOwnEarlySolution(
   asked: AgentQuestion,
   task: TaskOf<"code" | "repair">,
   { run, unit, index }: UnitContext,
 ): AgentQuestion {
-  // An amendment changes code that has replaced the draft.
+  // An amendment changes code that has replaced the early solution.
   const isFirstWork = task.role === "code" && !unit.duty && !isAmendment(run, index);
   const { diff = "" } = (isFirstWork && run.drafts?.[task.n]) || {};
   const concerns = (part: string): boolean =>
     unitsFor(pathInDiff(part), run.plan.units).some(({ id }) => id === unit.id);
   const own = diff.split(partStart).filter(concerns).join("\n");
   if (own === "") return asked;
-  const sections = [...asked.sections, ["your draft", clipText(own, draftCharsMax)] as const];
-  return { ...asked, task: `${asked.task} ${prompts("draft")}`, sections };
+  const sections = [
+    ...asked.sections,
+    ["your draft", clipText(own, earlySolutionCharsMax)] as const,
+  ];
+  return { ...asked, task: `${asked.task} ${prompts("earlySolution")}`, sections };
 }

@@ -15,8 +15,8 @@ workflows: >-
   If the unit needs a change to a workflow file, send that edit with the others. It will be refused,
   and handed to a maintainer as a patch.
 
-# Added to the task of a solver who wrote a draft before there was a plan or a person's answer.
+# Added to the task of a solver whose early solution came before a plan or a person's answer.
 
-draft: >-
+earlySolution: >-
   Your draft was written for the whole issue, before all of this was known. It is not in the code:
   take from it what fits.

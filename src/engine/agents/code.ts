@@ -46,7 +46,7 @@ import {
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
-import { codeQuestion, withOwnDraft } from "./code-question.ts";
+import { codeQuestion, withOwnEarlySolution } from "./code-question.ts";
 import { outdatedOffer } from "./outdated-tests.ts";
 import { failTestRun, failTry, openPatching } from "./patching.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
@@ -114,10 +114,10 @@ export async function codeAssignment(
 }
 
 /**
- * The assignment of a draft. It ends with the first answer that can be read, which is tried once
- * there is a unit.
+ * The assignment of an early solution. It ends with the first answer that can be read, which is
+ * tried once there is a unit.
  */
-export async function draftAssignment(
+export async function earlySolutionAssignment(
   task: TaskOf<"code">,
   context: UnitContext,
   shown: UnitContext,
@@ -333,7 +333,7 @@ async function onlyTestsAssignment(
     checksSectionOf(run),
     ...shown,
   ] as const;
-  const asked = withOwnDraft(askOnlyTests(sections, task), task, context);
+  const asked = withOwnEarlySolution(askOnlyTests(sections, task), task, context);
   return withSummary({ task, asked, effort: 2 / 3, ...patches }, context);
 }
 

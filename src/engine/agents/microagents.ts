@@ -7,7 +7,11 @@ import { conversationTokens, nonceOf } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
-import { continuationOf, continuesDraft, isDraftAction } from "../../core/run/early-solutions.ts";
+import {
+  continuationOf,
+  continuesEarlySolution,
+  isEarlySolutionAction,
+} from "../../core/run/early-solutions.ts";
 import { variantOf } from "../../core/run/sample-origin.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
@@ -31,7 +35,7 @@ import type { AgentAssignment, AgentContext, UnitContext } from "./assignment.ts
 import { resultBallotAssignment, runOnVersion, scriptAssignment } from "./behaviour.ts";
 import { approvalAssignment, briefAssignment } from "./brief.ts";
 import { withoutBrief } from "./code-question.ts";
-import { codeAssignment, draftAssignment } from "./code.ts";
+import { codeAssignment, earlySolutionAssignment } from "./code.ts";
 import { converse, inShrinkingRoom } from "./conversation.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
 import { testsAssignment } from "./tests.ts";
@@ -96,13 +100,13 @@ export function openAgents(
   };
 }
 
-/** A solver that continues its draft gets the same first messages, which the provider caches. */
+/** A solver that continues its early solution gets the same first messages, which are cached. */
 async function isWithoutBrief(action: ActionOf<"sample">, { run, saved }: Workplace) {
-  if (action.unit === null) return isDraftAction(action);
-  return continuesDraft(run, action.unit, action.task) && Boolean(await saved?.load());
+  if (action.unit === null) return isEarlySolutionAction(action);
+  return continuesEarlySolution(run, action.unit, action.task) && Boolean(await saved?.load());
 }
 
-/** @param shown what the author of a draft knows; null for every other agent. */
+/** @param shown what the author of an early solution knows; null for every other agent. */
 function assignmentFor(
   task: Task,
   context: AgentContext,
@@ -113,7 +117,7 @@ function assignmentFor(
   const own = index !== null && unit !== null ? { ...context, index, unit } : null;
   if (shown && task.role === "code")
     return withOutdatedTests(task, own ?? shown, (tried) =>
-      own ? codeAssignment(task, tried, shown) : draftAssignment(task, tried, shown),
+      own ? codeAssignment(task, tried, shown) : earlySolutionAssignment(task, tried, shown),
     );
   if (own?.unit.duty?.kind === "conformance") return conformanceAssignment(task, own);
   if (task.role === "brief")

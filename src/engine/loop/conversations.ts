@@ -1,7 +1,7 @@
 // The conversations of a run's unfinished samples: saved as they grow, so that a retry or the next
 // process buys no reply again, and removed when nobody can continue them.
 import { sampleKey } from "../../core/run/action.ts";
-import { isDraftConversation } from "../../core/run/early-solutions.ts";
+import { isEarlySolutionConversation } from "../../core/run/early-solutions.ts";
 import type { Event } from "../../core/run/event.ts";
 import { unitOfKey } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
@@ -97,6 +97,6 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
 function isPaused(run: Run, key: string): boolean {
   const { phase, units } = run;
   if (phase.kind === "stopped" || phase.kind === "blocked") return true;
-  if (isDraftConversation(run, key)) return true;
+  if (isEarlySolutionConversation(run, key)) return true;
   return units[Number(unitOfKey(key))]?.phase.kind === "blocked";
 }

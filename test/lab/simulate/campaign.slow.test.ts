@@ -7,7 +7,7 @@ const paths = [
   "amendment",
   "answered",
   "decision",
-  "draft beside the brief",
+  "early solution",
   "flag approved",
   "new brief",
   "repair",

@@ -13,7 +13,7 @@ import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts
 import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isCommand } from "../../run/commands.ts";
-import { isDraftAction } from "../../run/early-solutions.ts";
+import { isEarlySolutionAction } from "../../run/early-solutions.ts";
 import type { CommandEvent, ElectionRef, Event, EventOf } from "../../run/event.ts";
 import { actualSpend } from "../../run/spend.ts";
 import type { Run } from "../../run/state.ts";
@@ -92,7 +92,7 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
     case "answered":
       return answeredLine(event, run);
     case "drafted":
-      return draftedLine(event);
+      return earlySolutionLine(event);
     case "specLoaded":
       return event.spec && `specification: ${event.spec.paths.join(", ")}`;
     case "baseTrying":
@@ -305,7 +305,7 @@ function answeredLine(event: EventOf<"answered">, run: Run): string {
   return electionLine(event, run, `${name}: ${flat(answerSummary(answer), 160)}`, decides);
 }
 
-function draftedLine({ n, diff, solution }: EventOf<"drafted">): string {
+function earlySolutionLine({ n, diff, solution }: EventOf<"drafted">): string {
   const size = solution ? `, ${many(solution.lines, "changed line")}` : "";
   return `solution ${n + 1}: ${diff === "" ? "nothing written yet" : `written${size}`}`;
 }
@@ -440,7 +440,7 @@ export function activityLine(run: Run, action: Action, step: string | null): str
   const unit = "unit" in action ? action.unit : undefined;
   const id = typeof unit === "number" ? unitIdOf(run, unit) : null;
   const subject =
-    unit === null && action.kind === "sample" && !isDraftAction(action) ? "brief" : id;
+    unit === null && action.kind === "sample" && !isEarlySolutionAction(action) ? "brief" : id;
   const what = subject === null ? nameOf(action) : `${subject} ${nameOf(action)}`;
   return step === null ? what : `${what}: ${flat(step, stepCharsMax)}`;
 }

@@ -9,7 +9,7 @@ import type { Election } from "../../election/election.ts";
 import { needsPerson } from "../../gate/gate.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { TimedAction } from "../action.ts";
-import { awaitsDraft } from "../early-solutions.ts";
+import { awaitsEarlySolution } from "../early-solutions.ts";
 import type { ElectionRef } from "../event.ts";
 import { nextPollAt } from "../poll-and-status-intervals.ts";
 import type { Run } from "../state.ts";
@@ -78,7 +78,7 @@ function votingActions(run: Run, i: number, state: UnitState): TimedAction[] {
   const ref = { unit: i, attempt, onto: phase.onto };
   return [
     ...result.tasks
-      .filter((task) => !awaitsDraft(run, task))
+      .filter((task) => !awaitsEarlySolution(run, task))
       .map((task): TimedAction => [{ kind: "sample", ...ref, task }, 0]),
     ...result.observing.map((observing): TimedAction => [
       { kind: "observe", ...ref, observing },
