@@ -105,7 +105,10 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     expect(first).toMatch(/^made\nsource\nstamp\nnew\n/u);
     expect(await printed("ls; cat made stamp")).toBe(first);
     expect(await printed("cat made", { source: "newer\n" })).toBe("newer\n");
-    expect((await agent().run("cat made")).output).toBe("new\n");
+    const one = agent();
+    const seen = await one.run("ls; cat made stamp");
+    expect([seen.output, seen.changes]).toEqual([first, {}]);
+    expect(Object.keys((await one.run("echo mine >made")).changes)).toEqual(["made"]);
   });
 
   it.each([

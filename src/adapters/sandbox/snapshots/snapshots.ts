@@ -15,6 +15,8 @@ import type {
   SandboxProject,
 } from "../../../core/verify/sandbox-port.ts";
 import { changesBetween, treeDigest } from "../../../engine/tree/trees.ts";
+import { shellWord } from "../../../languages/manifests.ts";
+import { insideTree } from "../bubblewrap.ts";
 import { walkFolder } from "../folders.ts";
 import { oncePerKey } from "../host/choose-toolchain-version.ts";
 import {
@@ -59,6 +61,9 @@ const dayMs = 24 * 60 * 60_000;
 const rememberedMax = 1000;
 /** Keeping or skipping a shorter build would cost more than it saves. */
 const slowBuildMs = 1000;
+/** Linux takes no argument of 128 KiB. */
+const pathBytesMax = 100_000;
+const insideBuilt = "/opt/built";
 
 /** Scripts and contracts bring files that no build reads. */
 const isQuorums = (path: string): boolean => /^\.quorum-|(?:^|\/)quorumscript\//u.test(path);
@@ -122,12 +127,7 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
 
   async function runFrom(request: Request, snapshot: Snapshot): Promise<SandboxOutcome> {
     const { job, changes, caches } = request;
-    if (job.workspace !== undefined) {
-      // A workspace has its own copy of every file of the tree, which would hide the build's.
-      const isBuilt = changes.length === 0 && snapshot.isWhole && snapshot.rewritten.length === 0;
-      const own = isBuilt ? { ...job, setup: null } : job;
-      return builder.run(own, provisionFor(request, snapshot, isBuilt));
-    }
+    if (job.workspace !== undefined) return builder.run(...startWorkspace(request, snapshot));
     const runPlainly = () => builder.run(job, provisionFor(request, snapshot, false));
     // An exclusive job settles a doubt, which may come from a build that was kept or skipped.
     if (!snapshot.isWhole || (job.isExclusive && job.setup)) return runPlainly();
@@ -216,6 +216,25 @@ function openOnDemand(builder: Builder) {
     if (outcome === null) remember(needBuild, key, true);
     return outcome;
   };
+}
+
+/**
+ * A workspace has its own copy of every file of the tree, which hides the build's version. So in
+ * place of the build, it copies those that the build wrote, and removes those that it deleted.
+ */
+function startWorkspace(request: Request, snapshot: Snapshot): [SandboxJob, Provision] {
+  const { job, changes } = request;
+  const { isWhole, rewritten, folder } = snapshot;
+  const paths = rewritten.map((path) => shellWord(`./${path}`)).join(" ");
+  if (changes.length > 0 || !isWhole || Buffer.byteLength(paths) > pathBytesMax) {
+    return [job, provisionFor(request, snapshot, false)];
+  }
+  const provision = provisionFor(request, snapshot, true);
+  if (paths === "") return [{ ...job, setup: null }, provision];
+  const setup = `set -- ${paths}; rm -f "$@" && cd ${insideBuilt} || exit
+    for p; do [ ! -e "$p" ] && [ ! -L "$p" ] || cp -a --parents "$p" ${insideTree} || exit; done`;
+  const mounts = [{ from: layerIn(folder).tree, at: insideBuilt }];
+  return [{ ...job, setup }, combineProvisions(provision, { mounts })];
 }
 
 /** Leaves out unchanged files that the build wrote or deleted, so that its result shows. */
