@@ -1,8 +1,10 @@
 // How a run ends for the people around it: the mention, a closed issue, and merged branches.
 import { describe, expect, it, onTestFinished } from "vitest";
 import { listRefs } from "../../lab/forge/refs.ts";
+import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { noticesOf } from "../../src/core/report/comments-that-notify.ts";
+import { OutsideError } from "../../src/engine/ports.ts";
 import { planOf } from "../core/run/facts.ts";
 import { childPart, inner } from "../features/child-runs/parted.ts";
 import { oneUnit } from "./held.ts";
@@ -89,6 +91,29 @@ describe("closing the issue", () => {
     const own = await admin.openPull(name, "ann", backport);
     await after(admin.closeIssue(name, "ann", issue));
     expect(await open()).toEqual([own]);
+  });
+
+  it("closes the draft of a replaced run, which is left open until then", async () => {
+    const usual = simulatedAgents({ plan: oneUnit });
+    const revoked = new OutsideError("the key is revoked", { outcome: "none", lasting: true });
+    let hasBallots = false;
+    const sample: typeof usual.sample = (action, ...rest) =>
+      action.task.role !== "review" || hasBallots
+        ? usual.sample(action, ...rest)
+        : Promise.reject(revoked);
+    const scene = { agents: { ...usual, sample } };
+    const { s, admin, issue, after, open, say, phase } = await labelled(scene);
+    await say("stop");
+    const { started, delivery } = s.run(issue);
+    expect(await open()).toEqual([delivery?.pull]);
+    await say("run auto");
+    expect((await s.comments(issue)).at(-1)?.body).toContain(`request (#${delivery?.pull})`);
+    hasBallots = true;
+    await say("run auto anyway");
+    expect(s.engine.read(started.run)?.phase).toMatchObject({ isReplaced: true });
+    expect([await open(), phase()]).toEqual([[delivery?.pull, s.run(issue).final?.pull], "review"]);
+    await after(admin.closeIssue(name, "ann", issue));
+    expect(await open()).toEqual([]);
   });
 });
 

@@ -159,7 +159,7 @@ export function draftPull(run: Run, draft: PushedResult) {
       ? `- **Start a new run** with \`/quorum run\` on #${issue.number}, because this one cannot ` +
         "continue. A new run neither uses nor closes this draft."
       : `- **Let Quorum continue.** Its comment on #${issue.number} says how. It closes this ` +
-        "draft when a verified pull request takes its place.";
+        "draft when a verified pull request takes its place. A new run leaves it open.";
   const body = [
     `**This is the best result so far for #${issue.number}. It is ${headingOf(run, draft)}.** ` +
       "Quorum does not merge it, and `quorum/gate` does not pass on it.",

@@ -167,7 +167,7 @@ describe("the best result is a draft pull request", () => {
 
       ### What you can do
 
-      - **Let Quorum continue.** Its comment on #7 says how. It closes this draft when a verified pull request takes its place.
+      - **Let Quorum continue.** Its comment on #7 says how. It closes this draft when a verified pull request takes its place. A new run leaves it open.
       - **Finish it yourself.** Review it like anybody's unfinished work, and continue on a branch of your own: \`git fetch origin quorum/7-aaaa.draft\`, then \`git switch -c my-branch FETCH_HEAD\`.
       - **Close it.** This run then opens no other draft.
 
