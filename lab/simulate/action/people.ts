@@ -3,9 +3,10 @@
 import { defaultLabels } from "../../../src/adapters/github/webhook/payload.ts";
 import type { Sha } from "../../../src/core/kernel.ts";
 import { blockedUnits } from "../../../src/core/run/next.ts";
-import { questionOf } from "../../../src/core/run/question.ts";
+import { allQuestions, questionOf } from "../../../src/core/run/question.ts";
 import { isOver, type Run } from "../../../src/core/run/state.ts";
 import { withChanges } from "../../../src/core/tree.ts";
+import type { OpenQuestion } from "../../../src/features/child-runs/run/event.ts";
 import { passesCi } from "../craft.ts";
 import { undelivered } from "../delivery.ts";
 import { standsAt } from "../hub.ts";
@@ -100,21 +101,28 @@ function attend(scene: Scene, around: Around, issue: number, chance: Random): vo
       const events = archive.events(one.started.run);
       for (const lost of undelivered(one, events, scene.github)) scene.flag(lost);
     }
-    const words = wanted(run, family);
+    const words = wantedCommand(run, family);
     if (words !== null) trigger(issues.command(issue, people.maintainer, words));
   };
   look();
 }
 
-function wanted(run: Run, family: readonly Run[]): string | null {
+/** @param family the run and its child runs. */
+export function wantedCommand(run: Run, family: readonly Run[]): string | null {
   if (run.phase.kind === "stopped") return "retry";
   if (run.phase.kind === "approval") return "approve";
   const live = family.filter((one) => !isOver(one));
-  const question = live.map(questionOf).find((one) => one !== null)?.question;
-  if (question) return question.options.length > 0 ? "choose A" : "choose as the issue says";
+  const [first, another] = allQuestions(run);
+  // Among several questions, a run does not guess which one an answer is for.
+  if (first && another) return `choose ${first.id} ${answerFor(first)}`;
+  const asked = live.map(questionOf).find((one) => one !== null);
+  if (asked) return `choose ${answerFor(asked)}`;
   const isBlocked = (one: Run) => one.phase.kind === "blocked" || blockedUnits(one).length > 0;
   return live.some(isBlocked) ? "retry" : null;
 }
+
+const answerFor = ({ question }: Pick<OpenQuestion, "question">): string =>
+  question.options.length > 0 ? "A" : "as the issue says";
 
 /** Where CI only sees the whole run branch, a person fixes what fails there. */
 function fix({ github, time, count }: Scene, { startCi }: Around, run: Run): void {
