@@ -13,7 +13,7 @@ import { selfTest } from "./action/self-test.ts";
 import { findUnsafeCheckout } from "./action/unsafe-checkout.ts";
 import { machineClock as clock, machineTimeSlices } from "./adapters/clock.ts";
 import { runJob, type JobParts } from "./adapters/github/action/job.ts";
-import { retryJobRequest } from "./adapters/github/action/retry.ts";
+import { retryUntilCancelled } from "./adapters/github/action/retry.ts";
 import { explainSetup, yieldToApp } from "./adapters/github/action/why-job-does-nothing.ts";
 import { connectJob, type ConnectedJob } from "./adapters/github/action/workflow-or-app-token.ts";
 import { openSyntax } from "./adapters/syntax/open.ts";
@@ -48,7 +48,11 @@ export async function runAction(given: Environment): Promise<number> {
     cancelled: cancel.signal,
   };
   try {
-    const github = await retryJobRequest({ clock, log }, () => connectJob(job.github, clock, log));
+    const connected = await retryUntilCancelled({ clock, log, cancelled: cancel.signal }, () =>
+      connectJob(job.github, clock, log),
+    );
+    if (!connected.ok) return output.end("notice", [jobEndingTexts.cancelled]);
+    const github = connected.value;
     return await prepareAndRunJob(job, github, output).finally(github.revokeTokens);
   } catch (error) {
     if (!(error instanceof OutsideError)) throw error;

@@ -30,7 +30,7 @@ import type { Labels, RepositoryPlace } from "../webhook/payload.ts";
 import { openRequests, type JobRequests } from "./carry-out-commands.ts";
 import { openSession, type JobSession, type SessionParts } from "./lease.ts";
 import type { Feed } from "./read-commands-and-labels.ts";
-import { retryJobRequest } from "./retry.ts";
+import { retryJobRequest, retryUntilCancelled } from "./retry.ts";
 
 /** The job's repository on GitHub. */
 export interface JobConnection extends Pick<
@@ -97,7 +97,8 @@ export type JobEnding = "idle" | "continued" | "cancelled" | "busy" | "replaced"
  * after all its work if it gave up a label or command, since no comment may have said so.
  */
 export async function runJob(parts: JobParts): Promise<JobEnding> {
-  const session = await retryJobRequest(parts, () => openSession(parts));
+  const opened = await retryUntilCancelled(parts, () => openSession(parts));
+  const session = opened.ok ? opened.value : opened;
   if (!session.ok) return session.error;
   const { lease } = session.value;
   const job = assembleJob(parts, session.value);
@@ -116,7 +117,10 @@ export async function runJob(parts: JobParts): Promise<JobEnding> {
   const lost = lease.lost();
   if (lost === "moved") return "replaced";
   if (lost !== null) throw lost;
-  if (ending === "continued") await retryJobRequest(parts, () => parts.dispatch());
+  if (ending === "continued") {
+    const dispatched = await retryUntilCancelled(parts, () => parts.dispatch());
+    if (!dispatched.ok) ending = dispatched.error;
+  }
   const { failures } = job.requests;
   if (failures.length > 0) throw new OutsideError(failures.join("\n"), { outcome: "none" });
   return ending;

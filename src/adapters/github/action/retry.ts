@@ -1,7 +1,8 @@
 // The waits of a job, and the retries of its own requests to GitHub, which are spaced like those of
 // the App's deliveries.
+import { no, ok, type Result } from "../../../core/kernel.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
-import type { Clock } from "../../../engine/ports.ts";
+import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import { wait } from "../api/rate-limit.ts";
 import { nextDeliveryTryAt } from "../webhook/dispatch.ts";
 
@@ -46,14 +47,20 @@ export function speedUpTimes<Times extends Record<keyof Times, number>>(
 export const leaseMs = ({ holdMs, requestMs, lagMs }: JobTimes): number =>
   holdMs + requestMs + lagMs;
 
+interface RetryParts {
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
 /**
  * Throws the last error when it is lasting, after ten tries, or when no retry is wanted.
- * @param isWanted by default five tries, since a runner is paid by the minute.
+ * @param endsWait cuts the wait before a retry short.
  */
 export async function retryJobRequest<T>(
-  { clock, log }: { readonly clock: Clock; readonly log: Log },
+  { clock, log }: RetryParts,
   job: () => Promise<T>,
-  isWanted = (tries: number): boolean => tries < 5,
+  isWanted: (tries: number) => boolean,
+  endsWait?: AbortSignal,
 ): Promise<T> {
   for (let tries = 1; ; tries += 1) {
     try {
@@ -62,8 +69,27 @@ export async function retryJobRequest<T>(
       const again = nextDeliveryTryAt(tries, error, clock.now());
       if (again === null || !isWanted(tries)) throw error;
       log.warn({ tries, because: causeOf(error) }, "a request to GitHub will be retried");
-      await wait(clock, again - clock.now());
+      await wait(clock, again - clock.now(), endsWait);
       if (!isWanted(tries)) throw error;
     }
+  }
+}
+
+/**
+ * For a request that the job waits for before it can end. A cancel ends the retries at once,
+ * because their waits are longer than a cancelled job lives. There are five tries, since a runner
+ * is paid by the minute.
+ */
+export async function retryUntilCancelled<T>(
+  parts: RetryParts & { readonly cancelled: AbortSignal },
+  job: () => Promise<T>,
+): Promise<Result<T, "cancelled">> {
+  const { cancelled } = parts;
+  const isWanted = (tries: number): boolean => tries < 5 && !cancelled.aborted;
+  try {
+    return ok(await retryJobRequest(parts, job, isWanted, cancelled));
+  } catch (error) {
+    if (cancelled.aborted && error instanceof OutsideError) return no("cancelled");
+    throw error;
   }
 }

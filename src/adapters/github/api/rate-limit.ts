@@ -136,8 +136,19 @@ function rateLimitError(ms: number): OutsideError {
 
 // A promise that resolves when the clock reaches an instant.
 
-/** @param ms milliseconds to wait; 0 and less resolve at the clock's next tick. */
-export const wait = (clock: Clock, ms: number): Promise<void> =>
+/**
+ * @param ms milliseconds to wait; 0 and less resolve at the clock's next tick.
+ * @param ended resolves it at once, if it is aborted during the wait.
+ */
+export const wait = (clock: Clock, ms: number, ended?: AbortSignal): Promise<void> =>
   new Promise((resolve) => {
-    clock.at(clock.now() + Math.max(0, ms), resolve);
+    const cutShort = (): void => {
+      clearTimer();
+      resolve();
+    };
+    const clearTimer = clock.at(clock.now() + Math.max(0, ms), () => {
+      ended?.removeEventListener("abort", cutShort);
+      resolve();
+    });
+    ended?.addEventListener("abort", cutShort, { once: true });
   });

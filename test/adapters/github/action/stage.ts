@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { expect, onTestFinished } from "vitest";
 import { simulatedAgents } from "../../../../lab/simulate/agents.ts";
 import { runJob, type JobEnding } from "../../../../src/adapters/github/action/job.ts";
-import { jobTimes, retryJobRequest } from "../../../../src/adapters/github/action/retry.ts";
+import { jobTimes, retryUntilCancelled } from "../../../../src/adapters/github/action/retry.ts";
 import {
   connectJob,
   type JobSettings,
@@ -98,7 +98,11 @@ export async function jobStage(scene: Scene = {}, memory?: ReturnType<typeof ope
         await state.frozen;
         return await send(() => fetcher(url, init));
       };
-      const github = await retryJobRequest({ clock, log }, () => connect(event, sending, options));
+      const connected = await retryUntilCancelled({ clock, log, cancelled: cancel.signal }, () =>
+        connect(event, sending, options),
+      );
+      if (!connected.ok) return connected.error;
+      const github = connected.value;
       const quick = scene.agents ?? simulatedAgents({ plan: twoUnits, ...scene });
       const agents: Agents = {
         ...quick,
