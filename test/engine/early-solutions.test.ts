@@ -177,6 +177,16 @@ describe("the solvers of a plan's only unit", () => {
     }
   });
 
+  it.each([
+    ["no contract of the brief", {}, false],
+    ["the contracts of a plan that a person approves", { mode: "plan" }, true],
+  ] as const)("are bound by %s", async (_, terms, isOffered) => {
+    const ruling = { ...issue, body: `${issue.body}. Halves must never be rounded towards zero.` };
+    const { one, of } = playing({ terms: { ...terms, issue: ruling } });
+    await one.play(900);
+    expect(textOf(of("brief")[0]).includes("contract:")).toBe(isOffered);
+  });
+
   it("are not paid again after a crash between early solution and try", async () => {
     const { one, of, events } = playing({ thinksMs: { brief: minute }, commitMs: 20 });
     await one.play(30_000);

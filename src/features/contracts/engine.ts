@@ -4,6 +4,7 @@ import type { Brief } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import type { Answer, Breach } from "../../core/election/election.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
+import { followsPlan } from "../../core/run/early-solutions.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
@@ -80,13 +81,16 @@ function missingResultOf(
 
 // Contracts in the tries of agents: a brief's on today's code, and a unit's on each answer.
 
-/** @param paths the files that the issue seems to be about, the likeliest first. */
+/**
+ * A contract binds every solver to one agent's reading, so it is only for plans that they follow.
+ * @param paths the files that the issue seems to be about, the likeliest first.
+ */
 export function offersContracts(
   issue: string,
   paths: readonly string[],
   place: Workplace,
 ): boolean {
-  if (place.sandbox === null || !statesRule(issue)) return false;
+  if (place.sandbox === null || !followsPlan(place.run) || !statesRule(issue)) return false;
   const source = paths.find((path) => harnessFor(place.tree, [path]));
   return source !== undefined && whyUnsupported(source) === null;
 }
