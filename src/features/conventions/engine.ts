@@ -5,12 +5,14 @@ import { isDocument } from "../../core/context/vendored-files.ts";
 import { digest } from "../../core/kernel.ts";
 import type { AgentQuestion } from "../../core/prompts/question.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
 import type { CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
 import { failTry } from "../../engine/agents/patching.ts";
 import { runProbe } from "../../engine/agents/probes.ts";
 import { treeAfterEdits } from "../../engine/agents/test-runs-in-tries.ts";
+import { changesBetween } from "../../engine/tree/trees.ts";
 import { supportAt } from "../../languages/table.ts";
 import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
 import { isAmendment } from "../final-pull-request/run/begin.ts";
@@ -43,7 +45,9 @@ function documentationContextOf({
 }: UnitContext): DocumentationContext | null {
   const { conventions, issue, run: id } = run.started;
   if (!conventions || unit.duty) return null;
-  const words = unit.title.toLowerCase().match(/[a-z\d]+/gu) ?? [];
+  // An early solution is written before its unit has a title.
+  const { title } = solvesWholeIssue(run, index) ? issue : unit;
+  const words = title.toLowerCase().match(/[a-z\d]+/gu) ?? [];
   const slug = [...words.slice(0, 4), digest(`${id}/${unit.id}`).slice(0, 6)].join("-");
   const isInternal = ["refactor", "test"].includes(changeTypeOf(describeChange(run, index)));
   const isKept = (path: string) => run.spec?.paths.some((one) => one === path) === true;
@@ -101,7 +105,7 @@ export async function tryDocumentation(
   const given = documentationContextOf(context);
   if (!given || patch.kind !== "code") return usual;
   const after = treeAfterEdits(context.tree, patch.edits);
-  const changed = [...new Set(patch.edits.map(({ path }) => path))];
+  const changed = changesBetween(context.tree, after).map(({ path }) => path);
   const { docs, missing, malformed } = assessDocumentation(given, after, changed);
   const runs = given.conventions.docs ? await runExamples(after, changed, context) : [];
   const texts = (kind: ExampleFault["kind"]) =>

@@ -50,6 +50,14 @@ describe.skipIf(!isolates)("a changelog entry", () => {
     expect(done.answer).toMatchObject({ docs: { brought: ["changelog"], lacks: [] } });
   });
 
+  it("can be deleted and created under the right name", async () => {
+    const wrong = answer(fix, write("news/7.fix.rst", "A."));
+    const renamed = `ANSWER\n@@ news/7.fix.rst delete\n${write("news/7.bugfix.rst", "A.")}`;
+    const done = await ask(place(towncrier), coding, wrong, renamed);
+    expect(done.told).toEqual([expect.stringContaining("wrong name")]);
+    expect(done.answer).toMatchObject({ docs: { brought: ["changelog"], lacks: [] } });
+  });
+
   it("splits no vote by its wording, and wins over an answer without one", async () => {
     const replies = [
       [answer(fix), "ANSWER as it is"],
