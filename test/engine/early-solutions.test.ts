@@ -100,7 +100,8 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
       async run(job) {
         const { ms = 0, output } = scene.baseTests ?? {};
         if (job.command.includes("--test") && one.run().baseTests === "due") await sleep(ms);
-        return output ? { kind: "finished", code: 1, output, ms } : sandbox.run(job);
+        if (output) return { kind: "finished", code: 1, output, ms };
+        return { ...(await sandbox.run(job)), ...(ms > 0 && { ms }) };
       },
     }),
     watch: (event) => void events.push(event),
@@ -303,6 +304,20 @@ describe("the tests on the base", () => {
     await one.play(10 * minute);
     expect(one.run().units[0]?.phase.kind).toBe("merged");
     expect(of("code")).toHaveLength(2);
+  });
+
+  it("change no message that a solver has read, and are told at the end", async () => {
+    const { one, of } = playing({
+      baseTests: { ms: 3 * minute },
+      code: (n, { turns }) =>
+        turns?.length ? swap(right, "Math.floor(x)") : solution(n, "Math.floor(x)"),
+    });
+    await one.play(20 * minute);
+    const [early, next] = of("code").filter(({ about }) => about.task.n === 0);
+    expect(textOf(next)).toBe(textOf(early));
+    expect(textOf(early)).not.toContain("The whole suite takes");
+    expect(next?.turns?.[0]?.feedback).toMatch(/has been updated:[^]*The whole suite takes/u);
+    expect(next?.turns?.[0]?.feedback).not.toContain(issue.body);
   });
 
   it("cost no model call if they fail at once", async () => {

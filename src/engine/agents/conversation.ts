@@ -4,7 +4,7 @@ import type { Config } from "../../core/config/settings.ts";
 import { lookUp } from "../../core/context/requests.ts";
 import type { Answer, SpoiledAnswer } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
-import type { Image, PromptSubject, Turn } from "../../core/prompts/prompt.ts";
+import type { Image, Prompt, PromptSubject, Turn } from "../../core/prompts/prompt.ts";
 import {
   fitQuestion,
   openingMessages,
@@ -85,10 +85,14 @@ interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
 
 type OwnTerms = Pick<OpeningTerms, "nonce" | "variant"> & { readonly workspace: string };
 
+type OpeningMessages = Pick<Prompt, "system" | "user" | "sharedChars">;
+
 /** All that is saved of a conversation. */
 interface Progress {
   /** The digest of what it is about. It is continued only with the same. */
   readonly subject: string;
+  /** The first messages of an author, and the room that they were made for. */
+  opening?: { readonly room: number; readonly messages: OpeningMessages };
   turns: readonly Turn[];
   /** A reply that is paid for, and not yet carried out. */
   pending: AnsweredSample | null;
@@ -116,6 +120,8 @@ interface Conversation {
   readonly workspace: Workspace | null;
   /** Characters that the turns may hold. */
   readonly free: number;
+  /** Quoted sections of the question that its first messages lack. The next turn brings them. */
+  readonly news: string[];
   readonly progress: Progress;
 }
 
@@ -207,19 +213,10 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
   // The guides have room of their own, so that neither they nor the code are cut for the other.
   const guides = context.guides ?? ["", ""];
   const asked = fitQuestion(assignment.asked, room * 0.9);
+  const sections = [guides, ...asked.sections];
   const first =
     assignment.opening?.(terms.variant ?? 0) ??
-    openingMessages(
-      { ...asked, sections: [guides, ...asked.sections] },
-      { ...terms, replies, tools },
-    );
-  const prompt = {
-    about,
-    ...first,
-    ...(images.length > 0 && { images }),
-    ...(mayRun && { tools: describeTools(tools) }),
-    outputTokensMax,
-  };
+    openingMessages({ ...asked, sections }, { ...terms, replies, tools });
   // An author's saved draft stays valid if less code is shown after a restart, so only its task
   // identifies it. Other agents refer to what they were shown, so all of that must be the same.
   const question = assignment.draft
@@ -239,9 +236,41 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
     memory: { draft: draft.memory, ...assignment.memory },
   };
   const progress = restoreProgress(fresh, (await context.saved?.load()) ?? null, mayRun);
-  const free = room + guides[1].length - first.system.length - first.user.length;
   const { nonce } = terms;
-  return { prompt, assignment, context, nonce, tools, draft, workspace, free, progress };
+  const { messages, news } =
+    assignment.subject !== undefined && mayRun
+      ? keepOpening(progress, { room, messages: first }, sections, nonce)
+      : { messages: first, news: [] };
+  const prompt = {
+    about,
+    ...messages,
+    ...(images.length > 0 && { images }),
+    ...(mayRun && { tools: describeTools(tools) }),
+    outputTokensMax,
+  };
+  const free = room + guides[1].length - messages.system.length - messages.user.length;
+  return { prompt, assignment, context, nonce, tools, draft, workspace, free, news, progress };
+}
+
+/**
+ * A conversation that goes on under another question keeps its first messages while they fit, so
+ * that the provider's cache holds. What has been found out since is told at its end.
+ */
+function keepOpening(
+  progress: Progress,
+  latest: NonNullable<Progress["opening"]>,
+  sections: readonly Section[],
+  nonce: string,
+) {
+  const { opening: saved, turns } = progress;
+  if (saved === undefined || saved.room > latest.room) progress.opening = latest;
+  const { messages } = progress.opening ?? latest;
+  const told = [messages.user, ...turns.map(({ feedback }) => feedback)].join("\n");
+  const quoted = sections.flatMap((one) => (one[1].trim() ? quoteSection(one, nonce) : []));
+  return {
+    messages,
+    news: messages === latest.messages ? [] : quoted.filter((one) => !told.includes(one)),
+  };
 }
 
 const saveProgress = ({ context, progress }: Conversation) =>
@@ -281,6 +310,7 @@ async function takeTurn(sample: AnsweredSample, talk: Conversation): Promise<Any
   const isLastChance = checked?.malformed === true && progress.malformed === malformedMax;
   if (isLastChance || assignment.mustAnswer?.(progress.used.length)) progress.repliesLeft = 1;
   const notes = [
+    talk.news.length > 0 ? ["This has been updated:", ...talk.news.splice(0)].join("\n") : "",
     !checked && isLooping(progress) ? "You are repeating yourself." : "",
     repliesNote(progress, context),
     isLastChance ? `Write a line ANSWER, then:\n${assignment.asked.form}` : "",
