@@ -304,6 +304,8 @@ function electCandidate(
     judgesByIssue && verdict === "misses" ? unmetFlag : regressionFlag,
   );
   const unreached = observationOf(election, key)?.unreached;
+  // Some languages keep tests in the files of the code.
+  const outdated = suite?.outdated ?? winner.patch.outdated;
   const won: Winner = {
     ...behaviour,
     departs: departures.length > 0,
@@ -312,7 +314,7 @@ function electCandidate(
     ...(summary !== undefined && { summary }),
     ...(choices && { choices }),
     ...(stated && { stated }),
-    ...(suite?.outdated && { outdated: suite.outdated }),
+    ...(outdated && { outdated }),
     key,
     code: edits,
     diff,

@@ -171,7 +171,7 @@ export function examineSolutions(
   if (observing.length > 0) return awaitTasks([], observing);
 
   // An author alone never decides that an existing test is outdated.
-  const rewritesTests = suites.some(({ outdated }) => outdated);
+  const rewritesTests = [...suites, ...versions].some(({ outdated }) => outdated);
   const all = findingsOf(
     election,
     versions,

@@ -160,18 +160,22 @@ async function tryCode(
     );
   }
   if (sandbox === null || onlyProves(context.run)) return { answer };
-  const types = await findTypeErrors(sandbox, tree, after, patch);
-  if (types.length > 0) {
-    const cause = `the type check fails: ${types[0]?.replace(/\(\d+,\d+\)/u, "")}`;
-    return failTry(failedTry(patch, cause), `New type errors:\n${types.slice(0, 10).join("\n")}`);
+  const { errors, failsOnBase } = await findTypeErrors(sandbox, tree, after, patch);
+  const typeProblem = `New type errors:\n${errors.slice(0, 10).join("\n")}`;
+  if (errors.length > 0 && !failsOnBase) {
+    const cause = `the type check fails: ${errors[0]?.replace(/\(\d+,\d+\)/u, "")}`;
+    return failTry(failedTry(patch, cause), typeProblem);
   }
   const existing = await tryExisting(patch, after, { ...context, sandbox }, tests);
   if (existing) return existing;
   const repeated = await findRepeatedRefusals(after, lessons, { ...context, sandbox });
-  if (repeated.length === 0)
-    return { answer: { ...answer, ...(await markTypesOnly(patch, after, context)) } };
-  const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
-  return failTry(answer, problem, "If that cannot be avoided");
+  if (repeated.length > 0) {
+    const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
+    return failTry(answer, problem, "If that cannot be avoided");
+  }
+  // A check that fails on the base may not be the one that the repository uses.
+  if (errors.length > 0) return failTry(answer, typeProblem, "If today's code has the like");
+  return { answer: { ...answer, ...(await markTypesOnly(patch, after, context)) } };
 }
 
 /**
@@ -269,7 +273,7 @@ async function markTypesOnly(
 ): Promise<Pick<Patch, "typesOnly">> {
   const control = typesControl(patch, after, context);
   if (control === null || context.sandbox === null) return {};
-  const errors = await findTypeErrors(context.sandbox, after, control, patch);
+  const { errors } = await findTypeErrors(context.sandbox, after, control, patch);
   const areRead = patch.edits.every(
     ({ path }) => isDocument(path) || errors.some((line) => line.startsWith(path)),
   );
@@ -281,14 +285,19 @@ async function findTypeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { 
     before,
     edits.map(({ path }) => path),
   );
-  if (command === null) return [];
+  const none = { errors: [], failsOnBase: false };
+  if (command === null) return none;
   const outputOf = async (tree: Tree) =>
     requireRan(await sandbox.command({ tree, command }, 1)).output;
   const output = await outputOf(after);
-  if (newTypeErrors(output, "").length === 0) return [];
+  if (newTypeErrors(output, "").length === 0) return none;
+  const onBase = await outputOf(before);
   // Test files are not the author's to fix.
-  const errors = newTypeErrors(output, await outputOf(before));
-  return errors.filter((line) => !isTestPath(line.split("(", 1)[0] ?? "", before));
+  const isInCode = (line: string): boolean => !isTestPath(line.split("(", 1)[0] ?? "", before);
+  return {
+    errors: newTypeErrors(output, onBase).filter(isInCode),
+    failsOnBase: newTypeErrors(onBase, "").some(isInCode),
+  };
 }
 
 async function findRepeatedRefusals(

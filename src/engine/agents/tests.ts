@@ -118,7 +118,7 @@ export async function trySuite(
   const running = { ...context, sandbox };
   const [own, today] = await Promise.all([
     tryTests(running, unit, code.edits, tests.edits),
-    tryNewTests(tests, running),
+    tryNewTests(tests, running, true),
   ]);
   const suite = today.answer.kind === "tests" ? today.answer : null;
   const answer = suite ? { ...code, suite } : code;
@@ -131,7 +131,8 @@ export async function trySuite(
   if (own.objects) return refuse(`No test fails, but the test command does:\n${own.tail}`);
   // Tests that pass with the code fail today for lack of it, whatever their error says.
   if (today.feedback && !suite?.red) {
-    return refuse(today.feedback.problem, suite ? unseenChange : undefined);
+    const offer = suite?.cases.length === 0 ? unrunTests : unseenChange;
+    return refuse(today.feedback.problem, suite ? offer : undefined);
   }
   const owed = missingCitationText(run, unit, tests);
   return owed ? refuse(owed, "If this unit cannot show them") : { ...usual, answer };
@@ -152,7 +153,14 @@ function ownFailuresText(tried: TriedTests): string {
 
 const unseenChange = "If the unit changes nothing that a test can see";
 
-async function tryNewTests(patch: Patch, context: SandboxedContext): Promise<CheckedAnswer> {
+const unrunTests = "If your tests cannot run here, or only check types";
+
+/** @param hasCode they come with a solution, which is read if they show nothing. */
+async function tryNewTests(
+  patch: Patch,
+  context: SandboxedContext,
+  hasCode = false,
+): Promise<CheckedAnswer> {
   const tried = await tryTests(context, context.unit, [], patch.edits);
   const { broken, fresh, lost, tail } = tried;
   const red = broken !== null || tried.failed.length > 0;
@@ -174,7 +182,7 @@ async function tryNewTests(patch: Patch, context: SandboxedContext): Promise<Che
   if (!red && fresh.length === 0) {
     const cause = "the test command runs no new case, and no changed one fails on today's code";
     return failTry(
-      spoilSample("check", cause),
+      hasCode ? answer : spoilSample("check", cause),
       `With your edits, ${cause}. ${await filesRunText(context)}`,
     );
   }

@@ -11,6 +11,7 @@ import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
 import type { Generation } from "../../core/patch/workflow-and-generated-files.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isRepositoryCommand, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -77,7 +78,17 @@ export async function regenerateEdits(
   const own = unit.onlyTests ? edits : edits.filter(({ path }) => !isTestPath(path, tree));
   const written = treeAfterEdits(tree, own);
   const hasFailedBefore = Boolean(run.units[index]?.evidence.length);
-  const result = await regenerate(given, written, hasFailedBefore);
+  const first = await regenerate(given, written, hasFailedBefore);
+  // The brief's command binds no independent solver if it fails on the base too.
+  const isUnusable =
+    !first.ok &&
+    first.error.isPlanned &&
+    solvesWholeIssue(run, index) &&
+    (await probeGenerator(given, first.error)).failure !== null;
+  const generators = given.generators.filter(({ isPlanned }) => !isPlanned);
+  const result = isUnusable
+    ? await regenerate({ ...given, generators }, written, hasFailedBefore)
+    : first;
   if (!result.ok) {
     const { command, isPlanned, output } = result.error;
     // The try of the tests reports a build that fails.

@@ -85,6 +85,14 @@ describe("two solutions that differ", () => {
     expect(asked("amend")).toEqual([]);
   });
 
+  it("retire a test that the winner's code rewrites, although the suite is another's", () => {
+    const outdated = ["old case"];
+    const answer: World["answer"] = ({ role }) =>
+      role === "code" ? { ...code("new"), outdated, suite: tests("own") } : undefined;
+    const world = { code: ["new"], today: "throws", answer };
+    expect([winner(worldOf(world)).outdated, ballotsIn(world)]).toEqual([outdated, 2]);
+  });
+
   it("keep an existing test that only the loser calls outdated", () => {
     const outdated = ["old case"];
     const solutions = [

@@ -161,6 +161,14 @@ describe.skipIf(!isolates)("the try of code and tests", () => {
     expect(told).toEqual([expect.stringContaining("All your cases pass on today's code")]);
   });
 
+  it("lets tests stand that are skipped in the sandbox, as evidence of nothing", async () => {
+    const condition = '"needs a network", { skip: !process.env.ONLINE }';
+    const skipped = append(testCase("x", -2.5, -3).replace('"x"', condition));
+    const { answer, told } = await ask(place, solving, swap(right) + skipped, asItIs);
+    expect(told).toEqual([expect.stringMatching(/runs no new case[^]*cannot run here/u)]);
+    expect(answer).toMatchObject({ kind: "code", suite: { red: false, cases: [] } });
+  });
+
   it("accepts code alone without a further call", async () => {
     const { answer, told } = await ask(place, solving, swap(right));
     expect([answer.kind, "suite" in answer, told]).toEqual(["code", false, []]);

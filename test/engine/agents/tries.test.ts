@@ -152,7 +152,7 @@ describe.skipIf(!isolates)("tests", () => {
   });
 });
 
-it("holds an author to new type errors, and not to those of the base", async () => {
+describe("a new type error", () => {
   const benches = openRunSandboxes({
     run({ tree, command }) {
       const errors = (textAt(tree, pathAt("a.ts")) ?? "")
@@ -164,17 +164,22 @@ it("holds an author to new type errors, and not to those of the base", async () 
       return Promise.resolve({ kind: "finished", code: 0, ms: 0, output });
     },
   });
-  const typed = workplace({
-    benches,
-    files: { "tsconfig.json": "{}", "a.ts": "f();\nbadOld();\n" },
+  const typed = (text: string) =>
+    workplace({ benches, files: { "tsconfig.json": "{}", "a.ts": text } });
+  const mistake = swap("f();\nbadNew();", "f();", "a.ts");
+
+  it("is told without those of the base", async () => {
+    const correction = swap("g();", "badNew();", "a.ts");
+    const { answer, told } = await ask(typed("f();\nbadOld();\n"), coding, mistake, correction);
+    expect(told).toEqual([containing("badNew")]);
+    expect(told[0]).not.toContain("badOld");
+    expect(answer.kind).toBe("code");
   });
-  const { answer, told } = await ask(
-    typed,
-    coding,
-    swap("f();\nbadNew();", "f();", "a.ts"),
-    swap("g();", "badNew();", "a.ts"),
-  );
-  expect(told).toEqual([containing("badNew")]);
-  expect(told[0]).not.toContain("badOld");
-  expect(answer.kind).toBe("code");
+
+  it.each([
+    ["spoils an answer where the base has none", "f();\n", "spoiled"],
+    ["may stand where the check fails on the base too", "f();\nbadOld();\n", "code"],
+  ])("%s", async (_, text, kind) => {
+    expect((await ask(typed(text), coding, mistake, asItIs)).answer.kind).toBe(kind);
+  });
 });

@@ -171,6 +171,19 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
     expect(broken.told[0]).toMatch(/fails with your edits:\nno such table/);
   });
 
+  it("bind no independent solver to a command that fails on the base too", async () => {
+    const solved = async (command: string) => {
+      const { place, edits } = await answer({}, raise);
+      const [usual] = place.run.plan.units;
+      assert(usual !== undefined, "the plan has a unit");
+      const unit = { ...usual, generate: command };
+      const started = { ...place.run.started, solvesIndependently: true, mode: "auto" } as const;
+      const context = { ...place, run: { ...place.run, started }, unit, index: 0 };
+      return (await regenerateEdits(context as UnitContext, edits)).ok;
+    };
+    expect([await solved("false"), await solved("grep -q 20 limit.txt")]).toEqual([true, false]);
+  });
+
   it("rewrite a snapshot, for a review unless the brief names it", async () => {
     const path = "test/limit.golden";
     const scene = { files: { [path]: "20\n" }, unit: { generate: `cp limit.txt ${path}` } };
