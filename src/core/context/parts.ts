@@ -173,7 +173,10 @@ export function addRelevant(
   for (const [i, part] of best.entries()) {
     const defined = inner.find((one) => one === part);
     const own = defined ? foldDocComment(file, defined, 600) : [part];
-    if (!view.add(file, own, left()) && i === 0) addRelevant(view, file, part, words, left() / 2);
+    // Symbols on one line, as in a bundle, contain each other.
+    const isDivisible = i === 0 && !contains(part, range);
+    if (!view.add(file, own, left()) && isDivisible)
+      addRelevant(view, file, part, words, left() / 2);
   }
   if (best.length > 0) return;
   for (const one of byRelevance(file, windows, words).slice(0, triedMax)) {

@@ -28,6 +28,12 @@ it("shows the head and the relevant parts of a long file", () => {
   expect(text).toMatch(/step0.*not shown: src\/long.js 13-450.*return a \+ 150/s);
 });
 
+it("ends on a bundle whose functions share a line that does not fit", () => {
+  const bundle = `function total(){return "${"a".repeat(400)}"}function totalOf(){return total()}`;
+  const sources = repository({ "src/all.js": `// A bundle.\n\n${bundle}\n` });
+  expect(codeExcerpts(["src/all.js"], sources, "total", 300)).toContain("not shown: src/all.js");
+});
+
 it("shows signatures without bodies", () => {
   expect(signaturesText(["src/money.js#roundCents"], shop, 500)).toBe(
     "Signatures in src/money.js:\nexport function roundCents(n) — Rounds half up.",
