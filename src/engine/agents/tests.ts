@@ -131,8 +131,7 @@ export async function trySuite(
   if (own.objects) return refuse(`No test fails, but the test command does:\n${own.tail}`);
   // Tests that pass with the code fail today for lack of it, whatever their error says.
   if (today.feedback && !suite?.red) {
-    const offer = suite?.cases.length === 0 ? unrunTests : unseenChange;
-    return refuse(today.feedback.problem, suite ? offer : undefined);
+    return refuse(today.feedback.problem, suite ? unseenChange : undefined);
   }
   const owed = missingCitationText(run, unit, tests);
   return owed ? refuse(owed, "If this unit cannot show them") : { ...usual, answer };
@@ -151,9 +150,7 @@ function ownFailuresText(tried: TriedTests): string {
   ].join("\n");
 }
 
-const unseenChange = "If the unit changes nothing that a test can see";
-
-const unrunTests = "If your tests cannot run here, or only check types";
+const unseenChange = "If no test that can run here sees the change";
 
 /** @param hasCode they come with a solution, which is read if they show nothing. */
 async function tryNewTests(
