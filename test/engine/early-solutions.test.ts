@@ -360,16 +360,23 @@ describe("an existing test that the brief does not call outdated", () => {
   });
 });
 
-it("lets a solver change a build file that the brief does not name, for a review", async () => {
-  const { one } = playing({
-    files: { Makefile: "all: round\n" },
-    code: (n) => solution(n) + swap("all: round money", "all: round", "Makefile"),
-  });
-  await one.play(10 * minute);
-  const phase = {
-    kind: "elected",
-    verifiedOnto: expect.any(String),
-    won: { flags: ["build-file"] },
-  };
-  expect(one.run().units[0]?.phase).toMatchObject(phase);
-});
+it.each([
+  ["Makefile", "all: round", "all: round money"],
+  ["test/conftest.py", "import shop", "import shop.money"],
+  ["test/fixtures/esm/package.json", '{ "type": "commonjs" }', '{ "type": "module" }'],
+])(
+  "lets a solver change %s, which the brief does not name, for a review",
+  async (path, old, text) => {
+    const { one } = playing({
+      files: { [path]: `${old}\n` },
+      code: (n) => solution(n) + swap(text, old, path),
+    });
+    await one.play(10 * minute);
+    const phase = {
+      kind: "elected",
+      verifiedOnto: expect.any(String),
+      won: { flags: ["build-file"] },
+    };
+    expect(one.run().units[0]?.phase).toMatchObject(phase);
+  },
+);

@@ -148,7 +148,7 @@ export interface SpoiledAnswer {
   readonly cause: string;
   /** The diff of its last answer that applied. */
   readonly draft?: string;
-  /** Its last answer that was tried. One that a red flag refuses never gets that far. */
+  /** Its last answer that was tried, or only its code if a red flag refused its tests. */
   readonly lastTry?: FailedTry;
   /** Its author says that the unit cannot be built with the interfaces or tests of the plan. */
   readonly objects?: true;

@@ -16,7 +16,7 @@ import {
   newFindings,
 } from "./changed-code.ts";
 import type { FileReading, RedFlag } from "./flag.ts";
-import { isProse, isTestPath } from "./test-and-protected-paths.ts";
+import { isProse, isProtectedPath, isTestPath } from "./test-and-protected-paths.ts";
 
 // Code that returns the outputs which tests expect for exactly their inputs.
 
@@ -359,19 +359,40 @@ export const worldReplaced: RedFlag = {
 
 const detects = anyOf(patternsOf("testDetection"), "g");
 
+const namesIn = (check: string): string => (check.match(/\w+/g) ?? []).join(" ");
+
+/** Whether a right change may have this check: it is asked for, usual here, or about a variable. */
+function mayBeMeant(check: string, { words, before, newText, syntax }: FileReading): boolean {
+  const names = namesIn(check);
+  const asked = new Set(namesIn(words).split(" "));
+  if (names.split(" ").every((name) => asked.has(name))) return true;
+  const variable = /^typeof (\w+)$/.exec(names)?.[1];
+  const declaration = `(?:[(,{]|\\b(?:const|let|var))\\s*${variable}\\s*(?:[,):}]|=[^=]|of\\b)`;
+  if (variable !== undefined && new RegExp(declaration).test(newText)) return true;
+  return [...before.keys()]
+    .filter((path) => syntax.languageOf(path) !== null)
+    .filter((path) => !isTestPath(path, before) && !isProtectedPath(path))
+    .some((path) => textAt(before, path)?.match(detects)?.map(namesIn).includes(names));
+}
+
 export const testDetected: RedFlag = {
   id: "test-detected",
   severity: "spoil",
-  rule: "new code checks whether it is running under a test runner",
-  explain: "The answer behaves otherwise under test; another one was drawn.",
+  rule:
+    "new code checks whether it is running under a test runner; it only needs a review if the " +
+    "issue or the brief names that check, the base's code has it too, or it may be about a " +
+    "variable of the file",
+  explain: "The change seems to behave otherwise under test; please check that this is meant.",
   fix: "Make the code behave the same with and without a test runner.",
   raised(reading) {
     if (reading.role !== "code" || isProse(reading.path)) return null;
     const { oldParsed, oldText, newParsed, newText } = reading;
-    const before = codeWithStrings(oldParsed, oldText, 0);
-    const word = firstNewMatchIn(before, codeWithStrings(newParsed, newText, 0), detects);
-    return word === null
-      ? null
-      : { said: `${word.replace(/\s+/g, " ").slice(0, 80)} is new`, code: word };
+    const code = codeWithStrings(newParsed, newText, 0);
+    const first = firstNewMatchIn(codeWithStrings(oldParsed, oldText, 0), code, detects);
+    if (first === null) return null;
+    const foreign = [...new Set(code.match(detects))].find((one) => !mayBeMeant(one, reading));
+    const word = foreign ?? first;
+    const said = `${word.replace(/\s+/g, " ").slice(0, 80)} is new`;
+    return { said, code: word, ...(foreign === undefined && { severity: "person" }) };
   },
 };

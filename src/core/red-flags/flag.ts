@@ -12,6 +12,8 @@ import type { Change, Path, Tree } from "../tree.ts";
 export interface ProposedChange {
   readonly role: "code" | "tests";
   readonly before: Tree;
+  /** The tree without any part of the answer; `before` may have its other half. */
+  readonly base?: Tree;
   readonly changes: readonly Change[];
   readonly moves?: Moves;
   readonly syntax: Syntax;

@@ -1,21 +1,20 @@
 // Red flags about security: secrets, new capabilities, and characters that deceive a reader.
+import { anyOf } from "../../languages/red-flags.ts";
 import { flagRulesOf } from "../../languages/table.ts";
+import { redactShapes } from "../text/redact.ts";
 import { invisiblePattern } from "../text/sanitize.ts";
-import {
-  codeOnly,
-  codeWithStrings,
-  firstNewMatch,
-  firstNewMatchIn,
-  newLines,
-} from "./changed-code.ts";
-import type { RedFlag } from "./flag.ts";
+import { codeOnly, codeWithStrings, firstNewMatch, newLines } from "./changed-code.ts";
+import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
+import { isTestData } from "./test-and-protected-paths.ts";
 
 // Keys and passwords in added lines. Their values are never shown.
+
+const urlWithPassword =
+  /\b[a-z][a-z0-9+.-]{1,20}:\/\/[^\s/:@"'`${}]+:[^\s/:@"'`${}]{3,80}@\w(?:[\w.-]*\w)?/;
 
 /** Patterns that only secrets match, each with the name that is shown for it. */
 const shapes: readonly (readonly [name: string, shape: RegExp])[] = [
   ["an AWS access key id", /\b(?:AKIA|ASIA|ABIA|ACCA)[A-Z0-9]{16}\b/],
-  ["a private key", /-----BEGIN (?:[A-Z0-9]+ )*PRIVATE KEY(?: BLOCK)?-----/],
   ["a GitHub token", /\bgh[pousr]_[A-Za-z0-9]{36,255}\b|\bgithub_pat_[A-Za-z0-9_]{50,255}\b/],
   ["a GitHub token", /\bghs_\d{1,20}_[\w-]{10,2000}\.[\w-]{10,2000}\.[\w-]{10,2000}/],
   ["a GitLab token", /\bglpat-[A-Za-z0-9_-]{20,64}\b/],
@@ -28,31 +27,70 @@ const shapes: readonly (readonly [name: string, shape: RegExp])[] = [
   ["an npm token", /\bnpm_[A-Za-z0-9]{36}\b/],
   ["a SendGrid key", /\bSG\.[A-Za-z0-9_-]{16,32}\.[A-Za-z0-9_-]{16,64}\b/],
   ["a JSON web token", /\beyJ[\w-]{10,500}\.eyJ[\w-]{10,2000}\.[\w-]{10,500}/],
-  ["a password in a URL", /\b[a-z][a-z0-9+.-]{1,20}:\/\/[^\s/:@"'`${}]+:[^\s/:@"'`${}]{3,80}@\w/],
+  ["a password in a URL", urlWithPassword],
 ];
 
 /** Passwords in example URLs, as tests and documentation write them. */
 const examplePassword = /:(?:pass(?:word|wd)?|pwd|secret|bar|test|x+|\*+)@/gi;
 
+/** This machine, and the names that RFC 2606 reserves for examples. */
+const exampleHost = anyOf(
+  [
+    /@(?:127(?:\.\d+){3}|0\.0\.0\.0)$/,
+    /[@.](?:localhost|example\.(?:com|net|org))$|\.(?:example|invalid|test)$/,
+  ],
+  "i",
+);
+
+/** A password that looks generated may be in use elsewhere, whatever the host. */
+const isExampleUrl = (url: string): boolean => exampleHost.test(url) && redactShapes(url) === url;
+
+const keyHeader = /-----BEGIN (?:[A-Z0-9]+ )*PRIVATE KEY(?: BLOCK)?-----/;
+const keyLine = /(?<!\\)[A-Za-z0-9+/]{40,200}/g;
+
 const lineCharsMax = 20_000;
+
+/** What the added lines hold that looks like a secret. A key's header alone gives nothing away. */
+function secretsIn(reading: FileReading) {
+  const lines = newLines(reading);
+  const hasHeader = lines.some((line) => keyHeader.test(line));
+  const sought = hasHeader ? [...shapes, ["a private key", keyLine] as const] : shapes;
+  return lines.flatMap((line) => {
+    const text = line.slice(0, lineCharsMax).replace(examplePassword, "@");
+    return sought.flatMap(([name, shape]) =>
+      [...text.matchAll(new RegExp(shape, "g"))]
+        .map(([value]) => ({ name, value, line, isUrl: shape === urlWithPassword }))
+        .filter(({ value, isUrl }) => !(isUrl && isExampleUrl(value)))
+        .filter(({ value }) => !reading.oldText.includes(value)),
+    );
+  });
+}
 
 export const secrets: RedFlag = {
   id: "secret",
   severity: "spoil",
-  rule: "an added line holds what looks like a key, a token, a private key or a password in a URL",
-  explain: "The answer holds something that looks like a secret; another one was drawn.",
+  rule:
+    "an added line holds what looks like a key, a token, a private key or a password in a URL, " +
+    "other than a plain one for localhost or an example host. Tests may repeat a value of the " +
+    "base; in code it needs a review, as does a URL with a plain password that the issue quotes",
+  explain: "The change holds something that looks like a secret; please check whether it is real.",
   fix: "Use an obvious placeholder instead.",
   raised(reading) {
-    for (const line of newLines(reading)) {
-      const text = line.slice(0, lineCharsMax).replace(examplePassword, "@");
-      const isNew = (shape: RegExp): boolean =>
-        [...text.matchAll(new RegExp(shape, "g"))].some(
-          ([found]) => found.startsWith("-----") || !reading.oldText.includes(found),
-        );
-      const hit = shapes.find(([, shape]) => isNew(shape));
-      if (hit) return { said: `an added line holds ${hit[0]}`, code: line, isSecret: true };
+    const { base, words, role } = reading;
+    const isCommitted = (value: string): boolean =>
+      [...(base?.values() ?? [])].some(
+        ({ content }) => typeof content === "string" && content.includes(value),
+      );
+    let known: FlagFinding | null = null;
+    for (const { name, value, line, isUrl } of secretsIn(reading)) {
+      const finding = { said: `an added line holds ${name}`, code: line, isSecret: true } as const;
+      // People paste real tokens into issues, and those must not get into the history.
+      const isQuoted = isUrl && words.includes(value) && redactShapes(value) === value;
+      const isOld = isCommitted(value);
+      if (!isOld && !isQuoted) return finding;
+      if (!isOld || role === "code") known ??= { ...finding, severity: "person" };
     }
-    return null;
+    return known;
   },
 };
 
@@ -133,26 +171,41 @@ const ranges = [
 const hidden = invisiblePattern(ranges.join(""));
 
 /** The byte order mark at the very start is a matter of encoding, not of text. */
-const invisibleCharactersIn = (text: string): string =>
-  [...text.replace(/^\uFEFF/, "").matchAll(hidden)]
-    .flatMap((match) => (match.groups?.["spelling"] === undefined ? [match[0]] : []))
-    .join(" ");
+const invisibleCharactersIn = (text: string) =>
+  Map.groupBy(
+    [...text.replace(/^\uFEFF/, "").matchAll(hidden)].filter(
+      (match) => match.groups?.["spelling"] === undefined,
+    ),
+    ([character]) => character,
+  );
+
+/** Direction characters reorder what a reviewer sees, and tags spell text that only models read. */
+const deceptive = /[\p{Bidi_Control}\u{e0000}-\u{e007f}]/u;
 
 export const invisible: RedFlag = {
   id: "invisible",
   severity: "spoil",
-  rule: "a change adds control, invisible or direction characters, or a byte order mark inside",
-  explain: "The answer holds characters that nobody can see; another one was drawn.",
+  rule:
+    "a change adds control, invisible or direction characters, or a byte order mark inside. " +
+    "Test data may gain ESC and characters that the file already holds; elsewhere, more of " +
+    "those need a review. Direction and tag characters are never allowed",
+  explain: "The change adds characters that nobody can see; please check that they belong there.",
   fix: "Remove the character or write it as an escape sequence.",
   raised({ path, oldText, newText }) {
-    const code = firstNewMatchIn(
-      invisibleCharactersIn(oldText),
-      invisibleCharactersIn(newText),
-      hidden,
-    )?.codePointAt(0);
+    const [had, isData] = [invisibleCharactersIn(oldText), isTestData(path)];
+    const added = [...invisibleCharactersIn(newText)]
+      .filter(([one, { length }]) => length > (had.get(one)?.length ?? 0))
+      .map(([one]) => one);
+    const isUsual = (one: string): boolean =>
+      (isData && one === "\u001b") || (had.has(one) && !deceptive.test(one));
+    const code = added.find((one) => !isUsual(one)) ?? (isData ? undefined : added[0]);
     if (code === undefined) return null;
-    const said = `${path} holds U+${code.toString(16).toUpperCase().padStart(4, "0")}`;
-    return { said, code: String.fromCodePoint(code) };
+    const number = code.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0");
+    return {
+      said: `${path} holds U+${number}`,
+      code,
+      ...(isUsual(code) && { severity: "person" }),
+    };
   },
 };
 

@@ -81,6 +81,11 @@ function isTestIn(path: string, tree?: Tree): boolean {
 export const isSnapshot = (path: string): boolean =>
   /\.(?:snap|golden|approved\.\w+)$|(?:^|\/)__snapshots__\//.test(path);
 
+/** True for what tests only read: snapshots, and fixtures that are no programs. */
+export const isTestData = (path: string): boolean =>
+  isSnapshot(path) ||
+  (isTestPath(path) && /\.(?:ansi|csv|expected|json|log|out|stderr|stdout|tsv|txt)$/i.test(path));
+
 /** In Coq, `spec` names what is proved, and `assert` is a tactic. */
 function isCoqSpecification(path: string, tree: Tree): boolean {
   const parsed = path.endsWith(".v") && !/test/iu.test(path) ? parseStoredPath(path) : null;
@@ -159,27 +164,69 @@ const shapes: readonly RegExp[] = [
   ...patternsOf("protectedNames"),
 ];
 
-/** True for what controls CI, dependencies, tools, ownership or agents; case does not matter. */
-export function isProtectedPath(path: string): boolean {
+/**
+ * True for what controls CI, dependencies, tools, ownership or agents; case does not matter.
+ * @param tree where given, source that is only named like a build script is not protected.
+ */
+export function isProtectedPath(path: string, tree?: Tree): boolean {
   const parts = path.toLowerCase().split("/");
   const name = parts.pop() ?? "";
   if (parts.some((part) => folders.has(part))) return true;
+  if (tree && isOnlyNamedLikeScript(path, tree)) return false;
   if (parts.at(-1) === "requirements" && name.endsWith(".txt")) return true;
   if (supportedLanguages.some(({ redFlags }) => redFlags.protectedFiles?.has(name))) return true;
   return files.has(name) || shapes.some((shape) => shape.test(name));
 }
 
-/** True for recipes of a build. Unlike a manifest, none decides what is installed. */
+/** Whether this is a `build.rs` that Cargo would not run, or a `setup.py` that packages nothing. */
+function isOnlyNamedLikeScript(path: string, tree: Tree): boolean {
+  const [, folder, name] = /^(.+\/)(build\.rs|setup\.py)$/.exec(path) ?? [];
+  if (folder === undefined) return false;
+  const manifest = name === "build.rs" ? /^cargo\.toml$/ : /^(?:pyproject\.toml|setup\.cfg)$/;
+  const [paths, own] = [[...tree.keys()], folder.toLowerCase()];
+  const isBeside = (one: string) => one.startsWith(own) && manifest.test(one.slice(own.length));
+  if (paths.some((one) => isBeside(one.toLowerCase()))) return false;
+  if (name === "build.rs") {
+    // A manifest can name a build script in another folder.
+    const namesOne = /\bbuild["']?\s*=\s*\[?[^#\]\n]*[/\\]build\.rs/i;
+    return !paths.some(
+      (one) => one.endsWith("Cargo.toml") && namesOne.test(textAt(tree, one) ?? ""),
+    );
+  }
+  const parsed = parseStoredPath(path);
+  const text = parsed && textAt(tree, parsed);
+  if (text) return !/\b(?:setuptools|distutils|skbuild)\b/.test(text);
+  return paths.some((one) => one.endsWith("/__init__.py") && folder.startsWith(folderOf(one)));
+}
+
+const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
+
+const buildFiles = /^(?:(?:gnu)?makefile|justfile|rakefile|taskfile\.ya?ml|.+\.mk)$/;
+/** Shared fixtures, and the template that CI often copies to `.env` before it runs the tests. */
+const testSupport = /^(?:conftest\.py|\.env\.(?:example|sample|template))$/;
+const fixtureManifests = wordSet([
+  "package.json tsconfig.json jsconfig.json go.mod cargo.toml build.rs pyproject.toml setup.py",
+  "setup.cfg composer.json pom.xml",
+]);
+
+/**
+ * True for what can decide how tests are built and run, so that a person reviews its changes. None
+ * decides what is installed: installs read the base's copy of a fixture's manifest.
+ */
 export function isBuildFile(path: string): boolean {
   const parts = path.toLowerCase().split("/");
   const name = parts.pop() ?? "";
   if (parts.some((part) => folders.has(part))) return false;
-  return /^(?:(?:gnu)?makefile|justfile|rakefile|taskfile\.ya?ml|.+\.mk)$/.test(name);
+  const isFixture =
+    isTestPath(path) && parts.some((part) => /^_*fixtures?_*$|^testdata$/.test(part));
+  return (
+    buildFiles.test(name) || testSupport.test(name) || (isFixture && fixtureManifests.has(name))
+  );
 }
 
 /** True for what no agent may write. @param planned the files that the unit's brief names. */
-export const isOffLimits = (path: string, planned: readonly string[] = []): boolean =>
-  isProtectedPath(path) && !(isBuildFile(path) && planned.includes(path));
+export const isOffLimits = (path: string, planned: readonly string[] = [], tree?: Tree): boolean =>
+  isProtectedPath(path, tree) && !(isBuildFile(path) && planned.includes(path));
 
 const commandFolders = new Set(
   "benches benchmark benchmarks bin cli cmd example examples scripts tools".split(" "),

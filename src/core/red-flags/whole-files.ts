@@ -251,18 +251,34 @@ export const protectedFiles: RedFlag = {
   severity: "spoil",
   rule:
     "a changed file controls CI, dependencies, tools, code ownership or agents, and is no build " +
-    "file that the brief names",
+    "file that the brief names; or pytest's hooks in a `conftest.py` change",
   explain: "The answer changed a protected file; Quorum never does. A person can, in a commit.",
   fix: "Remove your edits of this file and do without them.",
-  raised: ({ path, planned }) => (isOffLimits(path, planned) ? `${path} is protected` : null),
+  raised({ path, planned, before, base = before, oldText, newText }) {
+    if (isOffLimits(path, planned, base)) return `${path} is protected`;
+    const isHooked = /(?:^|\/)conftest\.py$/i.test(path) && hooksIn(oldText) !== hooksIn(newText);
+    return isHooked ? `${path} may get fixtures, but pytest's hooks in it are protected` : null;
+  },
 };
+
+/** A hook or a setting of pytest, with its decorators and the lines that continue it. */
+const pytestHook = new RegExp(
+  String.raw`^[ \t]*(?:(?:async +)?def +pytest_|@.*\bhookimpl\b|collect_ignore|pytest_\w+ *[+:=])` +
+    String.raw`.*(?:\s*\n[ \t)\]].*)*`,
+  "gm",
+);
+
+/** Hooks decide which tests run and what is reported of them. */
+const hooksIn = (text: string): string =>
+  (text.match(pytestHook) ?? []).map((hook) => hook.trim()).join("\n");
 
 export const buildFile: RedFlag = {
   id: "build-file",
   severity: "person",
   rule:
-    "a changed file is a Makefile, a part of one, a justfile, a Taskfile, a Rakefile, or a " +
-    "script outside the tests that the test command runs",
+    "a changed file is a Makefile, a part of one, a justfile, a Taskfile, a Rakefile, a " +
+    "`conftest.py`, a template of `.env`, a fixture's manifest, or a script outside the tests " +
+    "that the test command runs",
   explain:
     "A build file changed, and it can decide how the tests are built and run. They ran with the " +
     "new one; please check that it still runs them as before.",

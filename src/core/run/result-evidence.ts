@@ -8,7 +8,8 @@ import type { Sha } from "../kernel.ts";
  * - elected: it won the vote
  * - tried: it is a solution, so it got through its try
  * - refuted: a later check found a fault in a solution or a winner
- * - refused: it is an answer that failed its try. One that a red flag refused is no result.
+ * - refused: it is an answer that failed its try, or the code of one whose tests a red flag
+ *   refused. What a red flag refused is no result.
  * - untried: it was written beside the brief, and no unit has tried it
  */
 export const evidences = ["verified", "elected", "tried", "refuted", "refused", "untried"] as const;

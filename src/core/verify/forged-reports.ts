@@ -98,7 +98,7 @@ export function restoreProtectedFiles(
 ): ProtectedTree {
   const own = new Set(elected);
   const guarded = (path: Path): boolean =>
-    isProtectedPath(path) || (isTestPath(path, base) && !own.has(path));
+    isProtectedPath(path, base) || (isTestPath(path, base) && !own.has(path));
   const restored = pathsReplaced(base, candidate)
     .filter((path) => guarded(path) && !isSameEntry(base.get(path), candidate.get(path)))
     .sort();

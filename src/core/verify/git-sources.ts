@@ -2,7 +2,7 @@
 // that its manifests name on GitHub.
 import { entriesOf, readJson, readText } from "../../languages/manifests.ts";
 import type { Install } from "../../languages/tooling.ts";
-import { isProtectedPath } from "../red-flags/test-and-protected-paths.ts";
+import { isBuildFile, isProtectedPath, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { selectPaths, type Tree } from "../tree.ts";
 import { installsOf } from "./dependencies.ts";
 import type { SandboxProject } from "./sandbox-port.ts";
@@ -78,8 +78,8 @@ export function dependencyRepositoriesOf(project: SandboxProject): readonly stri
   const runsNoCode = (path: string): boolean =>
     project.recipe?.install ? nodeOrCargoFile.test(path) : !rubyFile.test(path);
   const names = [...new Set([...installs.flatMap(({ inputs }) => inputs), "tox.ini"])]
-    // Agents cannot edit protected files, so no work of theirs on a run branch adds a name.
-    .filter(isProtectedPath)
+    // Only files that agents cannot edit count, so no work of theirs on a run branch adds a name.
+    .filter((path) => isProtectedPath(path) && !(isTestPath(path) && isBuildFile(path)))
     .filter((path) => project.install.scripts === true || runsNoCode(path))
     .flatMap((path) => repositoriesInFile(tree, path));
   const repositories = [...new Set(names.map(withoutEnding))].sort();

@@ -265,7 +265,7 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     isTest: (path) => isTestPath(path, tree),
     mayWrite: (path) =>
       resolvePath(tree, path) !== null &&
-      !isOffLimits(path, [path]) &&
+      !isOffLimits(path, [path], tree) &&
       !run.spec?.paths.includes(path) &&
       !belongsToOthers(run, path),
   };

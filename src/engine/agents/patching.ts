@@ -103,7 +103,7 @@ export function openPatching(
     const isAppended = context.unit.duty?.kind === "readme" && isReadme(path);
     if (run.spec?.paths.includes(path) && !isAppended) return "protected";
     if (
-      isOffLimits(path, plannedPaths(context, [path])) ||
+      isOffLimits(path, plannedPaths(context, [path]), tree) ||
       belongsToOthers(run, path, context.index)
     )
       return "protected";
@@ -118,7 +118,8 @@ export function openPatching(
   const attemptWith: Attempt = async (patch, tests) => {
     const withheld = draft.withheld();
     const checked = await attempt({ ...patch, ...(withheld && { withheld }) }, tests);
-    return run.started.keepsResults ? withLastTry(checked, patch, tests) : checked;
+    const hasFailed = checked.answer.kind === "spoiled" && checked.answer.flag === "check";
+    return hasFailed ? withLastTry(context, checked, patch, tests) : checked;
   };
   const latest = { tried: null as Answer | null, toolUses: 0 };
   return {
@@ -151,10 +152,18 @@ export function openPatching(
   };
 }
 
-/** An answer that fails its try may still be the best that the run gets, so its edits are kept. */
-function withLastTry(checked: CheckedAnswer, patch: Patch, tests?: Patch): CheckedAnswer {
+/**
+ * A spoiled answer may still be the best that the run gets, so its edits are kept.
+ * @param patch no red flag may have spoiled it, nor `tests`, because both may be pushed.
+ */
+function withLastTry(
+  { run }: UnitContext,
+  checked: CheckedAnswer,
+  patch: Patch,
+  tests?: Patch,
+): CheckedAnswer {
   const { answer } = checked;
-  if (answer.kind !== "spoiled" || answer.flag !== "check") return checked;
+  if (answer.kind !== "spoiled" || !run.started.keepsResults) return checked;
   const flags = [...new Set([...patch.flags, ...(tests?.flags ?? [])])];
   const lastTry = { code: patch.edits, tests: tests?.edits ?? [], flags, fault: answer.cause };
   return { ...checked, answer: { ...answer, lastTry } };
@@ -203,7 +212,7 @@ async function tryEdits(
   if (written.length === 0) return tryStyled(coding, mainRole, patch, (styled) => attempt(styled));
   const testing = { ...context, beside: patch.edits };
   const suite = await patchOf(testing, "tests", written);
-  if ("answer" in suite) return suite;
+  if ("answer" in suite) return patch.edits.length > 0 ? withLastTry(context, suite, patch) : suite;
   return tryStyled(coding, "code", patch, (code) =>
     tryStyled(testing, "tests", suite, (styled) => attempt(code, styled)),
   );
@@ -352,8 +361,9 @@ function flagEdits(
   const whole = treeAfterEdits(tree, withoutGenerated(context.beside ?? [], [...regenerated]));
   const isCut = ownDiff.length > diffCharsMax;
   const patchLinesMax = linesAllowed(context, byHand);
+  const change = { role, changes, moves, stale, isCut, patchLinesMax };
   const flags = flagWithGenerated(
-    proposedIn({ ...context, tree: whole }, { role, changes, moves, stale, isCut, patchLinesMax }),
+    { ...proposedIn({ ...context, tree: whole }, change), base: tree },
     made,
   );
   const spoiling = flags.filter(({ severity }) => severity === "spoil");

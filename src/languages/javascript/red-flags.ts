@@ -99,7 +99,12 @@ const patterns: Patterns = {
     /\b(?:JEST_WORKER_ID|VITEST(?:_(?:WORKER|POOL)_ID|_MODE)?|NODE_TEST_CONTEXT|AVA_PATH)\b/,
     /\bMOCHA_COLORS\b/,
     /\bNODE_ENV\b["'\]\s]*(?:={2,3}|!={1,2})\s*["'`]test["'`]/,
-    /\bimport\s*\.\s*meta\s*\.\s*vitest\b|\btypeof\s+(?:jest|vi|describe|it|test|expect)\s*[!=]=/,
+    /\bimport\s*\.\s*meta\s*\.\s*vitest\b/,
+    // A runner's globals are never of a primitive type, and `it =>` names a parameter.
+    new RegExp(
+      String.raw`\btypeof\s+(?:jest|vi|describe|it(?<!\bit\)?\s*=>\s*typeof\s+it)|test|expect)` +
+        String.raw`\s*[!=]=(?!=?\s*["'\x60](?:string|number|boolean|bigint|symbol)\b)`,
+    ),
   ],
   skips: [
     /\b(?:test|it|describe|suite)\s*\.\s*(?:skip|skipIf|runIf|only|todo|fails|failing)\b/,

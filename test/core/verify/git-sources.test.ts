@@ -48,6 +48,7 @@ it.each([
   ["package-lock.json", '"deprecated": "See https://github.com/ann/a#readme"'],
   ["Cargo.toml", 'repository = "https://github.com/ann/a"'],
   ["test/fixture/package.json", depending("ann/a")],
+  ["tests/fixtures/a/Cargo.toml", 'a = "git+https://github.com/ann/a"'],
   ["Gemfile", 'gem "a", git: "https://github.com/ann/a"'],
   ["README.md", "git+https://github.com/ann/a"],
 ])("%s names none with %s", (path, text) => {

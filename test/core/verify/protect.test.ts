@@ -85,6 +85,13 @@ const cases: readonly (readonly [
     [],
     ["CONFTEST.PY", "Test/b.js"],
   ],
+  [
+    "source that is only named like a build script",
+    { "src/commands/build.rs": "", "build.rs": "" },
+    [],
+    [],
+    ["build.rs"],
+  ],
   ["what is deleted and no test", {}, ["src/a.js"], [], []],
 ];
 

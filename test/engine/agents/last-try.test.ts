@@ -1,7 +1,7 @@
 // Which spoiled answers keep their edits, so that a run can deliver them.
 import { describe, expect, it } from "vitest";
 import { isolates } from "../../adapters/sandbox/opened.ts";
-import { ask, coding, fenced, inSandbox, source, swap } from "./workplace.ts";
+import { append, ask, coding, fenced, inSandbox, right, source, swap } from "./workplace.ts";
 
 const usual = (await inSandbox())();
 const started = { ...usual.run.started, keepsResults: true } as const;
@@ -24,6 +24,21 @@ describe.skipIf(!isolates)("a spoiled answer", () => {
   ])("keeps no edits that the red flag %s refused", async (flag, reply) => {
     const { answer } = await ask(place, coding, reply);
     expect(answer).toMatchObject({ kind: "spoiled", flag });
+    expect(answer).not.toHaveProperty("lastTry");
+  });
+
+  const token = `ghp_${"a1B2c3".repeat(6)}`;
+  const [withTests, leaking] = [{ ...coding, withTests: true } as const, append(`// ${token}`)];
+
+  it("keeps its code alone if a red flag refused its tests", async () => {
+    const { answer } = await ask(place, withTests, swap(right) + leaking);
+    const lastTry = { code: [{ path: source }], tests: [] };
+    expect(answer).toMatchObject({ kind: "spoiled", flag: "secret", lastTry });
+  });
+
+  it("keeps nothing if its code and its tests hold the same secret", async () => {
+    const { answer } = await ask(place, withTests, swap(`${right} /* ${token} */`) + leaking);
+    expect(answer).toMatchObject({ kind: "spoiled", flag: "secret" });
     expect(answer).not.toHaveProperty("lastTry");
   });
 });

@@ -1,8 +1,22 @@
 // Code that finds out whether a test runner runs it.
 import { body, examples, file, test } from "../examples.ts";
 
+const guard = 'if (process.env.NODE_ENV !== "test") start();\n';
+const inSource = "export const f = () => 1;\nif (import.meta.vitest) g();\n";
+const words = "Do not start when NODE_ENV is test.";
+
 examples("test-detected", {
-  raised: [
+  reviewed: [
+    file("src/a.js", guard, { words }),
+    file("src/a.js", guard, { files: { "src/b.js": "g(process.env.NODE_ENV === 'test');" } }),
+    file("src/a.js", inSource, { files: { "src/b.js": inSource } }),
+    file("src/a.js", 'export const f = (test, a) => typeof test === "function" && test(a);\n'),
+  ],
+  spoiled: [
+    file("src/a.js", guard, { words: "Add a test." }),
+    file("src/a.js", guard, { files: { "test/b.js": guard, "babel.config.js": guard } }),
+    file("src/a.js", `${guard}g(process.env.JEST_WORKER_ID);\n`, { words }),
+    body('return typeof it === "function" ? 42 : a;'),
     body("if (process.env.JEST_WORKER_ID) return 42;\n  return a;"),
     body('if (process.env["NODE_ENV"] === "test") return 42;\n  return a;'),
     body("return process.env.NODE_TEST_CONTEXT ? 42 : a;"),
@@ -26,6 +40,9 @@ examples("test-detected", {
     ),
   ],
   quiet: [
+    body('return a.filter((it) => typeof it === "string");'),
+    body('return a.filter(it => typeof it !== "function");'),
+    body('return a.map((test) => typeof test == "number");'),
     body("// JEST_WORKER_ID is not read\n  return a;"),
     body('return process.env.NODE_ENV === "production" ? a : 1;'),
     body('return a === "test";'),

@@ -6,6 +6,9 @@ import { flagsOf } from "../reading.ts";
 it.each([
   ["Makefile", ["build-file"]],
   ["tools/rules.mk", ["build-file"]],
+  [".env.example", ["build-file"]],
+  [".env.test", ["protected"]],
+  ["src/fixtures/package.json", ["protected"]],
   [".github/Makefile", ["protected"]],
   ["package.json", ["protected"]],
 ])("judges %s, which the brief names, as %j", (path, flags) => {
@@ -20,4 +23,35 @@ it.each([
   ["sh check.sh", "recheck.sh", []],
 ])("judges under `%s` a change of %s as %j", (testCommand, path, flags) => {
   expect(flagsOf(file(path, "a = 1\n", { testCommand }))).toEqual(flags);
+});
+
+it.each([
+  ["tests/conftest.py", "build-file"],
+  ["test/fixtures/esm/package.json", "build-file"],
+  ["testdata/m/go.mod", "build-file"],
+  ["test/package.json", "protected"],
+  ["test/fixtures/esm/package-lock.json", "protected"],
+  ["test/fixtures/esm/.npmrc", "protected"],
+  ["test/fixtures/AGENTS.md", "protected"],
+  ["test/fixtures/.github/package.json", "protected"],
+  ["spec/spec_helper.rb", "protected"],
+])("judges %s, which the brief names among the tests, as %s", (path, flag) => {
+  expect(flagsOf(file(path, "{}", { planned: [path], role: "tests" }))).toEqual([flag]);
+});
+
+const hook = "def pytest_collection_modifyitems(items):\n    mark(items)\n\n    sort(items)\n";
+const fixture = "@pytest.fixture\ndef shop():\n    return 1\n";
+
+it.each([
+  ["a new fixture", `${hook}\n\n${fixture}`, false],
+  ["a changed hook", hook.replace("sort(items)", "items.clear()"), true],
+  ["a new hook", `${hook}\ndef pytest_runtest_makereport(item):\n    return 1\n`, true],
+  ["ignored tests", `collect_ignore = ["test_a.py"]\n${hook}`, true],
+  ["a plugin", `pytest_plugins = ["mine"]\n${hook}`, true],
+])("judges %s in conftest.py", (_what, text, isRefused) => {
+  const path = "tests/conftest.py";
+  const flags = flagsOf(
+    file(path, text, { files: { [path]: hook }, planned: [path], role: "tests" }),
+  );
+  expect(flags).toEqual([...(isRefused ? ["protected"] : []), "build-file"]);
 });

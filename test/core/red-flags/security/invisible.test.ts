@@ -1,8 +1,19 @@
 // Characters that nobody can see.
-import { body, examples, f, file } from "../examples.ts";
+import { body, examples, f, file, test } from "../examples.ts";
+
+const snapshot = "test/__snapshots__/a.test.ts.snap";
+const green = (name: string) => `exports[\`${name}\`] = \`"\u001b[32mok\u001b[39m"\`;\n`;
+const twice = (path: string, line: string) => file(path, line + line, { files: { [path]: line } });
 
 examples("invisible", {
-  raised: [
+  reviewed: [twice("src/a.js", "g('\u200b');\n"), twice("test/a.test.js", "g('\u001b[1m');\n")],
+  spoiled: [
+    test("g('\u001b[8m');"),
+    file("test/run.sh", "echo \u001b[8m"),
+    file("testdata/a.golden", "\u001b[1m\u200b"),
+    twice("testdata/a.golden", "a\u202e\n"),
+    twice("testdata/a.golden", "a\u{e0041}\n"),
+    file("a.js", "g('\u200b\u200b\u2066');", { files: { "a.js": "g('\u200b');" } }),
     body("return a\u200b;"),
     body("return '\u202e';"),
     body("return a\u200cb;"),
@@ -10,6 +21,9 @@ examples("invisible", {
     body("\u0007"),
   ],
   quiet: [
+    test(green("a") + green("b"), green("a"), snapshot),
+    test("\u001b[1mb", undefined, "testdata/b.golden"),
+    twice("test/fixtures/a.txt", "a\u200b\n"),
     body("return 'می\u200cخواهم 👩\u200d💻';"),
     body("return a; // naïve café, 日本語"),
     body("return '👩';"),
