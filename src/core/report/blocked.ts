@@ -5,6 +5,7 @@ import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import type { FinalProblem } from "../../features/final-pull-request/run/state.ts";
 import { fixablePulls } from "../../features/review-comments/run/rounds.ts";
 import { letterOf, setupHeading, type Question } from "../brief/brief.ts";
+import { heldBackResults, undeliveredEarlyAnswer } from "../run/delivery.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Evidence } from "../run/result-evidence.ts";
 import type { Run } from "../run/state.ts";
@@ -77,21 +78,50 @@ function isDelivered({ started, delivery: draft, units }: Run, i: number): boole
   return started.keepsResults === true && typeof units[i]?.pull === "number";
 }
 
-/** The diff of the best answer of each blocked unit whose result is on no branch. */
-export const draftsOf = (run: Run): readonly { readonly id: string; readonly diff: string }[] =>
-  run.active.flatMap((i) => {
-    if (isDelivered(run, i)) return [];
-    const phase = run.units[i]?.phase;
+/** An answer that is on no branch. */
+interface Draft {
+  /** Names its file. */
+  readonly id: string;
+  /** What it solves. */
+  readonly name: string;
+  readonly standing: string;
+  readonly diff: string;
+}
+
+/** The diff that a unit was blocked with, or else that of its failed try which is held back. */
+function diffOfUnit(run: Run, i: number): string | null {
+  const own = run.units[i]?.phase;
+  if (own?.kind === "blocked" && own.draft) return own.draft;
+  const phase = own?.kind === "blocked" ? own.paused?.phase : own;
+  if (phase?.kind !== "voting" || !heldBackResults(run).some(({ unit }) => unit === i)) return null;
+  const [first = null] = phase.election.samples
+    .toSorted((a, b) => a.n - b.n)
+    .flatMap(({ answer }) => (answer.kind === "spoiled" && answer.lastTry && answer.draft) || []);
+  return first;
+}
+
+/** The best answer of each halted unit whose result is on no branch, or else of the whole issue. */
+export function draftsOf(run: Run): readonly Draft[] {
+  const ofUnits = run.active.flatMap((i) => {
+    const diff = isDelivered(run, i) ? null : diffOfUnit(run, i);
     const id = run.plan.units[i]?.id ?? "";
-    return phase?.kind === "blocked" && phase.draft ? [{ id, diff: phase.draft }] : [];
+    return diff ? [{ id, name: id, standing: "not elected", diff }] : [];
   });
+  const early = ofUnits.length === 0 ? undeliveredEarlyAnswer(run) : null;
+  if (early === null) return ofUnits;
+  const standing = early.solution ? "not tested" : "not tested; a red flag or a limit refuses it";
+  return [{ id: "issue", name: "the issue", standing, diff: early.diff }];
+}
 
 /** The drafts as folded blocks of about `charsMax` characters in all. */
 export function draftFolds(run: Run, charsMax: number): readonly string[] {
   const drafts = draftsOf(run);
   const share = Math.floor((charsMax * 0.9) / Math.min(drafts.length, 3));
-  const folds = drafts.map(({ id, diff }) =>
-    folded(`Best draft of ${neutral(id, 12)} (not elected)`, fenced(diff.trimEnd(), share, "diff")),
+  const folds = drafts.map(({ name, standing, diff }) =>
+    folded(
+      `Best draft of ${neutral(name, 12)} (${standing})`,
+      fenced(diff.trimEnd(), share, "diff"),
+    ),
   );
   return fitLines(folds, charsMax, (left) => `Drafts that do not fit here: ${left}.`);
 }

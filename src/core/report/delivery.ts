@@ -3,12 +3,7 @@
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
 import { needsPerson } from "../gate/gate.ts";
 import { bestResultOf } from "../run/best-result.ts";
-import {
-  currentDeliveryOf,
-  deliveryFailureOf,
-  mayBePushed,
-  unproposedResults,
-} from "../run/delivery.ts";
+import { currentDeliveryOf, deliveryFailureOf, heldBackResults } from "../run/delivery.ts";
 import type { DeliveredPart, PushedResult } from "../run/event.ts";
 import { draftBranch } from "../run/names.ts";
 import { allQuestions } from "../run/question.ts";
@@ -206,13 +201,13 @@ export function replacedNote({ final, delivery: draft, units, started }: Run): s
 export function undeliveredText(run: Run): string | null {
   const failure = deliveryFailureOf(run);
   if (failure !== null) return `The best result so far could not be delivered: ${failure}`;
-  const isHeld = run.active.some((i) => run.units[i]?.phase.kind === "blocked");
-  if (!run.started.keepsResults || !(isHeld || ["blocked", "stopped"].includes(run.phase.kind)))
-    return null;
-  return unproposedResults(run).every((one) => mayBePushed(run, one))
-    ? null
-    : "The best answer was not pushed, because it has not passed in the sandbox and CI would run " +
-        "it. The operator can allow that with `QUORUM_PUSH_UNVERIFIED=1`";
+  const [held] = heldBackResults(run);
+  if (held === undefined) return null;
+  return (
+    "The best answer was not pushed, because it has not passed in the sandbox and CI would run " +
+    `it. It lacks ${evidenceTexts[held.evidence].lacks}. ` +
+    "The operator can allow such a push with `QUORUM_PUSH_UNVERIFIED=1`"
+  );
 }
 
 /** One line for the status comment and for notices. */

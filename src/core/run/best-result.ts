@@ -5,6 +5,7 @@ import { decideUnit, type ElectionRules, type Recount } from "../election/decide
 import type { Election, FailedTry, Solution } from "../election/election.ts";
 import { findingLine } from "../election/question.ts";
 import { digest, type Sha } from "../kernel.ts";
+import type { EarlySolution } from "./event.ts";
 import { evidences, type BestResult } from "./result-evidence.ts";
 import type { Run } from "./state.ts";
 import type { TransitionContext, UnitState } from "./unit/state.ts";
@@ -31,12 +32,15 @@ export function bestResultOf(state: UnitState, context: TransitionContext): Best
   return strongestOf([latest?.key === best?.key ? null : latest, best]);
 }
 
-/** The best of what solvers wrote beside the run's brief, the newest first. */
-export function bestEarlySolution({ drafts = {}, started }: Run): BestResult | null {
-  const [newest] = Object.values(drafts)
-    .toSorted((a, b) => b.attempt - a.attempt)
-    .flatMap(({ solution }) => solution ?? []);
-  return newest ? { ...triedResult(newest, started.base.head), evidence: "untried" } : null;
+/** The newest of what solvers wrote beside the run's brief; a refused one only if all are. */
+export function bestEarlyAnswer({ drafts = {} }: Run): EarlySolution | undefined {
+  const all = Object.values(drafts).toSorted((a, b) => b.attempt - a.attempt);
+  return all.find(({ solution }) => solution) ?? all.find(({ diff }) => diff !== "");
+}
+
+export function bestEarlySolution(run: Run): BestResult | null {
+  const best = bestEarlyAnswer(run)?.solution;
+  return best ? { ...triedResult(best, run.started.base.head), evidence: "untried" } : null;
 }
 
 function bestInElection(election: Election, onto: Sha, rules: ElectionRules): BestResult | null {

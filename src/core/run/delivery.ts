@@ -3,8 +3,8 @@
 import { awaitsCi } from "../gate/ci-passed-or-failed.ts";
 import { digest, memoizeWeakly, type Sha } from "../kernel.ts";
 import { actions, keyOf, type Action, type TimedAction } from "./action.ts";
-import { bestEarlySolution, bestResultOf } from "./best-result.ts";
-import type { DeliveredPart, DeliveryEvent, Event } from "./event.ts";
+import { bestEarlyAnswer, bestEarlySolution, bestResultOf } from "./best-result.ts";
+import type { DeliveredPart, DeliveryEvent, EarlySolution, Event } from "./event.ts";
 import type { BestResult } from "./result-evidence.ts";
 import type { Delivery, Run } from "./state.ts";
 import { unitContext, usesSandbox } from "./unit/election-rules.ts";
@@ -27,15 +27,35 @@ const isProposed = ({ phase, pull, describedAttempt, manual }: UnitState): boole
   phase.kind === "merged" || pull !== null || describedAttempt > 0 || manual !== undefined;
 
 /** Pushed code reaches CI, so the operator's rule holds for a draft too. */
-export const mayBePushed = (run: Run, { evidence }: BestResult): boolean =>
+const mayBePushed = (run: Run, { evidence }: BestResult): boolean =>
   run.started.pushUnverified !== false ||
   (usesSandbox(run) && evidence !== "refused" && evidence !== "untried");
 
 /** The best results of the units that have no pull request, or else of the whole issue. */
-export function unproposedResults(run: Run): Deliverable["results"] {
-  const ofUnits = resultsOfUnits(run);
-  const whole = ofUnits.length > 0 || run.units.some(isProposed) ? null : bestEarlySolution(run);
-  return whole ? [{ ...whole, unit: null }] : ofUnits;
+function unproposedResults(run: Run): Deliverable["results"] {
+  const whole = hasUnitResult(run) ? null : bestEarlySolution(run);
+  return whole ? [{ ...whole, unit: null }] : resultsOfUnits(run);
+}
+
+const hasUnitResult = (run: Run): boolean =>
+  run.units.some(isProposed) || resultsOfUnits(run).length > 0;
+
+/** Whether a person is shown what the run has so far, though some units may still work. */
+const showsResults = (run: Run): boolean =>
+  run.started.keepsResults === true &&
+  (isHalted(run) || run.active.some((i) => run.units[i]?.phase.kind === "blocked"));
+
+/** The results that the operator's rule keeps off every branch. */
+export const heldBackResults = (run: Run): Deliverable["results"] =>
+  showsResults(run) ? unproposedResults(run).filter((one) => !mayBePushed(run, one)) : [];
+
+/** The early answer that is the best that a halted run has, if no branch gets it. */
+export function undeliveredEarlyAnswer(run: Run): EarlySolution | null {
+  const best = showsResults(run) && !hasUnitResult(run) ? bestEarlyAnswer(run) : undefined;
+  if (!best) return null;
+  const isOnNoBranch =
+    !best.solution || heldBackResults(run).length > 0 || deliveryFailureOf(run) !== null;
+  return isOnNoBranch ? best : null;
 }
 
 const resultsOfUnits = (run: Run): Deliverable["results"] =>

@@ -12,6 +12,7 @@ import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
 import { isGated, type Run } from "./state.ts";
 import { testWriters, usesSandbox } from "./unit/election-rules.ts";
+import { markStatusStale } from "./unit/plan.ts";
 
 /**
  * Whether authors are held to the words of any plan: a person approves them, or they divide a large
@@ -67,7 +68,9 @@ export const awaitsEarlySolution = (run: Run, { role, n }: Task): boolean =>
 export function recordEarlySolution(run: Run, event: EventOf<"drafted">): Run {
   const { attempt, n, diff, solution } = event;
   if (attempt < (run.drafts?.[n]?.attempt ?? 0) || run.merged > 0) return run;
-  return { ...run, drafts: { ...run.drafts, [n]: { attempt, diff, solution } } };
+  const after = { ...run, drafts: { ...run.drafts, [n]: { attempt, diff, solution } } };
+  // The comment of a run that has halted meanwhile may have to show it.
+  return ["blocked", "stopped"].includes(run.phase.kind) ? markStatusStale(after) : after;
 }
 
 /**

@@ -202,6 +202,93 @@ describe("the best result is a draft pull request", () => {
   });
 });
 
+describe("a solution that was written beside the brief is not lost", () => {
+  const spoiled = { kind: "spoiled", flag: "check", cause: "it is wrong" } as const;
+  type End = (terms: NonNullable<Play["terms"]>) => Promise<Stage>;
+  const wait = (one: Stage, ms: number) =>
+    new Promise<void>((resolve) => one.time.at(one.time.now() + ms, resolve));
+
+  /** The answers of this role arrive after five minutes. */
+  function withSlow(role: Role, play: Play): Stage {
+    const one: Stage = delivering({
+      ...play,
+      agents: (usual) => ({
+        ...usual,
+        async sample(action, ...rest) {
+          const answer = await usual.sample(action, ...rest);
+          if (action.task.role === role) await wait(one, 5 * minute);
+          return answer;
+        },
+      }),
+    });
+    return one;
+  }
+
+  const ends: [string, End][] = [
+    ["the brief asks a question", (terms) => played({ unclear: true, terms })],
+    [
+      "the brief has asked before it is finished",
+      async (terms) => {
+        const one = withSlow("code", { unclear: true, terms });
+        await one.play(20 * minute);
+        return one;
+      },
+    ],
+    ["no brief is usable", (terms) => played({ agents: instead("brief", () => spoiled), terms })],
+    [
+      "the run is stopped before a try",
+      async (terms) => {
+        const one = withSlow("brief", { terms });
+        await one.play(minute);
+        await tell(one, { kind: "stopped" });
+        return one;
+      },
+    ],
+    [
+      "the base's tests turn out unusable",
+      async (terms) => {
+        const missing = { kind: "finished", code: 127, output: "x: not found", ms: 1 } as const;
+        const sandbox = () => ({ run: () => wait(one, minute).then(() => missing) });
+        const one: Stage = withSlow("brief", { terms, sandbox });
+        await one.play(20 * minute);
+        expect(one.run().baseTests).toBe("unusable");
+        return one;
+      },
+    ],
+  ];
+
+  it.each(ends)("on GitHub, where it is a diff, if %s", async (_, end) => {
+    const { github } = await end({ solvesIndependently: true, pushUnverified: false });
+    expect(github.branches().size).toBe(1);
+    expect(github.comments[0]?.body).toMatch(
+      /It lacks any run of the tests by Quorum.*QUORUM_PUSH_UNVERIFIED=1[^]*```diff\n[^`]/,
+    );
+  });
+
+  it.each(ends)("locally, where it is a branch, if %s", async (_, end) => {
+    const one = await end({ solvesIndependently: true });
+    expect(draftFiles(one)).toHaveLength(1);
+    const text = endingText(one.run(), place);
+    expect(text).toContain("git -C /r merge quorum/7-aaaa.draft");
+    expect(text).toContain("Missing: any run of the tests by Quorum");
+    expect(text).not.toContain("Best draft");
+  });
+
+  it("and stays a diff if a red flag refuses it", async () => {
+    const agents = instead("code", () => ({ ...spoiled, draft: "+refused" }));
+    const one = await played({ agents, unclear: true, terms: { solvesIndependently: true } });
+    expect(one.github.branches().size).toBe(1);
+    expect(one.github.comments[0]?.body).toMatch(/a red flag or a limit[^]*```diff\n\+refused/);
+  });
+
+  it("and is not shown while the run works", async () => {
+    const one = withSlow("brief", { terms: { solvesIndependently: true, pushUnverified: false } });
+    await one.play(minute);
+    expect(one.run().drafts?.[0]?.diff).toBeTruthy();
+    expect(statusComment(one.run())).not.toContain("```diff");
+  });
+});
+
 describe("a retry keeps the winner, and buys no new answers,", () => {
   async function expectSameWinner(one: Stage, cause: RegExp, repair: () => void): Promise<void> {
     await one.play(180 * minute);
@@ -245,6 +332,14 @@ describe("no draft is pushed", () => {
     expect(statusComment(one.run())).toMatch(/QUORUM_PUSH_UNVERIFIED=1[^]*```diff/);
     const tried = await played({ ...asking, terms: { pushUnverified: false } });
     expect(draftsIn(tried)).toHaveLength(1);
+  });
+
+  it("of such an answer after a stop, which shows its diff too", async () => {
+    const one = delivering({ agents: failingTries, terms: { pushUnverified: false } });
+    await until(one, hasSolution);
+    await tell(one, { kind: "stopped" });
+    expect(one.run().units[0]?.phase.kind).toBe("voting");
+    expect(one.github.comments[0]?.body).toMatch(/It lacks passing checks[^]*```diff/);
   });
 
   it("of a unit that has a pull request of its own", async () => {

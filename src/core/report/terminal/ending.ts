@@ -69,7 +69,7 @@ export function endingText(run: Run, place: LocalRunPlace): string {
     ...riskText(run),
     ...outcomeText(run),
     ...resultParagraphs(run, place),
-    ...draftsOf(run).map(({ id }) => `Best draft of ${id}: ${draftFile(place.folder, id)}`),
+    ...draftsOf(run).map(({ id, name }) => `Best draft of ${name}: ${draftFile(place.folder, id)}`),
     ...approvalParagraphs(run, place),
     ...nextSteps(run, place),
     "Your checkout was not changed.",
