@@ -118,6 +118,23 @@ describe.runIf(isolates)("a repository without tests", () => {
   });
 });
 
+describe.runIf(isolates)("a test script that is red on the base", () => {
+  it("gives way to the build, and the pull request says why", async () => {
+    const files = {
+      "package.json": JSON.stringify({ scripts: { build: "node round.mjs" } }),
+      "test/run.sh": 'echo "the year is wrong"; exit 1\n',
+      ".github/quorum.yml": `${quick}test: sh test/run.sh\nrecipe: {env: {MODE: test}}\n`,
+    };
+    const script = { unit: "files: round.mjs\ntests: test/run.sh", code };
+    const { s, conclusion, gate, body } = await started(script, { files });
+    expect(s.shown("code")).toContain("The test command fails on today's code");
+    expect(conclusion).toBe("action_required");
+    expect(gate).toContain("review is needed: the test command fails on the base");
+    expect(body).toContain("Evidence: build and comparison only. The test command fails on the");
+    expect(body).toContain("on the base: it ended with exit code 1: the year is wrong");
+  });
+});
+
 describe.runIf(isolates)("a suite that takes longer than the limit", () => {
   const testOf = (title: string, check: string) =>
     `import assert from "node:assert";\nimport { test } from "node:test";\n` +

@@ -19,7 +19,7 @@ import type {
 } from "../../core/verify/sandbox-port.ts";
 import { trialPatienceMs, watchLongTrials } from "../../engine/verification/long-trial.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
-import { findVerifiers } from "../../engine/verification/tests-or-provers.ts";
+import { findVerifiers, orWeakerEvidence } from "../../engine/verification/tests-or-provers.ts";
 import { openCacheFile, openLocalSetups } from "../setup-agent.ts";
 import { Refusal } from "../verb.ts";
 import type { Checkout } from "./checkout.ts";
@@ -71,12 +71,10 @@ export async function preflight(
     meanwhile(project.base.tree);
     watch.trying(...trial);
   };
-  const search = findVerifiers(
-    project,
-    settings,
-    stoppableSandbox(recording, stop),
-    { ...watch, trying },
-    { known: openLocalSetups(checkout) },
+  const trials = stoppableSandbox(recording, stop);
+  const means = { known: openLocalSetups(checkout) };
+  const search = findVerifiers(project, settings, trials, { ...watch, trying }, means).then(
+    (found) => (found.shortfall ? found : orWeakerEvidence(found, settings, trials)),
   );
   const result = await Promise.race([search, long.promise]).finally(() => watch.end());
   const named = settings.project ? [`project: ${projectText(settings.project)}`] : [];

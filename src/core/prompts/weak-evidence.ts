@@ -35,7 +35,8 @@ function buildNote({ build, isBuildOnly }: TestCommand, setup: string | null): r
 function evidenceNote(test: TestCommand): readonly string[] {
   if (!test.isBuildOnly) return test.byExitCode ? [prompts("exitCodeOnly")] : [];
   const command = shortCommandText(test);
-  return [prompts("noTests", { runsChecks: command === "" ? "" : `runs \`${command}\`, ` })];
+  const runsChecks = command === "" ? "" : `runs \`${command}\`, `;
+  return [test.redBase ? prompts("redBase", { runsChecks }) : prompts("noTests", { runsChecks })];
 }
 
 const setAsideNote = ({ setAside }: TestCommand): readonly string[] =>

@@ -11,6 +11,11 @@ noTests: >-
   This repository has no tests, and nothing could run one: plan and write none. Quorum
   {{runsChecks}}compares what the code does before and after, and asks a person to review.
 
+redBase: >-
+  The test command fails on today's code, so Quorum runs no tests: plan and write none, and break
+  none that pass. Quorum {{runsChecks}}compares what the code does before and after, and asks a
+  person to review.
+
 exitCodeOnly: >-
   Only the exit code of the test command counts. Put new cases where that command runs them: it must
   fail with them on today's code.

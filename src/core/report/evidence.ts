@@ -14,7 +14,7 @@ import {
   shortCommandText,
   type BaseTestFindings,
 } from "../verify/usable-test-command.ts";
-import { code, fitLines, flat, folded, neutral } from "./markdown.ts";
+import { code, fitLines, flat, folded, neutral, prose } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
 /**
@@ -25,7 +25,10 @@ export function weakerEvidence(test: TestCommand, hasCi?: boolean): string | nul
   if (test.isBuildOnly) {
     const has = shortCommandText(test) === "" ? "no tests and no build that passes" : "no tests";
     const what = shortCommandText(test) === "" ? "comparison only" : "build and comparison only";
-    return `${what}. The repository has ${has}, so a person must approve each change.`;
+    const why = test.redBase
+      ? "The test command fails on the base and is not run on changes"
+      : `The repository has ${has}`;
+    return `${what}. ${why}, so a person must approve each change.`;
   }
   if (test.byExitCode) {
     return "an exit code. New tests must turn it red before a change, or a person must approve it.";
@@ -55,7 +58,11 @@ function weakerEvidenceOf(run: Run): string | null {
 export function evidenceLines(run: Run): readonly string[] {
   if (onlyProves(run)) return [];
   const usual = usesSandbox(run) ? "named tests." : "CI only. Nothing was run in a sandbox.";
-  return [`- Evidence: ${weakerEvidenceOf(run) ?? usual}`];
+  const cause = run.findings?.test.redBase;
+  return [
+    `- Evidence: ${weakerEvidenceOf(run) ?? usual}`,
+    ...(cause ? [`  - ${prose(cause, 500)}`] : []),
+  ];
 }
 
 /** Which files of a long suite ran. */
@@ -97,6 +104,7 @@ export function findingLines(
     ...lines,
     ...commandLines(test),
     `tests on the base: ${resultText(findings)}`,
+    ...(test.redBase ? [`cause: ${test.redBase}`] : []),
     ...(counts.failed > 0 ? [`already failing: ${redText(findings)}`] : []),
     ...(weaker ? [`evidence: ${weaker}`] : []),
     ...warnings.map((warning) => `note: ${warning}`),

@@ -28,8 +28,10 @@ export interface TestCommand extends FoundCommand {
   readonly isSecondary?: true;
   /** Its output names no tests, so its exit code is the evidence. */
   readonly byExitCode?: true;
-  /** The repository has no tests. The command is its build, type check and linter, if any. */
+  /** No tests can verify a change. The command is the build, type check and linter, if any. */
   readonly isBuildOnly?: true;
+  /** Beside `isBuildOnly`: there are tests, and this says how their command fails on the base. */
+  readonly redBase?: string;
   /** The whole suite takes longer than the limit, so each job runs only some of its files. */
   readonly part?: {
     /** The size of the test files that fit into one job. */

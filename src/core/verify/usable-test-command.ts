@@ -54,7 +54,9 @@ export const countsText = ({ passed, failed, skipped }: Counts): string =>
 /** How the base fared. An exit code gives no counts. */
 export const resultText = ({ test, counts }: Pick<BaseTestFindings, "test" | "counts">): string =>
   test.isBuildOnly
-    ? "no tests exist"
+    ? test.redBase
+      ? "the test command fails"
+      : "no tests exist"
     : test.byExitCode
       ? "passed by exit code"
       : countsText(counts) + (test.part ? " (a sample of the suite)" : "");
@@ -102,6 +104,29 @@ function problemOf({ test, outcome, report, counts }: Omit<Trial, "problem">): s
   if (counts.passed === 0) return `0 of ${report.tests.size} pass; all are skipped`;
   // Every change would be refused for this exit code.
   return code !== 0 && counts.failed === 0 ? `${countsText(counts)}, but ${ended()}` : null;
+}
+
+/** What is printed where a command is mistyped, a package is missing or the code does not load. */
+const cannotStart = [
+  /: (?:command )?not found|No such file|cannot open|Could not find|Permission denied/iu,
+  /No module named|cannot (?:find (?:module|package)|load such file)|\b(?:Import|Syntax)Error\b/iu,
+  /Missing script|No rule to make target|no such (?:sub)?command|\busage:/iu,
+  /\b(?:unknown|unrecognized|invalid|bad) (?:option|argument|flag|command)/iu,
+  /\b(?:ENOSPC|ENOMEM)\b|No space left/u,
+];
+
+/** Whether tests pass in a trial, even one whose report is incomplete. */
+export const showsPassingTests = ({ outcome, counts }: Trial): boolean =>
+  counts.passed > 0 || countsSoFar(outcome.output).passed > 0;
+
+/** Whether an unusable command got as far as testing the code, and then failed. */
+export function isRed(trial: Trial): boolean {
+  const { outcome, report, problem } = trial;
+  if (problem === null || outcome.kind !== "finished" || outcome.code === 0) return false;
+  if (showsPassingTests(trial)) return true;
+  const ranNothing =
+    [126, 127].includes(outcome.code) || (report.complete && report.tests.size === 0);
+  return !ranNothing && !cannotStart.some((words) => words.test(problem));
 }
 
 /** The error of a file that does not load is often printed outside the report. */

@@ -35,7 +35,7 @@ import type { SetupMeans } from "../verification/find-tests.ts";
 import { trialPatienceMs, watchLongTrials } from "../verification/long-trial.ts";
 import { noSandboxError, projectOf, runJob } from "../verification/sandbox.ts";
 import { testVerdict } from "../verification/suite-run.ts";
-import { findVerifiers } from "../verification/tests-or-provers.ts";
+import { findVerifiers, orWeakerEvidence } from "../verification/tests-or-provers.ts";
 import { judgeWithinLimit, type Judgement } from "../verification/verify-winner.ts";
 import type { ActionContext, ActionOutcome } from "./context.ts";
 import { openCalls, replaceMissingModels } from "./election.ts";
@@ -58,10 +58,13 @@ export async function testBase(
   };
   const means = setupMeansOf(action, context);
   const watch = watchBaseTests(context);
-  const result = await findVerifiers(project, settings, sandbox.trials, watch, means).finally(() =>
-    watch?.end(),
+  const searched = await findVerifiers(project, settings, sandbox.trials, watch, means).finally(
+    () => watch?.end(),
   );
   const hasCi = mayUseCiAlone(run.started);
+  // Where CI may verify alone, it can still run the tests.
+  const goesOn = run.started.keepsResults && !hasCi;
+  const result = goesOn ? await orWeakerEvidence(searched, settings, sandbox.trials) : searched;
   const event = {
     kind: "rehearsed",
     at: now(),

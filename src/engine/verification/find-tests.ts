@@ -235,7 +235,7 @@ async function runSetupAgent(
 }
 
 /** Adds what the agent found out, and when one will try again. */
-function withFailure(result: Inspection, { failure, budget, workflows }: Setup): Inspection {
+export function withFailure(result: Inspection, { failure, budget, workflows }: Setup): Inspection {
   if (failure === undefined) return result;
   const again = budget
     ? "It used up half of the budget, and tries again with a higher one"

@@ -1,13 +1,20 @@
 // Finds out what verifies a repository's changes: its provers, its tests, or both.
+import { clipText } from "../../core/text/clip.ts";
 import type { SandboxJob, SandboxProject } from "../../core/verify/sandbox-port.ts";
 import type { TestSettings } from "../../core/verify/test-command-order.ts";
 import { noCommand } from "../../core/verify/usable-test-command.ts";
 import { inspectProvers } from "../../features/proofs/engine.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
 import { OutsideError } from "../ports.ts";
-import { findTests, type SetupMeans, type SetupNotes, type SetupProgress } from "./find-tests.ts";
+import {
+  findTests,
+  withFailure,
+  type SetupMeans,
+  type SetupNotes,
+  type SetupProgress,
+} from "./find-tests.ts";
 import type { TrialSandbox } from "./sandbox.ts";
-import type { Inspection } from "./try-test-commands.ts";
+import { inspectRedBase, type Inspection } from "./try-test-commands.ts";
 
 export type Verifiers =
   | Inspection
@@ -44,6 +51,26 @@ export async function findVerifiers(
   const why = tests.kind === "found" || tests.because === noCommand ? "" : `: ${tests.because}`;
   const note = `note: only proofs and documentation can change, because no tests run${why}`;
   return { kind: "proofs", lines: [...lines, note] };
+}
+
+/**
+ * For a run, the build and the comparison stand in for a test command that fails on the base and
+ * that no setup agent has repaired. Any other result stays as it is.
+ */
+export async function orWeakerEvidence(
+  result: Verifiers & SetupNotes,
+  settings: TestSettings,
+  sandbox: TrialSandbox,
+): Promise<Verifiers & SetupNotes> {
+  // A child run keeps its parent's kind of evidence, and settings with provers name theirs.
+  const isFixed = settings.isChildRun === true || proversOf(settings).length > 0;
+  if (result.kind !== "unusable" || !result.red || isFixed) return result;
+  // The findings hold the notes.
+  const [cause = ""] = result.because.split(/\. (?:Note: |A setup agent found )/u);
+  const weaker = await inspectRedBase(result.red, clipText(cause, 450), settings, sandbox);
+  if (weaker === null) return result;
+  const { setup } = result;
+  return setup ? { ...withFailure(weaker, setup), setup } : weaker;
 }
 
 function inspectionOfError(error: unknown): Inspection {

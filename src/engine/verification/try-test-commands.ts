@@ -39,10 +39,12 @@ import {
   countsSoFar,
   isAborted,
   isCutShort,
+  isRed,
   namesWith,
   noCommand,
   refusalOf,
   shortCommandText,
+  showsPassingTests,
   trialOf,
   verboseForms,
   type BaseTestFindings,
@@ -59,6 +61,13 @@ import { withoutInstall, type TrialSandbox } from "./sandbox.ts";
 
 type Unserved = Pick<PrepareFailure, "unserved">;
 
+/** A search that ended with a test command which runs, and fails on the base. */
+interface RedBase {
+  readonly project: SandboxProject;
+  readonly trials: readonly Trial[];
+  readonly prepared: PreparedStyle;
+}
+
 export type Inspection =
   /** In a repository without tests, `findings.test.isBuildOnly` is set. */
   | {
@@ -74,6 +83,8 @@ export type Inspection =
       readonly because: string;
       /** Tests were still passing at the time limit, so they lack nothing but time. */
       readonly isSlow?: true;
+      /** The install works and the tests ran, so weaker evidence may be possible. */
+      readonly red?: RedBase;
     } & Unserved)
   /** There is no code yet, and so no command; a starter can provide both. */
   | { readonly kind: "empty"; readonly because: string }
@@ -235,7 +246,8 @@ async function tryAll(
   const weaker = named === undefined || hidesTests ? await tryWeaker(trials, search) : null;
   if (weaker && "kind" in weaker) return weaker;
   const [trial, prepared] = [weaker?.problem === null ? weaker : named, await styled];
-  if (trial === undefined) return explainUnusable(weaker, trials, prepared);
+  if (trial === undefined)
+    return explainUnusable(weaker, { project: search.project, trials, prepared });
   const findings = findingsOf(withTime(trial, search), trials, prepared);
   return { kind: "found", findings, trial, job: jobOf(trial.test, search) };
 }
@@ -409,11 +421,29 @@ async function tryChecks(
   return "kind" in rest ? rest : { ...rest, warnings: leftOut };
 }
 
-function explainUnusable(
-  weaker: Trial | null,
-  trials: readonly Trial[],
-  prepared: PreparedStyle,
-): Inspection {
+/**
+ * The checks in place of tests whose command fails on the base; null where the code does not run.
+ * @param because how the command fails.
+ */
+export async function inspectRedBase(
+  { project, trials, prepared }: RedBase,
+  because: string,
+  settings: TestSettings,
+  sandbox: TrialSandbox,
+): Promise<Inspection | null> {
+  const search = { project, settings, sandbox, progress: {} };
+  const checks = await tryChecks(trials, search);
+  if ("kind" in checks) return checks.kind === "unavailable" ? checks : null;
+  const doAllFail = shortCommandText(checks.test) === "" && (checks.warnings ?? []).length > 0;
+  if (!isGreen(checks) || (doAllFail && !trials.some(showsPassingTests))) return null;
+  const trial = withTime({ ...checks, test: { ...checks.test, redBase: because } }, search);
+  const { recipe } = project;
+  const findings = { ...findingsOf(trial, trials, prepared), ...(recipe && { recipe }) };
+  return { kind: "found", findings, trial, job: jobOf(trial.test, search) };
+}
+
+function explainUnusable(weaker: Trial | null, searched: RedBase): Inspection {
+  const { trials, prepared } = searched;
   const failed = trials.filter(({ problem }) => problem !== null);
   const late = failed.find(isTimedOut);
   const telling = late ?? weaker ?? failed.find(({ report }) => report.tests.size > 0) ?? failed[0];
@@ -432,7 +462,8 @@ function explainUnusable(
     !sampleProblem &&
     isCutShort(late.outcome) &&
     !shortfallIn(countsSoFar(late.outcome.output));
-  return { kind: "unusable", because, ...(isSlow && { isSlow }) };
+  const red = telling && isRed(telling) && searched;
+  return { kind: "unusable", because, ...(isSlow && { isSlow }), ...(red && { red }) };
 }
 
 function withTime(trial: Trial, search: Search): Trial {

@@ -116,6 +116,26 @@ describe.skipIf(!isolates)(
       expect(out).toContain("a setup agent will look for a recipe");
     });
 
+    it("is not ready if its test script is red, though a run goes on", async () => {
+      const repo = repository("", {
+        "check.sh": 'echo "the year is wrong"; exit 1\n',
+        ".github/quorum.yml": "test: sh check.sh\nrecipe: {env: {MODE: test}}\n",
+      });
+      expect((await inProcess(["doctor", "--repo", repo])).code).toBe(1);
+      const issue = join(folder, "red.md");
+      writeFileSync(issue, halves.issue);
+      const server = { OPENAI_BASE_URL: await refusingServer(), QUORUM_MODEL: "m" };
+      const run = (...more: string[]) =>
+        inProcess(["run", "--repo", repo, "--issue", issue, ...more], {
+          ...server,
+          XDG_STATE_HOME: folder,
+        });
+      expect((await run()).out).toMatch(
+        /tests on the base: the test command fails\n.*cause: `sh check.sh` .*the year is wrong/,
+      );
+      expect((await run("--test", "sh chek.sh")).err).toContain("Nothing was started");
+    });
+
     it("is tested by run before the first request to the model server", async () => {
       let requests = 0;
       const env = {

@@ -101,6 +101,7 @@ export function ciRunsTheRest(run: Run): boolean {
 /** Why every change of the run needs a review; null if the evidence can suffice. */
 function weaknessOfRun(run: Run): string | null {
   const test = run.findings?.test;
+  if (test?.redBase) return "the test command fails on the base";
   if (test?.isBuildOnly) return "the repository has no tests";
   return test?.part && !ciRunsTheRest(run) ? "only some tests ran, and no CI runs the rest" : null;
 }
