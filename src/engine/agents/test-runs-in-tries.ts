@@ -97,6 +97,8 @@ interface Trying {
   readonly code: readonly Edit[];
   readonly tests: readonly Edit[];
   readonly whole: RunTests;
+  /** Only some files were asked for, so the whole suite is left to the verification. */
+  readonly isPartial: boolean;
 }
 
 /**
@@ -119,8 +121,8 @@ export async function tryTests(
   const near = partOf(run, change, wanted.length > 0 ? wanted : null, required);
   const sandbox = near ? withoutFiles(given, near.deletions) : given;
   const whole = testsOn(sandbox, tree);
-  const trying = { run, base: tree, changed, outdated, code, tests, whole };
   const isWhole = wanted.length === 0 || near !== null;
+  const trying = { run, base: tree, changed, outdated, code, tests, whole, isPartial: !isWhole };
   const deletions = isWhole ? [] : narrowingOf(run, withTests)(wanted, outdated);
   const part = testsWithout(whole, deletions);
   const [onBase, first] = await Promise.all([
@@ -136,14 +138,23 @@ export async function tryTests(
       : await runToEnd(part, tree);
   if (before.complete) {
     const tried = await compareRuns(trying, part, before, first);
-    const needsOthers = casesOf(baselineOf(onBase), before).failed.some((one) =>
-      onBase.tests.has(one),
-    );
     const mustPass = code.length > 0 || onlyTests === true;
-    const isRefusal = tried.failed.length > 0 && (needsOthers || onlyTests === true);
+    const isRefusal =
+      tried.failed.length > 0 &&
+      (onlyTests === true || (await needsOtherFiles(part, tree, before, onBase)));
     if (tried.hitLimit || !(isRefusal || isSurprise(tried, trying, mustPass))) return tried;
   }
   return compareRuns(trying, whole, onBase, await runToEnd(whole, changed));
+}
+
+/** Whether existing tests fail in a part, even with no job beside it, and not in the whole. */
+async function needsOtherFiles(part: RunTests, base: Tree, first: SuiteReport, whole: SuiteReport) {
+  const failingIn = (report: SuiteReport) =>
+    casesOf(baselineOf(whole), report).failed.filter((name) => whole.tests.has(name));
+  const suspects = failingIn(first);
+  if (suspects.length === 0) return false;
+  const again = reportIn(await part(base, 2, "whole alone"));
+  return !again.complete || failingIn(again).some((name) => suspects.includes(name));
 }
 
 /** A run that its runner gave up is repeated alone, since other jobs may have starved it. */
@@ -212,7 +223,7 @@ function findExcused(trying: Trying, all: RunTests, before: SuiteReport, after: 
   );
   const own = testsWithout(whole, narrowingOf(run, { base, tree })([], names));
   const doubt = { base, tree, names, report: after, output: after.output, all, own };
-  return repeatAlone(doubt, repeatsOfTry);
+  return repeatAlone(doubt, { ...repeatsOfTry, trustsOwnFile: trying.isPartial });
 }
 
 function brokenText(isUnrun: boolean, isUnloaded: boolean, isUnclear: boolean): string | null {

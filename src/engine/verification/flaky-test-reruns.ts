@@ -28,6 +28,8 @@ interface Repeats {
   readonly base: number;
   /** Runs of all files, of which a test about time must pass one. With 0, its file decides. */
   readonly forTimed: number;
+  /** A test that passes in its own file is excused, whatever it is about. */
+  readonly trustsOwnFile?: boolean;
 }
 
 /** An author can ask for another run, so a try is quick. */
@@ -51,7 +53,7 @@ export async function repeatAlone(doubt: Doubt, repeats: Repeats): Promise<reado
   }
   const seen = await repeat(own, doubt, repeats);
   const timed = errorsOf(report, output, seen.passing.slice(0, 200))
-    .filter(({ name, error }) => aboutTime.test(name) || aboutTime.test(error))
+    .filter(({ name, error }) => repeats.trustsOwnFile || aboutTime.test(`${name}\n${error}`))
     .map(({ name }) => name);
   const starved = await passingOnce(all, { ...doubt, names: timed }, repeats.forTimed);
   // A test may need the other files, or fail only after them. Then its own file proves nothing.

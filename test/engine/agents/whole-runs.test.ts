@@ -133,6 +133,22 @@ it("does not hold a test against an author that fails only beside other jobs", a
   expect(jobs.filter(({ isExclusive, isWhole }) => isExclusive && isWhole)).toEqual([]);
 });
 
+it("runs no whole suite for a test that fails beside other jobs on the base", async () => {
+  const { place, wholeRuns } = repository(
+    (title, { isWhole, isExclusive }) => title !== "rounds halves up" || isWhole || !!isExclusive,
+  );
+  expect([(await ask(place, solving, solution)).told, wholeRuns()]).toEqual([[], 1]);
+});
+
+it("repeats a test in its own file only, after the whole suite had to decide a try", async () => {
+  const { place, jobs } = repository((title, { isFixed, isWhole }) => {
+    if (title === "other 3") return !isFixed || !isWhole;
+    return title === "rounds halves up" && isFixed && !isWhole ? "crash" : true;
+  });
+  expect((await ask(place, solving, solution)).told).toEqual([]);
+  expect(jobs.filter((one) => one.isWhole && one.isExclusive)).toEqual([]);
+});
+
 it("repeats alone a run that its runner gives up beside other jobs", async () => {
   const { place, wholeRuns } = repository(
     (_, { isFixed, isExclusive }) => !isFixed || isExclusive === true || "crash",
