@@ -364,9 +364,10 @@ const unresolvedRules =
   "no-unsafe-(?:argument|assignment|call|member-access|return)|no-unresolved|" +
   "no-missing-(?:import|require)|import(?:-x)?[/(](?:named|namespace|default)";
 
-/** Plug'n'Play has no node_modules. */
+/** Yarn's Plug'n'Play has no node_modules, and its pnpm linker has no `.bin` there. */
+const lacksBin = "test -f .pnp.cjs -o -f .yarnrc.yml -a ! -d node_modules/.bin";
 const bin = (name: string): string =>
-  `$(test -f .pnp.cjs && echo yarn run -B ${name} || echo node_modules/.bin/${name})`;
+  `$(${lacksBin} && echo yarn run -B ${name} || echo node_modules/.bin/${name})`;
 const versionCommand = (name: string): string => `${bin(name)} --version`;
 
 const findSettings = (files: RegExp | null, key?: string) => (tree: Tree) =>
