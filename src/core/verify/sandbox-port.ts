@@ -20,6 +20,11 @@ export interface SandboxJob {
    */
   readonly buildsOnDemand?: boolean;
   /**
+   * The `setup` of other jobs, which the command would otherwise run. If a build of this tree is
+   * kept or can be, the variable QUORUM_BUILT names a folder with all files that it wrote.
+   */
+  readonly wantsBuild?: string;
+  /**
    * It starts once no other job runs on its machine, and none starts until it ends. It runs `setup`
    * itself, even where a build is kept.
    */

@@ -37,6 +37,7 @@ export interface GeneratorJob extends Pick<Generator, "command" | "setup"> {
   readonly tree: Tree;
   /** Its outcome is the same for all answers, and is kept longer. */
   readonly isBase?: true;
+  readonly wantsBuild?: string;
   /** Counts the runs of the same job from 1. */
   readonly time?: number;
 }
@@ -109,6 +110,20 @@ function touchCommand(old: readonly Path[], fresh: readonly Path[]): string {
   ].join("; ");
 }
 
+/**
+ * The tests need the repository's build anyway, so its files are copied from that one. Make and
+ * the writers of marked files go by times and differences, which only a run of their own can set.
+ */
+function stepOf({ command, isPlanned }: Generator, base: Tree, time = 1) {
+  const hasMake = [...base.keys()].some((path) => /(?:^|\/)(?:gnu)?makefile$/iu.test(path));
+  if (isPlanned || time > 1 || hasMake || markedFilesIn(base).length > 0) return { command };
+  const copy = 'cp -RP --preserve=mode --remove-destination "$QUORUM_BUILT/." .';
+  return {
+    command: `if [ -n "$QUORUM_BUILT" ]; then ${copy}; else (${command}\n); fi`,
+    wantsBuild: command,
+  };
+}
+
 /** Costs one job for each base. */
 export async function probeGenerator(
   { base, execute }: Pick<GeneratorContext, "base" | "execute">,
@@ -120,14 +135,15 @@ export async function probeGenerator(
     const [entry, text] = [base.get(path), textAt(base, path)];
     return entry && text !== null ? [{ path, entry: { ...entry, content: `${text}\n` } }] : [];
   });
+  const step = stepOf(generator, base);
   const command = inSections([
     `${touchCommand(marked, [])}; touch /tmp/quorum-start; sleep 0.05`,
-    generator.command,
+    step.command,
     "find . -name .git -prune -o -name node_modules -prune " +
       "-o -type f -newer /tmp/quorum-start -print; :",
   ]);
   const tree = withChanges(base, altered);
-  const outcome = await execute({ tree, command, setup: generator.setup, isBase: true });
+  const outcome = await execute({ ...step, tree, command, setup: generator.setup, isBase: true });
   const [, own, found] = readSections(outcome.output, 3) ?? [];
   const written = (found?.output.split("\n") ?? []).map((line) => line.slice("./".length));
   const changes = outcome.files?.changes ?? [];
@@ -271,8 +287,9 @@ async function runGenerators(
   for (const probe of probes) {
     const { generator } = probe;
     const times = touchCommand(markedFilesIn(given.base), inputs);
-    const command = `${times}; (${generator.command}\n) </dev/null`;
-    const outcome = await given.execute({ tree, command, setup: generator.setup, time });
+    const step = stepOf(generator, given.base, time);
+    const command = `${times}; (${step.command}\n) </dev/null`;
+    const outcome = await given.execute({ ...step, tree, command, setup: generator.setup, time });
     if (outcome.kind === "limit" || outcome.code !== 0) {
       const limit =
         outcome.kind === "limit" ? `\nIt was stopped at its ${outcome.which} limit.` : "";

@@ -200,6 +200,22 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(await printed(command, { "src/a.js": "other\n" })).toMatch(/^other\n/u);
     });
 
+    it("is shown to a generator, unless the build deletes a committed file", async () => {
+      const [setup, deleting] = [`${slowOnBase}; ${copying}`, `${copying}; rm src/b.js`];
+      const command = 'cd "${QUORUM_BUILT:-/none}" 2>/dev/null && cat out/a.js stamp';
+      const generator = (wantsBuild: string) => ({
+        setup: null,
+        workspace: { name: null },
+        wantsBuild,
+      });
+      const { printed } = repository(base, setup);
+      await printed("true");
+      const seen = await printed(command, edit, generator(setup));
+      expect(seen).toMatch(/^new\n[\w-]{36}\n$/u);
+      expect(await printed("cat out/a.js stamp", edit)).toBe(seen);
+      expect(await printed(command, edit, generator(deleting))).toBe("");
+    });
+
     it("is built with the tests that a job leaves out, if the build needs them", async () => {
       const { printed } = repository(base, `${slowOnBase}; cat test/a.test.js test/b.test.js >out`);
       const edits = { "test/a.test.js": "new\n", "test/b.test.js": null };

@@ -1,12 +1,18 @@
 // Generators in an agent's try and in a verification, in the real sandbox.
-import { describe, expect, it } from "vitest";
+import { chmodSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { readInstallSettings } from "../../../src/adapters/sandbox/install/registries.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { UnitContext } from "../../../src/engine/agents/assignment.ts";
 import { treeAfterEdits } from "../../../src/engine/agents/test-runs-in-tries.ts";
+import { openRunSandboxes, requireRan } from "../../../src/engine/verification/sandbox.ts";
 import { explainStale, regenerateEdits } from "../../../src/features/generated-files/engine.ts";
 import { combineEdits, type GeneratorJob } from "../../../src/features/generated-files/model.ts";
-import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
+import { projectWith } from "../../adapters/sandbox/job.ts";
+import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import {
   ask,
@@ -18,6 +24,7 @@ import {
   right,
   suite,
   swap,
+  workplace,
   type Scene,
 } from "../../engine/agents/workplace.ts";
 
@@ -83,6 +90,31 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
       });
     },
   );
+
+  it("take the output of the build that the tests use, and build no second time", async () => {
+    const config = { test: passing, setup: "echo building; cp limit.txt limit.copy" };
+    const usual = workplace({ config, files: { "limit.txt": "20\n", "limit.copy": "20\n" } });
+    const project = { ...projectWith(usual.tree), recipe: { source: "the settings" } };
+    const cache = mkdtempSync(join(tmpdir(), "generators-"));
+    chmodSync(cache, 0o711);
+    const install = readInstallSettings({ QUORUM_CACHE: cache }, null);
+    assert(install.ok, "the settings are valid");
+    const real = await opened({ install: install.value });
+    onTestFinished(() => real.close().then(() => rmSync(cache, { recursive: true })));
+    const own = openRunSandboxes(real, () => Promise.resolve(project))(usual.run, () => {});
+    const outputs: string[] = [];
+    const watched = async (job: GeneratorJob) => {
+      const outcome = await own.generate(job);
+      outputs.push(requireRan(outcome).output);
+      return outcome;
+    };
+    const done = await ask({ ...usual, sandbox: { ...own, generate: watched } }, coding, raise);
+    expect(done.answer).toMatchObject({
+      diff: expect.stringMatching(/limit\.copy[^]*\+64/u),
+      generation: { regenerated: [{ paths: ["limit.copy"] }] },
+    });
+    expect(outputs.map((output) => output.includes("building"))).toEqual([false, false]);
+  });
 
   it("run even if they skip an output that seems fresh", async () => {
     const lazy = `if [ limit.txt -nt limit.gen ]; then ${generate}; fi`;

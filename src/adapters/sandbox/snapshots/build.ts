@@ -136,7 +136,7 @@ export async function buildBase(
 const filesRead = (folder: string, paths: readonly string[], sinceMs: number) =>
   paths.filter((path) => (statOf(join(folder, path))?.atimeMs ?? 0) > sinceMs + 1);
 
-const isPresent = (path: string): boolean => statOf(path) !== undefined;
+export const isPresent = (path: string): boolean => statOf(path) !== undefined;
 
 /** Undefined also where a file has taken the place of a folder on the way. */
 function statOf(path: string) {

@@ -31,7 +31,14 @@ import { openSharedWork } from "../install/installer.ts";
 import type { InstallSettings } from "../install/registries.ts";
 import { combineProvisions, type Layer, type Provision } from "../provision.ts";
 import { abortedOutcome } from "../supervise.ts";
-import { buildBase, cacheLayerIn, type Builder, type BuildTask, type BuiltBase } from "./build.ts";
+import {
+  buildBase,
+  cacheLayerIn,
+  isPresent,
+  type Builder,
+  type BuildTask,
+  type BuiltBase,
+} from "./build.ts";
 import { listMount, runUnbuilt } from "./skip-unread-build.ts";
 
 type Snapshot = BuiltBase & { readonly folder: string };
@@ -75,6 +82,9 @@ const mayUseSnapshot = ({ workspace, registries }: SandboxJob, project: SandboxP
   registries === undefined &&
   treeDigest(project.manifests) === treeDigest(project.base.tree);
 
+const isWholeBuild = (found: SnapshotLookup): found is Snapshot =>
+  found !== null && !("kind" in found) && found.isWhole;
+
 function remember<T>(known: Map<string, T>, key: string, value: T): void {
   if (known.size >= rememberedMax) known.clear();
   known.set(key, value);
@@ -116,7 +126,7 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
         changes: request.changes.filter((c) => !changes.includes(c)),
       };
       const found = changes.length === 0 ? ofBase : await store(own, mayBuild);
-      if (found !== null && !("kind" in found) && found.isWhole) {
+      if (isWholeBuild(found)) {
         if (i > 0) remember(needAllTests, ofBase.folder, true);
         return runBuilt(own, found);
       }
@@ -145,16 +155,13 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
 
   return async (job, provision, scope) => {
     const { project } = job;
+    if (job.wantsBuild) return runBesideBuild(builder, store, job, provision, scope);
     if (!project || !mayUseSnapshot(job, project)) return builder.run(job, provision);
-    const base = project.base.tree;
-    const caches = cachesOf(project).filter((cache) => isRenewedIn(cache, job));
+    const request = requestOf(job, project, provision, scope);
+    const { caches, changes } = request;
     const isSkippable = Boolean(job.setup) && provision.servers === undefined;
     const hasCaches = caches.some(({ fill }) => fill !== undefined || job.setup);
     if (!isSkippable && !hasCaches) return builder.run(job, provision);
-    const changes = changesBetween(base, job.tree).filter(
-      ({ path }) => base.has(path) || !isQuorums(path),
-    );
-    const request = { job, provision, caches, base, changes, scope: [project.base.head, ...scope] };
     const isWorthBuilding = changes.length === 0 || hasCaches || job.buildsOnDemand === true;
     const found = await store(request, isWorthBuilding);
     if (job.signal?.aborted) return abortedOutcome;
@@ -168,6 +175,45 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     const isSpoiled = outcome.kind === "unavailable" && !job.signal?.aborted;
     return isSpoiled ? builder.run(job, provision) : outcome;
   };
+}
+
+function requestOf(
+  job: SandboxJob,
+  project: SandboxProject,
+  provision: Provision,
+  scope: readonly string[],
+): Request {
+  const base = project.base.tree;
+  const caches = cachesOf(project).filter((cache) => isRenewedIn(cache, job));
+  const changes = changesBetween(base, job.tree).filter(
+    ({ path }) => base.has(path) || !isQuorums(path),
+  );
+  return { job, provision, caches, base, changes, scope: [project.base.head, ...scope] };
+}
+
+/** Shows a generator's job the build that the tests of the same tree start from. */
+async function runBesideBuild(
+  builder: Builder,
+  store: ReturnType<typeof openStore>,
+  ...[job, provision, scope]: Parameters<RunFromSnapshot>
+): Promise<SandboxOutcome> {
+  const { project, workspace: _, wantsBuild: setup = null, ...rest } = job;
+  const building = { ...rest, setup, ...(project && { project }) };
+  if (!project || job.setup || provision.servers || !mayUseSnapshot(building, project)) {
+    return builder.run(job, provision);
+  }
+  const request = requestOf(building, project, provision, scope);
+  const { base, changes, caches } = request;
+  const version = { ...request, base: withChanges(base, changes), changes: [] };
+  const isKept = caches.length === 0 && isWholeBuild(await store(request, true));
+  const found = isKept ? await store(version, true) : null;
+  if (!isWholeBuild(found)) return builder.run(job, provision);
+  const release = holdFolder(found.folder);
+  const from = layerIn(found.folder).tree;
+  // A folder cannot show that a file was deleted.
+  const isComplete = found.rewritten.every((path) => isPresent(join(from, path)));
+  const shown = { mounts: [{ from, at: insideBuilt }], env: { QUORUM_BUILT: insideBuilt } };
+  return builder.run(job, combineProvisions(provision, isComplete ? shown : {})).finally(release);
 }
 
 /**
