@@ -200,6 +200,18 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(await printed(command, { "src/a.js": "other\n" })).toMatch(/^other\n/u);
     });
 
+    it("serves tests that read only committed output, though the build reads them", async () => {
+      const setup = `${slowOnBase}; ${stamp}; cat test/* >compiled; cat src/a.js stamp >made`;
+      const { printed } = repository({ ...base, made: "a\n" }, setup);
+      const ofBase = await printed("cat made");
+      const ofCode = await printed("cat made", edit, onDemand);
+      const tests = { "test/a.test.js": "new\n" };
+      expect(ofCode).toMatch(/^new\n/u);
+      expect(await printed("cat made", { ...edit, ...tests }, onDemand)).toBe(ofCode);
+      expect(await printed("cat made", tests, onDemand)).toBe(ofBase);
+      expect(await printed("cat compiled", { ...edit, ...tests }, onDemand)).toBe("new\n");
+    });
+
     it("is shown to a generator, unless the build deletes a committed file", async () => {
       const [setup, deleting] = [`${slowOnBase}; ${copying}`, `${copying}; rm src/b.js`];
       const command = 'cd "${QUORUM_BUILT:-/none}" 2>/dev/null && cat out/a.js stamp';

@@ -65,11 +65,13 @@ interface WatchedJob {
   readonly base: Tree;
   readonly changes: readonly Change[];
   readonly folder: string;
+  /** Files of the output that the tree's own build would write just so. They may be read. */
+  readonly current: readonly string[];
   readonly run: (job: SandboxJob) => Promise<SandboxOutcome>;
 }
 
 /** @returns null if the tree's own build might give another outcome. */
-export async function runUnbuilt({ job, base, changes, folder, run }: WatchedJob) {
+export async function runUnbuilt({ job, base, changes, folder, current, run }: WatchedJob) {
   const mark = randomBytes(16).toString("hex");
   const command = `(${job.command}\n); code=$?; printf ${mark}
     xargs -0r stat --printf '%X %n\\0' <${insideList} 2>/dev/null; exit $code`;
@@ -82,7 +84,7 @@ export async function runUnbuilt({ job, base, changes, folder, run }: WatchedJob
   if (times === undefined || missesFile.test(output) || (outcome.code !== 0 && mayAddOutput)) {
     return null;
   }
-  const found = new Set(times.split("\0"));
+  const found = new Set([...times.split("\0"), ...current.map((at) => `0 ${insideTree}/${at}`)]);
   const listed = (await readFile(join(folder, listFile), "utf8")).split("\0").slice(0, -1);
   return listed.every((path) => found.has(`0 ${path}`)) ? { ...outcome, output } : null;
 }

@@ -135,6 +135,18 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     return null;
   }
 
+  /** Runs a job without a build, beside that of its code if one is kept, or else of the base. */
+  async function runBesideNearest(request: Request, ofBase: Snapshot) {
+    const { code = [], tests = [] } = Object.groupBy(request.changes, ({ path }) =>
+      isTestPath(path, request.base) ? "tests" : "code",
+    );
+    const own = { ...request, base: withChanges(request.base, code), changes: tests };
+    const found = code.length > 0 && request.caches.length === 0 ? await store(own, false) : null;
+    if (!isWholeBuild(found)) return runOnDemand(request, ofBase);
+    const release = holdFolder(found.folder);
+    return runOnDemand(own, found).finally(release);
+  }
+
   async function runFrom(request: Request, snapshot: Snapshot): Promise<SandboxOutcome> {
     const { job, changes, caches } = request;
     if (job.workspace !== undefined) return builder.run(...startWorkspace(request, snapshot));
@@ -147,7 +159,7 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     const keepsVersions = caches.length === 0;
     return (
       (keepsVersions ? await runOnVersion(request, snapshot, false) : null) ??
-      (job.buildsOnDemand ? await runOnDemand(request, snapshot) : null) ??
+      (job.buildsOnDemand ? await runBesideNearest(request, snapshot) : null) ??
       (keepsVersions ? await runOnVersion(request, snapshot, true) : null) ??
       runPlainly()
     );
@@ -247,7 +259,11 @@ function openOnDemand(builder: Builder) {
       snapshot.isListed &&
       !snapshot.caches.some((index) => caches[index]?.holdsOutput) &&
       deleted.every((path) => isTestPath(path, base));
-    const key = hash("sha256", JSON.stringify([folder, job.command, deleted]));
+    // A build may read the tests, but makes no committed source of them.
+    const current = changes.every(({ path }) => isTestPath(path, base))
+      ? snapshot.rewritten.filter((path) => !isTestPath(path, base))
+      : [];
+    const key = hash("sha256", JSON.stringify([folder, job.command, deleted, current]));
     if (!isWatchable || needBuild.has(key)) return null;
     const provision = combineProvisions(provisionFor(request, snapshot, true), {
       mounts: [listMount(folder)],
@@ -257,6 +273,7 @@ function openOnDemand(builder: Builder) {
       ...request,
       job: { ...job, tree: withoutRewritten(request, snapshot) },
       folder,
+      current,
       run: (one) => builder.run(one, provision),
     });
     if (outcome === null) remember(needBuild, key, true);
