@@ -11,7 +11,8 @@ import { jobKey } from "../../engine/verification/sandbox.ts";
 import { makeCacheFolder, publishDraft, withDraft } from "./install/cache.ts";
 import type { InstallSettings } from "./install/registries.ts";
 import type { Builder } from "./snapshots/build.ts";
-import { openFingerprints, type RunFromSnapshot } from "./snapshots/snapshots.ts";
+import type { RunFromSnapshot } from "./snapshots/snapshots.ts";
+import { openFingerprints } from "./snapshots/store.ts";
 
 const recordFile = "outcome.json";
 const record = z.object({

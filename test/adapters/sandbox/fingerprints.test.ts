@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { openFingerprints } from "../../../src/adapters/sandbox/snapshots/snapshots.ts";
+import { openFingerprints } from "../../../src/adapters/sandbox/snapshots/store.ts";
 
 /** As a new process sees a package's file. Without a time, staging has rewritten it. */
 function fingerprintOf(text: string, editedAt?: number): Promise<string> {
