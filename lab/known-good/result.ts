@@ -68,19 +68,30 @@ function differences(a: ReadonlySet<string>, b: ReadonlySet<string>): readonly s
   return [...new Set(rows.map((row) => row.replace(/.*\t/u, "")))];
 }
 
-/** A branch that still has the parent's files delivers nothing. */
+/**
+ * A branch that still has the parent's files delivers nothing. White space does not count, because
+ * Quorum runs the repository's formatter, which an author may have skipped.
+ */
 function findDiffering({ clone, commit }: Entry, folder: string): readonly string[] | null {
-  const filesAt = (git: string, revision: string) =>
+  const rowsAt = (git: string, revision: string) =>
     new Set(gitText(git, "ls-tree", "-r", revision).split("\n"));
-  const [wanted, parent] = [filesAt(clone, commit), filesAt(clone, `${commit}^`)];
+  const wordsAt = (git: string, revision: string, path: string): string => {
+    const [mode, , blob] = gitText(git, "ls-tree", revision, "--", path).split(/\s/u);
+    return blob ? `${mode} ${gitText(git, "cat-file", "blob", blob).replace(/\s/gu, "")}` : "";
+  };
+  const [wanted, parent] = [rowsAt(clone, commit), rowsAt(clone, `${commit}^`)];
   const branches = globSync(join(folder, "run/forge/*/*.git")).flatMap((git) =>
     gitText(git, "for-each-ref", "--format=%(refname)", "refs/heads/quorum")
       .split("\n")
-      .flatMap((branch) => (branch === "" ? [] : [filesAt(git, branch)])),
+      .flatMap((branch) => (branch === "" ? [] : [{ git, branch, rows: rowsAt(git, branch) }])),
   );
   const [nearest = null] = branches
-    .filter((files) => differences(files, parent).length > 0)
-    .map((files) => differences(files, wanted))
+    .filter(({ rows }) => differences(rows, parent).length > 0)
+    .map(({ git, branch, rows }) =>
+      differences(rows, wanted).filter(
+        (path) => wordsAt(git, branch, path) !== wordsAt(clone, commit, path),
+      ),
+    )
     .sort((a, b) => a.length - b.length);
   return nearest;
 }
