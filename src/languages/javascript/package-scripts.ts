@@ -231,8 +231,11 @@ function listedCallsOf(args: readonly string[], owner: WorkspacePackage): readon
 // Rewrites the call of a test runner so that it runs every test once and reports each by name.
 // Coverage is turned off: its thresholds would fail every run of only a few test files.
 
-/** Where vitest writes its report, to be printed after it. */
-export const reportFile = "/tmp/vitest.json";
+/**
+ * Where jest and vitest write their report, to be printed after them. On standard output, a busy
+ * machine lets the lines of standard error tear it apart.
+ */
+export const reportFile = "/tmp/test-report.json";
 
 type Rewrite = (
   args: readonly string[],
@@ -251,7 +254,7 @@ const jest: Rewrite = (args) => [
     /^--(?:(?:no-)?coverage|watch|watchAll|bail|verbose)(?:=|$)/u,
     /^--outputFile$/u,
   ),
-  "--verbose --json --coverage=false",
+  `--verbose --json --outputFile=${reportFile} --coverage=false`,
 ];
 
 const node: Rewrite = (args) => [

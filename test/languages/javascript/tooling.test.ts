@@ -101,7 +101,12 @@ describe("the test command", () => {
   it.each([
     ["xo && ava && tsd", "ava --tap"],
     ["c8 --100 mocha -R dot --bail 'a; b'", "mocha 'a; b' --reporter=json"],
-    ["cross-env A=1 npx jest --coverage", "cross-env A=1 jest --verbose --json --coverage=false"],
+    [
+      "cross-env A=1 npx jest --coverage",
+      "r=0; cross-env A=1 jest --verbose --json --outputFile=/tmp/test-report.json " +
+        "--coverage=false || r=$?; cat /tmp/test-report.json 2>/dev/null && " +
+        "rm /tmp/test-report.json && echo; exit $r",
+    ],
     ["tape test/*.js | faucet", "tape test/*.js"],
     ["eslint . && node --test --test-reporter dot a.js", "node --test-reporter=tap --test a.js"],
     ["TZ=UTC npm run -s test:a -- --serial", "(export TZ=UTC && ava --serial --tap)"],
