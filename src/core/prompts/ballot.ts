@@ -59,7 +59,9 @@ export function askResultBallot(
     ({ key, outdated }) =>
       outdated ?? findings.some((one) => one.kind === "case" && one.suite === key),
   );
-  const outdated = [...new Set(ballot.suites.flatMap((suite) => suite.outdated ?? []))];
+  const outdated = [
+    ...new Set([...ballot.suites, ...ballot.versions].flatMap((one) => one.outdated ?? [])),
+  ];
   const hasCalls = findings.some(({ kind }) => kind === "result");
   const listFindings = (required: boolean): string => {
     const some = findings.filter((one) => one.required === required);

@@ -160,9 +160,9 @@ async function tryCode(
     );
   }
   if (sandbox === null || onlyProves(context.run)) return { answer };
-  const { errors, failsOnBase } = await findTypeErrors(sandbox, tree, after, patch);
+  const { errors, areUsual } = await findTypeErrors(sandbox, tree, after, patch);
   const typeProblem = `New type errors:\n${errors.slice(0, 10).join("\n")}`;
-  if (errors.length > 0 && !failsOnBase) {
+  if (errors.length > 0 && !areUsual) {
     const cause = `the type check fails: ${errors[0]?.replace(/\(\d+,\d+\)/u, "")}`;
     return failTry(failedTry(patch, cause), typeProblem);
   }
@@ -173,7 +173,7 @@ async function tryCode(
     const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
     return failTry(answer, problem, "If that cannot be avoided");
   }
-  // A check that fails on the base may not be the one that the repository uses.
+  // A check whose errors the base has too may not be the one that the repository uses.
   if (errors.length > 0) return failTry(answer, typeProblem, "If today's code has the like");
   return { answer: { ...answer, ...(await markTypesOnly(patch, after, context)) } };
 }
@@ -285,7 +285,7 @@ async function findTypeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { 
     before,
     edits.map(({ path }) => path),
   );
-  const none = { errors: [], failsOnBase: false };
+  const none = { errors: [], areUsual: false };
   if (command === null) return none;
   const outputOf = async (tree: Tree) =>
     requireRan(await sandbox.command({ tree, command }, 1)).output;
@@ -294,10 +294,10 @@ async function findTypeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { 
   const onBase = await outputOf(before);
   // Test files are not the author's to fix.
   const isInCode = (line: string): boolean => !isTestPath(line.split("(", 1)[0] ?? "", before);
-  return {
-    errors: newTypeErrors(output, onBase).filter(isInCode),
-    failsOnBase: newTypeErrors(onBase, "").some(isInCode),
-  };
+  const errors = newTypeErrors(output, onBase).filter(isInCode);
+  const kindOf = (line: string) => /\berror \w+/u.exec(line)?.[0];
+  const known = new Set(newTypeErrors(onBase, "").filter(isInCode).map(kindOf));
+  return { errors, areUsual: errors.every((line) => known.has(kindOf(line))) };
 }
 
 async function findRepeatedRefusals(

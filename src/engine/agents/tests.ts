@@ -10,6 +10,7 @@ import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { findPath, type Tree } from "../../core/tree.ts";
+import { suiteFilesIn } from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
 import { testsRule } from "../../features/modules/prompts.ts";
@@ -36,6 +37,7 @@ import {
   failuresIn,
   failuresText,
   reportOf,
+  treeAfterEdits,
   tryTests,
   type TriedTests,
 } from "./test-runs-in-tries.ts";
@@ -178,8 +180,11 @@ async function tryNewTests(
   if (!red && isRevision(context)) return { answer };
   if (!red && fresh.length === 0) {
     const cause = "the test command runs no new case, and no changed one fails on today's code";
+    // A new file of tests that shows nothing is probably one that the runner does not collect.
+    const [now, old] = [treeAfterEdits(context.tree, patch.edits), context.tree];
+    const mayStand = hasCode && suiteFilesIn(now).length <= suiteFilesIn(old).length;
     return failTry(
-      hasCode ? answer : spoilSample("check", cause),
+      mayStand ? answer : spoilSample("check", cause),
       `With your edits, ${cause}. ${await filesRunText(context)}`,
     );
   }

@@ -79,12 +79,12 @@ export async function regenerateEdits(
   const written = treeAfterEdits(tree, own);
   const hasFailedBefore = Boolean(run.units[index]?.evidence.length);
   const first = await regenerate(given, written, hasFailedBefore);
-  // The brief's command binds no independent solver if it fails on the base too.
+  // The brief's command binds no independent solver if it fails just so on the base.
   const isUnusable =
     !first.ok &&
     first.error.isPlanned &&
     solvesWholeIssue(run, index) &&
-    (await probeGenerator(given, first.error)).failure !== null;
+    (await probeGenerator(given, first.error)).failure?.output === first.error.output;
   const generators = given.generators.filter(({ isPlanned }) => !isPlanned);
   const result = isUnusable
     ? await regenerate({ ...given, generators }, written, hasFailedBefore)

@@ -169,6 +169,12 @@ describe.skipIf(!isolates)("the try of code and tests", () => {
     expect(answer).toMatchObject({ kind: "code", suite: { red: false, cases: [] } });
   });
 
+  it("takes no new file of tests that the runner does not collect", async () => {
+    const unrun = `@@ test/deep/more.test.mjs new\n${fenced(testCase("x", -2.5, -3))}`;
+    const { answer } = await ask(place, solving, swap(right) + unrun, asItIs);
+    expect([answer.kind, "suite" in answer]).toEqual(["code", false]);
+  });
+
   it("accepts code alone without a further call", async () => {
     const { answer, told } = await ask(place, solving, swap(right));
     expect([answer.kind, "suite" in answer, told]).toEqual(["code", false, []]);

@@ -155,9 +155,10 @@ describe.skipIf(!isolates)("tests", () => {
 describe("a new type error", () => {
   const benches = openRunSandboxes({
     run({ tree, command }) {
-      const errors = (textAt(tree, pathAt("a.ts")) ?? "")
-        .split("\n")
-        .flatMap((line, i) => (line.includes("bad") ? `a.ts(${i},1): error TS2304: ${line}` : []));
+      const errors = (textAt(tree, pathAt("a.ts")) ?? "").split("\n").flatMap((line, i) => {
+        const code = line.includes("Other") ? 2322 : 2304;
+        return line.includes("bad") ? `a.ts(${i},1): error TS${code}: ${line}` : [];
+      });
       const output = command.includes("tsc")
         ? errors.join("\n")
         : "TAP version 13\nok 1 - a\n1..1\n";
@@ -178,7 +179,8 @@ describe("a new type error", () => {
 
   it.each([
     ["spoils an answer where the base has none", "f();\n", "spoiled"],
-    ["may stand where the check fails on the base too", "f();\nbadOld();\n", "code"],
+    ["spoils an answer where the base has only another kind", "f();\nbadOther();\n", "spoiled"],
+    ["may stand where the base has that kind too", "f();\nbadOld();\n", "code"],
   ])("%s", async (_, text, kind) => {
     expect((await ask(typed(text), coding, mistake, asItIs)).answer.kind).toBe(kind);
   });

@@ -213,7 +213,8 @@ describe.skipIf(!isolates)(`generators${needsBubblewrap}`, { timeout: 120_000 },
       const context = { ...place, run: { ...place.run, started }, unit, index: 0 };
       return (await regenerateEdits(context as UnitContext, edits)).ok;
     };
-    expect([await solved("false"), await solved("grep -q 20 limit.txt")]).toEqual([true, false]);
+    const commands = ["echo offline; false", "grep -q 20 limit.txt", "cat limit.txt; false"];
+    expect(await Promise.all(commands.map(solved))).toEqual([true, false, false]);
   });
 
   it("rewrite a snapshot, for a review unless the brief names it", async () => {
