@@ -31,7 +31,7 @@ const insideBuilt = "/opt/built";
 /** Scripts and contracts bring files that no build reads. */
 const isQuorums = (path: string): boolean => /^\.quorum-|(?:^|\/)quorumscript\//u.test(path);
 
-/** Generators are run to see what they write, and online jobs change what is installed. */
+/** A generator must write its files itself, and online jobs change what is installed. */
 const mayUseSnapshot = ({ workspace, registries }: SandboxJob, project: SandboxProject): boolean =>
   project.recipe !== undefined &&
   workspace?.name !== null &&
