@@ -6,7 +6,8 @@ import { once } from "node:events";
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
-import { attempt, check, freePort, isInstalled, root, run, until } from "./programs.ts";
+import { freePort } from "../../lab/cluster/ports.ts";
+import { attempt, check, isInstalled, root, run, until } from "./programs.ts";
 
 export async function checkManifests(folder: string): Promise<void> {
   const deploy = join(folder, "deploy");

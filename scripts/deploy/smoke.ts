@@ -2,12 +2,13 @@
 import assert from "node:assert/strict";
 import { chownSync, mkdtempSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { freePort } from "../../lab/cluster/ports.ts";
 import { postgresPrograms, startPostgres } from "../../lab/postgres/server.ts";
 import { name, stage, tearDown } from "../../test/cli/verbs/app.ts";
 import { services } from "./compose.ts";
 import { runContainer, startContainer, type Container } from "./container.ts";
 import type { Image } from "./image.ts";
-import { attempt, check, freePort, until } from "./programs.ts";
+import { attempt, check, until } from "./programs.ts";
 
 export async function checkFiles(image: Image): Promise<void> {
   await check("runs as user 10001, who can change only /data and temporary folders", async () => {

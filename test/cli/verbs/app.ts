@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { freePort } from "../../../lab/cluster/ports.ts";
 import { startForge } from "../../../lab/forge/forge.ts";
 import { events, permissions } from "../../../src/adapters/github/app-manifest.ts";
 import { webhookPath } from "../../../src/adapters/github/webhook-endpoint.ts";
@@ -34,9 +35,7 @@ export async function listening(handler: Parameters<typeof createServer>[1]) {
 export async function stage(more: Readonly<Record<string, string>> = {}) {
   const dir = mkdtempSync(join(tmpdir(), "quorum-start-"));
   cleanups.push(() => rmSync(dir, { recursive: true, force: true }));
-  const { server, port } = await listening(() => undefined);
-  server.close();
-  await once(server, "close");
+  const port = await freePort();
   const forge = await startForge({ dir: join(dir, "forge") });
   cleanups.push(() => forge.close());
   const { admin } = forge;
