@@ -212,6 +212,17 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(await printed("cat compiled", { ...edit, ...tests }, onDemand)).toBe("new\n");
     });
 
+    it("serves tests in a folder that the build does not use, though it reads others", async () => {
+      const beside = { ...base, "lib/c.test.js": "old\n" };
+      const { printed } = repository(beside, `${slowOnBase}; ${copying}; cp lib/* out`);
+      const command = "cat out/a.js out/c.test.js stamp";
+      await printed("true");
+      const ofCode = await printed(command, edit, onDemand);
+      expect(await printed(command, { ...edit, "test/a.test.js": "" }, onDemand)).toBe(ofCode);
+      const read = { ...edit, "lib/c.test.js": "newer\n" };
+      expect(await printed(command, read, onDemand)).toMatch(/^new\nnewer\n/u);
+    });
+
     it("is shown to a generator, unless the build deletes a committed file", async () => {
       const [setup, deleting] = [`${slowOnBase}; ${copying}`, `${copying}; rm src/b.js`];
       const command = 'cd "${QUORUM_BUILT:-/none}" 2>/dev/null && cat out/a.js stamp';

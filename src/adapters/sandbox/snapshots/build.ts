@@ -43,8 +43,8 @@ export interface BuiltBase {
   readonly caches: readonly number[];
   /** It has a list of its output's files, by which a job can tell whether it read one. */
   readonly isListed: boolean;
-  /** False only if `setup` was seen to read sources, and to leave every test file alone. */
-  readonly readsTests: boolean;
+  /** The top folders whose test files may matter to `setup`; null if its reads were not seen. */
+  readonly testFolders: readonly string[] | null;
 }
 
 export interface BuildTask {
@@ -98,7 +98,6 @@ export async function buildBase(
   const after = stampsIn(output.tree, tree);
   const rewritten = new Set([...before.keys()].filter((at) => before.get(at) !== after.get(at)));
   const read = filesRead(output.tree, [...before.keys()], sourcesAtMs);
-  const readsTests = read.length === 0 || [...read, ...rewritten].some((p) => isTestPath(p, tree));
 
   const filled = await fillCaches(builder, task, draft);
   if (filled && filled.kind !== "finished") return filled;
@@ -127,10 +126,16 @@ export async function buildBase(
     isWhole,
     rewritten: [...rewritten],
     caches: kept,
-    readsTests,
+    testFolders: read.length === 0 ? null : testFoldersOf([...read, ...rewritten], tree),
     isListed: isWhole && (await listOutput(draft)),
   };
 }
+
+export const topFolderOf = (path: string): string => path.slice(0, path.indexOf("/") + 1);
+
+/** A build that takes tests may take a new one in any folder that it uses. */
+const testFoldersOf = (used: readonly string[], tree: Tree): readonly string[] =>
+  used.some((path) => isTestPath(path, tree)) ? [...new Set(used.map(topFolderOf))] : [];
 
 /** None on a file system that does not record reads. */
 const filesRead = (folder: string, paths: readonly string[], sinceMs: number) =>

@@ -18,7 +18,7 @@ import { holdFolder, layerIn } from "../install/cache.ts";
 import type { InstallSettings } from "../install/registries.ts";
 import { combineProvisions, type Provision } from "../provision.ts";
 import { abortedOutcome } from "../supervise.ts";
-import { cacheLayerIn, isPresent, type Builder } from "./build.ts";
+import { cacheLayerIn, isPresent, topFolderOf, type Builder } from "./build.ts";
 import { listMount, runUnbuilt } from "./skip-unread-build.ts";
 import { isWholeBuild, openStore, remember, type Request, type Snapshot } from "./store.ts";
 
@@ -183,15 +183,17 @@ async function runBesideBuild(
  */
 function versionsOf(
   { job, base, changes }: Request,
-  { readsTests }: Snapshot,
+  { testFolders }: Snapshot,
   needsAllTests: boolean,
 ): readonly (readonly Change[])[] {
   if (!job.buildsOnDemand) return [changes];
-  if (!readsTests) return [changes.filter(({ path }) => !isTestPath(path, base))];
-  const withAllTests = changes.filter(({ path, entry }) => entry || !isTestPath(path, base));
-  return needsAllTests || withAllTests.length === changes.length
+  const read = changes.filter(
+    ({ path }) => !isTestPath(path, base) || (testFolders?.includes(topFolderOf(path)) ?? true),
+  );
+  const withAllTests = read.filter(({ path, entry }) => entry || !isTestPath(path, base));
+  return needsAllTests || withAllTests.length === read.length
     ? [withAllTests]
-    : [changes, withAllTests];
+    : [read, withAllTests];
 }
 
 /** @returns a function that runs a job without a build, or gives null if it cannot. */
