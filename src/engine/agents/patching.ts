@@ -271,11 +271,13 @@ async function tryStyled(
   const made = regeneratedIn(written.generation);
   const own = written.edits.filter(({ path }) => !made.includes(path));
   const paths = own.map(({ path }) => path);
+  // A linter that resolves names would miss those of the answer's other half.
+  const beside = withoutGenerated(context.beside ?? [], made);
   const draft = {
     base,
-    tree: treeAfterEdits(base, written.edits),
+    tree: treeAfterEdits(base, [...beside, ...written.edits]),
     paths,
-    isAhead: role === "tests",
+    isAhead: role === "tests" && beside.length === 0,
   };
   const styled = (isUnbuilt: boolean) =>
     applyStyle(

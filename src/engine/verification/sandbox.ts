@@ -59,7 +59,7 @@ export interface RunSandbox {
   tests(tree: Tree, time: number, scope?: TestScope, base?: Tree): Promise<TestOutcome>;
   /**
    * A command of Quorum's own: a script's, or a type check.
-   * @param job `isUnbuilt` says whether it runs without the detected build step. By default, it is
+   * @param job `isUnbuilt` says whether it runs without the detected build step. Otherwise, it is
    * built if it reads what the build writes.
    * @param isPatient gives it several times as long.
    */
@@ -205,12 +205,8 @@ export function openRunSandboxes(
       async command({ isUnbuilt, ...job }, time, isPatient) {
         const usualMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
         const limitMs = isPatient ? slowMachineFactor * usualMs : usualMs;
-        const unbuilt = isUnbuilt && { setup: run.started.config.setup };
-        const terms = {
-          ...unbuilt,
-          ...(isUnbuilt === undefined && { buildsOnDemand: true }),
-          limitMs,
-        };
+        const build = isUnbuilt ? { setup: run.started.config.setup } : { buildsOnDemand: true };
+        const terms = { ...build, limitMs };
         return runOnce({ ...job, ...(await shared(job.tree)), ...terms }, time, of("part"));
       },
       async step(command, tree, time, base) {

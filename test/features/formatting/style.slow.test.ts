@@ -64,6 +64,17 @@ describe.skipIf(!isolates)(`a try${needsBubblewrap}`, () => {
     expect(kept.answer).toMatchObject({ flagged: [{ id: "lint", line: 2, text: line }] });
   });
 
+  it("lints the tests of a solution beside its code", async () => {
+    const lint = `! grep -Hno negative {files} || grep -q Math.sign ${source}`;
+    const text = answer(right) + append(testCase("negative", -2.5, -3));
+    const result = await ask(
+      await styled({ ...tools, lint }),
+      { ...coding, withTests: true },
+      text,
+    );
+    expect(result).toMatchObject({ answer: { kind: "code", suite: { warned: [] } }, told: [] });
+  });
+
   it("leaves alone what the base gets wrong", async () => {
     const old = "export function round( x) {\n  x = Number(x);\n  return Math.round(x);\n}\n";
     const result = await ask(await styled(tools, { [source]: old }), coding, answer(right));
