@@ -89,7 +89,8 @@ fewUnits: >-
 unitsBesideEarlySolutions: >-
   Agents are solving the whole issue already, so write one unit, also for several fixes. Split only
   what exceeds {{linesMax}} lines of code, into as few units as possible: repeat from `unit:`, with
-  `after: 1` where one needs unit 1.
+  `after: 1` where one needs unit 1. They find the code themselves, so search only if you cannot
+  name the main file or write an example.
 
 partsRule: >-
   Beyond {{unitsMax}} units, write `part:` for `unit:`; it is split later.
