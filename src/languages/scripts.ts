@@ -22,6 +22,29 @@ export const rowsMax = 60;
 export const timedOutText = "did not end in time";
 export const crashedText = "crashed the process";
 
+/**
+ * Labels each `show(closure)` with its own code, in languages whose programs cannot read it.
+ * @param texts matches the language's strings and comments.
+ * @param labelOf gives a string literal, or null for an argument that is no closure.
+ */
+export function withLabels(
+  script: string,
+  texts: RegExp,
+  labelOf: (argument: string) => string | null,
+): string {
+  const code = script.replace(texts, ({ length }) => "~".repeat(length));
+  const starts = [...code.matchAll(/\bshow\(/gu)].map(({ index }) => index + "show(".length);
+  return starts.reduceRight((text, start) => {
+    let end = start;
+    for (let depth = 0; end < code.length && depth >= 0; end += 1) {
+      depth += Number("([{".includes(code.charAt(end))) - Number(")]}".includes(code.charAt(end)));
+    }
+    const argument = script.slice(start, end - 1).trim();
+    const label = labelOf(argument.replace(/,$/u, ""));
+    return label === null ? text : `${text.slice(0, start)}${label}, ${text.slice(start)}`;
+  }, script);
+}
+
 // The examples in documentation.
 
 export interface Examples {

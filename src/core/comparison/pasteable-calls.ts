@@ -17,7 +17,7 @@ function namesIn(text: string): readonly string[] {
 
 const keywords = new Set(
   (
-    "and as async await const do else end for from func function if import in instanceof is " +
+    "and any as async await const do else end for from func function if import in instanceof is " +
     "lambda let mut new not or return typeof var void yield"
   ).split(" "),
 );

@@ -2,7 +2,7 @@
 import { packageText } from "../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../core/text/templates.ts";
 import { parseStoredPath, textAt, type Path, type Tree } from "../../core/tree.ts";
-import { rowMark, type Harness } from "../scripts.ts";
+import { rowMark, withLabels, type Harness } from "../scripts.ts";
 import { helperNode, superviseScript } from "../supervisor.ts";
 
 const prompts = openPrompts("src/languages/go/scripts.yaml");
@@ -12,6 +12,7 @@ const builder = packageText("src/languages/go/templates/build.cjs");
 const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
 const mainFunction = /^func main\(\)/mu;
 const header = /^(?:\s|;|\/\/.*|import\s*(?:\([^)]*\)|[\w.]*\s*"[^"]*"))*/u;
+const texts = /"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`[^`]*`|\/\/.*/gu;
 const declaration = /^(?:func (?:\w|\(.*?\) \w+\()|type )(?:.*\{\n[^]*?^\}|.*)/gmu;
 
 /** The harness for scripts about a Go file; null when the file is in no module. */
@@ -34,7 +35,7 @@ export function goHarness(path: Path, tree: Tree): Harness | null {
       ]);
       const files = {
         ...Object.fromEntries(copies),
-        [`${home}/script.go`]: toProgram(script),
+        [`${home}/script.go`]: toProgram(withLabels(script, texts, labelOf)),
         [`${home}/show.go`]: runtime,
         ".quorum-root": home,
         ".quorum-build.cjs": builder,
@@ -44,6 +45,14 @@ export function goHarness(path: Path, tree: Tree): Harness | null {
     },
     scriptOf: (setup, calls) => [setup, ...calls.map(showCall)].join("\n"),
   };
+}
+
+/** The expression that a closure returns, or else a call of the whole closure. */
+function labelOf(argument: string): string | null {
+  if (!argument.startsWith("func(")) return null;
+  const returned = /^func\(\) any \{\s*return ([^]*)\}$/u.exec(argument)?.[1]?.trim();
+  const call = /^values\(([^]*)\)$/u.exec(returned ?? "")?.[1] ?? returned;
+  return JSON.stringify(call ?? `${argument}()`);
 }
 
 /** Unbalanced text would hide from the builder where its row ends. */

@@ -4,7 +4,7 @@ instructions: |-
   The script is a Go program that sees {{visible}} names:
   {{setupExample}}
   func main() {
-    show(`F("a")`, func() any { return values(F("a")) })
+    show(func() any { return values(F("a")) })
   }
   show (one row: value or panic) and values (for several results) are predefined.
   Use names that do not exist yet only inside show: then only that row fails to compile.

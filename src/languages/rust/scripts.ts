@@ -2,7 +2,7 @@
 import { packageText } from "../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../core/text/templates.ts";
 import { parseStoredPath, textAt, type Path, type Tree } from "../../core/tree.ts";
-import { rowMark, type Harness } from "../scripts.ts";
+import { rowMark, withLabels, type Harness } from "../scripts.ts";
 import { helperNode, superviseScript } from "../supervisor.ts";
 
 const prompts = openPrompts("src/languages/rust/scripts.yaml");
@@ -12,6 +12,13 @@ const runtime = fillTemplate(packageText("src/languages/rust/templates/show.rs")
 const builder = packageText("src/languages/rust/templates/build.cjs");
 
 const target = '\n[[bin]]\nname = "quorum_script"\npath = "quorum_script.rs"\nedition = "2021"\n';
+
+const texts = /\bb?r(#*)"[^]*?"\1|"(?:\\[^]|[^"\\])*"|'(?:\\.|[^'\\])'|\/\/.*/gu;
+
+function labelOf(argument: string): string | null {
+  const body = /^(?:move )?\|\|([^]*)/u.exec(argument)?.[1];
+  return body === undefined ? null : `r####"${body.trim()}"####`;
+}
 
 /** The harness for scripts about a Rust file; null unless it is part of a library crate. */
 export function rustHarness(path: Path, tree: Tree): Harness | null {
@@ -33,9 +40,10 @@ export function rustHarness(path: Path, tree: Tree): Harness | null {
     instructions: prompts("instructions", { setupExample }),
     job(on, script) {
       const start = /^fn main\(\)/mu.test(script) ? "main();" : "";
+      const rows = withLabels(script, texts, labelOf);
       const files = {
         [`${root}Cargo.toml`]: (read(on, "Cargo.toml") ?? "") + target,
-        [`${root}quorum_script.rs`]: `fn script() { ${script}\n;${start} }\n${runtime}`,
+        [`${root}quorum_script.rs`]: `fn script() { ${rows}\n;${start} }\n${runtime}`,
         ".quorum-root": `./${root}`,
         ".quorum-build.cjs": builder,
       };

@@ -4,5 +4,5 @@ instructions: |-
   The script is the body of a Rust main() that sees the crate's public items:
   {{setupExample}}
   show() is predefined and prints one row: the Debug value or the panic.
-  show("f(2, 1)", || f(2, 1));
+  show(|| f(2, 1));
   Use names that do not exist yet only inside show: then only that row fails to compile.

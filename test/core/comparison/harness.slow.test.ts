@@ -180,6 +180,9 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
       "n := 1 // unused once its row is replaced",
       'for _, s := range []string{"é"} { show("loop", func() any { return a.G(s) }) }',
       'show("two", func() any { return a.F(1) })',
+      'show(func() any { return values(a.F(len(`")show(`))) })',
+      "show(func() any { m := 1; m--; return m })",
+      "show(func() any { return a.G(2) })",
       `show("long", func() any { return len("${"x".repeat(300)}") + a.G() })`,
     ];
     const calls = ["a.F(0)", "a.G(n)", "a.F(", "a.F(1 1)", "a.V()", "os.Exit(2)", "missing.F()"];
@@ -190,6 +193,9 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
         "rows": [
           "loop → does not compile: undefined: a.G",
           "two → (1, nil)",
+          "a.F(len(\`")show(\`)) → (0, nil)",
+          "func() any { m := 1; m--; return m }() → 0",
+          "a.G(2) → does not compile: undefined: a.G",
           "long → does not compile: undefined: a.G",
           "a.F(0) → panics: runtime error: integer divide by zero",
           "a.G(n) → does not compile: undefined: a.G",
@@ -205,13 +211,14 @@ describe.skipIf(!isolates)("a script", { timeout: 180_000 }, () => {
   });
 
   it.skipIf(lacks("cargo"))("runs in Rust", async () => {
-    const script = ["use a_b::{f, g};", "use std::collections::HashSet;"];
+    const script = ["use a_b::{f, g};", "use std::collections::HashSet;", "show(|| (f(2), ')'));"];
     const calls = ["f(1)", "f(0)", 'g("é")', "std::process::exit(2)", "HashSet::from([3, 1, 2])"];
     expect(await rust(script, calls)).toMatchInlineSnapshot(`
       {
         "ended": true,
         "noise": "",
         "rows": [
+          "(f(2), ')') → (Some(0), ')')",
           "f(1) → Some(1)",
           "f(0) → panics: attempt to divide by zero",
           "g("é") → does not compile: cannot find function \`g\` in this scope",

@@ -173,3 +173,8 @@ it.each([
   const diff = ' use(planned);\n+use(limit, wordMatch, total, "--every-word"); // planned';
   expect(openNewOptions(base, description, diff)(call)).toBe(option);
 });
+
+it("takes a Go row of several statements for a call that can be pasted", () => {
+  const row = "func() any { m := p.New(); m.Put(1); return m }";
+  expect(isDirectCall(`${row}()`, `show(${row})`)).toBe(true);
+});
