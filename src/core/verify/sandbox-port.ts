@@ -55,6 +55,8 @@ export interface SandboxJob {
     readonly name: string | null;
     /** Git's HEAD in a new folder: the tree before the agent's first edit. By default `tree`. */
     readonly start?: Tree | undefined;
+    /** The agent builds its own edits, so a kept build of `start` will do in place of `setup`. */
+    readonly mayLackEdits?: boolean;
   };
   /** Once it is aborted, the job is killed or never started, and is `unavailable`. */
   readonly signal?: JobSignal | undefined;

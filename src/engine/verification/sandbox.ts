@@ -225,7 +225,8 @@ export function openRunSandboxes(
       },
       async shell(name, tree, text, start) {
         if (sandbox === null) throw noSandboxError();
-        const job = { ...(await shared(tree)), command: text, workspace: { name, start } };
+        const workspace = { name, start, mayLackEdits: true };
+        const job = { ...(await shared(tree)), command: text, workspace };
         return runJob(sandbox, { ...job, limitMs: commandMs });
       },
       release: async (workspace) => sandbox?.release?.(workspace),

@@ -111,6 +111,17 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     expect(Object.keys((await one.run("echo mine >made")).changes)).toEqual(["made"]);
   });
 
+  it("serves the new workspace of an agent that has edits, and keeps those", async () => {
+    const base = { source: "new\n", made: "old\n", other: "" };
+    const { printed, agent, project } = repository(base, `${stamp}; cp source made; cp made other`);
+    const ofBase = await printed("cat stamp other");
+    const one = agent();
+    one.edit({ made: "mine\n" });
+    const workspace = { name: one.name, start: project.base.tree, mayLackEdits: true };
+    const seen = await one.run("cat stamp other made", { workspace });
+    expect(seen.output).toBe(`${ofBase}mine\n`);
+  });
+
   it.each([
     ["writes to /tmp", "echo yes >/tmp/made", "cat /tmp/made"],
     ["starts a process", "sleep 100 & echo $! >pid", "kill $(cat pid) && echo yes"],

@@ -236,10 +236,15 @@ function openOnDemand(builder: Builder) {
  * place of the build, it copies those that the build wrote, and removes those that it deleted.
  */
 function startWorkspace(request: Request, snapshot: Snapshot): [SandboxJob, Provision] {
-  const { job, changes } = request;
+  const { job, base, changes } = request;
   const { isWhole, rewritten, folder } = snapshot;
-  const paths = rewritten.map((path) => shellWord(`./${path}`)).join(" ");
-  if (changes.length > 0 || !isWhole || Buffer.byteLength(paths) > pathBytesMax) {
+  const { start = job.tree, mayLackEdits } = job.workspace ?? {};
+  const unbuilt = mayLackEdits && changes.length > 0 ? changesBetween(base, start) : changes;
+  const paths = rewritten
+    .filter((path) => !changes.some((one) => one.path === path))
+    .map((path) => shellWord(`./${path}`))
+    .join(" ");
+  if (unbuilt.length > 0 || !isWhole || Buffer.byteLength(paths) > pathBytesMax) {
     return [job, provisionFor(request, snapshot, false)];
   }
   const provision = provisionFor(request, snapshot, true);
