@@ -1,5 +1,6 @@
 // Applies edits to a tree, exactly: old text is found once or the edit fails, never guessed. Also
 // tells which files the edits move.
+import { escapeInvisible } from "../comparison/script-output.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { fromBase64 } from "../text/encoding.ts";
 import { openPrompts } from "../text/templates.ts";
@@ -166,7 +167,11 @@ function closestLines(text: string, old: string): string {
     .slice(from, Math.min(start + wanted.length + 1, from + shownLinesMax))
     .map((line) => (line.length > lineCharsMax ? `${line.slice(0, lineCharsMax)}…` : line));
   const range = `${from + 1}-${from + shown.length}`;
-  return `The closest lines are ${range}. Copy them with their indentation:\n${shown.join("\n")}`;
+  const closest = `The closest lines are ${range}. Copy them with their indentation:`;
+  const quoted = shown.join("\n");
+  const escaped = escapeInvisible(quoted);
+  const advice = "\nEach \\u escape stands for an invisible character. Choose old text without it.";
+  return `${closest}\n${escaped}${escaped === quoted ? "" : advice}`;
 }
 
 const wordsOf = (line: string): ReadonlySet<string> => new Set(line.match(/\w+|\S/g));

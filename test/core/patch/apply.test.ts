@@ -56,4 +56,8 @@ describe("applying edits", () => {
       /closest lines are 2-4.*\n2\n\treturn sum;\n4$/,
     );
   });
+
+  it("shows an invisible character that keeps the old text from matching", () => {
+    expect(after("no\u00a0way\n", replace("no way"))).toMatch(/no\\u00a0way\n.*invisible/su);
+  });
 });
