@@ -229,7 +229,7 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       const command = "cat out/a.js out/c.test.js stamp";
       await printed("true");
       const ofCode = await printed(command, edit, onDemand);
-      expect(await printed(command, { ...edit, "test/a.test.js": "" }, onDemand)).toBe(ofCode);
+      expect(await printed(command, { ...edit, "test/a.test.js": "" })).toBe(ofCode);
       const read = { ...edit, "lib/c.test.js": "newer\n" };
       expect(await printed(command, read, onDemand)).toMatch(/^new\nnewer\n/u);
     });

@@ -43,8 +43,10 @@ export interface BuiltBase {
   readonly caches: readonly number[];
   /** It has a list of its output's files, by which a job can tell whether it read one. */
   readonly isListed: boolean;
-  /** The top folders whose test files may matter to `setup`; null if its reads were not seen. */
-  readonly testFolders: readonly string[] | null;
+  /** False only if `setup` was seen to read sources, and to leave every test file alone. */
+  readonly readsTests: boolean;
+  /** The top folders in which `setup` was seen to leave every file alone. */
+  readonly unusedFolders: readonly string[];
 }
 
 export interface BuildTask {
@@ -126,16 +128,20 @@ export async function buildBase(
     isWhole,
     rewritten: [...rewritten],
     caches: kept,
-    testFolders: read.length === 0 ? null : testFoldersOf([...read, ...rewritten], tree),
+    ...findUses(read, rewritten, tree),
     isListed: isWhole && (await listOutput(draft)),
   };
 }
 
 export const topFolderOf = (path: string): string => path.slice(0, path.indexOf("/") + 1);
 
-/** A build that takes tests may take a new one in any folder that it uses. */
-const testFoldersOf = (used: readonly string[], tree: Tree): readonly string[] =>
-  used.some((path) => isTestPath(path, tree)) ? [...new Set(used.map(topFolderOf))] : [];
+function findUses(read: readonly string[], rewritten: ReadonlySet<string>, tree: Tree) {
+  if (read.length === 0) return { readsTests: true, unusedFolders: [] };
+  const used = [...read, ...rewritten];
+  const folders = new Set([...tree.keys()].map(topFolderOf));
+  for (const path of ["", ...used]) folders.delete(topFolderOf(path));
+  return { readsTests: used.some((path) => isTestPath(path, tree)), unusedFolders: [...folders] };
+}
 
 /** None on a file system that does not record reads. */
 const filesRead = (folder: string, paths: readonly string[], sinceMs: number) =>

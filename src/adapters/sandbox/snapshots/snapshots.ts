@@ -178,18 +178,20 @@ async function runBesideBuild(
 
 /**
  * The changes with which a job's version is built, in the order in which to try them. Jobs of one
- * version differ in their test files, so a job that builds on demand shares a build that reads
- * none. If the build does read them, it may fail for the lack of those that the job leaves out.
+ * version differ in their test files. Those in a folder that the build does not use never count,
+ * and a job that builds on demand shares a build that reads no tests. If the build does read them,
+ * it may fail for the lack of those that the job leaves out.
  */
 function versionsOf(
   { job, base, changes }: Request,
-  { testFolders }: Snapshot,
+  { readsTests, unusedFolders }: Snapshot,
   needsAllTests: boolean,
 ): readonly (readonly Change[])[] {
-  if (!job.buildsOnDemand) return [changes];
   const read = changes.filter(
-    ({ path }) => !isTestPath(path, base) || (testFolders?.includes(topFolderOf(path)) ?? true),
+    ({ path }) => !isTestPath(path, base) || !unusedFolders.includes(topFolderOf(path)),
   );
+  if (!job.buildsOnDemand) return [read];
+  if (!readsTests) return [read.filter(({ path }) => !isTestPath(path, base))];
   const withAllTests = read.filter(({ path, entry }) => entry || !isTestPath(path, base));
   return needsAllTests || withAllTests.length === read.length
     ? [withAllTests]

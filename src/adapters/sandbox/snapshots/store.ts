@@ -42,7 +42,8 @@ const record = z.object({
   rewritten: z.array(z.string()),
   caches: z.array(z.number()),
   isListed: z.boolean(),
-  testFolders: z.array(z.string()).nullable().default(null),
+  readsTests: z.boolean().default(true),
+  unusedFolders: z.array(z.string()).default([]),
 });
 const dayMs = 24 * 60 * 60_000;
 const rememberedMax = 1000;
