@@ -223,15 +223,25 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(await printed("cat compiled", { ...edit, ...tests }, onDemand)).toBe("new\n");
     });
 
-    it("serves tests in a folder that the build does not use, though it reads others", async () => {
+    it("serves tests that the build does not use, though it reads others", async () => {
       const beside = { ...base, "lib/c.test.js": "old\n" };
       const { printed } = repository(beside, `${slowOnBase}; ${copying}; cp lib/* out`);
       const command = "cat out/a.js out/c.test.js stamp";
       await printed("true");
       const ofCode = await printed(command, edit, onDemand);
-      expect(await printed(command, { ...edit, "test/a.test.js": "" })).toBe(ofCode);
+      const unread = { "test/a.test.js": "", "test/new.test.js": "" };
+      expect(await printed(command, { ...edit, ...unread })).toBe(ofCode);
+      const added = { ...edit, "lib/d.test.js": "added\n" };
+      expect(await printed("cat out/d.test.js", added, onDemand)).toBe("added\n");
       const read = { ...edit, "lib/c.test.js": "newer\n" };
       expect(await printed(command, read, onDemand)).toMatch(/^new\nnewer\n/u);
+    });
+
+    it("is built with a test file that only the change makes the build read", async () => {
+      const { printed } = repository(base, `${slowOnBase}; cat $(grep -h / src/*) src/b.js >out`);
+      await printed("true");
+      const edits = { "src/a.js": "test/a.test.js\n", "test/a.test.js": "new\n" };
+      expect(await printed("cat out", edits)).toBe("new\nb\n");
     });
 
     it("is shown to a generator, unless the build deletes a committed file", async () => {

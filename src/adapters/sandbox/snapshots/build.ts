@@ -43,8 +43,8 @@ export interface BuiltBase {
   readonly caches: readonly number[];
   /** It has a list of its output's files, by which a job can tell whether it read one. */
   readonly isListed: boolean;
-  /** False only if `setup` was seen to read sources, and to leave every test file alone. */
-  readonly readsTests: boolean;
+  /** The test files that `setup` read or wrote; null if its reads could not be seen. */
+  readonly usedTests: readonly string[] | null;
   /** The top folders in which `setup` was seen to leave every file alone. */
   readonly unusedFolders: readonly string[];
 }
@@ -136,11 +136,11 @@ export async function buildBase(
 export const topFolderOf = (path: string): string => path.slice(0, path.indexOf("/") + 1);
 
 function findUses(read: readonly string[], rewritten: ReadonlySet<string>, tree: Tree) {
-  if (read.length === 0) return { readsTests: true, unusedFolders: [] };
+  if (read.length === 0) return { usedTests: null, unusedFolders: [] };
   const used = [...read, ...rewritten];
   const folders = new Set([...tree.keys()].map(topFolderOf));
   for (const path of ["", ...used]) folders.delete(topFolderOf(path));
-  return { readsTests: used.some((path) => isTestPath(path, tree)), unusedFolders: [...folders] };
+  return { usedTests: used.filter((path) => isTestPath(path, tree)), unusedFolders: [...folders] };
 }
 
 /** None on a file system that does not record reads. */

@@ -4,7 +4,7 @@
 import { hash } from "node:crypto";
 import { join } from "node:path";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
-import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
+import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
 import { cachesOf, isRenewedIn, isValidAfter } from "../../../core/verify/dependencies.ts";
 import type {
   SandboxJob,
@@ -75,6 +75,9 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
       };
       const found = changes.length === 0 ? ofBase : await store(own, mayBuild);
       if (isWholeBuild(found)) {
+        // The change may make the build use a test file that the base's did not.
+        const isMissed = ({ path, entry }: Change) => entry && found.usedTests?.includes(path);
+        if (own.changes.some(isMissed)) return null;
         if (i > 0) remember(needAllTests, ofBase.folder, true);
         return runBuilt(own, found);
       }
@@ -178,20 +181,21 @@ async function runBesideBuild(
 
 /**
  * The changes with which a job's version is built, in the order in which to try them. Jobs of one
- * version differ in their test files. Those in a folder that the build does not use never count,
- * and a job that builds on demand shares a build that reads no tests. If the build does read them,
- * it may fail for the lack of those that the job leaves out.
+ * version differ in their test files, and share a build that does not use those. If it does use
+ * them, it may fail for the lack of those that the job leaves out.
  */
 function versionsOf(
   { job, base, changes }: Request,
-  { readsTests, unusedFolders }: Snapshot,
+  { usedTests, unusedFolders }: Snapshot,
   needsAllTests: boolean,
 ): readonly (readonly Change[])[] {
-  const read = changes.filter(
-    ({ path }) => !isTestPath(path, base) || !unusedFolders.includes(topFolderOf(path)),
-  );
+  const used = new Set(usedTests);
+  // A new file may be the first test that the build finds, which only the verification must show.
+  const mayTakeNew = used.size > 0 || !job.buildsOnDemand;
+  const isUsed = (path: Path): boolean =>
+    base.has(path) ? used.has(path) : mayTakeNew && !unusedFolders.includes(topFolderOf(path));
+  const read = changes.filter(({ path }) => !usedTests || !isTestPath(path, base) || isUsed(path));
   if (!job.buildsOnDemand) return [read];
-  if (!readsTests) return [read.filter(({ path }) => !isTestPath(path, base))];
   const withAllTests = read.filter(({ path, entry }) => entry || !isTestPath(path, base));
   return needsAllTests || withAllTests.length === read.length
     ? [withAllTests]

@@ -42,7 +42,7 @@ const record = z.object({
   rewritten: z.array(z.string()),
   caches: z.array(z.number()),
   isListed: z.boolean(),
-  readsTests: z.boolean().default(true),
+  usedTests: z.array(z.string()).nullable().default(null),
   unusedFolders: z.array(z.string()).default([]),
 });
 const dayMs = 24 * 60 * 60_000;
