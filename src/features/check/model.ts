@@ -40,6 +40,10 @@ export interface Coverage {
   readonly lines: number;
   readonly ran: number;
   readonly unreached: readonly UnreachedLines[];
+  /** Those that ran for a result which was observed on both sides. Older results lack it. */
+  readonly compared?: number;
+  /** All others, including the unreached ones. */
+  readonly uncompared?: readonly UnreachedLines[];
 }
 
 /** An agent's script, or one with varied calls. */

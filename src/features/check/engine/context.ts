@@ -137,8 +137,16 @@ function openCoverage(compared: ComparedChange, syntax: Syntax) {
   const marked = markLines(compared, syntax);
   const reached = new Set<string>();
   let reports = "";
+  let comparedReports = "";
   let isUsable = true;
   const hasRun = (path: string, line: number): boolean => reached.has(`${line} ${path}`);
+  function read(output: string): void {
+    // Each job may run another part of a line, and prints its report last.
+    reports += `\n${output.slice(-200_000)}`;
+    for (const [path, lines] of marked.read(reports)) {
+      for (const line of lines) reached.add(`${line} ${path}`);
+    }
+  }
   return {
     hasRun,
     /** Also those in which a call hung or threw. */
@@ -148,18 +156,27 @@ function openCoverage(compared: ComparedChange, syntax: Syntax) {
     watch: (job: ProbeJob): ProbeJob => (isUsable ? marked.watch(job) : job),
     /** For code that does not work with the markers. */
     giveUp: (): void => void (isUsable = false),
-    read(output: string): void {
-      // Each job may run another part of a line, and prints its report last.
-      reports += `\n${output.slice(-200_000)}`;
-      for (const [path, lines] of marked.read(reports)) {
-        for (const line of lines) reached.add(`${line} ${path}`);
-      }
+    read,
+    /** As `read`, for code that ran for results which were observed on both sides. */
+    readCompared(output: string): void {
+      read(output);
+      comparedReports += `\n${output.slice(-200_000)}`;
     },
-    sum(): Coverage | null {
-      const unreached = marked.unreached(reports);
+    sum(): Required<Coverage> | null {
+      if (!isUsable) return null;
+      const [unreached, uncompared] = [
+        marked.unreached(reports),
+        marked.unreached(comparedReports),
+      ];
       const lines = [...marked.lines.values()].flat().length;
-      const ran = lines - unreached.flatMap((one) => one.lines).length;
-      return isUsable ? { lines, ran, unreached } : null;
+      const without = (left: typeof unreached) => lines - left.flatMap((one) => one.lines).length;
+      return {
+        lines,
+        ran: without(unreached),
+        unreached,
+        compared: without(uncompared),
+        uncompared,
+      };
     },
   };
 }
