@@ -31,13 +31,14 @@ import {
   type CheckedChange,
   type CheckMeans,
 } from "./context.ts";
-import { observeVaried, testChange, type SeenDifference, type TestedChange } from "./observe.ts";
+import { observeVaried, type SeenDifference } from "./observe.ts";
 import {
   buildFindings,
   exemptNewOptions,
   failsNow,
   judgeByRule,
 } from "./regressions-and-causes.ts";
+import { testChange, type TestedChange } from "./tests.ts";
 
 const namesMax = 200;
 
