@@ -4,7 +4,7 @@ import { folderOf } from "../../languages/modules.ts";
 import { anyOf } from "../../languages/red-flags.ts";
 import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import { anyFile, anyProgram, moduleName } from "../../languages/testing.ts";
-import { nameHash, type RepositoryIndex } from "../context/code-index.ts";
+import { nameHash } from "../context/code-index.ts";
 import { stemOf } from "../context/file.ts";
 import { isDocument } from "../context/vendored-files.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
@@ -25,6 +25,15 @@ const sharedSetup = /(?:^|\/)(?:conftest\.py|[^/]{0,40}setup[^/]{0,40}\.[cm]?[jt
 
 const hasImports = memoizeByText((path) => supportAt(path)?.testing.importsIn !== undefined);
 
+/** What is needed of a repository's index: the hashes of the names that each file imports. */
+interface ImportIndex {
+  readonly files: readonly {
+    readonly path: Path;
+    readonly facts: { readonly imports: Iterable<number> };
+  }[];
+  readonly unread: number;
+}
+
 /**
  * Imports are matched by name, so that aliases need no resolving, and files with equal names count
  * as one. A test that starts programs, or imports a computed name, may reach any file.
@@ -33,7 +42,7 @@ const hasImports = memoizeByText((path) => supportAt(path)?.testing.importsIn !=
  * @returns null where it cannot be known, or where no test seems to be touched.
  */
 export function affectedTests(
-  index: RepositoryIndex,
+  index: ImportIndex,
   tree: Tree,
   changed: readonly Path[],
 ): readonly Path[] | null {
@@ -48,7 +57,7 @@ export function affectedTests(
 }
 
 /** The files that import each name. All tries on one commit share it. */
-const importersByName = memoizeWeakly(({ files }: RepositoryIndex) => {
+const importersByName = memoizeWeakly(({ files }: ImportIndex) => {
   const importers = new Map<number, Path[]>();
   for (const { path, facts } of files) {
     for (const name of facts.imports) {
@@ -63,7 +72,7 @@ const importersByName = memoizeWeakly(({ files }: RepositoryIndex) => {
 /** The files themselves, and all that import one of them, directly or through others. */
 function importersOf(
   paths: readonly Path[],
-  index: RepositoryIndex,
+  index: ImportIndex,
   tree: Tree,
   namesOf: (path: Path) => readonly number[],
 ): ReadonlySet<Path> {
@@ -353,6 +362,27 @@ export function testsNear(
     );
   const charsMax = Math.max(tryShareMin, tryMs / baseMs) * allChars;
   return firstThatFit(ranked, [], { all, tree, charsMax }, sizeOf);
+}
+
+/** All test files that may reach a change: those that it edits, and then the nearest first. */
+export function testsReaching(change: ChangedTree, folder?: string): readonly Path[] {
+  const { tree, changed } = change;
+  const all = suiteFilesIn(tree, folder);
+  const affected = affectedTests(indexImports(tree), tree, changed);
+  const reached = new Set(affected ?? all);
+  const others = rankByNearness(change, all, affected).map(({ path }) => path);
+  return [
+    ...all.filter((one) => changed.includes(one)),
+    ...others.filter((one) => reached.has(one)),
+  ];
+}
+
+function indexImports(tree: Tree): ImportIndex {
+  const files = [...tree.keys()].filter(hasImports).map((path) => {
+    const names = supportAt(path)?.testing.importsIn?.(textAt(tree, path) ?? "");
+    return { path, facts: { imports: [...new Set(names)].map(nameHash) } };
+  });
+  return { files, unread: 0 };
 }
 
 /**

@@ -1,5 +1,6 @@
 // What the steps of a check share: the change, its sides in the sandbox, and the lines that ran.
 import { markLines } from "../../../core/comparison/coverage.ts";
+import { findMoves } from "../../../core/comparison/moved-files.ts";
 import { compareTrees, findHunks } from "../../../core/comparison/undo-one-edit.ts";
 import type { Config } from "../../../core/config/settings.ts";
 import { hasNoCallers, isDocument } from "../../../core/context/vendored-files.ts";
@@ -7,9 +8,10 @@ import type { Syntax } from "../../../core/patch/syntax-port.ts";
 import { statedRecipe } from "../../../core/recipe/workflows.ts";
 import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
+import { testsReaching } from "../../../core/verify/affected-tests.ts";
 import type { Sandbox, SandboxProject } from "../../../core/verify/sandbox-port.ts";
 import type { TestSettings } from "../../../core/verify/test-command-order.ts";
-import { slowMachineFactor } from "../../../core/verify/time-limits.ts";
+import { slowMachineFactor, testLimitMs } from "../../../core/verify/time-limits.ts";
 import type { CallModel } from "../../../engine/agents/agents.ts";
 import type { SavedConversation } from "../../../engine/loop/conversations.ts";
 import { changesBetween } from "../../../engine/tree/trees.ts";
@@ -89,6 +91,14 @@ function findReaders(data: readonly Path[], head: Tree): readonly Path[] {
     .slice(0, 5);
 }
 
+/** How one side runs its tests. */
+export interface SideTests {
+  readonly command: string;
+  readonly limitMs: number;
+  /** Test files that would keep the others from running. `withoutSetAside` deletes them. */
+  readonly setAside: readonly Path[];
+}
+
 export type CheckContext = ReturnType<typeof openCheckContext>;
 
 /** @param tests null where the repository's tests do not run. */
@@ -116,12 +126,22 @@ export function openCheckContext(
         buildsOnDemand: true,
         limitMs: isPatient ? slowMachineFactor * limitMs : limitMs,
       });
-    return { tree, terms, sandbox: { command } };
+    const own: SideTests | null = tests && {
+      command: tests.job.command,
+      limitMs: testLimitMs(settings.limits, tests.findings.test),
+      setAside: tests.findings.test.setAside ?? [],
+    };
+    return { tree, terms, tests: own, sandbox: { command } };
   }
+  const changed = changes.all.map(({ path }) => path);
   return {
     ...change,
     ...means,
     changes,
+    /** From the new path of each moved file to its old one. */
+    moves: findMoves(base, changes.all),
+    /** The head's test files that may reach the change, nearest first. */
+    nearTests: testsReaching({ base, tree: head, changed }, project.folder),
     hunks,
     compared,
     base: openSide(base, base),

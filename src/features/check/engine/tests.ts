@@ -25,9 +25,8 @@ export interface TestedChange {
   readonly recorded: readonly string[];
 }
 
-/** Only a run without markers and recorders is evidence against the change. */
 export async function testChange(context: CheckContext, found: FoundTests): Promise<TestedChange> {
-  const { base, head, changes, compared, coverage, notes } = context;
+  const { base, head, changes, notes } = context;
   const { test } = found.findings;
   const limitMs = testLimitMs(context.settings.limits, test);
   function deletionsFor(some: readonly Change[], charsMax: number) {
@@ -43,35 +42,16 @@ export async function testChange(context: CheckContext, found: FoundTests): Prom
   });
   const run = async ({ terms, tree }: CheckContext["head"], job: ProbeJob = jobOn(tree)) =>
     trialOf(test, requireRan(await context.sandbox.run({ ...terms, ...job, limitMs })));
-  const runMarked = () =>
-    run(head, coverage.watch(recordCalls(jobOn(coverage.tree()), compared, context.syntax)));
 
   const before = test.part ? await run(base) : found.trial;
-  let watched = await runMarked();
-  const isClean = watched.problem === null && newFailures(before, watched).length === 0;
-  const after = isClean ? watched : await run(head);
-  if (2 * watched.counts.passed < after.counts.passed) {
-    coverage.giveUp();
-    notes.push("The tests do not run with Quorum's markers, so coverage is not known.");
-    watched = await runMarked();
-  }
-  coverage.read(watched.outcome.output);
-
+  const after = await run(head);
   const suspects = findBroken(before, after);
-  // A suite that has used up its time twice is not waited for again.
-  const hangs = watched.outcome.kind === "limit" && after.outcome.kind === "limit";
-  const again =
-    suspects.length === 0 ? [] : findBroken(await run(base), hangs ? after : await run(head));
+  const again = suspects.length === 0 ? [] : findBroken(await run(base), await run(head));
   const broken = suspects.filter((name) => again.includes(name));
   if (broken.length > 0 && after.problem) notes.push(`The tests with the change: ${after.problem}`);
   if (suspects.length === 0) noteOtherLosses(before, after, context);
 
-  const recorded = [watched.outcome.output];
-  const earlier = findEarlierTests(context, test.command);
-  if (earlier) {
-    const job = recordCalls({ ...jobOn(base.tree), tree: earlier }, compared, context.syntax);
-    recorded.push((await run(base, job)).outcome.output);
-  }
+  const recorded = await recordTests(context, after, { jobOn, run });
   const added = namesWith(after.report, "passed").filter((name) => !before.report.tests.has(name));
   if ([added, changes.tests, changes.source].some((list) => list.length === 0)) {
     return { broken, idle: [], recorded };
@@ -79,6 +59,33 @@ export async function testChange(context: CheckContext, found: FoundTests): Prom
   const onlyTests = withChanges(base.tree, [...changes.tests, ...deletionsFor(changes.tests, 0)]);
   const { report } = await run(base, jobOn(onlyTests));
   return { broken, idle: added.filter((name) => report.tests.get(name) === "passed"), recorded };
+}
+
+interface TestRunner {
+  readonly jobOn: (tree: Tree) => ProbeJob;
+  readonly run: (side: CheckContext["head"], job: ProbeJob) => Promise<Trial>;
+}
+
+/**
+ * Runs the tests with markers and recorders, which is no evidence against the change.
+ * @returns the outputs that hold their calls.
+ */
+async function recordTests(context: CheckContext, plain: Trial, { jobOn, run }: TestRunner) {
+  const { base, head, compared, coverage, notes, syntax } = context;
+  // A suite that has used up its time is not waited for again.
+  if (plain.outcome.kind === "limit") return [];
+  const runMarked = () =>
+    run(head, coverage.watch(recordCalls(jobOn(coverage.tree()), compared, syntax)));
+  let watched = await runMarked();
+  if (2 * watched.counts.passed < plain.counts.passed) {
+    coverage.giveUp();
+    notes.push("The tests do not run with Quorum's markers, so coverage is not known.");
+    watched = await runMarked();
+  }
+  coverage.read(watched.outcome.output);
+  const earlier = findEarlierTests(context, plain.test.command);
+  const job = earlier && recordCalls({ ...jobOn(base.tree), tree: earlier }, compared, syntax);
+  return [watched, ...(job ? [await run(base, job)] : [])].map(({ outcome }) => outcome.output);
 }
 
 /** The base with only the test files that lose a call, which perhaps no longer works. */

@@ -1,0 +1,58 @@
+// The files that a change moves, so that each counts as an edit of its old text.
+import { linesOf } from "../patch/diff.ts";
+import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
+
+/** From the new path of each moved file to its old one. */
+export type Moves = ReadonlyMap<Path, Path>;
+
+/** As in git, half of the text must stay. A file that keeps its name may keep less. */
+const [keptShareMin, sameNameBonus] = [0.5, 0.25];
+
+/** Beyond so many pairs of an added and a deleted file, only those with one name are compared. */
+const pairsMax = 40_000;
+
+const nameOf = (path: Path): string => path.slice(path.lastIndexOf("/") + 1).replace(/\.\w+$/u, "");
+
+/** Pairs added files with deleted ones, the most similar first. */
+export function findMoves(base: Tree, changes: readonly Change[]): Moves {
+  const head = withChanges(base, changes);
+  const onlyIn = (tree: Tree, other: Tree) =>
+    changes
+      .filter(({ path }) => !other.has(path))
+      .map(({ path }) => ({ path, name: nameOf(path), lines: distinctLines(tree, path) }))
+      .filter(({ lines }) => lines.size > 0);
+  const [added, deleted] = [onlyIn(head, base), onlyIn(base, head)];
+  const byName = Map.groupBy(deleted, ({ name }) => name);
+  const areFew = added.length * deleted.length <= pairsMax;
+  const pairs = added.flatMap((to) =>
+    (areFew ? deleted : (byName.get(to.name) ?? [])).flatMap((from) => {
+      const score = keptShare(from.lines, to.lines) + (from.name === to.name ? sameNameBonus : 0);
+      return score < keptShareMin ? [] : { from: from.path, to: to.path, score };
+    }),
+  );
+  const [moves, taken] = [new Map<Path, Path>(), new Set<Path>()];
+  for (const { from, to } of pairs.toSorted((a, b) => b.score - a.score)) {
+    if (moves.has(to) || taken.has(from)) continue;
+    moves.set(to, from);
+    taken.add(from);
+  }
+  return moves;
+}
+
+const distinctLines = (tree: Tree, path: Path): ReadonlySet<string> =>
+  new Set(linesOf(textAt(tree, path) ?? "").flatMap((line) => line.trim() || []));
+
+function keptShare(old: ReadonlySet<string>, now: ReadonlySet<string>): number {
+  const kept = [...now].filter((line) => old.has(line));
+  return kept.length / Math.max(old.size, now.size);
+}
+
+/** The base with each moved file at its new path. Beside the head, it shows only the edits. */
+export const withMoves = (base: Tree, moves: Moves): Tree =>
+  withChanges(
+    base,
+    [...moves].flatMap(([to, from]) => [
+      { path: from, entry: null },
+      { path: to, entry: base.get(from) ?? null },
+    ]),
+  );
