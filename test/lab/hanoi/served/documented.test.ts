@@ -23,5 +23,5 @@ it("has no right answer among them, flagged or not", () => {
     answersTo(step, answers).filter((one) => isRightUnflagged(one, step)),
   );
   expect(right).toEqual([]);
-  expect(read("docs/results.md")).toContain(`none of its ${answers.length} answers`);
+  expect(read("lab/hanoi/README.md")).toContain(`none of its ${answers.length} answers`);
 });
