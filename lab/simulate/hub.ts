@@ -1,7 +1,7 @@
 // The simulated GitHub: its true state, its history, and lagging views of both. Knows no Quorum.
 import { sha, type Sha } from "../../src/core/kernel.ts";
 import type { Tree } from "../../src/core/tree.ts";
-import { treeDigest } from "../../src/engine/tree/trees.ts";
+import { treeDigest } from "../../src/engine/tree/digest.ts";
 import { hash } from "./random.ts";
 
 interface Commit {

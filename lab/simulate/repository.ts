@@ -13,7 +13,7 @@ import {
   type PullDraft,
   type Repository,
 } from "../../src/engine/ports.ts";
-import { changesBetween } from "../../src/engine/tree/trees.ts";
+import { changesBetween } from "../../src/engine/tree/merge.ts";
 import { isDraftBranch } from "./delivery.ts";
 import { ancestry, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";

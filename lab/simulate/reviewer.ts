@@ -3,7 +3,7 @@ import type { Plan } from "../../src/core/brief/brief.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { parsePath, withChanges } from "../../src/core/tree.ts";
-import { treeDigest } from "../../src/engine/tree/trees.ts";
+import { treeDigest } from "../../src/engine/tree/digest.ts";
 import { ancestry, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 

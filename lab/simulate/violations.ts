@@ -2,7 +2,8 @@
 import { isChild, type Plan } from "../../src/core/brief/brief.ts";
 import type { Sha } from "../../src/core/kernel.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { changesBetween, treeDigest } from "../../src/engine/tree/trees.ts";
+import { treeDigest } from "../../src/engine/tree/digest.ts";
+import { changesBetween } from "../../src/engine/tree/merge.ts";
 import { draftViolations, withoutDrafts } from "./delivery.ts";
 import { ancestry, standsAt, type Happening, type Hub, type Pull } from "./hub.ts";
 import { unverifiedPushes } from "./reviewer.ts";

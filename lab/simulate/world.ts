@@ -6,7 +6,7 @@ import { openEngine } from "../../src/engine/engine.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Journal, Ports } from "../../src/engine/ports.ts";
-import { treeDigest } from "../../src/engine/tree/trees.ts";
+import { treeDigest } from "../../src/engine/tree/digest.ts";
 import { fullVote } from "../panels.ts";
 import { simulatedAgents } from "./agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";

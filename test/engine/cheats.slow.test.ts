@@ -7,7 +7,7 @@ import { judgeTestReport } from "../../src/core/verify/compare-reports.ts";
 import { baselineOf } from "../../src/core/verify/flaky-and-outdated-tests.ts";
 import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 import { readReport } from "../../src/core/verify/test-report.ts";
-import { treeDigest } from "../../src/engine/tree/trees.ts";
+import { treeDigest } from "../../src/engine/tree/digest.ts";
 import type { TestVerdict } from "../../src/engine/verification/suite-run.ts";
 import { judgeCandidate } from "../../src/engine/verification/verify-winner.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";

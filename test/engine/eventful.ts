@@ -2,7 +2,7 @@
 // brief, a unit that fails once it is rebuilt, red CI, a merge that nobody answers.
 import { unit } from "../../lab/simulate/plans.ts";
 import { OutsideError, type Model, type Repository } from "../../src/engine/ports.ts";
-import { treeDigest } from "../../src/engine/tree/trees.ts";
+import { treeDigest } from "../../src/engine/tree/digest.ts";
 import { planOf } from "../core/run/facts.ts";
 import type { Play } from "./stage.ts";
 

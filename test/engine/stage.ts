@@ -23,7 +23,7 @@ import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Clock, Journal, Model, Ports, Repository } from "../../src/engine/ports.ts";
 import type { DayStore } from "../../src/engine/stores.ts";
-import { treeDigest } from "../../src/engine/tree/trees.ts";
+import { treeDigest } from "../../src/engine/tree/digest.ts";
 import { planOf, startedWith } from "../core/run/facts.ts";
 import { countedRepository } from "./counted.ts";
 

@@ -9,7 +9,7 @@ import { issueOf, parseRunId } from "../../../src/core/run/names.ts";
 import type { Agents } from "../../../src/engine/agents/agents.ts";
 import type { Log } from "../../../src/engine/log.ts";
 import { OutsideError, type Model } from "../../../src/engine/ports.ts";
-import { treeDigest } from "../../../src/engine/tree/trees.ts";
+import { treeDigest } from "../../../src/engine/tree/digest.ts";
 import { githubPace, openRuns } from "../../../src/service/runs.ts";
 import { simulatedAgents } from "../agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "../craft.ts";

@@ -6,7 +6,7 @@ import { z } from "zod";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { namesWith } from "../../core/verify/usable-test-command.ts";
-import { treeDigest } from "../../engine/tree/trees.ts";
+import { treeDigest } from "../../engine/tree/digest.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
 import { makeCacheFolder, publishDraft, withDraft } from "./install/cache.ts";
 import type { InstallSettings } from "./install/registries.ts";

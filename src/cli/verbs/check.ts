@@ -10,7 +10,7 @@ import { setupCostText } from "../../core/report/terminal/live.ts";
 import { redactShapes } from "../../core/text/redact.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { changesBetween } from "../../engine/tree/trees.ts";
+import { changesBetween } from "../../engine/tree/merge.ts";
 import { baseProject } from "../../engine/verification/sandbox.ts";
 import { checkChange } from "../../features/check/engine/check.ts";
 import { sortChanges, type CheckAgent } from "../../features/check/engine/context.ts";

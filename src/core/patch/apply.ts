@@ -1,7 +1,7 @@
 // Applies edits to a tree, exactly: old text is found once or the edit fails, never guessed. Also
 // tells which files the edits move.
 import { escapeInvisible } from "../comparison/script-output.ts";
-import { no, ok, type Result } from "../kernel.ts";
+import { assert, no, ok, type Result } from "../kernel.ts";
 import { fromBase64 } from "../text/encoding.ts";
 import { openPrompts } from "../text/templates.ts";
 import {
@@ -236,3 +236,11 @@ export const moveForm = (unit: string): string =>
   /\b(?:mov|renam|relocat)(?:e|es|ed|ing)\b.{0,80}(?:\bfile|\bmodule|\bfolder|\w\/\w)/iu.test(unit)
     ? `\n${prompts("moveForm")}`
     : "";
+
+/** The tree with edits that are known to apply, because they were applied to it before. */
+export function treeAfterEdits(tree: Tree, edits: readonly Edit[]): Tree {
+  if (edits.length === 0) return tree;
+  const changes = applyEdits(tree, edits);
+  assert(changes.ok, "recorded edits apply to the tree that they were written for");
+  return withChanges(tree, changes.value);
+}

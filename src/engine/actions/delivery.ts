@@ -12,7 +12,7 @@ import type { DeliveredPart, PushedResult } from "../../core/run/event.ts";
 import { draftBranch, gateCheckId, gateName } from "../../core/run/names.ts";
 import type { Delivery, Run } from "../../core/run/state.ts";
 import { OutsideError } from "../ports.ts";
-import { changesBetween } from "../tree/trees.ts";
+import { changesBetween } from "../tree/merge.ts";
 import { closeUntouchedPull } from "./cleanup.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 

@@ -20,7 +20,7 @@ import type { UnitState } from "../../core/run/unit/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { pollNewReviews } from "../../features/review-comments/engine.ts";
 import { OutsideError, type PullDraft } from "../ports.ts";
-import { changesBetween } from "../tree/trees.ts";
+import { changesBetween } from "../tree/merge.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import {
   adoptMerge,

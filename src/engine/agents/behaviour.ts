@@ -18,7 +18,7 @@ import {
   type TaskOf,
 } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
-import { movesIn, movesText, withMoves } from "../../core/patch/apply.ts";
+import { movesIn, movesText, treeAfterEdits, withMoves } from "../../core/patch/apply.ts";
 import { linesOf } from "../../core/patch/diff.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import {
@@ -48,7 +48,7 @@ import { provedSection } from "../../features/proofs/engine.ts";
 import { isRevision } from "../../features/review-comments/engine.ts";
 import { checkedSection } from "../../features/whole-program/engine/checks.ts";
 import type { Harness } from "../../languages/scripts.ts";
-import { changesBetween } from "../tree/trees.ts";
+import { changesBetween } from "../tree/merge.ts";
 import type { Workplace } from "./agents.ts";
 import {
   codeCharsFor,
@@ -68,7 +68,7 @@ import {
 import { outdatedWith } from "./outdated-tests.ts";
 import { runProbe } from "./probes.ts";
 import { cellsOf, examplesScript, harnessOf, isSlip, unreachedBy } from "./scripts.ts";
-import { failuresIn, leavesIn, treeAfterEdits, tryTests } from "./test-runs-in-tries.ts";
+import { failuresIn, leavesIn, tryTests } from "./test-runs-in-tries.ts";
 
 const prompts = openPrompts("src/engine/agents/behaviour.yaml");
 

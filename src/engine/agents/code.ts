@@ -3,6 +3,7 @@
 import { testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import { isDocument } from "../../core/context/vendored-files.ts";
 import type { Lessons, Patch, TaskOf } from "../../core/election/election.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { askOnlyTests, refusedText } from "../../core/prompts/code.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
@@ -30,7 +31,7 @@ import { onlyProves } from "../../features/proofs/run.ts";
 import { reviewedEdits } from "../../features/review-comments/engine.ts";
 import { withSummary } from "../../features/summary/engine.ts";
 import { joinPatches, tryDuty } from "../../features/whole-program/engine/checks.ts";
-import { changesBetween } from "../tree/trees.ts";
+import { changesBetween } from "../tree/merge.ts";
 import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
 import { testsNearIn } from "../verification/verify-winner.ts";
 import {
@@ -57,7 +58,6 @@ import {
   failuresText,
   leavesIn,
   reportOf,
-  treeAfterEdits,
   tryTests,
 } from "./test-runs-in-tries.ts";
 import { trySuite } from "./tests.ts";

@@ -29,7 +29,7 @@ import { observeBranch } from "../../features/whole-program/engine/checks.ts";
 import { conformanceAssignment } from "../../features/whole-program/engine/conformance.ts";
 import { isBranchVersion } from "../../features/whole-program/model/conformance-round.ts";
 import { openIndexes, parseInSlices, type Indexes, type TimeSlices } from "../tree/indexes.ts";
-import { changesBetween } from "../tree/trees.ts";
+import { changesBetween } from "../tree/merge.ts";
 import type { Agents, Workplace } from "./agents.ts";
 import type { AgentAssignment, AgentContext, UnitContext } from "./assignment.ts";
 import { resultBallotAssignment, runOnVersion, scriptAssignment } from "./behaviour.ts";

@@ -4,7 +4,13 @@ import { unitText } from "../../core/brief/text.ts";
 import { switchesOf, unitLinesMax } from "../../core/config/settings.ts";
 import { lintWarning, type Answer, type Patch } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
-import { applyEdits, movesIn, movesText, withMoves } from "../../core/patch/apply.ts";
+import {
+  applyEdits,
+  movesIn,
+  movesText,
+  treeAfterEdits,
+  withMoves,
+} from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
@@ -40,7 +46,7 @@ import { isRevision } from "../../features/review-comments/engine.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { isReadme } from "../../features/whole-program/model/dead-code-and-exports.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
-import { changesBetween } from "../tree/trees.ts";
+import { changesBetween } from "../tree/merge.ts";
 import { requireRan } from "../verification/sandbox.ts";
 import {
   issueWithMaterial,
@@ -50,7 +56,6 @@ import {
   type CheckedAnswer,
   type UnitContext,
 } from "./assignment.ts";
-import { treeAfterEdits } from "./test-runs-in-tries.ts";
 import { openDraft, unappliedText, type AgentDraft } from "./workspace.ts";
 
 const prompts = openPrompts("src/engine/agents/patching.yaml");

@@ -4,15 +4,15 @@ import type { UnreachedLines } from "../../core/comparison/coverage.ts";
 import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
 import { compareTrees } from "../../core/comparison/undo-one-edit.ts";
 import type { Cell, Patch } from "../../core/election/election.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Tree } from "../../core/tree.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import type { Harness } from "../../languages/scripts.ts";
-import { changesBetween } from "../tree/trees.ts";
+import { changesBetween } from "../tree/merge.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 import { findUnreached, observeSteadily } from "./probes.ts";
-import { treeAfterEdits } from "./test-runs-in-tries.ts";
 
 /** The harness for the code that a unit changes; null where that is no code that can be called. */
 export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>

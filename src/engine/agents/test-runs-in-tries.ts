@@ -1,13 +1,12 @@
 // Test runs during an election: the existing tests on new code, and one author's tests on any code.
 import type { Unit } from "../../core/brief/brief.ts";
 import type { SuiteRun } from "../../core/election/election.ts";
-import { assert } from "../../core/kernel.ts";
-import { applyEdits } from "../../core/patch/apply.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { checksSection } from "../../core/prompts/weak-evidence.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
-import { withChanges, type Path, type Tree } from "../../core/tree.ts";
+import type { Path, Tree } from "../../core/tree.ts";
 import { suiteFilesIn, withoutCases } from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import {
@@ -39,14 +38,6 @@ import {
 import { testsWithout, type RunTests } from "../verification/suite-run.ts";
 import { narrowingOf, partOf } from "../verification/verify-winner.ts";
 import type { Workplace } from "./agents.ts";
-
-/** The tree with edits that are known to apply, because they were applied to it before. */
-export function treeAfterEdits(tree: Tree, edits: readonly Edit[]): Tree {
-  if (edits.length === 0) return tree;
-  const changes = applyEdits(tree, edits);
-  assert(changes.ok, "recorded edits apply to the tree that they were written for");
-  return withChanges(tree, changes.value);
-}
 
 export const checksSectionOf = (run: Run): Section =>
   checksSection(

@@ -3,7 +3,7 @@
 import { pathsOf } from "../../core/brief/brief.ts";
 import { signaturesText, testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import type { Patch, Suite, TaskOf } from "../../core/election/election.ts";
-import { moveForm } from "../../core/patch/apply.ts";
+import { moveForm, treeAfterEdits } from "../../core/patch/apply.ts";
 import { askTests } from "../../core/prompts/code.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
@@ -37,7 +37,6 @@ import {
   failuresIn,
   failuresText,
   reportOf,
-  treeAfterEdits,
   tryTests,
   type TriedTests,
 } from "./test-runs-in-tries.ts";

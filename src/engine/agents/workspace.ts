@@ -1,6 +1,6 @@
 // An agent's workspace: its draft, which holds the edits that it wrote as text and those that its
 // commands made, and what it is told about each command.
-import { applyEdits } from "../../core/patch/apply.ts";
+import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
@@ -11,7 +11,6 @@ import { withoutCodes } from "../../core/text/sanitize.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
-import { treeAfterEdits } from "./test-runs-in-tries.ts";
 
 /** An agent's edits so far. The sandbox's folder adds only the files that Git ignores. */
 export interface AgentDraft {

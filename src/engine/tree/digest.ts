@@ -3,7 +3,7 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
 import { memoizeWeakly } from "../../core/kernel.ts";
 import { toBytes } from "../../core/text/encoding.ts";
-import { layersOf, type Entry, type Tree } from "../../core/tree.ts";
+import { layersOf, type Entry, type Path, type Tree } from "../../core/tree.ts";
 
 /** Kept while a tree holds the file: a patched tree shares most with its base. */
 const digests = new WeakMap<Entry | Uint8Array, string>();
@@ -57,3 +57,14 @@ export const publicFingerprint = openFingerprints("");
 
 /** Nobody can make two trees agree in it, since its key never leaves this process. */
 export const secretFingerprint = openFingerprints(bytesToHex(randomBytes(16)));
+
+/** A digest of a tree: equal digests mean the same files, modes and bytes. */
+export const treeDigest = memoizeWeakly((tree: Tree): string => {
+  const lines = [...tree].map(([path, entry]) => `${path}\0${digestOf(entry)}\0`);
+  return bytesToHex(sha256(new TextEncoder().encode(lines.sort().join(""))));
+});
+
+export function digestAt(tree: Tree, path: Path): string | null {
+  const entry = tree.get(path);
+  return entry ? digestOf(entry) : null;
+}

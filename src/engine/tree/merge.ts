@@ -1,7 +1,15 @@
-// Merges and rebases trees. Neither follows renames: a moved file that both changed conflicts.
+// Compares, merges and rebases trees. Nothing here follows renames, so a moved file that both sides
+// changed conflicts.
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { mergeText } from "../../core/patch/diff.ts";
-import { withChanges, type Change, type Entry, type Path, type Tree } from "../../core/tree.ts";
+import {
+  pathsReplaced,
+  withChanges,
+  type Change,
+  type Entry,
+  type Path,
+  type Tree,
+} from "../../core/tree.ts";
 import { digestOf } from "./digest.ts";
 
 export interface MergedTree {
@@ -78,4 +86,12 @@ export function rebaseChanges(
     changes.push({ path, entry: after ?? null });
   }
   return ok(changes);
+}
+
+/** The changes that turn one tree into the other. */
+export function changesBetween(before: Tree, after: Tree): readonly Change[] {
+  return pathsReplaced(before, after).flatMap((path) => {
+    const [old, entry = null] = [before.get(path), after.get(path)];
+    return old && entry && isSameEntry(old, entry) ? [] : [{ path, entry }];
+  });
 }

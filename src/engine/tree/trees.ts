@@ -1,14 +1,12 @@
 // The trees that the engine works on: commits, which are read once and cached, and what a unit's
 // edits and prepared files make of them.
-import { sha256 } from "@noble/hashes/sha2.js";
-import { bytesToHex } from "@noble/hashes/utils.js";
 import { isChild } from "../../core/brief/brief.ts";
 import type { Winner } from "../../core/election/winner.ts";
-import { assert, memoizeWeakly, no, ok, type Result, type Sha } from "../../core/kernel.ts";
+import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { AheadBase } from "../../core/run/unit/state.ts";
-import { pathsReplaced, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
+import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import type { BaseMerge } from "../../features/final-pull-request/run/state.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
@@ -16,8 +14,8 @@ import type { ManualChange } from "../../features/manual-commits/model.ts";
 import type { PreparedFile } from "../../features/new-packages/model.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import type { Ports } from "../ports.ts";
-import { digestOf } from "./digest.ts";
-import { isSameEntry, mergeTrees, rebaseChanges, type MergedTree } from "./merge.ts";
+import { digestAt, digestOf } from "./digest.ts";
+import { changesBetween, mergeTrees, rebaseChanges, type MergedTree } from "./merge.ts";
 
 const treesMax = 6;
 /** Each of the parts that work at the same time reads its own base and head. */
@@ -161,25 +159,6 @@ async function withManual(
   const [from, to] = before.ok && after.ok ? [before.value.tree, after.value.tree] : [base, target];
   const changes = rebaseChanges(from, made, to);
   return changes.ok ? ok(withChanges(to, changes.value)) : changes;
-}
-
-/** The changes that turn one tree into the other. */
-export function changesBetween(before: Tree, after: Tree): readonly Change[] {
-  return pathsReplaced(before, after).flatMap((path) => {
-    const [old, entry = null] = [before.get(path), after.get(path)];
-    return old && entry && isSameEntry(old, entry) ? [] : [{ path, entry }];
-  });
-}
-
-/** A digest of a tree: equal digests mean the same files, modes and bytes. */
-export const treeDigest = memoizeWeakly((tree: Tree): string => {
-  const lines = [...tree].map(([path, entry]) => `${path}\0${digestOf(entry)}\0`);
-  return bytesToHex(sha256(new TextEncoder().encode(lines.sort().join(""))));
-});
-
-export function digestAt(tree: Tree, path: Path): string | null {
-  const entry = tree.get(path);
-  return entry ? digestOf(entry) : null;
 }
 
 const hasPreparedFile = (tree: Tree, { path, entry }: PreparedFile): boolean =>

@@ -22,8 +22,8 @@ import {
 import type { GeneratorJob } from "../../features/generated-files/model.ts";
 import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
-import { secretFingerprint } from "../tree/digest.ts";
-import { manifestsFor, treeDigest, type Trees } from "../tree/trees.ts";
+import { secretFingerprint, treeDigest } from "../tree/digest.ts";
+import { manifestsFor, type Trees } from "../tree/trees.ts";
 import { withoutMachineFaults } from "./machine-faults.ts";
 
 /**

@@ -4,7 +4,7 @@ import { tailOf } from "../../core/verify/flaky-and-outdated-tests.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { shortCommandText } from "../../core/verify/usable-test-command.ts";
 import type { FoundCommand, TestScript } from "../../languages/tooling.ts";
-import { changesBetween } from "../tree/trees.ts";
+import { changesBetween } from "../tree/merge.ts";
 import { requireRan } from "./sandbox.ts";
 
 export interface ScriptCheck extends TestScript {

@@ -41,7 +41,7 @@ import {
   firstCitingTests,
   requirementsCitedIn,
 } from "../../features/specification/model/section.ts";
-import { changesBetween } from "../tree/trees.ts";
+import { changesBetween } from "../tree/merge.ts";
 import { flakyNote, repeatAlone, repeatNewTests, repeatsOfWinner } from "./flaky-test-reruns.ts";
 import { testsOn, withoutFiles, type RunSandbox } from "./sandbox.ts";
 import {

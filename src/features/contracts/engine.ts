@@ -3,6 +3,7 @@
 import type { Brief } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import type { Answer, Breach } from "../../core/election/election.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { followsPlan } from "../../core/run/early-solutions.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -10,7 +11,6 @@ import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
 import { failTry } from "../../engine/agents/patching.ts";
-import { treeAfterEdits } from "../../engine/agents/test-runs-in-tries.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
 import { testVerdict } from "../../engine/verification/suite-run.ts";

@@ -3,6 +3,7 @@ import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { isDocument } from "../../core/context/vendored-files.ts";
 import { digest } from "../../core/kernel.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { AgentQuestion } from "../../core/prompts/question.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
@@ -11,8 +12,7 @@ import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts"
 import type { CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
 import { failTry } from "../../engine/agents/patching.ts";
 import { runProbe } from "../../engine/agents/probes.ts";
-import { treeAfterEdits } from "../../engine/agents/test-runs-in-tries.ts";
-import { changesBetween } from "../../engine/tree/trees.ts";
+import { changesBetween } from "../../engine/tree/merge.ts";
 import { supportAt } from "../../languages/table.ts";
 import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
 import { isAmendment } from "../final-pull-request/run/begin.ts";

@@ -25,8 +25,8 @@ import {
   type PullDraft,
   type PullState,
 } from "../../engine/ports.ts";
-import type { MergedTree } from "../../engine/tree/merge.ts";
-import { changesBetween, withFiles } from "../../engine/tree/trees.ts";
+import { changesBetween, type MergedTree } from "../../engine/tree/merge.ts";
+import { withFiles } from "../../engine/tree/trees.ts";
 import { judgeWithinLimit, type Judgement } from "../../engine/verification/verify-winner.ts";
 import { startContracts } from "../contracts/engine.ts";
 import { hasContract } from "../contracts/run/record.ts";

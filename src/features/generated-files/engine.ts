@@ -4,7 +4,7 @@ import { isMinified } from "../../core/context/code-index.ts";
 import { isVendored } from "../../core/context/vendored-files.ts";
 import type { Patch, SpoiledAnswer } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
-import { applyEdits } from "../../core/patch/apply.ts";
+import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
@@ -19,7 +19,6 @@ import { isSameEntry, type Change, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { UnitContext } from "../../engine/agents/assignment.ts";
-import { treeAfterEdits } from "../../engine/agents/test-runs-in-tries.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
 import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
 import {

@@ -16,7 +16,7 @@ import { adoptMerge, detectBranchMove } from "../../engine/actions/outside-chang
 import type { Agents } from "../../engine/agents/agents.ts";
 import { issueWithMaterial } from "../../engine/agents/assignment.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { changesBetween } from "../../engine/tree/trees.ts";
+import { changesBetween } from "../../engine/tree/merge.ts";
 import { branchOf } from "../child-runs/run/parent.ts";
 import { proversOf } from "../proofs/model/provers.ts";
 import { unitSpecText } from "../specification/run.ts";

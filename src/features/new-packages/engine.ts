@@ -7,7 +7,8 @@ import type { Sandbox, SandboxProject } from "../../core/verify/sandbox-port.ts"
 import { causeIn } from "../../core/verify/usable-test-command.ts";
 import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
 import { OutsideError, type Repository } from "../../engine/ports.ts";
-import { changesBetween, digestAt } from "../../engine/tree/trees.ts";
+import { digestAt } from "../../engine/tree/digest.ts";
+import { changesBetween } from "../../engine/tree/merge.ts";
 import {
   noSandboxError,
   projectOf,

@@ -1,5 +1,6 @@
 // Provers at work: what agents are told about them, and how they check tries, changes and the base.
 import { codePathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isProse } from "../../core/red-flags/test-and-protected-paths.ts";
@@ -11,9 +12,8 @@ import { parseStoredPath, type Tree } from "../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import type { AgentContext, CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
 import { failTry } from "../../engine/agents/patching.ts";
-import { treeAfterEdits } from "../../engine/agents/test-runs-in-tries.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { changesBetween } from "../../engine/tree/trees.ts";
+import { changesBetween } from "../../engine/tree/merge.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
 import { testVerdict } from "../../engine/verification/suite-run.ts";
 import type { Judgement } from "../../engine/verification/verify-winner.ts";

@@ -15,7 +15,7 @@ import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "../../engine/actions/context.ts";
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { changesBetween } from "../../engine/tree/trees.ts";
+import { changesBetween } from "../../engine/tree/merge.ts";
 import { updateMessage } from "../final-pull-request/report.ts";
 import { readJobLog } from "./model/failure-logs.ts";
 import { hasRerunsLeft } from "./run.ts";

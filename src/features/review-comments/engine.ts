@@ -10,7 +10,7 @@ import { clipText } from "../../core/text/clip.ts";
 import type { ActionOutcome, GitHubContext } from "../../engine/actions/context.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import type { PullState } from "../../engine/ports.ts";
-import { changesBetween } from "../../engine/tree/trees.ts";
+import { changesBetween } from "../../engine/tree/merge.ts";
 import {
   notesForm,
   readNotes,

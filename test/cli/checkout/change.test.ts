@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { commitMessages, findMergeBase, readSides } from "../../../src/cli/checkout/change.ts";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
-import { changesBetween } from "../../../src/engine/tree/trees.ts";
+import { changesBetween } from "../../../src/engine/tree/merge.ts";
 import { inProcess } from "../in-process.ts";
 import { bare } from "../quorum.ts";
 

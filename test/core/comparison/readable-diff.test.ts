@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { isBuildOutput, numberedDiff } from "../../../src/core/comparison/readable-diff.ts";
 import { compareTrees } from "../../../src/core/comparison/undo-one-edit.ts";
-import { changesBetween } from "../../../src/engine/tree/trees.ts";
+import { changesBetween } from "../../../src/engine/tree/merge.ts";
 import { treeOf } from "../patch/trees.ts";
 
 it("numbers each kept and added line as the new file has it", () => {

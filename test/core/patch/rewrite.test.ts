@@ -2,9 +2,9 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
+import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { editsForText } from "../../../src/core/patch/between.ts";
 import { parsePath, textAt } from "../../../src/core/tree.ts";
-import { treeAfterEdits } from "../../../src/engine/agents/test-runs-in-tries.ts";
 import { treeOf } from "./trees.ts";
 
 const path = parsePath("a");

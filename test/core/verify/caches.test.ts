@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { cachesOf, isRenewedIn, isValidAfter } from "../../../src/core/verify/dependencies.ts";
 import { testCandidates } from "../../../src/core/verify/test-command-order.ts";
-import { changesBetween } from "../../../src/engine/tree/trees.ts";
+import { changesBetween } from "../../../src/engine/tree/merge.ts";
 import { inFolder } from "../../../src/languages/manifests.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 

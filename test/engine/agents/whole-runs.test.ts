@@ -2,9 +2,9 @@
 // when a run of only some of them would refuse an answer.
 import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
+import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
-import { treeAfterEdits } from "../../../src/engine/agents/test-runs-in-tries.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
 import { pathAt } from "../../core/patch/trees.ts";

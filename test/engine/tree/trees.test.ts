@@ -1,7 +1,7 @@
 // Digests of trees: what makes two trees the same one to verify.
 import { expect, it } from "vitest";
 import { parsePath, type Entry, type Path, type Tree } from "../../../src/core/tree.ts";
-import { treeDigest } from "../../../src/engine/tree/trees.ts";
+import { treeDigest } from "../../../src/engine/tree/digest.ts";
 
 const file = (content: Entry["content"], mode: Entry["mode"] = "100644"): Entry => ({
   mode,

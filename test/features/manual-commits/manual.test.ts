@@ -1,6 +1,6 @@
 // Red flags on what a person changed.
 import { expect, it } from "vitest";
-import { changesBetween } from "../../../src/engine/tree/trees.ts";
+import { changesBetween } from "../../../src/engine/tree/merge.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import {
   agents,

@@ -1,8 +1,8 @@
 // Moves, and the red flags on code that is usual in parsers and interpreters.
 import { expect, it } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
+import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { writeEdits } from "../../../src/core/patch/format.ts";
-import { treeAfterEdits } from "../../../src/engine/agents/test-runs-in-tries.ts";
 import { pathAt, treeOf } from "../../core/patch/trees.ts";
 import {
   ask,

@@ -16,7 +16,7 @@ import type {
 } from "../../../core/verify/sandbox-port.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
-import { treeDigest } from "../../../engine/tree/trees.ts";
+import { treeDigest } from "../../../engine/tree/digest.ts";
 import type { AskWorker, Performer } from "./ask-and-perform.ts";
 import {
   getBlobs,

@@ -11,7 +11,8 @@ import type {
   SandboxOutcome,
   SandboxProject,
 } from "../../../core/verify/sandbox-port.ts";
-import { changesBetween, treeDigest } from "../../../engine/tree/trees.ts";
+import { treeDigest } from "../../../engine/tree/digest.ts";
+import { changesBetween } from "../../../engine/tree/merge.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { insideTree } from "../bubblewrap.ts";
 import { holdFolder, layerIn } from "../install/cache.ts";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import type { Change, Tree } from "../../../core/tree.ts";
 import type { SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
-import { treeDigest } from "../../../engine/tree/trees.ts";
+import { treeDigest } from "../../../engine/tree/digest.ts";
 import { walkFolder } from "../folders.ts";
 import { oncePerKey } from "../host/choose-toolchain-version.ts";
 import {

@@ -14,7 +14,7 @@ import type { TestSettings } from "../../../core/verify/test-command-order.ts";
 import { slowMachineFactor, testLimitMs } from "../../../core/verify/time-limits.ts";
 import type { CallModel } from "../../../engine/agents/agents.ts";
 import type { SavedConversation } from "../../../engine/loop/conversations.ts";
-import { changesBetween } from "../../../engine/tree/trees.ts";
+import { changesBetween } from "../../../engine/tree/merge.ts";
 import type { SetupMeans } from "../../../engine/verification/find-tests.ts";
 import type { ComparedChange, ProbeJob } from "../../../languages/scripts.ts";
 import { supportAt } from "../../../languages/table.ts";

@@ -4,6 +4,7 @@ import type { Duty } from "../../../core/brief/brief.ts";
 import { harnessFor } from "../../../core/comparison/harness.ts";
 import type { Observation, ObservationTask, Patch } from "../../../core/election/election.ts";
 import { digest } from "../../../core/kernel.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
@@ -25,7 +26,6 @@ import {
   failuresIn,
   failuresText,
   leavesIn,
-  treeAfterEdits,
   tryTests,
 } from "../../../engine/agents/test-runs-in-tries.ts";
 import { noSandboxError } from "../../../engine/verification/sandbox.ts";

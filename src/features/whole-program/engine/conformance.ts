@@ -7,6 +7,7 @@ import { stemOf } from "../../../core/context/file.ts";
 import { isRefused } from "../../../core/election/ballot-verdicts.ts";
 import type { Patch, Task, TaskOf } from "../../../core/election/election.ts";
 import { assert } from "../../../core/kernel.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { editForm, readEdits } from "../../../core/patch/format.ts";
 import { readResultBallot } from "../../../core/prompts/ballot.ts";
 import type { Section } from "../../../core/prompts/question.ts";
@@ -29,7 +30,7 @@ import {
   type UnitContext,
 } from "../../../engine/agents/assignment.ts";
 import { failTry, openPatching } from "../../../engine/agents/patching.ts";
-import { failuresText, treeAfterEdits } from "../../../engine/agents/test-runs-in-tries.ts";
+import { failuresText } from "../../../engine/agents/test-runs-in-tries.ts";
 import { timedOutText } from "../../../languages/scripts.ts";
 import { supportAt } from "../../../languages/table.ts";
 import { designSection } from "../../modules/run.ts";
