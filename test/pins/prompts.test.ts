@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import type { RoleTask } from "../../src/core/election/election.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import type { Workplace } from "../../src/engine/agents/agents.ts";
-import { openRunSandboxes } from "../../src/engine/verification/sandbox.ts";
+import { openRunSandboxes } from "../../src/engine/verification/run-sandbox.ts";
 import { briefOf } from "../core/run/answers.ts";
 import {
   append,

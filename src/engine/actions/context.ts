@@ -13,7 +13,7 @@ import type { Spending } from "../budget/reserve-and-charge.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import type { Ports, Repository } from "../ports.ts";
 import type { Trees } from "../tree/trees.ts";
-import type { ActionSandbox } from "../verification/sandbox.ts";
+import type { ActionSandbox } from "../verification/run-sandbox.ts";
 
 /** Performs an action once. Throws OutsideError or Aborted; the run's state decides on retries. */
 export type Performer<K extends ActionKind> = (

@@ -32,7 +32,7 @@ import type { LoadedRun } from "../loop/loaded-run.ts";
 import { openRepositorySlots } from "../loop/slots.ts";
 import type { Ports, Repository } from "../ports.ts";
 import { openTrees } from "../tree/trees.ts";
-import { openRunSandboxes, projectOf } from "../verification/sandbox.ts";
+import { openRunSandboxes, projectOf } from "../verification/run-sandbox.ts";
 import { closePulls, deleteBranches } from "./cleanup.ts";
 import type { ActionOutcome, Performer, Runs } from "./context.ts";
 import { withdrawResult, proposeResult, pushResult } from "./delivery.ts";

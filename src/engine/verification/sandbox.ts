@@ -1,54 +1,25 @@
-// The sandbox as one run uses it, and the project that decides a job's toolchains and dependencies.
-// A command that ran on a tree is not run there again.
+// What all users of the sandbox share, in a run or outside one: the kinds of jobs, their keys and
+// outcomes, and the project of a base commit.
 import { installSettings, type Config } from "../../core/config/settings.ts";
-import { assert, ok } from "../../core/kernel.ts";
 import type { Started } from "../../core/run/started.ts";
-import { testTermsOf, type Run } from "../../core/run/state.ts";
-import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
-import { samplePart, withoutSetAside } from "../../core/verify/affected-tests.ts";
 import type {
   Sandbox,
   SandboxJob,
   SandboxOutcome,
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
-import {
-  baseLimitMs,
-  commandLimitMs,
-  slowMachineFactor,
-  testLimitMs,
-} from "../../core/verify/time-limits.ts";
 import type { GeneratorJob } from "../../features/generated-files/model.ts";
-import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
-import { secretFingerprint, treeDigest } from "../tree/digest.ts";
-import { manifestsFor, type Trees } from "../tree/trees.ts";
-import { withoutMachineFaults } from "./machine-faults.ts";
+import { treeDigest } from "../tree/digest.ts";
 
 /**
  * The whole suite on a commit or on a change of it, or a part of the suite on either. A run that is
  * `alone` takes no shortcut, and no other job runs beside it.
  */
 export type TestScope = "base" | "change" | "part" | "whole alone" | "part alone";
-
-const isPart = (scope: TestScope): boolean => scope === "part" || scope === "part alone";
 export const isAlone = (scope: TestScope): boolean =>
   scope === "whole alone" || scope === "part alone";
-
-interface JobUse extends Pick<KeptOutcome, "owner"> {
-  readonly scope: TestScope;
-  readonly tested: () => void;
-}
-
-/** The job of the test command on some tree, and the same on its base. */
-interface Suite {
-  readonly job: SandboxJob;
-  readonly base: SandboxJob;
-  /** The jobs keep the limit with which the base was tried, so that they find its outcome. */
-  readonly limitMs: number;
-  readonly byExitCode: boolean;
-}
 
 /** A run of the test command, with the kind of evidence that it gives. */
 export type TestOutcome = SandboxOutcome & { readonly byExitCode?: boolean };
@@ -89,174 +60,6 @@ export interface TrialSandbox extends Sandbox {
   probe?(job: SandboxJob): Promise<SandboxOutcome>;
 }
 
-export interface ActionSandbox extends RunSandbox {
-  /** For trying test commands: `tests` reuses the outcome of the one that is chosen. */
-  readonly trials: TrialSandbox;
-  /** A command of the test script, without the detected build step. */
-  readonly step: (
-    command: string,
-    tree: Tree,
-    time: number,
-    base?: Tree,
-  ) => Promise<SandboxOutcome>;
-}
-
-/**
- * @returns the sandbox of a run; `tested` is called for each run of its whole test suite. Its jobs
- * throw Aborted once `signal` is aborted.
- */
-export function openRunSandboxes(
-  sandbox: Sandbox | null,
-  projectOf?: (run: Run, tree: Tree) => Promise<SandboxProject>,
-): (run: Run, tested: () => void, signal?: AbortSignal) => ActionSandbox {
-  const outcomes = openOutcomes();
-
-  /** Repositories whose base needed more than its time on this machine. */
-  const slow = new Set<JobUse["owner"]>();
-
-  /** Repositories whose outcomes were forgotten, so that none from the cache folder will do. */
-  const doubted = new Set<JobUse["owner"]>();
-
-  function runOnce(
-    job: SandboxJob,
-    time: number,
-    use: JobUse,
-    start = runJob,
-  ): Promise<SandboxOutcome> {
-    if (sandbox === null) return Promise.reject(noSandboxError());
-    if (job.signal?.aborted) return Promise.reject(new Aborted());
-    const [key, isBase] = [`${time} ${job.isExclusive} ${ownKey(job)}`, use.scope === "base"];
-    const known = outcomes.find(key, isBase);
-    if (known) {
-      // The job may belong to another run, whose stop does not concern this one.
-      return known.catch((error: unknown) => {
-        if (error instanceof Aborted) return runOnce(job, time, use, start);
-        throw error;
-      });
-    }
-    const mayReuseOutcome = isBase && time === 1 && !doubted.has(use.owner);
-    const outcome = start(sandbox, mayReuseOutcome ? { ...job, mayReuseOutcome } : job);
-    outcomes.keep(key, { outcome, owner: use.owner }, isBase);
-    if (!isPart(use.scope)) use.tested();
-    return outcome;
-  }
-
-  /** Like `runOnce`, but what is remembered is the outcome without faults of the machine. */
-  function runFairly(suite: Suite, time: number, use: JobUse): Promise<SandboxOutcome> {
-    const { job, base, byExitCode, limitMs: usualMs } = suite;
-    return runOnce(job, time, use, async (box, first) => {
-      const again = (limitMs: number) => runJob(box, { ...job, limitMs, isExclusive: true });
-      const baseAgain = async (limitMs: number) => {
-        const outcome = await runJob(box, { ...base, limitMs, isExclusive: true });
-        if (outcome.kind === "finished" && outcome.ms > usualMs) slow.add(use.owner);
-        else slow.delete(use.owner);
-        return outcome;
-      };
-      const isBase = ownKey(job) === ownKey(base);
-      const limitMs = (slow.has(use.owner) ? slowMachineFactor : 1) * usualMs;
-      return withoutMachineFaults({
-        outcome: await runJob(box, { ...first, limitMs }),
-        limitMs: usualMs,
-        byExitCode,
-        again: isBase ? null : again,
-        baseAgain,
-      });
-    });
-  }
-
-  return (run, tested, signal) => {
-    const owner = run.started.repository?.id ?? null;
-    const of = (scope: TestScope): JobUse => ({ owner, scope, tested });
-    const { test: command, setup } = commandsOf(run);
-    const { limits } = run.started.config;
-    const test = run.findings?.test;
-    // Conformance tests can take many times as long as the suite that the run began with.
-    const testMs = Math.max(testLimitMs(limits, test), run.whole ? baseLimitMs(limits, true) : 0);
-    const commandMs = commandLimitMs(limits);
-    const shared = async (tree: Tree) => ({
-      tree,
-      setup,
-      signal,
-      ...(projectOf && { project: await projectOf(run, tree) }),
-    });
-    return {
-      async tests(tree, time, scope = "change", base) {
-        if (command === null) throw noSandboxError();
-        const jobOn = async (one: Tree) => ({
-          ...(await shared(
-            withoutSetAside(isPart(scope) ? one : withSampledSuite(one, run), test),
-          )),
-          command,
-          limitMs: test?.time?.limitMs ?? testMs,
-          // If the suite is too long, no run of the whole follows to show a broken build.
-          ...(scope === "part" && !test?.part && { buildsOnDemand: true }),
-          ...(isAlone(scope) && { isExclusive: true }),
-        });
-        const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
-        const outcome = await (base
-          ? runFairly(
-              { job, base: await jobOn(base), byExitCode, limitMs: testMs },
-              time,
-              of(scope),
-            )
-          : runOnce(job, time, of(scope)));
-        return byExitCode ? { ...outcome, byExitCode } : outcome;
-      },
-      async command({ isUnbuilt, ...job }, time, isPatient) {
-        const usualMs = limits.scriptSeconds * 1000 + 2 * (run.findings?.buildMs ?? 0);
-        const limitMs = isPatient ? slowMachineFactor * usualMs : usualMs;
-        const build = isUnbuilt ? { setup: run.started.config.setup } : { buildsOnDemand: true };
-        const terms = { ...build, limitMs };
-        return runOnce({ ...job, ...(await shared(job.tree)), ...terms }, time, of("part"));
-      },
-      async step(command, tree, time, base) {
-        // The base's time says nothing about what its script does besides the tests.
-        const limitMs = Math.max(testMs, commandMs);
-        const terms = { command, setup: run.started.config.setup, limitMs };
-        const jobOn = async (one: Tree) => ({ ...(await shared(one)), ...terms });
-        if (!base) return runOnce(await jobOn(tree), time, of("part"));
-        const suite = {
-          job: await jobOn(tree),
-          base: await jobOn(base),
-          byExitCode: true,
-          limitMs,
-        };
-        return runFairly(suite, time, of("part"));
-      },
-      async shell(name, tree, text, start) {
-        if (sandbox === null) throw noSandboxError();
-        const workspace = { name, start, mayLackEdits: true };
-        const job = { ...(await shared(tree)), command: text, workspace };
-        return runJob(sandbox, { ...job, limitMs: commandMs });
-      },
-      release: async (workspace) => sandbox?.release?.(workspace),
-      async generate({ isBase, time = 1, ...job }) {
-        const whole = { ...(await shared(job.tree)), ...job, workspace: { name: null } };
-        const use = { ...of(isBase ? "base" : "part"), tested: () => {} };
-        return runOnce({ ...whole, limitMs: commandMs }, time, use);
-      },
-      prove: (job) => runOnce({ ...job, signal }, 1, of("part")),
-      trials: {
-        run: (job) => runOnce({ ...job, signal }, 1, of("base")),
-        probe: (job) => runOnce({ ...job, signal }, 1, of("part")),
-        prepare: async (project) =>
-          (await sandbox?.prepare?.(project, signal)) ?? ok({ lines: [], warnings: [] }),
-      },
-      forget(which) {
-        if (which === undefined) doubted.add(owner);
-        outcomes.forget(owner, which);
-      },
-    };
-  };
-}
-
-/** Where the whole suite is too long, its sample stands in for it. */
-function withSampledSuite(tree: Tree, { findings, started }: Run): Tree {
-  if (!findings?.test.part) return tree;
-  const suite = { command: findings.test.command, folder: started.project?.path };
-  return withChanges(tree, samplePart(tree, suite).deletions);
-}
-
 /** The sandbox whose tests run without these files, on the base and on a change alike. */
 export const withoutFiles = (sandbox: RunSandbox, deletions: readonly Change[]): RunSandbox => ({
   ...sandbox,
@@ -289,16 +92,6 @@ export function jobKey(job: SandboxJob, identify = treeDigest): string {
   return JSON.stringify([command, setup, maySkipSetup, limitMs, identify(tree), given]);
 }
 
-/** A quicker key, which holds only within this process. */
-const ownKey = (job: SandboxJob): string => jobKey(job, secretFingerprint);
-
-/** Throws Aborted for a job that its signal ended, which says nothing about the tree. */
-export async function runJob(sandbox: Sandbox, job: SandboxJob): Promise<SandboxOutcome> {
-  const outcome = await sandbox.run(job);
-  if (outcome.kind === "unavailable" && job.signal?.aborted) throw new Aborted();
-  return outcome;
-}
-
 /** What is thrown where something has to be run and nothing may be. */
 export const noSandboxError = (): OutsideError =>
   new OutsideError("no sandbox is configured", { outcome: "none", lasting: true });
@@ -309,89 +102,6 @@ export function requireRan(
 ): Exclude<SandboxOutcome, { kind: "unavailable" }> {
   if (outcome.kind !== "unavailable") return outcome;
   throw new OutsideError(outcome.because, { outcome: "none", lasting: outcome.lasting ?? false });
-}
-
-interface KeptOutcome {
-  readonly outcome: Promise<SandboxOutcome>;
-  /** The id of the repository that the job belongs to. */
-  readonly owner: number | null;
-}
-
-const othersMax = 128;
-const basesMax = 4096;
-const baseCharsMax = 32_000_000;
-
-/**
- * The outcomes of recent jobs; the least recently used go first. Those of base commits are kept
- * apart, so that no number of changes pushes them out. A job that threw or had no sandbox is not
- * kept.
- */
-function openOutcomes() {
-  const [bases, others] = [new Map<string, KeptOutcome>(), new Map<string, KeptOutcome>()];
-  const chars = new WeakMap<KeptOutcome, number>();
-
-  function drop(key: string, kept: KeptOutcome): void {
-    for (const shelf of [bases, others]) if (shelf.get(key) === kept) shelf.delete(key);
-  }
-
-  function trim(): void {
-    for (const key of others.keys()) if (others.size > othersMax) others.delete(key);
-    let size = [...bases.values()].reduce((sum, kept) => sum + (chars.get(kept) ?? 0), 0);
-    for (const [key, kept] of bases) {
-      if (bases.size <= 1 || (bases.size <= basesMax && size <= baseCharsMax)) return;
-      bases.delete(key);
-      size -= chars.get(kept) ?? 0;
-    }
-  }
-
-  function touch(key: string, kept: KeptOutcome, isBase: boolean): void {
-    const shelf = isBase || bases.has(key) ? bases : others;
-    drop(key, kept);
-    shelf.set(key, kept);
-  }
-
-  return {
-    /** A change that was merged is asked for as a base, and is kept as one from then on. */
-    find(key: string, isBase: boolean): KeptOutcome["outcome"] | undefined {
-      const kept = bases.get(key) ?? others.get(key);
-      if (kept) touch(key, kept, isBase);
-      return kept?.outcome;
-    },
-    keep(key: string, kept: KeptOutcome, isBase: boolean): void {
-      touch(key, kept, isBase);
-      const ended = (outcome: SandboxOutcome): void => {
-        if (outcome.kind === "unavailable") return drop(key, kept);
-        chars.set(kept, outcome.output.length);
-        trim();
-      };
-      kept.outcome.then(ended, () => drop(key, kept));
-    },
-    forget(owner: KeptOutcome["owner"], which?: "changes"): void {
-      const all = which === "changes" ? [...others] : [...bases, ...others];
-      for (const [key, kept] of all) if (kept.owner === owner) drop(key, kept);
-    },
-  };
-}
-
-/** The project of every job that a run starts on a tree. */
-export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<SandboxProject> {
-  const { repository, base, config, project: chosen } = run.started;
-  assert(repository !== null, "a run with a sandbox has a repository");
-  // A pull request that is kept up to date needs the dependencies of the base that it has.
-  const { review, amendments } = run;
-  const head = (review?.update ?? amendments?.merges)?.base ?? review?.base?.common ?? base.head;
-  const tree = await trees.at(run, head);
-  const recipe = testTermsOf(run)?.recipe ?? run.started.inheritedRecipe;
-  const project = {
-    ...baseProject(repository, { head, tree }, config, chosen?.path),
-    ...(recipe && { recipe }),
-  };
-  const manifests = manifestsFor(run, tree, of);
-  if (manifests !== tree) return { ...project, manifests };
-  // A run from before toolchain detection keeps the Node that its recorded results come from.
-  if (run.baseTests === "passed" && !run.findings && !run.withoutCode)
-    return { ...project, usesOwnNode: true };
-  return run.findings?.withoutInstall ? withoutInstall(project) : project;
 }
 
 /** A project that installs from its base commit. */

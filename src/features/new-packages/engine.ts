@@ -9,12 +9,8 @@ import type { ActionContext, ActionOutcome } from "../../engine/actions/context.
 import { OutsideError, type Repository } from "../../engine/ports.ts";
 import { digestAt } from "../../engine/tree/digest.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
-import {
-  noSandboxError,
-  projectOf,
-  requireRan,
-  runJob,
-} from "../../engine/verification/sandbox.ts";
+import { projectOf, runJob } from "../../engine/verification/run-sandbox.ts";
+import { noSandboxError, requireRan } from "../../engine/verification/sandbox.ts";
 import { inSections, readSections, shellWord } from "../../languages/manifests.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
 import { tryStarter } from "../new-project/engine.ts";

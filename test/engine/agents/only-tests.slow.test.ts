@@ -1,6 +1,6 @@
 // The try of a unit whose work is tests, in the real sandbox.
 import { afterAll, describe, expect, it } from "vitest";
-import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 import {
   append,

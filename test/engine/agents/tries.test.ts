@@ -1,7 +1,7 @@
 // Code and tests are tried in the sandbox when they come, and what fails goes back to their author.
 import { describe, expect, it } from "vitest";
 import { textAt } from "../../../src/core/tree.ts";
-import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { tests } from "../../core/run/facts.ts";

@@ -10,7 +10,7 @@ import type { AnsweredSample } from "../../../src/core/prompts/tools.ts";
 import type { Workplace } from "../../../src/engine/agents/agents.ts";
 import { openAgents } from "../../../src/engine/agents/microagents.ts";
 import { withoutPauses } from "../../../src/engine/tree/indexes.ts";
-import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { isolates, opened as openedSandbox } from "../../adapters/sandbox/opened.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import {

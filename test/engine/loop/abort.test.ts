@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import type { Sample } from "../../../src/core/prompts/prompt.ts";
 import type { JobSignal, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import { Aborted } from "../../../src/engine/loop/loaded-run.ts";
-import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { maintainer } from "../../core/run/facts.ts";
 import { inner, parted } from "../../features/child-runs/parted.ts";
 import { minute, stage, type Stage } from "../stage.ts";

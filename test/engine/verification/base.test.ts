@@ -3,7 +3,7 @@
 import { expect, it } from "vitest";
 import type { Run } from "../../../src/core/run/state.ts";
 import { textAt } from "../../../src/core/tree.ts";
-import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { ask, coding, source, swap, workplace } from "../agents/workplace.ts";
 

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import { cellsOf } from "../../../src/engine/agents/scripts.ts";
-import { openRunSandboxes } from "../../../src/engine/verification/sandbox.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { rowMark, type Harness } from "../../../src/languages/scripts.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { opened, planOf, unit } from "../../core/run/facts.ts";

@@ -14,7 +14,8 @@ import type { ActionContext, ActionOutcome } from "../../../engine/actions/conte
 import { openCalls, replaceMissingModels } from "../../../engine/actions/election.ts";
 import { setupMeansOf } from "../../../engine/actions/verification.ts";
 import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
-import { baseProject, noSandboxError, runJob } from "../../../engine/verification/sandbox.ts";
+import { runJob } from "../../../engine/verification/run-sandbox.ts";
+import { baseProject, noSandboxError } from "../../../engine/verification/sandbox.ts";
 import { budgetOf } from "../../child-runs/run/budget.ts";
 import { quotableText } from "../../linked-material/model/material.ts";
 import { hasSpentShare } from "../../setup-agent/engine/agent.ts";
