@@ -8,7 +8,7 @@ import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { commandLimitMs } from "../../src/core/verify/time-limits.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
-import { strataOf } from "../../src/engine/agents/temperature-and-reasoning.ts";
+import { strataOf } from "../../src/engine/agents/draws.ts";
 import { openEngine } from "../../src/engine/engine.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Model, Ports, Repository } from "../../src/engine/ports.ts";

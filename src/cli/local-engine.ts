@@ -11,7 +11,7 @@ import type { Log, Watcher } from "../engine/log.ts";
 import type { Model, Ports } from "../engine/ports.ts";
 import { openIndexes } from "../engine/tree/indexes.ts";
 import { openRuns } from "../service/runs.ts";
-import type { CostHistory } from "./spending.ts";
+import type { CostHistory } from "./cost-history.ts";
 import { terminalLog } from "./terminal.ts";
 
 export interface LocalSettings {

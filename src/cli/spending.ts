@@ -1,27 +1,22 @@
-// What commands on this machine spend on models: the daily account, the history of runs' costs, and
-// the budget of calls outside a run.
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
+// What commands on this machine spend on models: the daily account, and the budget of calls outside
+// a run.
 import { homedir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { z } from "zod";
 import { machineClock } from "../adapters/clock.ts";
 import { makeFolder } from "../adapters/make-folder.ts";
 import { dayLimits, type ModelSettings } from "../adapters/models/settings.ts";
 import { openDays } from "../adapters/sqlite/daily-spending.ts";
-import type { Config } from "../core/config/settings.ts";
+import { selectModels, type Config } from "../core/config/settings.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Draw } from "../core/prompts/prompt.ts";
 import { dollars } from "../core/report/numbers.ts";
-import { selectModels } from "../core/run/models.ts";
 import type { SpendSum } from "../core/run/spend.ts";
-import type { Run } from "../core/run/state.ts";
 import { tooLong, type CallModel } from "../engine/agents/agents.ts";
 import { temperatureOf } from "../engine/agents/temperature-and-reasoning.ts";
 import { DayLedger } from "../engine/budget/daily-limits.ts";
-import { sumOf, tokensMax } from "../engine/budget/reserve-and-charge.ts";
+import { sumOf, tokensMax } from "../engine/budget/tokens.ts";
 import { OutsideError, type Model } from "../engine/ports.ts";
-import { unitCostOf, type CostRecord } from "../features/cost-estimate/run/past-runs.ts";
 import type { Budget } from "../features/setup-agent/engine/agent.ts";
 import { stateFolder, type Environment } from "../service/settings.ts";
 import { Refusal } from "./verb.ts";
@@ -63,64 +58,6 @@ export function openAccount(settings: ModelSettings, env: Environment): Result<A
         "called. Make the folder writable, or name another one with XDG_STATE_HOME.",
     );
   }
-}
-
-// What this user's finished local runs cost: one appended line each, for the next run's estimate.
-
-export interface CostHistory {
-  /** Newest first. */
-  read(): readonly CostRecord[];
-  /** Records a run that is done, once; ignores any other. */
-  add(run: Run): void;
-}
-
-const count = z.int().nonnegative();
-const entry = z.object({
-  id: z.string(),
-  models: z.array(z.object({ name: z.string() })),
-  unitCost: z.object({ microUsd: count, tokens: count, units: count }),
-});
-
-/** Never throws: a run does not depend on its estimate. @param say told of the first failure. */
-export function openCostHistory(env: Environment, say: (line: string) => void): CostHistory {
-  let failed = false;
-  function withFile<T>(job: (file: string) => T): T | null {
-    try {
-      return job(join(stateFolder(env, homedir()), "costs.jsonl"));
-    } catch (error) {
-      const because = error instanceof Error ? error.message : String(error);
-      const remedy = "Set XDG_STATE_HOME to a writable folder.";
-      if (!failed) say(`note: the cost history cannot be used (${because}). ${remedy}`);
-      failed = true;
-      return null;
-    }
-  }
-  return {
-    read: () => withFile(entriesOf) ?? [],
-    add(run) {
-      const unitCost = unitCostOf(run);
-      if (unitCost === null) return;
-      const id = `${run.started.run}@${run.started.at}`;
-      const models = run.started.models.map(({ name }) => ({ name }));
-      withFile((file) => {
-        if (entriesOf(file).some((one) => one.id === id)) return;
-        makeFolder(dirname(file), 0o700);
-        appendFileSync(file, `${JSON.stringify({ id, models, unitCost })}\n`, { mode: 0o600 });
-      });
-    },
-  };
-}
-
-function entriesOf(file: string): readonly z.infer<typeof entry>[] {
-  const lines = existsSync(file) ? readFileSync(file, "utf8").split("\n") : [];
-  return lines.toReversed().flatMap((line) => {
-    try {
-      return [entry.parse(JSON.parse(line))];
-    } catch {
-      // A damaged line must not hide the other runs.
-      return [];
-    }
-  });
 }
 
 // Model calls of commands that have no run, within the budget that a run would have.

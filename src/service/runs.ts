@@ -1,20 +1,20 @@
 // Opens the engine and exposes it as the Runs interface that GitHub and the command line use.
 import { randomBytes } from "node:crypto";
 import type { LiveRun, NewsAddress, Runs, RunStanding } from "../adapters/github/runs-port.ts";
+import { selectModels } from "../core/config/settings.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { commandRefusalOf } from "../core/report/command-replies.ts";
 import { statusReply } from "../core/report/status-comment.ts";
 import { explainRun } from "../core/report/why.ts";
 import { earlierOutcomeOf, isCommand } from "../core/run/commands.ts";
 import type { CommandEvent, Event } from "../core/run/event.ts";
-import { selectModels } from "../core/run/models.ts";
 import type { RunId } from "../core/run/names.ts";
 import { routeAnswer } from "../core/run/question.ts";
 import { ownsGateOn, takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
 import type { Pace } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Agents } from "../engine/agents/agents.ts";
-import { strataOf } from "../engine/agents/temperature-and-reasoning.ts";
+import { strataOf } from "../engine/agents/draws.ts";
 import { openEngine } from "../engine/engine.ts";
 import type { Engine } from "../engine/interface.ts";
 import { startTimesOf } from "../engine/journal/archive.ts";

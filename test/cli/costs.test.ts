@@ -3,7 +3,7 @@ import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { openCostHistory } from "../../src/cli/spending.ts";
+import { openCostHistory } from "../../src/cli/cost-history.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { briefed, called, fold, planOf, startedWith, unit } from "../core/run/facts.ts";
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Sample } from "../../src/core/prompts/prompt.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { drawFor, strataOf } from "../../src/engine/agents/temperature-and-reasoning.ts";
+import { drawFor, strataOf } from "../../src/engine/agents/draws.ts";
 import { pastOf } from "../../src/features/cost-estimate/run/past-runs.ts";
 import { fold, startedWith } from "../core/run/facts.ts";
 import { payingForCode } from "./paying.ts";

@@ -4,7 +4,7 @@ import { chooseModel } from "../../../src/cli/model.ts";
 import { Misuse, numberOf, Refusal, textOf, type OptionValues } from "../../../src/cli/verb.ts";
 import { digest } from "../../../src/core/kernel.ts";
 import { visible } from "../../../src/core/report/markdown.ts";
-import { messagesOf } from "../../../src/engine/budget/reserve-and-charge.ts";
+import { messagesOf } from "../../../src/engine/budget/tokens.ts";
 import { keep, openKept, readKept, type Measurement } from "./kept.ts";
 import { measure } from "./measure.ts";
 import { promptFor } from "./prompt.ts";

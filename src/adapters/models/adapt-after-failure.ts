@@ -1,7 +1,7 @@
 // What follows from a failed call: how later requests change, and which sample the caller gets.
 import { digest, type Instant } from "../../core/kernel.ts";
 import type { Sample } from "../../core/prompts/prompt.ts";
-import { messagesOf, sumOf } from "../../engine/budget/reserve-and-charge.ts";
+import { messagesOf, sumOf } from "../../engine/budget/tokens.ts";
 import { tokensGuess, usageGuess, usageMax } from "./call-cost.ts";
 import {
   callFailure,

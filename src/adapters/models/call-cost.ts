@@ -1,10 +1,6 @@
 // Tokens and money of one call: what it can cost at most, and what it did cost.
 import type { Prompt, Usage } from "../../core/prompts/prompt.ts";
-import {
-  imageTokensMax,
-  inputTokensMax,
-  messagesOf,
-} from "../../engine/budget/reserve-and-charge.ts";
+import { imageTokensMax, inputTokensMax, messagesOf } from "../../engine/budget/tokens.ts";
 import type { Clock, Thinking } from "../../engine/ports.ts";
 import type { Thought } from "../../engine/stores.ts";
 import type { ModelSetting } from "./settings.ts";

@@ -6,7 +6,7 @@ import type { AnsweredSample } from "../../core/prompts/tools.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
 import type { DayLedger, Reservation } from "../../engine/budget/daily-limits.ts";
 import { addSums, type Headroom } from "../../engine/budget/reasoning-headroom.ts";
-import { sumOf } from "../../engine/budget/reserve-and-charge.ts";
+import { sumOf } from "../../engine/budget/tokens.ts";
 import type { Slot } from "../../engine/limits/rates-and-pauses.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import { recoverFromFailure } from "./adapt-after-failure.ts";

@@ -1,7 +1,7 @@
 // Notices a server that drops part of a long prompt without an error.
 import { digest } from "../../core/kernel.ts";
 import type { Prompt } from "../../core/prompts/prompt.ts";
-import { messagesOf } from "../../engine/budget/reserve-and-charge.ts";
+import { messagesOf } from "../../engine/budget/tokens.ts";
 import type { Clock } from "../../engine/ports.ts";
 import { callFailure, type CallRetry } from "./failure-causes.ts";
 

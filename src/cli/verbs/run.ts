@@ -13,6 +13,7 @@ import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts
 import { provisionsOf, type Provisions } from "../checkout/packages-and-generated-files.ts";
 import { openLocalSandbox, requireLinux } from "../checkout/project.ts";
 import { preflight } from "../checkout/test-base-first.ts";
+import { openCostHistory } from "../cost-history.ts";
 import { runInterruptibly } from "../interrupt.ts";
 import { issueOf, localSources, type splitIssue } from "../issue-file.ts";
 import { readAhead } from "../local-engine.ts";
@@ -34,7 +35,6 @@ import {
   type RunInputs,
 } from "../resume.ts";
 import { openLocalSetups } from "../setup-agent.ts";
-import { openCostHistory } from "../spending.ts";
 import { approveOnTerminal, askOnTerminal, confirmOnTerminal } from "../terminal-questions.ts";
 import { asInvoked } from "../terminal.ts";
 import { openTiming, testCommands } from "../timing.ts";

@@ -360,3 +360,9 @@ export const retiredSettings = (config: Config): readonly string[] =>
     const [group = "", key = ""] = path.split(".");
     return key in Reflect.get(config, group);
   });
+
+/** Those of the configured models that the repository selects, or all if it selects none. */
+export function selectModels(config: Config, configured: readonly string[]): readonly string[] {
+  const selected = configured.filter((name) => config.models.includes(name));
+  return selected.length > 0 ? selected : configured;
+}

@@ -1,5 +1,5 @@
 // A run's models: which one does a kind of work, and which take over when they are gone.
-import type { Config } from "../config/settings.ts";
+import { selectModels, type Config } from "../config/settings.ts";
 import type { Task } from "../election/election.ts";
 import type { EventOf } from "./event.ts";
 import type { Started } from "./started.ts";
@@ -29,12 +29,6 @@ export const unmetRoles = ({ config, models }: Started): readonly string[] =>
   Object.entries(config.roles ?? {}).flatMap(([key, wanted]) =>
     models.some(({ name }) => name === wanted) ? [] : key,
   );
-
-/** Those of the configured models that the repository selects, or all if it selects none. */
-export function selectModels(config: Config, configured: readonly string[]): readonly string[] {
-  const selected = configured.filter((name) => config.models.includes(name));
-  return selected.length > 0 ? selected : configured;
-}
 
 /** The models to go on with; null while one of the run's own is still configured. */
 export const replacementsFor = (

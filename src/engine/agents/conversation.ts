@@ -27,7 +27,7 @@ import type { Tree } from "../../core/tree.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
 import { allSections } from "../../features/specification/run.ts";
-import { messagesOf } from "../budget/reserve-and-charge.ts";
+import { messagesOf } from "../budget/tokens.ts";
 import { OutsideError } from "../ports.ts";
 import { publicFingerprint } from "../tree/digest.ts";
 import { tooLong, type CallModel, type Workplace } from "./agents.ts";

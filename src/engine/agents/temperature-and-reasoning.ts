@@ -1,16 +1,5 @@
-// How each sample is drawn: model, prompt variant, temperature, seed, reasoning effort and output
-// limit.
-import type { Task } from "../../core/election/election.ts";
-import { assert } from "../../core/kernel.ts";
-import type { Draw, Effort, Prompt, Sample } from "../../core/prompts/prompt.ts";
-import { nonceOf, variantCount } from "../../core/prompts/question.ts";
-import { keyOf, type ActionOf } from "../../core/run/action.ts";
-import { modelForRole } from "../../core/run/models.ts";
-import { modelCountOf, modelOf, roundOf, variantOf } from "../../core/run/sample-origin.ts";
-import type { Run } from "../../core/run/state.ts";
-
-/** Strata that samples rotate through: models × prompt variants, at most 31. */
-export const strataOf = (models: number): number => Math.min(31, models * variantCount);
+// The temperature of a sample, and the output limit for a model that thinks.
+import type { Prompt, Sample } from "../../core/prompts/prompt.ts";
 
 /**
  * Each model cycles through these, so that its samples differ. Each round through the strata starts
@@ -20,76 +9,6 @@ const temperatures = [0.2, 0.4, 0.6, 0.8] as const;
 
 export const temperatureOf = (variant: number, round: number): number =>
   temperatures[(variant + round) % temperatures.length] ?? 0.2;
-
-/** Sorting sections and listing calls need little thought; a repair follows a failure. */
-const efforts: Readonly<Record<Task["role"], Effort>> = {
-  reading: "low",
-  script: "low",
-  brief: "medium",
-  approval: "medium",
-  code: "medium",
-  tests: "medium",
-  amend: "medium",
-  review: "medium",
-  repair: "high",
-};
-
-/** Retries of a model at one sample after which the next model is asked for it. */
-const failuresPerModel = 2;
-
-export interface DrawnModel {
-  readonly how: Draw;
-  /** Index, among the run's models, of the one that is asked. */
-  readonly model: number;
-}
-
-/**
- * The model of the role or the number, or the next one that works: when this sample failed twice,
- * when a person has to act before the model can be used, or when it is not configured any more.
- * @param names the configured models, with at least one of the run's.
- * @param conversation its name, where the action has several. Numbered ones rotate through models.
- */
-export function drawFor(
-  run: Run,
-  action: ActionOf<"sample" | "testBase" | "checkPull">,
-  names: readonly string[],
-  conversation = "",
-): DrawnModel {
-  const { started } = run;
-  const nth = Number(/\d+$/.exec(conversation)?.[0] ?? 0);
-  // The agents of a setup or a check explore, like the author of the first brief.
-  const { role, n } = action.kind === "sample" ? action.task : ({ role: "brief", n: nth } as const);
-  const key = keyOf(action);
-  const own = modelForRole(started, role) ?? modelOf(started, n);
-  const model = workingModel(run, key, own, names);
-  const how = {
-    model: names.indexOf(started.models[model]?.name ?? ""),
-    variant: variantOf(started, n) % variantCount,
-    temperature: temperatureOf(variantOf(started, n), roundOf(started, n)),
-    seed: seedOf(`${started.seed}/${key}${conversation}`),
-    effort: efforts[role],
-  };
-  return { how, model };
-}
-
-function workingModel(run: Run, key: string, own: number, names: readonly string[]): number {
-  const terms = run.started;
-  const count = modelCountOf(terms);
-  const configured = (i: number): boolean => names.includes(terms.models[i]?.name ?? "");
-  const failures = run.retries.get(key)?.model ?? 0;
-  const first = own + Math.floor(failures / failuresPerModel);
-  const order = Array.from({ length: count }, (_, j) => (first + j) % count).filter(configured);
-  const chosen = order.find((i) => !run.modelsDown.includes(i)) ?? order[0];
-  assert(chosen !== undefined, "a sample is drawn before the run's models were replaced");
-  return chosen;
-}
-
-/** A whole number from 0, below 2^31 − 1, as model servers take, that only the key decides. */
-function seedOf(key: string): number {
-  let seed = 0;
-  for (const char of nonceOf("draw", key)) seed = (seed * 36 + parseInt(char, 36)) % 0x7fffffff;
-  return seed;
-}
 
 /**
  * Raises the output limit, once, for a model that uses it up on thinking. Apply it before the

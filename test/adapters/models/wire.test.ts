@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { openModel } from "../../../src/adapters/models/model.ts";
 import { dayLimits } from "../../../src/adapters/models/settings.ts";
 import { DayLedger } from "../../../src/engine/budget/daily-limits.ts";
-import { tokensMax } from "../../../src/engine/budget/reserve-and-charge.ts";
+import { tokensMax } from "../../../src/engine/budget/tokens.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { memoryDays, type DayStore } from "../../../src/engine/stores.ts";
 import { asStream, eventStream, messageEvents } from "./exchanges/streams.ts";

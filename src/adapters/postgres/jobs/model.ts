@@ -1,6 +1,6 @@
 // The Model port whose calls any worker makes, and the worker's side of it.
 import type { Draw, Prompt, Sample } from "../../../core/prompts/prompt.ts";
-import { inputTokensMax } from "../../../engine/budget/reserve-and-charge.ts";
+import { inputTokensMax } from "../../../engine/budget/tokens.ts";
 import type { Model } from "../../../engine/ports.ts";
 import type { ServerKnowledge } from "../../../engine/stores.ts";
 import type { Member } from "../worker-lease.ts";

@@ -1,7 +1,7 @@
 // Prints a server's responses to the prompts.
 // Usage: `node record.ts BASE_URL MODEL "SERVER VERSION"`.
 import { httpFetch } from "../../../../src/adapters/http.ts";
-import { messagesOf } from "../../../../src/engine/budget/reserve-and-charge.ts";
+import { messagesOf } from "../../../../src/engine/budget/tokens.ts";
 import { draw } from "../questions.ts";
 import { prompts } from "./prompts.ts";
 

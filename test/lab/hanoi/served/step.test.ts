@@ -8,7 +8,7 @@ import {
 import { promptFor, questionText } from "../../../../lab/hanoi/served/prompt.ts";
 import { moved, stepsUpTo } from "../../../../lab/hanoi/served/step.ts";
 import { assert } from "../../../../src/core/kernel.ts";
-import { messagesOf } from "../../../../src/engine/budget/reserve-and-charge.ts";
+import { messagesOf } from "../../../../src/engine/budget/tokens.ts";
 
 const steps = [...stepsUpTo(6)];
 
