@@ -13,11 +13,12 @@ import { guideCharsMax, guidesText } from "../../core/context/agents-md-instruct
 import { codeExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import type { Sources } from "../../core/context/file.ts";
 import { parseRef } from "../../core/context/parts.ts";
+import { lookUp } from "../../core/context/requests.ts";
 import { isDocument } from "../../core/context/vendored-files.ts";
-import type { Answer, SpoiledAnswer, Task } from "../../core/election/election.ts";
+import type { Answer, Task } from "../../core/election/election.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
-import { spoilSample, type HandedAnswer } from "../../core/prompts/tools.ts";
+import type { HandedAnswer } from "../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import { readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
@@ -32,9 +33,16 @@ import {
   droppedText,
   rejectionReasonsText,
 } from "../../features/plan-edits/run/what-approval-covers.ts";
-import { specSection, unitSpecText } from "../../features/specification/run.ts";
+import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
+import { allSections, specSection, unitSpecText } from "../../features/specification/run.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
-import type { Workplace } from "./agents.ts";
+import type { CallModel, Workplace } from "./agents.ts";
+import {
+  converseIn,
+  type CheckedAnswer,
+  type OwnTerms,
+  type Surroundings,
+} from "./conversation.ts";
 import type { AgentDraft } from "./workspace.ts";
 
 const prompts = openPrompts("src/engine/agents/assignment.yaml");
@@ -55,15 +63,6 @@ export interface AgentContext extends Workplace {
 export type UnitContext = AgentContext & { readonly index: number; readonly unit: Unit };
 
 export type SandboxedContext = UnitContext & { readonly sandbox: RunSandbox };
-
-export interface CheckedAnswer<Result = Answer> {
-  /** The result of the sample, unless the agent hands in a better answer. */
-  readonly answer: Result | SpoiledAnswer;
-  /** What failed, and what the agent can do about it; absent where the answer is final. */
-  readonly feedback?: { readonly problem: string; readonly next: string };
-  /** The reply could not be read at all. */
-  readonly malformed?: true;
-}
 
 export interface AgentAssignment {
   /** With briefs, versions and findings in the order in which they are shown. */
@@ -90,16 +89,6 @@ export interface AgentAssignment {
   /** Adds what the whole conversation showed to the answer that stands. */
   readonly finish?: (answer: Answer) => Answer;
 }
-
-/** A reply that is not in the form. */
-export const refuseMalformed = (problem: string, flag = "format"): CheckedAnswer<never> => ({
-  answer: spoilSample(flag, problem),
-  feedback: {
-    problem,
-    next: "Nothing of that reply was used. Send it again, whole and in the form.",
-  },
-  malformed: true,
-});
 
 /** The issue, and what people decided about it since. */
 export const issueOf = (run: Run): string =>
@@ -258,4 +247,43 @@ export function codeOf(
   charsMax: number,
 ): string {
   return codeExcerpts(files, sources, words, charsMax, context);
+}
+
+const charsPerRequest = 5000;
+
+/** The conversation of a sample in an election. */
+export function converse(
+  assignment: AgentAssignment,
+  context: AgentContext,
+  terms: OwnTerms,
+  call: CallModel,
+): Promise<Answer> {
+  const { run, unit, tree, images = [] } = context;
+  const surroundings: Surroundings = {
+    ...context,
+    about: { task: assignment.task, unit, part: run.started.parent?.title ?? null, tree },
+    limits: run.started.config.limits,
+    ...(!assignment.opening && { guides: guideSection(assignment.task, context) }),
+    // Short prompts do not have the issue, and readers of a specification have only its start.
+    images: assignment.opening || assignment.task.role === "reading" ? [] : images,
+    lookUp: (lines, files, charsMax) => serveRequests(lines, files, context, charsMax),
+  };
+  return converseIn<Answer>(assignment, surroundings, terms, call);
+}
+
+/** Look-ups, which need no sandbox: in the files, and in the sections of a specification. */
+async function serveRequests(
+  lines: readonly string[],
+  files: Tree,
+  context: AgentContext,
+  charsMax: number,
+) {
+  const { read, tree, run } = context;
+  const asked = run.spec ? lines.filter(isSectionRequest) : [];
+  const others = lines.filter((line) => !asked.includes(line));
+  const share = (Math.min(charsMax, 60_000) * asked.length) / lines.length;
+  const sections =
+    asked.length > 0 ? `${lookUpSections(asked, allSections(run, tree), share)}\n\n` : "";
+  const chars = Math.min(charsMax - sections.length, charsPerRequest * (lines.length + 2));
+  return sections + (await read(files, (sources) => lookUp(others, sources, chars)));
 }

@@ -56,15 +56,14 @@ import {
   goalsOf,
   issueWithMaterial,
   refsToRead,
-  refuseMalformed,
   unitSections,
   unitWithoutMeans,
   unitWithRequirements,
   type AgentAssignment,
-  type CheckedAnswer,
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
+import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { outdatedWith } from "./outdated-tests.ts";
 import { runProbe } from "./probes.ts";
 import { cellsOf, examplesScript, harnessOf, isSlip, unreachedBy } from "./scripts.ts";

@@ -61,12 +61,11 @@ import {
   projectSection,
   recipeSection,
   refsToRead,
-  refuseMalformed,
   searchesItself,
   type AgentAssignment,
   type AgentContext,
-  type CheckedAnswer,
 } from "./assignment.ts";
+import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { runProbe } from "./probes.ts";
 import { examplesScript, harnessOf, isSlip } from "./scripts.ts";
 import { checksSectionOf, reportOf } from "./test-runs-in-tries.ts";

@@ -43,11 +43,11 @@ import {
   unitSections,
   unitWithRequirements,
   type AgentAssignment,
-  type CheckedAnswer,
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
 import { codeQuestion, withOwnEarlySolution } from "./code-question.ts";
+import type { CheckedAnswer } from "./conversation.ts";
 import { outdatedOffer } from "./outdated-tests.ts";
 import { failTestRun, failTry, openPatching } from "./patching.ts";
 import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";

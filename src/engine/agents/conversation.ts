@@ -1,7 +1,6 @@
 // One agent's conversation: it uses its tools until an answer passes its check. Money and the
 // model's window bound it, and it is saved at each step, so that no reply is bought twice.
 import type { Config } from "../../core/config/settings.ts";
-import { lookUp } from "../../core/context/requests.ts";
 import type { Answer, SpoiledAnswer } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
 import type { Image, Prompt, PromptSubject, Turn } from "../../core/prompts/prompt.ts";
@@ -25,19 +24,11 @@ import {
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
-import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
-import { allSections } from "../../features/specification/run.ts";
 import { messagesOf } from "../budget/tokens.ts";
 import { OutsideError } from "../ports.ts";
 import { publicFingerprint } from "../tree/digest.ts";
 import { tooLong, type CallModel, type Workplace } from "./agents.ts";
-import {
-  guideSection,
-  refuseMalformed,
-  type AgentAssignment,
-  type AgentContext,
-  type CheckedAnswer,
-} from "./assignment.ts";
+import type { AgentAssignment } from "./assignment.ts";
 import { openDraft, runCommand, type AgentDraft, type Shell, type Workspace } from "./workspace.ts";
 
 /** Answers that the author of a large unit may hand in; each costs a run of the tests. */
@@ -48,7 +39,6 @@ const malformedMax = 2;
 const repeatsMax = 3;
 /** Ends a conversation with a model that is free, and that never answers or repeats itself. */
 const repliesMaxEver = 250;
-const charsPerRequest = 5000;
 const outputCharsMax = 16_000;
 const charsPerToken = 3.6;
 /** No question fits into fewer characters. */
@@ -72,7 +62,7 @@ export interface Dialogue<Result = AnyResult> extends Omit<
 }
 
 /** What a conversation knows besides its assignment. */
-interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
+export interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
   readonly about: PromptSubject;
   readonly limits: Config["limits"];
   /** Characters that the whole conversation may hold. */
@@ -83,7 +73,7 @@ interface Surroundings extends Pick<Workplace, "saved" | "onStep"> {
   lookUp(lines: readonly string[], files: Tree, charsMax: number): Promise<string>;
 }
 
-type OwnTerms = Pick<OpeningTerms, "nonce" | "variant"> & { readonly workspace: string };
+export type OwnTerms = Pick<OpeningTerms, "nonce" | "variant"> & { readonly workspace: string };
 
 type OpeningMessages = Pick<Prompt, "system" | "user" | "sharedChars">;
 
@@ -148,26 +138,6 @@ export async function inShrinkingRoom<T>(
         throw error;
     }
   }
-}
-
-/** The conversation of a sample in an election. */
-export function converse(
-  assignment: AgentAssignment,
-  context: AgentContext,
-  terms: OwnTerms,
-  call: CallModel,
-): Promise<Answer> {
-  const { run, unit, tree, images = [] } = context;
-  const surroundings: Surroundings = {
-    ...context,
-    about: { task: assignment.task, unit, part: run.started.parent?.title ?? null, tree },
-    limits: run.started.config.limits,
-    ...(!assignment.opening && { guides: guideSection(assignment.task, context) }),
-    // Short prompts do not have the issue, and readers of a specification have only its start.
-    images: assignment.opening || assignment.task.role === "reading" ? [] : images,
-    lookUp: (lines, files, charsMax) => serveRequests(lines, files, context, charsMax),
-  };
-  return converseIn<Answer>(assignment, surroundings, terms, call);
 }
 
 /** Talks until an answer passes its check or no reply is left; the last usable one stands. */
@@ -437,19 +407,21 @@ async function useTool(use: ToolUse, talk: Conversation, charsMax: number) {
   return { text: use.kind === "invalid" ? use.problem : "There is no such tool.", hasFailed: true };
 }
 
-/** Look-ups, which need no sandbox: in the files, and in the sections of a specification. */
-async function serveRequests(
-  lines: readonly string[],
-  files: Tree,
-  context: AgentContext,
-  charsMax: number,
-) {
-  const { read, tree, run } = context;
-  const asked = run.spec ? lines.filter(isSectionRequest) : [];
-  const others = lines.filter((line) => !asked.includes(line));
-  const share = (Math.min(charsMax, 60_000) * asked.length) / lines.length;
-  const sections =
-    asked.length > 0 ? `${lookUpSections(asked, allSections(run, tree), share)}\n\n` : "";
-  const chars = Math.min(charsMax - sections.length, charsPerRequest * (lines.length + 2));
-  return sections + (await read(files, (sources) => lookUp(others, sources, chars)));
+export interface CheckedAnswer<Result = Answer> {
+  /** The result of the sample, unless the agent hands in a better answer. */
+  readonly answer: Result | SpoiledAnswer;
+  /** What failed, and what the agent can do about it; absent where the answer is final. */
+  readonly feedback?: { readonly problem: string; readonly next: string };
+  /** The reply could not be read at all. */
+  readonly malformed?: true;
 }
+
+/** A reply that is not in the form. */
+export const refuseMalformed = (problem: string, flag = "format"): CheckedAnswer<never> => ({
+  answer: spoilSample(flag, problem),
+  feedback: {
+    problem,
+    next: "Nothing of that reply was used. Send it again, whole and in the form.",
+  },
+  malformed: true,
+});

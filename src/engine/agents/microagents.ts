@@ -31,12 +31,17 @@ import { isBranchVersion } from "../../features/whole-program/model/conformance-
 import { openIndexes, parseInSlices, type Indexes, type TimeSlices } from "../tree/indexes.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { Agents, Workplace } from "./agents.ts";
-import type { AgentAssignment, AgentContext, UnitContext } from "./assignment.ts";
+import {
+  converse,
+  type AgentAssignment,
+  type AgentContext,
+  type UnitContext,
+} from "./assignment.ts";
 import { resultBallotAssignment, runOnVersion, scriptAssignment } from "./behaviour.ts";
 import { approvalAssignment, briefAssignment } from "./brief.ts";
 import { withoutBrief } from "./code-question.ts";
 import { codeAssignment, earlySolutionAssignment } from "./code.ts";
-import { converse, inShrinkingRoom } from "./conversation.ts";
+import { inShrinkingRoom } from "./conversation.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
 import { testsAssignment } from "./tests.ts";
 

@@ -50,12 +50,11 @@ import { changesBetween } from "../tree/merge.ts";
 import { requireRan } from "../verification/sandbox.ts";
 import {
   issueWithMaterial,
-  refuseMalformed,
   unitWithRequirements,
   type AgentAssignment,
-  type CheckedAnswer,
   type UnitContext,
 } from "./assignment.ts";
+import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { openDraft, unappliedText, type AgentDraft } from "./workspace.ts";
 
 const prompts = openPrompts("src/engine/agents/patching.yaml");

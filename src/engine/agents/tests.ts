@@ -26,10 +26,10 @@ import {
   unitSections,
   unitWithRequirements,
   type AgentAssignment,
-  type CheckedAnswer,
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
+import type { CheckedAnswer } from "./conversation.ts";
 import { failTestRun, failTry, openPatching } from "./patching.ts";
 import {
   brokenRunText,

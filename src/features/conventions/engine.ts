@@ -9,7 +9,8 @@ import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-prote
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
-import type { CheckedAnswer, UnitContext } from "../../engine/agents/assignment.ts";
+import type { UnitContext } from "../../engine/agents/assignment.ts";
+import type { CheckedAnswer } from "../../engine/agents/conversation.ts";
 import { failTry } from "../../engine/agents/patching.ts";
 import { runProbe } from "../../engine/agents/probes.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";

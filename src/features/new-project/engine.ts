@@ -13,12 +13,9 @@ import {
   trialOf,
   type BaseTestFindings,
 } from "../../core/verify/usable-test-command.ts";
-import type {
-  AgentAssignment,
-  AgentContext,
-  CheckedAnswer,
-} from "../../engine/agents/assignment.ts";
+import type { AgentAssignment, AgentContext } from "../../engine/agents/assignment.ts";
 import { briefAssignment } from "../../engine/agents/brief.ts";
+import type { CheckedAnswer } from "../../engine/agents/conversation.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { inspectStated } from "../../engine/verification/find-tests.ts";
 import { requireRan, type TrialSandbox } from "../../engine/verification/sandbox.ts";

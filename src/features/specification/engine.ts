@@ -4,10 +4,10 @@ import type { ActionOf } from "../../core/run/action.ts";
 import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
 import {
   issueOf,
-  refuseMalformed,
   type AgentAssignment,
   type AgentContext,
 } from "../../engine/agents/assignment.ts";
+import { refuseMalformed } from "../../engine/agents/conversation.ts";
 import { specificationIn } from "./model/find-documents.ts";
 import { specLimits, type SectionReadings } from "./model/section.ts";
 import { askReading, readReadings } from "./prompts.ts";

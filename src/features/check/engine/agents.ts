@@ -15,8 +15,12 @@ import { recipeForAgents } from "../../../core/recipe/recipe.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Change } from "../../../core/tree.ts";
 import { commandLimitMs } from "../../../core/verify/time-limits.ts";
-import { refuseMalformed } from "../../../engine/agents/assignment.ts";
-import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agents/conversation.ts";
+import {
+  converseIn,
+  inShrinkingRoom,
+  refuseMalformed,
+  type Dialogue,
+} from "../../../engine/agents/conversation.ts";
 import type { Shell } from "../../../engine/agents/workspace.ts";
 import type { Harness } from "../../../languages/scripts.ts";
 import {

@@ -16,8 +16,13 @@ import { setupWith } from "../../../core/verify/test-command-order.ts";
 import { commandLimitMs } from "../../../core/verify/time-limits.ts";
 import type { BaseTestFindings } from "../../../core/verify/usable-test-command.ts";
 import type { CallModel, Workplace } from "../../../engine/agents/agents.ts";
-import { refuseMalformed, type CheckedAnswer } from "../../../engine/agents/assignment.ts";
-import { converseIn, inShrinkingRoom, type Dialogue } from "../../../engine/agents/conversation.ts";
+import {
+  converseIn,
+  inShrinkingRoom,
+  refuseMalformed,
+  type CheckedAnswer,
+  type Dialogue,
+} from "../../../engine/agents/conversation.ts";
 import { openDraft, type Shell } from "../../../engine/agents/workspace.ts";
 import { NotLoaded, retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";

@@ -15,11 +15,8 @@ import { clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { Workplace } from "../../../engine/agents/agents.ts";
-import type {
-  AgentContext,
-  CheckedAnswer,
-  UnitContext,
-} from "../../../engine/agents/assignment.ts";
+import type { AgentContext, UnitContext } from "../../../engine/agents/assignment.ts";
+import type { CheckedAnswer } from "../../../engine/agents/conversation.ts";
 import { failTry } from "../../../engine/agents/patching.ts";
 import { runProbe } from "../../../engine/agents/probes.ts";
 import {

@@ -24,11 +24,10 @@ import { caseFilesIn } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import {
   issueSections,
-  refuseMalformed,
   type AgentAssignment,
-  type CheckedAnswer,
   type UnitContext,
 } from "../../../engine/agents/assignment.ts";
+import { refuseMalformed, type CheckedAnswer } from "../../../engine/agents/conversation.ts";
 import { failTry, openPatching } from "../../../engine/agents/patching.ts";
 import { failuresText } from "../../../engine/agents/test-runs-in-tries.ts";
 import { timedOutText } from "../../../languages/scripts.ts";
