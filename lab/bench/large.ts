@@ -3,8 +3,9 @@
 // comparison scripts of every merged unit run again, in the sandbox. Prints JSON.
 import { openReader } from "../../src/adapters/sqlite/reader.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
+import { readScoped } from "../../src/cli/checkout/last-commit.ts";
 import { provisionsOf } from "../../src/cli/checkout/packages-and-generated-files.ts";
-import { openLocalSandbox, readScoped } from "../../src/cli/checkout/project.ts";
+import { openLocalSandbox } from "../../src/cli/checkout/project.ts";
 import type { Unit } from "../../src/core/brief/brief.ts";
 import { readRows } from "../../src/core/comparison/script-output.ts";
 import type { Cell } from "../../src/core/election/election.ts";

@@ -4,8 +4,9 @@
 import { basename } from "node:path";
 import { parseArgs } from "node:util";
 import { openCheckout, settingsOf } from "../../src/cli/checkout/checkout.ts";
+import { readProject } from "../../src/cli/checkout/last-commit.ts";
 import { provisionsOf } from "../../src/cli/checkout/packages-and-generated-files.ts";
-import { openLocalSandbox, readProject } from "../../src/cli/checkout/project.ts";
+import { openLocalSandbox } from "../../src/cli/checkout/project.ts";
 import { Refusal } from "../../src/cli/verb.ts";
 import { isProtectedPath, isTestPath } from "../../src/core/red-flags/test-and-protected-paths.ts";
 import { textAt, withChanges, type Path, type Tree } from "../../src/core/tree.ts";

@@ -3,8 +3,9 @@
 import { readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
+import { readScoped } from "../../src/cli/checkout/last-commit.ts";
 import { provisionsOf } from "../../src/cli/checkout/packages-and-generated-files.ts";
-import { openLocalSandbox, readScoped } from "../../src/cli/checkout/project.ts";
+import { openLocalSandbox } from "../../src/cli/checkout/project.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { isTestPath } from "../../src/core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../src/core/tree.ts";

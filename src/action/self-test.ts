@@ -5,7 +5,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { openCheckout, type Checkout } from "../cli/checkout/checkout.ts";
-import { readProject } from "../cli/checkout/project.ts";
+import { readProject } from "../cli/checkout/last-commit.ts";
 import { splitIssue } from "../cli/issue-file.ts";
 import { gitHost, workLocally } from "../cli/local-run.ts";
 import { bundledBook, chooseModel } from "../cli/model.ts";

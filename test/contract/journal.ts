@@ -6,7 +6,7 @@ import { parseRunId, type RunId } from "../../src/core/run/names.ts";
 import { takeSnapshot } from "../../src/core/run/snapshot.ts";
 import { retryUntilLoaded } from "../../src/engine/journal/fold.ts";
 import type { Journal } from "../../src/engine/ports.ts";
-import { openSetups } from "../../src/features/setup-agent/engine/agent.ts";
+import { openSetups } from "../../src/features/setup-agent/engine/known-setups.ts";
 import { opened, planOf, unit } from "../core/run/facts.ts";
 
 export interface Kept {

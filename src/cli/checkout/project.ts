@@ -1,24 +1,15 @@
-// A checkout's last commit as the project that `run` would work on.
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { createCopy } from "../../adapters/git/copy.ts";
-import { gitRepository } from "../../adapters/git/repository.ts";
+// The project of a checkout that a command works on, and the sandbox for it.
 import { openSandbox, type OpenSandbox } from "../../adapters/sandbox/sandbox.ts";
 import { archOf } from "../../adapters/sandbox/seccomp.ts";
 import { platformRefusal } from "../../adapters/sandbox/unavailable-reasons.ts";
-import { misplacedNotes } from "../../core/config/file.ts";
 import { chooseProject, projectNamed, settingsFor } from "../../core/config/monorepo-projects.ts";
 import type { Config } from "../../core/config/settings.ts";
-import { guideNotes } from "../../core/context/agents-md-instructions.ts";
-import { sha } from "../../core/kernel.ts";
+import { ok } from "../../core/kernel.ts";
 import { projectRefusal } from "../../core/report/run-conditions.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
-import { OutsideError } from "../../engine/ports.ts";
-import { baseProject } from "../../engine/verification/sandbox.ts";
+import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { Refusal } from "../verb.ts";
-import { copyNameOf, settingsOf, type Checkout } from "./checkout.ts";
+import { copyNameOf, type Checkout } from "./checkout.ts";
 import type { Provisions } from "./packages-and-generated-files.ts";
 
 /** The repository of a local run. Existing `--keep` folders depend on these names. */
@@ -28,23 +19,6 @@ export const localRef = ({ path }: Checkout) => ({
   owner: "maintainer",
   name: copyNameOf(path),
 });
-
-/** Throws Refusal if the commit or its settings cannot be read. */
-export async function readProject(checkout: Checkout): Promise<SandboxProject> {
-  const head = sha(checkout.head);
-  const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
-  try {
-    await createCopy(dir, checkout.path, head);
-    const tree = await gitRepository(dir).tree(head);
-    return baseProject(localRef(checkout), { head, tree }, settingsOf(checkout));
-  } catch (error) {
-    throw error instanceof OutsideError
-      ? new Refusal(`Quorum started no run. ${error.message}`)
-      : error;
-  } finally {
-    rmSync(dir, { recursive: true, force: true });
-  }
-}
 
 /** What may choose a project of a monorepo. `--project` overrides the issue. */
 export interface ProjectScope {
@@ -63,19 +37,6 @@ export function chooseScope(given: Config, tree: Tree, { project: value, issue }
   return { config, ...(chosen.value && { project: chosen.value }) };
 }
 
-/**
- * Reads the chosen project with its settings. Throws Refusal. @param test the value of `--test`.
- */
-export async function readScoped(checkout: Checkout, scope: ProjectScope, test: string | null) {
-  const whole = await readProject(checkout);
-  const { config, project } = chooseScope(settingsOf(checkout), whole.base.tree, scope);
-  return {
-    project: { ...whole, ...(project && { folder: project.path }) },
-    notes: [...misplacedNotes(whole.base.tree), ...guideNotes(whole.base.tree, config)],
-    settings: { ...config, project, ...(test !== null && { test, testSource: "--test" }) },
-  };
-}
-
 /** Comes before every other check: on another system, fixing anything else would not help. */
 export function requireLinux(): void {
   if (process.platform === "linux" && archOf(process.arch) !== null) return;
@@ -89,4 +50,18 @@ export async function openLocalSandbox(provisions?: Provisions): Promise<OpenSan
   if (opened.ok) return opened.value;
   const { because, remedy } = opened.error;
   throw new Refusal(`${because} Nothing was executed and no model was called. ${remedy}`);
+}
+
+/** A sandbox whose work ends when `stop` is aborted, and then rejects with its reason. */
+export function stoppableSandbox(sandbox: Sandbox, stop: AbortSignal): Sandbox {
+  return {
+    ...sandbox,
+    run: (job) => sandbox.run({ ...job, signal: stop }).finally(() => stop.throwIfAborted()),
+    // A caller's own signal includes `stop`.
+    async prepare(project, signal = stop) {
+      const prepared = await sandbox.prepare?.(project, signal);
+      stop.throwIfAborted();
+      return prepared ?? ok({ lines: [], warnings: [] });
+    },
+  };
 }

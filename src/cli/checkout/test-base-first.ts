@@ -23,21 +23,8 @@ import { findVerifiers, orWeakerEvidence } from "../../engine/verification/tests
 import { openCacheFile, openLocalSetups } from "../setup-agent.ts";
 import { Refusal } from "../verb.ts";
 import type { Checkout } from "./checkout.ts";
-import { readScoped, type ProjectScope } from "./project.ts";
-
-/** A sandbox whose work ends when `stop` is aborted, and then rejects with its reason. */
-export function stoppableSandbox(sandbox: Sandbox, stop: AbortSignal): Sandbox {
-  return {
-    ...sandbox,
-    run: (job) => sandbox.run({ ...job, signal: stop }).finally(() => stop.throwIfAborted()),
-    // A caller's own signal includes `stop`.
-    async prepare(project, signal = stop) {
-      const prepared = await sandbox.prepare?.(project, signal);
-      stop.throwIfAborted();
-      return prepared ?? ok({ lines: [], warnings: [] });
-    },
-  };
-}
+import { readScoped } from "./last-commit.ts";
+import { stoppableSandbox, type ProjectScope } from "./project.ts";
 
 /**
  * Throws Refusal if no command can verify changes, unless a setup agent may find one or the issue

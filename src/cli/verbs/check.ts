@@ -20,8 +20,13 @@ import { hasSpentShare } from "../../features/setup-agent/engine/agent.ts";
 import { commitMessages, findMergeBase, readSides } from "../checkout/change.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
 import { provisionsOf } from "../checkout/packages-and-generated-files.ts";
-import { chooseScope, localRef, openLocalSandbox, requireLinux } from "../checkout/project.ts";
-import { stoppableSandbox } from "../checkout/test-base-first.ts";
+import {
+  chooseScope,
+  localRef,
+  openLocalSandbox,
+  requireLinux,
+  stoppableSandbox,
+} from "../checkout/project.ts";
 import { Interrupted, runInterruptibly } from "../interrupt.ts";
 import { chooseModel, namesServer, type ChosenModel } from "../model.ts";
 import { environment } from "../secrets.ts";

@@ -23,7 +23,7 @@ import { prepareFiles } from "../../features/new-packages/engine.ts";
 import { mergeBase, rerunJobs } from "../../features/red-ci/engine.ts";
 import { answerRemark, readRemarks } from "../../features/review-comments/engine.ts";
 import { learnRisk } from "../../features/risk/engine.ts";
-import { openSetups } from "../../features/setup-agent/engine/agent.ts";
+import { openSetups } from "../../features/setup-agent/engine/known-setups.ts";
 import { loadSpec } from "../../features/specification/engine.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/reserve-and-charge.ts";

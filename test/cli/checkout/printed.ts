@@ -1,8 +1,8 @@
 // Runs a command in a sandbox with what a checkout provides.
 import { spawnSync } from "node:child_process";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
+import { readProject } from "../../../src/cli/checkout/last-commit.ts";
 import { provisionsOf } from "../../../src/cli/checkout/packages-and-generated-files.ts";
-import { readProject } from "../../../src/cli/checkout/project.ts";
 import { withoutInstall } from "../../../src/engine/verification/sandbox.ts";
 import { job, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, opened } from "../../adapters/sandbox/opened.ts";

@@ -7,7 +7,7 @@ import type { Event } from "../../../src/core/run/event.ts";
 import { parseRunId } from "../../../src/core/run/names.ts";
 import type { Started } from "../../../src/core/run/started.ts";
 import { NotLoaded } from "../../../src/engine/journal/fold.ts";
-import { openSetups } from "../../../src/features/setup-agent/engine/agent.ts";
+import { openSetups } from "../../../src/features/setup-agent/engine/known-setups.ts";
 import { shortfallIn } from "../../../src/features/setup-agent/model.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { minute, stage, type Stage } from "../../engine/stage.ts";

@@ -1,12 +1,11 @@
-// The setup agent: one conversation in which it tries recipes until one passes the fixed check, and
-// where its results are kept. It is given no run, and so cannot be shown an issue.
+// The setup agent: one conversation in which it tries recipes until one passes the fixed check. It
+// is given no run, and so cannot be shown an issue.
 import type { Config } from "../../../core/config/settings.ts";
 import { digest, no, ok, type Result } from "../../../core/kernel.ts";
 import { setupTask } from "../../../core/prompts/prompt.ts";
 import { conversationTokens, nonceOf } from "../../../core/prompts/question.ts";
 import { spoilSample, type HandedAnswer } from "../../../core/prompts/tools.ts";
 import type { Recipe, RecipeFields } from "../../../core/recipe/recipe.ts";
-import type { RunId } from "../../../core/run/names.ts";
 import type { SpendSum } from "../../../core/run/spend.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { withChanges } from "../../../core/tree.ts";
@@ -24,19 +23,10 @@ import {
   type Dialogue,
 } from "../../../engine/agents/conversation.ts";
 import { openDraft, type Shell } from "../../../engine/agents/workspace.ts";
-import { NotLoaded, retryUntilLoaded } from "../../../engine/journal/fold.ts";
-import { openKeyedLock } from "../../../engine/limits/queues.ts";
-import { OutsideError, type Clock, type Journal, type KnownSetups } from "../../../engine/ports.ts";
+import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import { requireRan, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
 import { publicRegistries } from "../../../languages/tooling.ts";
-import {
-  parseSetup,
-  setupLimitMs,
-  setupSource,
-  shortfallIn,
-  worthOf,
-  type Setup,
-} from "../model.ts";
+import { setupLimitMs, setupSource, shortfallIn, worthOf } from "../model.ts";
 import { readProposed, sampleText, setupQuestion, type RecipeProposal } from "../prompts.ts";
 import {
   benchFor,
@@ -399,67 +389,4 @@ function openShell(work: Work): Shell {
     },
     release: async (name) => agent.sandbox.release?.(name),
   };
-}
-
-// The results of setup agents are kept in the journal by default. Each run records the result that
-// it used, so the newest runs of a repository carry it on.
-
-/** The runs of a repository that are read. Older ones cost time, and seldom know more. */
-const runsMax = 40;
-const rememberedMax = 20_000;
-
-export interface Setups {
-  of(repositoryId: number): KnownSetups;
-  /** Runs of one repository that start together wait for one agent. */
-  inTurn<T>(repositoryId: number, work: () => Promise<T>): Promise<T>;
-}
-
-/** @param own replaces the journal, for a command whose journal holds only one run. */
-export function openSetups(journal: Pick<Journal, "all" | "read">, own?: KnownSetups): Setups {
-  /** By run, once its base is tested. A result is here before its event is in the journal. */
-  const recorded = new Map<RunId, Setup | null>();
-  const newest = new Map<number, Setup>();
-  const turns = openKeyedLock();
-
-  function setupOf(run: RunId): Setup | null {
-    const setup = recorded.has(run) ? recorded.get(run) : readSetup(journal, run);
-    if (recorded.size >= rememberedMax) recorded.clear();
-    if (setup !== undefined) recorded.set(run, setup);
-    return setup ?? null;
-  }
-
-  const inJournal = (repositoryId: number): KnownSetups => ({
-    async read() {
-      const runs = journal.all({ repositoryId }).filter((id) => id.startsWith(`${repositoryId}/`));
-      const setups = await Promise.all(
-        runs.slice(0, runsMax).map((run) => retryUntilLoaded(() => setupOf(run))),
-      );
-      return [newest.get(repositoryId), ...setups].filter((one) => !!one);
-    },
-    keep: (setup) => void newest.set(repositoryId, setup),
-  });
-  return {
-    of: (repositoryId) => own ?? inJournal(repositoryId),
-    inTurn: (repositoryId, work) => turns(String(repositoryId), work),
-  };
-}
-
-/** Null for a run that used none; undefined while its base is not tested. */
-function readSetup(journal: Pick<Journal, "read">, run: RunId): Setup | null | undefined {
-  try {
-    for (const events of journal.read(run)) {
-      for (const event of events) {
-        // Anybody with write access can have written it. Its child runs inherit the mark.
-        if (event.kind === "started" && event.imported) return null;
-        if (event.kind === "started" && event.parent) return parseSetup(event.inheritedSetup);
-        if (event.kind === "rehearsed") return parseSetup(event.setup);
-        if (event.kind === "checked") return null;
-      }
-    }
-    return undefined;
-  } catch (error) {
-    // A damaged journal must not keep other runs from starting.
-    if (error instanceof OutsideError && !(error instanceof NotLoaded)) return undefined;
-    throw error;
-  }
 }
