@@ -12,7 +12,7 @@ import { Refusal } from "../../src/cli/verb.ts";
 import type { Config } from "../../src/core/config/settings.ts";
 import { digest } from "../../src/core/kernel.ts";
 import type { Prompt, Sample } from "../../src/core/prompts/prompt.ts";
-import { winnerOf } from "../../src/core/report/numbers.ts";
+import { winnerOf } from "../../src/core/run/unit/state.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { check, type Tools } from "./check.ts";
 import { noUsage, sampleOf, type Kept } from "./draw.ts";

@@ -16,13 +16,14 @@ import { allChangesText } from "../core/report/behaviour-changes.ts";
 import { draftsOf, questionText } from "../core/report/blocked.ts";
 import { findingLines } from "../core/report/evidence.ts";
 import { retiredNote } from "../core/report/headline.ts";
+import { setupCostText } from "../core/report/numbers.ts";
 import {
   changesFile,
   draftFile,
   workflowFile,
   type AwaitedReview,
 } from "../core/report/terminal/ending.ts";
-import { eventLine, localEventLine, setupCostText } from "../core/report/terminal/live.ts";
+import { eventLine, localEventLine } from "../core/report/terminal/live.ts";
 import { deliverableOf } from "../core/run/delivery.ts";
 import type { Event } from "../core/run/event.ts";
 import { runId, type RunId } from "../core/run/names.ts";

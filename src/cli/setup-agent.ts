@@ -8,7 +8,7 @@ import { machineClock } from "../adapters/clock.ts";
 import { makeFolder } from "../adapters/make-folder.ts";
 import { readInstallSettings } from "../adapters/sandbox/install/registries.ts";
 import type { Config } from "../core/config/settings.ts";
-import { setupCostText } from "../core/report/terminal/live.ts";
+import { setupCostText } from "../core/report/numbers.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import { causeOf } from "../engine/log.ts";
 import { OutsideError, type KnownSetups } from "../engine/ports.ts";

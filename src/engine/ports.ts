@@ -1,6 +1,6 @@
 // The interfaces through which the engine reaches GitHub, models, storage and time.
 import type { SharedFiles } from "../core/config/account-presets.ts";
-import { noRules, type BranchRules, type Deferral } from "../core/gate/branch-rules.ts";
+import type { BranchRules, Deferral } from "../core/gate/branch-rules.ts";
 import type { Checks, UpcomingChecks, WorkflowAttempt } from "../core/gate/ci-passed-or-failed.ts";
 import type { Pass } from "../core/gate/gate.ts";
 import type { Instant, Result, Sha } from "../core/kernel.ts";
@@ -355,14 +355,6 @@ export interface Repository {
   /** The worst first. Absent where there is no advisory database. */
   readonly advisories?: (query: AdvisoryQuery) => Promise<readonly Advisory[]>;
 }
-
-/** For repositories that have no branch rules and no merge queue. */
-export const withoutBranchRules = {
-  rules: () => Promise.resolve(noRules),
-  mergeState: () => Promise.resolve("free"),
-  dequeue: () => Promise.resolve(),
-  openPulls: () => Promise.resolve([]),
-} satisfies Partial<Repository>;
 
 // The parts of `Repository` that tell what is wrong with a pull request.
 

@@ -1,6 +1,6 @@
 // What a feature adds to every run through `table.ts`, with no other change to core or engine.
-import { winnerOf } from "../core/report/numbers.ts";
 import type { Run } from "../core/run/state.ts";
+import { winnerOf } from "../core/run/unit/state.ts";
 
 /** A line `name: text` with which the author of a unit's code begins its answer. */
 interface AuthorField {

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
+import { noRules } from "../../core/gate/branch-rules.ts";
 import { nothingUpcoming } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Pass } from "../../core/gate/gate.ts";
 import { assert, no, ok, sha, type Sha } from "../../core/kernel.ts";
@@ -10,7 +11,6 @@ import { requireOwnBranch } from "../../core/run/names.ts";
 import type { Entry } from "../../core/tree.ts";
 import {
   OutsideError,
-  withoutBranchRules,
   type CommitDraft,
   type Comparison,
   type IssueDraft,
@@ -264,3 +264,11 @@ function savePull(dir: string, saved: Pull): void {
   const others = pulls.filter(({ number }) => number !== saved.number);
   writeRecords(dir, { pulls: [...others, saved], issues });
 }
+
+/** For repositories that have no branch rules and no merge queue. */
+export const withoutBranchRules = {
+  rules: () => Promise.resolve(noRules),
+  mergeState: () => Promise.resolve("free"),
+  dequeue: () => Promise.resolve(),
+  openPulls: () => Promise.resolve([]),
+} satisfies Partial<Repository>;

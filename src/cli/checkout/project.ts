@@ -5,7 +5,7 @@ import { platformRefusal } from "../../adapters/sandbox/unavailable-reasons.ts";
 import { chooseProject, projectNamed, settingsFor } from "../../core/config/monorepo-projects.ts";
 import type { Config } from "../../core/config/settings.ts";
 import { ok } from "../../core/kernel.ts";
-import { projectRefusal } from "../../core/report/run-conditions.ts";
+import { projectRefusal } from "../../core/report/choices.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { Refusal } from "../verb.ts";

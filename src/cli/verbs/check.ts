@@ -6,7 +6,7 @@ import { projectHolding } from "../../core/config/monorepo-projects.ts";
 import type { Config } from "../../core/config/settings.ts";
 import { sha, shortSha } from "../../core/kernel.ts";
 import { flat } from "../../core/report/markdown.ts";
-import { setupCostText } from "../../core/report/terminal/live.ts";
+import { setupCostText } from "../../core/report/numbers.ts";
 import { redactShapes } from "../../core/text/redact.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { OutsideError } from "../../engine/ports.ts";

@@ -1,9 +1,10 @@
 // The evidence of one run as files: a report for people, and the journal and units for programs.
 import type { StoredEvent } from "../run/format1/event.ts";
 import type { Run } from "../run/state.ts";
+import { winnerOf } from "../run/unit/state.ts";
 import { changesMarkdown, overviewOf } from "./behaviour-changes.ts";
+import { usageText } from "./budget.ts";
 import { neutral } from "./markdown.ts";
-import { usageText, winnerOf } from "./numbers.ts";
 import { statusReply } from "./status-comment.ts";
 
 /** An event, its time in ISO 8601, and what `quorum replay` prints for it. */

@@ -12,6 +12,7 @@ import { isWrongGuess, type Departure } from "../election/examine.ts";
 import type { Behaviour, ChangedRow, Winner } from "../election/winner.ts";
 import type { Run } from "../run/state.ts";
 import { requirementsOf } from "../run/unit/election-rules.ts";
+import { winnerOf } from "../run/unit/state.ts";
 import { clipAround, clipText } from "../text/clip.ts";
 import {
   code,
@@ -25,7 +26,7 @@ import {
   sentence,
   visible,
 } from "./markdown.ts";
-import { capitalize, many, winnerOf } from "./numbers.ts";
+import { capitalize, many } from "./numbers.ts";
 
 const cellWidth = 80;
 const terminalWidth = 100;

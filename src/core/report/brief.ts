@@ -23,10 +23,10 @@ import { isQuoted, issueText } from "../brief/issue.ts";
 import { callsNewCode } from "../comparison/pasteable-calls.ts";
 import type { Run } from "../run/state.ts";
 import { ciHasReported } from "../run/unit/gate-and-weak-evidence.ts";
-import type { TestEvidence, UnitState } from "../run/unit/state.ts";
+import { winnerOf, type TestEvidence, type UnitState } from "../run/unit/state.ts";
 import { clipAround } from "../text/clip.ts";
 import { code, fitLines, neutral, prose, sentence } from "./markdown.ts";
-import { many, winnerOf } from "./numbers.ts";
+import { many } from "./numbers.ts";
 
 /** The whole brief, in about `charsMax` characters at most. */
 export function briefMarkdown(run: Run, charsMax: number): string {

@@ -1,9 +1,15 @@
-// Which budget blocks a run, and how a person raises it.
+// What a run has used, which budget blocks it, and how a person raises that.
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { tokensMax, usdMax } from "../config/settings.ts";
-import type { BudgetAmount, BudgetLimit } from "../run/spend.ts";
+import {
+  actualSpend,
+  allInterrupted,
+  type BudgetAmount,
+  type BudgetLimit,
+  type Spend,
+} from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
-import { dollars } from "./numbers.ts";
+import { dollars, many } from "./numbers.ts";
 
 const limitFormats = {
   runUsd: { isMoney: true, suffix: "" },
@@ -59,4 +65,21 @@ export function raiseProblem(run: Run, { limit, amount }: BudgetAmount): string 
     `the budget is already ${words}. Give a higher total, ` +
     `such as \`${doubledBudgetText(run, limit)}\``
   );
+}
+
+/** `21 model calls · 48,200 input tokens (20,100 cached) · 6 full test runs`. */
+export function usageText(spend: Spend): string {
+  const { calls, inputTokens, cachedInputTokens, testRuns, children } = actualSpend(spend);
+  const cached = cachedInputTokens ? ` (${cachedInputTokens.toLocaleString("en-US")} cached)` : "";
+  const tokens = `${inputTokens.toLocaleString("en-US")} input tokens${cached}`;
+  const own = [many(calls, "model call"), tokens, many(testRuns, "full test run")].join(" · ");
+  if (children.tokens === 0) return own;
+  return `${own}, and ${children.tokens.toLocaleString("en-US")} tokens in child runs`;
+}
+
+/** `, plus up to $0.30 for 2 interrupted calls`, to follow a cost; empty without such calls. */
+export function interruptedCost(spend: Spend): string {
+  const { calls, microUsd, tokens } = allInterrupted(spend);
+  const most = microUsd > 0 ? dollars(microUsd) : `${tokens.toLocaleString("en-US")} tokens`;
+  return calls === 0 ? "" : `, plus up to ${most} for ${many(calls, "interrupted call")}`;
 }

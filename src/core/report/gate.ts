@@ -10,10 +10,10 @@ import { redFlags } from "../red-flags/table.ts";
 import type { Run } from "../run/state.ts";
 import { conclusionOf, verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
 import { awaitsApproval } from "../run/unit/next.ts";
-import type { UnitState } from "../run/unit/state.ts";
+import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { canRetry } from "./command-replies.ts";
 import { code, fitLines, flat, neutral } from "./markdown.ts";
-import { scoreText, winnerOf } from "./numbers.ts";
+import { scoreText } from "./numbers.ts";
 import { approvalAsk, unstartedNote } from "./workflow-token-notes.ts";
 
 const titleMax = 60;

@@ -1,8 +1,7 @@
-// Formats money, durations, times of day, votes and usage.
+// Formats money, durations, times of day and votes.
 import type { Winner } from "../election/winner.ts";
 import type { Instant } from "../kernel.ts";
-import { actualSpend, allInterrupted, type Spend } from "../run/spend.ts";
-import type { UnitState } from "../run/unit/state.ts";
+import type { Run } from "../run/state.ts";
 
 const dayMs = 86_400_000;
 
@@ -40,25 +39,10 @@ export const many = (n: number, noun: string): string => `${n} ${noun}${n === 1 
 /** The text with a capital letter first; for our own words only, never for a name in code. */
 export const capitalize = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1);
 
-/** The winner of a unit; null before its election ends, and where a child run did the work. */
-export function winnerOf(state: UnitState | undefined): Winner | null {
-  const phase = state?.phase;
-  return phase && "won" in phase ? phase.won : null;
-}
-
-/** `21 model calls · 48,200 input tokens (20,100 cached) · 6 full test runs`. */
-export function usageText(spend: Spend): string {
-  const { calls, inputTokens, cachedInputTokens, testRuns, children } = actualSpend(spend);
-  const cached = cachedInputTokens ? ` (${cachedInputTokens.toLocaleString("en-US")} cached)` : "";
-  const tokens = `${inputTokens.toLocaleString("en-US")} input tokens${cached}`;
-  const own = [many(calls, "model call"), tokens, many(testRuns, "full test run")].join(" · ");
-  if (children.tokens === 0) return own;
-  return `${own}, and ${children.tokens.toLocaleString("en-US")} tokens in child runs`;
-}
-
-/** `, plus up to $0.30 for 2 interrupted calls`, to follow a cost; empty without such calls. */
-export function interruptedCost(spend: Spend): string {
-  const { calls, microUsd, tokens } = allInterrupted(spend);
-  const most = microUsd > 0 ? dollars(microUsd) : `${tokens.toLocaleString("en-US")} tokens`;
-  return calls === 0 ? "" : `, plus up to ${most} for ${many(calls, "interrupted call")}`;
-}
+/** What a setup agent took. */
+export const setupCostText = ({
+  microUsd,
+  tokens,
+  calls,
+}: NonNullable<Run["setupSpend"]>): string =>
+  `${dollars(microUsd)} for ${tokens} tokens in ${many(calls, "call")}`;

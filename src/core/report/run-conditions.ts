@@ -1,13 +1,10 @@
 // What people read about a run's conditions: the branch rules, its base branch and project, and
 // models that were replaced.
-import type { ChoiceSubject, IssueChoice } from "../config/base-line-and-label.ts";
-import type { ChosenProject, ProjectRefusal } from "../config/monorepo-projects.ts";
+import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { Config } from "../config/settings.ts";
 import type { BranchRules, MergeMethod, RunRules } from "../gate/branch-rules.ts";
-import { unreachable } from "../kernel.ts";
 import { unmetRoles } from "../run/models.ts";
 import type { Run } from "../run/state.ts";
-import { nearestWord } from "../text/nearest.ts";
 import { code } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
@@ -87,7 +84,7 @@ export const ruleObstaclesOf = (rules: BranchRules): readonly string[] =>
     rules.linearHistory && "it cannot update a pull request with a merge commit",
   ].filter((one) => typeof one === "string");
 
-// The run's base branch and project, and a choice that is refused.
+// The run's base branch and project.
 
 const choiceReasons = {
   line: "named in the issue",
@@ -131,47 +128,6 @@ export const staysOpenText = ({ started }: Run): string =>
     ? " GitHub closes issues only for merges into the default branch, so close " +
       `#${started.issue.number} yourself after the merge.`
     : "";
-
-const nouns = { base: "base branch", project: "project" } as const;
-
-export function choiceOriginText({ value, label, by }: IssueChoice): string {
-  if (label !== undefined) return `the label ${code(label, 100)}`;
-  return by === "option" ? code(`--project ${value}`) : `${code(value, 100)} in the issue's text`;
-}
-
-export const contradictionText = (
-  subject: ChoiceSubject,
-  [a, b]: readonly [IssueChoice, IssueChoice],
-): string =>
-  `This issue names more than one ${nouns[subject]}: ` +
-  `${choiceOriginText(a)} and ${choiceOriginText(b)}. Remove one`;
-
-export const suggestionText = (near: string | null): string =>
-  near === null ? "" : ` Did you mean ${code(near, 200)}?`;
-
-/** Like a contradiction, it ends with what to do, without a full stop. */
-export function projectRefusal(refusal: ProjectRefusal): string {
-  switch (refusal.kind) {
-    case "contradiction":
-      return contradictionText("project", refusal.choices);
-    case "unknown": {
-      const { choice, known } = refusal;
-      const names = known.slice(0, 20).map((one) => code(one));
-      return (
-        `The settings have no project for ${choiceOriginText(choice)}.` +
-        suggestionText(nearestWord(choice.value, known)) +
-        (known.length > 0 ? ` Choose one of ${names.join(", ")}` : " Add it under `projects`")
-      );
-    }
-    case "no folder":
-      return (
-        `The folder ${code(refusal.project.path)} of the project ${code(refusal.project.name)} ` +
-        "does not exist on the base branch. Correct its `path` in the settings"
-      );
-    default:
-      return unreachable(refusal);
-  }
-}
 
 /** Says which models took over; null for a run that still has its own. */
 export function replacedModelsText(run: Run, show: (name: string) => string): string | null {

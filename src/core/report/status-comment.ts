@@ -15,14 +15,14 @@ import { actualSpend } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { briefMarkdown, decisionList, traceTable } from "./brief.ts";
+import { interruptedCost, usageText } from "./budget.ts";
 import { draftMarkdown } from "./delivery.ts";
 import { findingsMarkdown } from "./evidence.ts";
 import { flagLine } from "./gate.ts";
 import { asksOf, fileNotes, headlineSentence, retiredNote, statusLine } from "./headline.ts";
 import { folded, neutral, paragraphs, sentence } from "./markdown.ts";
-import { dollars, interruptedCost, usageText } from "./numbers.ts";
+import { dollars, setupCostText } from "./numbers.ts";
 import { modelNotes, rulesMarkdown, targetMarkdown } from "./run-conditions.ts";
-import { setupCostText } from "./terminal/live.ts";
 import { unitGraph, unitTable } from "./unit-table.ts";
 import { tokenNotes } from "./workflow-token-notes.ts";
 

@@ -4,9 +4,9 @@ import { reviewOrder, type RankedUnit } from "../../features/risk/report.ts";
 import type { Run } from "../run/state.ts";
 import { ciHasReported } from "../run/unit/gate-and-weak-evidence.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
-import type { UnitState } from "../run/unit/state.ts";
+import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { fitLines, neutral } from "./markdown.ts";
-import { many, scoreText, winnerOf } from "./numbers.ts";
+import { many, scoreText } from "./numbers.ts";
 
 const graphUnitsMax = 80;
 const graphEdgesMax = 200;

@@ -1,5 +1,6 @@
 // What a run is expected to cost and what it did cost, its brief and child runs included.
-import { dollars, interruptedCost, many } from "../../core/report/numbers.ts";
+import { interruptedCost } from "../../core/report/budget.ts";
+import { dollars, many } from "../../core/report/numbers.ts";
 import {
   actualSpend,
   allInterrupted,

@@ -4,12 +4,12 @@ import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
-import { winnerOf } from "../../core/report/numbers.ts";
 import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/election-rules.ts";
+import { winnerOf } from "../../core/run/unit/state.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath, type Tree } from "../../core/tree.ts";
 import type {

@@ -1,7 +1,7 @@
 // The files of a change that generators wrote, for its pull request and for a terminal.
 import { code, fitLines, flat } from "../../core/report/markdown.ts";
-import { winnerOf } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import { winnerOf } from "../../core/run/unit/state.ts";
 import type { Feature } from "../feature.ts";
 
 /** Of one unit, or of all; no block if no generator changed anything. */

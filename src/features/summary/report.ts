@@ -2,8 +2,9 @@
 import type { Unit } from "../../core/brief/brief.ts";
 import type { Winner } from "../../core/election/winner.ts";
 import { fitLines, flat, sentence } from "../../core/report/markdown.ts";
-import { many, winnerOf } from "../../core/report/numbers.ts";
+import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import { winnerOf } from "../../core/run/unit/state.ts";
 import type { Feature } from "../feature.ts";
 import { isAmendment } from "../final-pull-request/run/begin.ts";
 import { summaryFields } from "./prompts.ts";

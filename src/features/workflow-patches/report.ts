@@ -1,8 +1,8 @@
 // The patch of a workflow file that a winning answer proposed, for a person to apply.
 import { withheldCharsMax } from "../../core/patch/workflow-and-generated-files.ts";
 import { fenced, fitLines } from "../../core/report/markdown.ts";
-import { winnerOf } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import { winnerOf } from "../../core/run/unit/state.ts";
 import type { Feature } from "../feature.ts";
 
 const heading =

@@ -1,7 +1,8 @@
 // A repository port in memory and the webhooks about it, for tests that look at what was decided.
+import { withoutBranchRules } from "../../../src/adapters/git/repository.ts";
 import { ok } from "../../../src/core/kernel.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../../src/core/tree.ts";
-import { withoutBranchRules, type Repository } from "../../../src/engine/ports.ts";
+import type { Repository } from "../../../src/engine/ports.ts";
 import { shaOf } from "./world.ts";
 
 export function treeOf(files: Readonly<Record<string, string | Uint8Array>>): Tree {

@@ -8,10 +8,9 @@ import {
   overviewOf,
 } from "../../../src/core/report/behaviour-changes.ts";
 import { gateCheck } from "../../../src/core/report/gate.ts";
-import { winnerOf } from "../../../src/core/report/numbers.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { electedPhase } from "../../../src/core/run/unit/state.ts";
+import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
 import { summaryText } from "../../../src/features/summary/report.ts";
 import * as story from "./story.ts";
 

@@ -1,8 +1,8 @@
 // A later attempt on a pull request: what its agents are told, and what its commit says.
 import { expect, it } from "vitest";
 import { commitMessage } from "../../../src/core/report/commit-message.ts";
-import { winnerOf } from "../../../src/core/report/numbers.ts";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
+import { winnerOf } from "../../../src/core/run/unit/state.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { commit, inReview, told } from "../../core/report/story.ts";
 import { opened, planOf, unit } from "../../core/run/facts.ts";

@@ -1,11 +1,12 @@
 // One run: what it needs, its units with their elections, its brief, and the issue it works from.
 import type { Requirement, Unit } from "../../../core/brief/brief.ts";
-import { capitalize, dollars, duration, many, winnerOf } from "../../../core/report/numbers.ts";
+import { capitalize, dollars, duration, many } from "../../../core/report/numbers.ts";
 import { stageText } from "../../../core/report/unit-table.ts";
 import { unitWait } from "../../../core/report/waits.ts";
 import { parseRunId } from "../../../core/run/names.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { parkedBehind } from "../../../core/run/unit/solve-ahead-of-review.ts";
+import { winnerOf } from "../../../core/run/unit/state.ts";
 import { budgetOf } from "../../../features/child-runs/run/budget.ts";
 import { contractText } from "../../../features/contracts/model/parse-and-write.ts";
 import { repositoryNameOf, repositoryOf, type RunSummary } from "../catalog.ts";

@@ -12,13 +12,13 @@ import {
 import { chooseProject, settingsFor } from "../../../core/config/monorepo-projects.ts";
 import { parseBaseBranch, type Config } from "../../../core/config/settings.ts";
 import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
-import { code } from "../../../core/report/markdown.ts";
 import {
   choiceOriginText,
   contradictionText,
   projectRefusal,
   suggestionText,
-} from "../../../core/report/run-conditions.ts";
+} from "../../../core/report/choices.ts";
+import { code } from "../../../core/report/markdown.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Actor, Started } from "../../../core/run/started.ts";
 import { nearestWord } from "../../../core/text/nearest.ts";

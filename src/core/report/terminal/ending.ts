@@ -22,13 +22,13 @@ import type { Run } from "../../run/state.ts";
 import { verdictOf } from "../../run/unit/gate-and-weak-evidence.ts";
 import { changesText, overviewOf } from "../behaviour-changes.ts";
 import { draftsOf, questionText, remedyOf } from "../blocked.ts";
-import { blockingBudget, doubledBudgetText } from "../budget.ts";
+import { blockingBudget, doubledBudgetText, interruptedCost, usageText } from "../budget.ts";
 import { whyInapplicable } from "../command-replies.ts";
 import { draftText, pushedText, undeliveredText } from "../delivery.ts";
 import { flagMeanings } from "../gate.ts";
 import { headlineOf, statusLine, waitsBelow } from "../headline.ts";
 import { exact, flat, visible } from "../markdown.ts";
-import { capitalize, interruptedCost, many, usageText } from "../numbers.ts";
+import { capitalize, many } from "../numbers.ts";
 import { unitWait } from "../waits.ts";
 
 interface LocalRunPlace {

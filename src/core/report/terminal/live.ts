@@ -463,14 +463,6 @@ export function spentText({ spend }: Run): string {
   return `${allTokens.toLocaleString("en-US")} tokens used`;
 }
 
-/** What a setup agent took. */
-export const setupCostText = ({
-  microUsd,
-  tokens,
-  calls,
-}: NonNullable<Run["setupSpend"]>): string =>
-  `${dollars(microUsd)} for ${tokens} tokens in ${many(calls, "call")}`;
-
 /** The first of the lines, and how many others there are. */
 export function firstActivities(lines: readonly string[], max = listedMax): readonly string[] {
   if (lines.length <= max) return lines;

@@ -222,3 +222,9 @@ export interface TransitionContext {
   /** The unit's pull request is the run's only one, and people merge it. */
   readonly single: boolean;
 }
+
+/** The winner of a unit; null before its election ends, and where a child run did the work. */
+export function winnerOf(state: UnitState | undefined): Winner | null {
+  const phase = state?.phase;
+  return phase && "won" in phase ? phase.won : null;
+}
