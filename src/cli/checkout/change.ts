@@ -7,6 +7,7 @@ import { copyExternal, readTree } from "../../adapters/git/trees.ts";
 import type { Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limits.ts";
+import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
 import { git, uncommittedFiles, type Checkout } from "./checkout.ts";
 
@@ -35,8 +36,23 @@ export function findMergeBase({ path, head }: Checkout, given: string | null) {
   }
   throw new Refusal(
     given === null
-      ? "There is no branch main or master. Name the base with --base, such as --base HEAD."
+      ? `There is no branch main or master. ${adviceOnBase(path)}`
       : `--base ${given} is no branch, tag or commit here. If the name is right, fetch it first.`,
+  );
+}
+
+/** `--base HEAD` leaves out every commit, so it is suggested only where there is just one. */
+function adviceOnBase(path: string): string {
+  if (!git(path, "rev-parse", "--verify", "HEAD^").ok) {
+    return "To check uncommitted work against the only commit, add --base HEAD.";
+  }
+  const order = ["--no-contains=HEAD", "--sort=-committerdate", "--format=%(refname:short)"];
+  const others = git(path, "for-each-ref", "--count=1", ...order, "refs/heads", "refs/remotes");
+  const other = others.ok ? others.value.trim() : "";
+  return (
+    "Name the branch or commit that your work started from with --base" +
+    `${other && `, such as --base ${shellWord(other)}`}. ` +
+    "With --base HEAD^, only the last commit and uncommitted work are checked."
   );
 }
 
@@ -82,10 +98,13 @@ export async function readSides(
     await gitInCopy(dir, [...habits, `--work-tree=${checkout.path}`, ...update], {
       input: paths.map((path) => `${path}\0`).join(""),
     });
+    const working = await gitInCopy(dir, ["write-tree"]);
+    // A submodule may stand at a commit that neither of the two commits names.
+    if (paths.length > 0) await copyExternal(dir, checkout.path, working);
     const known = new Map();
     return {
       base: await readTree(dir, base, known),
-      head: await readTree(dir, await gitInCopy(dir, ["write-tree"]), known),
+      head: await readTree(dir, working, known),
       notes:
         leftOut.size > 0 ? [`Left out until you \`git add\` it: ${shortList([...leftOut])}`] : [],
     };

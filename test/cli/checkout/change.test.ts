@@ -7,6 +7,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { commitMessages, findMergeBase, readSides } from "../../../src/cli/checkout/change.ts";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { changesBetween } from "../../../src/engine/tree/merge.ts";
+import { pathAt } from "../../core/patch/trees.ts";
 import { inProcess } from "../in-process.ts";
 import { bare } from "../quorum.ts";
 
@@ -38,6 +39,24 @@ it("compares all of the work with the merge base, and writes nothing to the chec
   expect(notes).toEqual([expect.stringContaining(".env")]);
   expect(commitMessages(checkout, commit)).toBe("Edit a");
   expect(readFileSync(join(path, ".git/index"))).toEqual(index);
+});
+
+it.each(["git add inner", ":"])("gives each side its own submodule after `%s`", async (last) => {
+  const path = repositoryAfter(`git init -q inner; cd inner; echo 1 > a; save one; cd ..
+    save outer 2>/dev/null; cd inner; echo 2 > a; save two; cd ..; ${last}`);
+  const checkout = openCheckout(path);
+  const { base, head } = await readSides(checkout, checkout.head);
+  const inner = [base, head].map((tree) => tree.get(pathAt("inner"))?.submodule?.get(pathAt("a")));
+  expect(inner).toMatchObject([{ content: "1\n" }, { content: "2\n" }]);
+});
+
+it.each([
+  [":", /add --base HEAD\.$/u],
+  ["echo 2 > a; save second", /with --base\. With --base HEAD\^, only the last commit/u],
+  ["git checkout -qb work; echo 2 > a; save second", /such as --base '?trunk'?\./u],
+])("suggests a base that leaves no commit out unsaid, after `%s`", (script, advice) => {
+  const checkout = openCheckout(repositoryAfter(`git branch -m trunk; ${script}`));
+  expect(() => findMergeBase(checkout, null)).toThrow(advice);
 });
 
 it.runIf(process.platform === "linux").each([
