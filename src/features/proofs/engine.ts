@@ -19,13 +19,14 @@ import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.t
 import { testVerdict } from "../../engine/verification/suite-run.ts";
 import type { Judgement } from "../../engine/verification/verify-winner.ts";
 import {
+  holdsProofs,
   isReadByProver,
   proverJob,
   proverSecondsOf,
   type Prover,
   type Theorem,
 } from "./model/prover.ts";
-import { holdsProofs, proversOf } from "./model/provers.ts";
+import { proversOf } from "./model/provers.ts";
 import {
   findFrozenChange,
   findNewEscape,

@@ -4,7 +4,8 @@ import type { ElectionRules } from "../../core/election/decide.ts";
 import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
-import { holdsProofs, proversOf } from "./model/provers.ts";
+import { holdsProofs } from "./model/prover.ts";
+import { proversOf } from "./model/provers.ts";
 import { goalRefs, type ProverResult } from "./model/verdict.ts";
 
 export const hasProvers = ({ config }: Started): boolean =>

@@ -1,7 +1,7 @@
 // The `provers` setting.
 import { z } from "zod";
 import { parsePath } from "../../core/tree.ts";
-import { presetName } from "./model/provers.ts";
+import { presetName } from "./model/prover.ts";
 
 const text = z
   .string()

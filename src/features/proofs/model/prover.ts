@@ -188,3 +188,9 @@ export function phrasesIn(bare: string, phrases: readonly string[]): readonly st
       .map(() => phrase),
   );
 }
+
+export const presetName = "coq";
+
+/** Whether a file holds statements and proofs of any of them. */
+export const holdsProofs = (provers: readonly Prover[], path: string): boolean =>
+  provers.some((prover) => prover.isSource(path));

@@ -21,18 +21,12 @@ const prompts = openPrompts("src/features/proofs/model/provers.yaml");
 
 type ProverTable = Readonly<Record<string, ProverSettings | null>>;
 
-export const presetName = "coq";
-
 export const proversOf = (config: { readonly provers?: ProverTable | undefined }): Prover[] =>
   Object.entries(config.provers ?? {}).map(([name, settings]) =>
     settings?.command === undefined
       ? coqProver(name, settings ?? {})
       : customProver(name, settings),
   );
-
-/** Whether a file holds statements and proofs of any of them. */
-export const holdsProofs = (provers: readonly Prover[], path: string): boolean =>
-  provers.some((prover) => prover.isSource(path));
 
 // A prover without a preset: marked lines enclose the proofs, and a command writes the report.
 

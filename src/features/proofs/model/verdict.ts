@@ -2,6 +2,7 @@
 // its files, and from the theorems that the unit has to prove.
 import { parseStoredPath, textAt, type Path, type Tree } from "../../../core/tree.ts";
 import {
+  holdsProofs,
   isReadByProver,
   isSameName,
   wordsIn,
@@ -9,7 +10,6 @@ import {
   type ProverReport,
   type Theorem,
 } from "./prover.ts";
-import { holdsProofs } from "./provers.ts";
 
 export interface ProvedTheorem {
   readonly name: string;
