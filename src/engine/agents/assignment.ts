@@ -17,8 +17,7 @@ import { lookUp } from "../../core/context/requests.ts";
 import { isDocument } from "../../core/context/vendored-files.ts";
 import type { Answer, Task } from "../../core/election/election.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
-import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
-import type { HandedAnswer } from "../../core/prompts/tools.ts";
+import type { Section } from "../../core/prompts/question.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import { readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
@@ -37,13 +36,7 @@ import { isSectionRequest, lookUpSections } from "../../features/specification/m
 import { allSections, specSection, unitSpecText } from "../../features/specification/run.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 import type { CallModel, Workplace } from "./agents.ts";
-import {
-  converseIn,
-  type CheckedAnswer,
-  type OwnTerms,
-  type Surroundings,
-} from "./conversation.ts";
-import type { AgentDraft } from "./workspace.ts";
+import { converseIn, type Dialogue, type OwnTerms, type Surroundings } from "./conversation.ts";
 
 const prompts = openPrompts("src/engine/agents/assignment.yaml");
 
@@ -64,28 +57,9 @@ export type UnitContext = AgentContext & { readonly index: number; readonly unit
 
 export type SandboxedContext = UnitContext & { readonly sandbox: RunSandbox };
 
-export interface AgentAssignment {
+export interface AgentAssignment extends Omit<Dialogue<Answer>, "tryRecipe" | "mustAnswer"> {
   /** With briefs, versions and findings in the order in which they are shown. */
   readonly task: Task;
-  readonly asked: AgentQuestion;
-  /** Replaces the first two messages, which are otherwise made from `asked`. */
-  readonly opening?: (variant: number) => { readonly system: string; readonly user: string };
-  /** Identifies a conversation that goes on under another question; by default, task and form. */
-  readonly subject?: string;
-  /** The share that it gets of the answers that an agent may hand in, and of `repliesMax`. */
-  readonly effort: number;
-  /** What the agent sees, where that is not the context's tree. */
-  readonly tree?: () => Tree;
-  /** An author's edits so far, which its tools change and its answer hands in. */
-  readonly draft?: AgentDraft;
-  /** The agent gets no shell, which could show it more than `tree`. */
-  readonly readsOnly?: true;
-  /**
-   * All that `check` remembers between replies, as named objects of plain data. They are saved with
-   * the conversation, and restored in place.
-   */
-  readonly memory?: Readonly<Record<string, object>>;
-  check(reply: HandedAnswer): CheckedAnswer | Promise<CheckedAnswer>;
   /** Adds what the whole conversation showed to the answer that stands. */
   readonly finish?: (answer: Answer) => Answer;
 }
@@ -132,7 +106,7 @@ export const projectSection = ({ started: { project } }: Run): Section => [
 const guidedRoles: readonly Task["role"][] = ["brief", "code", "repair", "tests", "amend"];
 
 /** The repository's instructions for the unit's files, or for the project. */
-export function guideSection({ role }: Task, { run, unit, tree, room }: AgentContext): Section {
+function guideSection({ role }: Task, { run, unit, tree, room }: AgentContext): Section {
   const name =
     "the repository's instructions; the one nearest to a file wins, and the issue over all";
   if (!guidedRoles.includes(role)) return [name, ""];
@@ -249,8 +223,6 @@ export function codeOf(
   return codeExcerpts(files, sources, words, charsMax, context);
 }
 
-const charsPerRequest = 5000;
-
 /** The conversation of a sample in an election. */
 export function converse(
   assignment: AgentAssignment,
@@ -270,6 +242,8 @@ export function converse(
   };
   return converseIn<Answer>(assignment, surroundings, terms, call);
 }
+
+const charsPerRequest = 5000;
 
 /** Look-ups, which need no sandbox: in the files, and in the sections of a specification. */
 async function serveRequests(

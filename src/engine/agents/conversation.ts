@@ -9,6 +9,7 @@ import {
   openingMessages,
   quoteSection,
   withinWindow,
+  type AgentQuestion,
   type OpeningTerms,
   type Section,
 } from "../../core/prompts/question.ts";
@@ -28,7 +29,6 @@ import { messagesOf } from "../budget/tokens.ts";
 import { OutsideError } from "../ports.ts";
 import { publicFingerprint } from "../tree/digest.ts";
 import { tooLong, type CallModel, type Workplace } from "./agents.ts";
-import type { AgentAssignment } from "./assignment.ts";
 import { openDraft, runCommand, type AgentDraft, type Shell, type Workspace } from "./workspace.ts";
 
 /** Answers that the author of a large unit may hand in; each costs a run of the tests. */
@@ -49,11 +49,45 @@ interface AnyResult {
   readonly kind: string;
 }
 
+export interface CheckedAnswer<Result = Answer> {
+  /** The result of the sample, unless the agent hands in a better answer. */
+  readonly answer: Result | SpoiledAnswer;
+  /** What failed, and what the agent can do about it; absent where the answer is final. */
+  readonly feedback?: { readonly problem: string; readonly next: string };
+  /** The reply could not be read at all. */
+  readonly malformed?: true;
+}
+
+/** A reply that is not in the form. */
+export const refuseMalformed = (problem: string, flag = "format"): CheckedAnswer<never> => ({
+  answer: spoilSample(flag, problem),
+  feedback: {
+    problem,
+    next: "Nothing of that reply was used. Send it again, whole and in the form.",
+  },
+  malformed: true,
+});
+
 /** An assignment, whether or not it belongs to an election. */
-export interface Dialogue<Result = AnyResult> extends Omit<
-  AgentAssignment,
-  "task" | "check" | "finish"
-> {
+export interface Dialogue<Result = AnyResult> {
+  readonly asked: AgentQuestion;
+  /** Replaces the first two messages, which are otherwise made from `asked`. */
+  readonly opening?: (variant: number) => { readonly system: string; readonly user: string };
+  /** Identifies a conversation that goes on under another question; by default, task and form. */
+  readonly subject?: string;
+  /** The share that it gets of the answers that an agent may hand in, and of `repliesMax`. */
+  readonly effort: number;
+  /** What the agent sees, where that is not the context's tree. */
+  readonly tree?: () => Tree;
+  /** An author's edits so far, which its tools change and its answer hands in. */
+  readonly draft?: AgentDraft;
+  /** The agent gets no shell, which could show it more than `tree`. */
+  readonly readsOnly?: true;
+  /**
+   * All that `check` remembers between replies, as named objects of plain data. They are saved with
+   * the conversation, and restored in place.
+   */
+  readonly memory?: Readonly<Record<string, object>>;
   check(reply: HandedAnswer): CheckedAnswer<Result> | Promise<CheckedAnswer<Result>>;
   /** The tool `try`, which the agent gets in place of `edit`. */
   tryRecipe?(text: string): Promise<{ readonly text: string; readonly hasFailed: boolean }>;
@@ -97,7 +131,7 @@ interface Progress {
   /** A digest of each reply's tools and the files that it used them on. */
   used: readonly string[];
   hasRun: boolean;
-  readonly memory: NonNullable<AgentAssignment["memory"]>;
+  readonly memory: NonNullable<Dialogue["memory"]>;
 }
 
 interface Conversation {
@@ -406,22 +440,3 @@ async function useTool(use: ToolUse, talk: Conversation, charsMax: number) {
   }
   return { text: use.kind === "invalid" ? use.problem : "There is no such tool.", hasFailed: true };
 }
-
-export interface CheckedAnswer<Result = Answer> {
-  /** The result of the sample, unless the agent hands in a better answer. */
-  readonly answer: Result | SpoiledAnswer;
-  /** What failed, and what the agent can do about it; absent where the answer is final. */
-  readonly feedback?: { readonly problem: string; readonly next: string };
-  /** The reply could not be read at all. */
-  readonly malformed?: true;
-}
-
-/** A reply that is not in the form. */
-export const refuseMalformed = (problem: string, flag = "format"): CheckedAnswer<never> => ({
-  answer: spoilSample(flag, problem),
-  feedback: {
-    problem,
-    next: "Nothing of that reply was used. Send it again, whole and in the form.",
-  },
-  malformed: true,
-});

@@ -19,7 +19,7 @@ export interface MergedTree {
   readonly conflicts: readonly { readonly path: Path; readonly isText: boolean }[];
 }
 
-export const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
+const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
   a === b ||
   (!!a && !!b && ((a.mode === b.mode && a.content === b.content) || digestOf(a) === digestOf(b)));
 
