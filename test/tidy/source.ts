@@ -13,6 +13,8 @@ export interface Import {
   readonly file: string | null;
   /** `import("…")`: loaded later, so it closes no circle. */
   readonly later: boolean;
+  /** `import type`, for which Node loads nothing. It does load for `import { type A }`. */
+  readonly isErased: boolean;
 }
 
 export interface Source {
@@ -45,19 +47,23 @@ function parse(file: string): Source {
   const { module, comments, program, errors } = parseSync(file, text);
   if (errors.length > 0) throw new Error(`${file} does not parse: ${errors[0]?.message ?? ""}`);
   const here = dirname(file);
-  const made = (from: string, later: boolean): Import => {
-    const inside = from.startsWith(".");
-    return { from, later, file: inside ? relative(top, resolve(top, here, from)) : null };
+  const made = (from: string, later: boolean, start: number): Import => {
+    const target = from.startsWith(".") ? relative(top, resolve(top, here, from)) : null;
+    const isErased =
+      text.startsWith("import type ", start) || text.startsWith("export type ", start);
+    return { from, later, isErased, file: target };
   };
   const exported = module.staticExports.flatMap((one) =>
-    one.entries.flatMap(({ moduleRequest }) => (moduleRequest ? [moduleRequest.value] : [])),
+    one.entries.flatMap(({ moduleRequest }) =>
+      moduleRequest ? [made(moduleRequest.value, false, one.start)] : [],
+    ),
   );
   const imports = [
-    ...module.staticImports.map((one) => made(one.moduleRequest.value, false)),
-    ...exported.map((from) => made(from, false)),
+    ...module.staticImports.map((one) => made(one.moduleRequest.value, false, one.start)),
+    ...exported,
     ...module.dynamicImports.flatMap(({ moduleRequest: { start, end } }) => {
       const quoted = /^["'`]([^"'`$]+)["'`]$/.exec(text.slice(start, end));
-      return quoted?.[1] === undefined ? [] : [made(quoted[1], true)];
+      return quoted?.[1] === undefined ? [] : [made(quoted[1], true, start)];
     }),
   ];
   const said = comments.map((one) => ({ text: one.value, line: lineAt(text, one.start) }));
