@@ -119,15 +119,6 @@ export function steadyPart(first: string, second: string): string | null {
 
 export const withoutIds = (text: string): string => text.replace(/0x[\da-f]{4,}|\d{9,}/giu, "…");
 
-const unseen = /(?![ \t\n])[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/gu;
-
-/** Writes each character that cannot be seen as its escape. Spaces, tabs and line feeds stay. */
-export const escapeInvisible = (text: string): string =>
-  text.replace(unseen, (char) => {
-    const hex = (char.codePointAt(0) ?? 0).toString(16).padStart(4, "0");
-    return hex.length > 4 ? `\\u{${hex}}` : `\\u${hex}`;
-  });
-
 export const notReached = "(the script did not get this far)";
 export const unsteady = "(differs from run to run)";
 

@@ -1,8 +1,8 @@
 // Applies edits to a tree, exactly: old text is found once or the edit fails, never guessed. Also
 // tells which files the edits move.
-import { escapeInvisible } from "../comparison/script-output.ts";
 import { assert, no, ok, type Result } from "../kernel.ts";
 import { fromBase64 } from "../text/encoding.ts";
+import { escapeInvisible } from "../text/sanitize.ts";
 import { openPrompts } from "../text/templates.ts";
 import {
   isSameEntry,

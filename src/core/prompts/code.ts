@@ -1,8 +1,8 @@
 // The questions for a unit's code and its tests, and for the repair or correction of either.
-import { escapeInvisible } from "../comparison/script-output.ts";
 import type { Lessons, Refusal, TaskOf } from "../election/election.ts";
 import { editForm } from "../patch/format.ts";
 import { clipAround, clipText } from "../text/clip.ts";
+import { escapeInvisible } from "../text/sanitize.ts";
 import { openPrompts } from "../text/templates.ts";
 import type { AgentQuestion, Section } from "./question.ts";
 

@@ -342,3 +342,12 @@ function withoutCodesInProse(prose: string): string {
 
 const spellCodes = (text: string): string =>
   text.replace(pasted, (code) => code.replace(/[\x1b\uFFFD]/gu, String.raw`\x1b`));
+
+const unseen = /(?![ \t\n])[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]/gu;
+
+/** Writes each character that cannot be seen as its escape. Spaces, tabs and line feeds stay. */
+export const escapeInvisible = (text: string): string =>
+  text.replace(unseen, (char) => {
+    const hex = (char.codePointAt(0) ?? 0).toString(16).padStart(4, "0");
+    return hex.length > 4 ? `\\u{${hex}}` : `\\u${hex}`;
+  });

@@ -1,8 +1,8 @@
 // What the agents of a check are asked, and how their answers are read.
-import { escapeInvisible } from "../../core/comparison/script-output.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { clipAround } from "../../core/text/clip.ts";
+import { escapeInvisible } from "../../core/text/sanitize.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import type { CheckFinding } from "./model.ts";

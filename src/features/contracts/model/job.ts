@@ -1,9 +1,9 @@
 // The sandbox job that runs contracts, the inputs that it gets, and its results.
 import { z } from "zod";
-import { escapeInvisible } from "../../../core/comparison/script-output.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { packageText } from "../../../core/package-files.ts";
 import { clipText } from "../../../core/text/clip.ts";
+import { escapeInvisible } from "../../../core/text/sanitize.ts";
 import { fillTemplate } from "../../../core/text/templates.ts";
 import { findPath, textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { timedOutText, type ProbeJob, type PropertyRunner } from "../../../languages/scripts.ts";
