@@ -2,6 +2,7 @@
 import type { Path, Tree } from "../core/tree.ts";
 import type { Modules } from "./modules.ts";
 import type { Packaging } from "./packages.ts";
+import type { PublicModuleFinder } from "./public-names.ts";
 import type { FlagRules } from "./red-flags.ts";
 import type { Examples, Harness, PropertyRunner, Variation } from "./scripts.ts";
 import type { StyleRow } from "./style.ts";
@@ -21,6 +22,8 @@ export interface LanguageSupport<Name extends string = string> {
   readonly harness?: (path: Path, tree: Tree) => Harness | null;
   /** Compares a change on variations of the calls that tests make. It needs `harness`. */
   readonly variation?: Variation;
+  /** Lists the names that users of a library can reach. */
+  readonly publicModules?: PublicModuleFinder;
   /** Shows which changed lines ran. */
   readonly marking: Marking;
   /** Runs contracts. Without it, they are reported as not supported. */

@@ -1,6 +1,7 @@
 // JavaScript and TypeScript.
 import type { LanguageSupport } from "../language.ts";
 import { modules } from "./modules.ts";
+import { findPublicModules } from "./public-names.ts";
 import { redFlags } from "./red-flags.ts";
 import { examples, javascriptHarness, properties, variation } from "./scripts.ts";
 import { declarations, marking, rules } from "./syntax.ts";
@@ -23,6 +24,7 @@ export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = 
   },
   rules,
   harness: (path, tree) => (/\.d\.\w+$/u.test(path) ? null : javascriptHarness(path, tree)),
+  publicModules: findPublicModules,
   properties,
   variation,
   navigation: {

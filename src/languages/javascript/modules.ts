@@ -146,7 +146,7 @@ const sourceEndings = [".js", ".ts", ".tsx", ".mjs", ".mts", ".cjs", ".cts", ".j
 const buildFolder =
   /(?<=^|\/)(?:dist\w*|build|out|lib|esm?|cjs)(?:\/(?:esm?|cjs|commonjs|src))?(?=\/|$)/u;
 
-function sourceAt(tree: Tree, path: string): Path | undefined {
+export function sourceAt(tree: Tree, path: string): Path | undefined {
   const stem = path.replace(/(?:\.min)?\.[cm]?jsx?$/u, "");
   const unbuilt = ["src", "source", "lib", "."].map((folder) => stem.replace(buildFolder, folder));
   // A committed bundle is often older than its sources.

@@ -38,7 +38,7 @@ import { isCode, isTest, packagesOf, resolveImport } from "./modules.ts";
 const prompts = openPrompts("src/languages/javascript/scripts.yaml");
 
 /** The shell words that start a program of the folder `programs`. */
-const javascriptProgram = (program: string): string =>
+export const javascriptProgram = (program: string): string =>
   `${helperNode} --no-warnings --max-old-space-size=512 ` +
   `.quorum-programs/javascript/${program}.cjs`;
 

@@ -1,6 +1,7 @@
 // Python.
 import type { LanguageSupport } from "../language.ts";
 import { style } from "./manifests.ts";
+import { findPublicModules } from "./public-names.ts";
 import { redFlags } from "./red-flags.ts";
 import { examples, properties, pythonHarness, variation } from "./scripts.ts";
 import { declarations, indentationErrors, marking, modules, rules } from "./syntax.ts";
@@ -14,6 +15,7 @@ export const python: LanguageSupport<"python"> = {
   rules,
   errors: indentationErrors,
   harness: (path, tree) => (path.endsWith(".py") ? pythonHarness(path, tree) : null),
+  publicModules: findPublicModules,
   properties,
   variation,
   navigation: {

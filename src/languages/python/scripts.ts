@@ -29,7 +29,7 @@ import { registries } from "./install.ts";
 const prompts = openPrompts("src/languages/python/scripts.yaml");
 
 /** The shell words that start a program of the folder `programs`. */
-const pythonProgram = (name: string): string =>
+export const pythonProgram = (name: string): string =>
   `env PYTHONHASHSEED=0 python3 -u .quorum-programs/python/quorum_${name}.py`;
 
 /** In a script, each top-level statement and each imported name may fail by itself. */
@@ -51,7 +51,7 @@ export function pythonHarness(path: Path, tree: Tree): Harness {
 }
 
 /** The name by which a file is imported, and the folder that must be on `sys.path` for it. */
-function moduleOf(path: Path, tree: Tree): { root: string; name: string } {
+export function moduleOf(path: Path, tree: Tree): { root: string; name: string } {
   const parts = path.replace(/(?:\/__init__)?\.py$/u, "").split("/");
   const depth = rootDepth(parts, new Set(tree.keys()));
   return { root: parts.slice(0, depth).join("/"), name: parts.slice(depth).join(".") };

@@ -32,6 +32,7 @@ import {
   type CheckMeans,
 } from "./context.ts";
 import { observeVaried, type SeenDifference } from "./observe.ts";
+import { comparePublicNames } from "./public-names.ts";
 import {
   buildFindings,
   exemptNewOptions,
@@ -118,7 +119,11 @@ async function installChange(context: CheckContext): Promise<string | null> {
 async function compareCalls(context: CheckContext, { recorded }: TestedChange) {
   const { agent, base, description, onStep } = context;
   if (variationsOf(context.compared).length > 0) onStep?.("varying the calls of the tests");
-  const observed = [await observeVaried(recorded, context), ...(await repeatProbes(context))];
+  const observed = [
+    { calls: 0, seen: (await comparePublicNames(context)).gone },
+    await observeVaried(recorded, context),
+    ...(await repeatProbes(context)),
+  ];
   if (agent && context.changes.product.length > 0) {
     onStep?.("asking the model for probes");
     const known = selectDistinct(observed.flatMap((one) => one.seen));
@@ -214,6 +219,8 @@ function probesBehind(
   const probes = rulings
     .filter(needsAttention)
     .flatMap(({ about }) => about.flatMap((index) => seen[index] ?? []))
+    // Public names are compared again in every check.
+    .filter(({ byRule }) => !byRule)
     .map(({ probe }) => probe);
   return [...new Set(probes)]
     .slice(0, probesMax)

@@ -8,7 +8,7 @@ import { compareProbe, varyCalls } from "../../../engine/agents/probes.ts";
 import { isSlip } from "../../../engine/agents/scripts.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
 import type { ProbeJob } from "../../../languages/scripts.ts";
-import { differenceText } from "../prompts.ts";
+import { differenceText, type CheckRuling } from "../prompts.ts";
 import type { CheckContext } from "./context.ts";
 
 export interface SeenDifference extends Difference {
@@ -16,6 +16,8 @@ export interface SeenDifference extends Difference {
   readonly call: string;
   /** The change's own tests make a call that fails in the same way; null if not known. */
   readonly isExpected: boolean | null;
+  /** Its ruling where no ballots judge it, if its results alone do not decide that. */
+  readonly byRule?: Pick<CheckRuling, "kind" | "reason">;
 }
 
 export interface ObservedCalls {

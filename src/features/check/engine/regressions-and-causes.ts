@@ -22,6 +22,7 @@ const findingsMax = 20;
 export const judgeByRule = (seen: readonly SeenDifference[]): readonly CheckRuling[] =>
   seen.map((one, index) => {
     const own = { about: [index], place: null };
+    if (one.byRule) return { ...own, ...one.byRule };
     if (!failsNow(one) || one.isExpected === null)
       return { ...own, kind: "difference", reason: "" };
     if (one.isExpected) return { ...own, kind: "asked", reason: "The change's tests expect this." };
