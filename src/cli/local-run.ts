@@ -23,12 +23,13 @@ import {
   workflowFile,
   type AwaitedReview,
 } from "../core/report/terminal/ending.ts";
-import { eventLine, localEventLine } from "../core/report/terminal/live.ts";
+import { eventLine, localEventLine, spentText } from "../core/report/terminal/live.ts";
 import { deliverableOf } from "../core/run/delivery.ts";
 import type { Event } from "../core/run/event.ts";
 import { runId, type RunId } from "../core/run/names.ts";
 import { allQuestions } from "../core/run/question.ts";
 import type { Run } from "../core/run/state.ts";
+import type { Engine } from "../engine/interface.ts";
 import { commitResult } from "../engine/actions/delivery.ts";
 import type { Ports, Sources } from "../engine/ports.ts";
 import { openTrees } from "../engine/tree/trees.ts";
@@ -41,7 +42,7 @@ import { coverageDocument, coverageFile } from "../features/specification/report
 import type { Checkout } from "./checkout/checkout.ts";
 import { chooseScope, localRef } from "./checkout/project.ts";
 import { openLocalEngine, type LocalSettings } from "./local-engine.ts";
-import { statusOf, type Progress, type ProgressStatus } from "./progress.ts";
+import type { Progress, ProgressStatus } from "./progress.ts";
 import { awaitIdle, isIdle, openQuestion, resumeLocalRun, type Person } from "./resume.ts";
 import { openReviews } from "./terminal-questions.ts";
 import { Refusal } from "./verb.ts";
@@ -292,4 +293,15 @@ export function gitHost(
       });
     },
   };
+}
+
+/** What the runs of a local engine are doing. Child runs are named by their issue. */
+function statusOf(engine: Pick<Engine, "working" | "live">): ProgressStatus {
+  const activities = engine
+    .working()
+    .flatMap(({ run: { started }, activities: own }) =>
+      own.map((line) => (started.parent ? `#${started.issue.number} ${line}` : line)),
+    );
+  const whole = engine.live().find(({ started }) => !started.parent);
+  return { activities, ...(whole && { spent: spentText(whole) }) };
 }

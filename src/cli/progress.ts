@@ -1,8 +1,6 @@
 // Shows that a command is alive, in a live area below a terminal's output or else with an
 // occasional line.
-import { duration } from "../core/report/numbers.ts";
-import { firstActivities, spentText } from "../core/report/terminal/live.ts";
-import type { Engine } from "../engine/interface.ts";
+import { duration, firstActivities } from "../core/report/numbers.ts";
 import type { Clock } from "../engine/ports.ts";
 
 export interface ProgressStatus {
@@ -63,17 +61,6 @@ export function openProgress(clock: Clock, screen: Screen = process): Progress {
       }
     },
   };
-}
-
-/** What the runs of a local engine are doing. Child runs are named by their issue. */
-export function statusOf(engine: Pick<Engine, "working" | "live">): ProgressStatus {
-  const activities = engine
-    .working()
-    .flatMap(({ run: { started }, activities: own }) =>
-      own.map((line) => (started.parent ? `#${started.issue.number} ${line}` : line)),
-    );
-  const whole = engine.live().find(({ started }) => !started.parent);
-  return { activities, ...(whole && { spent: spentText(whole) }) };
 }
 
 /** @returns a function that ends it. */

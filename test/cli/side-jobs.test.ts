@@ -1,6 +1,6 @@
 // A second search for the test command repeats only the suite that the first one chose.
 import { expect, it } from "vitest";
-import { rememberSideJobs } from "../../src/cli/checkout/test-base-first.ts";
+import { rememberSideJobs } from "../../src/cli/checkout/side-jobs.ts";
 import { ok } from "../../src/core/kernel.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { job, projectWith, treeOf } from "../adapters/sandbox/job.ts";

@@ -46,3 +46,9 @@ export const setupCostText = ({
   calls,
 }: NonNullable<Run["setupSpend"]>): string =>
   `${dollars(microUsd)} for ${tokens} tokens in ${many(calls, "call")}`;
+
+/** The first of the lines, and how many others there are. */
+export function firstActivities(lines: readonly string[], max = 6): readonly string[] {
+  if (lines.length <= max) return lines;
+  return [...lines.slice(0, max - 1), `and ${many(lines.length - max + 1, "other step")}`];
+}

@@ -1,6 +1,6 @@
 // Shows that runs are alive: what each is doing right now, and a line about that in the log.
-import { duration } from "../../core/report/numbers.ts";
-import { activityLine, firstActivities, spentText } from "../../core/report/terminal/live.ts";
+import { duration, firstActivities } from "../../core/report/numbers.ts";
+import { activityLine, spentText } from "../../core/report/terminal/live.ts";
 import { actions } from "../../core/run/action.ts";
 import { allDueActions } from "../../core/run/next.ts";
 import type { WorkingRun } from "../interface.ts";

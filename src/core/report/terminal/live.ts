@@ -414,7 +414,6 @@ function unitOutcome(run: Run, i: number, attempt: number): string {
 
 const stepCharsMax = 100;
 /** So many activities fit into one line of a log. */
-const listedMax = 6;
 
 const activityNames: Readonly<Partial<Record<ActionKind, string>>> = {
   testBase: "installing any dependencies and testing the base",
@@ -461,10 +460,4 @@ export function spentText({ spend }: Run): string {
   const [microUsd, allTokens] = [spent + children.microUsd, tokens + children.tokens];
   if (microUsd > 0 || allTokens === 0) return `${dollars(microUsd)} spent`;
   return `${allTokens.toLocaleString("en-US")} tokens used`;
-}
-
-/** The first of the lines, and how many others there are. */
-export function firstActivities(lines: readonly string[], max = listedMax): readonly string[] {
-  if (lines.length <= max) return lines;
-  return [...lines.slice(0, max - 1), `and ${many(lines.length - max + 1, "other step")}`];
 }
