@@ -131,7 +131,7 @@ describe("the documentation", () => {
     const report = oddsReport({ p: 0.9978, steps: 1_048_575, target: 0.95, pricePerVote: null });
     if (!report.ok) throw new Error(report.error);
     const call = "$ npm run quorum -- odds --p 0.9978 --steps 1048575 --target 0.95";
-    expect(read("docs/how-it-works.md")).toContain(`${call}\n${oddsText(report.value)}\n\`\`\`\n`);
+    expect(read("lab/odds/README.md")).toContain(`${call}\n${oddsText(report.value)}\n\`\`\`\n`);
   });
 
   it("calls every command of the command line with what it cannot do without", () => {
