@@ -36,6 +36,7 @@ import { subtree } from "../../languages/manifests.ts";
 import type { KnownSetups } from "../ports.ts";
 import { redact } from "../secrets.ts";
 import {
+  causeWithoutNotes,
   inspectBase,
   isWorthRepeating,
   type Inspection,
@@ -115,7 +116,7 @@ export async function findTests(
   const result = await inTurn(async () => {
     if ((await recallSetups(bench, means)).paid) return null;
     // The notes are in the report of what was run.
-    const [cause = shortfall] = shortfall.split(". Note: ");
+    const cause = tried.result.kind === "unusable" ? causeWithoutNotes(tried.result) : shortfall;
     progress.settingUp?.(cause);
     const toBeat = tried.result.kind === "found" ? tried.result.findings : null;
     const outworn = accepted && tried === earlier ? proposalOf(accepted) : null;
@@ -279,7 +280,9 @@ export async function inspectStated(
   }
   const kind = failure.kind === "unavailable" ? failure.kind : tried.result.kind;
   const because = `${failure.because} Without it: ${tried.result.because}`;
-  return { ...tried, ...both, result: { ...tried.result, kind, because } };
+  const cause = `${causeWithoutNotes(failure)} Without it: ${causeWithoutNotes(tried.result)}`;
+  const result = { ...tried.result, kind, because, cause };
+  return { ...tried, ...both, result };
 }
 
 /** A variable may point to a server that is missing, or turn on tests that need a network. */

@@ -14,7 +14,7 @@ import {
   type SetupProgress,
 } from "./find-tests.ts";
 import type { TrialSandbox } from "./sandbox.ts";
-import { inspectRedBase, type Inspection } from "./try-test-commands.ts";
+import { causeWithoutNotes, inspectRedBase, type Inspection } from "./try-test-commands.ts";
 
 export type Verifiers =
   | Inspection
@@ -66,7 +66,7 @@ export async function orWeakerEvidence(
   const isFixed = settings.isChildRun === true || proversOf(settings).length > 0;
   if (result.kind !== "unusable" || !result.red || isFixed) return result;
   // The findings hold the notes.
-  const [cause = ""] = result.because.split(/\. (?:Note: |A setup agent found )/u);
+  const cause = causeWithoutNotes(result);
   const weaker = await inspectRedBase(result.red, clipText(cause, 450), settings, sandbox);
   if (weaker === null) return result;
   const { setup } = result;

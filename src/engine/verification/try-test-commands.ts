@@ -81,6 +81,8 @@ export type Inspection =
   | ({
       readonly kind: "unusable";
       readonly because: string;
+      /** `because` without the notes that follow it. Absent where that is all of it. */
+      readonly cause?: string;
       /** Tests were still passing at the time limit, so they lack nothing but time. */
       readonly isSlow?: true;
       /** The install works and the tests ran, so weaker evidence may be possible. */
@@ -90,6 +92,10 @@ export type Inspection =
   | { readonly kind: "empty"; readonly because: string }
   /** A retry may help. */
   | ({ readonly kind: "unavailable"; readonly because: string } & Unserved);
+
+/** Why no tests were found, for a text that shows the notes elsewhere. */
+export const causeWithoutNotes = (failure: Exclude<Inspection, { kind: "found" }>): string =>
+  ("cause" in failure ? failure.cause : undefined) ?? failure.because;
 
 export interface InspectionProgress {
   prepared?(prepared: PreparedNotes): void;
@@ -449,13 +455,13 @@ function explainUnusable(weaker: Trial | null, searched: RedBase): Inspection {
   const telling = late ?? weaker ?? failed.find(({ report }) => report.tests.size > 0) ?? failed[0];
   const given = prepared.lines.length > 0 ? [`it ran with ${prepared.lines.join("; ")}`] : [];
   const sampleProblem = weaker?.test.part ? weaker.problem : null;
-  const reasons = [
-    telling ? refusalOf(telling, trials) : noCommand,
+  const cause = (telling ? refusalOf(telling, trials) : noCommand).replace(/\.$/u, "");
+  const notes = [
     ...(sampleProblem ? [`a sample of the test files does not work either: ${sampleProblem}`] : []),
     ...prepared.warnings,
     ...given,
   ];
-  const because = reasons.map((one) => one.replace(/\.$/u, "")).join(". Note: ");
+  const because = [cause, ...notes.map((one) => one.replace(/\.$/u, ""))].join(". Note: ");
   // Where even a sample fails or hangs, the tests lack more than time.
   const isSlow =
     late &&
@@ -463,7 +469,7 @@ function explainUnusable(weaker: Trial | null, searched: RedBase): Inspection {
     isCutShort(late.outcome) &&
     !shortfallIn(countsSoFar(late.outcome.output));
   const red = telling && isRed(telling) && searched;
-  return { kind: "unusable", because, ...(isSlow && { isSlow }), ...(red && { red }) };
+  return { kind: "unusable", because, cause, ...(isSlow && { isSlow }), ...(red && { red }) };
 }
 
 function withTime(trial: Trial, search: Search): Trial {

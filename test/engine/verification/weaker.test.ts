@@ -168,6 +168,7 @@ describe("a suite that runs into its limit", () => {
     expect(result).toEqual({
       kind: "unusable",
       because: expect.stringContaining("a sample of the test files does not work either"),
+      cause: expect.stringMatching(/^`node --test` on the base: .* --test`$/u),
     });
   });
 

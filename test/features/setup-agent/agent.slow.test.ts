@@ -110,7 +110,8 @@ describe.runIf(isolates)(`the setup agent${needsBubblewrap}`, { timeout: 120_000
     const more = { ".github/workflows/ci.yml": JSON.stringify(workflow) };
     const { result, prompts } = await setUp([], await ownSandbox({ install }), more);
     const because = expect.stringMatching(/^Tests cannot have PostgreSQL.*MICROMAMBA is off/);
-    expect([result, prompts]).toEqual([{ kind: "unusable", because, red: expect.any(Object) }, []]);
+    const unusable = { kind: "unusable", because, cause: because, red: expect.any(Object) };
+    expect([result, prompts]).toEqual([unusable, []]);
   });
 
   it("has the environment of its last try, and none of its shell's work counts", async () => {

@@ -25,6 +25,7 @@ import {
 import { openDraft, type Shell } from "../../../engine/agents/workspace.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import { requireRan, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
+import { causeWithoutNotes } from "../../../engine/verification/try-test-commands.ts";
 import { publicRegistries } from "../../../languages/tooling.ts";
 import { setupLimitMs, setupSource, shortfallIn, worthOf } from "../model.ts";
 import { readProposed, sampleText, setupQuestion, type RecipeProposal } from "../prompts.ts";
@@ -282,7 +283,7 @@ async function runProposal(proposal: RecipeProposal, bench: RecipeBench, memory:
   if (result.kind === "unavailable") throw new OutsideError(result.because, { outcome: "none" });
   if (result.kind !== "found") {
     memory.problem = result.because;
-    const [cause = ""] = result.because.split(". Note: ");
+    const cause = causeWithoutNotes(result);
     const told = report.includes(cause) ? report : `${report}\n${cause}`.trim();
     return { found: null, report: told, hasInstallFailed };
   }

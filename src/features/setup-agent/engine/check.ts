@@ -33,6 +33,7 @@ import {
 import { leftToCi } from "../../../core/verify/workflow-test-commands.ts";
 import { requireRan, type TrialSandbox } from "../../../engine/verification/sandbox.ts";
 import {
+  causeWithoutNotes,
   inspectBase,
   type Inspection,
   type InspectionProgress,
@@ -113,7 +114,7 @@ export async function inspectWith(
             },
             advice,
           )
-        : { ...result, because: advice.reduce(withNote, result.because) },
+        : advice.reduce(withNoteOnFailure, result),
     report: [...lines, ...shown.map(trialText), ...advice].filter((one) => one !== "").join("\n"),
     hasInstallFailed,
     lacksServices,
@@ -127,8 +128,13 @@ const largerThan = ({ test, counts }: Trial, trials: readonly Trial[]): Trial | 
     ? undefined
     : trials.find((one) => one.problem !== null && 2 * counts.passed < one.counts.passed);
 
-const withNote = (because: string, note: string): string =>
-  `${because.replace(/\.$/u, "")}. Note: ${note}`;
+type Failure = Exclude<Inspection, FoundTests>;
+
+function withNoteOnFailure(failure: Failure, note: string): Failure {
+  const because = `${failure.because.replace(/\.$/u, "")}. Note: ${note}`;
+  if (failure.kind !== "unusable") return { ...failure, because };
+  return { ...failure, because, cause: causeWithoutNotes(failure).replace(/\.$/u, "") };
+}
 
 export function withNotes(result: Inspection, notes: readonly string[]): Inspection {
   if (result.kind !== "found") return result;
