@@ -5,7 +5,7 @@ import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
-import { shortCommandText } from "../../core/verify/usable-test-command.ts";
+import { shortCommandText, type BaseTestFindings } from "../../core/verify/usable-test-command.ts";
 import {
   findRecipe,
   type Budget,
@@ -84,52 +84,84 @@ export async function findTests(
   const isDecided = settings.recipe !== undefined || project.install.enabled === false;
   if (!means || isDecided) return (await inspectStated(bench, progress)).result;
 
-  const { paid, inVain, accepted, fresh } = await recallSetups(bench, means);
-  const earlier = accepted && (await tryEarlierRecipe(accepted, paid, bench, progress));
+  const recalled = await recallSetups(bench, means);
+  const earlier = await tryEarlierRecipe(recalled, bench, progress);
   if (earlier?.result.kind === "unavailable") return earlier.result;
-  if (accepted && earlier?.result.kind === "found") {
-    const { test, counts } = earlier.result.findings;
-    // A sample of a long suite, or a command that a person chose, may well run fewer tests.
-    const hasShrunk =
-      !test.part && !chosenTestOf(bench) && counts.passed < (1 - lossMax) * accepted.passed;
-    const isAsGood = !hasShrunk && passedShareOf(counts) >= accepted.share - lossMax;
-    const isComplete = !accepted.isChosen || shortfallOf(earlier, bench) === null;
-    const holds = (paid && !paid.failure) || (isComplete && isAsGood);
-    const setup = paid ?? { ...fresh, accepted: { ...accepted, test, passed: counts.passed } };
-    if (holds && !paid) means.known.keep(setup);
-    if (holds) return { ...withFailure(earlier.result, setup), setup };
-  }
+  const reused = earlier && reuseEarlierRecipe(earlier, recalled, bench, means.known);
+  if (reused) return reused;
 
   const detected = await inspectStated(bench, progress);
-  const tried = earlier && isEarlierBetter(earlier, detected) ? earlier : detected;
-  const shortfall = shortfallOf(tried, bench) ?? (tried === earlier ? outdatedRecipeText : null);
+  const best = earlier && isEarlierBetter(earlier, detected) ? earlier : detected;
+  const shortfall = shortfallOf(best, bench) ?? (best === earlier ? outdatedRecipeText : null);
   if (shortfall === null || detected.result.kind === "unavailable") return detected.result;
-  const known = paid ?? (isUsable(tried.result) ? inVain : undefined);
-  if (known) return { ...withFailure(tried.result, known), setup: known };
-  if (isBeyondRecipes(tried) || (earlier && isBeyondRecipes(earlier))) return tried.result;
-  // Where not even an empty job runs on this tree, the agent would have no shell.
-  const job = { tree: project.base.tree, command: "true", limitMs: 60_000 };
-  if ((await (sandbox.probe?.(job) ?? sandbox.run(job))).kind !== "finished") return tried.result;
-  const { agent, inTurn = (work) => work() } = means;
-  if (!agent) return { ...tried.result, shortfall };
 
-  const result = await inTurn(async () => {
-    if ((await recallSetups(bench, means)).paid) return null;
+  // No agent is paid for what another has already tried, or for what no recipe can repair.
+  const known =
+    recalled.forSameInputs ?? (isUsable(best.result) ? recalled.lastFailure : undefined);
+  if (known) return { ...withFailure(best.result, known), setup: known };
+  if (isBeyondRecipes(best) || (earlier && isBeyondRecipes(earlier))) return best.result;
+  if (!(await canRunShell(bench))) return best.result;
+  const { agent, inTurn = (work) => work() } = means;
+  if (!agent) return { ...best.result, shortfall };
+
+  const { key, accepted } = recalled;
+  const assignment: SetupAssignment = {
     // The notes are in the report of what was run.
-    const cause = tried.result.kind === "unusable" ? causeWithoutNotes(tried.result) : shortfall;
-    progress.settingUp?.(cause);
-    const toBeat = tried.result.kind === "found" ? tried.result.findings : null;
-    const outworn = accepted && tried === earlier ? proposalOf(accepted) : null;
-    const recipe = statedRecipe(project.base.tree, settings);
-    const assignment = { shortfall: cause, recipe, tried, toBeat, earlier: outworn };
-    const own = await runSetupAgent(agent, bench, assignment, {
-      ...fresh,
-      ...(accepted && { accepted }),
-    });
+    shortfall: best.result.kind === "unusable" ? causeWithoutNotes(best.result) : shortfall,
+    recipe: statedRecipe(project.base.tree, settings),
+    tried: best,
+    toBeat: best.result.kind === "found" ? best.result.findings : null,
+    earlier: accepted && best === earlier ? proposalOf(accepted) : null,
+  };
+  const result = await inTurn(async () => {
+    // Another run's agent may have finished while this run waited for its turn.
+    if ((await recallSetups(bench, means)).forSameInputs) return null;
+    progress.settingUp?.(assignment.shortfall);
+    const before = { ...key, ...(accepted && { accepted }) };
+    const own = await runSetupAgent(agent, bench, assignment, before);
     means.known.keep(own.setup);
     return own;
   });
   return result ?? findTests(bench, progress, means);
+}
+
+/** The result of an earlier recipe that is still good enough, or else null. */
+function reuseEarlierRecipe(
+  earlier: TriedRecipe,
+  { key, forSameInputs, accepted }: RecalledSetups,
+  bench: RecipeBench,
+  known: KnownSetups,
+): (Inspection & SetupNotes) | null {
+  const { result } = earlier;
+  if (!accepted || result.kind !== "found") return null;
+  const wasFoundForSameInputs = forSameInputs !== undefined && !forSameInputs.failure;
+  if (!wasFoundForSameInputs && isOutdated(accepted, earlier, result.findings, bench)) return null;
+  const { test, counts } = result.findings;
+  const setup = forSameInputs ?? { ...key, accepted: { ...accepted, test, passed: counts.passed } };
+  if (!forSameInputs) known.keep(setup);
+  return { ...withFailure(result, setup), setup };
+}
+
+/** Whether a recipe does worse now than when it was accepted. */
+function isOutdated(
+  accepted: AcceptedRecipe,
+  tried: TriedRecipe,
+  { test, counts }: BaseTestFindings,
+  bench: RecipeBench,
+): boolean {
+  // A sample of a long suite, or a command that a person chose, may well run fewer tests.
+  const runsWholeSuite = !test.part && !chosenTestOf(bench);
+  const passesFewer = runsWholeSuite && counts.passed < (1 - lossMax) * accepted.passed;
+  const keepsItsShare = passedShareOf(counts) >= accepted.share - lossMax;
+  // A recipe for a command that a person chose has never been held to the main suite.
+  const missesMainSuite = accepted.isChosen && shortfallOf(tried, bench) !== null;
+  return passesFewer || !keepsItsShare || missesMainSuite;
+}
+
+/** Where not even an empty job runs on this tree, the agent would have no shell. */
+async function canRunShell({ project, sandbox }: RecipeBench): Promise<boolean> {
+  const job = { tree: project.base.tree, command: "true", limitMs: 60_000 };
+  return (await (sandbox.probe?.(job) ?? sandbox.run(job))).kind === "finished";
 }
 
 const outdatedRecipeText =
@@ -144,20 +176,36 @@ const isUsable = (result: Inspection): boolean =>
 
 const budgetText = ({ runUsd, runTokens }: Budget): string => `${runUsd} ${runTokens}`;
 
-/**
- * Looks up earlier results. `paid` is an agent's result for these very inputs, `inVain` the last
- * agent's failure to improve usable tests under these workflows, and `accepted` the recipe to try
- * first. `fresh` is the key for a new result.
- */
-async function recallSetups({ project, settings }: RecipeBench, { known, agent }: SetupMeans) {
-  const fresh = { folder: project.folder ?? "", inputs: setupInputsOf(project, settings) };
-  const all = (await known.read()).filter(({ folder }) => folder === fresh.folder);
+/** What earlier setup agents found out about a project. */
+interface RecalledSetups {
+  /** What a new result is kept under. */
+  readonly key: Pick<Setup, "folder" | "inputs">;
+  /** An agent's result for the very same manifests, workflows and settings. */
+  readonly forSameInputs: Setup | undefined;
+  /** The last agent's failure to improve usable tests, if the workflows are still the same. */
+  readonly lastFailure: Setup | undefined;
+  /** The recipe to try first. */
+  readonly accepted: AcceptedRecipe | undefined;
+}
+
+async function recallSetups(
+  { project, settings }: RecipeBench,
+  { known, agent }: SetupMeans,
+): Promise<RecalledSetups> {
+  const key = { folder: project.folder ?? "", inputs: setupInputsOf(project, settings) };
+  const all = (await known.read()).filter(({ folder }) => folder === key.folder);
+  // A failure for lack of money holds only while the budget is the same.
   const valid = all.filter(
     ({ budget }) => !budget || (agent && budget === budgetText(agent.budget)),
   );
-  const paid = valid.find(({ inputs }) => inputs === fresh.inputs);
-  const inVain = valid[0]?.workflows === workflowInputsOf(project, settings) ? valid[0] : undefined;
-  return { fresh, paid, inVain, accepted: (paid ?? all.find((one) => one.accepted))?.accepted };
+  const forSameInputs = valid.find(({ inputs }) => inputs === key.inputs);
+  const [last] = valid;
+  return {
+    key,
+    forSameInputs,
+    lastFailure: last?.workflows === workflowInputsOf(project, settings) ? last : undefined,
+    accepted: (forSameInputs ?? all.find((one) => one.accepted))?.accepted,
+  };
 }
 
 /** The agent's own part of a result. Commands that were detected are detected anew. */
@@ -168,15 +216,15 @@ function proposalOf({ recipe, test }: AcceptedRecipe): RecipeProposal {
 
 /** With the same inputs, the command that was chosen then is the only one to run. */
 async function tryEarlierRecipe(
-  accepted: AcceptedRecipe,
-  paid: Setup | undefined,
+  { accepted, forSameInputs }: RecalledSetups,
   bench: RecipeBench,
   progress: InspectionProgress,
-): Promise<TriedRecipe> {
+): Promise<TriedRecipe | null> {
+  if (!accepted) return null;
   const { recipe, test, notes } = accepted;
   const settings = { ...bench.settings, inheritedTest: test };
   // A file that blocked the suite of an earlier commit may work on this one.
-  const isSettled = paid && !paid.failure && !test.setAside;
+  const isSettled = forSameInputs && !forSameInputs.failure && !test.setAside;
   const on = isSettled ? { ...bench, settings } : benchFor(proposalOf(accepted), bench);
   const tried = await inspectWith(recipeWith(recipe, bench), on, progress);
   return { ...tried, result: withNotes(tried.result, notes) };
