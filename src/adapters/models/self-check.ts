@@ -40,13 +40,17 @@ export async function selfCheck(
   let short = 0;
   for (let index = 0; index < models; index += 1) {
     const checked = await checkModel(model, index, stop);
-    const mayBeSmall = !checked.ok && checked.error.endsWith(advice) && short < models - 1;
+    const mayBeSmall = !checked.ok && checked.error.hasAnswered && short < models - 1;
     if (mayBeSmall && (await answersShort(model, index, stop))) {
       short += 1;
       onShort?.(index);
       said.push(`not model ${index + 1}, which can only write code with shortPrompts`);
     } else if (checked.ok) said.push(checked.value);
-    else return no(models > 1 ? `model ${index + 1}: ${checked.error}` : checked.error);
+    else {
+      const { because, hasAnswered } = checked.error;
+      const problem = hasAnswered ? `${because}. ${advice}` : because;
+      return no(models > 1 ? `model ${index + 1}: ${problem}` : problem);
+    }
   }
   return ok(`follows the answer format (${said.join("; ")})`);
 }
@@ -59,11 +63,17 @@ async function answersShort(model: Model, index: number, stop?: AbortSignal): Pr
   return sample.kind === "answered" && sample.finish === "stop" && /a ?\+ ?b/u.test(sample.text);
 }
 
+interface Failure {
+  readonly because: string;
+  /** The call worked, and its answer was not good enough. */
+  readonly hasAnswered: boolean;
+}
+
 async function checkModel(
   model: Model,
   index: number,
   stop?: AbortSignal,
-): Promise<Result<string, string>> {
+): Promise<Result<string, Failure>> {
   const first = trivialPrompt();
   let prompt = first;
   const draw: Draw = { model: index, variant: 0, temperature: 0.2, seed: 1, effort: "low" };
@@ -80,30 +90,32 @@ async function checkModel(
     if (result.ok) return ok(`${input} + ${output} tokens, $${(microUsd / 1e6).toFixed(6)}`);
     if (failed) waitedMs += sample.lasting ? Infinity : (sample.retryAfterMs ?? Infinity);
     else answers += 1;
-    if (tries === triesMax || answers === answersMax || waitedMs > waitedMsMax) return result;
+    if (tries === triesMax || answers === answersMax || waitedMs > waitedMsMax) {
+      return no({ because: result.error, hasAnswered: !failed });
+    }
     if (needsRaisedLimit(first, sample)) prompt = withRaisedLimit(first);
   }
 }
 
 function verdictOn(sample: AnsweredSample, prompt: Prompt): Result<null, string> {
   if (sample.kind === "answered" && sample.thinkingCutAt !== undefined) {
-    return no(`${thinkingUsedUpText(sample.thinkingCutAt)} on a small task. ${advice}`);
+    return no(`${thinkingUsedUpText(sample.thinkingCutAt)} on a small task`);
   }
   const shown = `it answered ${JSON.stringify(redactServerMessage(sample.text, "").slice(0, 160))}`;
   const reply = readReply(sample, prompt.outputTokensMax);
   if (reply.kind === "spoiled") {
     return no(
       "its answer to a small task is unusable " +
-        `(${redactServerMessage(reply.cause, "")}, ${shown}). ${advice}`,
+        `(${redactServerMessage(reply.cause, "")}, ${shown})`,
     );
   }
   const edits = reply.kind === "answer" ? readEdits(reply.body) : no("it gave no answer");
   if (!edits.ok || edits.value.length === 0) {
     const because = edits.ok ? "it wrote no edit" : redactServerMessage(edits.error, "");
-    return no(`it does not follow the answer format (${because}; ${shown}). ${advice}`);
+    return no(`it does not follow the answer format (${because}; ${shown})`);
   }
   if (!edits.value.some((edit) => "text" in edit && /\badd\b/u.test(edit.text))) {
-    return no(`it did not write the function that it was asked for (${shown}). ${advice}`);
+    return no(`it did not write the function that it was asked for (${shown})`);
   }
   return ok(null);
 }
