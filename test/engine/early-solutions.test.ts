@@ -10,7 +10,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import { textAt } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { UnitContext } from "../../src/engine/agents/assignment.ts";
-import { withOwnEarlySolution } from "../../src/engine/agents/code-question.ts";
+import { ownEarlySolution } from "../../src/engine/agents/code-question.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { maintainer } from "../core/run/facts.ts";
 import {
@@ -254,11 +254,9 @@ describe("an early solution", () => {
   it("is not offered for an amendment of the code that has replaced it", async () => {
     const { one } = playing({ thinksMs: { review: 10 * minute } });
     await one.play(minute);
-    const asked = { task: "", form: "", sections: [] };
     const task = { role: "code", round: 0, n: 0, refused: [], scripts: [] } as const;
     const shown = (run: Run) =>
-      withOwnEarlySolution(asked, task, { run, index: 0, unit: run.plan.units[0] } as UnitContext)
-        .sections;
+      ownEarlySolution(task, { run, index: 0, unit: run.plan.units[0] } as UnitContext);
     expect(shown(one.run())).toHaveLength(1);
     expect(shown({ ...one.run(), amendments: { from: 0 } } as Run)).toEqual([]);
   });

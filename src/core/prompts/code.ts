@@ -1,5 +1,6 @@
 // The questions for a unit's code and its tests, and for the repair or correction of either.
 import type { Lessons, Refusal, TaskOf } from "../election/election.ts";
+import { moveForm } from "../patch/apply.ts";
 import { editForm } from "../patch/format.ts";
 import { clipAround, clipText } from "../text/clip.ts";
 import { escapeInvisible } from "../text/sanitize.ts";
@@ -8,11 +9,18 @@ import type { AgentQuestion, Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/code.yaml");
 
-/** What the tests of a unit owe to a specification. */
-interface TestDuties {
+/** What an author is told only in some cases: a rule, and the material that it speaks of. */
+export interface Instruction {
   readonly rule: string;
-  readonly section: Section;
+  readonly section?: Section;
 }
+
+/** What the tests of a unit owe to a specification. */
+type TestDuties = Required<Instruction>;
+
+const rulesOf = (all: readonly Instruction[]) => all.map(({ rule }) => rule);
+const sectionsOf = (all: readonly Instruction[]) =>
+  all.flatMap(({ section }) => (section ? [section] : []));
 
 /** How merged tests must read. Their titles cite requirements only if there is a specification. */
 const testStyle = (duties: TestDuties | null): string =>
@@ -25,13 +33,16 @@ interface CodeTerms {
   readonly refactors: boolean;
   /** The unit says only which part of the issue is meant. */
   readonly readsIssue: boolean;
+  /** The words that ask for the work. If they speak of moving files, the form explains that. */
+  readonly request: string;
+  readonly instructions: readonly Instruction[];
 }
 
 /** The question for new code, or for a repair. */
 export function askCode(
   sections: readonly Section[],
   task: TaskOf<"code" | "repair">,
-  { filesMax, duties, refactors, readsIssue }: CodeTerms,
+  { filesMax, duties, refactors, readsIssue, request, instructions }: CodeTerms,
 ): AgentQuestion {
   const repairs = task.role === "repair";
   const files = filesMax === null ? [] : `Change at most ${filesMax} files besides tests.`;
@@ -42,14 +53,15 @@ export function askCode(
   const write = readsIssue ? prompts("solveIssue") : prompts("writeCode");
   const work = repairs ? prompts("repairCode") : write;
   return {
-    task: [work, prompts("codeRules"), ...tests.flat()].join(" "),
-    form: editForm,
+    task: [work, prompts("codeRules"), ...tests.flat(), ...rulesOf(instructions)].join(" "),
+    form: editForm + moveForm(request),
     sections: [
       ...sections,
       ...(duties ? [duties.section] : []),
       ["change", repairs ? task.version.diff : ""],
       [repairs ? "refused" : "refused earlier, whatever the unit says", refusedText(task.refused)],
       ["scripts that made these calls", scriptsBehind(task)],
+      ...sectionsOf(instructions),
     ],
   };
 }
@@ -58,18 +70,24 @@ export function askCode(
 export function askOnlyTests(
   sections: readonly Section[],
   task: TaskOf<"code" | "repair">,
+  instructions: readonly Instruction[],
 ): AgentQuestion {
   const repairs = task.role === "repair";
   const work = repairs ? prompts("repairOnlyTests") : prompts("writeOnlyTests");
   return {
-    task: `${work} ${prompts("onlyTestsRules")}`,
+    task: [work, prompts("onlyTestsRules"), ...rulesOf(instructions)].join(" "),
     form: editForm,
     sections: [
       ...sections,
       ["change", repairs ? task.version.diff : ""],
       [repairs ? "refused" : "refused in earlier versions", refusedText(task.refused)],
+      ...sectionsOf(instructions),
     ],
   };
+}
+
+interface TestTerms extends Pick<CodeTerms, "duties" | "request"> {
+  readonly rules: readonly string[];
 }
 
 /**
@@ -78,21 +96,22 @@ export function askOnlyTests(
 export function askTests(
   sections: readonly Section[],
   task: TaskOf<"tests" | "amend">,
-  duties: TestDuties | null = null,
+  { duties, request, rules }: TestTerms,
 ): AgentQuestion {
   const style = `${testStyle(duties)} Edit test files only.`;
+  const form = editForm + moveForm(request);
   if (task.role === "tests") {
     const write = duties ? [prompts("writeTestsWithSpec"), duties.rule] : [prompts("writeTests")];
     return {
-      task: [...write, style].join(" "),
-      form: editForm,
+      task: [...write, style, ...rules].join(" "),
+      form,
       sections: duties ? [...sections, duties.section] : sections,
     };
   }
   const { suite, wrong, keep, scripts } = task;
   return {
-    task: `${prompts("correctTests")} ${style}`,
-    form: editForm,
+    task: [prompts("correctTests"), style, ...rules].join(" "),
+    form,
     sections: [
       ...sections,
       ["tests written for the unit", suite.diff],

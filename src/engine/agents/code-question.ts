@@ -5,15 +5,17 @@ import { fileAt, type Sources } from "../../core/context/file.ts";
 import { parseRef, rangesOf } from "../../core/context/parts.ts";
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import type { TaskOf } from "../../core/election/election.ts";
-import { moveForm } from "../../core/patch/apply.ts";
 import { mentionsWorkflows } from "../../core/patch/workflow-and-generated-files.ts";
-import { askCode } from "../../core/prompts/code.ts";
+import { askCode, type Instruction } from "../../core/prompts/code.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { readsIssue, solvesWholeIssue, withIssueAsPlan } from "../../core/run/early-solutions.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
-import { withDocumentation, withNamedDocuments } from "../../features/conventions/engine.ts";
+import {
+  documentationInstructions,
+  withNamedDocuments,
+} from "../../features/conventions/engine.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { importSection, settingsSection } from "../../features/new-project/prompts.ts";
 import { proofSection, refsWithTheorems } from "../../features/proofs/engine.ts";
@@ -85,20 +87,20 @@ export async function codeQuestion(
     ["code", await codeFor(context, tree)],
     ...(withTests ? await testSections(context, tree) : []),
   ];
-  const terms = {
+  const failure = missed ? prompts("failedInSuite") : red && prompts("failedInCi");
+  const isFirstTry = !isEdited && !failure && !state?.pushedWon;
+  return askCode(sections, task, {
     filesMax: filesLimitOf(context),
     duties: withTests ? testDuties(run, unit) : null,
     refactors: unit.duty?.kind === "refactoring",
     readsIssue: readsIssue(run, index),
-  };
-  const asked = withDocumentation(askCode(sections, task, terms), context);
-  const lost = missed ? prompts("failedInSuite") : red && prompts("failedInCi");
-  const told = lost && !isEdited ? `${asked.task} ${lost}` : asked.task;
-  const work = solvesWholeIssue(run, index) ? issueOf(run) : `${unit.title} ${unit.does}`;
-  const question = { ...asked, task: told, form: asked.form + moveForm(work) };
-  return isEdited || lost || state?.pushedWon
-    ? question
-    : withOwnEarlySolution(question, task, context);
+    request: solvesWholeIssue(run, index) ? issueOf(run) : `${unit.title} ${unit.does}`,
+    instructions: [
+      ...documentationInstructions(context),
+      ...(failure && !isEdited ? [{ rule: failure }] : []),
+      ...(isFirstTry ? ownEarlySolution(task, context) : []),
+    ],
+  });
 }
 
 /** The code that the brief names, or without a brief what the issue's words lead to. */
@@ -144,24 +146,20 @@ function unitsFor(path: string, units: readonly Unit[]): readonly Unit[] {
 const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
 
 /**
- * Adds the early solution with this solver's number, as far as it concerns the unit. No solver sees
+ * The early solution with this solver's number, as far as it concerns the unit. No solver sees
  * another's, so votes stay independent.
  */
-export function withOwnEarlySolution(
-  asked: AgentQuestion,
+export function ownEarlySolution(
   task: TaskOf<"code" | "repair">,
   { run, unit, index }: UnitContext,
-): AgentQuestion {
+): readonly Instruction[] {
   // An amendment changes code that has replaced the early solution.
   const isFirstWork = task.role === "code" && !unit.duty && !isAmendment(run, index);
   const { diff = "" } = (isFirstWork && run.drafts?.[task.n]) || {};
   const concerns = (part: string): boolean =>
     unitsFor(pathInDiff(part), run.plan.units).some(({ id }) => id === unit.id);
   const own = diff.split(partStart).filter(concerns).join("\n");
-  if (own === "") return asked;
-  const sections = [
-    ...asked.sections,
-    ["your draft", clipText(own, earlySolutionCharsMax)] as const,
-  ];
-  return { ...asked, task: `${asked.task} ${prompts("earlySolution")}`, sections };
+  if (own === "") return [];
+  const section = ["your draft", clipText(own, earlySolutionCharsMax)] as const;
+  return [{ rule: prompts("earlySolution"), section }];
 }

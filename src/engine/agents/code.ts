@@ -46,7 +46,7 @@ import {
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
-import { codeQuestion, withOwnEarlySolution } from "./code-question.ts";
+import { codeQuestion, ownEarlySolution } from "./code-question.ts";
 import type { CheckedAnswer } from "./conversation.ts";
 import { outdatedOffer } from "./outdated-tests.ts";
 import { failTestRun, failTry, openPatching } from "./patching.ts";
@@ -88,7 +88,7 @@ export async function codeAssignment(
   const writes = withTests || refactors || shown !== context ? "both" : "code";
   const patches = openPatching(context, writes, start, async (own, added) => {
     const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
-    // Each check passes on an answer that an earlier one has refused.
+    // Once a check has spoiled the answer, the later ones return it as it is.
     const checks: readonly LaterCheck[] = [
       tryContracts,
       tryProofs,
@@ -342,7 +342,7 @@ async function onlyTestsAssignment(
     checksSectionOf(run),
     ...shown,
   ] as const;
-  const asked = withOwnEarlySolution(askOnlyTests(sections, task), task, context);
+  const asked = askOnlyTests(sections, task, ownEarlySolution(task, context));
   return withSummary({ task, asked, effort: 2 / 3, ...patches }, context);
 }
 

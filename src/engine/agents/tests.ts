@@ -3,7 +3,7 @@
 import { pathsOf } from "../../core/brief/brief.ts";
 import { signaturesText, testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import type { Patch, Suite, TaskOf } from "../../core/election/election.ts";
-import { moveForm, treeAfterEdits } from "../../core/patch/apply.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { askTests } from "../../core/prompts/code.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
@@ -72,11 +72,13 @@ export async function testsAssignment(
       ...(await testSections(context, patches.tree(), chars)),
     ],
     task,
-    testDuties(run, unit),
+    {
+      duties: testDuties(run, unit),
+      request: `${unit.title} ${unit.does}`,
+      rules: unit.interface ? [testsRule] : [],
+    },
   );
-  const told = unit.interface ? { ...asked, task: `${asked.task} ${testsRule}` } : asked;
-  const form = asked.form + moveForm(`${unit.title} ${unit.does}`);
-  return { task, asked: { ...told, form }, effort: isLargeUnit(unit) ? 1 : 2 / 3, ...patches };
+  return { task, asked, effort: isLargeUnit(unit) ? 1 : 2 / 3, ...patches };
 }
 
 const testChars = (context: UnitContext): number =>

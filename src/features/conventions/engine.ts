@@ -4,7 +4,7 @@ import { harnessFor } from "../../core/comparison/harness.ts";
 import { isDocument } from "../../core/context/vendored-files.ts";
 import { digest } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
-import type { AgentQuestion } from "../../core/prompts/question.ts";
+import type { Instruction } from "../../core/prompts/code.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
@@ -81,17 +81,12 @@ export function withNamedDocuments(unit: Unit, tree: Tree): Unit {
   return { ...unit, files: [...unit.files, ...named.filter((path) => !planned.includes(path))] };
 }
 
-/** The question for code, with what the repository expects. */
-export function withDocumentation(asked: AgentQuestion, context: UnitContext): AgentQuestion {
+/** The documentation that the repository expects from an author of code, if any. */
+export function documentationInstructions(context: UnitContext): readonly Instruction[] {
   const given = documentationContextOf(context);
   const expected = given ? expectedDocumentation(given, plannedPaths(context)) : [];
-  if (expected.length === 0) return asked;
-  const section = ["documentation", expected.join("\n")] as const;
-  return {
-    ...asked,
-    task: `${asked.task} ${documentationRule}`,
-    sections: [...asked.sections, section],
-  };
+  if (expected.length === 0) return [];
+  return [{ rule: documentationRule, section: ["documentation", expected.join("\n")] }];
 }
 
 /**

@@ -77,7 +77,8 @@ describe("the example in a form", () => {
   });
 
   it("holds every kind of edit", () => {
-    const edits = readEdits(askTests([], { role: "tests", round: 0, n: 0 }).form);
+    const terms = { duties: null, request: "", rules: [] };
+    const edits = readEdits(askTests([], { role: "tests", round: 0, n: 0 }, terms).form);
     expect(edits.ok && new Set(edits.value.map(({ kind }) => kind)).size).toBe(5);
   });
 });
