@@ -108,6 +108,8 @@ export interface RaisedFlag {
   readonly detail: string;
   /** One for each file that raised the flag. */
   readonly lines: readonly FlaggedLine[];
+  /** What was found in each of these files, by its path: uncut, and without advice. */
+  readonly sentences: ReadonlyMap<string, string>;
 }
 
 /**

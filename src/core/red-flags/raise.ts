@@ -46,7 +46,8 @@ export function flagChange(input: ProposedChange): readonly RaisedFlag[] {
     const advice =
       severity === "spoil" ? `. ${fix ?? "This repository forbids that; avoid it."}` : "";
     const detail = found.join("; ").slice(0, detailCharsMax - advice.length) + advice;
-    return [{ id, severity, detail, lines: named.flatMap(({ line }) => line ?? []) }];
+    const sentences = new Map(named.map(({ reading, said }) => [reading.path, said]));
+    return [{ id, severity, detail, lines: named.flatMap(({ line }) => line ?? []), sentences }];
   });
 }
 
@@ -70,7 +71,11 @@ export function flagWithGenerated(
     ...flagMade("tests"),
   ];
   return [...Map.groupBy(all, ({ id, severity }) => `${id} ${severity}`).values()].flatMap((same) =>
-    same.slice(0, 1).map((one) => ({ ...one, lines: same.flatMap(({ lines }) => lines) })),
+    same.slice(0, 1).map((one) => ({
+      ...one,
+      lines: same.flatMap(({ lines }) => lines),
+      sentences: new Map(same.flatMap(({ sentences }) => [...sentences])),
+    })),
   );
 }
 

@@ -187,6 +187,15 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     });
   });
 
+  it("names the whole title of a test that is gone", async () => {
+    const title = "one word; two words. Both count";
+    const { flags } = await check(
+      { ...library, "test/b.test.js": testOf(title, "") },
+      { "test/b.test.js": testOf("nothing", "") },
+    );
+    expect(flags.map(({ text }) => text)).toEqual([`the test "${title}" is gone`]);
+  });
+
   it("flags a weakened test", async () => {
     const { flags } = await check(library, { "test/a.test.js": testOf("first letter", "") });
     const text = expect.stringMatching(/^\d assertions became 0$/u);

@@ -145,7 +145,9 @@ describe("a manual commit", () => {
   });
 
   it("with a red flag needs an approving review", async () => {
-    const flag = () => [{ id: "secrets", severity: "spoil", detail: "", lines: [] } as const];
+    const flag = () => [
+      { id: "secrets", severity: "spoil", detail: "", lines: [], sentences: new Map() } as const,
+    ];
     const one = await proposed({ agents: (agents) => ({ ...agents, flag }) });
     const head = pushOnto(one, branch);
     await retry(one);

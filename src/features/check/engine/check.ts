@@ -202,11 +202,11 @@ function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly Chec
     ...flagChange({ ...terms, role: "code", before: base, changes: others }),
     ...flagChange({ ...terms, role: "tests", before: withChanges(base, others), changes: tests }),
   ];
-  return raised.flatMap(({ lines, detail }) =>
+  return raised.flatMap(({ lines, sentences }) =>
     lines.slice(0, 5).map(({ id, path, line, isOld, text }) => {
-      // Without a line to quote, this is what the flag says about the file, less its advice.
-      const [said = ""] = detail.split(`${path}: `)[1]?.split(/; |\. (?=[A-Z])/u) ?? [];
-      return { id, path, line: (!isOld && line) || null, text: line ? text : redactShapes(said) };
+      // Without a line to quote, the flag's own sentence is shown.
+      const said = clipText(redactShapes(sentences.get(path) ?? ""), 300);
+      return { id, path, line: (!isOld && line) || null, text: line ? text : said };
     }),
   );
 }
