@@ -27,6 +27,7 @@ import {
 } from "../../../engine/agents/test-runs-in-tries.ts";
 import { noSandboxError } from "../../../engine/verification/sandbox.ts";
 import { readText } from "../../../languages/manifests.ts";
+import { timedOutText } from "../../../languages/scripts.ts";
 import { reachesBar, type MeasureReading } from "../../measurements/model.ts";
 import { starterOf } from "../../new-project/model.ts";
 import { publicImport } from "../../new-project/prompts.ts";
@@ -83,7 +84,7 @@ export const entryHarness = ({ run, tree }: Workplace) => harnessFor(tree, entry
 export async function measureWith(
   script: string,
   place: Workplace,
-): Promise<Omit<MeasureReading, "requirement">> {
+): Promise<Omit<MeasureReading, "requirement"> & { readonly isTimedOut?: boolean }> {
   const harness = entryHarness(place);
   if (!harness || !place.sandbox || script === "")
     return { value: null, because: "no script could measure it" };
@@ -96,6 +97,7 @@ export async function measureWith(
   return {
     value: null,
     because: `the script did not show one number: ${clipText(shown || noise, 600)}`,
+    isTimedOut: rows.at(-1)?.result === timedOutText,
   };
 }
 
@@ -146,7 +148,8 @@ export async function observeBranch(
   if (suites.length > 0) return observation;
   const readings: MeasureReading[] = [];
   for (const [n, { id }] of scriptedRequirements(run).entries()) {
-    readings.push({ requirement: id, ...(await measureWith(scripts[n] ?? "", place)) });
+    const { value, because } = await measureWith(scripts[n] ?? "", place);
+    readings.push({ requirement: id, value, because });
   }
   // In the first round, the README that Quorum adds is still being written.
   const hasReadme = run.plan.units.some(

@@ -30,7 +30,6 @@ import {
 import { refuseMalformed, type CheckedAnswer } from "../../../engine/agents/conversation.ts";
 import { failTry, openPatching } from "../../../engine/agents/patching.ts";
 import { failuresText } from "../../../engine/agents/test-runs-in-tries.ts";
-import { timedOutText } from "../../../languages/scripts.ts";
 import { supportAt } from "../../../languages/table.ts";
 import { designSection } from "../../modules/run.ts";
 import { outlineText } from "../../specification/model/outline.ts";
@@ -324,10 +323,9 @@ function measureAssignment(
     async check({ body }) {
       const text = fencedIn(body);
       if (text === null) return refuseMalformed("The reply holds no complete fenced block.");
-      const { value, because } = await measureWith(text, context);
+      const { value, because, isTimedOut } = await measureWith(text, context);
       // Too slow a program is a result, and no reason for a smaller workload.
-      if (value !== null || because.endsWith(timedOutText))
-        return { answer: { kind: "script", text } };
+      if (value !== null || isTimedOut) return { answer: { kind: "script", text } };
       const problem = withoutSource(because, context.tree) || "The script did not show one number.";
       const next = "Send the corrected script, whole.";
       return { answer: spoilSample("check", problem), feedback: { problem, next } };
