@@ -28,6 +28,7 @@ import { deliverableOf } from "../core/run/delivery.ts";
 import type { Event } from "../core/run/event.ts";
 import { runId, type RunId } from "../core/run/names.ts";
 import { allQuestions } from "../core/run/question.ts";
+import { currentRules } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Engine } from "../engine/interface.ts";
 import { commitResult } from "../engine/actions/delivery.ts";
@@ -281,11 +282,7 @@ export function gitHost(
         base: { branch: baseBranch, head },
         ...chosen,
         mode: "auto",
-        keepsLarge: true,
-        keepsResults: true,
-        worksAhead: true,
-        acceptsGuesses: true,
-        judgesByIssue: true,
+        ...currentRules,
         ciRoute: "none",
         ...(notes.length > 0 && { notes }),
         ...(await readHistoryTerms(repository, base.value, null)),

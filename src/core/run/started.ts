@@ -163,6 +163,15 @@ export interface Started {
   readonly inheritedSetup?: Setup;
 }
 
+/** The rules that every new run has, wherever it starts. Older runs keep their own. */
+export const currentRules = {
+  keepsLarge: true,
+  keepsResults: true,
+  worksAhead: true,
+  acceptsGuesses: true,
+  judgesByIssue: true,
+} as const satisfies Partial<Started>;
+
 /** A model as a run uses it from its start to its end. */
 export interface ModelTerm {
   /** As the operator's settings call it. */

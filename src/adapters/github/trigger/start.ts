@@ -12,7 +12,12 @@ import type { Checks } from "../../../core/gate/ci-passed-or-failed.ts";
 import { otherSystems } from "../../../core/gate/what-counts-as-ci.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
 import { runId, shortName, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
-import type { Actor, IssueSnapshot, Started } from "../../../core/run/started.ts";
+import {
+  currentRules,
+  type Actor,
+  type IssueSnapshot,
+  type Started,
+} from "../../../core/run/started.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError, type Clock, type Repository } from "../../../engine/ports.ts";
@@ -265,11 +270,7 @@ async function startRun(
     follows: true,
     notifies: true,
     announcesReady: true,
-    keepsLarge: true,
-    keepsResults: true,
-    worksAhead: true,
-    acceptsGuesses: true,
-    judgesByIssue: true,
+    ...currentRules,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),
     ...(await readHistoryTerms(context.repository(place.repository), base, sender)),
