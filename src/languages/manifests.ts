@@ -206,3 +206,7 @@ export function readSections(output: string, count: number): readonly Section[] 
     code: Number(parts[2 * i + 1]),
   }));
 }
+
+/** Whether GitHub reads this file as a workflow. */
+export const isWorkflowFile = (path: string): boolean =>
+  /^\.github\/workflows\/[^/]+\.ya?ml$/u.test(path);

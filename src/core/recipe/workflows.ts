@@ -1,6 +1,13 @@
 // Finds the jobs of a repository's workflows that run tests, chooses the main one, and derives a
 // recipe from it and the settings.
-import { entriesOf, field, isInFolder, stringsOf, subtree } from "../../languages/manifests.ts";
+import {
+  entriesOf,
+  field,
+  isInFolder,
+  isWorkflowFile,
+  stringsOf,
+  subtree,
+} from "../../languages/manifests.ts";
 import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import type { Setup } from "../../languages/testing.ts";
 import type { ToolchainNeed } from "../../languages/tooling.ts";
@@ -125,9 +132,7 @@ const lacksAnything = ({ services, steps }: WorkflowJob): boolean =>
   steps.some(({ purpose }) => purpose === "outside");
 
 function readWorkflows(tree: Tree): readonly TestJob[] {
-  const paths = [...tree.keys()].filter((path) =>
-    /^\.github\/workflows\/[^/]+\.ya?ml$/u.test(path),
-  );
+  const paths = [...tree.keys()].filter(isWorkflowFile);
   const found: TestJob[] = [];
   let leftChars = budgetChars;
   for (const source of paths.sort().slice(0, workflowsMax)) {

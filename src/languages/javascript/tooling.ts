@@ -7,6 +7,7 @@ import {
   entriesOf,
   field,
   hasFile,
+  isWorkflowFile,
   readJson,
   readText,
   readToml,
@@ -176,7 +177,7 @@ export function nodeNeeds(tree: Tree): readonly ToolchainNeed[] {
 /** Workflows may test on several versions; anything from the oldest on will do. */
 function oldestInWorkflows(tree: Tree): string | undefined {
   const majors = [...tree.keys()]
-    .filter((path) => /^\.github\/workflows\/[^/]+\.ya?ml$/u.test(path))
+    .filter(isWorkflowFile)
     .flatMap((path) => readText(tree, path)?.match(/^[ -]*node(?:-version)?:[^#$\n]*/gmu) ?? [])
     .flatMap((line) => line.match(/(?<=[ "'[,v])\d+/gu) ?? [])
     .map(Number);

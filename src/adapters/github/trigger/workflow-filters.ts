@@ -7,6 +7,7 @@ import type { Sha } from "../../../core/kernel.ts";
 import type { CiRoute } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
+import { isWorkflowFile } from "../../../languages/manifests.ts";
 import type { JournalRef } from "../action/journal-ref.ts";
 
 const nameList = z.union([z.string().transform((one) => [one]), z.array(z.string())]);
@@ -82,13 +83,11 @@ export function ciWithToken(tree: Tree, config: Config, branches: Branches) {
   };
 }
 
-const isWorkflow = (path: string): boolean => /^\.github\/workflows\/[^/]+\.ya?ml$/.test(path);
-
 /** By path, without Quorum's own. Files that do not parse start nothing, as on GitHub. */
 function workflowsOf(tree: Tree): ReadonlyMap<string, Triggers> {
   const found = new Map<string, Triggers>();
   for (const path of tree.keys()) {
-    if (!isWorkflow(path)) continue;
+    if (!isWorkflowFile(path)) continue;
     const text = textAt(tree, path) ?? "";
     const on = onlyUsesAction(text) ? null : readTriggers(text);
     if (on !== null) found.set(path, on);
@@ -247,12 +246,14 @@ const jobsShape = z.object({
 const charsMax = 64 * 1024;
 
 export const treeUsesAction = (tree: Tree): boolean =>
-  [...tree.keys()].some((path) => isWorkflow(path) && usesAction(textAt(tree, path) ?? ""));
+  [...tree.keys()].some((path) => isWorkflowFile(path) && usesAction(textAt(tree, path) ?? ""));
 
 /** The same without downloading other files. Throws OutsideError. */
 export async function commitUsesAction(git: Pick<JournalRef, "list" | "read">, commit: Sha) {
   const { files } = await git.list(commit);
-  const texts = await git.read([...files].flatMap(([path, id]) => (isWorkflow(path) ? id : [])));
+  const texts = await git.read(
+    [...files].flatMap(([path, id]) => (isWorkflowFile(path) ? id : [])),
+  );
   return [...texts.values()].some(usesAction);
 }
 

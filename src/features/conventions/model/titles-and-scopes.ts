@@ -4,7 +4,14 @@ import { z } from "zod";
 import { isDocument } from "../../../core/context/vendored-files.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Tree } from "../../../core/tree.ts";
-import { field, readJson, readText, readYaml, stringsOf } from "../../../languages/manifests.ts";
+import {
+  field,
+  isWorkflowFile,
+  readJson,
+  readText,
+  readYaml,
+  stringsOf,
+} from "../../../languages/manifests.ts";
 
 /** A type, scope or area. It goes into titles and file names as it is. */
 export const conventionWord = /^\w[\w./-]{0,39}$/u;
@@ -136,9 +143,7 @@ const usableWords = (all: readonly string[]) =>
 
 /** The texts of the repository's workflows. */
 export const workflowsIn = (tree: Tree): readonly string[] =>
-  [...tree.keys()]
-    .filter((path) => /^\.github\/workflows\/[^/]+\.ya?ml$/u.test(path))
-    .map((path) => readText(tree, path) ?? "");
+  [...tree.keys()].filter(isWorkflowFile).map((path) => readText(tree, path) ?? "");
 
 const checksTitles = (tree: Tree): boolean =>
   workflowsIn(tree).some((text) => /^[ -]*uses: *\S*action-semantic-pull-request@/mu.test(text));
