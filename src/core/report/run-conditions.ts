@@ -5,6 +5,7 @@ import type { Config } from "../config/settings.ts";
 import type { BranchRules, MergeMethod, RunRules } from "../gate/branch-rules.ts";
 import { unmetRoles } from "../run/models.ts";
 import type { Run } from "../run/state.ts";
+import { listFirst } from "../text/clip.ts";
 import { code } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
@@ -48,11 +49,6 @@ export function rulesMarkdown({ started, phase }: Run): readonly string[] {
     started.ciSkipsDrafts &&
       "A workflow skips drafts, so Quorum opens its pull requests as ready for review.",
   ].filter((one) => typeof one === "string");
-}
-
-export function listFirst(items: readonly string[], max: number): string {
-  const left = items.length - max;
-  return items.slice(0, max).join(", ") + (left > 0 ? ` and ${left} more` : "");
 }
 
 function namesMarkdown(names: readonly string[]): string {

@@ -3,8 +3,8 @@
 import type { UnapprovedRun } from "../gate/ci-passed-or-failed.ts";
 import type { Run } from "../run/state.ts";
 import { pullsSetting, type TokenTerms } from "../run/workflow-token.ts";
+import { listFirst } from "../text/clip.ts";
 import { code, neutral } from "./markdown.ts";
-import { listFirst } from "./run-conditions.ts";
 
 const workflowsMax = 3;
 

@@ -23,3 +23,8 @@ export function clipAround(text: string, others: readonly string[], charsMax: nu
   }
   return (end < text.length ? `${shown}…` : shown).toWellFormed();
 }
+
+export function listFirst(items: readonly string[], max: number): string {
+  const left = items.length - max;
+  return items.slice(0, max).join(", ") + (left > 0 ? ` and ${left} more` : "");
+}
