@@ -1,6 +1,7 @@
 // The files that a checkout of a tree has. Tests see these; edits and commits use the stored ones.
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
+import { listFirst } from "../text/clip.ts";
 import { decodeUtf16, decodeUtf8, encodingOf, toBytes } from "../text/encoding.ts";
 import { isUndecodable, type Entry, type Tree } from "../tree.ts";
 import { conversionsIn, type Attributes } from "./git-patterns.ts";
@@ -172,8 +173,7 @@ export function cautionsOf(tree: Tree): readonly string[] {
     applies: (entry: Entry, path: string) => boolean,
   ) => {
     const paths = [...files].flatMap(([path, entry]) => (applies(entry, path) ? path : []));
-    const more = paths.length > namesMax ? ` and ${paths.length - namesMax} more` : "";
-    const names = paths.slice(0, namesMax).join(", ") + more;
+    const names = listFirst(paths, namesMax);
     return paths.length === 0 ? [] : [`${problem}: ${names}. If tests need them, ${fix}.`];
   };
   return [

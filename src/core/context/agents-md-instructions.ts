@@ -2,6 +2,7 @@
 // Source: https://agents.md. A file applies to its folder and all below it, and the nearest wins.
 import { foldersUpFrom, readText } from "../../languages/manifests.ts";
 import { resolveLinks } from "../checkout/files.ts";
+import { listFirst } from "../text/clip.ts";
 import { blocksOf, sanitize } from "../text/sanitize.ts";
 import { selectPaths, type Tree } from "../tree.ts";
 import { openingTokens } from "./view.ts";
@@ -87,7 +88,7 @@ export function guideNotes(tree: Tree, config: GuideSettings): readonly string[]
 
 function namesOf(paths: readonly string[]): string {
   const names = [...new Set(paths)].map((path) => `\`${path}\``);
-  return names.slice(0, 3).join(", ") + (names.length > 3 ? ` and ${names.length - 3} more` : "");
+  return listFirst(names, 3);
 }
 
 /** How many characters of each guide are shown. Earlier guides have their room first. */

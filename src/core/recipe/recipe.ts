@@ -1,7 +1,7 @@
 // What a repository's jobs need besides what its manifests say: toolchains, servers and variables.
 import { z } from "zod";
 import { supportedLanguages } from "../../languages/table.ts";
-import { clipText } from "../text/clip.ts";
+import { clipText, listFirst } from "../text/clip.ts";
 import { parsePath } from "../tree.ts";
 
 /** Each field adds to what is detected from the manifests, or replaces it. */
@@ -65,9 +65,7 @@ function serviceText(service: Service): string {
   return `${titles[kind]}${version === undefined ? "" : ` ${version}`} at ${address}`;
 }
 
-const namesText = (names: readonly string[]): string =>
-  names.slice(0, namesMax).join(", ") +
-  (names.length > namesMax ? ` and ${names.length - namesMax} more` : "");
+const namesText = (names: readonly string[]): string => listFirst(names, namesMax);
 
 /** Of the form `subject: text`; none for an empty recipe. Variables are only named. */
 export function recipeLines(recipe: Recipe | undefined): readonly string[] {

@@ -46,7 +46,7 @@ export function questionBlock(run: Run, open: OpenQuestion, needsIds: boolean): 
   return [
     `**Question${about && ` about ${about}`}:** ${prose(text, 800)}`,
     ...(setup ? [setupHeading, fenced(setup.join("\n"), setupCharsMax)] : []),
-    ...fitLines(lines, 3000, (left) => `- … and ${left} more`),
+    ...fitLines(lines, 3000),
     ...(needsIds ? [`\nComment ${code(`/quorum choose ${id}`, 60)} followed by your answer.`] : []),
   ].join("\n");
 }

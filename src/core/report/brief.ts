@@ -24,7 +24,7 @@ import { callsNewCode } from "../comparison/pasteable-calls.ts";
 import type { Run } from "../run/state.ts";
 import { ciHasReported } from "../run/unit/gate-and-weak-evidence.ts";
 import { winnerOf, type TestEvidence, type UnitState } from "../run/unit/state.ts";
-import { clipAround } from "../text/clip.ts";
+import { clipAround, listFirst } from "../text/clip.ts";
 import { code, fitLines, neutral, prose, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
@@ -135,7 +135,7 @@ export function decisionList(run: Run): readonly string[] {
     ({ by, question, answer }) =>
       `- ${prose(question, 200)} ${neutral(by, 40)} chose: ${sentence(answer, 400)}`,
   );
-  const shown = fitLines(lines, 2000, (left) => `- … and ${left} more`);
+  const shown = fitLines(lines, 2000);
   const decided = lines.length === 0 ? [] : [["**Decisions**", ...shown].join("\n")];
   return [...droppedList(run), ...decided];
 }
@@ -182,9 +182,8 @@ function newTestsText({ units }: Run, rows: readonly TraceRow[]): string {
 function coverageSentence(rows: readonly TraceRow[]): string {
   const open = rows.filter((row) => row.must && !row.shown).map((row) => row.id);
   if (open.length === 0) return "Every required behavior has a result.";
-  const names = open.slice(0, 20).map((id) => neutral(id, 20));
-  const more = open.length > 20 ? ` and ${open.length - 20} more` : "";
-  return `No result yet for: ${names.join(", ")}${more}.`;
+  const names = open.map((id) => neutral(id, 20));
+  return `No result yet for: ${listFirst(names, 20)}.`;
 }
 
 function unitWithPull(run: Run, i: number): string {

@@ -134,6 +134,6 @@ export function findingsMarkdown(run: Run): readonly string[] {
   );
   return [
     ...(weaker ? [`**Evidence:** ${weaker}`] : []),
-    folded(summary, fitLines(list, 2400, (left) => `- … and ${left} more`).join("\n")),
+    folded(summary, fitLines(list, 2400).join("\n")),
   ];
 }

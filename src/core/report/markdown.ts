@@ -107,11 +107,14 @@ function codePointText(char: string): string {
 export const folded = (summary: string, body: string): string =>
   `<details><summary>${summary}</summary>\n\n${body}\n\n</details>`;
 
-/** As many of the lines as fit into `charsMax` characters, and a last line about the rest. */
+/**
+ * As many of the lines as fit into `charsMax` characters, and a last line about the rest, which
+ * is an item of a list by default.
+ */
 export function fitLines(
   lines: readonly string[],
   charsMax: number,
-  rest: (left: number) => string,
+  rest = (left: number): string => `- … and ${left} more`,
 ): readonly string[] {
   const kept: string[] = [];
   let room = charsMax;

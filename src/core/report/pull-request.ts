@@ -134,7 +134,7 @@ function flagBlocks(run: Run, i: number): readonly string[] {
   ];
   const list = (title: string, ids: readonly string[]): readonly string[] => {
     const lines = ids.map((id) => flagMeanings([id], state)[0] ?? `- ${code(id, 40)}`);
-    const shown = fitLines(lines, 3000, (left) => `- … and ${left} more`);
+    const shown = fitLines(lines, 3000);
     return ids.length === 0 ? [] : [[`**${title}**`, ...shown].join("\n")];
   };
   return [

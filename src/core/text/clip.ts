@@ -24,6 +24,7 @@ export function clipAround(text: string, others: readonly string[], charsMax: nu
   return (end < text.length ? `${shown}…` : shown).toWellFormed();
 }
 
+/** `a, b and 3 more`. */
 export function listFirst(items: readonly string[], max: number): string {
   const left = items.length - max;
   return items.slice(0, max).join(", ") + (left > 0 ? ` and ${left} more` : "");

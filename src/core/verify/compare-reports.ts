@@ -5,6 +5,7 @@ import {
   withoutRepeatNumber,
   type TestReport,
 } from "../test-output/reader.ts";
+import { listFirst } from "../text/clip.ts";
 import { newlyUnbuilt, type Baseline } from "./flaky-and-outdated-tests.ts";
 import { exitCodeRunner } from "./test-report.ts";
 
@@ -110,7 +111,4 @@ function brokenTestsText(after: TestReport, names: readonly string[]): string {
 }
 
 /** The first five names, and how many more there are. */
-export function shortList(names: readonly string[]): string {
-  const shown = names.slice(0, 5).join(", ");
-  return names.length > 5 ? `${shown} and ${names.length - 5} more` : shown;
-}
+export const shortList = (names: readonly string[]): string => listFirst(names, 5);

@@ -117,8 +117,7 @@ const defuseMentions = (line: string): string =>
   );
 
 function answersOf(run: Run, shown: ShownFacts): Record<Exclude<Topic, "issue">, string> {
-  const list = (lines: readonly string[]): string =>
-    fitLines(lines, 2000, (left) => `- … and ${left} more`).join("\n");
+  const list = (lines: readonly string[]): string => fitLines(lines, 2000).join("\n");
   const { units, proofs } = shown;
   const [only] = units.length === 1 ? units : [];
   const state = only && run.units[run.plan.units.indexOf(only)];

@@ -45,7 +45,7 @@ function listFiles(
       ),
     ),
   ];
-  const shown = fitLines(lines, 3000, (left) => `- … and ${left} more`);
+  const shown = fitLines(lines, 3000);
   return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
 }
 

@@ -21,7 +21,7 @@ export function manualCommitList(run: Run, only?: number): readonly string[] {
     if (!known.has(sha))
       lines.push(`- ${shortSha(sha)} by ${neutral(by, 60)}: ${neutral(subject, 100)}`);
   }
-  const shown = fitLines(lines, 1200, (left) => `- … and ${left} more`);
+  const shown = fitLines(lines, 1200);
   return lines.length === 0 ? [] : [[title, ...shown].join("\n")];
 }
 

@@ -49,7 +49,7 @@ function packageList(run: Run, unit?: number): readonly string[] {
       const check = advisoryChecks(run.units[i]).find((its) => its.package === formatPackage(one));
       return [`- ${code(formatPackage(one), 300)}, ${state}`, ...(check ? checkLines(check) : [])];
     });
-  const shown = fitLines(lines, 3000, (left) => `- … and ${left} more`);
+  const shown = fitLines(lines, 3000);
   return lines.length === 0 ? [] : [["**New packages**", ...shown].join("\n")];
 }
 

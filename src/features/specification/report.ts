@@ -2,6 +2,7 @@
 import { fitLines, folded, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import { listFirst } from "../../core/text/clip.ts";
 import { isNormative, requirementsIn } from "./model/section.ts";
 import { coverageRows, type CoverageRow } from "./run.ts";
 
@@ -22,7 +23,7 @@ export function specSummary({ spec }: Run): readonly string[] {
   const lines = unassigned.map(
     (one) => `- Left out: ${neutral(`${one.sections.join(", ")}: ${one.because}`, 400)}`,
   );
-  return [[head, ...fitLines(lines, 1500, (left) => `- … and ${left} more`)].join("\n")];
+  return [[head, ...fitLines(lines, 1500)].join("\n")];
 }
 
 /** The totals and the folded table, in about `charsMax` characters, if there are rows. */
@@ -82,23 +83,19 @@ const tableHead = [
 
 function lineOf({ section, requirement, work, tests, because }: CoverageRow, whole: boolean) {
   const { id, says, quote } = requirement;
-  const list = (all: readonly string[], max: number): string =>
-    all.length <= max
-      ? all.join(", ")
-      : `${all.slice(0, max).join(", ")} and ${all.length - max} more`;
   const place = whole ? ` (${section.path}:${section.line})` : "";
   const cells = [
     neutral(`§${section.id} ${section.title}${place}`, whole ? 600 : 40),
     neutral(`${id}: ${says}${whole && quote ? ` “${quote}”` : ""}`, whole ? 600 : 100),
-    list(
+    listFirst(
       work.map(({ unit }) => neutral(unit, 40)),
       whole ? Infinity : 4,
     ) || `**none** ${neutral(because, whole ? 300 : 100)}`.trim(),
-    list(
+    listFirst(
       tests.map((name) => neutral(name, whole ? 200 : 100)),
       whole ? 3 : 1,
     ) || "**none**",
-    list(
+    listFirst(
       work.flatMap(({ pull }) => (pull === null ? [] : `#${pull}`)),
       whole ? Infinity : 4,
     ),

@@ -31,7 +31,7 @@ function resultParagraphs(
   if (!run.whole) return [];
   const list = (title: string, items: readonly string[]): readonly string[] => {
     const lines = items.map((one) => `- ${safe(one, 200)}`);
-    const shown = fitLines(lines, 900, (left) => `- … and ${left} more`);
+    const shown = fitLines(lines, 900);
     return items.length === 0 ? [] : [[titled(`${title} (${items.length})`), ...shown].join("\n")];
   };
   const { last, upheld, rejected } = run.whole;

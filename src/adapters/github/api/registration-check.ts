@@ -1,6 +1,7 @@
 // Where the app is installed, and which of the permissions and events in app.yml it lacks.
 import { z } from "zod";
 import { no, ok, type Result } from "../../../core/kernel.ts";
+import { listFirst } from "../../../core/text/clip.ts";
 import type { Clock } from "../../../engine/ports.ts";
 import { httpFetch } from "../../http.ts";
 import { events, permissions as manifestPermissions } from "../app-manifest.ts";
@@ -118,8 +119,7 @@ function registrationOf(
 }
 
 /** The first few of many names. */
-export const firstNamesText = (names: readonly string[]): string =>
-  names.slice(0, 10).join(", ") + (names.length > 10 ? ` and ${names.length - 10} more` : "");
+export const firstNamesText = (names: readonly string[]): string => listFirst(names, 10);
 
 /** GitHub's API does not say whether an app is public. */
 function* reachWarnings(owner: string, installedOn: readonly string[], accounts: Accounts) {
