@@ -1,5 +1,5 @@
 // Removes from people's text what a reader of the rendered issue cannot see, before models read it:
-// invisible characters, hidden markup and terminal codes.
+// invisible characters, hidden markup and terminal codes. Also escapes invisible characters.
 
 // Invisible characters that belong to the spelling of a word or an emoji, and so hide nothing.
 
