@@ -51,7 +51,7 @@ interface Suite {
 export interface ActionSandbox extends RunSandbox {
   /** For trying test commands: `tests` reuses the outcome of the one that is chosen. */
   readonly trials: TrialSandbox;
-  /** A command of the test script, without the detected build step. */
+  /** A command of the test script, which includes the build that it needs. */
   readonly step: (
     command: string,
     tree: Tree,
@@ -171,7 +171,12 @@ export function openRunSandboxes(
       async step(command, tree, time, base) {
         // The base's time says nothing about what its script does besides the tests.
         const limitMs = Math.max(testMs, commandMs);
-        const terms = { command, setup: run.started.config.setup, limitMs };
+        // A step that starts with the build uses the kept one, unless it repeats a failure.
+        const start = test?.build && `${test.build.command}; `;
+        const isBuilt = start && !base && command.startsWith(start);
+        const terms = isBuilt
+          ? { command: command.slice(start.length), limitMs }
+          : { command, setup: run.started.config.setup, limitMs };
         const jobOn = async (one: Tree) => ({ ...(await shared(one)), ...terms });
         if (!base) return runOnce(await jobOn(tree), time, of("part"));
         const suite = {

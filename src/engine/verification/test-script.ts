@@ -38,12 +38,15 @@ export async function findBrokenStep(
 /** The whole decides if it passes on either tree; otherwise each step does. */
 async function findFirstBroken({ whole, steps, run }: ScriptCheck, base: Tree, tree: Tree) {
   for (const step of whole ? [whole, ...steps] : steps) {
-    let after = requireRan(await run(step.command, tree, 1));
-    if (!hasSucceeded(after) && !hasSucceeded(requireRan(await run(step.command, base, 1))))
-      continue;
-    // The script includes the tests, of which one may be flaky.
-    if (!hasSucceeded(after)) after = requireRan(await run(step.command, tree, 2, base));
-    if (!hasSucceeded(after)) return brokenStepText(step, after.output);
+    const after = requireRan(await run(step.command, tree, 1));
+    if (!hasSucceeded(after)) {
+      if (!hasSucceeded(requireRan(await run(step.command, base, 1)))) continue;
+      // The script includes the tests, of which one may be flaky.
+      if (!hasSucceeded(await run(step.command, tree, 2, base).then(requireRan))) {
+        const setupChars = after.kind === "finished" ? after.setupChars : 0;
+        return brokenStepText(step, after.output.slice(setupChars) || after.output);
+      }
+    }
     if (step === whole) break;
   }
   return null;

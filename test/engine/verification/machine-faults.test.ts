@@ -78,6 +78,21 @@ it("leaves the detected build out of a command that asks for that", async () => 
   expect(setups).toEqual([null, expect.stringContaining("make")]);
 });
 
+it("runs a step of the test script on the kept build, and repeats it as it is written", async () => {
+  const jobs: unknown[] = [];
+  const start = async ({ setup, command }: SandboxJob) => (jobs.push([setup, command]), green());
+  const test = { command: "check", source: "", build: { command: "make", source: "" } };
+  const counts = { passed: 1, failed: 0, skipped: 0 };
+  const findings = { test, counts, red: [], lines: [], warnings: [] };
+  const sandbox = openRunSandboxes({ run: start })({ ...run, findings }, () => {});
+  await sandbox.step("make; lint", change, 1);
+  await sandbox.step("make; lint", change, 2, base);
+  expect(jobs).toEqual([
+    [expect.stringContaining("make"), "lint"],
+    [null, "make; lint"],
+  ]);
+});
+
 it.each([
   ["did not end in 3 times their time limit", [late, late]],
   ["hit the sandbox's memory limit", [memory, memory]],
