@@ -261,6 +261,9 @@ export interface Marking {
   declare?(text: string, helper: string, count: number, root: SyntaxNode): string;
 }
 
+/** A probe cannot reset a compiled marker between its rows, so one makes its file this often. */
+export const markerRunsMax = 500;
+
 export const statement: Wrapping = { before: "@; " };
 export const braced: Wrapping = { before: "{ @; ", after: " }" };
 

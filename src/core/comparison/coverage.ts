@@ -39,16 +39,19 @@ interface MarkedLines {
   read(output: string, statements?: "every" | "some"): Lines;
   /** The lines that `read` leaves out. */
   unreached(output: string): readonly UnreachedLines[];
+  /** The file of a marker that stands in no function, and so runs when that file loads. */
+  fileLoadedBy(id: number): Path | undefined;
 }
 
-const filePrefix = "/tmp/.quorum-ran-";
-const ranMark = "@@quorum-ran ";
+export const filePrefix = "/tmp/.quorum-ran-";
+export const ranMark = "@@quorum-ran ";
 
 export function markLines(change: ComparedChange, syntax: Syntax): MarkedLines {
   const { head } = change;
   const marked: Change[] = [];
   const files = new Map<Path, ReadonlyMap<number, readonly Site[]>>();
   const all: Site[] = [];
+  const loading = new Map<Site | undefined, Path>();
   for (const [path, changed] of change.lines) {
     const [language, text, entry] = [syntax.languageOf(path), textAt(head, path), head.get(path)];
     const parsed = language && text !== null && syntax.parse(language, text);
@@ -61,6 +64,7 @@ export function markLines(change: ComparedChange, syntax: Syntax): MarkedLines {
     marked.push({ path, entry: { ...entry, content } });
     files.set(path, byLine);
     all.push(...sites);
+    for (const site of sites) if (!isInFunction(site.place, marking)) loading.set(site, path);
   }
   const tree = withChanges(head, marked);
   const linesWhere = (
@@ -82,6 +86,7 @@ export function markLines(change: ComparedChange, syntax: Syntax): MarkedLines {
   return {
     tree,
     lines: linesWhere(() => true),
+    fileLoadedBy: (id) => loading.get(all[id]),
     watch: (job) => ({
       ...job,
       // What the build or an earlier job of a workspace ran does not count.
@@ -106,6 +111,12 @@ export function markLines(change: ComparedChange, syntax: Syntax): MarkedLines {
 /** Where a marker may stand. */
 interface Site extends Wrapping {
   readonly place: NodePlace;
+}
+
+function isInFunction({ parent }: NodePlace, marking: Marking): boolean {
+  if (!parent) return false;
+  const role = marking.roles.find(([selector]) => matchesSelector(parent, selector))?.[1];
+  return role === "function" || isInFunction(parent, marking);
 }
 
 /** Code that runs together, and the site that shows it. A header gets its site from its body. */

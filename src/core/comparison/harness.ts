@@ -61,11 +61,17 @@ const unquote = (text: string): string =>
     return part.slice(1, -1).replace(/\\(["$`\\])/gu, part.startsWith('"') ? "$1" : "$&");
   });
 
+/** `shellRowFor` as a list, which ends with the command if the label is not that command. */
+export function shellSetupFor(label: string, script: string): readonly string[] {
+  const { setup, command } = shellRowFor(label, script);
+  return command === undefined ? setup : [...setup, command];
+}
+
 /**
  * What a reader needs before a row: the imports of a call, or else all earlier commands, because
  * any of them may have left a file or a server behind. Of earlier rows, those that visibly write.
  */
-export function shellSetupFor(label: string, script: string): readonly string[] {
+export function shellRowFor(label: string, script: string): { setup: string[]; command?: string } {
   const isOwn = (text = "") => text.trim().replace(/\n\s*/gu, " ") === label.replace(/ #\d+$/u, "");
   let repeats = Number(/ #(\d+)$/u.exec(label)?.[1] ?? 1);
   const setup: string[] = [];
@@ -73,17 +79,17 @@ export function shellSetupFor(label: string, script: string): readonly string[] 
     const [name = "", ...words] = (text.replaceAll("\\\n", " ").match(word) ?? []).map(unquote);
     const [first = "", second] = words;
     if (/^show_(?:java|c|cpp)$/u.test(name)) {
-      if (words.slice(2).some(isOwn)) return second ? [...setup, second] : setup;
+      if (words.slice(2).some(isOwn)) return { setup: second ? [...setup, second] : setup };
     } else if (name === "show") {
       const command = second === undefined || second.startsWith("#") ? first : second;
       if (isOwn(first)) repeats -= 1;
-      if (repeats === 0) return command === first ? setup : [...setup, command];
+      if (repeats === 0) return command === first ? { setup } : { setup, command };
       if (isOwn(first) || writes.test(command)) setup.push(command);
     } else if (!name.startsWith("#")) {
       setup.push(name === "serve" ? `${second ?? ""} &` : text);
     }
   }
-  return setup;
+  return { setup };
 }
 
 const writes =

@@ -7,7 +7,7 @@ const strings = /"""[^]*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\[^]|[
 const stringOrComment = new RegExp(`${strings}|(?<!\\S)(?:// |# ).*`, "gu");
 
 /** The text at the same length, with nothing in its strings and comments that looks like code. */
-const maskStrings = (text: string): string =>
+export const maskStrings = (text: string): string =>
   text.replace(stringOrComment, (found) => (/^[/#]/u.test(found) ? " " : '"').repeat(found.length));
 
 /** The names that code uses, without members such as the `b` of `a.b`. */

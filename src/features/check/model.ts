@@ -68,6 +68,10 @@ export interface CheckResult {
   readonly comparedCalls: number;
   /** Those that showed a regression or an unjudged difference; absent if no call was compared. */
   readonly probes?: readonly WrittenProbe[];
+  /** The traces of Quorum's own programs that crashed in the sandbox; absent if none did. */
+  readonly crashes?: readonly string[];
+  /** Where the change begins, for readers that need a place for a result without a cause. */
+  readonly firstChange?: { readonly path: string; readonly line: number };
   /** What limits this result. */
   readonly notes: readonly string[];
 }

@@ -7,7 +7,8 @@ probeTask: >-
 
   Look at what else passes through the changed lines: other callers, options and accepted types,
   empty, long and unusual values, line endings, names that clash, the order of events as callbacks
-  see it, printed output, and large inputs. Reach every changed line.
+  see it, printed output, and large inputs. Reach every changed line: a row counts only if it has a
+  result before and after the change, and itself runs a changed line.
 
   Use the public interface: a library's calls, a program's command line, an application's requests.
   Write up to 40 rows with short results, and nothing random or dependent on the clock. Each row is
@@ -20,9 +21,9 @@ probeForm: >-
   the probe in a fenced block that names its language, even if you expect no difference.
 
 nextProbe: >-
-  These rows are kept. Send a probe with only new rows if it can reach an unreached line, correct a
-  mistake, test a further suspicion, or show a regression with a much smaller input. Otherwise
-  answer `none`.
+  These rows are kept. Send a probe with only new rows if it can reach an uncompared line through
+  today's interface, correct a mistake, test a further suspicion, or show a regression with a much
+  smaller input. Otherwise answer `none`.
 
 ballotTask: >-
   You maintain this repository. The numbered calls were run before and after a change, and their

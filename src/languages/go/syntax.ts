@@ -14,6 +14,7 @@ import {
   childAt,
   errorsWhere,
   laterBranch,
+  markerRunsMax,
   partsOf,
   quoteNode,
   statement,
@@ -178,9 +179,9 @@ export const marking: Marking = {
 var ${helper}Seen [${count}]uint32
 
 func ${helper}(id int, file string) bool {
-  if quorumAtomic.LoadUint32(&${helper}Seen[id]) == 0 {
+  if quorumAtomic.LoadUint32(&${helper}Seen[id]) < ${markerRunsMax} {
     quorumSyscall.Mkdir(file, 0700)
-    quorumAtomic.StoreUint32(&${helper}Seen[id], 1)
+    quorumAtomic.AddUint32(&${helper}Seen[id], 1)
   }
   return true
 }

@@ -16,6 +16,7 @@ import {
   braced,
   childAt,
   laterBranch,
+  markerRunsMax,
   statement,
   textOf,
   withText,
@@ -186,8 +187,11 @@ export const marking: Marking = {
   ],
   // The crate is named because a `no_std` library does not see it otherwise.
   marker: ({ file }) =>
-    "{ extern crate std as quorum; static RAN: quorum::sync::Once = quorum::sync::Once::new(); " +
-    `RAN.call_once(|| { let _made = quorum::fs::create_dir("${file}"); }); }`,
+    "{ extern crate std as quorum; " +
+    "static RAN: quorum::sync::atomic::AtomicU32 = quorum::sync::atomic::AtomicU32::new(0); " +
+    `if RAN.load(quorum::sync::atomic::Ordering::Relaxed) < ${markerRunsMax} { ` +
+    "let _runs = RAN.fetch_add(1, quorum::sync::atomic::Ordering::Relaxed); " +
+    `let _made = quorum::fs::create_dir("${file}"); } }`,
 };
 
 // Imports, and whether their crates exist.

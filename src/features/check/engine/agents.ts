@@ -33,7 +33,8 @@ import {
   type CheckRuling,
 } from "../prompts.ts";
 import type { CheckAgent, CheckContext } from "./context.ts";
-import { observeProbe, type ObservedCalls, type SeenDifference } from "./observe.ts";
+import type { ObservedCalls, SeenDifference } from "./observe.ts";
+import { observeProbe } from "./probes.ts";
 
 const answersMax = 3;
 /** Replies with tools, after which an agent has to answer. */
@@ -69,14 +70,14 @@ export async function askForProbes(
       observed.push(await observeProbe(probe, context));
     }
   }
-  const unreached = (): string =>
-    context.coverage.sum()?.unreached.map(unreachedText).join("\n") ?? "";
+  const uncompared = (): string =>
+    context.coverage.sum()?.uncompared.map(unreachedText).join("\n") ?? "";
   const sections: Section[] = [
     ...changeSections(context),
     ["environment", recipeForAgents(context.head.terms.project.recipe)],
     buildSection(context.head.terms.setup),
     ["differences that are known already", known.slice(0, 8).map(differenceText).join("\n")],
-    ["changed lines that nothing has run yet", unreached()],
+    ["changed lines that no compared call has run yet", uncompared()],
   ];
   const answer = { kind: "probed" } as const;
   const end = await converseInCheck(context, agent, null, {
@@ -93,7 +94,7 @@ export async function askForProbes(
       await observeNew();
       if (memory.answers >= answersMax || agent.isShortOfMoney()) return { answer };
       const reports = observed.slice(-probes.length).map(({ report }) => report);
-      const problem = [...reports, `Unreached lines: ${unreached() || "none known"}`].join("\n");
+      const problem = [...reports, `Uncompared lines: ${uncompared() || "none known"}`].join("\n");
       return { answer, feedback: { problem, next: nextProbe } };
     },
   });

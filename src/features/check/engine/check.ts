@@ -77,6 +77,7 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   const hasRegression = tested.broken.length > 0 || findings[0]?.kind === "regression";
   const hasTests = found.kind === "found" && !found.findings.test.isBuildOnly;
   const doubt = context.doubts.join(" ") || findDoubt(context, comparedCalls, hasTests);
+  const first = context.hunks.find(({ path }) => change.head.has(path)) ?? context.hunks[0];
   if (hasRegression) context.notes.push(...context.doubts);
   return {
     ...start,
@@ -88,6 +89,8 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
     coverage: context.coverage.sum(),
     comparedCalls,
     ...(comparedCalls > 0 && { probes }),
+    ...(context.crashes.length > 0 && { crashes: context.crashes.map(redactShapes) }),
+    ...(first && { firstChange: { path: first.path, line: first.line } }),
     notes: [...new Set(context.notes)].map((note) => clipText(note, 1000)),
   };
 }

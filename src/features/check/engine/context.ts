@@ -1,6 +1,7 @@
 // What the steps of a check share: the change, its sides in the sandbox, and the lines that ran.
 import { markLines } from "../../../core/comparison/coverage.ts";
 import { findMoves } from "../../../core/comparison/moved-files.ts";
+import { findOwnCrash } from "../../../core/comparison/own-crashes.ts";
 import { compareTrees, findHunks } from "../../../core/comparison/undo-one-edit.ts";
 import type { Config } from "../../../core/config/settings.ts";
 import { hasNoCallers, isDocument } from "../../../core/context/vendored-files.ts";
@@ -117,15 +118,19 @@ export function openCheckContext(
 
   const project = tests?.job.project ?? { ...change.project, recipe: statedRecipe(base, settings) };
   const limitMs = settings.limits.scriptSeconds * 1000 + 2 * (tests?.findings.buildMs ?? 0);
+  const report = openReport();
   function openSide(tree: Tree, manifests: Tree) {
     const terms = { project: { ...project, manifests }, setup: tests?.job.setup ?? settings.setup };
-    const command = (job: ProbeJob, _time = 1, isPatient = false) =>
-      means.sandbox.run({
+    async function command(job: ProbeJob, _time = 1, isPatient = false) {
+      const outcome = await means.sandbox.run({
         ...job,
         ...terms,
         buildsOnDemand: true,
         limitMs: isPatient ? slowMachineFactor * limitMs : limitMs,
       });
+      if (outcome.kind !== "unavailable") report.noteCrash(outcome.output);
+      return outcome;
+    }
     const own: SideTests | null = tests && {
       command: tests.job.command,
       limitMs: testLimitMs(settings.limits, tests.findings.test),
@@ -147,9 +152,35 @@ export function openCheckContext(
     base: openSide(base, base),
     head: openSide(head, change.trustsManifests ? head : base),
     coverage: openCoverage(compared, means.syntax),
+    ...report,
+  };
+}
+
+const crashesMax = 3;
+const crashDoubt =
+  "A program of Quorum's own crashed, so the comparison is incomplete. The fault is Quorum's, " +
+  "and not in your change or your tests. Please report it with the trace.";
+
+/** What the steps have to say besides their findings. */
+function openReport() {
+  const [doubts, crashes]: [string[], string[]] = [[], []];
+  return {
     notes: [] as string[],
     /** Why the change cannot pass, even if no regression is found. */
-    doubts: [] as string[],
+    doubts,
+    crashes,
+    /**
+     * Keeps the trace if one of Quorum's programs crashed in this output, and then lets the change
+     * not pass. The `command` of each side does this for its own jobs.
+     * @returns whether one crashed.
+     */
+    noteCrash(output: string): boolean {
+      const trace = findOwnCrash(output);
+      if (trace === null) return false;
+      if (crashes.length === 0) doubts.unshift(crashDoubt);
+      if (crashes.length < crashesMax && !crashes.includes(trace)) crashes.push(trace);
+      return true;
+    },
   };
 }
 
@@ -169,6 +200,7 @@ function openCoverage(compared: ComparedChange, syntax: Syntax) {
   }
   return {
     hasRun,
+    fileLoadedBy: marked.fileLoadedBy,
     /** Also those in which a call hung or threw. */
     linesIn: (output: string) => marked.read(output, "some"),
     /** The head with the markers. */

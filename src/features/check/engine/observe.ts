@@ -1,14 +1,10 @@
 // The probes of a check, which show the differences that concern today's callers.
-import type { Difference, Probe } from "../../../core/comparison/changed-and-slow-calls.ts";
-import { callsNewCode, wholeSetupFor } from "../../../core/comparison/pasteable-calls.ts";
+import type { Difference } from "../../../core/comparison/changed-and-slow-calls.ts";
 import { isWorkingResult } from "../../../core/comparison/script-output.ts";
-import { diffOf } from "../../../core/patch/diff.ts";
-import { clipText } from "../../../core/text/clip.ts";
 import { compareProbe, varyCalls } from "../../../engine/agents/probes.ts";
-import { isSlip } from "../../../engine/agents/scripts.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
 import type { ProbeJob } from "../../../languages/scripts.ts";
-import { differenceText, type CheckRuling } from "../prompts.ts";
+import type { CheckRuling } from "../prompts.ts";
 import type { CheckContext } from "./context.ts";
 
 export interface SeenDifference extends Difference {
@@ -52,31 +48,4 @@ export async function observeVaried(
     }
   }
   return { calls, seen };
-}
-
-export async function observeProbe(probe: Probe, context: CheckContext): Promise<ObservedCalls> {
-  const { base, head, changes, coverage } = context;
-  const { before, after, differences } = await compareProbe(probe, base, head);
-  if (coverage.sum()?.unreached.length) {
-    await runWatched(probe.harness.job(coverage.tree(), probe.script), context);
-  }
-  const diff = diffOf(base.tree, changes.source);
-  const seen = differences
-    .map((one) => {
-      const call = before.rows.find(({ input }) => input === one.label)?.call ?? one.label;
-      return { ...one, call, setup: wholeSetupFor(call, probe.script).join("\n") };
-    })
-    .filter(({ setup, call, before: was }) => !callsNewCode(`${setup}\n${call}`, was, diff))
-    .map((one) => ({ ...one, isExpected: null }));
-  const others = after.rows.filter(({ input }) => !seen.some(({ label }) => label === input));
-  const report = [
-    `${seen.length} of ${after.rows.length} rows differ; calls of new code do not count.`,
-    ...seen.map(differenceText),
-    ...others.map(({ input, result }) => `${clipText(input, 100)} gives ${clipText(result, 120)}`),
-    before.ended ? "" : `Before the change, the probe stops early:\n${before.noise}`,
-    after.noise && `Other output after the change:\n${after.noise}`,
-  ];
-  const results = before.rows.map(({ result }) => result).filter((one) => !isSlip(one));
-  const calls = results.some(isWorkingResult) ? results.length : 0;
-  return { calls, seen, report: report.filter(Boolean).join("\n") };
 }

@@ -89,7 +89,7 @@ function findMissing(
   return before.filter(({ module, keys }) => {
     if (kept.has(idOf(module, keys))) return false;
     if (keys.length === 0) {
-      // A doubt at this point means that the change may lack a package that it names.
+      // With a doubt at this point, the module may only lack a package that the change names.
       return doubts.length === 0 && before.some((one) => one.module === module && one.keys[0]);
     }
     const hasOwner = kept.has(idOf(module, withoutPrototype(keys.slice(0, -1))));

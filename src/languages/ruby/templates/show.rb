@@ -3,14 +3,23 @@ require "json"
 STDOUT.sync = true
 module QuorumScript
   SOURCE = File.read(".quorum-script")
+  ROW_HOOK = ENV["QUORUM_AT_ROW"]
   @count = 0
 
   def self.say(kind, text)
     STDOUT.puts "{{mark}}#{kind} #{JSON.generate(text.dup.force_encoding("UTF-8").scrub)}"
   end
 
+  # Collects the markers of coverage that ran, and lets each run again.
+  def self.collect_markers(number)
+    return unless ROW_HOOK
+    system("/bin/sh", "-c", ROW_HOOK, "sh", number.to_s)
+    global_variables.grep(/\A\$quorum\d+\z/).each { |name| eval("#{name} = nil") }
+  end
+
   def self.row(label)
     return if ENV["QUORUM_SKIP"].include?(",#{@count += 1},")
+    collect_markers(0)
     say("input", label)
     text = begin
       yield.inspect
@@ -20,6 +29,7 @@ module QuorumScript
       message = error.respond_to?(:original_message) ? error.original_message : error.message
       "throws #{error.class}: #{message}"
     end
+    collect_markers(@count)
     say("result", text.scrub.gsub(/:0x\h{8,}(?: \S+:\d+)?/, ""))
   end
 end

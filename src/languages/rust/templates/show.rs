@@ -12,6 +12,13 @@ fn quorum_say(kind: &str, text: &str) {
   println!("{{mark}}{} \"{}\"", kind, json);
 }
 
+// Collects the markers of coverage that ran.
+fn quorum_collect_markers(row: usize) {
+  if let Ok(hook) = std::env::var("QUORUM_AT_ROW") {
+    let _ = std::process::Command::new("/bin/sh").args(["-c", &hook, "sh", &row.to_string()]).status();
+  }
+}
+
 // Joins the lines of {:#?}, sorting maps and sets, whose order changes from run to run.
 fn quorum_join(lines: &mut std::str::Lines, sorted: bool) -> (String, String) {
   let (mut items, mut closing) = (Vec::new(), String::new());
@@ -32,12 +39,15 @@ fn quorum_join(lines: &mut std::str::Lines, sorted: bool) -> (String, String) {
 fn show<T: std::fmt::Debug>(label: impl std::fmt::Display, call: impl FnOnce() -> T) {
   use std::{panic, sync::atomic::{AtomicUsize, Ordering}};
   static NEXT: AtomicUsize = AtomicUsize::new(1);
-  let number = format!(",{},", NEXT.fetch_add(1, Ordering::SeqCst));
+  let row = NEXT.fetch_add(1, Ordering::SeqCst);
+  let number = format!(",{},", row);
   if std::env::var("QUORUM_SKIP").unwrap_or_default().contains(&number) { return; }
+  quorum_collect_markers(0);
   quorum_say("input", &label.to_string());
   panic::set_hook(Box::new(|_| {}));
   let outcome = panic::catch_unwind(panic::AssertUnwindSafe(|| format!("{:#?}", call())));
   drop(panic::take_hook());
+  quorum_collect_markers(row);
   quorum_say("result", &match outcome {
     Ok(text) if !text.contains('\n') => text,
     Ok(text) => quorum_join(&mut text.lines(), false).0,

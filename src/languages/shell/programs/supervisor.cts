@@ -1,6 +1,6 @@
 // Runs a shell script and prints its rows. Each row is a process of its own, so one that hangs is
 // killed alone, and the script's set-up and servers never have to start again.
-const { spawn }: typeof import("node:child_process") = require("node:child_process");
+const { spawn, spawnSync }: typeof import("node:child_process") = require("node:child_process");
 const { createHash }: typeof import("node:crypto") = require("node:crypto");
 const fs: typeof import("node:fs") = require("node:fs");
 const { Socket }: typeof import("node:net") = require("node:net");
@@ -158,6 +158,12 @@ let row: Row | null = null;
 let clock = startClock();
 let [rows, timeouts, noise, unread] = [0, 0, "", ""];
 
+/** Collects the markers of coverage that ran. */
+function collectMarkers(number: number): void {
+  const hook = process.env["QUORUM_AT_ROW"];
+  if (hook) spawnSync("/bin/sh", ["-c", hook, "sh", String(number)]);
+}
+
 function receive([kind, text = "", pid, folder = ""]: readonly string[]): void {
   if (kind === "input" && rows === rowsMax) {
     noise += `\nOnly the first ${rowsMax} rows are kept.`;
@@ -165,11 +171,13 @@ function receive([kind, text = "", pid, folder = ""]: readonly string[]): void {
     killFamily(bash.pid);
   } else if (kind === "input") {
     rows += 1;
+    collectMarkers(0);
     say("input", text);
     row = openRow(text, Number(pid), folder);
   } else if (row) {
     say("ms", clock().toFixed(1));
     say("result", describeResult(row, Number(text)));
+    collectMarkers(rows);
     if (row.isLate) timeouts += 1;
     row = null;
   }

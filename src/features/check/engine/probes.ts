@@ -1,0 +1,111 @@
+// Runs a written probe on both sides: which of its rows differ, and which count as a comparison.
+import type { Probe } from "../../../core/comparison/changed-and-slow-calls.ts";
+import { shellHarness } from "../../../core/comparison/harness.ts";
+import { callsNewCode } from "../../../core/comparison/pasteable-calls.ts";
+import { pasteableRow } from "../../../core/comparison/row-code.ts";
+import { readRowMarkers, reportOf, watchRows } from "../../../core/comparison/row-coverage.ts";
+import {
+  isWorkingResult,
+  notReached,
+  steadyPart,
+  type ScriptRow,
+} from "../../../core/comparison/script-output.ts";
+import { diffOf } from "../../../core/patch/diff.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { textAt, type Path } from "../../../core/tree.ts";
+import { compareProbe } from "../../../engine/agents/probes.ts";
+import { isSlip } from "../../../engine/agents/scripts.ts";
+import { requireRan } from "../../../engine/verification/sandbox.ts";
+import { crashedText, timedOutText } from "../../../languages/scripts.ts";
+import { differenceText } from "../prompts.ts";
+import type { CheckContext } from "./context.ts";
+import type { ObservedCalls } from "./observe.ts";
+
+/** A row that has a result on both sides. */
+interface ObservedRow extends ScriptRow {
+  /** Its place in the probe, from 1. */
+  readonly number: number;
+  readonly differs: boolean;
+}
+
+export async function observeProbe(probe: Probe, context: CheckContext): Promise<ObservedCalls> {
+  const { base, head, changes } = context;
+  const { before, after, differences } = await compareProbe(probe, base, head);
+  const diff = diffOf(base.tree, changes.source);
+  const seen = differences
+    .map((one) => {
+      const label = before.rows.find(({ input }) => input === one.label)?.call ?? one.label;
+      return { ...one, ...pasteableRow(label, probe.script), isExpected: null };
+    })
+    .filter(({ setup, call, before: was }) => !callsNewCode(`${setup}\n${call}`, was, diff));
+
+  const differs = (row: ScriptRow): boolean =>
+    seen.some(({ label, after: now }) => label === row.input && now !== notReached);
+  const isSame = ({ input, result }: ScriptRow): boolean =>
+    !differences.some(({ label }) => label === input) &&
+    before.rows.some((row) => row.input === input && steadyPart(row.result, result) !== null);
+  const isResult = ({ result }: ScriptRow): boolean =>
+    !isSlip(result) && result !== timedOutText && result !== crashedText;
+  const observed = after.rows
+    .map((row, i) => ({ ...row, number: i + 1, differs: differs(row) }))
+    .filter((row) => row.differs || (isSame(row) && isResult(row)));
+  const compared = await selectCompared(observed, probe, context);
+
+  const others = after.rows.filter(({ input }) => !seen.some(({ label }) => label === input));
+  const report = [
+    `${seen.length} of ${after.rows.length} rows differ; calls of new code do not count.`,
+    `${compared.length} had a result on both sides and were seen to run a changed line.`,
+    ...seen.map(differenceText),
+    ...others.map(({ input, result }) => `${clipText(input, 100)} gives ${clipText(result, 120)}`),
+    before.ended ? "" : `Before the change, the probe stops early:\n${before.noise}`,
+    after.noise && `Other output after the change:\n${after.noise}`,
+  ];
+  return { calls: compared.length, seen, report: report.filter(Boolean).join("\n") };
+}
+
+/** The rows that the change took part in. The lines that they ran are counted as compared. */
+async function selectCompared(
+  rows: readonly ObservedRow[],
+  probe: Probe,
+  context: CheckContext,
+): Promise<readonly ObservedRow[]> {
+  const { head, coverage, notes } = context;
+  if (!coverage.sum()?.lines) {
+    if (!rows.some(({ differs, result }) => differs || isWorkingResult(result))) return [];
+    notes.push("Quorum cannot see which lines of this change run, so every steady call counts.");
+    return rows;
+  }
+  const job = watchRows(probe.harness.job(coverage.tree(), probe.script));
+  const markers = readRowMarkers(requireRan(await head.sandbox.command(job)).output);
+  const all = [...new Set([...markers.values()].flat())];
+  coverage.read(reportOf(all));
+
+  const idsOf = (row: ObservedRow): readonly number[] =>
+    (markers.get(row.number) ?? []).filter((id) => {
+      const loaded = coverage.fileLoadedBy(id);
+      if (!loaded || probe.harness !== shellHarness) return !loaded;
+      return startsFile(pasteableRow(row.input, probe.script).call, loaded, context);
+    });
+  const ran = rows.flatMap(idsOf);
+  // A line such as `const twice = (n) => 2 * n` is also a statement that runs when its file loads.
+  const lines = coverage.linesIn(reportOf(ran));
+  const sharesLine = (id: number): boolean =>
+    [...coverage.linesIn(reportOf([id]))].some(([path, own]) =>
+      own.some((line) => lines.get(path)?.includes(line)),
+    );
+  // A result that differs although its row ran no changed line comes from what was loaded.
+  const loadMatters = rows.some(
+    (row) => row.differs && markers.has(row.number) && !idsOf(row).length,
+  );
+  const loaded = all.filter((id) => coverage.fileLoadedBy(id) && (loadMatters || sharesLine(id)));
+  coverage.readCompared(reportOf([...ran, ...loaded]));
+  return rows.filter((row) => row.differs || idsOf(row).length > 0);
+}
+
+/** The top of a program that a command starts is its behaviour, and not mere loading. */
+function startsFile(command: string, path: Path, { head }: CheckContext): boolean {
+  const name = path.slice(path.lastIndexOf("/") + 1);
+  const isProgram =
+    /^(?:__main__\.py|index\.php)$/u.test(name) || textAt(head.tree, path)?.startsWith("#!");
+  return isProgram || command.split(/\s+/u).some((word) => `/${word}`.endsWith(`/${name}`));
+}
