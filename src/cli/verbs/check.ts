@@ -16,6 +16,7 @@ import { checkChange } from "../../features/check/engine/check.ts";
 import { sortChanges, type CheckAgent } from "../../features/check/engine/context.ts";
 import { emptyResult, type CheckResult } from "../../features/check/model.ts";
 import { checkText } from "../../features/check/report.ts";
+import { checkSarif } from "../../features/check/sarif.ts";
 import { hasSpentShare } from "../../features/setup-agent/engine/agent.ts";
 import { commitMessages, findMergeBase, readSides } from "../checkout/change.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
@@ -60,12 +61,14 @@ export const verb: Verb = {
     project: { type: "string", value: "NAME", help: "the project of a monorepo" },
     budget: { type: "string", value: "USD", help: "the most to spend (default: budget.runUsd)" },
     json: { type: "boolean", help: "print the result as one JSON object" },
+    sarif: { type: "boolean", help: "print the result as SARIF 2.1.0, for code scanning" },
   },
   usage:
     "npm run quorum -- check --repo ~/project\n" +
     "npm run quorum -- check --repo ~/project --base HEAD^ --model none --json",
 
   async run(values, terminal) {
+    if (values["json"] && values["sarif"]) throw new Misuse("Give --json or --sarif, not both.");
     const spent = { microUsd: 0, tokens: 0, calls: 0 };
     const result = await runInterruptibly((interrupt) => {
       interrupt.next("Your checkout is unchanged, and finished installs are kept.");
@@ -79,9 +82,9 @@ export const verb: Verb = {
     });
     if (spent.calls > 0) printStep(`model: ${setupCostText(spent)}`);
     const hide = (_: string, one: unknown) => (typeof one === "string" ? redactShapes(one) : one);
-    console.log(
-      values["json"] ? JSON.stringify({ ...result, spent }, hide) : `\n${checkText(result)}`,
-    );
+    if (values["sarif"]) console.log(JSON.stringify(checkSarif(result), hide));
+    else if (values["json"]) console.log(JSON.stringify({ ...result, spent }, hide));
+    else console.log(`\n${checkText(result)}`);
     return exitCodes[result.verdict];
   },
 };

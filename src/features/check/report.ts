@@ -1,5 +1,5 @@
 // The result of a check for people: in the terminal, in Markdown, and as annotations.
-import { unreachedText } from "../../core/comparison/coverage.ts";
+import { unreachedText, type UnreachedLines } from "../../core/comparison/coverage.ts";
 import {
   code,
   fenced,
@@ -12,7 +12,13 @@ import {
 import { many } from "../../core/report/numbers.ts";
 import { clipAround } from "../../core/text/clip.ts";
 import { redactShapes } from "../../core/text/redact.ts";
-import { needsAttention, type CheckFinding, type CheckResult } from "./model.ts";
+import {
+  needsAttention,
+  type CheckFinding,
+  type CheckFlag,
+  type CheckResult,
+  type Coverage,
+} from "./model.ts";
 
 /** How text that others wrote is shown: names and code, and sentences. */
 interface Quoting {
@@ -30,16 +36,17 @@ const headings: Readonly<Record<CheckFinding["kind"], string>> = {
   harmless: "Harmless",
 };
 
+/** A result that nobody explained is never shown below "No regression found". */
 export function checkTitle({ verdict, findings, brokenTests }: CheckResult): string {
-  if (verdict === "unjudged") return "Could not judge the change";
   const count = (kind: CheckFinding["kind"]) => findings.filter((one) => one.kind === kind).length;
   const parts = [
-    verdict === "passed" && "No regression found",
     count("regression") > 0 && many(count("regression"), "regression"),
     brokenTests.length > 0 && many(brokenTests.length, "broken test"),
     count("difference") > 0 && `${many(count("difference"), "different result")} to look at`,
   ];
-  return parts.filter(Boolean).join(", ");
+  const found = parts.filter(Boolean).join(", ");
+  if (verdict === "unjudged") return `${found && `${found}. `}Could not judge the change`;
+  return found || "No regression found";
 }
 
 function headingOf({ kind, cause }: CheckFinding, quoting: Quoting): string {
@@ -65,6 +72,15 @@ function reasonOf({ reason, others, similar = [] }: CheckFinding, quoting: Quoti
   return `${quoting.prose(reason, 600)} ${more}`.trim();
 }
 
+/** Those that ran, but for no result that was compared. */
+function linesOnlyRun(coverage: Coverage | null): readonly UnreachedLines[] {
+  return (coverage?.uncompared ?? []).flatMap(({ path, lines }) => {
+    const unreached = new Set(coverage?.unreached.find((one) => one.path === path)?.lines);
+    const ran = lines.filter((line) => !unreached.has(line));
+    return ran.length > 0 ? { path, lines: ran } : [];
+  });
+}
+
 /** The few lines that follow the findings. */
 function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
   const { brokenTests, idleTests, flags, coverage, notes } = result;
@@ -83,8 +99,19 @@ function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
     ),
     ...list("New tests that also pass without the change", idleTests),
     ...list("Changed lines that nothing ran", coverage?.unreached.map(unreachedText) ?? []),
+    ...list(
+      "Changed lines that ran, but were not compared",
+      linesOnlyRun(coverage).map(unreachedText),
+    ),
     ...notes.map((note) => quoting.prose(note, 1000)),
   ];
+}
+
+function coverageText({ lines, ran, compared }: Coverage): string {
+  const all = many(lines, "changed line");
+  if (compared === undefined) return `${ran} of ${all} ran.`;
+  const more = ran > compared ? `; ${ran - compared}${compared > 0 ? " more" : ""} only ran` : "";
+  return `${compared} of ${all} ${compared === 1 || lines === 1 ? "was" : "were"} compared${more}.`;
 }
 
 function evidenceOf({ because, comparedCalls, coverage }: CheckResult, quoting: Quoting): string {
@@ -92,10 +119,15 @@ function evidenceOf({ because, comparedCalls, coverage }: CheckResult, quoting: 
   const sentences = [
     because !== null && quoting.prose(because, 1500),
     comparedCalls > 0 ? `Compared ${calls}.` : because === null && "No call was compared.",
-    coverage?.lines && `${coverage.ran} of ${many(coverage.lines, "changed line")} ran.`,
+    coverage?.lines && coverageText(coverage),
   ];
   return sentences.filter(Boolean).join(" ");
 }
+
+export const verdictText = (result: CheckResult): string =>
+  `${checkTitle(result)}. ${evidenceOf(result, inTerminal)}`.trim();
+
+const crashHeading = "One of Quorum's own programs crashed";
 
 const paragraphs = (all: readonly string[]): string => all.filter(Boolean).join("\n\n");
 
@@ -108,8 +140,10 @@ export function checkText(result: CheckResult): string {
     .filter((one) => !needsAttention(one))
     .map(({ kind, call, reason }) => `${headings[kind]}: ${flat(call, 80)}: ${flat(reason, 120)}`);
   const remarks = [...accepted, ...remarksOf(result, inTerminal)].join("\n");
-  const verdict = `${checkTitle(result)}. ${evidenceOf(result, inTerminal)}`.trim();
-  return visible(redactShapes(paragraphs([...open, remarks, verdict])));
+  const crashes = (result.crashes ?? []).map(
+    (trace) => `${crashHeading}\n${trace.replace(/^/gmu, "  ")}`,
+  );
+  return visible(redactShapes(paragraphs([...open, ...crashes, remarks, verdictText(result)])));
 }
 
 export const findingMarkdown = (finding: CheckFinding, number = ""): string =>
@@ -131,23 +165,29 @@ export function checkMarkdown(result: CheckResult): string {
   const remarks = remarksOf(result, inMarkdown).map((line) => `- ${line}`);
   return paragraphs([
     show(true, 25_000),
+    ...(result.crashes ?? []).map((trace) => `**${crashHeading}**\n\n${fenced(trace, 3100)}`),
     fitLines(remarks, 8000, (left) => `- and ${left} more`).join("\n"),
     accepted && folded("Differences that are asked for or harmless", accepted),
     evidenceOf(result, inMarkdown),
   ]);
 }
 
+export const findingText = (finding: CheckFinding): string =>
+  visible(redactShapes(paragraphs([proofOf(finding), reasonOf(finding, inTerminal)])));
+
+export const flagText = ({ text }: CheckFlag): string =>
+  flat(text) || "The line is not repeated here.";
+
 /** GitHub takes 50 in one request, and shows them as plain text. */
 export function annotationsOf({ findings, flags }: CheckResult) {
   const ofFindings = findings.flatMap((one) => {
     if (one.cause === null) return [];
     const level = one.kind === "regression" ? "failure" : "notice";
-    const message = visible(redactShapes(paragraphs([proofOf(one), reasonOf(one, inTerminal)])));
     const { path, line } = one.cause;
-    return { path, line, level, title: headings[one.kind], message } as const;
+    return { path, line, level, title: headings[one.kind], message: findingText(one) } as const;
   });
-  const ofFlags = flags.map(({ id, path, line, text }) => {
-    const message = flat(text) || "The line is not repeated here.";
+  const ofFlags = flags.map((flag) => {
+    const [{ id, path, line }, message] = [flag, flagText(flag)];
     return { path, line: line ?? 1, level: "warning", title: `Red flag ${id}`, message } as const;
   });
   return [...ofFindings, ...ofFlags].slice(0, 50);

@@ -5,7 +5,13 @@ import {
   type CheckFinding,
   type CheckResult,
 } from "../../../src/features/check/model.ts";
-import { annotationsOf, checkMarkdown, checkText } from "../../../src/features/check/report.ts";
+import {
+  annotationsOf,
+  checkMarkdown,
+  checkText,
+  checkTitle,
+} from "../../../src/features/check/report.ts";
+import { checkSarif } from "../../../src/features/check/sarif.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 
 const finding: CheckFinding = {
@@ -19,13 +25,15 @@ const finding: CheckFinding = {
   reason: "The description is only about style.",
   others: 2,
 };
+const path = pathAt("sizes.py");
+const storedCoverage = { lines: 5, ran: 3, unreached: [{ path, lines: [8, 9] }] };
 const result: CheckResult = {
   ...emptyResult,
   verdict: "regression",
   findings: [finding, { ...finding, kind: "asked", cause: null, reason: "It rounds.", others: 0 }],
   idleTests: ["a", "b", "c", "d"],
   flags: [{ id: "stub", path: "sizes.py", line: 9, text: "pass" }],
-  coverage: { lines: 5, ran: 3, unreached: [{ path: pathAt("sizes.py"), lines: [8, 9] }] },
+  coverage: { ...storedCoverage, compared: 2, uncompared: [{ path, lines: [6, 8, 9] }] },
   comparedCalls: 1200,
 };
 
@@ -42,9 +50,57 @@ it("shows the proof first and the verdict last", () => {
     Red flag stub: sizes.py:9 pass
     New tests that also pass without the change: a; b; c; and 1 more
     Changed lines that nothing ran: sizes.py:8-9
+    Changed lines that ran, but were not compared: sizes.py:6
 
-    1 regression. Compared 1,200 calls. 3 of 5 changed lines ran."
+    1 regression. Compared 1,200 calls. 2 of 5 changed lines were compared; 1 more only ran."
   `);
+});
+
+it("claims no compared lines for a result that was stored without them", () => {
+  const text = checkText({ ...result, coverage: storedCoverage });
+  expect(text).toMatch(/3 of 5 changed lines ran\.$/u);
+  expect(text).not.toContain("not compared");
+});
+
+it.each([
+  ["passed", "1 different result to look at"],
+  ["unjudged", "1 different result to look at. Could not judge the change"],
+] as const)("leads the verdict %s with a difference that nobody judged", (verdict, title) => {
+  const open = { ...result, verdict, findings: [{ ...finding, kind: "difference" as const }] };
+  expect(checkTitle(open)).toBe(title);
+  expect(checkText(open).split("\n").at(-1)).toContain(`${title}. Compared`);
+});
+
+it("shows the trace of a crash in the terminal and on GitHub", () => {
+  const crashed = { ...emptyResult, crashes: ["TypeError: x\n    at .quorum-run.cjs:3"] };
+  expect(checkText(crashed)).toContain("crashed\n  TypeError: x\n      at .quorum-run.cjs:3");
+  expect(checkMarkdown(crashed)).toContain("```\nTypeError: x\n    at .quorum-run.cjs:3\n```");
+});
+
+it("gives each result of SARIF a rule, a level and a place", () => {
+  const firstChange = { path: "my sizes.py", line: 2 };
+  const [run] = checkSarif({ ...result, brokenTests: ["t"], idleTests: [], firstChange }).runs;
+  const rows = run?.results.map(({ ruleId, level, locations }) => {
+    const place = locations?.[0]?.physicalLocation;
+    return `${ruleId} ${level} ${place?.artifactLocation.uri}:${place?.region.startLine}`;
+  });
+  expect(rows).toEqual([
+    "regression error sizes.py:4",
+    "asked note my%20sizes.py:2",
+    "broken-test error my%20sizes.py:2",
+    "red-flag warning sizes.py:9",
+  ]);
+  expect(run?.results[0]?.message.text).toContain("label(1.5)\n  before: '1 B'");
+});
+
+it("does not let SARIF without results look like a pass", () => {
+  const [run] = checkSarif({ ...emptyResult, verdict: "unjudged", because: "No tests." }).runs;
+  expect(run?.invocations).toMatchObject([
+    {
+      executionSuccessful: false,
+      toolExecutionNotifications: [{ level: "error", message: { text: "No tests." } }],
+    },
+  ]);
 });
 
 it("annotates the causes and the red flags", () => {
