@@ -1,5 +1,6 @@
 // Shows that a command is alive, in a live area below a terminal's output or else with an
 // occasional line.
+import { flat } from "../core/report/markdown.ts";
 import { duration, firstActivities } from "../core/report/numbers.ts";
 import type { Clock } from "../engine/ports.ts";
 
@@ -60,6 +61,28 @@ export function openProgress(clock: Clock, screen: Screen = process): Progress {
         end?.();
       }
     },
+  };
+}
+
+/**
+ * For a command whose standard output is its result. It prints each step, and shows on standard
+ * error what runs within the step, and for how long.
+ */
+export function openSteps(clock: Clock, print: (step: string) => void, screen: Screen = process) {
+  const { stdout, stderr, env } = screen;
+  const progress = openProgress(clock, { stdout: stderr, stderr: stdout, env });
+  let [work, since] = ["", clock.now()];
+  function onWork(text: string): void {
+    [work, since] = [flat(text), clock.now()];
+  }
+  function onStep(text: string): void {
+    onWork(text);
+    print(text);
+  }
+  const status = () => ({ activities: work ? [`${work} (${duration(clock.now() - since)})`] : [] });
+  return {
+    listeners: { onStep, onWork },
+    during: <T>(job: () => Promise<T>): Promise<T> => progress.during(status, job),
   };
 }
 

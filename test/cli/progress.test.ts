@@ -1,7 +1,7 @@
 // A working command shows that it is alive, on a terminal and in a log.
 import { describe, expect, it } from "vitest";
 import { schedule } from "../../lab/simulate/schedule.ts";
-import { openProgress, type ProgressStatus } from "../../src/cli/progress.ts";
+import { openProgress, openSteps, type ProgressStatus } from "../../src/cli/progress.ts";
 
 const busy: ProgressStatus = {
   activities: ["u1 solution 1: runs npm test", "u1 solution 2: thinks"],
@@ -54,6 +54,21 @@ describe("without a terminal", () => {
     await until(200);
     expect(written).toEqual(["working · 24 s · installing\n"]);
   });
+});
+
+it("shows a step's work and its time on standard error alone", async () => {
+  const time = schedule(0);
+  const [out, err]: [string[], string[]] = [[], []];
+  const into = (lines: string[]) => ({ write: (text: string) => lines.push(text) > 0 });
+  const screen = { stdout: into(out), stderr: into(err), env: {} };
+  const { listeners, during } = openSteps(time, (step) => screen.stderr.write(step), screen);
+  await during(async () => {
+    listeners.onStep("testing");
+    await time.run(() => false, 4000);
+    listeners.onWork("running pytest");
+    await time.run(() => false, 30_000);
+  });
+  expect([out, err]).toEqual([[], ["testing", "working · 24 s · running pytest (20 s)\n"]]);
 });
 
 describe("on a terminal", () => {

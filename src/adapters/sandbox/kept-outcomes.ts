@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
-import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import type { SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { namesWith } from "../../core/verify/usable-test-command.ts";
 import { treeDigest } from "../../engine/tree/digest.ts";
@@ -15,12 +15,16 @@ import type { RunFromSnapshot } from "./snapshots/snapshots.ts";
 import { openFingerprints } from "./snapshots/store.ts";
 
 const recordFile = "outcome.json";
-const record = z.object({
-  code: z.number(),
+const common = {
   output: z.string(),
   setupChars: z.number().exactOptional(),
   ms: z.number(),
-});
+  savedMs: z.number().default(0),
+};
+const record = z.discriminatedUnion("kind", [
+  z.object({ ...common, kind: z.literal("finished"), code: z.number() }),
+  z.object({ ...common, kind: z.literal("limit"), which: z.literal("wall") }),
+]);
 const dayMs = 86_400_000;
 /** A quicker suite is repeated, because a fresh result is worth that much. */
 const slowMs = 2000;
@@ -29,7 +33,8 @@ const slowMs = 2000;
  * Many failures suggest that the machine lacks something, which its owner may install. No key shows
  * that, so such an outcome is not kept.
  */
-function isWorthKeeping(outcome: SandboxOutcome): boolean {
+function isWorthKeeping(outcome: SandboxOutcome, job: SandboxJob): boolean {
+  if (outcome.kind === "limit") return job.isTimeBoxed === true && outcome.which === "wall";
   if (outcome.kind !== "finished" || outcome.ms < slowMs) return false;
   const report = readOutcome(outcome);
   const [passed, failed] = [namesWith(report, "passed"), namesWith(report, "failed")];
@@ -63,9 +68,12 @@ export function withKeptOutcomes(
     const known = await readFile(join(place.folder, recordFile), "utf8")
       .then((text) => record.parse(JSON.parse(text)))
       .catch(() => null);
-    if (known) return { kind: "finished", ...known, savedMs: known.ms };
+    if (known?.kind === "finished") {
+      return { ...known, savedMs: known.ms, ranMs: known.ms - known.savedMs };
+    }
+    if (known && job.isTimeBoxed) return { ...known, savedMs: known.ms };
     const outcome = await run(job, provision, scope);
-    if (!isWorthKeeping(outcome)) return outcome;
+    if (!isWorthKeeping(outcome, job)) return outcome;
     await withDraft(place.cache, async (draft) => {
       await writeFile(join(draft, recordFile), JSON.stringify(outcome), { mode: 0o600 });
       await publishDraft(draft, place.folder, []);

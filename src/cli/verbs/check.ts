@@ -1,6 +1,7 @@
 // `quorum check`: what the working tree changes for callers, shown by running it beside its base.
 import { randomBytes } from "node:crypto";
 import { resolve } from "node:path";
+import { machineClock } from "../../adapters/clock.ts";
 import { openSyntax } from "../../adapters/syntax/open.ts";
 import { projectHolding } from "../../core/config/monorepo-projects.ts";
 import type { Config } from "../../core/config/settings.ts";
@@ -28,10 +29,12 @@ import {
   requireLinux,
   stoppableSandbox,
 } from "../checkout/project.ts";
+import { rememberSideJobs } from "../checkout/side-jobs.ts";
 import { Interrupted, runInterruptibly } from "../interrupt.ts";
 import { chooseModel, namesServer, type ChosenModel } from "../model.ts";
+import { openSteps } from "../progress.ts";
 import { environment } from "../secrets.ts";
-import { withSetupMeans } from "../setup-agent.ts";
+import { openCacheFile, withSetupMeans } from "../setup-agent.ts";
 import { drawFor, paidCall, type Spent } from "../spending.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, numberOf, Refusal, textOf, type OptionValues, type Verb } from "../verb.ts";
@@ -58,6 +61,10 @@ export const verb: Verb = {
       help: "what the change is meant to do, besides its commit messages",
     },
     test: { type: "string", value: "COMMAND", help: "the test command (default: detected)" },
+    "all-tests": {
+      type: "boolean",
+      help: "run the whole suite, not only the tests near the change",
+    },
     project: { type: "string", value: "NAME", help: "the project of a monorepo" },
     budget: { type: "string", value: "USD", help: "the most to spend (default: budget.runUsd)" },
     json: { type: "boolean", help: "print the result as one JSON object" },
@@ -119,11 +126,14 @@ export async function checkCheckout(
     chosen = model === "none" ? null : await chooseModel({ model }, "", null, stop, true);
     const sandbox = stoppableSandbox(observed(opened), stop);
     const agent = chosen && openAgent(chosen, config, spent, stop);
-    const means = { sandbox, syntax: await openSyntax(), agent, onStep: printStep };
-    const onStep = (step: string) => printStep(`setup agent: ${step}`);
+    const steps = openSteps(machineClock, printStep);
+    const tried = openCacheFile(checkout, ".check-jobs.json", { isQuiet: true });
+    const sideJobs = rememberSideJobs(sandbox, tried);
+    const means = { sandbox, syntax: await openSyntax(), agent, sideJobs, ...steps.listeners };
+    const onStep = (step: string) => means.onStep(`setup agent: ${step}`);
     const doctor = { checkout, config, sandbox, stop, onStep, onCost: onStep, total: spent };
     const result = await withSetupMeans({ ...doctor, hasModel: chosen !== null }, (setup) =>
-      checkChange(change, { ...means, setup }),
+      steps.during(() => checkChange(change, { ...means, setup })),
     );
     return { ...result, notes: [...notes, ...result.notes] };
   } finally {
@@ -156,6 +166,7 @@ async function readChange(checkout: Checkout, values: OptionValues) {
       .join("\n")
       .trim(),
     trustsManifests: true,
+    runsAllTests: values["all-tests"] === true,
     notes,
   };
 }

@@ -3,6 +3,7 @@ import type { ComparedChange } from "../../languages/scripts.ts";
 import { hasNoCallers } from "../context/vendored-files.ts";
 import { compareLines, linesOf } from "../patch/diff.ts";
 import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
+import { withMoves, type Moves } from "./moved-files.ts";
 import { isBuildOutput } from "./readable-diff.ts";
 
 export interface Hunk {
@@ -42,13 +43,19 @@ function linesToRun(hunk: Hunk, head: Tree): readonly number[] {
 }
 
 /** @param paths changed source files. Those that a program wrote need not be reached. */
-export function compareTrees(base: Tree, head: Tree, paths: readonly Path[]): ComparedChange {
+export function compareTrees(
+  base: Tree,
+  head: Tree,
+  paths: readonly Path[],
+  moves: Moves = new Map(),
+): ComparedChange {
+  const [moved, left] = [withMoves(base, moves), new Set(moves.values())];
   const lines = paths
-    .filter((path) => !hasNoCallers(path))
-    .filter((path) => !isBuildOutput(base, { path, entry: head.get(path) ?? null }))
+    .filter((path) => !hasNoCallers(path) && !left.has(path))
+    .filter((path) => !isBuildOutput(moved, { path, entry: head.get(path) ?? null }))
     .map(
       (path) =>
-        [path, findHunks(base, head, path).flatMap((one) => linesToRun(one, head))] as const,
+        [path, findHunks(moved, head, path).flatMap((one) => linesToRun(one, head))] as const,
     );
   return { base, head, lines: new Map(lines) };
 }

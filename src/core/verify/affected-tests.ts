@@ -370,7 +370,8 @@ export function testsReaching(change: ChangedTree, folder?: string): readonly Pa
   const all = suiteFilesIn(tree, folder);
   const affected = affectedTests(indexImports(tree), tree, changed);
   const reached = new Set(affected ?? all);
-  const others = rankByNearness(change, all, affected).map(({ path }) => path);
+  // With the definitions alone, the order outlasts further edits, and so do the base's outcomes.
+  const others = rankByNearness(change, all, affected, "definitions").map(({ path }) => path);
   return [
     ...all.filter((one) => changed.includes(one)),
     ...others.filter((one) => reached.has(one)),
@@ -393,6 +394,7 @@ function rankByNearness(
   { base, tree, changed }: ChangedTree,
   all: readonly Path[],
   affected: readonly string[] | null,
+  source: NameSource = "lines",
 ) {
   const others = changed.filter((path) => !all.includes(path));
   const stems = [...new Set(others.map((path) => stemOf(path).toLowerCase()))];
@@ -404,7 +406,7 @@ function rankByNearness(
   const rarities = new Map<Path, number>();
   const names = others
     .filter((path) => supportAt(path) !== undefined && !isDocument(path))
-    .flatMap((path) => changedNames(textAt(base, path) ?? "", textAt(tree, path) ?? ""));
+    .flatMap((path) => changedNames(textAt(base, path) ?? "", textAt(tree, path) ?? "", source));
   for (const name of [...new Set(names)].slice(0, changedNamesMax)) {
     const users = all.filter((path) => textAt(tree, path)?.includes(name));
     if (users.length > Math.max(1, all.length / 2)) continue;
@@ -425,22 +427,25 @@ function rankByNearness(
 const changedNamesMax = 100;
 const definition = /\b(?:def|func|function|class)\b/u;
 
-/** The names in the lines that only one of two texts has, and in the definitions above those. */
-function changedNames(before: string, after: string): readonly string[] {
+type NameSource = "lines" | "definitions";
+
+/** The names in the definitions above the lines that only one text has, and in those lines. */
+function changedNames(before: string, after: string, source: NameSource): readonly string[] {
   const namesIn = (text: string, other: string): readonly string[] => {
     const common = new Set(other.split("\n"));
     let head = "";
     return text.split("\n").flatMap((line) => {
       if (definition.test(line)) head = line;
       const isCode = !common.has(line) && !/^\s*(?:#|\/[/*]|\*)/u.test(line);
-      return (isCode && `${head} ${line}`.slice(0, 500).match(/[a-z_]\w{3,}/giu)) || [];
+      const read = source === "lines" ? `${head} ${line}` : head || line;
+      return (isCode && read.slice(0, 500).match(/[a-z_]\w{3,}/giu)) || [];
     });
   };
   return [...namesIn(before, after), ...namesIn(after, before)];
 }
 
 /** The first of the ranked files that fit, with those that they need, beside the `given` ones. */
-function firstThatFit(
+export function firstThatFit(
   ranked: readonly Path[],
   given: readonly Path[],
   { all, tree, charsMax }: { all: readonly Path[]; tree: Tree; charsMax: number },

@@ -34,6 +34,8 @@ export interface SandboxJob {
    * will do, even from another process.
    */
   readonly mayReuseOutcome?: boolean;
+  /** Its limit only asks whether it is quick, so an outcome that reached it may be reused too. */
+  readonly isTimeBoxed?: boolean;
   /** Wall time for setup and command together, in milliseconds. */
   readonly limitMs: number;
   /** Additional CI-like variables; never secrets. Names that could hold one are refused. */
@@ -126,6 +128,8 @@ export type SandboxOutcome =
       readonly ms: number;
       /** The part of `ms` that did not pass, because the build came from a snapshot. */
       readonly savedMs?: number;
+      /** In a reused outcome, of which all time is saved: the time that passed when it ran. */
+      readonly ranMs?: number;
       /** So many characters of `output` come from `setup`: all of them, if it failed. */
       readonly setupChars?: number;
       /** Present for a job with a `workspace`. */

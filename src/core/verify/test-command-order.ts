@@ -58,6 +58,8 @@ export interface TestSettings
   readonly inheritedTest?: TestCommand | undefined;
   /** It keeps its parent's kind of evidence and time limits. */
   readonly isChildRun?: boolean;
+  /** Commands are tried on these test files, instead of the whole suite. */
+  readonly testFiles?: readonly Path[] | undefined;
 }
 
 const kinds: readonly TestCandidate["kind"][] = [

@@ -150,7 +150,7 @@ function isOutdated(
   bench: RecipeBench,
 ): boolean {
   // A sample of a long suite, or a command that a person chose, may well run fewer tests.
-  const runsWholeSuite = !test.part && !chosenTestOf(bench);
+  const runsWholeSuite = !test.part && !bench.settings.testFiles && !chosenTestOf(bench);
   const passesFewer = runsWholeSuite && counts.passed < (1 - lossMax) * accepted.passed;
   const keepsItsShare = passedShareOf(counts) >= accepted.share - lossMax;
   // A recipe for a command that a person chose has never been held to the main suite.

@@ -200,17 +200,20 @@ const suiteOf = ({ command }: TestCommand, { folder }: SandboxProject) => ({ com
 
 function jobOf(test: TestCommand, { project, settings }: Search): SandboxJob {
   const { tree } = project.base;
-  const isDivisible = suiteFilesIn(tree, project.folder).length > 1;
+  const all = suiteFilesIn(tree, project.folder);
+  const part = test.part
+    ? samplePart(tree, suiteOf(test, project))
+    : settings.testFiles && partWith(settings.testFiles, all, tree, test.command);
   return {
-    tree: test.part
-      ? withChanges(tree, samplePart(tree, suiteOf(test, project)).deletions)
-      : withoutSetAside(tree, test),
+    tree: withoutSetAside(withChanges(tree, part?.deletions ?? []), test),
+    // Later parts of the suite then start from the same build.
+    ...(settings.testFiles && { buildsOnDemand: true }),
     project,
     command: withJunitFiles(test.command),
     setup: setupWith(settings.setup, test.build),
     limitMs: settings.isChildRun
       ? (test.time?.limitMs ?? testLimitMs(settings.limits, test))
-      : baseLimitMs(settings.limits, isDivisible, test),
+      : baseLimitMs(settings.limits, all.length > 1, test),
   };
 }
 

@@ -36,7 +36,7 @@ export const testing: Testing = {
   ],
   withFailingTest,
   importsIn,
-  standalonePaths: /(?:[._](?:test|spec)|(?:^|\/)test_[^/]*)\.py$/,
+  standalonePaths: /(?:[._](?:test|spec)|(?:^|\/)(?:unit)?test_[^/]*)\.py$/,
   namesStartWithFile: true,
   fileNames: [/^(?:tests?|test_.*|conftest)\.py$/i],
   ambiguousNames: /^(?!conftest\.py$)[^.]*\.py$/,

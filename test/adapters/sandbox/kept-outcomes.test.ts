@@ -5,31 +5,57 @@ import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { withKeptOutcomes } from "../../../src/adapters/sandbox/kept-outcomes.ts";
 import { combineProvisions } from "../../../src/adapters/sandbox/provision.ts";
-import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import { job, projectWith, treeOf } from "./job.ts";
 
 const tree = treeOf({ "a.js": "" });
 const project = projectWith(tree);
 const green = "TAP version 13\nok 1 - a\n1..1\n";
 
-/** @returns how often the job really ran in two processes that share a cache. */
-async function timesRun(second: Partial<SandboxJob>, toolchain = "node 24", output = green) {
+/** Runs a job in two processes that share a cache, and counts how often it really ran. */
+async function runTwice(
+  outcome: SandboxOutcome,
+  first: Partial<SandboxJob>,
+  second: Partial<SandboxJob>,
+  toolchain = "node 24",
+) {
   const folder = mkdtempSync(join(tmpdir(), "quorum-kept-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   let times = 0;
-  const outcome = { kind: "finished", code: 0, output, ms: 9000 } as const;
   const start = async () => ((times += 1), outcome);
   const builder = { folder: "/stage", owner: null, generated: treeOf({}) };
   const open = () => withKeptOutcomes(start, builder, { folder: join(folder, "cache") });
   const suite = job("test", { tree, project, mayReuseOutcome: true });
-  await open()(suite, combineProvisions(), ["node 24"]);
+  await open()({ ...suite, ...first }, combineProvisions(), ["node 24"]);
   const later = await open()({ ...suite, ...second }, combineProvisions(), [toolchain]);
+  return { times, later };
+}
+
+async function timesRun(second: Partial<SandboxJob>, toolchain = "node 24", output = green) {
+  const outcome = { kind: "finished", code: 0, output, ms: 9000 } as const;
+  const { times, later } = await runTwice(outcome, {}, second, toolchain);
   expect(later).toMatchObject(outcome);
   return times;
 }
 
 it("runs the suite of a commit once", async () => {
   expect(await timesRun({})).toBe(1);
+});
+
+it.each([
+  [true, 1],
+  [false, 2],
+])(
+  "keeps an outcome at the time limit if the job is time-boxed: %s",
+  async (isTimeBoxed, times) => {
+    const outcome = { kind: "limit", which: "wall", output: "", ms: 9000 } as const;
+    expect((await runTwice(outcome, { isTimeBoxed }, { isTimeBoxed })).times).toBe(times);
+  },
+);
+
+it("says how long a reused outcome took without its kept build", async () => {
+  const outcome = { kind: "finished", code: 0, output: green, ms: 9000, savedMs: 5000 } as const;
+  expect((await runTwice(outcome, {}, {})).later).toMatchObject({ savedMs: 9000, ranMs: 4000 });
 });
 
 it.each<[string, Partial<SandboxJob>, string?, string?]>([

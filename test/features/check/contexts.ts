@@ -28,5 +28,9 @@ export async function contextOf(sandbox: Sandbox | null, base: Files, changed: F
     description: "",
     trustsManifests: true,
   };
-  return openCheckContext(change, { sandbox, syntax: await openSyntax(), agent: null }, null);
+  return openCheckContext(
+    change,
+    { sandbox, syntax: await openSyntax(), agent: null },
+    { base: null, head: null, problem: null },
+  );
 }

@@ -8,12 +8,9 @@ import { flagChange } from "../../../core/red-flags/raise.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
-import { withChanges } from "../../../core/tree.ts";
-import { installsOf } from "../../../core/verify/dependencies.ts";
-import { namesOtherSources } from "../../../core/verify/git-sources.ts";
+import { isSameEntry, withChanges, type Change } from "../../../core/tree.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
 import { variationsOf } from "../../../engine/agents/probes.ts";
-import { OutsideError } from "../../../engine/ports.ts";
-import { findTests } from "../../../engine/verification/find-tests.ts";
 import { supportAt } from "../../../languages/table.ts";
 import {
   emptyResult,
@@ -39,6 +36,7 @@ import {
   failsNow,
   judgeByRule,
 } from "./regressions-and-causes.ts";
+import { findSuites, firstTestsOf, installChange } from "./suites.ts";
 import { testChange, type TestedChange } from "./tests.ts";
 
 const namesMax = 200;
@@ -53,21 +51,21 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   }
 
   means.onStep?.("installing and testing the base");
-  const { found, isOfHead } = await findSuite(change, means);
-  if (found.kind === "unavailable") throw new OutsideError(found.because, { outcome: "none" });
-  const context = openCheckContext(change, means, found.kind === "found" ? found : null);
-  if (isOfHead) context.notes.push("The tests run only with the change, so none counts as broken.");
-  if (found.kind !== "found") {
-    const because = `The tests do not run on the base: ${found.because}`;
+  const suites = await findSuites(change, means);
+  const context = openCheckContext(change, means, suites);
+  if (suites.base === null && suites.head !== null) {
+    context.notes.push("The tests run only with the change, so none counts as broken.");
+  } else if (suites.head === null) {
+    const side = suites.base ? "with the change's own command" : "on the base";
+    const because = `The tests do not run ${side}: ${suites.problem}`;
     if (means.agent === null) return refuse(because);
-    context.notes.push(because);
+    (suites.base ? context.doubts : context.notes).push(because);
   }
 
   means.onStep?.("testing the change");
-  const lack = await installChange(context);
+  const lack = await installChange(context, suites);
   if (lack !== null) context.doubts.push(lack);
-  const untested: TestedChange = { broken: [], idle: [], recorded: [] };
-  const tested = found.kind === "found" ? await testChange(context, found) : untested;
+  const tested = await testChange(context, suites, firstTestsOf(change));
   if (lack !== null && tested.broken.length > 0) {
     const because = `Tests such as ${tested.broken[0]} fail, perhaps only for lack of a package.`;
     return { ...refuse(because), notes: [clipText(lack, 1000)] };
@@ -75,8 +73,11 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
 
   const { findings, comparedCalls, probes } = await compareCalls(context, tested);
   const hasRegression = tested.broken.length > 0 || findings[0]?.kind === "regression";
-  const hasTests = found.kind === "found" && !found.findings.test.isBuildOnly;
-  const doubt = context.doubts.join(" ") || findDoubt(context, comparedCalls, hasTests);
+  const hasTests = suites.head !== null && !suites.head.findings.test.isBuildOnly;
+  const doubt =
+    context.doubts.join(" ") ||
+    doubtAboutUpdates(context, comparedCalls) ||
+    findDoubt(context, comparedCalls, hasTests);
   const first = context.hunks.find(({ path }) => change.head.has(path)) ?? context.hunks[0];
   if (hasRegression) context.notes.push(...context.doubts);
   return {
@@ -95,28 +96,12 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   };
 }
 
-/** A change may repair tests that do not run on its base. A stranger's never chooses the recipe. */
-async function findSuite(change: CheckedChange, { sandbox, setup }: CheckMeans) {
-  const { project, head, trustsManifests } = change;
-  const settings = { ...change.settings, format: false, lint: false } as const;
-  const found = await findTests({ project, settings, sandbox }, {}, setup);
-  const mayBeRepaired = found.kind === "empty" || (found.kind === "unusable" && !found.isSlow);
-  const mayBeBase = mayBeRepaired && trustsManifests && !namesOtherSources(project, head);
-  if (!mayBeBase) return { found, isOfHead: false };
-  const changed = { ...project, base: { ...project.base, tree: head }, manifests: head };
-  const own = await findTests({ project: changed, settings, sandbox }, {});
-  return own.kind === "found" ? { found: own, isOfHead: true } : { found, isOfHead: false };
-}
-
-/** @returns why the change may lack a package that it names. */
-async function installChange(context: CheckContext): Promise<string | null> {
-  const { base, head, changes, sandbox, trustsManifests } = context;
-  const installs = installsOf({ ...base.terms.project, manifests: head.tree });
-  const manifests = new Set<string>(installs.flatMap(({ inputs }) => inputs));
-  if (!changes.all.some(({ path }) => manifests.has(path))) return null;
-  if (!trustsManifests) return "The change edits a manifest, but ran with the base's packages.";
-  const prepared = await sandbox.prepare?.(head.terms.project);
-  return prepared?.ok === false ? prepared.error.because : null;
+/** Another version of a package changes behaviour without a changed line. */
+function doubtAboutUpdates({ updated }: CheckContext, comparedCalls: number): string | null {
+  if (updated.length === 0 || comparedCalls > 0) return null;
+  const names = shortList(updated.map(({ name }) => name));
+  const users = shortList([...new Set(updated.flatMap((one) => one.users))]);
+  return `The change updates ${names}. No test broke, but no call into ${users} was compared.`;
 }
 
 async function compareCalls(context: CheckContext, { recorded }: TestedChange) {
@@ -188,8 +173,10 @@ const shownFlags = new Set(
 );
 
 function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly CheckFlag[] {
-  const { tests, others } = sortChanges(change);
-  const base = change.project.base.tree;
+  const { movedBase: base, ...sorted } = sortChanges(change);
+  // A moved file has no new lines but its edits, and deletes no test.
+  const isEdit = ({ path, entry }: Change) => !isSameEntry(base.get(path), entry ?? undefined);
+  const [tests, others] = [sorted.tests.filter(isEdit), sorted.others.filter(isEdit)];
   const off = redFlags
     .filter(({ id }) => !shownFlags.has(id))
     .map(({ id }) => [id, "off"] as const);

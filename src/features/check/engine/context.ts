@@ -1,16 +1,19 @@
 // What the steps of a check share: the change, its sides in the sandbox, and the lines that ran.
 import { markLines } from "../../../core/comparison/coverage.ts";
-import { findMoves } from "../../../core/comparison/moved-files.ts";
+import { findMoves, withMoves } from "../../../core/comparison/moved-files.ts";
 import { findOwnCrash } from "../../../core/comparison/own-crashes.ts";
 import { compareTrees, findHunks } from "../../../core/comparison/undo-one-edit.ts";
+import { findUpdatedPackages } from "../../../core/comparison/updated-packages.ts";
 import type { Config } from "../../../core/config/settings.ts";
 import { hasNoCallers, isDocument } from "../../../core/context/vendored-files.ts";
+import { memoizeWeakly } from "../../../core/kernel.ts";
 import type { Syntax } from "../../../core/patch/syntax-port.ts";
 import { statedRecipe } from "../../../core/recipe/workflows.ts";
 import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { testsReaching } from "../../../core/verify/affected-tests.ts";
-import type { Sandbox, SandboxProject } from "../../../core/verify/sandbox-port.ts";
+import { installsOf } from "../../../core/verify/dependencies.ts";
+import type { Sandbox, SandboxJob, SandboxProject } from "../../../core/verify/sandbox-port.ts";
 import type { TestSettings } from "../../../core/verify/test-command-order.ts";
 import { slowMachineFactor, testLimitMs } from "../../../core/verify/time-limits.ts";
 import type { CallModel } from "../../../engine/agents/agents.ts";
@@ -31,6 +34,8 @@ export interface CheckedChange {
   readonly description: string;
   /** Otherwise the change runs with the dependencies of the base. */
   readonly trustsManifests: boolean;
+  /** The whole suite runs, and not only the test files that reach the change. */
+  readonly runsAllTests?: boolean;
   /** Those that found something in an earlier commit of this change. */
   readonly probes?: readonly WrittenProbe[];
 }
@@ -53,6 +58,10 @@ export interface CheckMeans {
   readonly setup?: SetupMeans;
   readonly agent: CheckAgent | null;
   readonly onStep?: (step: string) => void;
+  /** Hears what runs within a step. */
+  readonly onWork?: (work: string) => void;
+  /** Remembers the commands that were tried on the base in vain. `finish` names the chosen one. */
+  readonly sideJobs?: { readonly sandbox: Sandbox; finish(chosen: SandboxJob | null): void };
 }
 
 /**
@@ -67,7 +76,7 @@ export interface Checker {
 const otherCode = /\.(?:sh|bash|kt|scala|cs|swift|dart|lua|p[lm]|exs?|erl|hs|zig|sql|vue|svelte)$/u;
 
 /** The changed files by kind. `product` is all that may matter to callers. */
-export function sortChanges({ project, head }: CheckedChange) {
+export const sortChanges = memoizeWeakly(({ project, head }: CheckedChange) => {
   const base = project.base.tree;
   const all = changesBetween(base, head);
   const isTest = (path: Path): boolean => isTestPath(path, base.has(path) ? base : head);
@@ -77,8 +86,27 @@ export function sortChanges({ project, head }: CheckedChange) {
   const source = product.filter(
     ({ path }) => (supportAt(path) || isProgram(path)) && !isProtectedPath(path),
   );
-  return { all, tests: all.filter(({ path }) => isTest(path)), others, product, source };
-}
+  const inputs = installsOf({ ...project, manifests: head }).flatMap((one) => one.inputs);
+  const moves = findMoves(base, all);
+  return {
+    all,
+    tests: all.filter(({ path }) => isTest(path)),
+    others,
+    product,
+    source,
+    manifests: all.map(({ path }) => path).filter((path) => inputs.includes(path)),
+    moves,
+    /** The base with each moved file at its new path. */
+    movedBase: withMoves(base, moves),
+  };
+});
+
+/** The head's test files that may reach the change, nearest first. */
+export const nearTestsOf = memoizeWeakly((change: CheckedChange): readonly Path[] => {
+  const { all, movedBase } = sortChanges(change);
+  const changed = all.map(({ path }) => path);
+  return testsReaching({ base: movedBase, tree: change.head, changed }, change.project.folder);
+});
 
 /** Some sources that name a changed data file, such as a template. */
 function findReaders(data: readonly Path[], head: Tree): readonly Path[] {
@@ -92,8 +120,16 @@ function findReaders(data: readonly Path[], head: Tree): readonly Path[] {
     .slice(0, 5);
 }
 
+/** Each side's tests; null where they do not run. Both are one object if they run alike. */
+export interface Suites {
+  readonly base: FoundTests | null;
+  readonly head: FoundTests | null;
+  /** Why the base has none, or else why the change has none. */
+  readonly problem: string | null;
+}
+
 /** How one side runs its tests. */
-export interface SideTests {
+interface SideTests {
   readonly command: string;
   readonly limitMs: number;
   /** Test files that would keep the others from running. `withoutSetAside` deletes them. */
@@ -102,25 +138,28 @@ export interface SideTests {
 
 export type CheckContext = ReturnType<typeof openCheckContext>;
 
-/** @param tests null where the repository's tests do not run. */
-export function openCheckContext(
-  change: CheckedChange,
-  means: CheckMeans,
-  tests: FoundTests | null,
-) {
+export function openCheckContext(change: CheckedChange, means: CheckMeans, suites: Suites) {
   const { settings, head } = change;
   const base = change.project.base.tree;
   const changes = sortChanges(change);
-  const hunks = changes.product.flatMap(({ path }) => findHunks(base, head, path));
+  const { moves, movedBase } = changes;
+  const hunks = changes.product.flatMap(({ path }) => findHunks(movedBase, head, path));
   const sources = changes.source.map(({ path }) => path);
   const data = changes.product.map(({ path }) => path).filter((path) => !sources.includes(path));
-  const compared = compareTrees(base, head, [...sources, ...findReaders(data, head)]);
+  const updated = findUpdatedPackages(base, head, changes.manifests);
+  const users = [...findReaders(data, head), ...updated.flatMap((one) => one.users).slice(0, 5)];
+  const compared = compareTrees(base, head, [...sources, ...users], moves);
 
-  const project = tests?.job.project ?? { ...change.project, recipe: statedRecipe(base, settings) };
-  const limitMs = settings.limits.scriptSeconds * 1000 + 2 * (tests?.findings.buildMs ?? 0);
   const report = openReport();
-  function openSide(tree: Tree, manifests: Tree) {
-    const terms = { project: { ...project, manifests }, setup: tests?.job.setup ?? settings.setup };
+  function openSide(tree: Tree, manifests: Tree, own: FoundTests | null) {
+    // Without tests of its own, a side still needs a recipe and a build for its probes.
+    const found = own ?? suites.base ?? suites.head;
+    const project = found?.job.project ?? {
+      ...change.project,
+      recipe: statedRecipe(base, settings),
+    };
+    const terms = { project: { ...project, manifests }, setup: found?.job.setup ?? settings.setup };
+    const limitMs = settings.limits.scriptSeconds * 1000 + 2 * (found?.findings.buildMs ?? 0);
     async function command(job: ProbeJob, _time = 1, isPatient = false) {
       const outcome = await means.sandbox.run({
         ...job,
@@ -131,26 +170,27 @@ export function openCheckContext(
       if (outcome.kind !== "unavailable") report.noteCrash(outcome.output);
       return outcome;
     }
-    const own: SideTests | null = tests && {
-      command: tests.job.command,
-      limitMs: testLimitMs(settings.limits, tests.findings.test),
-      setAside: tests.findings.test.setAside ?? [],
+    const tests: SideTests | null = own && {
+      command: own.job.command,
+      limitMs: testLimitMs(settings.limits, own.findings.test),
+      setAside: own.findings.test.setAside ?? [],
     };
-    return { tree, terms, tests: own, sandbox: { command } };
+    return { tree, terms, tests, sandbox: { command } };
   }
-  const changed = changes.all.map(({ path }) => path);
   return {
     ...change,
     ...means,
     changes,
     /** From the new path of each moved file to its old one. */
-    moves: findMoves(base, changes.all),
+    moves,
     /** The head's test files that may reach the change, nearest first. */
-    nearTests: testsReaching({ base, tree: head, changed }, project.folder),
+    nearTests: nearTestsOf(change),
+    /** Packages and submodules with another version. Some of their users are in `compared`. */
+    updated,
     hunks,
     compared,
-    base: openSide(base, base),
-    head: openSide(head, change.trustsManifests ? head : base),
+    base: openSide(base, base, suites.base),
+    head: openSide(head, change.trustsManifests ? head : base, suites.head),
     coverage: openCoverage(compared, means.syntax),
     ...report,
   };

@@ -1,9 +1,18 @@
 // The repository's tests in a check: which of them the change breaks, and which new ones prove
 // nothing.
+import type { Moves } from "../../../core/comparison/moved-files.ts";
 import { findHunks } from "../../../core/comparison/undo-one-edit.ts";
-import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
-import { partFor, withoutSetAside } from "../../../core/verify/affected-tests.ts";
+import { withChanges, type Path, type Tree } from "../../../core/tree.ts";
+import {
+  charsIn,
+  firstThatFit,
+  partFor,
+  partWith,
+  suiteFilesIn,
+  withoutSetAside,
+} from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
+import type { SandboxJob } from "../../../core/verify/sandbox-port.ts";
 import { testLimitMs } from "../../../core/verify/time-limits.ts";
 import {
   namesWith,
@@ -16,7 +25,8 @@ import { requireRan } from "../../../engine/verification/sandbox.ts";
 import type { ProbeJob } from "../../../languages/scripts.ts";
 import { supportAt } from "../../../languages/table.ts";
 import type { FoundTests } from "../../setup-agent/engine/check.ts";
-import type { CheckContext } from "./context.ts";
+import type { CheckContext, Suites } from "./context.ts";
+import { testingText } from "./suites.ts";
 
 export interface TestedChange {
   readonly broken: readonly string[];
@@ -25,40 +35,228 @@ export interface TestedChange {
   readonly recorded: readonly string[];
 }
 
-export async function testChange(context: CheckContext, found: FoundTests): Promise<TestedChange> {
-  const { base, head, changes, notes } = context;
-  const { test } = found.findings;
-  const limitMs = testLimitMs(context.settings.limits, test);
-  function deletionsFor(some: readonly Change[], charsMax: number) {
-    const change = { base: base.tree, tree: head.tree, changed: some.map(({ path }) => path) };
-    const suite = { command: test.command, folder: context.project.folder, charsMax };
-    return partFor(change, [], suite).deletions;
-  }
-  const leftOut = test.part ? deletionsFor(changes.all, test.part.charsMax) : [];
-  if (test.part) notes.push("The suite is too long, so only the tests near the change ran.");
-  const jobOn = (tree: Tree) => ({
-    tree: withoutSetAside(withChanges(tree, leftOut), test),
-    command: found.job.command,
-  });
-  const run = async ({ terms, tree }: CheckContext["head"], job: ProbeJob = jobOn(tree)) =>
-    trialOf(test, requireRan(await context.sandbox.run({ ...terms, ...job, limitMs })));
+/** @param first the test files that run whatever time they take. */
+export async function testChange(
+  context: CheckContext,
+  suites: Suites,
+  first: readonly Path[],
+): Promise<TestedChange> {
+  if (suites.head === null) return { broken: [], idle: [], recorded: [] };
+  const head = openSuite("head", suites.head, context);
+  // Where the tests run only with the change, it is its own base, so that none counts as broken.
+  const base = suites.base ? openSuite("base", suites.base, context) : head;
+  const rounds = await runRounds({ base, head }, first, context);
+  noteLeftOut(rounds, head, context);
 
-  const before = test.part ? await run(base) : found.trial;
-  const after = await run(head);
+  const broken: string[] = [];
+  for (const round of rounds) broken.push(...(await confirmBroken(round, base, head, context)));
+  const isCalm = ({ before, after }: Round) => findBroken(before, after).length === 0;
+  if (broken.length === 0) noteOtherLosses(rounds.filter(isCalm), context);
+  const files = rounds.flatMap((one) => one.files);
+  const recorded = await recordTests(context, rounds[0].after, {
+    jobOn: (tree) => ({ tree: head.narrow(files, tree), command: head.found.job.command }),
+    run: async ({ terms }, job) =>
+      trialOf(
+        head.found.findings.test,
+        requireRan(await context.sandbox.run({ ...terms, ...job, limitMs: head.limitMs })),
+      ),
+  });
+  // Another runner gives every test a new name.
+  const isComparable = rounds[0].before.report.runner === rounds[0].after.report.runner;
+  const idle = isComparable ? await findIdle(rounds, base, context) : [];
+  return { broken: [...new Set(broken)], idle, recorded };
+}
+
+type Suite = ReturnType<typeof openSuite>;
+
+/** One side's tests. Its own command runs some of them, on a tree without the other test files. */
+function openSuite(name: "base" | "head", found: FoundTests, context: CheckContext) {
+  const { project, sandbox, settings, moves, onWork } = context;
+  const { tree: own, terms } = context[name];
+  const { test } = found.findings;
+  const limitMs = testLimitMs(settings.limits, test);
+  const filesIn = (tree: Tree) => suiteFilesIn(tree, project.folder);
+  const all = filesIn(own);
+  const withNewNames = (trial: Trial) =>
+    name === "base" ? followMoves(trial, moves, project.folder) : trial;
+
+  function narrow(files: readonly Path[], tree = own): Tree {
+    const wanted = new Set(files.flatMap((path) => [path, moves.get(path) ?? path]));
+    const present = filesIn(tree);
+    const chosen = present.filter((path) => wanted.has(path));
+    const { deletions } = partWith(chosen, present, tree, test.command);
+    return withoutSetAside(withChanges(tree, deletions), test);
+  }
+  async function run(tree: Tree, more: Partial<SandboxJob> = {}): Promise<Trial> {
+    const side = name === "head" ? "change" : name;
+    onWork?.(testingText(side, test, filesIn(tree).length, all.length));
+    const job = { ...terms, tree, command: found.job.command, limitMs, ...more };
+    return withNewNames(trialOf(test, requireRan(await sandbox.run(job))));
+  }
+  /** The search for the command may have run these very files. */
+  async function runOnce(files: readonly Path[], more: Partial<SandboxJob>): Promise<Trial> {
+    const tree = narrow(files);
+    const isKnown =
+      found.job.project?.base.tree === own &&
+      filesIn(tree).join() === filesIn(found.job.tree).join();
+    return isKnown ? withNewNames(found.trial) : run(tree, more);
+  }
+  const tried = filesIn(found.job.tree);
+  return { found, limitMs, all, tried, filesIn, narrow, run, runOnce };
+}
+
+/** Gives the tests of moved files the names that they have with the change. */
+function followMoves(trial: Trial, moves: Moves, folder = ""): Trial {
+  const within = (path: string) => (folder === "" ? path : path.replace(`${folder}/`, ""));
+  const dotted = (path: string) => `${path.replace(/\.\w+$/u, "").replaceAll("/", ".")}.`;
+  const pairs = [...moves].flatMap(([to, from]): readonly (readonly [string, string])[] => [
+    [within(from), within(to)],
+    [dotted(within(from)), dotted(within(to))],
+  ]);
+  const tests = [...trial.report.tests].map(([name, status]) => {
+    const pair = pairs.find(([from]) => name.startsWith(from));
+    return [pair ? pair[1] + name.slice(pair[0].length) : name, status] as const;
+  });
+  return { ...trial, report: { ...trial.report, tests: new Map(tests) } };
+}
+
+// The tests run in rounds, the nearest files first. The base's times decide the size of each round.
+// They are kept with its outcomes, so a later check has the same rounds and runs only the change.
+
+interface Round {
+  readonly files: readonly Path[];
+  readonly before: Trial;
+  readonly after: Trial;
+}
+
+/** No round starts that would take the base's tests beyond this. */
+const budgetMs = 30_000;
+/** Quicker outcomes are not kept, so their times must not decide anything. */
+const roundMsMin = 2000;
+const onBase = { mayReuseOutcome: true, buildsOnDemand: true };
+
+/** Without the build, if later rounds can skip it. */
+function testMsOf({ outcome }: Trial): number {
+  const ranMs = outcome.kind === "finished" ? outcome.ranMs : undefined;
+  return Math.max(roundMsMin, ranMs ?? outcome.ms - (outcome.savedMs ?? 0));
+}
+
+async function runRounds(
+  { base, head }: { readonly base: Suite; readonly head: Suite },
+  first: readonly Path[],
+  context: CheckContext,
+): Promise<readonly [Round, ...Round[]]> {
+  const { files, before } = await startRounds(base, head, first, context);
+  const runHead = (some: readonly Path[], known: Trial, more: Partial<SandboxJob>) =>
+    head === base ? known : head.runOnce(some, more);
+  // This run also shows whether the change builds.
+  let last: Round = { files, before, after: await runHead(files, before, {}) };
+  const rounds: [Round, ...Round[]] = [last];
+  let leftMs = budgetMs - (base.found.findings.test.part ? 0 : testMsOf(before));
+  while (leftMs > 0 && last.after.outcome.kind !== "limit") {
+    const next = chooseNext(rounds, head, leftMs, context);
+    if (next.length === 0) break;
+    // A short file can hold minutes of tests. The change gets twice the time of the base.
+    const box = { isTimeBoxed: true, limitMs: Math.min(base.limitMs, head.limitMs) / 2 };
+    const known = await base.runOnce(next, { ...onBase, ...box });
+    if (known.outcome.kind === "limit") break;
+    last = {
+      files: next,
+      before: known,
+      after: await runHead(next, known, { buildsOnDemand: true }),
+    };
+    rounds.push(last);
+    leftMs -= testMsOf(known);
+  }
+  return rounds;
+}
+
+/** The files of the first round, and their outcome on the base. */
+async function startRounds(
+  base: Suite,
+  head: Suite,
+  first: readonly Path[],
+  context: CheckContext,
+) {
+  const start = async (files: readonly Path[]) => ({
+    files,
+    before: await base.runOnce(files, onBase),
+  });
+  const { test } = base.found.findings;
+  // Each search ended with files on which its command works.
+  const tried = [...base.tried, ...head.tried];
+  const movedTo = [...context.moves].flatMap(([to, from]) => (tried.includes(from) ? to : []));
+  const working = [...new Set([...(test.part ? [] : first), ...tried, ...movedTo])];
+  const isWhole = base.tried.length + (test.setAside?.length ?? 0) === base.all.length;
+  if (!isWhole) return start(working);
+  if (!context.runsAllTests && testMsOf(base.found.trial) > budgetMs) {
+    const near = await start(first);
+    if (near.before.problem === null && near.before.counts.passed > 0) return near;
+  }
+  return start([...new Set([...base.all, ...head.all])]);
+}
+
+/** The nearest files that have not run and fit, at the pace of the last round. */
+function chooseNext(
+  rounds: readonly Round[],
+  head: Suite,
+  leftMs: number,
+  { nearTests, head: { tree } }: CheckContext,
+): readonly Path[] {
+  const ranIn = ({ files }: Round) => head.filesIn(head.narrow(files));
+  const done = new Set(rounds.flatMap((one) => [...one.files, ...ranIn(one)]));
+  const [last] = rounds.slice(-1);
+  const open = nearTests.filter((path) => !done.has(path));
+  if (!last || open.length === 0) return [];
+  const [ran, ms] = [ranIn(last), testMsOf(last.before)];
+  const msOf = (path: Path): number =>
+    ms * Math.max(1 / (ran.length || 1), charsIn(tree, [path]) / (charsIn(tree, ran) || Infinity));
+  const fitting = open.filter((path) => msOf(path) <= leftMs);
+  return firstThatFit(fitting, [...done], { all: head.all, tree, charsMax: leftMs }, msOf);
+}
+
+function noteLeftOut(rounds: readonly Round[], head: Suite, context: CheckContext): void {
+  const { nearTests, runsAllTests, notes } = context;
+  const ran = new Set(rounds.flatMap(({ files }) => head.filesIn(head.narrow(files))));
+  const setAside = head.found.findings.test.setAside ?? [];
+  const left = head.all.filter((path) => !ran.has(path) && !setAside.includes(path));
+  if (left.length === 0) return;
+  const which = nearTests.some((path) => left.includes(path))
+    ? `the nearest of ${nearTests.length} that may reach the change`
+    : "the others do not import the change";
+  const advice = runsAllTests
+    ? "To run all, raise limits.testSeconds"
+    : "`quorum check --all-tests` runs all";
+  notes.push(`Ran ${ran.size} of ${head.all.length} test files: ${which}. ${advice}.`);
+}
+
+/** A test is broken only if it passes on the base and fails with the change once more. */
+async function confirmBroken(
+  { files, before, after }: Round,
+  base: Suite,
+  head: Suite,
+  { notes }: CheckContext,
+): Promise<readonly string[]> {
   const suspects = findBroken(before, after);
-  const again = suspects.length === 0 ? [] : findBroken(await run(base), await run(head));
+  if (suspects.length === 0) return [];
+  const again = findBroken(await base.run(base.narrow(files)), await head.run(head.narrow(files)));
   const broken = suspects.filter((name) => again.includes(name));
   if (broken.length > 0 && after.problem) notes.push(`The tests with the change: ${after.problem}`);
-  if (suspects.length === 0) noteOtherLosses(before, after, context);
+  return broken;
+}
 
-  const recorded = await recordTests(context, after, { jobOn, run });
-  const added = namesWith(after.report, "passed").filter((name) => !before.report.tests.has(name));
-  if ([added, changes.tests, changes.source].some((list) => list.length === 0)) {
-    return { broken, idle: [], recorded };
-  }
-  const onlyTests = withChanges(base.tree, [...changes.tests, ...deletionsFor(changes.tests, 0)]);
-  const { report } = await run(base, jobOn(onlyTests));
-  return { broken, idle: added.filter((name) => report.tests.get(name) === "passed"), recorded };
+/** The new tests that also pass on the base's code. */
+async function findIdle(rounds: readonly Round[], base: Suite, context: CheckContext) {
+  const { changes } = context;
+  const addedIn = ({ before, after }: Round) =>
+    namesWith(after.report, "passed").filter((name) => !before.report.tests.has(name));
+  const added = rounds.flatMap(addedIn);
+  if ([added, changes.tests, changes.source].some((list) => list.length === 0)) return [];
+  const files = rounds.filter((one) => addedIn(one).length > 0).flatMap((one) => one.files);
+  const edited = files.filter((path) => changes.tests.some((one) => one.path === path));
+  const onlyTests = withChanges(context.base.tree, changes.tests);
+  const { report } = await base.run(base.narrow(edited.length > 0 ? edited : files, onlyTests));
+  return added.filter((name) => report.tests.get(name) === "passed");
 }
 
 interface TestRunner {
@@ -114,6 +312,8 @@ function findBroken(before: Trial, after: Trial): readonly string[] {
   const named = failures.filter((name) => before.report.tests.get(name) === "passed");
   if (named.length > 0) return named;
   if (before.problem === null && after.problem !== null) return [shortCommandText(after.test)];
+  // Another runner gives every test a new name, so none can be told to be lost.
+  if (before.report.runner !== after.report.runner) return [];
   const isExplained = failures.length === 0 || after.counts.passed >= before.counts.passed;
   return isExplained ? [] : lostTests(before, after);
 }
@@ -121,20 +321,18 @@ function findBroken(before: Trial, after: Trial): readonly string[] {
 const lostTests = (before: Trial, after: Trial): readonly string[] =>
   namesWith(before.report, "passed").filter((name) => after.report.tests.get(name) !== "passed");
 
-function noteOtherLosses(
-  before: Trial,
-  after: Trial,
-  { changes, notes, doubts }: CheckContext,
-): void {
-  const failing = newFailures(before, after);
+function noteOtherLosses(rounds: readonly Round[], { changes, notes, doubts }: CheckContext): void {
+  const count = (side: "before" | "after", status: "passed" | "failed"): number =>
+    rounds.reduce((sum, round) => sum + round[side].counts[status], 0);
+  const failing = rounds.flatMap(({ before, after }) => newFailures(before, after));
   // Where the base has failures too, the sandbox probably lacks what some tests need.
   if (failing.length > 0) {
-    (before.counts.failed > 0 ? notes : doubts).push(`New tests fail: ${shortList(failing)}.`);
+    (count("before", "failed") > 0 ? notes : doubts).push(`New tests fail: ${shortList(failing)}.`);
   }
-  if (after.counts.passed < before.counts.passed) {
-    const text = `Tests that passed no longer run: ${shortList(lostTests(before, after))}.`;
-    const isDrastic =
-      changes.tests.length === 0 && after.counts.passed < 0.9 * before.counts.passed;
-    (isDrastic ? doubts : notes).push(text);
+  const [passedBefore, passedAfter] = [count("before", "passed"), count("after", "passed")];
+  if (passedAfter < passedBefore) {
+    const lost = rounds.flatMap(({ before, after }) => lostTests(before, after));
+    const isDrastic = changes.tests.length === 0 && passedAfter < 0.9 * passedBefore;
+    (isDrastic ? doubts : notes).push(`Tests that passed no longer run: ${shortList(lost)}.`);
   }
 }
