@@ -20,8 +20,8 @@ import {
   type Tree,
 } from "../tree.ts";
 
-/** Runners load these files before every test, without an import. */
-const sharedSetup = /(?:^|\/)(?:conftest\.py|[^/]{0,40}setup[^/]{0,40}\.[cm]?[jt]sx?)$/iu;
+/** Runners load these files before every test, and Django its routes, without an import. */
+const sharedSetup = /(?:^|\/)(?:(?:conftest|urls)\.py|[^/]{0,40}setup[^/]{0,40}\.[cm]?[jt]sx?)$/iu;
 
 const hasImports = memoizeByText((path) => supportAt(path)?.testing.importsIn !== undefined);
 
@@ -379,9 +379,11 @@ export function testsReaching(change: ChangedTree, folder?: string): readonly Pa
 }
 
 function indexImports(tree: Tree): ImportIndex {
-  const files = [...tree.keys()].filter(hasImports).map((path) => {
-    const names = supportAt(path)?.testing.importsIn?.(textAt(tree, path) ?? "");
-    return { path, facts: { imports: [...new Set(names)].map(nameHash) } };
+  const files = [...tree.keys()].flatMap((path) => {
+    // A component of a front end imports as JavaScript does.
+    const support = supportAt(path.replace(/\.(?:vue|svelte|astro)$/u, ".js"));
+    const names = support?.testing.importsIn?.(textAt(tree, path) ?? "");
+    return !names ? [] : { path, facts: { imports: [...new Set(names)].map(nameHash) } };
   });
   return { files, unread: 0 };
 }

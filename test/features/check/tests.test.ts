@@ -81,9 +81,35 @@ const edited = (files: Files, text = "// edited"): Files => ({ ...files, "src/a.
 
 describe("the test files of a check", () => {
   it("are those that import the change, also while the command is searched", async () => {
-    const { ran, jobs, notes } = await check(small, edited(small));
-    expect([ran, jobs.length]).toEqual([["test/a.test.js"], 2]);
+    const { jobs, notes } = await check(small, edited(small));
+    expect(jobs.map(({ tree, limitMs }) => [testsIn(tree), limitMs <= 6000])).toEqual([
+      [["test/a.test.js"], false],
+      [["test/a.test.js"], false],
+      [["test/b.test.js"], true],
+    ]);
     expect(notes).toContainEqual(expect.stringMatching(/^Ran 1 of 2 test files: the others/u));
+  });
+
+  it("are all of a quick suite, whose imports may not show the way to the change", async () => {
+    const base = { ...small, "test/b.test.js": testOf("b") };
+    const { broken, notes } = await check(base, edited(base, "// test/b.test.js"));
+    expect([broken, notes.filter((one) => one.startsWith("Ran"))]).toEqual([
+      ["test/b.test.js"],
+      [],
+    ]);
+  });
+
+  it("include those that import the change through a component", async () => {
+    const component = { "src/Cart.vue": '<script>import "./a.js";</script>' };
+    const base = {
+      ...small,
+      ...component,
+      "test/c.test.js": 'import "../src/Cart.vue"; // takes 1',
+    };
+    expect((await check(base, edited(base))).nearTests).toEqual([
+      "test/a.test.js",
+      "test/c.test.js",
+    ]);
   });
 
   it("are the nearest within the time, where all of them do", async () => {
@@ -94,7 +120,8 @@ describe("the test files of a check", () => {
 
   it("are all that import it if they are quick, and a far one counts as broken", async () => {
     const result = await check(libraryOf(0), edited(libraryOf(0), "// test/t49.test.js"));
-    expect([result.ran.length, result.broken]).toEqual([41, ["test/t49.test.js"]]);
+    expect(result.ran).toEqual(expect.arrayContaining([...result.nearTests]));
+    expect(result.broken).toEqual(["test/t49.test.js"]);
   });
 
   it("do not include a round that turns out to be slow on the base", async () => {

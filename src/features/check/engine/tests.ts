@@ -133,6 +133,8 @@ interface Round {
 const budgetMs = 30_000;
 /** Quicker outcomes are not kept, so their times must not decide anything. */
 const roundMsMin = 2000;
+/** Test files that do not import the change run only if they end in this time together. */
+const quickMs = 6000;
 const onBase = { mayReuseOutcome: true, buildsOnDemand: true };
 
 /** Without the build, if later rounds can skip it. */
@@ -147,28 +149,40 @@ async function runRounds(
   context: CheckContext,
 ): Promise<readonly [Round, ...Round[]]> {
   const { files, before } = await startRounds(base, head, first, context);
-  const runHead = (some: readonly Path[], known: Trial, more: Partial<SandboxJob>) =>
-    head === base ? known : head.runOnce(some, more);
   // This run also shows whether the change builds.
-  let last: Round = { files, before, after: await runHead(files, before, {}) };
-  const rounds: [Round, ...Round[]] = [last];
+  const after = head === base ? before : await head.runOnce(files, {});
+  const rounds: [Round, ...Round[]] = [{ files, before, after }];
   let leftMs = budgetMs - (base.found.findings.test.part ? 0 : testMsOf(before));
-  while (leftMs > 0 && last.after.outcome.kind !== "limit") {
-    const next = chooseNext(rounds, head, leftMs, context);
-    if (next.length === 0) break;
-    // A short file can hold minutes of tests. The change gets twice the time of the base.
-    const box = { isTimeBoxed: true, limitMs: Math.min(base.limitMs, head.limitMs) / 2 };
-    const known = await base.runOnce(next, { ...onBase, ...box });
-    if (known.outcome.kind === "limit") break;
-    last = {
-      files: next,
-      before: known,
-      after: await runHead(next, known, { buildsOnDemand: true }),
-    };
-    rounds.push(last);
+  const hasTime = () => leftMs > 0 && rounds.every((one) => one.after.outcome.kind !== "limit");
+
+  /** @returns false if the base does not end in time, because a short file can take minutes. */
+  async function addRound(some: readonly Path[], boxMs: number): Promise<boolean> {
+    if (some.length === 0) return false;
+    // The change gets at least twice the time of the base.
+    const limitMs = Math.min(boxMs, base.limitMs / 2, head.limitMs / 2);
+    const known = await base.runOnce(some, { ...onBase, isTimeBoxed: true, limitMs });
+    if (known.outcome.kind === "limit") return false;
+    const own = head === base ? known : await head.runOnce(some, { buildsOnDemand: true });
+    rounds.push({ files: some, before: known, after: own });
     leftMs -= testMsOf(known);
+    return true;
+  }
+  while (hasTime()) {
+    if (!(await addRound(chooseNext(rounds, head, leftMs, context), Infinity))) break;
+  }
+  // Imports do not show every way to the change, so the rest of a quick suite runs too.
+  const rest = filesLeft(rounds, head);
+  if (hasTime() && !rest.some((path) => context.nearTests.includes(path))) {
+    await addRound(rest, quickMs);
   }
   return rounds;
+}
+
+/** The head's test files that could run and have not. */
+function filesLeft(rounds: readonly Round[], head: Suite): readonly Path[] {
+  const ran = new Set(rounds.flatMap(({ files }) => head.filesIn(head.narrow(files))));
+  const { setAside = [] } = head.found.findings.test;
+  return head.all.filter((path) => !ran.has(path) && !setAside.includes(path));
 }
 
 /** The files of the first round, and their outcome on the base. */
@@ -203,23 +217,20 @@ function chooseNext(
   leftMs: number,
   { nearTests, head: { tree } }: CheckContext,
 ): readonly Path[] {
-  const ranIn = ({ files }: Round) => head.filesIn(head.narrow(files));
-  const done = new Set(rounds.flatMap((one) => [...one.files, ...ranIn(one)]));
+  const left = new Set(filesLeft(rounds, head));
   const [last] = rounds.slice(-1);
-  const open = nearTests.filter((path) => !done.has(path));
-  if (!last || open.length === 0) return [];
-  const [ran, ms] = [ranIn(last), testMsOf(last.before)];
+  if (!last) return [];
+  const [ran, ms] = [head.filesIn(head.narrow(last.files)), testMsOf(last.before)];
   const msOf = (path: Path): number =>
     ms * Math.max(1 / (ran.length || 1), charsIn(tree, [path]) / (charsIn(tree, ran) || Infinity));
-  const fitting = open.filter((path) => msOf(path) <= leftMs);
-  return firstThatFit(fitting, [...done], { all: head.all, tree, charsMax: leftMs }, msOf);
+  const fitting = nearTests.filter((path) => left.has(path) && msOf(path) <= leftMs);
+  const done = head.all.filter((path) => !left.has(path));
+  return firstThatFit(fitting, done, { all: head.all, tree, charsMax: leftMs }, msOf);
 }
 
 function noteLeftOut(rounds: readonly Round[], head: Suite, context: CheckContext): void {
   const { nearTests, runsAllTests, notes } = context;
-  const ran = new Set(rounds.flatMap(({ files }) => head.filesIn(head.narrow(files))));
-  const setAside = head.found.findings.test.setAside ?? [];
-  const left = head.all.filter((path) => !ran.has(path) && !setAside.includes(path));
+  const left = filesLeft(rounds, head);
   if (left.length === 0) return;
   const which = nearTests.some((path) => left.includes(path))
     ? `the nearest of ${nearTests.length} that may reach the change`
@@ -227,7 +238,8 @@ function noteLeftOut(rounds: readonly Round[], head: Suite, context: CheckContex
   const advice = runsAllTests
     ? "To run all, raise limits.testSeconds"
     : "`quorum check --all-tests` runs all";
-  notes.push(`Ran ${ran.size} of ${head.all.length} test files: ${which}. ${advice}.`);
+  const all = head.all.length;
+  notes.push(`Ran ${all - left.length} of ${all} test files: ${which}. ${advice}.`);
 }
 
 /** A test is broken only if it passes on the base and fails with the change once more. */
