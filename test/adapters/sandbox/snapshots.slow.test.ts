@@ -145,7 +145,9 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     for (const name of readdirSync(cache)) {
       rmSync(join(cache, name, "snapshot.json"), { force: true });
     }
-    expect(await printed("cat out/*")).toBe("a\nb\n");
+    const again = await printed("cat out/* stamp");
+    expect(again).toMatch(/^a\nb\n/u);
+    expect(await printed("cat out/* stamp")).toBe(again);
   });
 
   it("is not used by a stored run without a recipe, or by a generator", async () => {

@@ -7,7 +7,7 @@ import { z } from "zod";
 import type { Change, Tree } from "../../../core/tree.ts";
 import type { SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
 import { treeDigest } from "../../../engine/tree/digest.ts";
-import { walkFolder } from "../folders.ts";
+import { removeFolder, walkFolder } from "../folders.ts";
 import { oncePerKey } from "../host/choose-toolchain-version.ts";
 import {
   evictFromCache,
@@ -76,6 +76,8 @@ export function openStore(builder: Builder, settings: InstallSettings) {
       const built = await buildBase(builder, task, draft);
       if ("kind" in built) return built;
       await writeFile(join(draft, recordFile), JSON.stringify(built));
+      // A folder with a damaged record would keep its place, and every job would build.
+      if ((await readRecord(folder)) === null) await removeFolder(folder);
       await publishDraft(draft, folder, []);
       return readSnapshot(folder);
     });
@@ -112,13 +114,15 @@ export function openStore(builder: Builder, settings: InstallSettings) {
     obtain(request, mayBuild).catch(() => null);
 }
 
+const readRecord = (folder: string) =>
+  readFile(join(folder, recordFile), "utf8")
+    .then((text) => record.parse(JSON.parse(text)))
+    .catch(() => null);
+
 /** Null also if this machine's clock is behind it, because an edit would then look old. */
 async function readSnapshot(folder: string): Promise<Snapshot | null> {
   const release = holdFolder(folder);
-  const built = await readFile(join(folder, recordFile), "utf8")
-    .then((text) => record.parse(JSON.parse(text)))
-    .catch(() => null)
-    .finally(release);
+  const built = await readRecord(folder).finally(release);
   return built !== null && built.endedAtMs <= Date.now() ? { ...built, folder } : null;
 }
 
