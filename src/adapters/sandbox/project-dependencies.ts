@@ -7,11 +7,12 @@ import {
   prefixesOf,
   submodulePathsIn,
 } from "../../core/verify/git-sources.ts";
-import type {
-  PrepareFailure,
-  Sandbox,
-  SandboxJob,
-  SandboxProject,
+import {
+  cachedMark,
+  type PrepareFailure,
+  type Sandbox,
+  type SandboxJob,
+  type SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import type { Install } from "../../languages/tooling.ts";
 import { holdFolder, layerIn } from "./install/cache.ts";
@@ -163,9 +164,7 @@ export function openProjects(
           break;
         }
         const { manager, source } = task.install;
-        lines.push(
-          `install: ${manager}, from ${source}${result.value.isCached ? " (cached)" : ""}`,
-        );
+        lines.push(`install: ${manager}, from ${source}${result.value.isCached ? cachedMark : ""}`);
         warnings.push(...result.value.warnings);
       }
       // A toolchain that is missing, or has another version, is the likely cause.

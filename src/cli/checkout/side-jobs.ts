@@ -3,7 +3,7 @@
 import { hash } from "node:crypto";
 import { z } from "zod";
 import { ok } from "../../core/kernel.ts";
-import type { Sandbox, SandboxJob } from "../../core/verify/sandbox-port.ts";
+import { cachedMark, type Sandbox, type SandboxJob } from "../../core/verify/sandbox-port.ts";
 import { jobKey } from "../../engine/verification/sandbox.ts";
 
 const sideJobsShape = z.record(
@@ -52,7 +52,7 @@ export function rememberSideJobs(
   };
   const prepare: NonNullable<Sandbox["prepare"]> = async (...given) => {
     const prepared = (await sandbox.prepare?.(...given)) ?? ok({ lines: [], warnings: [] });
-    environment = hash("sha256", JSON.stringify(prepared).replaceAll(" (cached)", ""));
+    environment = hash("sha256", JSON.stringify(prepared).replaceAll(cachedMark, ""));
     return prepared;
   };
   function finish(chosen: SandboxJob | null): void {

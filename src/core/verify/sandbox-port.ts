@@ -88,6 +88,9 @@ export interface PreparedNotes {
   readonly warnings: readonly string[];
 }
 
+/** Ends the line of an install that was not repeated. Lines that differ only in it say the same. */
+export const cachedMark = " (cached)";
+
 export interface PrepareFailure {
   /** The cause and what to do about it. */
   readonly because: string;

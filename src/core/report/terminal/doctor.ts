@@ -7,7 +7,7 @@ import { isTestPath } from "../../red-flags/test-and-protected-paths.ts";
 import type { Tree } from "../../tree.ts";
 import { shortList } from "../../verify/compare-reports.ts";
 import { installsOf } from "../../verify/dependencies.ts";
-import type { SandboxProject } from "../../verify/sandbox-port.ts";
+import { cachedMark, type SandboxProject } from "../../verify/sandbox-port.ts";
 import { languagesIn, type TestCommand } from "../../verify/test-command-order.ts";
 import { resultText, type BaseTestFindings, type Trial } from "../../verify/usable-test-command.ts";
 import { commandLines, weakerEvidence } from "../evidence.ts";
@@ -117,7 +117,7 @@ export function doctorRowOf(line: string): DoctorRow {
 
 /** Whether a row adds nothing to an earlier one but that a cache was used. */
 export const isRepeatedRow = (row: DoctorRow, earlier: DoctorRow): boolean =>
-  row.name === earlier.name && [earlier.text, `${earlier.text} (cached)`].includes(row.text);
+  row.name === earlier.name && [earlier.text, earlier.text + cachedMark].includes(row.text);
 
 /** What is known without running anything. */
 export function staticRows(project: SandboxProject): readonly DoctorRow[] {
