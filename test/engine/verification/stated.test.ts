@@ -71,6 +71,7 @@ describe.each([true, false])("a service that cannot be had (lasting: %s)", (last
     expect((await find(test, () => [false], { lasting })).result).toEqual({
       kind: lasting ? "unusable" : "unavailable",
       because: expect.stringMatching(`^${because}.*0 of 1 pass`),
+      cause: expect.stringMatching(`^${because}.*0 of 1 pass`),
       red: expect.any(Object),
     });
   });
