@@ -32,8 +32,8 @@ export interface PublicModules {
   /** A call that gives `false` or `"undefined"`, or throws, where the name is gone. */
   callFor(name: PublicName): { readonly setup: string; readonly call: string };
   /**
-   * A `declared` name is offered by the library. A `reachable` one can be imported, but nothing
-   * shows that it is meant for users. A `private` one is marked so in the source.
+   * A `declared` name is offered by the library. A `reachable` one can be imported and is named by
+   * tests or documents, but may not be meant for users. All others are `private`.
    */
   standingOf(name: PublicName): "declared" | "reachable" | "private";
 }

@@ -1,5 +1,5 @@
 // Finds which markers of coverage ran for each row of a probe. Where QUORUM_AT_ROW is set, the
-// runtime of a script runs it with `sh`: with 0 before each row, and with the row's number after it.
+// runtime of a script runs it with `sh`: with 0 before each row, and with its number after it.
 import { shellWord } from "../../languages/manifests.ts";
 import type { ProbeJob } from "../../languages/scripts.ts";
 import { filePrefix, ranMark } from "./coverage.ts";

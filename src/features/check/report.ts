@@ -1,5 +1,7 @@
-// The result of a check for people: in the terminal, in Markdown, and as annotations.
+// The result of a check in the terminal, in Markdown, as annotations and as SARIF.
 import { unreachedText, type UnreachedLines } from "../../core/comparison/coverage.ts";
+import { callKey } from "../../core/comparison/pasteable-calls.ts";
+import { digest } from "../../core/kernel.ts";
 import {
   code,
   fenced,
@@ -124,7 +126,7 @@ function evidenceOf({ because, comparedCalls, coverage }: CheckResult, quoting: 
   return sentences.filter(Boolean).join(" ");
 }
 
-export const verdictText = (result: CheckResult): string =>
+const verdictText = (result: CheckResult): string =>
   `${checkTitle(result)}. ${evidenceOf(result, inTerminal)}`.trim();
 
 const crashHeading = "One of Quorum's own programs crashed";
@@ -172,11 +174,10 @@ export function checkMarkdown(result: CheckResult): string {
   ]);
 }
 
-export const findingText = (finding: CheckFinding): string =>
+const findingText = (finding: CheckFinding): string =>
   visible(redactShapes(paragraphs([proofOf(finding), reasonOf(finding, inTerminal)])));
 
-export const flagText = ({ text }: CheckFlag): string =>
-  flat(text) || "The line is not repeated here.";
+const flagText = ({ text }: CheckFlag): string => flat(text) || "The line is not repeated here.";
 
 /** GitHub takes 50 in one request, and shows them as plain text. */
 export function annotationsOf({ findings, flags }: CheckResult) {
@@ -191,4 +192,93 @@ export function annotationsOf({ findings, flags }: CheckResult) {
     return { path, line: line ?? 1, level: "warning", title: `Red flag ${id}`, message } as const;
   });
   return [...ofFindings, ...ofFlags].slice(0, 50);
+}
+
+// SARIF 2.1.0, which code scanning and editors read.
+
+/** Each rule's level and description. */
+const sarifRules = {
+  regression: ["error", "A call has a worse result than before the change."],
+  difference: ["warning", "A call has another result than before, and nobody judged it."],
+  asked: ["note", "A call has another result than before, as the change intends."],
+  harmless: ["note", "A call has another result than before, which no caller would mind."],
+  "broken-test": ["error", "A test passes before the change and fails with it."],
+  "idle-test": ["note", "A new test also passes without the change."],
+  "red-flag": ["warning", "The change has a pattern that often hides a fault."],
+} as const;
+
+interface Place {
+  readonly path: string;
+  readonly line: number | null;
+}
+
+/** @param identity what stays the same when the next commit has the same result. */
+function sarifResult(
+  ruleId: keyof typeof sarifRules,
+  text: string,
+  place: Place | null,
+  identity = text,
+) {
+  const physicalLocation = place && {
+    artifactLocation: {
+      uri: place.path.toWellFormed().split("/").map(encodeURIComponent).join("/"),
+      uriBaseId: "%SRCROOT%",
+    },
+    region: { startLine: place.line ?? 1 },
+  };
+  return {
+    ruleId,
+    level: sarifRules[ruleId][0],
+    message: { text },
+    ...(physicalLocation && { locations: [{ physicalLocation }] }),
+    partialFingerprints: { "quorum/v1": digest(`${ruleId} ${identity}`) },
+  };
+}
+
+const notificationOf = (level: "error" | "note", text: string) => ({ level, message: { text } });
+
+export function checkSarif(result: CheckResult) {
+  const { verdict, because, findings, flags, coverage, comparedCalls, crashes = [] } = result;
+  // GitHub refuses a result without a place, so the start of the change stands in.
+  const fallback = result.firstChange ?? null;
+  const ofFinding = (one: CheckFinding) =>
+    sarifResult(one.kind, findingText(one), one.cause ?? fallback, callKey(one.call));
+  const ofTest = (id: "broken-test" | "idle-test") => (name: string) =>
+    sarifResult(id, `${sarifRules[id][1]}\n${name}`, fallback);
+  const driver = {
+    name: "Quorum",
+    rules: Object.entries(sarifRules).map(([id, [level, text]]) => ({
+      id,
+      shortDescription: { text },
+      defaultConfiguration: { level },
+    })),
+  };
+  const invocation = {
+    // An empty list of results must not look like a pass.
+    executionSuccessful: verdict !== "unjudged",
+    exitCodeDescription: verdictText(result),
+    toolExecutionNotifications: [
+      ...[because ?? [], crashes].flat().map((text) => notificationOf("error", text)),
+      ...result.notes.map((text) => notificationOf("note", text)),
+    ],
+  };
+  const results = [
+    ...findings.map(ofFinding),
+    ...result.brokenTests.map(ofTest("broken-test")),
+    ...flags.map((one) =>
+      sarifResult(
+        "red-flag",
+        `${one.id}: ${flagText(one)}`,
+        one,
+        `${one.id} ${one.path} ${one.text}`,
+      ),
+    ),
+    ...result.idleTests.map(ofTest("idle-test")),
+  ];
+  const properties = { verdict, comparedCalls, coverage };
+  return {
+    $schema: "https://json.schemastore.org/sarif-2.1.0.json",
+    version: "2.1.0",
+    runs: [{ tool: { driver }, invocations: [invocation], results, properties }],
+  };
 }

@@ -154,7 +154,8 @@ function locateEntry(tree: Tree, own: Package, subpath: string) {
 
 const modifiers = /(?:(?:static|async|readonly|override|abstract|get|set)\s+|\*\s*)*/u.source;
 const markedPrivate = new RegExp(
-  `(?:\\b(?:private|protected)\\s+|@(?:api )?(?:private|internal|ignore)\\b(?:[^*]|\\*(?!/))*\\*/\\s*)` +
+  "(?:\\b(?:private|protected)\\s+|" +
+    `@(?:api )?(?:private|internal|ignore)\\b(?:[^*]|\\*(?!/))*\\*/\\s*)` +
     `${modifiers}(?:[\\w$]+\\.)*([\\w$]+)`,
   "gu",
 );

@@ -4,7 +4,7 @@ import { field, hasFile, readText, readToml, stringsOf, subtree } from "../manif
 import { folderOf, normalizePackageName } from "../modules.ts";
 import type { PublicModuleFinder, PublicName } from "../public-names.ts";
 import { withFiles } from "../supervisor.ts";
-import { isPackage } from "./manifests.ts";
+import { isPackage, testFilesOf } from "./manifests.ts";
 import { moduleOf, pythonHarness, pythonProgram } from "./scripts.ts";
 
 interface PublicModule {
@@ -34,6 +34,8 @@ export const findPublicModules: PublicModuleFinder = ({ base, paths }) => {
     .filter((path) => !/change|history|news|release/iu.test(path))
     .map((path) => textAt(base, path))
     .join("\n");
+  const tests = testFilesOf(base).map((path) => readText(base, path));
+  const mentioned = new Set([manual, ...tests].join("\n").match(/\w+/gu));
 
   function isDeclared({ module, keys: [name] }: PublicName): boolean {
     const own = modules.get(module);
@@ -43,7 +45,7 @@ export const findPublicModules: PublicModuleFinder = ({ base, paths }) => {
     const mention = name
       ? `${module}\\.${name}\\b|from ${module} import .*\\b${name}\\b|automodule:: ${module}$`
       : `\\b${module}\\b`;
-    return new RegExp(mention, "mu").test(manual);
+    return manual.includes(module) && new RegExp(mention, "mu").test(manual);
   }
   return {
     job: (tree) => ({
@@ -59,7 +61,11 @@ export const findPublicModules: PublicModuleFinder = ({ base, paths }) => {
         ? { setup: "import importlib", call: `importlib.import_module("${module}").__name__` }
         : { setup, call: `hasattr(${owner}, ${JSON.stringify(last)})` };
     },
-    standingOf: (name) => (isDeclared(name) ? "declared" : "reachable"),
+    standingOf(name) {
+      if (isDeclared(name)) return "declared";
+      const word = name.keys[0] ?? name.module.split(".").at(-1) ?? "";
+      return mentioned.has(word) ? "reachable" : "private";
+    },
   };
 };
 

@@ -208,13 +208,13 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     });
   });
 
-  it("tells the agent which lines are unreached, and counts those that it reaches", async () => {
+  it("tells the agent which lines are uncompared, and counts those that it reaches", async () => {
     const script = '```js\nimport { size } from "./index.js";\nshow(() => size("ab"));\n```';
     const { agent, prompts } = scripted({ probe: [script] });
     const same = source("return text.charAt(0).toUpperCase();", "return +text.length;");
     const result = await check(library, { "index.js": same }, agent);
     expect(prompts[0]?.user).toContain("index.js:6");
-    expect(result).toMatchObject({ verdict: "passed", findings: [], coverage: { ran: 1 } });
+    expect(result).toMatchObject({ verdict: "passed", findings: [], coverage: { compared: 1 } });
   });
 
   const [bad, fine] = ["regression: 1 - greet:2 - the default is lost", "harmless: 1 - unused"];

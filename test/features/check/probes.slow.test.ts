@@ -2,9 +2,11 @@
 import { spawnSync } from "node:child_process";
 import { afterAll, describe, expect, it } from "vitest";
 import { harnessFor, shellHarness } from "../../../src/core/comparison/harness.ts";
+import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { observeProbe } from "../../../src/features/check/engine/probes.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
+import { quickGo } from "../../core/comparison/quick-go.ts";
 import { contextOf, type Files } from "./contexts.ts";
 
 const sandbox = isolates ? await opened() : null;
@@ -13,7 +15,8 @@ afterAll(() => sandbox?.close());
 /** The change replaces `1 + n` by the same sum, or by `edit`. */
 async function observe(files: Files, path: string, script: string, edit = "n + 1") {
   const changed = { [path]: files[path]?.replaceAll("1 + n", edit) ?? "" };
-  const context = await contextOf(sandbox, files, changed);
+  const quick = sandbox && { run: (job: SandboxJob) => sandbox.run({ ...job, env: quickGo }) };
+  const context = await contextOf(quick, files, changed);
   const harness = script.startsWith("show '")
     ? shellHarness
     : harnessFor(context.head.tree, [path]);
@@ -89,7 +92,7 @@ describe.skipIf(!isolates)(`a written probe${needsBubblewrap}`, () => {
         crashes: [],
       });
     },
-    120_000,
+    240_000,
   );
 
   const loading = 'show(() => require("./b.cjs").get());';

@@ -93,13 +93,15 @@ describe.skipIf(!isolates)(`the public names of JavaScript${needsBubblewrap}`, (
 
 describe.skipIf(!isolates)(`the public names of Python${needsBubblewrap}`, () => {
   const cart = "class Cart:\n  def add(self): pass\n  def _sum(self): pass\ndef helper(): pass\n";
+  const internals = "def inner(): pass\nimport typing\nT = typing.TypeVar('T')\n";
   const library = {
     "pyproject.toml": '[project]\nname = "shop"\nversion = "1"\n',
     "src/shop/__init__.py": "from os.path import join\nfrom .cart import Cart\n",
-    "src/shop/cart.py": cart,
+    "src/shop/cart.py": cart + internals,
+    "tests/test_cart.py": "from shop.cart import helper, T\n",
   };
 
-  it("shows a lost member, and leaves a submodule's function to the reader", async () => {
+  it("shows a lost member, and leaves a submodule's tested function to the reader", async () => {
     const { reachable, shown } = await compare(library, {
       "src/shop/__init__.py": "from .cart import Cart\n",
       "src/shop/cart.py": "class Cart: pass\n",
@@ -122,6 +124,10 @@ describe.skipIf(!isolates)(`the public names of Python${needsBubblewrap}`, () =>
     expect(shown).toEqual([
       'regression: import importlib importlib.import_module("shop.cart").__name__',
     ]);
+  });
+
+  it("blames no missing package on the change", async () => {
+    expect((await compare(library, { "src/shop/__init__.py": "import absent" })).shown).toEqual([]);
   });
 
   it("are none in an application", async () => {

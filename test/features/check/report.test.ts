@@ -8,10 +8,10 @@ import {
 import {
   annotationsOf,
   checkMarkdown,
+  checkSarif,
   checkText,
   checkTitle,
 } from "../../../src/features/check/report.ts";
-import { checkSarif } from "../../../src/features/check/sarif.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 
 const finding: CheckFinding = {

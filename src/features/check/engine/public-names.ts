@@ -79,7 +79,7 @@ function spellingsOf(names: readonly PublicName[]): readonly string[] {
 function findMissing(
   before: readonly PublicName[],
   after: readonly PublicName[],
-  { base, changes, doubts }: CheckContext,
+  { base, changes }: CheckContext,
 ): readonly PublicName[] {
   const kept = new Set(after.map(({ module, keys }) => idOf(module, keys)));
   // A member that became a field is there only on instances, which no list shows.
@@ -88,16 +88,21 @@ function findMissing(
   const assigned = new Set(diffOf(base.tree, changes.source).match(fields));
   return before.filter(({ module, keys }) => {
     if (kept.has(idOf(module, keys))) return false;
-    if (keys.length === 0) {
-      // With a doubt at this point, the module may only lack a package that the change names.
-      return doubts.length === 0 && before.some((one) => one.module === module && one.keys[0]);
-    }
+    if (keys.length === 0) return before.some((one) => one.module === module && one.keys[0]);
     const hasOwner = kept.has(idOf(module, withoutPrototype(keys.slice(0, -1))));
     return hasOwner && !(keys.length > 1 && assigned.has(keys.at(-1) ?? ""));
   });
 }
 
 const showsLoss = (result: string): boolean => /^(?:false|"undefined"$|throws )/iu.test(result);
+
+/** Whether a module fails only for want of an install, which may be the sandbox's fault. */
+function lacksPackage({ module }: PublicName, result: string): boolean {
+  const wanted = /(?:Cannot find (?:module|package)|No module named) '(@?\w[\w-]*)/u.exec(
+    result,
+  )?.[1];
+  return result.includes("PackageNotFoundError") || (!!wanted && !module.startsWith(wanted));
+}
 
 async function showLosses(
   missing: readonly PublicName[],
@@ -120,7 +125,7 @@ async function showLosses(
     .filter((one) => isWorkingResult(one.before) && showsLoss(one.after))
     .flatMap((difference) => {
       const row = rows[before.rows.findIndex(({ input }) => input === difference.label)];
-      return row ? { ...row, difference } : [];
+      return row && !lacksPackage(row, difference.after) ? { ...row, difference } : [];
     });
   // A package often exports again what one of its modules defines.
   const nameOf = ({ module, keys }: PublicName) => withoutPrototype(keys).join(".") || module;

@@ -35,10 +35,11 @@ function membersOf(owner: object): Map<string, unknown> {
 }
 
 function* namesOf(value: unknown, keys: string[]): Generator<Name> {
-  yield { keys, ...(typeof value === "function" && { definedAs: String(value.name) }) };
+  yield { keys, ...(typeof value === "function" && { definedAs: String(Object(value).name) }) };
   if (keys.length > 2 || Object(value) !== value || Array.isArray(value)) return;
   const members = membersOf(Object(value));
   for (const [key, member] of members) {
+    if (member === value) continue;
     const isConstant = /^[A-Z]/u.test(key) && members.size <= constantsMax;
     if (typeof member === "function" || isConstant) yield* namesOf(member, [...keys, key]);
   }

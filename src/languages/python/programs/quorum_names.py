@@ -24,10 +24,9 @@ def is_own(value, module):
 
 def is_offered(name, value, module):
     """Without `__all__`, what a module imports or keeps for its own use is left out."""
-    if name.startswith("_") or inspect.ismodule(value):
+    if name.startswith("_") or inspect.ismodule(value) or type(value).__module__ == "typing":
         return False
-    is_constant = name.isupper() and type(value).__module__ != "typing"
-    return is_own(value, module) or (is_constant and hasattr(module, "__path__"))
+    return is_own(value, module) or (name.isupper() and hasattr(module, "__path__"))
 
 
 def members_of(kind, module):
