@@ -401,6 +401,7 @@ function rankByNearness(
   const others = changed.filter((path) => !all.includes(path));
   const stems = [...new Set(others.map((path) => stemOf(path).toLowerCase()))];
   const [folders, reached] = [new Set(others.map(folderOf)), new Set(affected)];
+  const areas = new Set(others.flatMap((path) => areaOf(path) ?? []));
   const mentions = (text: string): boolean => {
     const lower = text.toLowerCase();
     return stems.some((one) => lower.includes(one));
@@ -417,7 +418,7 @@ function rankByNearness(
   const nearnessOf = (path: Path): number =>
     8 * Number(mentions(path.slice(path.lastIndexOf("/") + 1))) +
     4 * Number(reached.has(path)) +
-    2 * Number(folders.has(folderOf(path))) +
+    2 * Number(folders.has(folderOf(path)) || areas.has(areaOf(path) ?? "")) +
     Number(mentions(textAt(tree, path) ?? "")) +
     Math.min(1, (rarities.get(path) ?? 0) / 4);
   return all
@@ -425,6 +426,12 @@ function rankByNearness(
     .map((path) => ({ path, nearness: nearnessOf(path) }))
     .sort((a, b) => b.nearness - a.nearness);
 }
+
+/** `shop/cart/sum.py`, `shop/cart/tests/test_a.py` and `tests/cart/test_b.py` are all in `cart`. */
+const areaOf = (path: Path): string | undefined =>
+  folderOf(path)
+    .split("/")
+    .findLast((name) => !/^(?:_*(?:tests?|specs?)_*|src|lib|)$/u.test(name));
 
 const changedNamesMax = 100;
 const definition = /\b(?:def|func|function|class)\b/u;

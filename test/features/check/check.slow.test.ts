@@ -196,6 +196,19 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     expect(flags.map(({ text }) => text)).toEqual([`the test "${title}" is gone`]);
   });
 
+  it("does not pass another version of an imported package without a comparison", async () => {
+    const using = (version: string) => ({
+      "package.json": `{"type": "module", "scripts": {"test": "node --test"},
+        "peerDependencies": {"ms": "${version}"},
+        "peerDependenciesMeta": {"ms": {"optional": true}}}`,
+    });
+    const base = { ...library, ...using("1.0.0"), "time.js": 'export { default } from "ms";\n' };
+    expect(await check(base, using("2.0.0"))).toMatchObject({
+      verdict: "unjudged",
+      because: expect.stringMatching(/updates ms\. .* time\.js/u),
+    });
+  });
+
   it("flags a weakened test", async () => {
     const { flags } = await check(library, { "test/a.test.js": testOf("first letter", "") });
     const text = expect.stringMatching(/^\d assertions became 0$/u);

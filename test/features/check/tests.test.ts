@@ -112,6 +112,18 @@ describe("the test files of a check", () => {
     ]);
   });
 
+  it("start with those whose folder is named like that of the change", async () => {
+    const test = 'import "../../src/cart/sum.js"; // takes 1';
+    const base = {
+      ...small,
+      "src/cart/sum.js": "",
+      "test/ads/x.test.js": test,
+      "test/cart/x.test.js": test,
+    };
+    const { nearTests } = await check(base, { ...base, "src/cart/sum.js": "// edited" });
+    expect(nearTests).toEqual(["test/cart/x.test.js", "test/ads/x.test.js"]);
+  });
+
   it("are the nearest within the time, where all of them do", async () => {
     const { ran, notes } = await check(libraryOf(5), edited(libraryOf(5)));
     expect([ran.length, ran[0]]).toEqual([6, "test/a.test.js"]);

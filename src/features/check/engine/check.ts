@@ -97,11 +97,13 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
 }
 
 /** Another version of a package changes behaviour without a changed line. */
-function doubtAboutUpdates({ updated }: CheckContext, comparedCalls: number): string | null {
+function doubtAboutUpdates({ agent, updated }: CheckContext, comparedCalls: number): string | null {
   if (updated.length === 0 || comparedCalls > 0) return null;
   const names = shortList(updated.map(({ name }) => name));
   const users = shortList([...new Set(updated.flatMap((one) => one.users))]);
-  return `The change updates ${names}. No test broke, but no call into ${users} was compared.`;
+  const advice = agent ? "" : " A model can write some.";
+  const lack = `No test broke, but no calls into ${users} were compared.`;
+  return `The change updates ${names}. ${lack}${advice}`;
 }
 
 async function compareCalls(context: CheckContext, { recorded }: TestedChange) {

@@ -146,9 +146,7 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
   const hunks = changes.product.flatMap(({ path }) => findHunks(movedBase, head, path));
   const sources = changes.source.map(({ path }) => path);
   const data = changes.product.map(({ path }) => path).filter((path) => !sources.includes(path));
-  const updated = findUpdatedPackages(base, head, changes.manifests);
-  const users = [...findReaders(data, head), ...updated.flatMap((one) => one.users).slice(0, 5)];
-  const compared = compareTrees(base, head, [...sources, ...users], moves);
+  const compared = compareTrees(base, head, [...sources, ...findReaders(data, head)], moves);
 
   const report = openReport();
   function openSide(tree: Tree, manifests: Tree, own: FoundTests | null) {
@@ -185,8 +183,8 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
     moves,
     /** The head's test files that may reach the change, nearest first. */
     nearTests: nearTestsOf(change),
-    /** Packages and submodules with another version. Some of their users are in `compared`. */
-    updated,
+    /** Packages and submodules with another version, and the source files that use them. */
+    updated: findUpdatedPackages(base, head, changes.manifests),
     hunks,
     compared,
     base: openSide(base, base, suites.base),
