@@ -136,12 +136,31 @@ const standaloneIn = selectPaths(
       ) === true),
 );
 
-/** The test files that a run can do without. */
+const testName = /^(?:unit)?test_|_test$/u;
+
+/** The names such as `test_base` among a file's imports. */
+const testImportsOf = (path: Path, text: string): readonly string[] =>
+  /test_|_test/u.test(text)
+    ? (supportAt(path)?.testing.importsIn?.(text) ?? []).filter((name) => testName.test(name))
+    : [];
+
+const testImportersIn = selectPaths(
+  (path, { content }) =>
+    hasImports(path) &&
+    !isCaseFile(path) &&
+    typeof content === "string" &&
+    testImportsOf(path, content).length > 0,
+);
+
+/** The test files that a run can do without, because neither source nor a helper imports them. */
 export const caseFilesIn = memoizeWeakly((tree: Tree): readonly Path[] => {
   const sources = new Set(doubtfulTests(tree).filter((path) => !isTestPath(path, tree)));
-  return sources.size === 0
+  const imported = new Set(
+    testImportersIn(tree).flatMap((path) => testImportsOf(path, textAt(tree, path) ?? "")),
+  );
+  return sources.size + imported.size === 0
     ? standaloneIn(tree)
-    : standaloneIn(tree).filter((path) => !sources.has(path));
+    : standaloneIn(tree).filter((path) => !sources.has(path) && !imported.has(nameOf(path)));
 });
 
 const withoutAnyCaseFile = memoizeWeakly((base: Tree): Tree =>

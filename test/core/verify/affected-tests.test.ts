@@ -1,6 +1,6 @@
 // Which test files a change can touch, by the imports in the engine's index.
 import { describe, expect, it } from "vitest";
-import { affectedTests, testsNear } from "../../../src/core/verify/affected-tests.ts";
+import { affectedTests, caseFilesIn, testsNear } from "../../../src/core/verify/affected-tests.ts";
 import { openIndexes, withoutPauses } from "../../../src/engine/tree/indexes.ts";
 import { pathOf, syntax, treeOf } from "../context/repository.ts";
 
@@ -25,6 +25,19 @@ const js = {
 it("follows imports through other files, folders and aliases", async () => {
   expect(await affected(js, "src/round.ts")).toEqual(["test/price.test.ts", "test/round.test.ts"]);
   expect(await affected(js, "src/names.ts", "CHANGELOG.md")).toEqual(["test/names.test.ts"]);
+});
+
+it("never leaves out a file with a test's name that source or a helper imports", () => {
+  const test = "def test_a():\n    pass\n";
+  const tree = treeOf({
+    "shop/testutils/__init__.py": "from shop.testutils.test_file import Case",
+    "shop/testutils/test_file.py": "class Case: pass",
+    "tests/conftest.py": "from .test_base import fixture",
+    "tests/test_base.py": test,
+    "tests/test_cart.py": test,
+    "tests/unittest_price.py": test,
+  });
+  expect(caseFilesIn(tree)).toEqual(["tests/test_cart.py", "tests/unittest_price.py"]);
 });
 
 it("includes a test file that is new or changed", async () => {
