@@ -4,11 +4,12 @@ import type { Modules } from "./modules.ts";
 import type { Packaging } from "./packages.ts";
 import type { PublicModuleFinder } from "./public-names.ts";
 import type { FlagRules } from "./red-flags.ts";
-import type { Examples, Harness, PropertyRunner, Variation } from "./scripts.ts";
+import type { Examples, Harness, PropertyRunner } from "./scripts.ts";
 import type { StyleRow } from "./style.ts";
 import type { DeclarationFinder, Marking, SyntaxNode, SyntaxRules } from "./syntax.ts";
 import type { BuildCache, Testing } from "./testing.ts";
 import type { Starter, Tooling } from "./tooling.ts";
+import type { Variation } from "./varied-tests.ts";
 
 /** @template Name the names of its grammars: dialects such as C and C++ share a folder. */
 export interface LanguageSupport<Name extends string = string> {
@@ -20,7 +21,7 @@ export interface LanguageSupport<Name extends string = string> {
   readonly errors?: (root: SyntaxNode, text: string) => readonly string[];
   /** Runs comparison scripts about a file. Without it, they are shell scripts. */
   readonly harness?: (path: Path, tree: Tree) => Harness | null;
-  /** Compares a change on variations of the calls that tests make. It needs `harness`. */
+  /** Lets a change be compared on the repository's tests, with other arguments. */
   readonly variation?: Variation;
   /** Lists the names that users of a library can reach. */
   readonly publicModules?: PublicModuleFinder;

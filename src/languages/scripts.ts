@@ -1,7 +1,7 @@
 // What a language provides so that Quorum can run a repository's code: comparison scripts, the
-// examples in documentation, contracts, and variations of the calls that tests make.
+// examples in documentation, and contracts.
 import type { Path, Tree } from "../core/tree.ts";
-import type { SymbolSpan, SyntaxTree } from "./syntax.ts";
+import type { SymbolSpan } from "./syntax.ts";
 import type { Install } from "./tooling.ts";
 
 export interface Harness {
@@ -160,7 +160,7 @@ export interface PropertyRunner {
   module(path: Path, tree: Tree): Readonly<Record<string, string>>;
 }
 
-// Variations, which compare a change on inputs that no model wrote.
+// The jobs of a comparison.
 
 /** A sandbox job as far as a language decides it. */
 export interface ProbeJob {
@@ -175,35 +175,4 @@ export interface ComparedChange {
   readonly head: Tree;
   /** The changed source files, with the numbers of their new lines, from 1. */
   readonly lines: ReadonlyMap<Path, readonly number[]>;
-}
-
-/** The part of the Syntax port that a language needs. */
-export interface Parser {
-  languageOf(path: Path): string | null;
-  parse(language: string, text: string): SyntaxTree | null;
-}
-
-/** Starts each line that a `vary` job prints; JSON follows. */
-export const variedMark = "@@quorum-varied ";
-
-export interface Variation {
-  /** The job of the tests, which then also prints the calls that they make into the repository. */
-  record(tests: ProbeJob, change: ComparedChange, syntax: Parser): ProbeJob;
-  /**
-   * A job that varies those calls, runs them on both sides for about `limitMs`, and shrinks what
-   * differs. It prints `{"calls": 5210}`, and `{"setup": "…", "call": "…", "isExpected": false}`
-   * for each difference, as `Harness.scriptOf` takes them. A difference is expected if the change's
-   * tests make a call that fails in the same way; null leaves it unjudged.
-   * @param tree the head, perhaps with markers of coverage.
-   * @param recorded the output of the `record` job, and perhaps of one for the base's tests, whose
-   * calls are tried too but expect nothing.
-   * @returns null where nothing was recorded.
-   */
-  vary(
-    tree: Tree,
-    change: ComparedChange,
-    recorded: readonly string[],
-    limitMs: number,
-    syntax: Parser,
-  ): ProbeJob | null;
 }

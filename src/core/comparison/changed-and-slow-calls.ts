@@ -1,7 +1,6 @@
 // Which calls give another result, hang or become slow between two versions of the code, once noise
 // is left out.
-import { z } from "zod";
-import { rowsMax, timedOutText, variedMark, type Harness } from "../../languages/scripts.ts";
+import { timedOutText, type Harness } from "../../languages/scripts.ts";
 import {
   isWorkingResult,
   notReached,
@@ -12,8 +11,13 @@ import {
 
 /** A script that prints labelled results, and what runs it. */
 export interface Probe {
-  readonly harness: Harness;
+  readonly harness: Harness | VariedHarness;
   readonly script: string;
+}
+
+/** Runs variants of tests, which log their results in a form of their own. */
+interface VariedHarness extends Pick<Harness, "language" | "job"> {
+  rowsIn(output: string): readonly ScriptRow[];
 }
 
 export interface Difference {
@@ -99,26 +103,3 @@ export const lineRanges = (lines: readonly number[]): string =>
       return lines[i + 1] === line + 1 ? "" : `-${line}`;
     })
     .join("");
-
-// What varying the tests' calls has found. These are only suspects until a probe shows them.
-
-const countShape = z.object({ calls: z.int().min(0) });
-const suspectShape = z.object({
-  setup: z.string().max(4000),
-  call: z.string().max(4000),
-  isExpected: z.boolean().nullable(),
-});
-
-export function readVaried(output: string) {
-  const values = output.split("\n").flatMap((line): unknown[] => {
-    try {
-      return line.startsWith(variedMark) ? [JSON.parse(line.slice(variedMark.length))] : [];
-    } catch {
-      return [];
-    }
-  });
-  return {
-    calls: values.flatMap((one) => countShape.safeParse(one).data?.calls ?? []).at(-1) ?? 0,
-    suspects: values.flatMap((one) => suspectShape.safeParse(one).data ?? []).slice(0, rowsMax),
-  };
-}

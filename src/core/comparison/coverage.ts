@@ -6,6 +6,7 @@ import {
   matchesSelector,
   type Marking,
   type NodePlace,
+  type SyntaxNode,
   type SyntaxTree,
   type Wrapping,
 } from "../../languages/syntax.ts";
@@ -13,8 +14,14 @@ import { supportOf } from "../../languages/table.ts";
 import type { Syntax } from "../patch/syntax-port.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 import { lineRanges } from "./changed-and-slow-calls.ts";
-
-type Lines = ReadonlyMap<Path, readonly number[]>;
+import {
+  linesAround,
+  linesOfSpan,
+  linesReading,
+  mentionsAny,
+  namesAffectedBy,
+  type Lines,
+} from "./surroundings.ts";
 
 /** The changed lines of one file that nothing ran. */
 export interface UnreachedLines {
@@ -41,52 +48,65 @@ interface MarkedLines {
   unreached(output: string): readonly UnreachedLines[];
   /** The file of a marker that stands in no function, and so runs when that file loads. */
   fileLoadedBy(id: number): Path | undefined;
+  /** The same, but a line that runs while its module loads counts once a reader of it has run. */
+  uncompared(output: string): readonly UnreachedLines[];
+  /** Whether any marker can show that the change took part in a result. */
+  readonly holdsCode: boolean;
+  /** What it means for a result that this marker ran for it. */
+  effectOf(id: number): "change" | "near" | null;
+  /** The markers of the changed constants and declarations that this code uses by name. */
+  namedIn(code: string): readonly number[];
 }
 
 export const filePrefix = "/tmp/.quorum-ran-";
-export const ranMark = "@@quorum-ran ";
+const ranMark = "@@quorum-ran ";
 
-export function markLines(change: ComparedChange, syntax: Syntax): MarkedLines {
+/** The markers of one job or result, as `read` takes them. */
+export const reportOf = (ids: Iterable<number>): string => ranMark + [...ids].join(" ");
+
+/** @param hasSurroundings also marks the code around it, for `effectOf` and `uncompared`. */
+export function markLines(
+  change: ComparedChange,
+  syntax: Syntax,
+  hasSurroundings = false,
+): MarkedLines {
   const { head } = change;
-  const marked: Change[] = [];
-  const files = new Map<Path, ReadonlyMap<number, readonly Site[]>>();
-  const all: Site[] = [];
-  const loading = new Map<Site | undefined, Path>();
-  for (const [path, changed] of change.lines) {
-    const [language, text, entry] = [syntax.languageOf(path), textAt(head, path), head.get(path)];
-    const parsed = language && text !== null && syntax.parse(language, text);
-    if (!parsed || !entry || /\.d\.[cm]?ts$/u.test(path)) continue;
-    const { marking } = supportOf(parsed.language);
-    const byLine = findSites(parsed, marking, changed);
-    if (byLine.size === 0) continue;
-    const sites = [...new Set([...byLine.values()].flat())];
-    const content = insertMarkers(parsed, marking, sites, all.length);
-    marked.push({ path, entry: { ...entry, content } });
-    files.set(path, byLine);
-    all.push(...sites);
-    for (const site of sites) if (!isInFunction(site.place, marking)) loading.set(site, path);
-  }
-  const tree = withChanges(head, marked);
-  const linesWhere = (
-    holds: (site: Site) => boolean,
-    statements: "every" | "some" = "every",
-  ): Lines =>
-    new Map(
-      [...files].flatMap(([path, byLine]) => {
-        const lines = [...byLine]
-          .filter(([, sites]) => sites[statements](holds))
-          .map(([line]) => line);
-        return lines.length > 0 ? [[path, lines.toSorted((a, b) => a - b)] as const] : [];
-      }),
-    );
+  const surroundings = hasSurroundings ? findSurroundings(change, syntax) : null;
+  const { tree, files, all, pathOf } = markFiles(head, syntax, [
+    change.lines,
+    ...(surroundings?.all ?? []),
+  ]);
+  const sitesAt = (lines: Lines): readonly Site[] =>
+    [...lines].flatMap(([path, some]) => some.flatMap((one) => files.get(path)?.get(one) ?? []));
+  const runningAt = (lines: Lines) => sitesAt(lines).filter(({ isAtLoad }) => !isAtLoad);
+  const linesWhere = (holds: (sites: readonly Site[], path: Path, line: number) => boolean) =>
+    [...change.lines].flatMap(([path, changed]) => {
+      const lines = [...new Set(changed)].filter((line) => {
+        const sites = files.get(path)?.get(line);
+        return sites !== undefined && holds(sites, path, line);
+      });
+      return lines.length > 0 ? { path, lines: lines.toSorted((a, b) => a - b) } : [];
+    });
+  const asMap = (found: readonly UnreachedLines[]): Lines =>
+    new Map(found.map(({ path, lines }) => [path, lines]));
   function sitesIn(output: string): ReadonlySet<Site | undefined> {
     const reports = output.split("\n").filter((line) => line.startsWith(ranMark));
     return new Set(reports.flatMap((line) => line.match(/\d+/gu) ?? []).map((id) => all[+id]));
   }
+  const loaded = (surroundings?.loaded ?? []).map((one) => ({
+    ...one,
+    own: sitesAt(new Map([[one.path, one.lines]])),
+    readers: runningAt(one.readers),
+  }));
+  const changed = new Set([
+    ...runningAt(change.lines),
+    ...loaded.flatMap(({ own, readers }) => [...own, ...readers]),
+  ]);
   return {
     tree,
-    lines: linesWhere(() => true),
-    fileLoadedBy: (id) => loading.get(all[id]),
+    lines: asMap(linesWhere(() => true)),
+    holdsCode: changed.size > 0,
+    fileLoadedBy: (id) => (all[id]?.isAtLoad ? pathOf.get(all[id]) : undefined),
     watch: (job) => ({
       ...job,
       // What the build or an earlier job of a workspace ran does not count.
@@ -94,29 +114,106 @@ export function markLines(change: ComparedChange, syntax: Syntax): MarkedLines {
         `rm -rf ${filePrefix}*; (${job.command}\n); code=$?; ` +
         `echo; echo ${ranMark}${filePrefix}* | sed 's|${filePrefix}||g'; exit $code`,
     }),
-    read(output, statements) {
+    read(output, statements = "every") {
       const ran = sitesIn(output);
-      return linesWhere((site) => ran.has(site), statements);
+      return asMap(linesWhere((sites) => sites[statements]((site) => ran.has(site))));
     },
     unreached(output) {
       const ran = sitesIn(output);
-      return [...linesWhere((site) => !ran.has(site), "some")].map(([path, lines]) => ({
-        path,
-        lines,
-      }));
+      return linesWhere((sites) => sites.some((site) => !ran.has(site)));
     },
+    uncompared(output) {
+      const ran = sitesIn(output);
+      const used = loaded.filter(({ own, readers }) =>
+        [...own, ...readers].some((s) => ran.has(s)),
+      );
+      return linesWhere((sites, path, line) => {
+        const running = sites.filter(({ isAtLoad }) => !isAtLoad);
+        if (running.length > 0) return running.some((site) => !ran.has(site));
+        return !used.some((one) => one.path === path && one.lines.includes(line));
+      });
+    },
+    effectOf(id) {
+      const site = all[id];
+      return site && changed.has(site) ? "change" : site?.isAtLoad === false ? "near" : null;
+    },
+    namedIn: (code) =>
+      loaded.flatMap(({ names, own }) =>
+        mentionsAny(code, names) ? own.map((site) => all.indexOf(site)) : [],
+      ),
   };
+}
+
+function parseFile(head: Tree, path: Path, syntax: Syntax) {
+  const [language, text] = [syntax.languageOf(path), textAt(head, path)];
+  const isDeclaration = /\.d\.[cm]?ts$/u.test(path);
+  return language && text !== null && !isDeclaration ? syntax.parse(language, text) : null;
+}
+
+function markFiles(head: Tree, syntax: Syntax, wanted: readonly Lines[]) {
+  const marked: Change[] = [];
+  const files = new Map<Path, ReadonlyMap<number, readonly Site[]>>();
+  const pathOf = new Map<Site, Path>();
+  for (const path of new Set(wanted.flatMap((lines) => [...lines.keys()]))) {
+    const [parsed, entry] = [parseFile(head, path, syntax), head.get(path)];
+    if (!parsed || !entry) continue;
+    const { marking } = supportOf(parsed.language);
+    const lines = new Set(wanted.flatMap((one) => one.get(path) ?? []));
+    const byLine = findSites(parsed, marking, [...lines]);
+    if (byLine.size === 0) continue;
+    const sites = [...new Set([...byLine.values()].flat())];
+    const content = insertMarkers(parsed, marking, sites, pathOf.size);
+    marked.push({ path, entry: { ...entry, content } });
+    files.set(path, byLine);
+    for (const site of sites) pathOf.set(site, path);
+  }
+  return { tree: withChanges(head, marked), files, all: [...pathOf.keys()], pathOf };
+}
+
+/** Changed lines that run while their module loads, and the lines that use what they define. */
+interface LoadedLines {
+  readonly path: Path;
+  readonly lines: readonly number[];
+  readonly names: ReadonlySet<string>;
+  readonly readers: Lines;
+}
+
+const [loadedMax, wholeLinesMax] = [30, 600];
+
+function findSurroundings({ head, lines: changed }: ComparedChange, syntax: Syntax) {
+  const around = new Map<Path, readonly number[]>();
+  const loaded: LoadedLines[] = [];
+  for (const [path, lines] of changed) {
+    const parsed = parseFile(head, path, syntax);
+    if (!parsed) continue;
+    const { marking, variation } = supportOf(parsed.language);
+    const byLine = [...findSites(parsed, marking, lines)];
+    const inFile = (start: number, end: number): Lines =>
+      new Map([[path, linesOfSpan(parsed.text, start, end).slice(0, wholeLinesMax)]]);
+    if (variation) around.set(path, linesAround(parsed, lines));
+    // An import, a deletion or a data file may affect any function of the file.
+    if (byLine.length === 0) {
+      loaded.push({ path, lines: [], names: new Set(), readers: inFile(0, parsed.text.length) });
+    }
+    const atLoad = byLine.filter(([, sites]) => sites.every(({ isAtLoad }) => isAtLoad));
+    const bySite = [...Map.groupBy(atLoad, ([, sites]) => sites[0]?.place.node)];
+    for (const [node, own] of bySite.slice(0, loadedMax)) {
+      if (!node) continue;
+      const names = namesAffectedBy(parsed, node.start, node.end);
+      const readers = new Map(linesReading(names, path, head));
+      const inside = inFile(node.start, node.end).get(path) ?? [];
+      readers.set(path, [...inside, ...(readers.get(path) ?? [])]);
+      loaded.push({ path, lines: own.map(([line]) => line), names, readers });
+    }
+  }
+  return { loaded, all: [around, ...loaded.map(({ readers }) => readers)] };
 }
 
 /** Where a marker may stand. */
 interface Site extends Wrapping {
   readonly place: NodePlace;
-}
-
-function isInFunction({ parent }: NodePlace, marking: Marking): boolean {
-  if (!parent) return false;
-  const role = marking.roles.find(([selector]) => matchesSelector(parent, selector))?.[1];
-  return role === "function" || isInFunction(parent, marking);
+  /** It is in no function. */
+  readonly isAtLoad: boolean;
 }
 
 /** Code that runs together, and the site that shows it. A header gets its site from its body. */
@@ -135,6 +232,13 @@ function findSites({ root, text }: SyntaxTree, { roles }: Marking, changed: read
   }));
 
   const top: Region = { site: null };
+  const functions = new Set<SyntaxNode>();
+  const isAtLoad = ({ parent }: NodePlace): boolean =>
+    parent === null || (!isFunction(parent.node) && isAtLoad(parent));
+  // A decorated class has the role of a function, and a function that is an arrow's body has none.
+  const isFunction = (node: SyntaxNode): boolean =>
+    (functions.has(node) && node.type !== "decorated_definition") ||
+    /^(?:function_definition|arrow_function)$/u.test(node.type);
 
   function walk(
     place: NodePlace,
@@ -149,7 +253,8 @@ function findSites({ root, text }: SyntaxTree, { roles }: Marking, changed: read
       ? roles.find(([selector]) => matchesSelector(place, selector))?.[1]
       : undefined;
     if (role === "ignored" || node.type === "ERROR") return;
-    const site = typeof role === "object" ? { ...role, place } : null;
+    const site = typeof role === "object" ? { ...role, place, isAtLoad: isAtLoad(place) } : null;
+    if (role === "function") functions.add(node);
     const region = role === undefined || role === "token" ? outer : { site };
     for (const header of headers) header.site ??= site;
     if (role === "token" || node.children.length === 0) {

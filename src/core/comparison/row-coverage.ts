@@ -2,7 +2,7 @@
 // runtime of a script runs it with `sh`: with 0 before each row, and with its number after it.
 import { shellWord } from "../../languages/manifests.ts";
 import type { ProbeJob } from "../../languages/scripts.ts";
-import { filePrefix, ranMark } from "./coverage.ts";
+import { filePrefix } from "./coverage.ts";
 
 const log = "/tmp/.quorum-rows";
 const logMark = "@@quorum-at-row ";
@@ -26,6 +26,3 @@ export function readRowMarkers(output: string): ReadonlyMap<number, readonly num
   }
   return byRow;
 }
-
-/** What a watched job prints if these markers ran. */
-export const reportOf = (ids: readonly number[]): string => ranMark + [...new Set(ids)].join(" ");

@@ -128,5 +128,5 @@ export const absentCodeResult =
 
 /** Whether a result is a value, so that callers may rely on it. */
 export const isWorkingResult = (result: string): boolean =>
-  !/^(?:throws|panics|does not compile)/u.test(result) &&
+  !/^(?:throws|panics|does not compile|HTTP 5\d\d\b)/u.test(result) &&
   ![unsteady, notReached, timedOutText, crashedText].includes(result);

@@ -1,16 +1,13 @@
 // Runs probes on two versions of the code: what differs, which edit causes it, and what never ran.
-// Also makes probes without a model.
 import {
   findDifferences,
   isRestored,
-  readVaried,
   slowMsMin,
   steadyRows,
   type Difference,
   type Probe,
 } from "../../core/comparison/changed-and-slow-calls.ts";
 import { markLines, type UnreachedLines } from "../../core/comparison/coverage.ts";
-import { harnessFor } from "../../core/comparison/harness.ts";
 import {
   isWorkingResult,
   readRows,
@@ -20,8 +17,7 @@ import {
 import { undoHunk, type Hunk } from "../../core/comparison/undo-one-edit.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { ComparedChange, Parser, ProbeJob } from "../../languages/scripts.ts";
-import { supportAt } from "../../languages/table.ts";
+import type { ComparedChange } from "../../languages/scripts.ts";
 import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
 
 /** A version of the code, and the sandbox that has its dependencies. */
@@ -41,7 +37,9 @@ export async function runProbe({ harness, script }: Probe, { tree, sandbox }: Si
     ms,
     savedMs = 0,
   } = isLate ? requireRan(await sandbox.command(job, time, true)) : first;
-  return { ...readRows(output), ms: ms - savedMs };
+  const read =
+    "rowsIn" in harness ? { rows: harness.rowsIn(output), ended: true, noise: "" } : null;
+  return { ...(read ?? readRows(output)), ms: ms - savedMs };
 }
 
 /**
@@ -121,55 +119,4 @@ export async function findCauses(
     }
   }
   return causes;
-}
-
-// Probes that no model wrote are the calls of the repository's tests, varied until a result
-// differs.
-
-/** One for each language of the change whose calls can be varied. */
-export const variationsOf = ({ head, lines }: ComparedChange) =>
-  [...Map.groupBy(lines.keys(), (path) => supportAt(path)?.variation)].flatMap(
-    ([variation, paths]) => {
-      const harness = harnessFor(head, paths);
-      return variation && harness ? { variation, harness } : [];
-    },
-  );
-
-interface VariedProbe extends Probe {
-  readonly setup: string;
-  /** One for each row, in order. */
-  readonly suspects: readonly { readonly call: string; readonly isExpected: boolean | null }[];
-}
-
-interface VariationInputs {
-  /** The head, perhaps with markers of coverage. */
-  readonly tree: Tree;
-  readonly recorded: readonly string[];
-  readonly syntax: Parser;
-  readonly limitMs: number;
-}
-
-/** The job of the tests, which then also prints their calls. */
-export const recordCalls = (tests: ProbeJob, change: ComparedChange, syntax: Parser): ProbeJob =>
-  variationsOf(change).reduce((job, { variation }) => variation.record(job, change, syntax), tests);
-
-/** @param run gives the output of a job. */
-export async function varyCalls(
-  change: ComparedChange,
-  { tree, recorded, syntax, limitMs }: VariationInputs,
-  run: (job: ProbeJob) => Promise<string>,
-): Promise<{ readonly calls: number; readonly probes: readonly VariedProbe[] }> {
-  const probes: VariedProbe[] = [];
-  let calls = 0;
-  for (const { variation, harness } of variationsOf(change)) {
-    const job = variation.vary(tree, change, recorded, limitMs, syntax);
-    const varied = readVaried(job ? await run(job) : "");
-    calls += varied.calls;
-    const groups = [...Map.groupBy(varied.suspects, ({ setup }) => setup)];
-    for (const [setup, suspects] of groups) {
-      const texts = suspects.map(({ call }) => call);
-      probes.push({ harness, script: harness.scriptOf(setup, texts), setup, suspects });
-    }
-  }
-  return { calls, probes };
 }

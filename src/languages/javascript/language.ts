@@ -3,10 +3,11 @@ import type { LanguageSupport } from "../language.ts";
 import { modules } from "./modules.ts";
 import { findPublicModules } from "./public-names.ts";
 import { redFlags } from "./red-flags.ts";
-import { examples, javascriptHarness, properties, variation } from "./scripts.ts";
+import { examples, javascriptHarness, properties } from "./scripts.ts";
 import { declarations, marking, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
 import { packaging, starters, style, tooling } from "./tooling.ts";
+import { variation } from "./varied-tests.ts";
 
 export const javascript: LanguageSupport<"javascript" | "typescript" | "tsx"> = {
   grammars: {

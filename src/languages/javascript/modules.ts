@@ -139,7 +139,7 @@ interface SourcePackage {
 export const isCode = (path: string): boolean =>
   /(?<!\.d)\.[cm]?[jt]sx?$/u.test(path) && !/^\.quorum-|node_modules\//u.test(path);
 
-export const isTest = (path: string): boolean =>
+const isTest = (path: string): boolean =>
   /(?:^|\/)(?:tests?|specs?|__tests?__)\/|(?:^|[/._-])(?:tests?|spec)\.\w+$/u.test(path);
 
 const sourceEndings = [".js", ".ts", ".tsx", ".mjs", ".mts", ".cjs", ".cts", ".jsx"];
@@ -194,27 +194,3 @@ export const packagesOf = (tree: Tree): readonly SourcePackage[] =>
     .map((path) => packageAt(tree, path))
     .filter(({ folder, name }) => folder === "" || name !== "")
     .toSorted((a, b) => b.folder.length - a.folder.length);
-
-/** The repository's file that `name` stands for in the file `from`. */
-export function resolveImport(
-  tree: Tree,
-  packages: readonly SourcePackage[],
-  from: Path,
-  name: string,
-): Path | undefined {
-  const ownerOf = (path: string) => packages.find(({ folder }) => `${path}/`.startsWith(folder));
-  const inside = (folder: string, rest: string) =>
-    sourceAt(tree, folder + rest) ?? sourceAt(tree, `${folder}src/${rest}`);
-  const mainOf = (one?: SourcePackage) => one?.entries[0] ?? inside(one?.folder ?? "", "");
-  if (isRelative(name)) {
-    const path = joinInRepository(folderOf(from), name) ?? "";
-    const owner = ownerOf(path);
-    if (path.length <= (owner?.folder.length ?? 0)) return mainOf(owner);
-    return sourceAt(tree, path) ?? (buildFolder.test(path) ? mainOf(owner) : undefined);
-  }
-  const named = packages.find((one) => `${name}/`.startsWith(`${one.name}/`));
-  if (named?.name === name) return mainOf(named);
-  if (named) return inside(named.folder, name.slice(named.name.length + 1));
-  const aliased = /^(?:[@~]\/|#|@?(?=src\/|lib\/))(.+)/u.exec(name)?.[1];
-  return aliased === undefined ? undefined : inside(ownerOf(from)?.folder ?? "", aliased);
-}

@@ -86,7 +86,7 @@ export function stepsOf(command: string, { root, members }: Workspace): readonly
     const isCheck =
       checkPrograms.has(programOf(words[0] ?? "")) ||
       /^(?:c8|nyc|tap) report\b/u.test(words.join(" ")) ||
-      words.some((word) => /^(?:--noEmit|audit|check-coverage)$/u.test(word));
+      words.some((word) => /^(?:--noEmit|aud|audit|audit-ci|check-coverage)$/u.test(word));
     return step(isCheck ? "check" : "other", one);
   }
 

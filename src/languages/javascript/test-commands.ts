@@ -23,7 +23,7 @@ import { reportFile, runnerPackages, stepsOf, type ScriptStep } from "./package-
 const npm: PackageManager = { program: "npm", isBerry: false, spec: null, lockfile: null };
 const testScript = "the test script of package.json";
 const watchOption = /(?: --watch(?:All)?|\bvitest (?:watch|dev))(?: |$)/u;
-const needsNetwork = /^(?:npx )?(?:p?npm|yarn)(?:@\S+)? audit(?: |$)/u;
+const needsNetwork = /^(?:npx )?(?:(?:p?npm|yarn)(?:@\S+)? audit|aud|audit-ci)(?: |$)/u;
 const otherScripts = ["test:unit", "test-unit", "unit", "tests", "test:run", "test:ci"];
 
 /** Each comes with and without the repository's build, unless it has a build step of its own. */

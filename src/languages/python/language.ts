@@ -3,10 +3,11 @@ import type { LanguageSupport } from "../language.ts";
 import { style } from "./manifests.ts";
 import { findPublicModules } from "./public-names.ts";
 import { redFlags } from "./red-flags.ts";
-import { examples, properties, pythonHarness, variation } from "./scripts.ts";
+import { examples, properties, pythonHarness } from "./scripts.ts";
 import { declarations, indentationErrors, marking, modules, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
 import { packaging, starters, tooling } from "./tooling.ts";
+import { variation } from "./varied-tests.ts";
 
 export const python: LanguageSupport<"python"> = {
   grammars: {

@@ -1,29 +1,19 @@
-// Runs Python code for verification: agents' scripts, documented examples, contracts, and varied
-// calls. The programs that do this in the sandbox are in the folder `programs`.
+// Runs Python code for verification: agents' scripts, documented examples and contracts.
+// The programs that do this in the sandbox are in the folder `programs`.
 import { packageText } from "../../core/package-files.ts";
 import { fillTemplate, openPrompts } from "../../core/text/templates.ts";
-import {
-  isSameEntry,
-  parseStoredPath,
-  textAt,
-  withChanges,
-  type Path,
-  type Tree,
-} from "../../core/tree.ts";
+import { type Path, type Tree } from "../../core/tree.ts";
 import { shellWord } from "../manifests.ts";
 import {
   asStated,
   dedent,
-  variedMark,
   withRows,
-  type ComparedChange,
   type Examples,
   type Harness,
   type ProbeJob,
   type PropertyRunner,
-  type Variation,
 } from "../scripts.ts";
-import { superviseScript, withFiles } from "../supervisor.ts";
+import { superviseScript } from "../supervisor.ts";
 import { registries } from "./install.ts";
 
 const prompts = openPrompts("src/languages/python/scripts.yaml");
@@ -125,58 +115,3 @@ export const properties: PropertyRunner = {
   program: pythonProgram("contract"),
   module: moduleOf,
 };
-
-// The jobs that record the calls of tests, and vary them.
-
-const recordedMark = "@@quorum-python-calls ";
-
-export const variation = {
-  record: (tests, change) => ({
-    ...tests,
-    tree: withFiles(tests.tree, { ".quorum-change.json": JSON.stringify(describeChange(change)) }),
-    programs: [...(tests.programs ?? []), "python"],
-    command:
-      `${pythonProgram("suite")} install; (${tests.command}\n); code=$?; ` +
-      `${pythonProgram("suite")} report '${recordedMark}'; exit $code`,
-  }),
-  vary(tree, change, recorded, limitMs) {
-    const samples = recorded.map((output) => {
-      const line = output.split("\n").findLast((one) => one.startsWith(recordedMark));
-      return line?.slice(recordedMark.length) ?? "";
-    });
-    if (!samples.some(Boolean)) return null;
-    const added = [...change.head.keys()].filter((path) => !change.base.has(path));
-    return {
-      tree: withFiles(withBase(tree, change.base), {
-        ".quorum-change.json": JSON.stringify({ ...describeChange(change), added, limitMs }),
-        ".quorum-recorded": JSON.stringify(samples),
-      }),
-      command: `${pythonProgram("vary")} '${variedMark}'`,
-      library: "hypothesis",
-      programs: ["python"],
-    };
-  },
-} satisfies Variation;
-
-/** The changed sources, and both texts of every changed Python file, tests included. */
-function describeChange({ base, head, lines }: ComparedChange) {
-  const sources = [...lines].filter(([path]) => path.endsWith(".py"));
-  const texts = [...head]
-    .filter(([path, entry]) => path.endsWith(".py") && !isSameEntry(entry, base.get(path)))
-    .map(([path]) => [path, [base, head].map((side) => textAt(side, path) ?? "")] as const);
-  return {
-    sources: Object.fromEntries(sources),
-    roots: [...new Set(sources.map(([path]) => moduleOf(path, head).root))],
-    texts: Object.fromEntries(texts),
-  };
-}
-
-/** Only the files that differ are sent. The program links the others. */
-function withBase(tree: Tree, base: Tree): Tree {
-  const copies = [...base].flatMap(([own, entry]) => {
-    const differs = entry.mode.startsWith("100") && !isSameEntry(entry, tree.get(own));
-    const path = differs ? parseStoredPath(`.quorum-base/${own}`) : null;
-    return path === null ? [] : [{ path, entry }];
-  });
-  return withChanges(tree, copies);
-}

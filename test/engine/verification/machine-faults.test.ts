@@ -78,7 +78,7 @@ it("leaves the detected build out of a command that asks for that", async () => 
   expect(setups).toEqual([null, expect.stringContaining("make")]);
 });
 
-it("runs a step of the test script on the kept build, and repeats it as it is written", async () => {
+it("runs a step of the test script on the kept build, and repeats it as written", async () => {
   const jobs: unknown[] = [];
   const start = async ({ setup, command }: SandboxJob) => (jobs.push([setup, command]), green());
   const test = { command: "check", source: "", build: { command: "make", source: "" } };

@@ -28,6 +28,7 @@ it.each([
   ["node --test && node smoke.js", undefined, ["node smoke.js"]],
   ["tsd && jest --watch", undefined, ["tsd"]],
   ["ava && tsd && npm audit", undefined, ["tsd"]],
+  ["ava && tsd && aud --production", undefined, ["tsd"]],
 ])("`%s` is enforced as %s, or as %j", (test, whole, steps) => {
   const { script } = detected(test);
   expect([script?.whole?.command, script?.steps.map((one) => one.command)]).toEqual([whole, steps]);

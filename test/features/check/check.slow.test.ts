@@ -143,11 +143,16 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     });
   });
 
-  it("keeps the script of varied calls for the next commit", async () => {
-    const { probes } = await check(library, careless);
-    const [untested, agent] = [{ ...library, "test/a.test.js": testOf("none", "") }, null];
-    const { findings } = await check(untested, throwing, agent, probes);
-    expect(findings).toMatchObject([{ call: expect.stringContaining('initial("")') }]);
+  it("tries a varied call of an earlier commit again, which a search would not find", async () => {
+    const { probes = [] } = await check(library, careless);
+    const rare = probes.map((one) => ({
+      ...one,
+      script: one.script.replace('[""]', '["seldom"]'),
+    }));
+    const first = `if ([...text].reverse().join("") === "modles") throw 1;
+      return text.charAt(0).toUpperCase();`;
+    const { findings } = await check(library, { "index.js": source(first) }, null, rare);
+    expect(findings).toMatchObject([{ kind: "regression", call: 'initial("seldom")' }]);
   });
 
   it("reports a test that the change breaks", async () => {
@@ -205,7 +210,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     const base = { ...library, ...using("1.0.0"), "time.js": 'export { default } from "ms";\n' };
     expect(await check(base, using("2.0.0"))).toMatchObject({
       verdict: "unjudged",
-      because: expect.stringMatching(/updates ms\. .* time\.js/u),
+      because: expect.stringMatching(/updates ms, which time\.js uses/u),
     });
   });
 

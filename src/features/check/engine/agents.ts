@@ -32,6 +32,7 @@ import {
   readProbes,
   type CheckRuling,
 } from "../prompts.ts";
+import { holdsKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
 import type { CheckAgent, CheckContext } from "./context.ts";
 import type { ObservedCalls, SeenDifference } from "./observe.ts";
 import { observeProbe } from "./probes.ts";
@@ -47,7 +48,7 @@ const toolRepliesMax = { probe: 8, triage: 2 };
 export async function repeatProbes(context: CheckContext): Promise<readonly ObservedCalls[]> {
   const harnesses = harnessesFor(context);
   const observed: ObservedCalls[] = [];
-  for (const { language, script } of context.probes ?? []) {
+  for (const { language, script } of context.probes?.filter((one) => !holdsKeptCalls(one)) ?? []) {
     const harness = harnesses.find((one) => one.language === language);
     if (harness) observed.push(await observeProbe({ harness, script }, context));
   }

@@ -1,17 +1,12 @@
 // Checks a change: runs it beside its base, and says what is different for callers.
 import { callKey, openNewOptions } from "../../../core/comparison/pasteable-calls.ts";
 import { switchesOf } from "../../../core/config/settings.ts";
-import { hasNoCallers } from "../../../core/context/vendored-files.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
-import { voteKey } from "../../../core/patch/vote-key.ts";
 import { flagChange } from "../../../core/red-flags/raise.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { isSameEntry, withChanges, type Change } from "../../../core/tree.ts";
-import { shortList } from "../../../core/verify/compare-reports.ts";
-import { variationsOf } from "../../../engine/agents/probes.ts";
-import { supportAt } from "../../../languages/table.ts";
 import {
   emptyResult,
   needsAttention,
@@ -28,7 +23,8 @@ import {
   type CheckedChange,
   type CheckMeans,
 } from "./context.ts";
-import { observeVaried, type SeenDifference } from "./observe.ts";
+import { findDoubt } from "./doubts.ts";
+import type { SeenDifference } from "./observe.ts";
 import { comparePublicNames } from "./public-names.ts";
 import {
   buildFindings,
@@ -37,7 +33,8 @@ import {
   judgeByRule,
 } from "./regressions-and-causes.ts";
 import { findSuites, firstTestsOf, installChange } from "./suites.ts";
-import { testChange, type TestedChange } from "./tests.ts";
+import { testChange } from "./tests.ts";
+import { varyTests } from "./varied-tests.ts";
 
 const namesMax = 200;
 
@@ -71,13 +68,11 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
     return { ...refuse(because), notes: [clipText(lack, 1000)] };
   }
 
-  const { findings, comparedCalls, probes } = await compareCalls(context, tested);
+  const { findings, comparedCalls, probes, unvaried } = await compareCalls(context);
   const hasRegression = tested.broken.length > 0 || findings[0]?.kind === "regression";
   const hasTests = suites.head !== null && !suites.head.findings.test.isBuildOnly;
   const doubt =
-    context.doubts.join(" ") ||
-    doubtAboutUpdates(context, comparedCalls) ||
-    findDoubt(context, comparedCalls, hasTests);
+    context.doubts.join(" ") || findDoubt(context, { comparedCalls, hasTests, unvaried });
   const first = context.hunks.find(({ path }) => change.head.has(path)) ?? context.hunks[0];
   if (hasRegression) context.notes.push(...context.doubts);
   return {
@@ -96,24 +91,11 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   };
 }
 
-/** Another version of a package changes behaviour without a changed line. */
-function doubtAboutUpdates({ agent, updated }: CheckContext, comparedCalls: number): string | null {
-  if (updated.length === 0 || comparedCalls > 0) return null;
-  const names = shortList(updated.map(({ name }) => name));
-  const users = shortList([...new Set(updated.flatMap((one) => one.users))]);
-  const advice = agent ? "" : " A model can write some.";
-  const lack = `No test broke, but no calls into ${users} were compared.`;
-  return `The change updates ${names}. ${lack}${advice}`;
-}
-
-async function compareCalls(context: CheckContext, { recorded }: TestedChange) {
+async function compareCalls(context: CheckContext) {
   const { agent, base, description, onStep } = context;
-  if (variationsOf(context.compared).length > 0) onStep?.("varying the calls of the tests");
-  const observed = [
-    { calls: 0, seen: (await comparePublicNames(context)).gone },
-    await observeVaried(recorded, context),
-    ...(await repeatProbes(context)),
-  ];
+  const { gone, reachable } = await comparePublicNames(context);
+  const varied = await varyTests(context, reachable);
+  const observed = [{ calls: 0, seen: gone }, varied, ...(await repeatProbes(context))];
   if (agent && context.changes.product.length > 0) {
     onStep?.("asking the model for probes");
     const known = selectDistinct(observed.flatMap((one) => one.seen));
@@ -128,7 +110,8 @@ async function compareCalls(context: CheckContext, { recorded }: TestedChange) {
   const rulings = [...voted, ...rest];
   return {
     findings: await buildFindings(seen, rulings, context),
-    probes: probesBehind(seen, rulings),
+    probes: probesBehind(seen, rulings, gone),
+    unvaried: varied.lack,
     comparedCalls: observed.reduce((sum, { calls }) => sum + calls, 0),
   };
 }
@@ -140,30 +123,6 @@ function selectDistinct(seen: readonly SeenDifference[]): readonly SeenDifferenc
   return [...Map.groupBy(seen, keyOf).values()]
     .flatMap((same) => same.slice(0, 1))
     .toSorted((a, b) => Number(failsNow(b)) - Number(failsNow(a)) || a.call.length - b.call.length);
-}
-
-/**
- * Why a pass would mean too little; null if it would not. New files have no callers yet, and so
- * need no comparison.
- */
-function findDoubt(context: CheckContext, comparedCalls: number, hasTests: boolean): string | null {
-  const { agent, base, changes, syntax } = context;
-  const unchanged = voteKey(base.tree, [], syntax);
-  const edited = (hasTests ? changes.source : changes.product).filter(
-    (one) =>
-      base.tree.has(one.path) &&
-      !hasNoCallers(one.path) &&
-      voteKey(base.tree, [one], syntax) !== unchanged,
-  );
-  if (edited.length === 0) return null;
-  const foreign = agent ? undefined : edited.find(({ path }) => !supportAt(path)?.variation);
-  if (foreign) return `No test broke, but only a model can compare calls into ${foreign.path}.`;
-  const coverage = context.coverage.sum();
-  if (coverage?.lines && coverage.ran === 0) return "No test or call ran a changed line.";
-  if (comparedCalls > 0) return null;
-  return agent
-    ? "No probe worked on the base, so no call was compared."
-    : "No test broke, but the tests make no call that can be repeated. A model can write some.";
 }
 
 /** The red flags that matter in anybody's change. The others are rules for Quorum's own agents. */
@@ -207,12 +166,13 @@ const probesMax = 6;
 function probesBehind(
   seen: readonly SeenDifference[],
   rulings: readonly CheckRuling[],
+  gone: readonly SeenDifference[],
 ): readonly WrittenProbe[] {
   const probes = rulings
     .filter(needsAttention)
     .flatMap(({ about }) => about.flatMap((index) => seen[index] ?? []))
     // Public names are compared again in every check.
-    .filter(({ byRule }) => !byRule)
+    .filter((one) => !gone.includes(one))
     .map(({ probe }) => probe);
   return [...new Set(probes)]
     .slice(0, probesMax)

@@ -202,11 +202,16 @@ const crashDoubt =
 /** What the steps have to say besides their findings. */
 function openReport() {
   const [doubts, crashes]: [string[], string[]] = [[], []];
+  function keepCrash(trace: string): void {
+    if (crashes.length === 0) doubts.unshift(crashDoubt);
+    if (crashes.length < crashesMax && !crashes.includes(trace)) crashes.push(trace);
+  }
   return {
     notes: [] as string[],
     /** Why the change cannot pass, even if no regression is found. */
     doubts,
     crashes,
+    keepCrash,
     /**
      * Keeps the trace if one of Quorum's programs crashed in this output, and then lets the change
      * not pass. The `command` of each side does this for its own jobs.
@@ -214,16 +219,14 @@ function openReport() {
      */
     noteCrash(output: string): boolean {
       const trace = findOwnCrash(output);
-      if (trace === null) return false;
-      if (crashes.length === 0) doubts.unshift(crashDoubt);
-      if (crashes.length < crashesMax && !crashes.includes(trace)) crashes.push(trace);
-      return true;
+      if (trace !== null) keepCrash(trace);
+      return trace !== null;
     },
   };
 }
 
 function openCoverage(compared: ComparedChange, syntax: Syntax) {
-  const marked = markLines(compared, syntax);
+  const marked = markLines(compared, syntax, true);
   const reached = new Set<string>();
   let reports = "";
   let comparedReports = "";
@@ -239,6 +242,10 @@ function openCoverage(compared: ComparedChange, syntax: Syntax) {
   return {
     hasRun,
     fileLoadedBy: marked.fileLoadedBy,
+    effectOf: marked.effectOf,
+    namedIn: marked.namedIn,
+    holdsCode: marked.holdsCode,
+    isKnown: (): boolean => isUsable,
     /** Also those in which a call hung or threw. */
     linesIn: (output: string) => marked.read(output, "some"),
     /** The head with the markers. */
@@ -256,7 +263,7 @@ function openCoverage(compared: ComparedChange, syntax: Syntax) {
       if (!isUsable) return null;
       const [unreached, uncompared] = [
         marked.unreached(reports),
-        marked.unreached(comparedReports),
+        marked.uncompared(comparedReports),
       ];
       const lines = [...marked.lines.values()].flat().length;
       const without = (left: typeof unreached) => lines - left.flatMap((one) => one.lines).length;

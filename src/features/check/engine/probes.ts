@@ -1,9 +1,10 @@
 // Runs a written probe on both sides: which of its rows differ, and which count as a comparison.
 import type { Probe } from "../../../core/comparison/changed-and-slow-calls.ts";
+import { reportOf } from "../../../core/comparison/coverage.ts";
 import { shellHarness } from "../../../core/comparison/harness.ts";
 import { callsNewCode } from "../../../core/comparison/pasteable-calls.ts";
 import { pasteableRow } from "../../../core/comparison/row-code.ts";
-import { readRowMarkers, reportOf, watchRows } from "../../../core/comparison/row-coverage.ts";
+import { readRowMarkers, watchRows } from "../../../core/comparison/row-coverage.ts";
 import {
   isWorkingResult,
   notReached,
@@ -35,7 +36,7 @@ export async function observeProbe(probe: Probe, context: CheckContext): Promise
   const seen = differences
     .map((one) => {
       const label = before.rows.find(({ input }) => input === one.label)?.call ?? one.label;
-      return { ...one, ...pasteableRow(label, probe.script), isExpected: null };
+      return { ...one, ...pasteableRow(label, probe.script) };
     })
     .filter(({ setup, call, before: was }) => !callsNewCode(`${setup}\n${call}`, was, diff));
 
@@ -70,7 +71,7 @@ async function selectCompared(
   context: CheckContext,
 ): Promise<readonly ObservedRow[]> {
   const { head, coverage, notes } = context;
-  if (!coverage.sum()?.lines) {
+  if (!coverage.isKnown() || !coverage.holdsCode) {
     if (!rows.some(({ differs, result }) => differs || isWorkingResult(result))) return [];
     notes.push("Quorum cannot see which lines of this change run, so every steady call counts.");
     return rows;
@@ -83,6 +84,7 @@ async function selectCompared(
   const idsOf = (row: ObservedRow): readonly number[] =>
     (markers.get(row.number) ?? []).filter((id) => {
       const loaded = coverage.fileLoadedBy(id);
+      if (coverage.effectOf(id) !== "change" && !loaded) return false;
       if (!loaded || probe.harness !== shellHarness) return !loaded;
       return startsFile(pasteableRow(row.input, probe.script).call, loaded, context);
     });

@@ -142,7 +142,6 @@ async function showLosses(
       ...difference,
       setup,
       call,
-      isExpected: null,
       byRule,
     }));
   });

@@ -1,5 +1,6 @@
 // Turns differences into findings: which are regressions where no model judges them, and which
 // changed line causes each.
+import { reportOf } from "../../../core/comparison/coverage.ts";
 import { isWorkingResult, readRows } from "../../../core/comparison/script-output.ts";
 import { addedLines, type Hunk } from "../../../core/comparison/undo-one-edit.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
@@ -16,19 +17,14 @@ const findingOrder: readonly CheckFinding["kind"][] = [
   "asked",
   "harmless",
 ];
-const findingsMax = 20;
+const [findingsMax, resultCharsMax] = [20, 2000];
 
-/** Without ballots, only a call that no longer returns is judged. */
 export const judgeByRule = (seen: readonly SeenDifference[]): readonly CheckRuling[] =>
-  seen.map((one, index) => {
-    const own = { about: [index], place: null };
-    if (one.byRule) return { ...own, ...one.byRule };
-    if (!failsNow(one) || one.isExpected === null)
-      return { ...own, kind: "difference", reason: "" };
-    if (one.isExpected) return { ...own, kind: "asked", reason: "The change's tests expect this." };
-    const reason = "The call returned before, and no test of the change expects it to fail.";
-    return { ...own, kind: "regression", reason };
-  });
+  seen.map(({ byRule }, index) => ({
+    about: [index],
+    place: null,
+    ...(byRule ?? { kind: "difference", reason: "" }),
+  }));
 
 /**
  * No caller passes an option today that the change introduces. A wrong result for one is still
@@ -68,8 +64,8 @@ export async function buildFindings(
     language: shown.probe.harness.language,
     setup: clipText(redactShapes(shown.setup), 4000),
     call: redactShapes(shown.call),
-    before: redactShapes(shown.before),
-    after: redactShapes(shown.after),
+    before: redactShapes(clipAround(shown.before, [shown.after], resultCharsMax)),
+    after: redactShapes(clipAround(shown.after, [shown.before], resultCharsMax)),
     cause: causes.get(shown) ?? null,
     reason: clipText(reason, 600),
     others: about.length - 1,
@@ -126,6 +122,7 @@ async function locateCauses(
 async function traceCall(shown: SeenDifference, hunks: readonly Hunk[], context: CheckContext) {
   const { coverage, head } = context;
   const { harness } = shown.probe;
+  if (!("scriptOf" in harness)) return traceVariant(shown, hunks, context);
   const run = (script: string) => runWatched(harness.job(coverage.tree(), script), context);
   const probe = { harness, script: harness.scriptOf(shown.setup, [shown.call]) };
   const output = await run(probe.script);
@@ -138,12 +135,22 @@ async function traceCall(shown: SeenDifference, hunks: readonly Hunk[], context:
   );
   const [row] = readRows(output).rows;
   // A call that needs the rows before it shows nothing alone.
-  if (row?.result !== shown.after) return {};
+  if (row?.result !== shown.after) return { likely: undefined, proved: undefined };
   const alone = { ...shown, probe, label: row.input };
   return {
     likely: reached[0],
     proved: (await findCauses([alone], reached, head, 5000)).get(alone),
   };
+}
+
+/** The search has seen which lines a varied test runs. */
+async function traceVariant(shown: SeenDifference, hunks: readonly Hunk[], context: CheckContext) {
+  const lines = context.coverage.linesIn(reportOf(shown.markers ?? []));
+  const reached = hunks.filter((hunk) =>
+    addedLines(hunk).some((line) => lines.get(hunk.path)?.includes(line)),
+  );
+  const causes = await findCauses([shown], reached, context.head, 5000);
+  return { likely: reached[0], proved: causes.get(shown) };
 }
 
 /** A ballot may name a neighbour of the changed line, as it must for one that was removed. */

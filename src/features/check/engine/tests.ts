@@ -1,12 +1,10 @@
 // The repository's tests in a check: which of them the change breaks, and which new ones prove
 // nothing.
 import type { Moves } from "../../../core/comparison/moved-files.ts";
-import { findHunks } from "../../../core/comparison/undo-one-edit.ts";
 import { withChanges, type Path, type Tree } from "../../../core/tree.ts";
 import {
   charsIn,
   firstThatFit,
-  partFor,
   partWith,
   suiteFilesIn,
   withoutSetAside,
@@ -20,19 +18,14 @@ import {
   trialOf,
   type Trial,
 } from "../../../core/verify/usable-test-command.ts";
-import { recordCalls, variationsOf } from "../../../engine/agents/probes.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
-import type { ProbeJob } from "../../../languages/scripts.ts";
-import { supportAt } from "../../../languages/table.ts";
 import type { FoundTests } from "../../setup-agent/engine/check.ts";
 import type { CheckContext, Suites } from "./context.ts";
 import { testingText } from "./suites.ts";
 
-export interface TestedChange {
+interface TestedChange {
   readonly broken: readonly string[];
   readonly idle: readonly string[];
-  /** The outputs that hold the calls of the tests. */
-  readonly recorded: readonly string[];
 }
 
 /** @param first the test files that run whatever time they take. */
@@ -41,7 +34,7 @@ export async function testChange(
   suites: Suites,
   first: readonly Path[],
 ): Promise<TestedChange> {
-  if (suites.head === null) return { broken: [], idle: [], recorded: [] };
+  if (suites.head === null) return { broken: [], idle: [] };
   const head = openSuite("head", suites.head, context);
   // Where the tests run only with the change, it is its own base, so that none counts as broken.
   const base = suites.base ? openSuite("base", suites.base, context) : head;
@@ -52,19 +45,10 @@ export async function testChange(
   for (const round of rounds) broken.push(...(await confirmBroken(round, base, head, context)));
   const isCalm = ({ before, after }: Round) => findBroken(before, after).length === 0;
   if (broken.length === 0) noteOtherLosses(rounds.filter(isCalm), context);
-  const files = rounds.flatMap((one) => one.files);
-  const recorded = await recordTests(context, rounds[0].after, {
-    jobOn: (tree) => ({ tree: head.narrow(files, tree), command: head.found.job.command }),
-    run: async ({ terms }, job) =>
-      trialOf(
-        head.found.findings.test,
-        requireRan(await context.sandbox.run({ ...terms, ...job, limitMs: head.limitMs })),
-      ),
-  });
   // Another runner gives every test a new name.
   const isComparable = rounds[0].before.report.runner === rounds[0].after.report.runner;
   const idle = isComparable ? await findIdle(rounds, base, context) : [];
-  return { broken: [...new Set(broken)], idle, recorded };
+  return { broken: [...new Set(broken)], idle };
 }
 
 type Suite = ReturnType<typeof openSuite>;
@@ -269,50 +253,6 @@ async function findIdle(rounds: readonly Round[], base: Suite, context: CheckCon
   const onlyTests = withChanges(context.base.tree, changes.tests);
   const { report } = await base.run(base.narrow(edited.length > 0 ? edited : files, onlyTests));
   return added.filter((name) => report.tests.get(name) === "passed");
-}
-
-interface TestRunner {
-  readonly jobOn: (tree: Tree) => ProbeJob;
-  readonly run: (side: CheckContext["head"], job: ProbeJob) => Promise<Trial>;
-}
-
-/**
- * Runs the tests with markers and recorders, which is no evidence against the change.
- * @returns the outputs that hold their calls.
- */
-async function recordTests(context: CheckContext, plain: Trial, { jobOn, run }: TestRunner) {
-  const { base, head, compared, coverage, notes, syntax } = context;
-  // A suite that has used up its time is not waited for again.
-  if (plain.outcome.kind === "limit") return [];
-  const runMarked = () =>
-    run(head, coverage.watch(recordCalls(jobOn(coverage.tree()), compared, syntax)));
-  let watched = await runMarked();
-  if (2 * watched.counts.passed < plain.counts.passed) {
-    coverage.giveUp();
-    notes.push("The tests do not run with Quorum's markers, so coverage is not known.");
-    watched = await runMarked();
-  }
-  coverage.read(watched.outcome.output);
-  const earlier = findEarlierTests(context, plain.test.command);
-  const job = earlier && recordCalls({ ...jobOn(base.tree), tree: earlier }, compared, syntax);
-  return [watched, ...(job ? [await run(base, job)] : [])].map(({ outcome }) => outcome.output);
-}
-
-/** The base with only the test files that lose a call, which perhaps no longer works. */
-function findEarlierTests(
-  { base, head, changes, compared, project }: CheckContext,
-  command: string,
-) {
-  const changed = changes.tests
-    .map(({ path }) => path)
-    .filter((path) => supportAt(path)?.variation)
-    .filter((path) =>
-      findHunks(base.tree, head.tree, path).some(({ removed }) => removed.join().includes("(")),
-    );
-  if (changed.length === 0 || variationsOf(compared).length === 0) return null;
-  const suite = { command, folder: project.folder, charsMax: 0 };
-  const { deletions } = partFor({ base: base.tree, tree: base.tree, changed }, [], suite);
-  return withChanges(base.tree, deletions);
 }
 
 const newFailures = (before: Trial, after: Trial): readonly string[] =>

@@ -1,4 +1,4 @@
-// Generates and shrinks inputs with fast-check, for contracts and for varied calls.
+// Generates and shrinks inputs with fast-check, for contracts.
 import type { Arbitrary, Random } from "fast-check";
 
 type FastCheck = typeof import("fast-check");
@@ -84,19 +84,6 @@ function findFailure<T>(
   return fc.check(fc.asyncProperty(inputs, passes), options);
 }
 
-/** An arbitrary for values that no domain describes. */
-function arbitraryOf<T>(
-  draw: (random: Random) => T,
-  smaller: (value: T) => Iterable<T> = () => [],
-): Arbitrary<T> {
-  const wrap = (value: T) => new fc.Value(value, undefined);
-  return Object.assign(Object.create(fc.Arbitrary.prototype), {
-    generate: (random: Random) => wrap(draw(random)),
-    canShrinkWithoutContext: () => true,
-    shrink: (value: T) => fc.Stream.of(...smaller(value)).map(wrap),
-  });
-}
-
-const api = { arbitraryOf, chooseLibrary, findFailure, generator };
+const api = { chooseLibrary, findFailure, generator };
 export type Generators = typeof api;
 module.exports = api;

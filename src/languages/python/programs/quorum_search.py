@@ -1,4 +1,4 @@
-"""Generates and shrinks inputs with Hypothesis, for contracts and varied calls."""
+"""Generates and shrinks inputs with Hypothesis, for contracts."""
 
 import importlib.util
 import math

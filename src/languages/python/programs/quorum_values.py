@@ -1,4 +1,4 @@
-"""Evaluates calls and prints their values, for scripts, contracts and varied calls."""
+"""Evaluates calls and prints their values, for scripts and contracts."""
 
 import ast
 import collections.abc as abc

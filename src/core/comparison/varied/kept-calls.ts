@@ -1,0 +1,37 @@
+// The varied calls that differed, as a script that a pull request keeps for its next commit. A new
+// search might not try them again, and a finding would then vanish by chance.
+import { z } from "zod";
+import { argumentsShape } from "./results.ts";
+import { codeOf, type RewrittenTests, type Variant } from "./suite.ts";
+
+interface Script {
+  readonly script: string;
+}
+
+const start = "varied calls: ";
+const keptShape = z.array(z.object({ code: z.string(), given: argumentsShape }));
+
+/** A call is found again by its code, because the places of tests change. */
+export type KeptCall = z.infer<typeof keptShape>[number];
+
+export const holdsKeptCalls = ({ script }: Script): boolean => script.startsWith(start);
+
+export function writeKeptCalls(variants: readonly Variant[], { places }: RewrittenTests): string {
+  const calls = variants.flatMap(({ input }) => {
+    const place = input && places.get(input.place);
+    return place ? { code: codeOf(place), given: input.given } : [];
+  });
+  return start + JSON.stringify(calls.filter((one) => JSON.stringify(one).length < 2000));
+}
+
+function parseKeptCalls({ script }: Script): readonly KeptCall[] {
+  try {
+    return keptShape.parse(JSON.parse(script.slice(start.length)));
+  } catch {
+    // An agent may start its script with the same words.
+    return [];
+  }
+}
+
+export const readKeptCalls = (probes: readonly Script[]): readonly KeptCall[] =>
+  probes.filter(holdsKeptCalls).flatMap(parseKeptCalls);

@@ -1,0 +1,200 @@
+// What the runtimes of varied tests logged, and how two sides differ in it.
+import { z } from "zod";
+import { isWorkingResult } from "../script-output.ts";
+import { crashedText, timedOutText } from "../../../languages/scripts.ts";
+import { opaqueText, type Term } from "../../../languages/varied-tests.ts";
+
+export const logMark = "@@quorum-varied ";
+
+const names = z.array(z.string());
+const term: z.ZodType<Term> = z.lazy(() =>
+  z.union([
+    z.null(),
+    z.boolean(),
+    z.number(),
+    z.string(),
+    z.array(term),
+    z.object({ float: z.number() }),
+    z.object({ bytes: z.string() }),
+    z.object({ tuple: z.array(term) }),
+    z.object({ fields: z.array(z.tuple([z.string(), term])), isNamed: z.literal(true).optional() }),
+    z.object({
+      kept: z.int(),
+      member: z.object({ owner: z.string(), name: z.string(), names }).optional(),
+    }),
+  ]),
+);
+export const argumentsShape = z.array(term);
+
+const resultShape = z.tuple([z.int(), z.string(), z.array(z.int()), z.string().optional()]);
+const inputShape = z.tuple([z.int(), z.string(), z.string(), argumentsShape]);
+const lineShape = z.union([
+  z.tuple([z.literal("begin"), z.string(), z.int()]),
+  z.tuple([
+    z.literal("end"),
+    z.string(),
+    z.int(),
+    z.array(resultShape),
+    z.array(inputShape),
+    z.number(),
+  ]),
+  z.tuple([z.literal("crash"), z.string()]),
+]);
+
+export interface Result {
+  readonly place: number;
+  /** `place#count`, the same on both sides. */
+  readonly key: string;
+  readonly text: string;
+  readonly markers: readonly number[];
+  /** The line that caused a failure. */
+  readonly origin: string;
+  readonly endsTest: boolean;
+}
+
+export interface Input {
+  readonly place: number;
+  /** The one that it is inside of, or "". */
+  readonly assertion: string;
+  readonly address: string;
+  readonly given: readonly Term[];
+}
+
+/** One run of one test. It has no results if the varied call was never made. */
+export interface Repetition {
+  readonly test: string;
+  readonly n: number;
+  readonly results: readonly Result[];
+  readonly inputs: readonly Input[];
+  readonly ms: number;
+}
+
+export const repetitionKey = (test: string, n: number): string => `${n} ${test}`;
+export const placeOfName = (name: string): number => Number.parseInt(name, 10);
+
+function parseLine(line: string) {
+  try {
+    return lineShape.parse(JSON.parse(line.slice(logMark.length)));
+  } catch {
+    // A process may be killed in the middle of a line.
+    return null;
+  }
+}
+
+function resultsOf(logged: readonly z.infer<typeof resultShape>[]): readonly Result[] {
+  const counts = new Map<number, number>();
+  return logged.map(([place, text, markers, origin = ""]) => {
+    const key = `${place}#${counts.get(place) ?? 0}`;
+    counts.set(place, (counts.get(place) ?? 0) + 1);
+    const endsTest = origin.startsWith("!");
+    return { place, key, text, markers, origin: origin.replace(/^!/u, ""), endsTest };
+  });
+}
+
+export function readLog(output: string) {
+  const repetitions = new Map<string, Repetition>();
+  const crashes: string[] = [];
+  const lines = output.split("\n");
+  const cut = lines.includes(`${logMark}late`) ? timedOutText : crashedText;
+  for (const line of lines.filter((one) => one.startsWith(logMark)).map(parseLine)) {
+    if (line === null) continue;
+    if (line[0] === "crash") {
+      crashes.push(line[1]);
+      continue;
+    }
+    const [kind, test, n, results, inputs = [], ms = 0] = line;
+    repetitions.set(repetitionKey(test, n), {
+      test,
+      n,
+      results: resultsOf(kind === "end" ? results : [[placeOfName(test), cut, [], "!"]]),
+      inputs: inputs.map(([place, assertion, address, given]) => ({
+        place,
+        assertion,
+        address,
+        given,
+      })),
+      ms,
+    });
+  }
+  const noise = lines.filter((one) => !one.startsWith("@@quorum-")).join("\n");
+  return { repetitions, crashes, noise: noise.trim() };
+}
+
+/** What a repetition shows at one key. If it never got there, that is how it ended. */
+export const textAtKey = ({ results }: Repetition, key: string): string =>
+  (results.find((one) => one.key === key) ?? results.at(-1))?.text ?? "";
+
+const saysNothing = ({ text }: Result): boolean => text === opaqueText || text === "ends";
+
+const missingName = new RegExp(
+  "is not (?:a function|a constructor|defined)|^[\\w ]{1,20} (?:Name|Import|ModuleNotFound)Error|" +
+    "has no attribute|unexpected keyword|Cannot find module",
+  "u",
+);
+
+/** Whether the base lacks what the test calls, so that its failure is no behaviour. */
+const lacksName = ({ results }: Repetition): boolean =>
+  results.some(({ text }) => missingName.test(text));
+
+/**
+ * The markers that ran for results which both sides showed, and how many such results there are.
+ * @param unsteady the places whose results differ between two runs of one side.
+ */
+export function comparedIn(before: Repetition, after: Repetition, unsteady: ReadonlySet<number>) {
+  const known = new Set(before.results.filter((one) => !saysNothing(one)).map(({ key }) => key));
+  if (lacksName(before) && !lacksName(after)) known.delete(before.results.at(-1)?.key ?? "");
+  const last = after.results.findLastIndex(
+    (one) => known.has(one.key) && !saysNothing(one) && !unsteady.has(one.place),
+  );
+  return after.results.slice(0, last + 1);
+}
+
+export interface Divergence {
+  readonly kind: "fails" | "slow" | "value" | "mended";
+  readonly before: string;
+  readonly after: Result;
+}
+
+const slowMsMin = 200;
+
+/** A new failure comes before a new value. What the base fails on later is no failure to report. */
+export function findDivergence(
+  before: Repetition,
+  after: Repetition,
+  unsteady: ReadonlySet<number>,
+): Divergence | null {
+  const [last] = after.results.slice(-1);
+  if (!last || before.results.length === 0) return null;
+  const old = new Map(before.results.map((one) => [one.key, one.text]));
+  const isRefused = before.results.some(({ endsTest }) => endsTest);
+  const failure = after.results.find(
+    ({ key, text }) => !isWorkingResult(text) && isWorkingResult(textAtKey(before, key)),
+  );
+  if (failure && !isRefused) {
+    return { kind: "fails", before: textAtKey(before, failure.key), after: failure };
+  }
+  const other = after.results.find(
+    ({ key, text, place }) => (old.get(key) ?? text) !== text && !unsteady.has(place),
+  );
+  if (other) {
+    const was = textAtKey(before, other.key);
+    const isValue = isWorkingResult(was) && isWorkingResult(other.text);
+    return { kind: isValue ? "value" : "mended", before: was, after: other };
+  }
+  if (after.ms < Math.max(slowMsMin, 10 * before.ms) || isRefused) return null;
+  const [first = last] = after.results;
+  return { kind: "slow", before: first.text, after: first };
+}
+
+/** A message without the input that it quotes. */
+export const wordingOf = (text: string): string =>
+  text.replace(/^throws \w*: /u, "").replace(/(["'`]).*\1|: .*|-?\d+/gsu, "");
+
+/** A helper such as `assert` throws at one place for many reasons, so words count too. */
+export function failsAlike(a: Result, b: Result): boolean {
+  if (a.text.split(":", 1)[0] !== b.text.split(":", 1)[0]) return false;
+  const [ours = [], theirs = []] = [a, b].map(({ text }) => wordingOf(text).split(" "));
+  const share = (from: number, to?: number) =>
+    ours.slice(from, to).join() === theirs.slice(from, to).join();
+  return a.origin === b.origin && (share(0, 2) || share(-2));
+}

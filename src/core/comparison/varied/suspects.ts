@@ -1,0 +1,148 @@
+// What the repetitions of varied tests have shown so far: the changed code that was compared, the
+// results that are noise, and the smallest variant for each kind of difference.
+import type { Path } from "../../tree.ts";
+import type { KeptCall } from "./kept-calls.ts";
+import {
+  comparedIn,
+  findDivergence,
+  placeOfName,
+  repetitionKey,
+  wordingOf,
+  type Divergence,
+  type Repetition,
+  type Result,
+} from "./results.ts";
+import { codeOf, type RewrittenTests, type Variant } from "./suite.ts";
+import { keyOf } from "./terms.ts";
+import type { Vocabulary } from "./vocabulary.ts";
+
+export type Repetitions = ReadonlyMap<string, Repetition>;
+
+/** What the markers of coverage mean. */
+export interface Markers {
+  effectOf(id: number): "change" | "near" | null;
+  namedIn(code: string): readonly number[];
+  /** False if there are none, so that any test may reach the change. */
+  isKnown(): boolean;
+}
+
+export interface Survey {
+  readonly tests: RewrittenTests;
+  /** Each test as it is, on the base and with the change. */
+  readonly before: Repetitions;
+  readonly after: Repetitions;
+  readonly vocabulary: Vocabulary;
+  /** The names that a library's users can reach; null for an application. */
+  readonly reachable: ReadonlySet<string> | null;
+  /** What differed in an earlier commit of the change. It is tried first. */
+  readonly repeated: readonly KeptCall[];
+  /** That of the change's tests, if these are the base's. */
+  readonly earlier?: Survey | undefined;
+}
+
+export interface Suspect extends Variant, Divergence {
+  /** Those of the change that ran for it. */
+  readonly markers: readonly number[];
+}
+
+export const pathOfTest = ({ tests }: Survey, test: string): Path | undefined =>
+  tests.places.get(placeOfName(test))?.path;
+
+export type Findings = ReturnType<typeof openFindings>;
+
+export function openFindings(survey: Survey, markers: Markers) {
+  const [ran, compared, unsteady] = [new Set<number>(), new Set<number>(), new Set<number>()];
+  const groups = new Map<string, Suspect>();
+  const markersOf = openMarkers(survey, markers);
+  const isOfChange = (id: number): boolean => markers.effectOf(id) === "change";
+  const isSteady = ({ kind, after }: Suspect) => kind === "fails" || !unsteady.has(after.place);
+  let calls = 0;
+
+  function note(variant: Variant, before: Repetition, after: Repetition): void {
+    const all = markersOf(after.results);
+    for (const id of all) ran.add(id);
+    const shown = comparedIn(before, after, unsteady);
+    const own = shown.length > 0 ? markersOf(shown, variant.test) : [];
+    for (const id of own) compared.add(id);
+    const divergence = findDivergence(before, after, unsteady);
+    // Without markers, only a difference shows that the change took part.
+    if (own.some(isOfChange) || (!markers.isKnown() && divergence)) calls += 1;
+    if (!divergence || (variant.input && divergence.kind === "mended")) return;
+    const path = all.filter(isOfChange).toSorted((a, b) => a - b);
+    const suspect = { ...variant, ...divergence, markers: path };
+    const [group, known] = [groupOf(suspect), groups.get(groupOf(suspect))];
+    if (!known || !isSteady(known) || sizeOf(suspect) < sizeOf(known)) groups.set(group, suspect);
+  }
+  for (const [key, after] of survey.after) {
+    const before = survey.before.get(key);
+    if (before) note({ test: after.test, input: null }, before, after);
+    else for (const id of markersOf(after.results)) ran.add(id);
+  }
+  return {
+    /** The markers that ran, and those that ran for a result which both sides showed. */
+    ran,
+    compared,
+    markersOf,
+    note,
+    calls: () => calls,
+    hasRunChange: () => [...ran].some(isOfChange),
+    /** @param again a later run of the test as it is, on the base and with the change. */
+    noteNoise(test: string, ...again: readonly Repetitions[]): void {
+      const key = repetitionKey(test, 0);
+      for (const [i, first] of [survey.before, survey.after].entries()) {
+        const texts = new Map(first.get(key)?.results.map((one) => [one.key, one.text]));
+        for (const one of again[i]?.get(key)?.results ?? []) {
+          if ((texts.get(one.key) ?? one.text) !== one.text) unsteady.add(one.place);
+        }
+      }
+    },
+    /** The most urgent first. */
+    suspects: () => rankSuspects([...groups.values()].filter(isSteady)),
+  };
+}
+
+/** The markers of some results, and those of the changed constants that their test names. */
+function openMarkers({ tests }: Survey, markers: Markers) {
+  const named = new Map<number, readonly number[]>();
+  return (results: readonly Result[], test = ""): readonly number[] => {
+    if (!markers.isKnown()) return [-1];
+    const id = placeOfName(test);
+    const place = tests.places.get(id);
+    if (place && !named.has(id)) named.set(id, markers.namedIn(codeOf(place)));
+    const all = [...results.flatMap((one) => one.markers), ...(named.get(id) ?? [])];
+    return [...new Set(all)].filter((one) => markers.effectOf(one) !== null);
+  };
+}
+
+/** Such as a quote or `null`, so that one kind of difference does not hide another. */
+const shapeOf = (text: string): string =>
+  /^(?:[a-z]{1,9}$|\[\]$|""$|''$|\D|)/iu.exec(text)?.[0] ?? "";
+
+/** Suspects of one group probably have one cause. */
+function groupOf({ kind, input, before, after, markers }: Suspect): string {
+  const symptom =
+    kind === "fails"
+      ? [after.origin, wordingOf(after.text)]
+      : [shapeOf(before), shapeOf(after.text), markers];
+  return JSON.stringify([kind, input === null, symptom]);
+}
+
+const sizeOf = ({ input, before, after }: Suspect): number =>
+  keyOf(input?.given ?? []).length + Math.min(before.length, after.text.length) / 1000;
+
+/** The first item of each list, then the second of each, and so on. */
+export function inTurns<T>(lists: readonly (readonly T[])[]): readonly T[] {
+  const length = Math.max(0, ...lists.map((one) => one.length));
+  return Array.from({ length }, (_, i) => lists.flatMap((one) => one.slice(i, i + 1))).flat();
+}
+
+const [failuresFirst, suspectsMax] = [6, 16];
+
+/** Some failures first, and then the kinds in turns, the smallest of each kind first. */
+function rankSuspects(all: readonly Suspect[]): readonly Suspect[] {
+  const sorted = all.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  const first = sorted.filter(({ kind }) => kind === "fails").slice(0, failuresFirst);
+  const rest = sorted.filter((one) => !first.includes(one));
+  const kinds = Map.groupBy(rest, ({ kind, input }) => `${kind} ${input === null}`);
+  return [...first, ...inTurns([...kinds.values()])].slice(0, suspectsMax);
+}

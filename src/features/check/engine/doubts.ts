@@ -1,0 +1,58 @@
+// Why a change without a regression still cannot pass: none of its behaviour was compared.
+import { hasNoCallers } from "../../../core/context/vendored-files.ts";
+import { voteKey } from "../../../core/patch/vote-key.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import { supportAt } from "../../../languages/table.ts";
+import type { CheckContext } from "./context.ts";
+
+interface Evidence {
+  readonly comparedCalls: number;
+  readonly hasTests: boolean;
+  /** Why the varied tests compared nothing. */
+  readonly unvaried: string | null;
+}
+
+/** @returns the cause and what would help; null if a pass means enough. */
+export function findDoubt(context: CheckContext, evidence: Evidence): string | null {
+  const { agent, base, head, changes, syntax, compared, coverage, updated } = context;
+  const unchanged = voteKey(base.tree, [], syntax);
+  const edited = (evidence.hasTests ? changes.source : changes.product)
+    .filter((one) => !hasNoCallers(one.path) && voteKey(base.tree, [one], syntax) !== unchanged)
+    .map(({ path }) => path);
+  const foreign = edited.find((path) => base.tree.has(path) && !supportAt(path)?.variation);
+  if (foreign && !agent)
+    return `No test broke, but only a model can compare calls into ${foreign}.`;
+  if (evidence.comparedCalls > 0) return null;
+
+  const readers = [...compared.lines.keys()].filter(
+    (path) => !changes.source.some((one) => one.path === path),
+  );
+  const areTypes =
+    !coverage.holdsCode &&
+    edited.every((path) => head.tree.has(path) && /\.[cm]?tsx?$/u.test(path));
+  if (updated.length === 0 && readers.length === 0 && (edited.length === 0 || areTypes))
+    return null;
+  const help = agent ? "" : " A test that reaches the change would help, or a model.";
+  return `No test broke, but no behaviour of the change was compared. ${causeOf()}${help}`;
+
+  function causeOf(): string {
+    if (updated.length > 0 && edited.length === 0) {
+      const users = shortList([...new Set(updated.flatMap((one) => one.users))]);
+      return `It updates ${shortList(updated.map(({ name }) => name))}, which ${users} uses.`;
+    }
+    if (edited.length > 0 && edited.every((path) => !head.tree.has(path) && !isMoved(path))) {
+      return "It only deletes code.";
+    }
+    if (
+      edited.length > 0 &&
+      edited.every((path) => !base.tree.has(path) && !changes.moves.has(path))
+    ) {
+      return "It only adds files, whose code the base cannot run.";
+    }
+    if (agent) return "No probe had a result on both sides for which a changed line ran.";
+    return evidence.unvaried ?? "Only a model can compare calls in its language.";
+  }
+  function isMoved(path: string): boolean {
+    return [...changes.moves.values()].some((from) => from === path);
+  }
+}

@@ -1,0 +1,188 @@
+// Turns what the search suspects into differences. Each runs again as a probe, without markers and
+// twice on each side, and a fixed rule says what it is where no ballots judge it.
+import { findDifferences, type Probe } from "../../../core/comparison/changed-and-slow-calls.ts";
+import { mentionsAny } from "../../../core/comparison/surroundings.ts";
+import { isWorkingResult, type ScriptRow } from "../../../core/comparison/script-output.ts";
+import { textAt, type Path, type Tree } from "../../../core/tree.ts";
+import { runProbe } from "../../../engine/agents/probes.ts";
+import type { ProbeJob } from "../../../languages/scripts.ts";
+import { harnessFor } from "../../../core/comparison/harness.ts";
+import type { VariedPlan } from "../../../languages/varied-tests.ts";
+import { writeKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
+import {
+  failsAlike,
+  placeOfName,
+  readLog,
+  repetitionKey,
+  textAtKey,
+  wordingOf,
+  type Result,
+} from "../../../core/comparison/varied/results.ts";
+import type { Survey, Suspect } from "../../../core/comparison/varied/suspects.ts";
+import { describeVariant } from "../../../core/comparison/varied/variant-code.ts";
+import { codeOf, type RewrittenTests } from "../../../core/comparison/varied/suite.ts";
+import type { CheckContext } from "./context.ts";
+import type { SeenDifference } from "./observe.ts";
+
+type SideName = "base" | "head";
+
+/** The tests of one side, as they run on either. */
+export interface VariedSides {
+  readonly owner: SideName;
+  readonly files: readonly Path[];
+  readonly tests: RewrittenTests;
+  trees(): Readonly<Record<SideName, Tree>>;
+  /** @param code the side's tree, perhaps with markers or with an edit undone. */
+  jobOn(
+    side: SideName,
+    code: Tree,
+    files: readonly Path[],
+    plan: VariedPlan,
+    limitMs: number,
+  ): ProbeJob;
+  run(
+    ...job: Parameters<VariedSides["jobOn"]>
+  ): Promise<ReturnType<typeof readLog> & { ms: number }>;
+}
+
+const confirmMs = 50_000;
+
+export async function confirmSuspects(
+  found: readonly Suspect[],
+  survey: Survey,
+  sides: VariedSides,
+  context: CheckContext,
+): Promise<readonly SeenDifference[]> {
+  const suspects = found
+    .map((one) => {
+      const inputs = survey.after.get(repetitionKey(one.test, 0))?.inputs ?? [];
+      return { ...one, ...describeVariant(sides.tests, one, inputs, one.after.place) };
+    })
+    // A call with a name that the change introduces concerns none of today's callers.
+    .filter((one) => !one.input || !mentionsAny(codeIn(one), survey.vocabulary.newNames));
+  if (suspects.length === 0) return [];
+  const harness = harnessOf(suspects, sides, context);
+  const probe = { harness, script: writeKeptCalls(suspects, sides.tests) };
+  // Runners are slow to start, so the sides run side by side.
+  const runBoth = (time: number) =>
+    Promise.all([runProbe(probe, context.base, time), runProbe(probe, context.head, time)]);
+  const [[base1, head1], [base2, head2]] = [await runBoth(1), await runBoth(2)];
+  const differences = findDifferences(probe, [base1.rows, base2.rows], [head1.rows, head2.rows]);
+  return differences.flatMap((difference) => {
+    const suspect = suspects[Number(difference.label)];
+    if (!suspect || (suspect.input && !isWorkingResult(difference.before))) return [];
+    const { setup, call, markers } = suspect;
+    const byRule = judge(
+      { ...suspect, after: { ...suspect.after, text: difference.after } },
+      survey,
+      context,
+    );
+    return { ...difference, setup, call, markers, byRule };
+  });
+}
+
+/** Without its comments, and without the values that were varied, which may hold any word. */
+const codeIn = ({ setup, call }: { readonly setup: string; readonly call: string }): string =>
+  `${setup}\n${call}`.replace(/^(?:#|\/\/).*|"(?:\\.|[^"\\\n])*"(?!:)/gmu, "");
+
+/** Its rows are the suspects, labelled by their numbers. */
+function harnessOf(
+  suspects: readonly Suspect[],
+  sides: VariedSides,
+  context: CheckContext,
+): Probe["harness"] {
+  const { places } = sides.tests;
+  const byTest = Map.groupBy([...suspects.entries()], ([, { test }]) => test);
+  const variants = [...byTest].map(([test, own]) => {
+    const planned = own.map(([n, { input }]) =>
+      input ? ([n, input.assertion, input.address, input.given] as const) : ([n] as const),
+    );
+    // A variant may spoil a fixture, so the test as it is comes first.
+    return [test, planned.toSorted((a, b) => a.length - b.length)] as const;
+  });
+  const plan = {
+    variants: Object.fromEntries(variants),
+    shareMs: 20_000,
+    hangMs: 2500,
+    charsMax: 20_000,
+  };
+  const files = [
+    ...new Set(suspects.flatMap(({ test }) => places.get(placeOfName(test))?.path ?? [])),
+  ];
+  return {
+    language: harnessFor(context.head.tree, files)?.language ?? "",
+    job: (tree) =>
+      sides.jobOn(tree === context.base.tree ? "base" : "head", tree, files, plan, confirmMs),
+    rowsIn(output): readonly ScriptRow[] {
+      const { repetitions } = readLog(output);
+      return suspects.flatMap(({ test, after }, n) => {
+        const found = repetitions.get(repetitionKey(test, n));
+        const result = found && textAtKey(found, after.key);
+        return result ? { input: `${n}`, result, ms: found.ms } : [];
+      });
+    },
+  };
+}
+
+type Ruling = NonNullable<SeenDifference["byRule"]>;
+
+const asked: Ruling = { kind: "asked", reason: "The change's tests expect this." };
+const open = (reason = ""): Ruling => ({ kind: "difference", reason });
+
+/** Only a call that no longer returns can be a regression. */
+function judge(suspect: Suspect, survey: Survey, context: CheckContext): Ruling {
+  const { test, input, before, after } = suspect;
+  const place = survey.tests.places.get(placeOfName(test));
+  const isOfHead = survey.earlier === undefined;
+  const other = isOfHead ? context.base.tree : context.head.tree;
+  const isEdited = !place || !textAt(other, place.path)?.includes(codeOf(place));
+  // A test that is not edited says nothing about what the change intends.
+  if (!input && isOfHead && isEdited && !after.endsTest) return asked;
+  if (!isWorkingResult(before) || isWorkingResult(after.text)) return open();
+  if (isTestedFailure(after, survey.earlier ?? survey, context)) return asked;
+  const callee = calleeOf(suspect, survey);
+  const { reachable, vocabulary } = survey;
+  const isUnlisted = reachable && vocabulary.defines(callee) && !reachable.has(callee);
+  if (isUnlisted && place && isInChangedPackage(place.path, context)) {
+    return open(`Users cannot reach ${callee}, so its callers may never pass this.`);
+  }
+  if (!reachable && !isOfHead && isEdited) {
+    return open("The change no longer makes this call in its tests, and has no public interface.");
+  }
+  const reason = "The call returned before, and no test of the change expects it to fail.";
+  return { kind: "regression", reason };
+}
+
+/** In a workspace, public names are known only for the packages that change. */
+function isInChangedPackage(test: Path, { head, changes }: CheckContext): boolean {
+  const folders = [...head.tree.keys()]
+    .filter((path) => /(?:^|\/)(?:package\.json|pyproject\.toml|setup\.py)$/u.test(path))
+    .map((path) => path.slice(0, path.lastIndexOf("/") + 1))
+    .toSorted((a, b) => b.length - a.length);
+  const packageOf = (path: Path) => folders.find((folder) => path.startsWith(folder));
+  return changes.product.some(({ path }) => packageOf(path) === packageOf(test));
+}
+
+/** The function that gets the varied arguments, or else the first that the result's code calls. */
+function calleeOf({ input, after }: Suspect, { tests }: Survey): string {
+  const [varied, shown] = [input?.place ?? 0, after.place].map((id) => tests.places.get(id));
+  if (varied?.kind === "input" && varied.callee) return varied.callee;
+  return /([\w$]+)\(/u.exec(shown ? codeOf(shown) : "")?.[1] ?? "";
+}
+
+/** An error that the tests already got from the base does not excuse refusing more inputs. */
+function isTestedFailure(failure: Result, survey: Survey, { base, head, changes }: CheckContext) {
+  const tested = [...survey.after].flatMap(([key, { results }]) => {
+    const before = survey.before.get(key);
+    const isKnown = (one: Result) => before && textAtKey(before, one.key) === one.text;
+    return results.filter((one) => !isWorkingResult(one.text) && !one.endsTest && !isKnown(one));
+  });
+  const wording = wordingOf(failure.text);
+  const isQuotedBy = (path: Path): boolean =>
+    Boolean(textAt(head.tree, path)?.includes(wording)) &&
+    !textAt(base.tree, path)?.includes(wording);
+  return (
+    tested.some((one) => failsAlike(one, failure)) ||
+    (wording.length > 10 && changes.tests.some(({ path }) => isQuotedBy(path)))
+  );
+}

@@ -1,0 +1,241 @@
+// Compares a change without a model. The tests that reach it run on both sides with their
+// assertions turned into observations, first as they are, and then with other arguments.
+import { reportOf } from "../../../core/comparison/coverage.ts";
+import { findHunks } from "../../../core/comparison/undo-one-edit.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
+import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
+import { partWith, suiteFilesIn, withoutSetAside } from "../../../core/verify/affected-tests.ts";
+import { requireRan } from "../../../engine/verification/sandbox.ts";
+import { supportAt, supportedLanguages } from "../../../languages/table.ts";
+import type { Variation, VariedPlan } from "../../../languages/varied-tests.ts";
+import { readKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
+import { readLog, type Repetition } from "../../../core/comparison/varied/results.ts";
+import { openSearch, type Round, type Search } from "../../../core/comparison/varied/search.ts";
+import {
+  rewriteTests,
+  variedJob,
+  type RewrittenTests,
+} from "../../../core/comparison/varied/suite.ts";
+import { pathOfTest, type Survey } from "../../../core/comparison/varied/suspects.ts";
+import { readVocabulary } from "../../../core/comparison/varied/vocabulary.ts";
+import type { CheckContext } from "./context.ts";
+import type { ObservedCalls } from "./observe.ts";
+import { confirmSuspects, type VariedSides } from "./varied-findings.ts";
+
+const [surveyFilesMax, surveyMs, roundMs, searchMs] = [25, 20_000, 4000, 14_000];
+const [roundsMax, shrinkingRoundsMax] = [4, 3];
+
+interface VariedTests extends ObservedCalls {
+  /** Why nothing was compared, if so. */
+  readonly lack: string | null;
+}
+
+/** @param reachable the names that a library's users can reach; null for an application. */
+export async function varyTests(
+  context: CheckContext,
+  reachable: ReadonlySet<string> | null,
+): Promise<VariedTests> {
+  const paths = [...context.compared.lines.keys()];
+  const variations = supportedLanguages.flatMap(({ variation }) =>
+    variation && paths.some((path) => supportAt(path)?.variation === variation) ? variation : [],
+  );
+  const all: VariedTests[] = [];
+  if (variations.length > 0) context.onStep?.("varying the tests");
+  for (const variation of context.head.tests ? variations : []) {
+    all.push(...(await varyTestsOf(variation, context, reachable)));
+  }
+  const calls = all.reduce((sum, one) => sum + one.calls, 0);
+  const lack = calls > 0 ? null : (all[0]?.lack ?? null);
+  return { calls, seen: all.flatMap(({ seen }) => seen), lack };
+}
+
+/**
+ * The change's tests come first, because they show which failures it intends. The base's follow
+ * where the change took calls out of them, or where its own cannot run on the base.
+ */
+async function varyTestsOf(
+  variation: Variation,
+  context: CheckContext,
+  reachable: ReadonlySet<string> | null,
+): Promise<readonly VariedTests[]> {
+  const { base, head, changes, nearTests } = context;
+  const isOwn = (path: Path): boolean => supportAt(path)?.variation === variation;
+  const vocabulary = readVocabulary(base.tree, head.tree);
+  const terms = { vocabulary, reachable, repeated: readKeptCalls(context.probes ?? []) };
+  async function compare(owner: "base" | "head", files: readonly Path[], first?: Search) {
+    const sides = openSides(owner, files, variation, context);
+    const { survey, lack, ms } = await runSurvey(sides, context);
+    const search = openSearch(
+      { ...terms, ...survey, tests: sides.tests, earlier: first?.survey },
+      context.coverage,
+    );
+    // Where the change's tests were compared, the base's only add the calls that now fail.
+    const isExtra = first !== undefined && first.calls() > 0;
+    if (!isExtra || ms < searchMs / 3) await runSearch(search, sides, searchMs / (isExtra ? 3 : 1));
+    const suspects = search.suspects().filter(({ kind }) => !isExtra || kind === "fails");
+    const seen = await confirmSuspects(suspects, search.survey, sides, context);
+    context.coverage.read(reportOf(search.ran));
+    context.coverage.readCompared(reportOf(search.compared));
+    return { search, varied: { calls: search.calls(), seen, lack: lack ?? lackOf(search) } };
+  }
+  const near = nearTests.filter(isOwn).slice(0, surveyFilesMax);
+  const first = await compare("head", near);
+  const oldPaths = near.map((path) => context.moves.get(path) ?? path);
+  const edited = changes.tests
+    .map(({ path }) => path)
+    .filter((path) => isOwn(path) && base.tree.has(path));
+  const losesCall = (path: Path): boolean =>
+    findHunks(base.tree, head.tree, path).some(({ removed }) => removed.join().includes("("));
+  const wanted =
+    first.varied.calls === 0 && changes.tests.length > 0
+      ? [...edited, ...oldPaths.filter((path) => base.tree.has(path))]
+      : edited.filter((path) => losesCall(path) || !loadsOnBase(path, first.search.survey));
+  if (wanted.length === 0) return [first.varied];
+  const second = await compare("base", [...new Set(wanted)].slice(0, surveyFilesMax), first.search);
+  return [first.varied, second.varied];
+}
+
+const loadsOnBase = (path: Path, survey: Survey): boolean =>
+  [...survey.before.values()].some(({ test }) => pathOfTest(survey, test) === path);
+
+const lackOf = (search: Search): string =>
+  search.hasRunChange()
+    ? "The tests that run it use names that the base lacks, or look at no steady result."
+    : "No test near it ran a changed line in its own process.";
+
+/** @param owner the side whose tests run on both. */
+function openSides(
+  owner: "base" | "head",
+  files: readonly Path[],
+  variation: Variation,
+  context: CheckContext,
+): VariedSides {
+  const { changes, moves, project, syntax } = context;
+  const own = context[owner];
+  const cases = new Set(suiteFilesIn(own.tree));
+  const helpers = [...own.tree.keys()].filter(
+    (path) => !cases.has(path) && isTestPath(path, own.tree),
+  );
+  const tests = rewriteTests(
+    own.tree,
+    [...new Set([...files, ...helpers.slice(0, 200)])],
+    variation,
+    syntax,
+  );
+  const suite = changes.tests.map(({ path }) => ({ path, entry: own.tree.get(path) ?? null }));
+  // On the other side, a moved file is also found under the name by which these tests import it.
+  const links = [...moves].map(([to, from]) =>
+    owner === "head" ? linkTo(from, to) : linkTo(to, from),
+  );
+
+  function jobOn(
+    name: "base" | "head",
+    code: Tree,
+    wanted: readonly Path[],
+    plan: VariedPlan,
+    limitMs: number,
+  ) {
+    const side = context[name].tests ?? own.tests;
+    const whole = withChanges(code, [...links.filter(({ path }) => !code.has(path)), ...suite]);
+    const command = side?.command ?? "";
+    const { deletions } = partWith(wanted, suiteFilesIn(whole, project.folder), whole, command);
+    const tree = withoutSetAside(withChanges(whole, deletions), side ?? undefined);
+    return variedJob(tests, { tree, command }, plan, limitMs);
+  }
+  return {
+    owner,
+    files,
+    tests,
+    jobOn,
+    async run(name, code, wanted, plan, limitMs) {
+      const job = context.coverage.watch(jobOn(name, code, wanted, plan, limitMs));
+      const {
+        output,
+        ms,
+        savedMs = 0,
+      } = requireRan(await context[name].sandbox.command(job, 1, true));
+      if (name === "head")
+        context.coverage.read(output.slice(output.lastIndexOf("\n@@quorum-ran")));
+      const log = readLog(output);
+      for (const trace of log.crashes) context.keepCrash(trace);
+      return { ...log, ms: ms - savedMs };
+    },
+    trees: () => ({ base: context.base.tree, head: context.coverage.tree() }),
+  };
+}
+
+function linkTo(target: Path, path: Path): Change {
+  const up = "../".repeat(path.split("/").length - 1);
+  return { path, entry: { mode: "120000", content: up + target } };
+}
+
+const planOf = (variants: VariedPlan["variants"], shareMs: number): VariedPlan => ({
+  variants,
+  shareMs,
+  hangMs: variants ? 1000 : 5000,
+  charsMax: 300,
+});
+
+/** Starting a runner and loading the tests has this much time, besides the tests themselves. */
+const startMs = 60_000;
+
+async function runBoth(
+  sides: VariedSides,
+  files: readonly Path[],
+  plan: VariedPlan,
+  limitMs: number,
+) {
+  const trees = sides.trees();
+  const [before, after] = await Promise.all([
+    sides.run("base", trees.base, files, plan, limitMs),
+    sides.run("head", trees.head, files, plan, limitMs),
+  ]);
+  return { before, after };
+}
+
+/** Runs each test once as it is. */
+async function runSurvey(sides: VariedSides, { coverage, notes, head }: CheckContext) {
+  const none = new Map<string, Repetition>();
+  if (!hasTests(sides.tests)) {
+    const lack = "No test near the change has a form that Quorum can run with other arguments.";
+    return { survey: { before: none, after: none }, lack, ms: 0 };
+  }
+  const job = [sides.files, planOf(null, surveyMs), surveyMs + startMs] as const;
+  let { before, after } = await runBoth(sides, ...job);
+  if (after.repetitions.size === 0 && before.repetitions.size > 0 && sides.owner === "head") {
+    after = await sides.run("head", head.tree, ...job);
+    if (after.repetitions.size > 0) {
+      coverage.giveUp();
+      notes.push("The tests do not run with Quorum's markers, so coverage is not known.");
+    }
+  }
+  const own = sides.owner === "head" ? after : before;
+  const failure = "The tests did not run once Quorum had rewritten them. Their output ends with:";
+  const lack = own.repetitions.size === 0 ? `${failure}\n${own.noise.slice(-800)}\n` : null;
+  return { survey: { before: before.repetitions, after: after.repetitions }, lack, ms: own.ms };
+}
+
+const hasTests = ({ places }: RewrittenTests): boolean =>
+  [...places.values()].some(({ kind }) => kind === "test");
+
+/** Each round learns from the last. The first always runs, however long a runner takes to start. */
+async function runSearch(search: Search, sides: VariedSides, limitMs: number): Promise<void> {
+  let spentMs = 0;
+  async function play(round: Round | null): Promise<boolean> {
+    if (round === null) return false;
+    const shareMs = Math.min(1500, roundMs / Object.keys(round.variants).length);
+    const plan = planOf(round.variants, shareMs);
+    const { before, after } = await runBoth(sides, round.files, plan, roundMs + startMs);
+    spentMs += Math.max(before.ms, after.ms);
+    round.learn(before.repetitions, after.repetitions);
+    return true;
+  }
+  for (let n = 0; n < roundsMax && spentMs < limitMs; n += 1) {
+    if (!(await play(search.explore()))) break;
+  }
+  // A failure is what people will debug, so it is shrunk once however long that takes.
+  const roundsMin = Number(search.suspects().some(({ kind }) => kind === "fails"));
+  for (let n = 0; n < shrinkingRoundsMax && (n < roundsMin || spentMs < 1.6 * limitMs); n += 1) {
+    if (!(await play(search.shrink()))) break;
+  }
+}

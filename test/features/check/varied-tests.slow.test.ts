@@ -1,0 +1,192 @@
+// The tests of tiny repositories are varied where they stand, in the real sandbox.
+import { afterAll, describe, expect, it } from "vitest";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
+import { assert, sha } from "../../../src/core/kernel.ts";
+import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
+import { checkChange } from "../../../src/features/check/engine/check.ts";
+import { withFiles } from "../../../src/languages/supervisor.ts";
+import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
+
+const sandbox = isolates ? await opened() : null;
+afterAll(() => sandbox?.close());
+
+/** `«old|new»` is text of the base and of the change; `«new»` is only in the change. */
+async function check(test: string, files: Readonly<Record<string, string>>) {
+  assert(sandbox !== null, "these tests are skipped without a sandbox");
+  const side = (own: string) => {
+    const texts = Object.entries(files).map(([path, text]) => [
+      path,
+      text.replace(/«(?:([^|»]*)\|(?!\|))?(.*?)»/gsu, own),
+    ]);
+    return withFiles(new Map(), Object.fromEntries(texts));
+  };
+  const repository = { installation: 0, id: 1, owner: "a", name: "b" };
+  const commit = { head: sha("a".repeat(40)), tree: side("$1") };
+  const change = {
+    project: withoutInstall(baseProject(repository, commit, defaultConfig)),
+    settings: { ...defaultConfig, test },
+    head: side("$2"),
+    description: "",
+    trustsManifests: true,
+  };
+  const result = await checkChange(change, { sandbox, syntax: await openSyntax(), agent: null });
+  const found = result.findings.map(({ kind, call }) => `${kind}: ${call}`).toSorted();
+  return { ...result, found };
+}
+
+const inNode = (source: string, tests: string, manifest = '"private": true') =>
+  check("node --test", {
+    "package.json": `{ "type": "module", ${manifest} }`,
+    "index.js": source,
+    "a.test.js":
+      'import assert from "node:assert";\nimport { beforeEach, mock, test } from "node:test";\n' +
+      `import * as lib from "./index.js";\n${tests}`,
+  });
+
+const inPython = (source: string, tests: string) =>
+  check("python3 -m unittest -v", {
+    "shop.py": source,
+    "test_shop.py":
+      "import unittest\nfrom unittest import mock\nimport shop\n\n" +
+      `class Shop(unittest.IsolatedAsyncioTestCase):\n${tests}`,
+  });
+
+describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 }, () => {
+  it("reach code through mocks, fixtures, tables and callbacks", async () => {
+    const { findings, found } = await inNode(
+      `export const first = async (api) => (await api.search())[0]«?.title|.title»;
+
+      export class Box { take(n) { «" ".repeat(70 - n);» return n; } }
+
+      export const initial = (text) => text«.charAt(0)|[0]».toUpperCase();
+
+      export const later = (is, then) => { «if (is) null.a;» setImmediate(then, 1); };`,
+      `let box;
+      beforeEach(() => (box = new lib.Box()));
+      test("mock", async () => {
+        const api = { search: mock.fn(async () => [{ title: "Hat" }]) };
+        assert.equal(await lib.first(api), "Hat");
+      });
+      test("fixture", () => assert.equal(box.take(3), 3));
+      for (const [text, expected] of [["ab", "A"]])
+        test("table", () => assert.equal(lib.initial(text), expected));
+      test("callback", (t, done) => {
+        lib.later(false, (one) => { assert.equal(one, 1); done(); });
+      });`,
+    );
+    expect(found).toEqual([
+      "regression: await lib.first(api)",
+      expect.stringMatching(/^regression: box\.take\([789]\d\)$/u),
+      'regression: lib.initial("")',
+      expect.stringMatching(/^regression: lib\.later\(true, /u),
+    ]);
+    expect(findings.map(({ setup }) => setup)).toContain(
+      "// In the test at a.test.js:6\nconst api = { search: mock.fn(async () => []) };",
+    );
+  });
+
+  it("do not take one tested refusal of a shared helper for all of them", async () => {
+    const { found } = await inNode(
+      `const need = (is, text) => { if (!is) throw new Error(text); };
+      export const f = (is) => { «need(is, "one reason");» return 1; };
+
+      export const g = (is) => { «need(is, "another cause");» return 1; };`,
+      `test("old", () => { assert.equal(lib.f(true), 1); assert.equal(lib.g(true), 1); });
+      «test("new", () => assert.throws(() => lib.f(false)));»`,
+    );
+    expect(found).toEqual(["asked: lib.f(false)", "regression: lib.g(false)"]);
+  });
+
+  it("ignore noise, new options, refused inputs and values that a type excludes", async () => {
+    const { found, verdict } = await inNode(
+      `export const noise = () => Math.random() «+ 0»;
+      export const refuse = (is) => { if (is) throw new Error("no«!»"); return 1; };
+      export const typed = (o) => { «if (o.mode !== "fast" || o.fresh) throw 1;» return "fast"; };
+      /** @param {"s" | "+"} unit */
+      export const unit = (unit) => { «if (!/^[s+]$/.test(unit)) throw 1;» return 1; };`,
+      `test("all", () => {
+        const { Buffer } = globalThis;
+        delete globalThis.Buffer;
+        assert.ok(lib.noise() < 1);
+        assert.equal(lib.refuse(false), 1);
+        assert.ok(lib.typed({ mode: "fast", «fresh: false» }));
+        assert.equal(lib.unit("s"), 1);
+        globalThis.Buffer = Buffer;
+      });`,
+    );
+    expect([verdict, found]).toEqual(["passed", []]);
+  });
+
+  it("call no result expected that breaks a test which is not edited", async () => {
+    const { found, brokenTests } = await inNode(
+      "export const f = () => «1|2»;",
+      'test("a", () => assert.equal(lib.f(), 1));\n«test("b", () => {});»',
+    );
+    expect([found, brokenTests]).toEqual([["difference: lib.f()"], ["a"]]);
+  });
+
+  it("only list a failure of a function that a library's users cannot reach", async () => {
+    const { found } = await check("node --test", {
+      "package.json": '{ "name": "a", "main": "index.js" }',
+      "index.js": 'exports.run = () => require("./inner.js").inner(true);',
+      "inner.js": "function inner(is) { «if (!is) throw 1;» return 1; }\nexports.inner = inner;",
+      "a.test.js": 'const assert = require("assert");\nassert(require("./inner.js").inner(true));',
+    });
+    expect(found).toEqual(['difference: require("./inner.js").inner(false)']);
+  });
+
+  it.each([
+    ["only another function", "assert.equal(lib.other(1), 1);", "No test near it ran a changed"],
+    ["no result", "lib.make(1);", "look at no steady result"],
+  ])("do not pass a change if the tests look at %s", async (_, body, cause) => {
+    const result = await inNode(
+      "export const other = (n) => n;\n\nexport const make = (n) => new (class {})(n«, 1»);",
+      `test("a", () => { ${body} });`,
+    );
+    expect(result).toMatchObject({ verdict: "unjudged", comparedCalls: 0 });
+    expect(result.because).toContain(cause);
+  });
+
+  it("compare a constant through the function that reads it, and no other constant", async () => {
+    const { coverage, verdict } = await inNode(
+      "const rate = «2|1 + 1»;\n\nconst unused = «1|2»;\n\nexport const f = (n) => rate * n;",
+      'test("a", () => assert.equal(lib.f(1), 2));',
+    );
+    expect([verdict, coverage?.ran, coverage?.uncompared]).toEqual([
+      "passed",
+      2,
+      [{ path: "index.js", lines: [3] }],
+    ]);
+  });
+
+  it("work in Python, with mocks, enumerations, coroutines, hangs and refusals", async () => {
+    const { findings, found } = await inPython(
+      [
+        "import enum\nTier = enum.Enum('Tier', 'FREE PRO TEAM')",
+        "def fee(tier):\n    return «tier.value|{Tier.FREE: 1, Tier.PRO: 2}[tier]»",
+        "async def first(api):\n    return «(api.search() or [0])|api.search()»[0]",
+        "def wait(*, slowly=False):\n    «while slowly: pass»\n    return 1",
+        "def strict(n):\n    «if n < 0: raise ValueError('negative')»\n    return 1\n",
+      ].join("\n"),
+      [
+        "    def test_fee(self):\n        self.assertEqual(shop.fee(shop.Tier.FREE), 1)",
+        "    async def test_first(self):\n        api = mock.Mock()",
+        "        api.search.return_value = [7]\n        assert await shop.first(api) == 7",
+        "    def test_wait(self):\n        self.assertTrue(shop.wait(slowly=False))",
+        "    def test_strict(self):\n        assert shop.strict(1) == 1",
+        "«    def test_new(self):\n        with self.assertRaises(ValueError):",
+        "            shop.strict(-1)»\n",
+      ].join("\n"),
+    );
+    expect(found).toEqual([
+      "asked: shop.strict(-1)",
+      "regression: await shop.first(api)",
+      "regression: shop.fee(Tier.TEAM)",
+      "regression: shop.wait(slowly=True)",
+    ]);
+    expect(findings.map(({ setup }) => setup)).toContain(
+      "# In the test at test_shop.py:8\napi = mock.Mock()\napi.search.return_value = []",
+    );
+  });
+});
