@@ -31,7 +31,7 @@ function simulate({ tree, limitMs }: SandboxJob, needsAll: number): SandboxOutco
   return { kind: "finished", code: Number(files.some(fails)), output, ms };
 }
 
-async function check(base: Files, head: Files, { needsAll = 0, ...options } = {} as Options) {
+async function check(base: Files, head: Files, { needsAll = 0, ...options }: Options = {}) {
   const jobs: SandboxJob[] = [];
   const sandbox = { run: async (job: SandboxJob) => (jobs.push(job), simulate(job, needsAll)) };
   const repository = { installation: 0, id: 1, owner: "a", name: "b" };
