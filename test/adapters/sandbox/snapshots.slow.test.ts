@@ -246,6 +246,13 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(await printed("cat out", edits)).toBe("new\nb\n");
     });
 
+    it("is built with a new test in a folder that only the change makes it use", async () => {
+      const { printed } = repository(base, `${slowOnBase}; cat $(grep -h / src/*) src/b.js >out`);
+      await printed("true");
+      const edits = { "src/a.js": "test/*\n", "test/c.test.js": "added\n" };
+      expect(await printed("cat out", edits)).toBe("old\nadded\nb\n");
+    });
+
     it("is shown to a generator, unless the build deletes a committed file", async () => {
       const [setup, deleting] = [`${slowOnBase}; ${copying}`, `${copying}; rm src/b.js`];
       const command = 'cd "${QUORUM_BUILT:-/none}" 2>/dev/null && cat out/a.js stamp';

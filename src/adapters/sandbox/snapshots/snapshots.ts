@@ -76,9 +76,7 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
       };
       const found = changes.length === 0 ? ofBase : await store(own, mayBuild);
       if (isWholeBuild(found)) {
-        // The change may make the build use a test file that the base's did not.
-        const isMissed = ({ path, entry }: Change) => entry && found.usedTests?.includes(path);
-        if (own.changes.some(isMissed)) return null;
+        if (own.changes.some((one) => mayNeed(found, one, request))) return null;
         if (i > 0) remember(needAllTests, ofBase.folder, true);
         return runBuilt(own, found);
       }
@@ -201,6 +199,13 @@ function versionsOf(
   return needsAllTests || withAllTests.length === read.length
     ? [withAllTests]
     : [read, withAllTests];
+}
+
+/** A change may make the build use a test file that the base's build did not. */
+function mayNeed(version: Snapshot, { path, entry }: Change, { job, base }: Request): boolean {
+  const isUsed = version.usedTests?.includes(path) === true;
+  if (job.buildsOnDemand) return isUsed && entry !== null;
+  return base.has(path) ? isUsed : !version.unusedFolders.includes(topFolderOf(path));
 }
 
 /** @returns a function that runs a job without a build, or gives null if it cannot. */
