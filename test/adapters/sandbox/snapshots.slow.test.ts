@@ -214,7 +214,7 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     });
 
     it("serves tests that read only committed output, though the build reads them", async () => {
-      const setup = `${slowOnBase}; ${stamp}; cat test/* >compiled; cat src/a.js stamp >made`;
+      const setup = `${slowOnBase}; ${stamp}; cat test/* >tests; cat src/a.js stamp >made`;
       const { printed } = repository({ ...base, made: "a\n" }, setup);
       const ofBase = await printed("cat made");
       const ofCode = await printed("cat made", edit, onDemand);
@@ -222,7 +222,7 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(ofCode).toMatch(/^new\n/u);
       expect(await printed("cat made", { ...edit, ...tests }, onDemand)).toBe(ofCode);
       expect(await printed("cat made", tests, onDemand)).toBe(ofBase);
-      expect(await printed("cat compiled", { ...edit, ...tests }, onDemand)).toBe("new\n");
+      expect(await printed("cat tests", { ...edit, ...tests }, onDemand)).toBe("new\n");
     });
 
     it("serves tests that the build does not use, though it reads others", async () => {
@@ -253,6 +253,15 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(await printed("cat out", edits)).toBe("old\nadded\nb\n");
     });
 
+    it("serves tries if it only checks the tests, which the verification then does", async () => {
+      const { run, printed } = repository(base, `${slowOnBase}; ${copying}; ! grep -r wrong test`);
+      await printed("true");
+      const [command, tests] = ["cat out/a.js stamp", { "test/a.test.js": "wrong\n" }];
+      const ofCode = await printed(command, edit, onDemand);
+      expect(await printed(command, { ...edit, ...tests }, onDemand)).toBe(ofCode);
+      expect(await run(command, { ...edit, ...tests })).toMatchObject({ code: 1 });
+    });
+
     it("is shown to a generator, unless the build deletes a committed file", async () => {
       const [setup, deleting] = [`${slowOnBase}; ${copying}`, `${copying}; rm src/b.js`];
       const command = 'cd "${QUORUM_BUILT:-/none}" 2>/dev/null && cat out/a.js stamp';
@@ -270,10 +279,13 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     });
 
     it("is built with the tests that a job leaves out, if the build needs them", async () => {
-      const { printed } = repository(base, `${slowOnBase}; cat test/a.test.js test/b.test.js >out`);
+      const { printed } = repository(
+        base,
+        `${slowOnBase}; cat test/a.test.js test/b.test.js >tests`,
+      );
       const edits = { "test/a.test.js": "new\n", "test/b.test.js": null };
-      expect(await printed("cat out; ls test", edits, onDemand)).toBe("new\na.test.js\n");
-      expect(await printed("cat out", edits)).toContain("No such file");
+      expect(await printed("cat tests; ls test", edits, onDemand)).toBe("new\na.test.js\n");
+      expect(await printed("cat tests", edits)).toContain("No such file");
     });
   });
 

@@ -45,6 +45,8 @@ export interface BuiltBase {
   readonly isListed: boolean;
   /** The test files that `setup` read or wrote; null if its reads could not be seen. */
   readonly usedTests: readonly string[] | null;
+  /** Some output is named like a test. Otherwise `setup` at most checks the tests that it reads. */
+  readonly emitsTests: boolean;
   /** The top folders in which `setup` was seen to leave every file alone. */
   readonly unusedFolders: readonly string[];
 }
@@ -129,6 +131,7 @@ export async function buildBase(
     rewritten: [...rewritten],
     caches: kept,
     ...findUses(read, rewritten, tree),
+    emitsTests: await holdsTests(output.tree),
     isListed: isWhole && (await listOutput(draft)),
   };
 }
@@ -142,6 +145,17 @@ function findUses(read: readonly string[], rewritten: ReadonlySet<string>, tree:
   for (const path of ["", ...used]) folders.delete(topFolderOf(path));
   return { usedTests: used.filter((path) => isTestPath(path, tree)), unusedFolders: [...folders] };
 }
+
+async function holdsTests(folder: string): Promise<boolean> {
+  let isFound = false;
+  await walkFolder(folder, (path) => {
+    const name = path.toString().slice(folder.length);
+    isFound ||= /test|spec/iu.test(name) && !name.includes("/node_modules/") && isFile(path);
+  });
+  return isFound;
+}
+
+const isFile = (path: Buffer): boolean => lstatSync(path).isFile();
 
 /** None on a file system that does not record reads. */
 const filesRead = (folder: string, paths: readonly string[], sinceMs: number) =>

@@ -185,10 +185,11 @@ async function runBesideBuild(
  */
 function versionsOf(
   { job, base, changes }: Request,
-  { usedTests, unusedFolders }: Snapshot,
+  { usedTests, emitsTests, unusedFolders }: Snapshot,
   needsAllTests: boolean,
 ): readonly (readonly Change[])[] {
-  const used = new Set(usedTests);
+  // That the tests pass a type check in the build is left to the verification.
+  const used = new Set(job.buildsOnDemand && !emitsTests ? [] : usedTests);
   // A new file may be the first test that the build finds, which only the verification must show.
   const mayTakeNew = used.size > 0 || !job.buildsOnDemand;
   const isUsed = (path: Path): boolean =>
@@ -204,7 +205,7 @@ function versionsOf(
 /** A change may make the build use a test file that the base's build did not. */
 function mayNeed(version: Snapshot, { path, entry }: Change, { job, base }: Request): boolean {
   const isUsed = version.usedTests?.includes(path) === true;
-  if (job.buildsOnDemand) return isUsed && entry !== null;
+  if (job.buildsOnDemand) return isUsed && entry !== null && version.emitsTests;
   return base.has(path) ? isUsed : !version.unusedFolders.includes(topFolderOf(path));
 }
 

@@ -43,6 +43,7 @@ const record = z.object({
   caches: z.array(z.number()),
   isListed: z.boolean(),
   usedTests: z.array(z.string()).nullable().default(null),
+  emitsTests: z.boolean().default(true),
   unusedFolders: z.array(z.string()).default([]),
 });
 const dayMs = 24 * 60 * 60_000;
