@@ -254,7 +254,8 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     });
 
     it("serves tries if it only checks the tests, which the verification then does", async () => {
-      const { run, printed } = repository(base, `${slowOnBase}; ${copying}; ! grep -r wrong test`);
+      const checking = "touch out/a.test.d.ts; ! grep -r wrong test";
+      const { run, printed } = repository(base, `${slowOnBase}; ${copying}; ${checking}`);
       await printed("true");
       const [command, tests] = ["cat out/a.js stamp", { "test/a.test.js": "wrong\n" }];
       const ofCode = await printed(command, edit, onDemand);

@@ -146,16 +146,17 @@ function findUses(read: readonly string[], rewritten: ReadonlySet<string>, tree:
   return { usedTests: used.filter((path) => isTestPath(path, tree)), unusedFolders: [...folders] };
 }
 
+/** Caches, and the declarations of types. */
+const neverRuns = /\/node_modules\/|\.d\.[cm]?ts(?:\.map)?$/u;
+
 async function holdsTests(folder: string): Promise<boolean> {
   let isFound = false;
   await walkFolder(folder, (path) => {
     const name = path.toString().slice(folder.length);
-    isFound ||= /test|spec/iu.test(name) && !name.includes("/node_modules/") && isFile(path);
+    isFound ||= /test|spec/iu.test(name) && !neverRuns.test(name) && lstatSync(path).isFile();
   });
   return isFound;
 }
-
-const isFile = (path: Buffer): boolean => lstatSync(path).isFile();
 
 /** None on a file system that does not record reads. */
 const filesRead = (folder: string, paths: readonly string[], sinceMs: number) =>
