@@ -37,7 +37,7 @@ export type TestPlace = Span &
     | { readonly kind: "test"; readonly title: string }
     | { readonly kind: "assertion" }
     /** An expression whose value is observed. */
-    | { readonly kind: "result" }
+    | { readonly kind: "result"; readonly isAsserted: boolean }
     /** A call whose arguments can be varied, or with no callee a literal that a mock answers. */
     | { readonly kind: "input"; readonly callee: string | null; readonly given: readonly Span[] }
   );
@@ -63,8 +63,10 @@ export const variedFolder = "/tmp/quorum-varied";
 export interface VariedPlan {
   /** By test. Without any, each test runs once as it is, and reports its inputs. */
   readonly variants: Readonly<Record<string, readonly PlannedVariant[]>> | null;
-  /** For all variants of one test, or without any for all tests of one process. */
+  /** For all variants of one test. */
   readonly shareMs: number;
+  /** For all tests of a process without variants. They run once, since others may rely on them. */
+  readonly othersMs: number;
   /** A variant that takes longer hangs. */
   readonly hangMs: number;
   /** A longer result ends in a digest. */

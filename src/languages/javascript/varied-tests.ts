@@ -23,9 +23,12 @@ export const variation: Variation = {
   rewrite(parsed, add) {
     const { root, text } = parsed;
     const hasTests = someNode(root, (node) => testFunctionOf(node, text) !== undefined);
-    const whole = render(root, { ...parsed, add, hasTests, within: "file" });
-    const [, hashbang = "", code = ""] = /^(#!.*\n)?([^]*)/u.exec(whole) ?? [];
-    return `${hashbang}/* eslint-disable */ // @ts-nocheck\n${code}${hook}`;
+    const scope: Scope = { ...parsed, add, hasTests, within: "file" };
+    // Runners read their settings from the first comment.
+    const first = partsOf(root).find(({ type }) => type !== "hash_bang_line");
+    const header = "/* eslint-disable */ // @ts-nocheck\n";
+    const renderTop = (one: SyntaxNode) => (one === first ? header : "") + render(one, scope);
+    return renderChildren(root, text, renderTop) + hook;
   },
   write,
 };
@@ -45,6 +48,8 @@ function $quorum() {
 interface Scope extends SyntaxTree {
   readonly add: AddPlace;
   readonly hasTests: boolean;
+  /** The call with which the test says that it is over, such as `t.end()`. */
+  readonly ending?: string | undefined;
   /** A group is a test with tests inside. */
   readonly within: "file" | "group" | "function" | "test";
 }
@@ -66,8 +71,12 @@ const unwrap = (node: SyntaxNode): SyntaxNode =>
 const isLiteral = (node: SyntaxNode): boolean =>
   !someNode(node, ({ type }) => /^(?:identifier|this|shorthand_\w+|\w+_function)$/u.test(type));
 
-/** Runners move these calls above the imports, and browsers get these callbacks as text. */
-const untouchable = /^(?:jest|vi)\.(?:\w{0,9}[mM]ock|hoisted)$|\.evaluate$|^(?:require|import)$/u;
+/**
+ * Runners move the first of these calls above the imports, browsers get the next as text, and the
+ * last wait until an assertion holds.
+ */
+const untouchable =
+  /^(?:(?:jest|vi)\.(?:\w{0,9}[mM]ock|hoisted)|require|import)$|\.evaluate$|\bwaitFor$/u;
 
 function render(node: SyntaxNode, scope: Scope): string {
   const { text, within } = scope;
@@ -112,16 +121,16 @@ function renderTest(call: SyntaxNode, test: SyntaxNode, scope: Scope): string {
   const title = textOf(argumentsOf(call)[0], text);
   const id = scope.add({ kind: "test", title, ...spanOf(call) });
   const head = text.slice(test.start, body.start);
-  const code = renderChildren({ ...test, ...spanOf(body), children: [body] }, text, (one) => {
-    const inner: Scope = { ...scope, within: "test" };
-    return one.type === "statement_block" ? render(one, inner) : renderValue(one, test, inner);
-  });
   const done = /[(,]\s*(done|cb|callback)\b|^(done)\s*=>/u.exec(head)?.slice(1).find(Boolean);
-  const ended = /\b([\w$]+)\.(?:end\(\)|plan\()/u.exec(textOf(body, text))?.[1];
+  const [ending, owner = ""] = /\b([\w$]+)\.(?:end\(\)|plan\()/u.exec(textOf(body, text)) ?? [];
   const isAsync = head.startsWith("async");
-  const isEnded = ended !== undefined && !isAsync && head.split(/[^\w$]/u).includes(ended);
-  const end = done ?? (isEnded ? `() => ${ended}.end && ${ended}.end()` : "null");
-  const once = `${isAsync ? "async " : ""}(${done ?? ""}) => ${code}`;
+  const isEnded = owner !== "" && !isAsync && head.split(/[^\w$]/u).includes(owner);
+  const waits = isEnded && !done && ending?.endsWith(".end()");
+  const inner: Scope = { ...scope, within: "test", ending: waits ? ending : undefined };
+  const code =
+    body.type === "statement_block" ? render(body, inner) : renderValue(body, test, inner);
+  const end = done ?? (isEnded ? `() => ${owner}.end && ${owner}.end()` : "null");
+  const once = `${isAsync ? "async " : ""}(${done ?? (waits ? "$done" : "")}) => ${code}`;
   return around(`{ return $quorum().test(${id}, ${once}, ${end}); }`);
 }
 
@@ -132,7 +141,8 @@ function isTestOfItsOwn(node: SyntaxNode, { text, within, hasTests, symbols }: S
   const operands = operandsOf(unwrap(value), text);
   if (operands) return operands.length > 0;
   const name = textOf(calleeOf(unwrap(value)), text);
-  return !hasTests && symbols.some((one) => one.name === name);
+  const helper = hasTests ? undefined : symbols.find((one) => one.name === name);
+  return helper !== undefined && /assert|expect/u.test(text.slice(helper.start, helper.end));
 }
 
 function renderStatementAsTest(node: SyntaxNode, scope: Scope): string {
@@ -156,6 +166,7 @@ const isUsedWhole = (node: SyntaxNode, { type }: SyntaxNode): boolean =>
       /^(?:value|right|body)$/u.test(node.field ?? "")));
 
 function renderValue(node: SyntaxNode, parent: SyntaxNode, scope: Scope): string {
+  if (textOf(node, scope.text) === scope.ending) return "$done()";
   const operands = operandsOf(node, scope.text);
   if (operands) {
     const code = renderAssertion(node, operands, scope);
@@ -166,6 +177,10 @@ function renderValue(node: SyntaxNode, parent: SyntaxNode, scope: Scope): string
   if (isAnswer && /^(?:array|object|string|number|true|false)$/u.test(value.type)) {
     const id = scope.add({ kind: "input", callee: null, given: [spanOf(value)], ...spanOf(node) });
     return ` $quorum().vary(${id}, [${render(node, scope)}])[0]`;
+  }
+  if (isAnswer && isStatusCheck(node, scope.text)) {
+    const id = scope.add({ kind: "result", isAsserted: true, ...spanOf(node) });
+    return ` $quorum().see($quorum().at(${id}), Promise.resolve(${render(node, scope)}))`;
   }
   const isObserved =
     /^(?:call|new)_expression$/u.test(value.type) &&
@@ -180,7 +195,7 @@ function renderValue(node: SyntaxNode, parent: SyntaxNode, scope: Scope): string
 function renderResult(node: SyntaxNode, how: "keep" | "see" | "attempt", scope: Scope): string {
   const body = how === "attempt" && node.type === "arrow_function" && childAt(node, "body");
   const shown = body && body.type !== "statement_block" ? body : node;
-  const id = scope.add({ kind: "result", ...spanOf(shown) });
+  const id = scope.add({ kind: "result", isAsserted: how !== "keep", ...spanOf(shown) });
   // Only the whole response shows whether a status is that of a failure.
   const owner = /\.status(?:Code)?$/u.test(textOf(node, scope.text)) && childAt(node, "object");
   const code =

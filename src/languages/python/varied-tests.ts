@@ -54,12 +54,19 @@ const unwrap = (node: SyntaxNode): SyntaxNode => {
 const isLiteral = (node: SyntaxNode): boolean =>
   !someNode(node, ({ type }) => type === "identifier");
 
+const marksFixture = (node: SyntaxNode, text: string): boolean =>
+  node.type === "decorator" && /^@[\w.]{0,80}fixture\b/u.test(textOf(node, text));
+
 function render(node: SyntaxNode, scope: Scope): string {
   const { text, isInFunction } = scope;
   if (/^(?:string|type|case_pattern|parameters)$/u.test(node.type)) return textOf(node, text);
   if (node.type === "decorator") return textOf(node, text);
   if (node.type === "function_definition") return renderFunction(node, scope);
-  if (!isInFunction) return renderChildren(node, text, (child) => render(child, scope));
+  if (!isInFunction) {
+    // A fixture may be named like a test.
+    const inner = { ...scope, isInFunction: node.children.some((one) => marksFixture(one, text)) };
+    return renderChildren(node, text, (child) => render(child, inner));
+  }
   if (node.type === "assert_statement") {
     return renderAssertion(node, partsOf(node).slice(0, 1).flatMap(operandsIn), scope);
   }
@@ -75,8 +82,7 @@ function renderFunction(node: SyntaxNode, scope: Scope): string {
   const title = textOf(childAt(node, "name"), text);
   const above = text.slice(Math.max(0, node.start - 100), node.start);
   const body = childAt(node, "body");
-  const isTest =
-    !scope.isInFunction && title.startsWith("test") && !/fixture.*\n\s*$/u.test(above) && body;
+  const isTest = !scope.isInFunction && title.startsWith("test") && body;
   const id = isTest && !yields(body) && scope.add({ kind: "test", title, ...spanOf(node) });
   const code = renderChildren(node, text, (one) => render(one, { ...scope, isInFunction: true }));
   const indent = above.slice(above.lastIndexOf("\n") + 1);
@@ -125,13 +131,16 @@ function renderValue(node: SyntaxNode, parent: SyntaxNode, scope: Scope): string
     const id = scope.add({ kind: "input", callee: null, given: [spanOf(value)], ...spanOf(node) });
     return ` _quorum.value(${id}, ${render(node, scope)})`;
   }
-  const isObserved = callee !== "" && /^(?:assignment|expression_statement)$/u.test(parent.type);
+  const isObserved =
+    callee !== "" &&
+    !raising.test(callee) &&
+    /^(?:assignment|expression_statement)$/u.test(parent.type);
   return isObserved ? renderResult(node, "keep", scope) : render(node, scope);
 }
 
 /** @param how `keep` shows only plain data, and `see` anything. */
 function renderResult(node: SyntaxNode, how: "keep" | "see", scope: Scope): string {
-  const id = scope.add({ kind: "result", ...spanOf(node) });
+  const id = scope.add({ kind: "result", isAsserted: how === "see", ...spanOf(node) });
   // Only the whole response shows whether a status is that of a failure.
   const owner = /\.status(?:_code)?$/u.test(textOf(node, scope.text)) && childAt(node, "object");
   const code =
@@ -155,13 +164,15 @@ const unvaried = new RegExp(
   "^(?:super|print|len|range|isinstance|type|open|eval|exec|vars|zip|enumerate|next|iter|list|" +
     "tuple|set|str|repr|sorted|all|any|sum|(?:get|has|del)attr|Path|(?:os|sys|shutil|pytest|" +
     "tempfile|random|warnings|logging)\\..*)$|(?:^|\\.)(?:patch|patch\\.\\w{1,9}|setattr|sleep|" +
-    "join|mkdir|chdir|read_text|subTest|skipTest|startswith|endswith|assert[A-Z]\\w{0,20}s)$",
+    "join|mkdir|chdir|read_text|skipTest|startswith|endswith|assert[A-Z]\\w{0,20}s)$",
   "u",
 );
 
 function renderCall(node: SyntaxNode, scope: Scope): string {
   const { text } = scope;
   const [callee, given] = [calleeOf(node, text), argumentsOf(node)];
+  // Like an expected error, that of a subtest does not end its test.
+  if (callee.endsWith(".subTest")) return "_quorum.Raises()";
   const isRaising = raising.test(callee);
   const isMocked = /(?:return_value|side_effect)=/u.test(textOf(childAt(node, "arguments"), text));
   if (!isRaising && (given.length === 0 || (unvaried.test(callee) && !isMocked))) {
@@ -171,7 +182,7 @@ function renderCall(node: SyntaxNode, scope: Scope): string {
     const called = given.slice(/Regex|Message/u.test(callee) ? 2 : 1);
     const isCall = called[0] !== undefined && called[0].type !== "keyword_argument";
     if (!isCall) return "_quorum.Raises()";
-    const id = scope.add({ kind: "result", ...spanOf(node) });
+    const id = scope.add({ kind: "result", isAsserted: true, ...spanOf(node) });
     return `_quorum.attempt(${id}, ${called.map((one) => render(one, scope)).join(", ")})`;
   }
   const name = /\w*$/u.exec(callee.slice(-100))?.[0] ?? "";

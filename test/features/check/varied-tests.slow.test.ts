@@ -139,6 +139,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
   it.each([
     ["only another function", "assert.equal(lib.other(1), 1);", "No test near it ran a changed"],
     ["no result", "lib.make(1);", "look at no steady result"],
+    ["a failure of their own", "assert.ok(lib.make(1).a.b);", "look at no steady result"],
   ])("do not pass a change if the tests look at %s", async (_, body, cause) => {
     const result = await inNode(
       "export const other = (n) => n;\n\nexport const make = (n) => new (class {})(n«, 1»);",
@@ -146,6 +147,25 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     );
     expect(result).toMatchObject({ verdict: "unjudged", comparedCalls: 0 });
     expect(result.because).toContain(cause);
+  });
+
+  it("do not pass a file that exports other values, but one with other types", async () => {
+    const files = { "a.test.js": 'require("node:test")("a", () => {});', "b.ts": "" };
+    const barrel = await check("node --test", {
+      ...files,
+      "a.ts": 'export { «a|b» as c } from "./b";',
+    });
+    const types = await check("node --test", { ...files, "a.ts": "export type A = «1|2»;" });
+    expect([barrel.verdict, types.verdict]).toEqual(["unjudged", "passed"]);
+  });
+
+  it("confirm a difference in a test that relies on an earlier one", async () => {
+    const { found } = await inNode(
+      "export const all = [];\n\nexport const last = () => ({ item: all[0]?.name«?.toUpperCase()» });",
+      `test("adds", () => void lib.all.push({ name: "a" }));
+      test("reads", () => assert.ok(lib.last()));`,
+    );
+    expect(found).toEqual(["difference: lib.last()"]);
   });
 
   it("compare a constant through the function that reads it, and no other constant", async () => {
@@ -170,7 +190,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
         "def strict(n):\n    «if n < 0: raise ValueError('negative')»\n    return 1\n",
       ].join("\n"),
       [
-        "    def test_fee(self):\n        self.assertEqual(shop.fee(shop.Tier.FREE), 1)",
+        "    def test_fee(self):\n        with self.subTest(): assert shop.fee(shop.Tier.FREE) == 1",
         "    async def test_first(self):\n        api = mock.Mock()",
         "        api.search.return_value = [7]\n        assert await shop.first(api) == 7",
         "    def test_wait(self):\n        self.assertTrue(shop.wait(slowly=False))",

@@ -42,7 +42,7 @@ export function openChance(seed: number) {
   return { below, pick };
 }
 
-const charsMax = 5000;
+const [charsMax, partsMax] = [5000, 40];
 const edgeTexts = ["\r\n", "😀", "%20", ..."\n\r\t é0A\\/.,:-_'\"".split("")];
 /** Texts that code may take for another kind of value, or for a member of every object. */
 const misleadingTexts = ["True", "false", "null", "None", "NaN", "0", "-1", "1.5", "constructor"];
@@ -129,9 +129,9 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
   return {
     /** The values that most often go wrong, one at a time. */
     edges: ({ callee, given }: Call): readonly Arguments[] =>
-      partsOfCall(callee, given).flatMap((part) =>
-        edgesOf(part.term, slotAt(part.slot), stock).map(part.put),
-      ),
+      partsOfCall(callee, given)
+        .slice(0, partsMax)
+        .flatMap((part) => edgesOf(part.term, slotAt(part.slot), stock).map(part.put)),
     vary(call: Call): Arguments {
       let given = chance.below(8) === 0 ? borrowArguments(call) : call.given;
       for (let edits = chance.pick([1, 1, 1, 2, 2, 3]); edits > 0; edits -= 1) {
@@ -144,9 +144,9 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
       return given;
     },
     smaller: ({ callee, given }: Call): readonly Arguments[] =>
-      partsOfCall(callee, given).flatMap((part) =>
-        smallerTerms(part.term, slotAt(part.slot)).map(part.put),
-      ),
+      partsOfCall(callee, given)
+        .slice(0, partsMax)
+        .flatMap((part) => smallerTerms(part.term, slotAt(part.slot)).map(part.put)),
   };
 }
 

@@ -83,7 +83,7 @@ function parseLine(line: string) {
 
 function resultsOf(logged: readonly z.infer<typeof resultShape>[]): readonly Result[] {
   const counts = new Map<number, number>();
-  return logged.map(([place, text, markers, origin = ""]) => {
+  return logged.slice(0, resultsMax).map(([place, text, markers, origin = ""]) => {
     const key = `${place}#${counts.get(place) ?? 0}`;
     counts.set(place, (counts.get(place) ?? 0) + 1);
     const endsTest = origin.startsWith("!");
@@ -91,18 +91,28 @@ function resultsOf(logged: readonly z.infer<typeof resultShape>[]): readonly Res
   });
 }
 
+/** The repository's code can write to the log too, so the runtimes' own limits are not enough. */
+const [inputCharsMax, inputsCharsMax, resultsMax] = [6000, 2_000_000, 400];
+
 export function readLog(output: string) {
   const repetitions = new Map<string, Repetition>();
   const crashes: string[] = [];
+  const charsLeft = [inputsCharsMax, inputsCharsMax];
   const lines = output.split("\n");
   const cut = lines.includes(`${logMark}late`) ? timedOutText : crashedText;
   for (const line of lines.filter((one) => one.startsWith(logMark)).map(parseLine)) {
     if (line === null) continue;
     if (line[0] === "crash") {
-      crashes.push(line[1]);
+      crashes.push(line[1].slice(0, 3000));
       continue;
     }
-    const [kind, test, n, results, inputs = [], ms = 0] = line;
+    const [kind, test, n, results, all = [], ms = 0] = line;
+    // The tests that run no marker must not use up the room of those that do.
+    const share = Number(results?.some(([, , markers]) => markers.length > 0) ?? 0);
+    const inputs = all.filter((one) => {
+      const { length } = JSON.stringify(one);
+      return length <= inputCharsMax && (charsLeft[share] = (charsLeft[share] ?? 0) - length) > 0;
+    });
     repetitions.set(repetitionKey(test, n), {
       test,
       n,
@@ -124,30 +134,40 @@ export function readLog(output: string) {
 export const textAtKey = ({ results }: Repetition, key: string): string =>
   (results.find((one) => one.key === key) ?? results.at(-1))?.text ?? "";
 
-const saysNothing = ({ text }: Result): boolean => text === opaqueText || text === "ends";
+/**
+ * The results up to the last one that both sides showed. A test that breaks off shows nothing by
+ * that, and neither does a call that returns nothing where no assertion looks.
+ * @param unsteady the places whose results differ between two runs of one side.
+ */
+export function comparedIn(
+  before: Repetition,
+  after: Repetition,
+  unsteady: ReadonlySet<number>,
+  isAsserted: (place: number) => boolean,
+): readonly Result[] {
+  const shows = ({ text, place, endsTest }: Result): boolean =>
+    !endsTest &&
+    !unsteady.has(place) &&
+    text !== opaqueText &&
+    (isAsserted(place) || !/^(?:ends|undefined|None)$/u.test(text));
+  const known = new Set(before.results.filter(shows).map(({ key }) => key));
+  const isFixed = ({ key }: Result): boolean =>
+    before.results.some((one) => one.key === key && one.endsTest && isRefusal(one.text));
+  const last = after.results.findLastIndex(
+    (one) => shows(one) && (known.has(one.key) || isFixed(one)),
+  );
+  const missing = before.results.findIndex(({ text }) => missingName.test(text));
+  return after.results.slice(0, missing < 0 ? last + 1 : Math.min(last + 1, missing));
+}
 
+/** The base lacks what the test calls, so its failure is no behaviour. */
 const missingName = new RegExp(
-  "is not (?:a function|a constructor|defined)|^[\\w ]{1,20} (?:Name|Import|ModuleNotFound)Error|" +
-    "has no attribute|unexpected keyword|Cannot find module",
+  "^(?:throws|fails the test with) (?:(?:Name|Import|ModuleNotFound|Reference)Error|.{0,200}" +
+    "(?:is not a (?:function|constructor)|has no attribute|unexpected keyword|Cannot find module))",
   "u",
 );
 
-/** Whether the base lacks what the test calls, so that its failure is no behaviour. */
-const lacksName = ({ results }: Repetition): boolean =>
-  results.some(({ text }) => missingName.test(text));
-
-/**
- * The markers that ran for results which both sides showed, and how many such results there are.
- * @param unsteady the places whose results differ between two runs of one side.
- */
-export function comparedIn(before: Repetition, after: Repetition, unsteady: ReadonlySet<number>) {
-  const known = new Set(before.results.filter((one) => !saysNothing(one)).map(({ key }) => key));
-  if (lacksName(before) && !lacksName(after)) known.delete(before.results.at(-1)?.key ?? "");
-  const last = after.results.findLastIndex(
-    (one) => known.has(one.key) && !saysNothing(one) && !unsteady.has(one.place),
-  );
-  return after.results.slice(0, last + 1);
-}
+const isRefusal = (text: string): boolean => text.startsWith("throws ");
 
 export interface Divergence {
   readonly kind: "fails" | "slow" | "value" | "mended";

@@ -56,15 +56,20 @@ export function openFindings(survey: Survey, markers: Markers) {
   const markersOf = openMarkers(survey, markers);
   const isOfChange = (id: number): boolean => markers.effectOf(id) === "change";
   const isSteady = ({ kind, after }: Suspect) => kind === "fails" || !unsteady.has(after.place);
+  const isAsserted = (id: number): boolean =>
+    Object(survey.tests.places.get(id)).isAsserted === true;
   let calls = 0;
 
   function note(variant: Variant, before: Repetition, after: Repetition): void {
     const all = markersOf(after.results);
     for (const id of all) ran.add(id);
-    const shown = comparedIn(before, after, unsteady);
+    const divergence = findDivergence(before, after, unsteady);
+    const shown =
+      divergence?.kind === "fails"
+        ? after.results
+        : comparedIn(before, after, unsteady, isAsserted);
     const own = shown.length > 0 ? markersOf(shown, variant.test) : [];
     for (const id of own) compared.add(id);
-    const divergence = findDivergence(before, after, unsteady);
     // Without markers, only a difference shows that the change took part.
     if (own.some(isOfChange) || (!markers.isKnown() && divergence)) calls += 1;
     if (!divergence || (variant.input && divergence.kind === "mended")) return;

@@ -1,6 +1,7 @@
 // Why a change without a regression still cannot pass: none of its behaviour was compared.
 import { hasNoCallers } from "../../../core/context/vendored-files.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
+import { textAt, type Path } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { supportAt } from "../../../languages/table.ts";
 import type { CheckContext } from "./context.ts";
@@ -10,6 +11,16 @@ interface Evidence {
   readonly hasTests: boolean;
   /** Why the varied tests compared nothing. */
   readonly unvaried: string | null;
+}
+
+/** Of a file in which no statement can be marked. It may still pass values on. */
+function holdsOnlyTypes(path: Path, { base, head }: CheckContext): boolean {
+  const passesValues = /^(?:export (?:\*|\{|default)|import ["'])/mu;
+  return (
+    /\.[cm]?tsx?$/u.test(path) &&
+    head.tree.has(path) &&
+    ![base, head].some(({ tree }) => passesValues.test(textAt(tree, path) ?? ""))
+  );
 }
 
 /** @returns the cause and what would help; null if a pass means enough. */
@@ -27,9 +38,7 @@ export function findDoubt(context: CheckContext, evidence: Evidence): string | n
   const readers = [...compared.lines.keys()].filter(
     (path) => !changes.source.some((one) => one.path === path),
   );
-  const areTypes =
-    !coverage.holdsCode &&
-    edited.every((path) => head.tree.has(path) && /\.[cm]?tsx?$/u.test(path));
+  const areTypes = !coverage.holdsCode && edited.every((path) => holdsOnlyTypes(path, context));
   if (updated.length === 0 && readers.length === 0 && (edited.length === 0 || areTypes))
     return null;
   const help = agent ? "" : " A test that reaches the change would help, or a model.";

@@ -11,7 +11,7 @@ import { supportedLanguages } from "../../../languages/table.ts";
 import type { CheckContext } from "./context.ts";
 import type { SeenDifference } from "./observe.ts";
 
-export interface ComparedNames {
+interface ComparedNames {
   /**
    * What users of the base can reach, as far as the change may concern it: each export by its
    * exported and its defined name, and each member as `add` and as `Cart.add`. Null for an

@@ -54,6 +54,7 @@ export async function confirmSuspects(
   context: CheckContext,
 ): Promise<readonly SeenDifference[]> {
   const suspects = found
+    .filter((one) => one.kind !== "fails" || failuresOf(one.test, found).indexOf(one) < 2)
     .map((one) => {
       const inputs = survey.after.get(repetitionKey(one.test, 0))?.inputs ?? [];
       return { ...one, ...describeVariant(sides.tests, one, inputs, one.after.place) };
@@ -61,11 +62,15 @@ export async function confirmSuspects(
     // A call with a name that the change introduces concerns none of today's callers.
     .filter((one) => !one.input || !mentionsAny(codeIn(one), survey.vocabulary.newNames));
   if (suspects.length === 0) return [];
-  const harness = harnessOf(suspects, sides, context);
-  const probe = { harness, script: writeKeptCalls(suspects, sides.tests) };
+  const script = writeKeptCalls(suspects, sides.tests);
+  const probeOf = (time: number) => ({
+    harness: harnessOf(suspects, time, sides, context),
+    script,
+  });
+  const probe = probeOf(1);
   // Runners are slow to start, so the sides run side by side.
   const runBoth = (time: number) =>
-    Promise.all([runProbe(probe, context.base, time), runProbe(probe, context.head, time)]);
+    Promise.all([runProbe(probeOf(time), context.base), runProbe(probeOf(time), context.head)]);
   const [[base1, head1], [base2, head2]] = [await runBoth(1), await runBoth(2)];
   const differences = findDifferences(probe, [base1.rows, base2.rows], [head1.rows, head2.rows]);
   return differences.flatMap((difference) => {
@@ -81,6 +86,19 @@ export async function confirmSuspects(
   });
 }
 
+const failuresOf = (test: string, all: readonly Suspect[]): readonly Suspect[] =>
+  all.filter((one) => one.test === test && one.kind === "fails");
+
+/**
+ * The variants of a test share its fixtures, which one of them may spoil. So each of its two
+ * failures comes first in one of the two runs, after the test as it is if that is a suspect too.
+ */
+function rankOf(suspect: Suspect, all: readonly Suspect[], time: number): number {
+  if (!suspect.input) return 0;
+  const at = failuresOf(suspect.test, all).indexOf(suspect);
+  return at < 0 ? 3 : 1 + ((at + time - 1) % 2);
+}
+
 /** Without its comments, and without the values that were varied, which may hold any word. */
 const codeIn = ({ setup, call }: { readonly setup: string; readonly call: string }): string =>
   `${setup}\n${call}`.replace(/^(?:#|\/\/).*|"(?:\\.|[^"\\\n])*"(?!:)/gmu, "");
@@ -88,21 +106,24 @@ const codeIn = ({ setup, call }: { readonly setup: string; readonly call: string
 /** Its rows are the suspects, labelled by their numbers. */
 function harnessOf(
   suspects: readonly Suspect[],
+  time: number,
   sides: VariedSides,
   context: CheckContext,
 ): Probe["harness"] {
   const { places } = sides.tests;
   const byTest = Map.groupBy([...suspects.entries()], ([, { test }]) => test);
   const variants = [...byTest].map(([test, own]) => {
-    const planned = own.map(([n, { input }]) =>
-      input ? ([n, input.assertion, input.address, input.given] as const) : ([n] as const),
-    );
-    // A variant may spoil a fixture, so the test as it is comes first.
-    return [test, planned.toSorted((a, b) => a.length - b.length)] as const;
+    const planned = own
+      .toSorted(([, a], [, b]) => rankOf(a, suspects, time) - rankOf(b, suspects, time))
+      .map(([n, { input }]) =>
+        input ? ([n, input.assertion, input.address, input.given] as const) : ([n] as const),
+      );
+    return [test, planned] as const;
   });
   const plan = {
     variants: Object.fromEntries(variants),
     shareMs: 20_000,
+    othersMs: 3000,
     hangMs: 2500,
     charsMax: 20_000,
   };

@@ -22,7 +22,8 @@ import type { CheckContext } from "./context.ts";
 import type { ObservedCalls } from "./observe.ts";
 import { confirmSuspects, type VariedSides } from "./varied-findings.ts";
 
-const [surveyFilesMax, surveyMs, roundMs, searchMs] = [25, 20_000, 4000, 14_000];
+const [nearestMax, surveyFilesMax] = [4, 25];
+const [surveyMs, roundMs, searchMs] = [10_000, 4000, 14_000];
 const [roundsMax, shrinkingRoundsMax] = [4, 3];
 
 interface VariedTests extends ObservedCalls {
@@ -51,7 +52,7 @@ export async function varyTests(
 
 /**
  * The change's tests come first, because they show which failures it intends. The base's follow
- * where the change took calls out of them, or where its own cannot run on the base.
+ * where the change took code out of them, or where its own cannot run on the base.
  */
 async function varyTestsOf(
   variation: Variation,
@@ -84,12 +85,12 @@ async function varyTestsOf(
   const edited = changes.tests
     .map(({ path }) => path)
     .filter((path) => isOwn(path) && base.tree.has(path));
-  const losesCall = (path: Path): boolean =>
-    findHunks(base.tree, head.tree, path).some(({ removed }) => removed.join().includes("("));
+  const losesCode = (path: Path): boolean =>
+    findHunks(base.tree, head.tree, path).some(({ removed }) => /\w/u.test(removed.join()));
   const wanted =
     first.varied.calls === 0 && changes.tests.length > 0
       ? [...edited, ...oldPaths.filter((path) => base.tree.has(path))]
-      : edited.filter((path) => losesCall(path) || !loadsOnBase(path, first.search.survey));
+      : edited.filter((path) => losesCode(path) || !loadsOnBase(path, first.search.survey));
   if (wanted.length === 0) return [first.varied];
   const second = await compare("base", [...new Set(wanted)].slice(0, surveyFilesMax), first.search);
   return [first.varied, second.varied];
@@ -172,6 +173,7 @@ function linkTo(target: Path, path: Path): Change {
 const planOf = (variants: VariedPlan["variants"], shareMs: number): VariedPlan => ({
   variants,
   shareMs,
+  othersMs: variants ? 1000 : shareMs,
   hangMs: variants ? 1000 : 5000,
   charsMax: 300,
 });
@@ -193,26 +195,45 @@ async function runBoth(
   return { before, after };
 }
 
-/** Runs each test once as it is. */
-async function runSurvey(sides: VariedSides, { coverage, notes, head }: CheckContext) {
-  const none = new Map<string, Repetition>();
+/**
+ * Runs each test once as it is. Runners have an order of their own, so the nearest files get a job
+ * to themselves. The others follow if these were quick, or did not reach the change.
+ */
+async function runSurvey(sides: VariedSides, context: CheckContext) {
+  const survey = { before: new Map<string, Repetition>(), after: new Map<string, Repetition>() };
   if (!hasTests(sides.tests)) {
     const lack = "No test near the change has a form that Quorum can run with other arguments.";
-    return { survey: { before: none, after: none }, lack, ms: 0 };
+    return { survey, lack, ms: 0 };
   }
-  const job = [sides.files, planOf(null, surveyMs), surveyMs + startMs] as const;
-  let { before, after } = await runBoth(sides, ...job);
-  if (after.repetitions.size === 0 && before.repetitions.size > 0 && sides.owner === "head") {
-    after = await sides.run("head", head.tree, ...job);
-    if (after.repetitions.size > 0) {
-      coverage.giveUp();
-      notes.push("The tests do not run with Quorum's markers, so coverage is not known.");
+  const reachesChange = ({ results }: Repetition): boolean =>
+    results.some(({ markers }) => markers.some((id) => context.coverage.effectOf(id) === "change"));
+  let [ms, noise] = [0, ""];
+  for (const files of [sides.files.slice(0, nearestMax), sides.files.slice(nearestMax)]) {
+    const isEnough = ms > surveyMs / 2 && [...survey.after.values()].some(reachesChange);
+    if (files.length === 0 || isEnough) break;
+    const logs = await surveyFiles(files, sides, context);
+    for (const side of ["before", "after"] as const) {
+      for (const [key, one] of logs[side].repetitions) survey[side].set(key, one);
     }
+    const own = sides.owner === "head" ? logs.after : logs.before;
+    [ms, noise] = [ms + own.ms, noise || own.noise];
   }
-  const own = sides.owner === "head" ? after : before;
+  const hasRun = (sides.owner === "head" ? survey.after : survey.before).size > 0;
   const failure = "The tests did not run once Quorum had rewritten them. Their output ends with:";
-  const lack = own.repetitions.size === 0 ? `${failure}\n${own.noise.slice(-800)}\n` : null;
-  return { survey: { before: before.repetitions, after: after.repetitions }, lack, ms: own.ms };
+  return { survey, lack: hasRun ? null : `${failure}\n${noise.slice(-800)}\n`, ms };
+}
+
+async function surveyFiles(files: readonly Path[], sides: VariedSides, context: CheckContext) {
+  const job = [files, planOf(null, surveyMs), surveyMs + startMs] as const;
+  const { before, after } = await runBoth(sides, ...job);
+  const mayBeMarkers = after.repetitions.size === 0 && before.repetitions.size > 0;
+  if (!mayBeMarkers || sides.owner === "base") return { before, after };
+  const unmarked = await sides.run("head", context.head.tree, ...job);
+  if (unmarked.repetitions.size > 0) {
+    context.coverage.giveUp();
+    context.notes.push("The tests do not run with Quorum's markers, so coverage is not known.");
+  }
+  return { before, after: unmarked };
 }
 
 const hasTests = ({ places }: RewrittenTests): boolean =>

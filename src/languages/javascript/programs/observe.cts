@@ -155,13 +155,15 @@ function record(run: Repetition, place: number, text: () => string, origin?: str
   return result;
 }
 
+const testFile = /(?:^|\/)_*(?:tests?|specs?)_*[/.-]|[._-](?:test|spec)s?\./;
+
 /** An error of the test's own code is no failure of a call, unless a name that it uses is gone. */
 function describeFailure(error: unknown): [text: string, origin: string] {
   const frames = String(Object(error).stack).match(/^\s+at .*/gm) || [];
   const frame = frames.find((one) => /\/w\//.test(one) && !/node_modules|\.yarn/.test(one)) || "";
   const origin = frame.replace(/.*?\/w\/|:\d+\)?$/g, "");
   const text = errorText(error);
-  const isOwn = /test|spec/i.test(origin) && !/is not a (?:function|constructor)/.test(text);
+  const isOwn = testFile.test(origin) && !/is not a (?:function|constructor)/.test(text);
   return [(isOwn ? "fails the test with " : "throws ") + text, origin];
 }
 
@@ -280,6 +282,8 @@ function vary(place: number, given: unknown[]): unknown[] {
 // A script with a timeout ends an endless loop.
 let timed: (task: () => unknown) => unknown;
 let hangs = 0;
+/** What the tests without variants have taken. */
+let othersMs = 0;
 
 /** @returns a promise unless the repetition has ended. */
 function repeat(place: number, test: string, body: Body, variant: Variant) {
@@ -293,14 +297,15 @@ function repeat(place: number, test: string, body: Body, variant: Variant) {
     pending: [],
     assertion: "",
     depth: 0,
-    isRecording: variant.length === 1,
+    isRecording: variant.length === 1 && variant[0] >= 0,
   };
-  const usage = cpuUsage();
+  const [usage, startedAt] = [cpuUsage(), now()];
   function end(failure?: [text: string, origin: string]) {
     if (current !== run) return;
     const at = failure && run.open.length > 0 ? (run.open.pop() as number) : place;
     record(run, at, () => (failure ? failure[0] : "ends"), failure && "!" + failure[1]);
     const { user, system } = cpuUsage(usage);
+    if (!plan.variants || variant[0] < 0) othersMs += now() - startedAt;
     const results = run.isRecording ? run.results : [];
     say(["end", test, variant[0], results, run.inputs, (user + system) / 1000]);
     [current, process.exit] = [null, exit];
@@ -334,16 +339,16 @@ const withCallback = (body: Body) =>
   new Promise((resolve, reject) => body((error) => (error ? reject(error) : resolve(null))));
 
 const tests = new Map<string, number>();
-let surveyUntil = 0;
 /** Some runners start all tests at once. They take turns, so that each result finds its test. */
 let busy: Promise<void> | undefined;
 
 function test(place: number, body: Body, end: (() => void) | null) {
   const name = count(tests, String(place));
-  const queue: Variant[] = plan.variants ? Array.from(plan.variants[name] || []) : [[0]];
+  const own = plan.variants ? plan.variants[name] : undefined;
+  const queue: Variant[] = own ? Array.from(own) : [[plan.variants ? -1 : 0]];
   let until = 0;
   function goOn(): Promise<void> | undefined {
-    if (until === 0) [until, hangs] = [plan.variants ? now() + plan.shareMs : surveyUntil, 0];
+    if (until === 0) [until, hangs] = [now() + (own ? plan.shareMs : plan.othersMs - othersMs), 0];
     while (queue.length > 0 && now() < until && hangs < 3) {
       const waiting = repeat(place, name, body, queue.shift() as Variant);
       if (waiting) return waiting.then(goOn);
@@ -371,7 +376,6 @@ function open(trim: object) {
   if (!plan) {
     plan = JSON.parse(readFileSync(__dirname + "/plan.json", "utf8"));
     log = openSync(__dirname + "/log", "a");
-    surveyUntil = now() + plan.shareMs;
     const [script, context] = [new vm.Script("task()"), vm.createContext()];
     timed = (task) =>
       script.runInContext(Object.assign(context, { task }), { timeout: plan.hangMs });

@@ -30,7 +30,8 @@ LOG = os.open(FOLDER + "/log", os.O_WRONLY | os.O_APPEND | os.O_CREAT)
 RESULTS_MAX, RESULTS_OF_VARIANT_MAX, INPUTS_MAX, INPUT_CHARS_MAX = 300, 12, 300, 6000
 OPAQUE = "(an object)"
 
-current, tests, survey_until = None, collections.Counter(), None
+# The last is the time that the tests without variants have taken.
+current, tests, others_seconds = None, collections.Counter(), 0
 
 
 class Stop(BaseException):
@@ -164,7 +165,7 @@ class Repetition:
         self.results, self.inputs, self.counts = [], [], collections.Counter()
         # The results that are being computed, outermost first.
         self.open = []
-        self.assertion, self.depth, self.is_recording = "", 0, self.wanted is None
+        self.assertion, self.depth, self.is_recording = "", 0, self.wanted is None and self.n >= 0
         self.has_hung = False
 
     def __enter__(self):
@@ -380,22 +381,23 @@ def value(place, given):
 
 
 def repetitions(place):
-    global survey_until
+    global others_seconds
     # Cases are told apart by their names, because a runner may share them out among processes.
     case = os.environ.get("PYTEST_CURRENT_TEST", "").partition("[")[2].rpartition("]")[0]
     name = count(tests, "%d[%s]" % (place, sha1(ascii(case).encode()).hexdigest()[:10]))
-    until = monotonic() + PLAN["shareMs"] / 1000
-    if PLAN["variants"] is None:
-        until = survey_until = survey_until or until
+    own, started = (PLAN["variants"] or {}).get(name), monotonic()
+    until = started + (PLAN["shareMs"] / 1000 if own else PLAN["othersMs"] / 1000 - others_seconds)
     # A tracer such as that of coverage.py would take most of the time.
     sys.settrace(None)
     hangs = 0
-    for variant in [[0]] if PLAN["variants"] is None else PLAN["variants"].get(name, []):
+    for variant in own or [[-1 if PLAN["variants"] else 0]]:
         if monotonic() > until or hangs == 3:
             return
         repetition = Repetition(place, name, variant)
         yield repetition
         hangs += repetition.has_hung
+    if not own:
+        others_seconds += monotonic() - started
 
 
 def test(place):
