@@ -143,7 +143,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
   ])("do not pass a change if the tests look at %s", async (_, body, cause) => {
     const result = await inNode(
       "export const other = (n) => n;\n\nexport const make = (n) => new (class {})(n«, 1»);",
-      `test("a", () => { ${body} });`,
+      `test("a", () => { ${body} });\ntest("b", () => {});`,
     );
     expect(result).toMatchObject({ verdict: "unjudged", comparedCalls: 0 });
     expect(result.because).toContain(cause);
