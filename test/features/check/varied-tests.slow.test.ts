@@ -136,6 +136,18 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(found).toEqual(['difference: require("./inner.js").inner(false)']);
   });
 
+  it("report the same failure as a regression if a public function has it too", async () => {
+    const { found } = await check("node --test", {
+      "package.json": '{ "name": "a", "main": "index.js" }',
+      "index.js": 'exports.run = (is, more) => require("./inner.js").inner(is) + more;',
+      "inner.js": "function inner(is) { «if (!is) throw 1;» return 1; }\nexports.inner = inner;",
+      "a.test.js": `const assert = require("assert");
+        assert(require("./inner.js").inner(true));
+        assert(require("./index.js").run(true, true));`,
+    });
+    expect(found).toContainEqual(expect.stringMatching(/^regression: .*run\(false/u));
+  });
+
   it.each([
     ["only another function", "assert.equal(lib.other(1), 1);", "No test near it ran a changed"],
     ["no result", "lib.make(1);", "look at no steady result"],
@@ -161,7 +173,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
 
   it("confirm a difference in a test that relies on an earlier one", async () => {
     const { found } = await inNode(
-      "export const all = [];\n\nexport const last = () => ({ item: all[0]?.name«?.toUpperCase()» });",
+      "export const all = [];\n\nexport const last = () => [all[0]?.name«?.toUpperCase()»];",
       `test("adds", () => void lib.all.push({ name: "a" }));
       test("reads", () => assert.ok(lib.last()));`,
     );
@@ -190,7 +202,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
         "def strict(n):\n    «if n < 0: raise ValueError('negative')»\n    return 1\n",
       ].join("\n"),
       [
-        "    def test_fee(self):\n        with self.subTest(): assert shop.fee(shop.Tier.FREE) == 1",
+        "    def test_fee(self):\n        with self.subTest(): assert shop.fee(shop.Tier.FREE)",
         "    async def test_first(self):\n        api = mock.Mock()",
         "        api.search.return_value = [7]\n        assert await shop.first(api) == 7",
         "    def test_wait(self):\n        self.assertTrue(shop.wait(slowly=False))",

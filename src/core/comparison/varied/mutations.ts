@@ -117,6 +117,8 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
         : Math.max(0, (chance.pick(limits) ?? 0) + chance.below(3) - 1),
   };
 
+  const nullFor = ({ slot }: Part) => slotAt(slot).terms.filter((one) => one === null);
+
   /** Where the first arguments have other kinds, the other call is of another overload. */
   function borrowArguments({ callee, given }: Call): Arguments {
     const other = chance.pick(byCallee.get(callee) ?? [])?.given ?? [];
@@ -131,7 +133,9 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
     edges: ({ callee, given }: Call): readonly Arguments[] =>
       partsOfCall(callee, given)
         .slice(0, partsMax)
-        .flatMap((part) => edgesOf(part.term, slotAt(part.slot), stock).map(part.put)),
+        .flatMap((part) =>
+          [...edgesOf(part.term, slotAt(part.slot), stock), ...nullFor(part)].map(part.put),
+        ),
     vary(call: Call): Arguments {
       let given = chance.below(8) === 0 ? borrowArguments(call) : call.given;
       for (let edits = chance.pick([1, 1, 1, 2, 2, 3]); edits > 0; edits -= 1) {

@@ -75,7 +75,8 @@ export function openFindings(survey: Survey, markers: Markers) {
     if (!divergence || (variant.input && divergence.kind === "mended")) return;
     const path = all.filter(isOfChange).toSorted((a, b) => a - b);
     const suspect = { ...variant, ...divergence, markers: path };
-    const [group, known] = [groupOf(suspect), groups.get(groupOf(suspect))];
+    const group = groupOf(suspect, survey);
+    const known = groups.get(group);
     if (!known || !isSteady(known) || sizeOf(suspect) < sizeOf(known)) groups.set(group, suspect);
   }
   for (const [key, after] of survey.after) {
@@ -124,10 +125,12 @@ const shapeOf = (text: string): string =>
   /^(?:[a-z]{1,9}$|\[\]$|""$|''$|\D|)/iu.exec(text)?.[0] ?? "";
 
 /** Suspects of one group probably have one cause. */
-function groupOf({ kind, input, before, after, markers }: Suspect): string {
+function groupOf({ kind, input, before, after, markers }: Suspect, survey: Survey): string {
+  // A smaller call of an internal function must not take the place of one that users can make.
+  const isPublic = survey.reachable?.has(Object(survey.tests.places.get(input?.place ?? 0)).callee);
   const symptom =
     kind === "fails"
-      ? [after.origin, wordingOf(after.text)]
+      ? [after.origin, wordingOf(after.text), isPublic]
       : [shapeOf(before), shapeOf(after.text), markers];
   return JSON.stringify([kind, input === null, symptom]);
 }

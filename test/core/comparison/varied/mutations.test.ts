@@ -61,6 +61,11 @@ it("leaves out only the keys that some test leaves out", () => {
   expect(new Set(all.map(keysOf))).toEqual(new Set(["id", "id,note"]));
 });
 
+it("puts null only where some test has it", () => {
+  expect(variantsOf("", ["a", "b"], [null])).toContainEqual([null, "b"]);
+  expect(variantsOf("", ["a", "b"]).flat()).not.toContain(null);
+});
+
 it("keeps the kind of a value, and a value that is no data", () => {
   expect(new Set(variantsOf("", "text").map((one) => typeof one))).toEqual(new Set(["string"]));
   expect(variantsOf("", 3).every(Number.isInteger)).toBe(true);
