@@ -26,7 +26,8 @@ async function observe(files: Files, path: string, script: string, edit = "n + 1
 
 const javascript = {
   "a.cjs": "exports.next = (n) => 1 + n;\nexports.other = () => 0;\n",
-  "b.cjs": "const n = 1;\nconst start = 1 + n;\nexports.get = () => start;\n",
+  "b.cjs":
+    "const n = 1;\nconst start = 1 + n;\nexports.get = () => start;\nexports.kept = start;\n",
 };
 
 /** In each, two rows run the changed line and one between them does not. */
@@ -95,7 +96,7 @@ describe.skipIf(!isolates)(`a written probe${needsBubblewrap}`, () => {
     240_000,
   );
 
-  const loading = 'show(() => require("./b.cjs").get());';
+  const loading = 'show(() => require("./b.cjs").kept);';
 
   it("does not count a row that only loads the changed line", async () => {
     expect(await observe(javascript, "b.cjs", loading)).toMatchObject({
@@ -104,7 +105,12 @@ describe.skipIf(!isolates)(`a written probe${needsBubblewrap}`, () => {
     });
   });
 
-  it("counts such a row if its result differs", async () => {
+  it("counts a row that runs a function which reads the changed constant", async () => {
+    const observed = await observe(javascript, "b.cjs", loading.replace("kept", "get()"));
+    expect(observed).toMatchObject({ calls: 1, coverage: { compared: 1 } });
+  });
+
+  it("counts a row that only loads the line if its result differs", async () => {
     const observed = await observe(javascript, "b.cjs", loading, "n + 2");
     expect(observed).toMatchObject({ calls: 1, coverage: { compared: 1 } });
   });
