@@ -6,7 +6,7 @@ import { isProtectedPath, isTestPath } from "../red-flags/test-and-protected-pat
 import { submodulePathsIn } from "../verify/git-sources.ts";
 import { selectPaths, textAt, type Path, type Tree } from "../tree.ts";
 
-interface UpdatedPackage {
+export interface UpdatedPackage {
   readonly name: string;
   /** The source files that import it. */
   readonly users: readonly Path[];

@@ -3,7 +3,10 @@ import { markLines } from "../../../core/comparison/coverage.ts";
 import { findMoves, withMoves } from "../../../core/comparison/moved-files.ts";
 import { findOwnCrash } from "../../../core/comparison/own-crashes.ts";
 import { compareTrees, findHunks } from "../../../core/comparison/undo-one-edit.ts";
-import { findUpdatedPackages } from "../../../core/comparison/updated-packages.ts";
+import {
+  findUpdatedPackages,
+  type UpdatedPackage,
+} from "../../../core/comparison/updated-packages.ts";
 import type { Config } from "../../../core/config/settings.ts";
 import { hasNoCallers, isDocument } from "../../../core/context/vendored-files.ts";
 import { memoizeWeakly } from "../../../core/kernel.ts";
