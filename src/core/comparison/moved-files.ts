@@ -1,9 +1,7 @@
 // The files that a change moves, so that each counts as an edit of its old text.
+import type { Moves } from "../patch/apply.ts";
 import { linesOf } from "../patch/diff.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
-
-/** From the new path of each moved file to its old one. */
-export type Moves = ReadonlyMap<Path, Path>;
 
 /** As in git, half of the text must stay. A file that keeps its name may keep less. */
 const [keptShareMin, sameNameBonus] = [0.5, 0.25];
@@ -46,13 +44,3 @@ function keptShare(old: ReadonlySet<string>, now: ReadonlySet<string>): number {
   const kept = [...now].filter((line) => old.has(line));
   return kept.length / Math.max(old.size, now.size);
 }
-
-/** The base with each moved file at its new path. Beside the head, it shows only the edits. */
-export const withMoves = (base: Tree, moves: Moves): Tree =>
-  withChanges(
-    base,
-    [...moves].flatMap(([to, from]) => [
-      { path: from, entry: null },
-      { path: to, entry: base.get(from) ?? null },
-    ]),
-  );

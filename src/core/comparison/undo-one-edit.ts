@@ -3,7 +3,7 @@ import type { ComparedChange } from "../../languages/scripts.ts";
 import { hasNoCallers } from "../context/vendored-files.ts";
 import { compareLines, linesOf } from "../patch/diff.ts";
 import { textAt, withChanges, type Path, type Tree } from "../tree.ts";
-import { withMoves, type Moves } from "./moved-files.ts";
+import { withMoves, type Moves } from "../patch/apply.ts";
 import { isBuildOutput } from "./readable-diff.ts";
 
 export interface Hunk {

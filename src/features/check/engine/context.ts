@@ -1,6 +1,7 @@
 // What the steps of a check share: the change, its sides in the sandbox, and the lines that ran.
 import { markLines } from "../../../core/comparison/coverage.ts";
-import { findMoves, withMoves } from "../../../core/comparison/moved-files.ts";
+import { findMoves } from "../../../core/comparison/moved-files.ts";
+import { withMoves } from "../../../core/patch/apply.ts";
 import { findOwnCrash } from "../../../core/comparison/own-crashes.ts";
 import { compareTrees, findHunks } from "../../../core/comparison/undo-one-edit.ts";
 import {

@@ -1,6 +1,6 @@
 // The repository's tests in a check: which of them the change breaks, and which new ones prove
 // nothing.
-import type { Moves } from "../../../core/comparison/moved-files.ts";
+import type { Moves } from "../../../core/patch/apply.ts";
 import { withChanges, type Path, type Tree } from "../../../core/tree.ts";
 import {
   charsIn,
