@@ -150,6 +150,7 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
   const hunks = changes.product.flatMap(({ path }) => findHunks(movedBase, head, path));
   const sources = changes.source.map(({ path }) => path);
   const data = changes.product.map(({ path }) => path).filter((path) => !sources.includes(path));
+  const updated: readonly UpdatedPackage[] = findUpdatedPackages(base, head, changes.manifests);
   const compared = compareTrees(base, head, [...sources, ...findReaders(data, head)], moves);
 
   const report = openReport();
@@ -188,7 +189,7 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
     /** The head's test files that may reach the change, nearest first. */
     nearTests: nearTestsOf(change),
     /** Packages and submodules with another version, and the source files that use them. */
-    updated: findUpdatedPackages(base, head, changes.manifests),
+    updated,
     hunks,
     compared,
     base: openSide(base, base, suites.base),
