@@ -34,6 +34,7 @@ const installer = fillTemplate(packageText("src/languages/python/templates/insta
   forTests: forTests.source,
   forDevelopment: forDevelopment.source,
 });
+const precompiler = packageText("src/languages/python/templates/precompile.py");
 const buildSources = packageText("src/languages/python/templates/build_sources.py");
 
 /** None if the repository declares nothing: its tests then use the host's packages. */
@@ -86,6 +87,7 @@ export function planPythonInstalls(tree: Tree, { scripts }: InstallOptions): rea
       source: manager === "pip" ? sources.join(", ") || (sessions[0]?.source ?? "") : lock,
       command: noCrates + call,
       ...(scripts === "offline" && { build: `python3 -I -c ${shellWord(buildSources)}` }),
+      precompile: `timeout 120 .venv/bin/python -I -S -c ${shellWord(precompiler)}`,
       shown: manager === "uv" ? "uv sync --frozen" : "uv pip install",
       inputs: [...tree.keys()].filter((path) => inputs.has(path)),
       registries,

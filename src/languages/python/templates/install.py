@@ -384,6 +384,3 @@ with scratch:
     {"pip": from_pip, "uv": from_uv, "poetry": from_poetry}[plan["manager"]]()
     install_additions()
     install_style()
-    # Without bytecode, every test run would compile the runner again.
-    run(sys.executable, "-I", "-m", "compileall", "-q", "--invalidation-mode=checked-hash",
-        *[site / name for name in ("_pytest", "pluggy", "coverage")], check=False)
