@@ -70,6 +70,16 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     expect(await printed(command, { ".quorum-script": "1" })).toBe(first);
   });
 
+  it("serves the jobs of a change that installs from its own manifests", async () => {
+    const { printed, project } = repository(sources, `${copying}; : own manifests`);
+    const edits = { "src/a.js": "new\n" };
+    const own = { project: { ...project, manifests: treeOf({ ...sources, ...edits }) } };
+    const first = await printed("cat out/* stamp", edits, own);
+    expect(first).toMatch(/^new\nb\n/u);
+    expect(await printed("cat out/* stamp", edits, own)).toBe(first);
+    expect(await printed("cat out/*")).toBe("a\nb\n");
+  });
+
   it("counts the time of the build, which a change will need", async () => {
     const { run } = repository(sources, copying);
     const { ms, savedMs = 0 } = finished(await run("true"));

@@ -11,7 +11,6 @@ import type {
   SandboxOutcome,
   SandboxProject,
 } from "../../../core/verify/sandbox-port.ts";
-import { treeDigest } from "../../../engine/tree/digest.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { insideTree } from "../bubblewrap.ts";
@@ -34,10 +33,7 @@ const isQuorums = (path: string): boolean => /^\.quorum-|(?:^|\/)quorumscript\//
 
 /** A generator must write its files itself, and online jobs change what is installed. */
 const mayUseSnapshot = ({ workspace, registries }: SandboxJob, project: SandboxProject): boolean =>
-  project.recipe !== undefined &&
-  workspace?.name !== null &&
-  registries === undefined &&
-  treeDigest(project.manifests) === treeDigest(project.base.tree);
+  project.recipe !== undefined && workspace?.name !== null && registries === undefined;
 
 /** @param scope what else decides a build: the project's id and the versions of its toolchains. */
 export type RunFromSnapshot = (
@@ -145,7 +141,8 @@ function requestOf(
   provision: Provision,
   scope: readonly string[],
 ): Request {
-  const base = project.base.tree;
+  // The base may not build with the packages of other manifests.
+  const base = project.manifests;
   const caches = cachesOf(project).filter((cache) => isRenewedIn(cache, job));
   const changes = changesBetween(base, job.tree).filter(
     ({ path }) => base.has(path) || !isQuorums(path),
