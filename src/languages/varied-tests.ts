@@ -55,7 +55,8 @@ export const variedFolder = "/tmp/quorum-varied";
  * - `["end", test, n, results, inputs, ms]` afterwards, with processor time. A result is `[place,
  *   text, markers, origin]`: the markers of coverage since the last one, and for a failure the
  *   line that caused it, after a "!" if it ended the test. The test's own place reports "ends". An
- *   input is `[place, assertion, address, arguments]`.
+ *   input is `[place, assertion, address, arguments, switches]`. The last are the boolean
+ *   parameters that the call leaves out, each with the opposite of its default.
  * - `["crash", trace]` for an error of its own.
  *
  * A test and an assertion are named `place#count`, because each may run several times.
@@ -71,6 +72,8 @@ export interface VariedPlan {
   readonly hangMs: number;
   /** A longer result ends in a digest. */
   readonly charsMax: number;
+  /** The markers that count if a child process runs them, which shows only in their files. */
+  readonly childMarkers?: readonly number[];
 }
 
 /** If its input is inside an assertion, no other assertion is evaluated. */

@@ -48,7 +48,9 @@ interface MarkedLines {
   unreached(output: string): readonly UnreachedLines[];
   /** The file of a marker that stands in no function, and so runs when that file loads. */
   fileLoadedBy(id: number): Path | undefined;
-  /** The same, but a line that runs while its module loads counts once a reader of it has run. */
+  /** The markers that show behaviour in a child process: the top of a file only for a program. */
+  readonly childMarkers: readonly number[];
+  /** The same as `unreached`, but a line that runs while its module loads needs a reader. */
   uncompared(output: string): readonly UnreachedLines[];
   /** Whether any marker can show that the change took part in a result. */
   readonly holdsCode: boolean;
@@ -107,6 +109,9 @@ export function markLines(
     lines: asMap(linesWhere(() => true)),
     holdsCode: changed.size > 0,
     fileLoadedBy: (id) => (all[id]?.isAtLoad ? pathOf.get(all[id]) : undefined),
+    childMarkers: [...pathOf].flatMap(([site, path], id) =>
+      !site.isAtLoad || isProgram(path, head) ? id : [],
+    ),
     watch: (job) => ({
       ...job,
       // What the build or an earlier job of a workspace ran does not count.
@@ -143,6 +148,10 @@ export function markLines(
       ),
   };
 }
+
+/** The top of such a file is its behaviour, and not mere loading. */
+export const isProgram = (path: Path, tree: Tree): boolean =>
+  /(?:^|\/)(?:__main__\.py|index\.php)$/u.test(path) || !!textAt(tree, path)?.startsWith("#!");
 
 function parseFile(head: Tree, path: Path, syntax: Syntax) {
   const [language, text] = [syntax.languageOf(path), textAt(head, path)];

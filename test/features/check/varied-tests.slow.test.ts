@@ -192,6 +192,60 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     ]);
   });
 
+  it("only list a failure for a value of a kind that no test passes", async () => {
+    const { found, verdict } = await inNode(
+      "export const label = (item) => String(item.name«|.toString()»);",
+      'test("a", () => assert.equal(lib.label({ name: "a" }), "a"));',
+    );
+    expect(verdict).toBe("passed");
+    expect(found).toEqual([expect.stringMatching(/^difference: lib\.label\((?:\{\}|1|.*null)/u)]);
+  });
+
+  it("compare a program that a test starts", async () => {
+    const { findings, coverage } = await check("node --test", {
+      "package.json": '{ "private": true }',
+      "main.js":
+        "function initial(text) { return text«.charAt(0)|[0]».toUpperCase(); }\n\n" +
+        "const unused = «1|2»;\n\nconsole.log(initial(process.argv[2]));",
+      "a.test.js": `const { spawnSync } = require("child_process");
+        function run(name) { return spawnSync(process.execPath, ["main.js"].concat(name)); }
+        const [test, assert] = [require("node:test"), require("assert")];
+        test("a", () => {
+          const result = run("ab");
+          assert.equal(result.status, 0);
+        });`,
+    });
+    expect(findings).toContainEqual(
+      expect.objectContaining({
+        kind: "regression",
+        after: expect.stringMatching(/^throws Type/u),
+      }),
+    );
+    expect(coverage?.uncompared).toEqual([{ path: "main.js", lines: [3] }]);
+  });
+
+  it("compare a Python program that a test starts", async () => {
+    const { verdict, coverage } = await inPython(
+      "def main():\n    print(«2|1 + 1»)\n\nif __name__ == '__main__':\n    main()\n",
+      "    def test_main(self):\n        import subprocess, sys\n" +
+        "        assert subprocess.check_output([sys.executable, 'shop.py']) == b'2\\n'\n",
+    );
+    expect([verdict, coverage?.compared]).toEqual(["passed", 1]);
+  });
+
+  it("turn a declared switch that no test names, and rename the keys of data", async () => {
+    const { found } = await inPython(
+      "def total(n, exact=False):\n    «if exact: n = n[0]»\n    return n\n\n" +
+        "def initials(stock):\n    return [key«[:1]|[0]» for key in stock]\n",
+      "    def test_total(self):\n        assert shop.total(1) == 1\n" +
+        "    def test_initials(self):\n        assert shop.initials({'hat': 1}) == ['h']\n",
+    );
+    expect(found).toEqual([
+      expect.stringMatching(/^regression: shop\.initials\(\{"": \d\}\)$/u),
+      expect.stringMatching(/^regression: shop\.total\(\d, exact=True\)$/u),
+    ]);
+  });
+
   it("work in Python, with mocks, enumerations, coroutines, hangs and refusals", async () => {
     const { findings, found } = await inPython(
       [

@@ -9,7 +9,9 @@ interface Script {
 }
 
 const start = "varied calls: ";
-const keptShape = z.array(z.object({ code: z.string(), given: argumentsShape }));
+const keptShape = z.array(
+  z.object({ code: z.string(), given: argumentsShape, isUnusual: z.boolean().optional() }),
+);
 
 /** A call is found again by its code, because the places of tests change. */
 export type KeptCall = z.infer<typeof keptShape>[number];
@@ -19,7 +21,7 @@ export const holdsKeptCalls = ({ script }: Script): boolean => script.startsWith
 export function writeKeptCalls(variants: readonly Variant[], { places }: RewrittenTests): string {
   const calls = variants.flatMap(({ input }) => {
     const place = input && places.get(input.place);
-    return place ? { code: codeOf(place), given: input.given } : [];
+    return place ? { code: codeOf(place), given: input.given, isUnusual: input.isUnusual } : [];
   });
   return start + JSON.stringify(calls.filter((one) => JSON.stringify(one).length < 2000));
 }

@@ -39,10 +39,16 @@ export function openChance(seed: number) {
   function pick<T>(items: readonly T[]): T | undefined {
     return items[below(items.length)];
   }
-  return { below, pick };
+  const shuffle = <T>(items: readonly T[]): readonly T[] =>
+    items
+      .map((one) => [below(2 ** 30), one] as const)
+      .toSorted(([a], [b]) => a - b)
+      .map(([, one]) => one);
+  return { below, pick, shuffle };
 }
 
-const [charsMax, partsMax] = [5000, 40];
+const [charsMax, partsMax, optionsMax] = [5000, 40, 12];
+const edgeKeys = ["", "0", "a.b", "a b", "constructor"];
 const edgeTexts = ["\r\n", "😀", "%20", ..."\n\r\t é0A\\/.,:-_'\"".split("")];
 /** Texts that code may take for another kind of value, or for a member of every object. */
 const misleadingTexts = ["True", "false", "null", "None", "NaN", "0", "-1", "1.5", "constructor"];
@@ -95,6 +101,7 @@ interface Stock {
   readonly words: readonly string[];
   readonly texts: readonly string[];
   readonly size: () => number;
+  readonly isKnownName: Vocabulary["isKnownName"];
 }
 
 /** @param calls those of the tests. */
@@ -109,6 +116,7 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
   const stock: Stock = {
     chance,
     literals: vocabulary.texts,
+    isKnownName: (word) => vocabulary.isKnownName(word),
     words: [...new Set([...vocabulary.texts, ...vocabulary.texts.flatMap(tokensOf)])],
     texts: [...parts.values()].flat().flatMap(({ term }) => (typeof term === "string" ? term : [])),
     size: () =>
@@ -129,13 +137,33 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
   }
 
   return {
-    /** The values that most often go wrong, one at a time. */
-    edges: ({ callee, given }: Call): readonly Arguments[] =>
-      partsOfCall(callee, given)
+    /**
+     * The values that most often go wrong, one at a time. Time may end early, so each part's first
+     * edge comes first, and the others in no order.
+     */
+    edges({ callee, given }: Call): readonly Arguments[] {
+      const byPart = partsOfCall(callee, given)
         .slice(0, partsMax)
-        .flatMap((part) =>
+        .map((part) =>
           [...edgesOf(part.term, slotAt(part.slot), stock), ...nullFor(part)].map(part.put),
-        ),
+        );
+      return [
+        ...chance.shuffle(byPart.flatMap((all) => all.slice(0, 1))),
+        ...chance.shuffle(byPart.flatMap((all) => all.slice(1))),
+      ];
+    },
+    /** What no test allows: null, a missing key or argument, or a number for a text. */
+    unusual({ callee, given }: Call): readonly Arguments[] {
+      if (!vocabulary.mayBeAbsent) return [];
+      const last = given.findLastIndex((one) => !isNamed(one));
+      const isOpen = ({ slot }: Pick<Part, "slot">): boolean => slotAt(slot).choices === null;
+      const shorter = last >= 0 && isOpen({ slot: `${callee}(${last}` });
+      return partsOfCall(callee, given)
+        .slice(0, partsMax)
+        .filter(isOpen)
+        .flatMap((part) => unusualTerms(part.term, slotAt(part.slot)).map(part.put))
+        .concat(shorter ? [given.toSpliced(last, 1)] : []);
+    },
     vary(call: Call): Arguments {
       let given = chance.below(8) === 0 ? borrowArguments(call) : call.given;
       for (let edits = chance.pick([1, 1, 1, 2, 2, 3]); edits > 0; edits -= 1) {
@@ -154,7 +182,31 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
   };
 }
 
-function edgesOf(term: Term, slot: Slot, { literals }: Stock): readonly Term[] {
+function unusualTerms(term: Term, slot: Slot): readonly Term[] {
+  if (term === null || isNamed(term)) return [];
+  const fields = fieldsOf(term) ?? [];
+  const lacking = fields.flatMap(([key], at) =>
+    slot.isRequired(key) ? [withFields(term, fields.toSpliced(at, 1))] : [],
+  );
+  return [null, ...lacking, ...(typeof term === "string" ? [1] : [])];
+}
+
+/** Other options of the tests, and other names for the keys that are the user's data. */
+function edgesOfFields(term: Term, slot: Slot, { isKnownName }: Stock): readonly Term[] {
+  const fields = fieldsOf(term) ?? [];
+  const added = slot.options
+    .flatMap((same) => same.slice(0, 1))
+    .filter(([key]) => !fields.some(([own]) => own === key))
+    .slice(0, optionsMax)
+    .map((field) => [...fields, field]);
+  const at = isNamed(term) ? -1 : fields.findIndex(([key]) => !isKnownName(key));
+  const renamed = (at < 0 ? [] : edgeKeys).map((key) =>
+    fields.with(at, [key, fields[at]?.[1] ?? null]),
+  );
+  return [...added, ...renamed].map((one) => withFields(term, one));
+}
+
+function edgesOf(term: Term, slot: Slot, stock: Stock): readonly Term[] {
   if (typeof term === "boolean") return [!term];
   if (term === null) return slot.terms.slice(0, 3);
   if (typeof term !== "object" && slot.choices) {
@@ -168,7 +220,7 @@ function edgesOf(term: Term, slot: Slot, { literals }: Stock): readonly Term[] {
       `${term} `,
       ` ${term}`,
       term.toUpperCase(),
-      ...literals.slice(0, 8),
+      ...stock.literals.slice(0, 8),
       ...misleadingTexts,
     ];
   }
@@ -176,7 +228,8 @@ function edgesOf(term: Term, slot: Slot, { literals }: Stock): readonly Term[] {
   if (isList(term)) return slot.isTuple ? [] : [[], term.slice(0, 1), [...term, ...term]];
   if ("float" in term) return [0, -term.float, term.float / 3].map((float) => ({ float }));
   if ("bytes" in term) return [{ bytes: "" }];
-  if (!("kept" in term)) return smallerTerms(term, slot);
+  if ("tuple" in term) return smallerTerms(term, slot);
+  if ("fields" in term) return [...smallerTerms(term, slot), ...edgesOfFields(term, slot, stock)];
   const { member } = term;
   return member?.names.map((name) => ({ ...term, member: { ...member, name } })) ?? [];
 }

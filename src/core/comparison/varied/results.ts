@@ -27,7 +27,14 @@ const term: z.ZodType<Term> = z.lazy(() =>
 export const argumentsShape = z.array(term);
 
 const resultShape = z.tuple([z.int(), z.string(), z.array(z.int()), z.string().optional()]);
-const inputShape = z.tuple([z.int(), z.string(), z.string(), argumentsShape]);
+const switchesShape = z.array(z.tuple([z.string(), z.boolean()]));
+const inputShape = z.tuple([
+  z.int(),
+  z.string(),
+  z.string(),
+  argumentsShape,
+  switchesShape.optional(),
+]);
 const lineShape = z.union([
   z.tuple([z.literal("begin"), z.string(), z.int()]),
   z.tuple([
@@ -58,6 +65,10 @@ export interface Input {
   readonly assertion: string;
   readonly address: string;
   readonly given: readonly Term[];
+  /** Declared options that the call leaves out, with the opposite of their defaults. */
+  readonly switches?: readonly (readonly [string, boolean])[] | undefined;
+  /** It lacks a value, or has one of a kind, that no test gives there. Callers may never do so. */
+  readonly isUnusual?: boolean | undefined;
 }
 
 /** One run of one test. It has no results if the varied call was never made. */
@@ -117,11 +128,12 @@ export function readLog(output: string) {
       test,
       n,
       results: resultsOf(kind === "end" ? results : [[placeOfName(test), cut, [], "!"]]),
-      inputs: inputs.map(([place, assertion, address, given]) => ({
+      inputs: inputs.map(([place, assertion, address, given, switches]) => ({
         place,
         assertion,
         address,
         given,
+        switches,
       })),
       ms,
     });

@@ -40,7 +40,9 @@ export function openSearch(survey: Survey, markers: Markers) {
   };
   const callOf = (input: Input): Call => ({ callee: calleeOf(input), given: input.given });
   const chance = openChance(1);
-  const calls = [...survey.after.values()].flatMap(({ inputs }) => inputs.map(callOf));
+  const calls = [...survey.after.values()]
+    .flatMap(({ inputs }) => inputs.flatMap((one) => [one, ...withSwitches(one, survey)]))
+    .map(callOf);
   const mutations = openMutations(calls, survey.vocabulary, chance);
   const parents = chooseSeeds(survey, findings);
   const tried = new Set<string>();
@@ -57,9 +59,16 @@ export function openSearch(survey: Survey, markers: Markers) {
     const ran = findings.markersOf(after.results);
     const path = `${seed.input.place} ${ran.toSorted((a, b) => a - b).join()}`;
     const isAccepted = [before, after].every(({ results }) => results.every(isWorking));
-    if (!isAccepted || paths.size === paths.add(path).size) return;
+    if (!isAccepted || seed.input.isUnusual || paths.size === paths.add(path).size) return;
     for (const id of ran) parents.set(id, [...(parents.get(id) ?? []), seed]);
   };
+  function edgesOf(seed: Seed): readonly Seed[] {
+    const call = callOf(seed.input);
+    const unusual = mutations.unusual(call).map((given) => withArguments(seed, given, true));
+    const usual = mutations.edges(call).map((given) => withArguments(seed, given));
+    const rest = inTurns([usual.slice(3), chance.shuffle(unusual).slice(0, 20)]);
+    return [...usual.slice(0, 3), ...rest].slice(0, 150);
+  }
   function explore(): Round | null {
     progress.push(paths.size + findings.suspects().length);
     if (progress.length > 2 && progress.at(-1) === progress.at(-2)) return null;
@@ -69,12 +78,7 @@ export function openSearch(survey: Survey, markers: Markers) {
     const drawn = Array.from({ length: variantsMax }, () => chance.pick(chance.pick(groups) ?? []))
       .filter((one) => one !== undefined)
       .filter(inFirstTests(survey));
-    const edges = (progress.length === 1 ? [...new Set(drawn)].slice(0, 200) : []).map((seed) =>
-      mutations
-        .edges(callOf(seed.input))
-        .slice(0, 60)
-        .map((given) => withArguments(seed, given)),
-    );
+    const edges = (progress.length === 1 ? [...new Set(drawn)].slice(0, 200) : []).map(edgesOf);
     const varied = drawn.map((seed) => withArguments(seed, mutations.vary(callOf(seed.input))));
     const all = [...repeatedIn(survey), ...inTurns([inTurns(edges), varied])];
     return plan(all.slice(0, variantsMax), keepParent);
@@ -95,10 +99,20 @@ type Learn = (seed: Seed, before: Repetition, after: Repetition) => void;
 
 const isWorking = ({ text }: Result): boolean => isWorkingResult(text) && !text.startsWith("fails");
 const seedKey = ({ test, input }: Seed): string => `${test} ${input.address} ${keyOf(input.given)}`;
-const withArguments = ({ test, input }: Seed, given: Arguments): Seed => ({
-  test,
-  input: { ...input, given },
-});
+const withArguments = (
+  { test, input }: Seed,
+  given: Arguments,
+  isUnusual = input.isUnusual,
+): Seed => ({ test, input: { ...input, given, isUnusual } });
+
+/** The call as a test might also make it. Keyword arguments come last. */
+function withSwitches(input: Input, { vocabulary }: Survey): readonly Input[] {
+  const switches = input.switches?.filter(([name]) => !vocabulary.newNames.has(name)) ?? [];
+  const named = input.given.at(-1);
+  if (switches.length === 0 || !named) return [];
+  const fields = [...(fieldsOf(named) ?? []), ...switches];
+  return [{ ...input, given: input.given.with(-1, withFields(named, fields)) }];
+}
 
 /** Each test and each file costs time to start, so a round keeps to those that are drawn first. */
 function inFirstTests(survey: Survey): (seed: Seed) => boolean {
@@ -144,12 +158,12 @@ function repeatedIn({ after, repeated, tests }: Survey): readonly Seed[] {
   const seeds = [...after.values()].flatMap(({ test, inputs }) =>
     inputs.map((input) => ({ test, input })),
   );
-  return repeated.flatMap(({ code, given }) => {
+  return repeated.flatMap(({ code, given, isUnusual }) => {
     const seed = seeds.find(({ input }) => {
       const place = tests.places.get(input.place);
       return place && codeOf(place) === code;
     });
-    return seed ? withArguments(seed, given) : [];
+    return seed ? withArguments(seed, given, isUnusual) : [];
   });
 }
 
@@ -185,7 +199,7 @@ function chooseSeeds(survey: Survey, findings: Findings): Map<number, readonly S
       };
       const ran = assertion ? findings.markersOf(results.filter(isInside), test) : everywhere;
       const given = withoutNewOptions(input.given, survey.vocabulary.newNames);
-      if (!canVary(given)) continue;
+      if (!canVary(given) && !input.switches?.length) continue;
       const seed = { test, input: { ...input, given } };
       for (const id of ran) if (!seeds.get(id)?.push(seed)) seeds.set(id, [seed]);
     }

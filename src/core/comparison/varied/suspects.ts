@@ -73,6 +73,7 @@ export function openFindings(survey: Survey, markers: Markers) {
     // Without markers, only a difference shows that the change took part.
     if (own.some(isOfChange) || (!markers.isKnown() && divergence)) calls += 1;
     if (!divergence || (variant.input && divergence.kind === "mended")) return;
+    if (variant.input?.isUnusual && divergence.kind !== "fails") return;
     const path = all.filter(isOfChange).toSorted((a, b) => a - b);
     const suspect = { ...variant, ...divergence, markers: path };
     const group = groupOf(suspect, survey);
@@ -135,8 +136,11 @@ function groupOf({ kind, input, before, after, markers }: Suspect, survey: Surve
   return JSON.stringify([kind, input === null, symptom]);
 }
 
+/** An unusual input counts as larger than any other. */
 const sizeOf = ({ input, before, after }: Suspect): number =>
-  keyOf(input?.given ?? []).length + Math.min(before.length, after.text.length) / 1000;
+  (input?.isUnusual ? 1e6 : 0) +
+  keyOf(input?.given ?? []).length +
+  Math.min(before.length, after.text.length) / 1000;
 
 /** The first item of each list, then the second of each, and so on. */
 export function inTurns<T>(lists: readonly (readonly T[])[]): readonly T[] {
@@ -144,11 +148,19 @@ export function inTurns<T>(lists: readonly (readonly T[])[]): readonly T[] {
   return Array.from({ length }, (_, i) => lists.flatMap((one) => one.slice(i, i + 1))).flat();
 }
 
-const [failuresFirst, suspectsMax] = [6, 16];
+const [failuresFirst, unusualMax, suspectsMax] = [6, 3, 16];
 
-/** Some failures first, and then the kinds in turns, the smallest of each kind first. */
+/**
+ * Some failures first, and then the kinds in turns, the smallest of each kind first. An unusual
+ * input adds nothing where a usual one fails at the same line.
+ */
 function rankSuspects(all: readonly Suspect[]): readonly Suspect[] {
-  const sorted = all.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  const bySize = all.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  const failures = bySize.filter(({ kind }) => kind === "fails");
+  const unusual = [...Map.groupBy(failures, ({ after }) => after.origin).values()]
+    .flatMap(([one]) => (one?.input?.isUnusual ? one : []))
+    .slice(0, unusualMax);
+  const sorted = bySize.filter((one) => !one.input?.isUnusual || unusual.includes(one));
   const first = sorted.filter(({ kind }) => kind === "fails").slice(0, failuresFirst);
   const rest = sorted.filter((one) => !first.includes(one));
   const kinds = Map.groupBy(rest, ({ kind, input }) => `${kind} ${input === null}`);

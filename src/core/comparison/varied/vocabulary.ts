@@ -3,6 +3,7 @@
 import { hasNoCallers, isDocument } from "../../context/vendored-files.ts";
 import { isTestPath } from "../../red-flags/test-and-protected-paths.ts";
 import { isSameEntry, textAt, type Path, type Tree } from "../../tree.ts";
+import { findHunks } from "../undo-one-edit.ts";
 import { splitList } from "../../../languages/syntax.ts";
 import { supportAt } from "../../../languages/table.ts";
 
@@ -18,6 +19,10 @@ export interface Vocabulary {
   readonly unions: readonly (readonly (string | number)[])[];
   /** Whether a slot is declared with a type that fixes its length, or excludes an empty list. */
   isTuple(slot: string): boolean;
+  /** Whether the base's sources use this word, so that a key with it is an option and no data. */
+  isKnownName(word: string): boolean;
+  /** False where declared types cover the change, and none near it admits a missing value. */
+  readonly mayBeAbsent: boolean;
   /** Whether the repository's sources define a function or class of this name. */
   defines(name: string): boolean;
 }
@@ -49,7 +54,8 @@ export function readVocabulary(base: Tree, head: Tree): Vocabulary {
     .map((path) => textAt(base, path))
     .join("\n")
     .slice(0, sourceCharsMax);
-  const oldNames = new Set(wordsIn(old.replace(/^[ \t]*(?:\/[/*]|\*|#).*/gmu, "")));
+  const oldCode = old.replace(/^[ \t]*(?:\/[/*]|\*|#).*/gmu, "");
+  const oldNames = new Set(oldCode.match(/[a-z_$][\w$]+/giu));
   const diff = `${removed}\n${added}`;
   const defined = new Set(old.match(/(?<=\b(?:def|class|function\*?|const|let|var) )[\w$]+/gu));
   return {
@@ -63,8 +69,26 @@ export function readVocabulary(base: Tree, head: Tree): Vocabulary {
     keywords: new Set(old.match(/(?<=["'])[a-z][\w-]{1,40}(?=["'])/giu)),
     unions: unionsIn(old),
     isTuple: openTuples(old),
+    isKnownName: (word) => oldNames.has(word),
+    mayBeAbsent: changed.some(
+      (path) => supportAt(path)?.variation && admitsAbsence(base, head, path),
+    ),
     defines: (name) => defined.has(name),
   };
+}
+
+const nearLinesMax = 12;
+
+function admitsAbsence(base: Tree, head: Tree, path: Path): boolean {
+  const text = textAt(base, path) ?? "";
+  if (text !== "" && !/\.[cm]?tsx?$/u.test(path) && !/\) -> /u.test(text)) return true;
+  const lines = text.split("\n");
+  const near = findHunks(head, base, path).flatMap(({ line, added }) =>
+    lines.slice(Math.max(0, line - nearLinesMax), line + added + nearLinesMax),
+  );
+  return near.some((line) =>
+    /\b(?:None|null|undefined|Optional|[aA]ny|unknown)\b|\?[.?:]/u.test(line),
+  );
 }
 
 const member = /(["'])([^"'\n]{0,60})\1|(?<![\w.])-?\d{1,15}\b/gu;

@@ -250,6 +250,7 @@ function openCoverage(compared: ComparedChange, syntax: Syntax) {
     effectOf: marked.effectOf,
     namedIn: marked.namedIn,
     holdsCode: marked.holdsCode,
+    childMarkers: marked.childMarkers,
     isKnown: (): boolean => isUsable,
     /** Also those in which a call hung or threw. */
     linesIn: (output: string) => marked.read(output, "some"),

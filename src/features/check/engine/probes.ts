@@ -1,6 +1,6 @@
 // Runs a written probe on both sides: which of its rows differ, and which count as a comparison.
 import type { Probe } from "../../../core/comparison/changed-and-slow-calls.ts";
-import { reportOf } from "../../../core/comparison/coverage.ts";
+import { isProgram, reportOf } from "../../../core/comparison/coverage.ts";
 import { shellHarness } from "../../../core/comparison/harness.ts";
 import { callsNewCode } from "../../../core/comparison/pasteable-calls.ts";
 import { pasteableRow } from "../../../core/comparison/row-code.ts";
@@ -13,7 +13,7 @@ import {
 } from "../../../core/comparison/script-output.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { clipText } from "../../../core/text/clip.ts";
-import { textAt, type Path } from "../../../core/tree.ts";
+import { type Path } from "../../../core/tree.ts";
 import { compareProbe } from "../../../engine/agents/probes.ts";
 import { isSlip } from "../../../engine/agents/scripts.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
@@ -107,7 +107,8 @@ async function selectCompared(
 /** The top of a program that a command starts is its behaviour, and not mere loading. */
 function startsFile(command: string, path: Path, { head }: CheckContext): boolean {
   const name = path.slice(path.lastIndexOf("/") + 1);
-  const isProgram =
-    /^(?:__main__\.py|index\.php)$/u.test(name) || textAt(head.tree, path)?.startsWith("#!");
-  return isProgram || command.split(/\s+/u).some((word) => `/${word}`.endsWith(`/${name}`));
+  return (
+    isProgram(path, head.tree) ||
+    command.split(/\s+/u).some((word) => `/${word}`.endsWith(`/${name}`))
+  );
 }

@@ -161,6 +161,7 @@ function judge(suspect: Suspect, survey: Survey, context: CheckContext): Ruling 
   if (!input && isOfHead && isEdited && !after.endsTest) return asked;
   if (!isWorkingResult(before) || isWorkingResult(after.text)) return open();
   if (isTestedFailure(after, survey.earlier ?? survey, context)) return asked;
+  if (input?.isUnusual) return open("No test passes such a value, so callers may never do so.");
   const callee = calleeOf(suspect, survey);
   const { reachable, vocabulary } = survey;
   const isUnlisted = reachable && vocabulary.defines(callee) && !reachable.has(callee);

@@ -141,7 +141,13 @@ function openSides(
     const command = side?.command ?? "";
     const { deletions } = partWith(wanted, suiteFilesIn(whole, project.folder), whole, command);
     const tree = withoutSetAside(withChanges(whole, deletions), side ?? undefined);
-    return variedJob(tests, { tree, command }, plan, limitMs);
+    const { childMarkers } = context.coverage;
+    return variedJob(
+      tests,
+      { tree, command },
+      name === "head" ? { ...plan, childMarkers } : plan,
+      limitMs,
+    );
   }
   return {
     owner,
@@ -244,7 +250,7 @@ async function runSearch(search: Search, sides: VariedSides, limitMs: number): P
   let spentMs = 0;
   async function play(round: Round | null): Promise<boolean> {
     if (round === null) return false;
-    const shareMs = Math.min(1500, roundMs / Object.keys(round.variants).length);
+    const shareMs = Math.min(2500, roundMs / Object.keys(round.variants).length);
     const plan = planOf(round.variants, shareMs);
     const { before, after } = await runBoth(sides, round.files, plan, roundMs + startMs);
     spentMs += Math.max(before.ms, after.ms);

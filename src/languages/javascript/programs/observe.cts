@@ -3,13 +3,15 @@
 // that Node 12 lacks, and it keeps what it needs before tests can replace it.
 import type { Term, VariedPlan } from "../../varied-tests.ts";
 
-const { openSync, readFileSync, writeSync }: typeof import("node:fs") = require("fs");
+const fs: typeof import("node:fs") = require("fs");
+const children: typeof import("node:child_process") = require("child_process");
 const timers: typeof import("node:timers") = require("timers");
 const vm: typeof import("node:vm") = require("vm");
 const { Buffer }: typeof import("node:buffer") = require("buffer");
 const { createHash }: typeof import("node:crypto") = require("crypto");
 const { isProxy }: typeof import("node:util/types") = require("util").types;
 
+const { openSync, readFileSync, readdirSync, renameSync, writeSync } = fs;
 const { setTimeout: startTimer, clearTimeout: clearTimer } = timers;
 const { cpuUsage, hrtime, exit } = process;
 const { stringify } = JSON;
@@ -56,7 +58,17 @@ const isPlain = (value: object) => !Object.getPrototypeOf(Object.getPrototypeOf(
 const isThenable = (value: unknown): value is Promise<unknown> => tagOf(value) === "Promise";
 const opaque = new Error("(an object)");
 
-/** Responses, mocks and elements show what a test would read from them. */
+function printCommand(value: object): string | undefined {
+  const { stdout, stderr, status, exitCode = status } = Object(value);
+  const isText = (one: unknown) => typeof one === "string" || Buffer.isBuffer(one);
+  if (typeof exitCode !== "number" || !isText(stdout) || !isText(stderr)) return undefined;
+  const uncaught = exitCode !== 0 && /^(\w*Error\b.*)\n\s+at /m.exec(String(stderr));
+  return uncaught
+    ? "throws " + uncaught[1]
+    : "exits with code " + exitCode + ": " + stdout + stderr;
+}
+
+/** Responses, commands, mocks and elements show what a test would read from them. */
 function printKnown(value: object, inner: (one: unknown) => string): string | undefined {
   const { status, statusCode, headers, text, body, mock, outerHTML } = Object(value);
   const code = status || statusCode;
@@ -67,7 +79,7 @@ function printKnown(value: object, inner: (one: unknown) => string): string | un
   if (mock && Array.isArray(mock.calls)) {
     return "calls " + inner(mock.calls.map((one: object) => Object(one).arguments || one));
   }
-  return typeof outerHTML === "string" ? outerHTML : undefined;
+  return typeof outerHTML === "string" ? outerHTML : printCommand(value);
 }
 
 /** @param isAsserted otherwise only plain data is read, since a getter could have effects. */
@@ -124,8 +136,40 @@ function steady(text: string): string {
 
 let markers: [holder: object, name: string][] = [];
 
+let hasChildren = false;
+
+/** Tests may take these functions from their module before any of them reaches the runtime. */
+function watchChildren(owner: object, name: string): void {
+  const apply = (start: () => unknown, self: unknown, given: unknown[]): unknown => {
+    if (!hasChildren) {
+      hasChildren = true;
+      takeMarkerFiles();
+    }
+    return Reflect.apply(start, self, given);
+  };
+  Reflect.set(owner, name, new Proxy(Reflect.get(owner, name), { apply }));
+}
+watchChildren(children.ChildProcess.prototype, "spawn");
+for (const name of ["spawnSync", "execSync", "execFileSync"]) watchChildren(children, name);
+
+/** A renamed file still shows that its marker ran, and the next child can make it again. */
+function takeMarkerFiles(): number[] {
+  const wanted = (hasChildren && plan && plan.childMarkers) || [];
+  const present = new Set(wanted.length > 0 ? readdirSync("/tmp") : []);
+  return wanted.filter((id) => {
+    const name = ".quorum-ran-" + id;
+    try {
+      return present.has(name) && (renameSync("/tmp/" + name, "/tmp/" + name + "x"), true);
+    } catch {
+      // Another process of the runner has taken it.
+      return false;
+    }
+  });
+}
+
 function watchMarkers(trim: object): void {
   if (isProxy(Object.getPrototypeOf(trim))) return;
+  takeMarkerFiles();
   const has = (target: object, name: string | symbol) => {
     if (typeof name !== "string" || !name.startsWith("quorum")) return name in target;
     markers.push([trim, name]);
@@ -140,7 +184,7 @@ function takeMarkers(): number[] {
   const taken = markers;
   markers = [];
   for (const [holder, name] of taken) Reflect.deleteProperty(holder, name);
-  return taken.map(([, name]) => Number(name.slice("quorum".length)));
+  return taken.map(([, name]) => Number(name.slice("quorum".length))).concat(takeMarkerFiles());
 }
 
 // Results.

@@ -15,12 +15,13 @@ import os
 import posix
 import re
 import signal
+import subprocess
 import sys
 import threading
 import traceback
 from hashlib import sha1
 from json import dumps
-from os import write
+from os import listdir, rename, write
 from time import monotonic, process_time
 
 FOLDER = os.path.dirname(__file__)
@@ -68,6 +69,12 @@ def print_known(value):
         with contextlib.suppress(Exception):
             return "HTTP %d %s" % (value.status_code, getattr(value, "text", None) or value.content)
         return "HTTP %d" % value.status_code
+    if kind is subprocess.CompletedProcess:
+        out, errors = [one.decode("utf8", "replace") if type(one) is bytes else one or ""
+                       for one in (value.stdout, value.stderr)]
+        if value.returncode and "Traceback (most recent call last)" in errors:
+            return "throws " + errors.strip().splitlines()[-1]
+        return "exits with code %s: %s" % (value.returncode, out + errors)
     if kind.__name__ == "Result" and hasattr(value, "exit_code"):
         if value.exception and not isinstance(value.exception, SystemExit):
             return "throws " + error_text(value.exception)
@@ -126,9 +133,35 @@ def steady(text):
     return text[: PLAN["charsMax"]] + "… " + sha1(ascii(text).encode()).hexdigest()
 
 
+CHILD_MARKERS = {".quorum-ran-%d" % one: one for one in PLAN.get("childMarkers", ())}
+has_children, start_child = False, subprocess.Popen.__init__
+
+
+@functools.wraps(start_child)
+def note_child(*given, **named):
+    global has_children
+    if not has_children:
+        has_children = True
+        take_marker_files()
+    start_child(*given, **named)
+
+
+subprocess.Popen.__init__ = note_child
+
+
+def take_marker_files():
+    """A renamed file still shows that its marker ran, and the next child can make it again."""
+    taken = []
+    for name in CHILD_MARKERS.keys() & listdir("/tmp") if has_children else ():
+        with contextlib.suppress(OSError):
+            rename("/tmp/" + name, "/tmp/" + name + "x")
+            taken.append(CHILD_MARKERS[name])
+    return taken
+
+
 def take_markers():
     """Markers of coverage add their names to a module, and run again once those are gone."""
-    names, taken = vars(posix), []
+    names, taken = vars(posix), take_marker_files()
     while True:
         name, value = names.popitem()
         if not name.startswith("quorum"):
@@ -333,7 +366,19 @@ def terms_of(given, named, kept):
     return terms + [{"fields": [[k, term_of(v, kept)] for k, v in named.items()], "isNamed": True}]
 
 
-def vary(place, given, named):
+def switches_of(function, given, named):
+    try:
+        if not re.match(r"/w/(?!.*site-packages)", sys.modules[function.__module__].__file__):
+            return []
+        left = list(inspect.signature(function).parameters.values())
+        left = [one for i, one in enumerate(left) if i >= len(given) or one.kind == one.KEYWORD_ONLY]
+    except Exception:
+        return []
+    return [[one.name, not one.default] for one in left
+            if type(one.default) is bool and one.name not in named and one.name[0] != "_"]
+
+
+def vary(place, given, named, function=None):
     run = current
     if not run:
         return given, named
@@ -341,6 +386,7 @@ def vary(place, given, named):
     address, kept = count(run.counts, key), []
     if PLAN["variants"] is None and len(run.inputs) < INPUTS_MAX:
         entry = [place, run.assertion, address, terms_of(given, named, kept)]
+        entry.append(switches_of(function, given, named))
         if len(dumps(entry)) < INPUT_CHARS_MAX:
             run.inputs.append(entry)
     if not run.wanted or not run.wanted.startswith(key + "#"):
@@ -367,7 +413,7 @@ def vary(place, given, named):
 
 def call(place, function):
     def varied(*given, **named):
-        given, named = vary(place, given, named)
+        given, named = vary(place, given, named, function)
         return function(*given, **named)
 
     return varied if current else function

@@ -57,13 +57,26 @@ it("leaves out only the keys that some test leaves out", () => {
     ["id", 1],
     ["note", "a"],
   ] as const;
-  const all = variantsOf("", { fields: [id, note] }, { fields: [id] });
+  const all = variantsOf("one.id + one.note", { fields: [id, note] }, { fields: [id] });
   expect(new Set(all.map(keysOf))).toEqual(new Set(["id", "id,note"]));
 });
 
 it("puts null only where some test has it", () => {
   expect(variantsOf("", ["a", "b"], [null])).toContainEqual([null, "b"]);
   expect(variantsOf("", ["a", "b"]).flat()).not.toContain(null);
+});
+
+it.each([
+  ["a.js", "function f(name) {", true],
+  ["a.ts", "function f(name: string) {", false],
+  ["a.ts", "function f(name?: string) {", true],
+  ["a.py", "def f(name: str) -> str:", false],
+  ["a.py", "def f(name: str | None) -> str:", true],
+])("leaves a value out only where no type forbids that: %s with `%s`", (path, head, isTried) => {
+  const side = (n: number) => treeOf({ [path]: `${head}\n  return ${n}\n` });
+  const call = { callee: "f", given: ["a"] };
+  const { unusual } = openMutations([call], readVocabulary(side(1), side(2)), openChance(1));
+  expect(unusual(call)).toEqual(isTried ? [[null], [1], []] : []);
 });
 
 it("keeps the kind of a value, and a value that is no data", () => {
