@@ -500,7 +500,7 @@ export function partWith(
   tree: Tree,
   command: string,
 ): SuitePart {
-  const named = all.filter((path) => command.includes(nameOf(path)));
+  const named = all.filter((path) => isNamedIn(command, path, all));
   const kept = new Set(withNeeded([...chosen, ...named], all, tree));
   return {
     files: [...kept],
@@ -523,12 +523,24 @@ export function withNeeded(
     // Files such as `test/retry.js` have names that any text may use as words.
     const imports = testing?.importsIn?.(text) ?? [anyFile];
     const isUsed = (other: Path): boolean =>
-      [moduleName(other), anyFile, anyProgram].some((name) => imports.includes(name));
+      [moduleName(other), anyFile, anyProgram].some((name) => imports.includes(name)) &&
+      (folderOf(other) === folderOf(path) || isNamedIn(text, other, all));
     const named = [...words].flatMap((word) => byName.get(word) ?? []).filter(isUsed);
     const beside = testing?.compiledTests?.sharesFolder ? byFolder.get(folderOf(path)) : [];
     for (const other of [...named, ...(beside ?? [])]) kept.add(other);
   }
   return [...kept];
+}
+
+const namesakesMax = 5;
+
+/** Where every folder has its `test.ts`, only the name with the folder means one of them. */
+function isNamedIn(text: string, path: Path, all: readonly Path[]): boolean {
+  const [name, folder] = [nameOf(path), folderOf(path).split("/").at(-1)];
+  const isCommon = (groupsOf(all).byName.get(name)?.length ?? 0) > namesakesMax;
+  return (isCommon ? [`${folder}/${name}`, `${folder}.${name}`] : [name]).some((one) =>
+    text.includes(one),
+  );
 }
 
 const groupsOf = memoizeWeakly((all: readonly Path[]) => ({

@@ -1,6 +1,11 @@
 // Which test files a change can touch, by the imports in the engine's index.
 import { describe, expect, it } from "vitest";
-import { affectedTests, caseFilesIn, testsNear } from "../../../src/core/verify/affected-tests.ts";
+import {
+  affectedTests,
+  caseFilesIn,
+  partWith,
+  testsNear,
+} from "../../../src/core/verify/affected-tests.ts";
 import { openIndexes, withoutPauses } from "../../../src/engine/tree/indexes.ts";
 import { pathOf, syntax, treeOf } from "../context/repository.ts";
 
@@ -38,6 +43,13 @@ it("never leaves out a file with a test's name that source or a helper imports",
     "tests/unittest_price.py": test,
   });
   expect(caseFilesIn(tree)).toEqual(["tests/test_cart.py", "tests/unittest_price.py"]);
+});
+
+it("keeps one of many files called test.ts, and the one that it imports", () => {
+  const paths = [..."abcdefg"].map((name) => pathOf(`src/${name}/test.ts`));
+  const texts = paths.map((path) => [path, 'import { clock } from "../lib/test";']);
+  const tree = treeOf({ ...Object.fromEntries(texts), "src/a/test.ts": 'import "../b/test";' });
+  expect(partWith(paths.slice(0, 1), paths, tree, "vitest run").files).toEqual(paths.slice(0, 2));
 });
 
 it("includes a test file that is new or changed", async () => {
