@@ -63,6 +63,15 @@ export function commitMessages({ path, head }: Checkout, base: string): string {
   return said.ok ? said.value.trim() : "";
 }
 
+const [dayMs, oldDays] = [86_400_000, 60];
+
+/** The day after the last commit, if that is long ago. */
+export function dayAfterOldCommit({ path, head }: Checkout, nowMs: number): string | undefined {
+  const said = git(path, "log", "--no-show-signature", "-1", "--format=%ct", head, "--");
+  const ms = said.ok ? 1000 * Number(said.value) : nowMs;
+  return ms < nowMs - oldDays * dayMs ? new Date(ms + dayMs).toISOString().slice(0, 10) : undefined;
+}
+
 /** Credentials, installed packages and other repositories, which people forget to ignore. */
 const neverMeant = [
   /(?:^|\/)(?:node_modules|\.?venv|__pycache__)(?:\/|$)/u,

@@ -18,7 +18,7 @@ import { sortChanges, type CheckAgent } from "../../features/check/engine/contex
 import { emptyResult, type CheckResult } from "../../features/check/model.ts";
 import { checkSarif, checkText } from "../../features/check/report.ts";
 import { hasSpentShare } from "../../features/setup-agent/engine/agent.ts";
-import { commitMessages, findMergeBase, readSides } from "../checkout/change.ts";
+import { commitMessages, dayAfterOldCommit, findMergeBase, readSides } from "../checkout/change.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
 import { provisionsOf } from "../checkout/packages-and-generated-files.ts";
 import {
@@ -165,6 +165,7 @@ async function readChange(checkout: Checkout, values: OptionValues) {
       .join("\n")
       .trim(),
     trustsManifests: true,
+    writtenBy: dayAfterOldCommit(checkout, machineClock.now()),
     runsAllTests: values["all-tests"] === true,
     notes,
   };

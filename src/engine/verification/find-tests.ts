@@ -4,6 +4,7 @@ import type { Recipe } from "../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
+import { installsOf } from "../../core/verify/dependencies.ts";
 import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
 import { shortCommandText, type BaseTestFindings } from "../../core/verify/usable-test-command.ts";
 import {
@@ -311,7 +312,8 @@ export async function inspectStated(
   const first = await inspectWith(stated, bench, progress);
   const failure = first.result;
   if (!("unserved" in failure) || bench.settings.recipe?.services) {
-    return tryWithoutVariables(first, stated, bench, progress);
+    const tried = await tryWithoutVariables(first, stated, bench, progress);
+    return tryOlderPackages(tried, stated, bench, progress);
   }
   const { services: all = [], ...rest } = stated;
   const services = all.filter((one) => !failure.unserved?.includes(one));
@@ -332,6 +334,34 @@ export async function inspectStated(
   const result = { ...tried.result, kind, because, cause };
   return { ...tried, ...both, result };
 }
+
+/** Without a lockfile, old code gets today's packages, which may no longer work with it. */
+async function tryOlderPackages(
+  tried: TriedRecipe,
+  stated: Recipe,
+  bench: RecipeBench,
+  progress: InspectionProgress,
+): Promise<TriedRecipe> {
+  const { writtenBy, project } = bench;
+  if (!writtenBy || isBeyondRecipes(tried) || shortfallOf(tried, bench) === null) return tried;
+  const isUnlocked = installsOf({ ...project, recipe: stated }).some(
+    ({ manager, inputs }) =>
+      /^(?:pip|npm)$/u.test(manager) && !/lock|shrinkwrap/u.test(inputs.join()),
+  );
+  if (!isUnlocked || stated.install) return tried;
+  const env = { ...stated.env, UV_EXCLUDE_NEWER: writtenBy, NPM_CONFIG_BEFORE: writtenBy };
+  const dated = await inspectWith({ ...stated, env }, bench, progress);
+  const [before, after] = [tried.result, dated.result];
+  const isBetter =
+    after.kind === "found" &&
+    isUsable(after) &&
+    (before.kind !== "found" || isImprovement(after.findings, before.findings));
+  return isBetter ? dated : tried;
+}
+
+/** The day whose packages a recipe installs, if not today's. */
+export const packagesDayOf = (recipe?: Recipe): string | undefined =>
+  recipe?.env?.["UV_EXCLUDE_NEWER"];
 
 /** A variable may point to a server that is missing, or turn on tests that need a network. */
 async function tryWithoutVariables(

@@ -4,7 +4,7 @@ import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { no, ok, sha } from "../../../src/core/kernel.ts";
 import type { Sandbox, SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import type { TestSettings } from "../../../src/core/verify/test-command-order.ts";
-import { findTests } from "../../../src/engine/verification/find-tests.ts";
+import { findTests, packagesDayOf } from "../../../src/engine/verification/find-tests.ts";
 import { job, repository } from "../../core/recipe/repository.ts";
 
 const because = "Tests cannot have PostgreSQL. micromamba is not on PATH.";
@@ -15,7 +15,11 @@ const env = { DATABASE_URL: "postgres://localhost/a" };
 async function find(
   test: object,
   resultsOf: (job: SandboxJob) => readonly boolean[] | "late",
-  { lasting = true, ...settings }: Partial<TestSettings> & { lasting?: boolean } = {},
+  {
+    lasting = true,
+    writtenBy,
+    ...settings
+  }: Partial<TestSettings> & { lasting?: boolean; writtenBy?: string } = {},
 ) {
   const tree = repository(test);
   const jobs: SandboxJob[] = [];
@@ -41,7 +45,7 @@ async function find(
   const base = { head: sha("1".repeat(40)), tree };
   const project = { id: "a/b", base, manifests: tree, install: { scripts: false } };
   const all = { ...defaultConfig, format: false, lint: false, ...settings } as const;
-  const result = await findTests({ project, settings: all, sandbox }, {});
+  const result = await findTests({ project, settings: all, sandbox, writtenBy }, {});
   return { result, jobs, findings: result.kind === "found" ? result.findings : null };
 }
 
@@ -113,6 +117,14 @@ describe("a workflow's variables", () => {
 it("does not start a suite that is merely slow again without the variables", async () => {
   const { result, jobs } = await find(job(["pytest"], { env }), () => "late");
   expect([result.kind, jobs.length]).toEqual(["unusable", 1]);
+});
+
+it("takes the packages of its time for old code only if today's fail", async () => {
+  const [test, old] = [job(["pytest"]), { writtenBy: "2020-01-31" }];
+  const needsOld = await find(test, (one) => [!lacksVariables(one)], old);
+  expect(packagesDayOf(needsOld.findings?.recipe)).toBe("2020-01-31");
+  expect((await find(test, () => [true], old)).jobs).toHaveLength(1);
+  expect((await find(test, (one) => [!lacksVariables(one)])).result.kind).toBe("unusable");
 });
 
 it("takes a step that writes a file, unless the file is tracked", async () => {

@@ -7,6 +7,7 @@ import { redFlags } from "../../../core/red-flags/table.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { isSameEntry, withChanges, type Change } from "../../../core/tree.ts";
+import { packagesDayOf } from "../../../engine/verification/find-tests.ts";
 import {
   emptyResult,
   needsAttention,
@@ -50,6 +51,9 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   means.onStep?.("installing and testing the base");
   const suites = await findSuites(change, means);
   const context = openCheckContext(change, means, suites);
+  const day = packagesDayOf(context.base.terms.project.recipe);
+  if (day)
+    context.notes.push(`The tests fail with today's packages, and ran with those of ${day}.`);
   if (suites.base === null && suites.head !== null) {
     context.notes.push("The tests run only with the change, so none counts as broken.");
   } else if (suites.head === null) {

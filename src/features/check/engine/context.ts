@@ -40,6 +40,8 @@ export interface CheckedChange {
   readonly trustsManifests: boolean;
   /** The whole suite runs, and not only the test files that reach the change. */
   readonly runsAllTests?: boolean;
+  /** Of an old change: the day after its last commit. */
+  readonly writtenBy?: string | undefined;
   /** Those that found something in an earlier commit of this change. */
   readonly probes?: readonly WrittenProbe[];
 }

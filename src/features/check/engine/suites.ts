@@ -116,7 +116,7 @@ async function searchTests(
     };
     onWork?.(`installing the packages of the ${side}`);
     const found = await findTests(
-      { project, settings: { ...settings, testFiles }, sandbox },
+      { project, settings: { ...settings, testFiles }, sandbox, writtenBy: change.writtenBy },
       progress,
       means,
     );

@@ -48,6 +48,8 @@ export interface RecipeBench {
   readonly project: SandboxProject;
   readonly settings: TestSettings;
   readonly sandbox: TrialSandbox;
+  /** Of old code: a day such as `2020-01-31`, by which the packages that it was written for existed. */
+  readonly writtenBy?: string | undefined;
 }
 
 export type FoundTests = Extract<Inspection, { readonly kind: "found" }>;
