@@ -59,6 +59,7 @@ export const variedFolder = "/tmp/quorum-varied";
  *   parameters that the call leaves out, each with the opposite of its default.
  * - `["crash", trace]` for an error of its own.
  *
+ * Once a test with variants is over, it makes a file of that test's name in the folder `done`.
  * A test and an assertion are named `place#count`, because each may run several times.
  */
 export interface VariedPlan {

@@ -6,6 +6,7 @@ import { assert, sha } from "../../../src/core/kernel.ts";
 import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
 import { checkChange } from "../../../src/features/check/engine/check.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
+import { variedFolder } from "../../../src/languages/varied-tests.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 
 const sandbox = isolates ? await opened() : null;
@@ -222,6 +223,16 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
       }),
     );
     expect(coverage?.uncompared).toEqual([{ path: "main.js", lines: [3] }]);
+  });
+
+  it("end a test script that goes on after its tests", async () => {
+    const started = `[ ! -e ${variedFolder}/plan.json ] || grep -q '"variants":null' ${variedFolder}/plan.json`;
+    const { found } = await check(`node --test; ${started} || sleep 1000`, {
+      "package.json": '{ "private": true }',
+      "index.js": "exports.f = (is) => { «if (!is) throw 1;» return 1; };",
+      "a.test.js": 'const assert = require("assert");\nassert(require("./index.js").f(true));',
+    });
+    expect(found).toEqual(['regression: require("./index.js").f(false)']);
   });
 
   it("compare a Python program that a test starts", async () => {

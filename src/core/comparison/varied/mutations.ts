@@ -191,7 +191,7 @@ function unusualTerms(term: Term, slot: Slot): readonly Term[] {
   return [null, ...lacking, ...(typeof term === "string" ? [1] : [])];
 }
 
-/** Other options of the tests, and other names for the keys that are the user's data. */
+/** Other options of the tests, and other keys where those are the user's data. */
 function edgesOfFields(term: Term, slot: Slot, { isKnownName }: Stock): readonly Term[] {
   const fields = fieldsOf(term) ?? [];
   const added = slot.options
@@ -200,10 +200,13 @@ function edgesOfFields(term: Term, slot: Slot, { isKnownName }: Stock): readonly
     .slice(0, optionsMax)
     .map((field) => [...fields, field]);
   const at = isNamed(term) ? -1 : fields.findIndex(([key]) => !isKnownName(key));
-  const renamed = (at < 0 ? [] : edgeKeys).map((key) =>
-    fields.with(at, [key, fields[at]?.[1] ?? null]),
-  );
-  return [...added, ...renamed].map((one) => withFields(term, one));
+  const [, value = null] = fields[at] ?? [];
+  const renamed = (at < 0 ? [] : edgeKeys).map((key) => fields.with(at, [key, value]));
+  const longer =
+    at < 0 || !isData(value)
+      ? []
+      : [[...fields.filter(([key]) => key !== "other"), ["other", value] as const]];
+  return [...longer, ...added, ...renamed].map((one) => withFields(term, one));
 }
 
 function edgesOf(term: Term, slot: Slot, stock: Stock): readonly Term[] {

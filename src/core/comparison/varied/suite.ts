@@ -1,5 +1,7 @@
 // The test files of one language, rewritten so that they can be varied: their places and their
 // jobs.
+import { packageText } from "../../package-files.ts";
+import { fillTemplate } from "../../text/templates.ts";
 import type { Syntax } from "../../patch/syntax-port.ts";
 import { isTestPath } from "../../red-flags/test-and-protected-paths.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../../tree.ts";
@@ -48,6 +50,8 @@ export function rewriteTests(
   return { variation, changes, places };
 }
 
+const runner = packageText("src/core/comparison/varied/templates/run-tests.sh");
+
 /** @param limitMs after which the tests are ended, so that their log is still printed. */
 export function variedJob(
   { variation, changes }: RewrittenTests,
@@ -60,15 +64,15 @@ export function variedJob(
     ".quorum-plan.json": JSON.stringify(plan),
   });
   const { programs, runtime, preparation } = variation;
-  const command = [
-    `mkdir -p ${variedFolder}; : >${variedFolder}/log; ${preparation}`,
-    `mv .quorum-plan.json ${variedFolder}/plan.json`,
-    `cp .quorum-programs/${programs}/${runtime} ${variedFolder}`,
-    `timeout -k 1 ${Math.ceil(limitMs / 1000)} sh -c ${shellWord(tests.command)} \\`,
-    `  >${variedFolder}/output 2>&1 </dev/null`,
-    `case $? in 124 | 137) echo ${logMark}late; esac; tail -c 3000 ${variedFolder}/output; echo`,
-    `head -c 24000000 ${variedFolder}/log | sed 's/^/${logMark}/'`,
-  ].join("\n");
+  const command = fillTemplate(runner, {
+    folder: variedFolder,
+    preparation,
+    runtime: `.quorum-programs/${programs}/${runtime}`,
+    seconds: String(Math.ceil(limitMs / 1000)),
+    command: shellWord(tests.command),
+    planned: String(Object.keys(plan.variants ?? {}).length),
+    logMark,
+  });
   return { tree, command, programs: [programs] };
 }
 

@@ -11,7 +11,7 @@ const { Buffer }: typeof import("node:buffer") = require("buffer");
 const { createHash }: typeof import("node:crypto") = require("crypto");
 const { isProxy }: typeof import("node:util/types") = require("util").types;
 
-const { openSync, readFileSync, readdirSync, renameSync, writeSync } = fs;
+const { closeSync, openSync, readFileSync, readdirSync, renameSync, writeSync } = fs;
 const { setTimeout: startTimer, clearTimeout: clearTimer } = timers;
 const { cpuUsage, hrtime, exit } = process;
 const { stringify } = JSON;
@@ -397,6 +397,7 @@ function test(place: number, body: Body, end: (() => void) | null) {
       const waiting = repeat(place, name, body, queue.shift() as Variant);
       if (waiting) return waiting.then(goOn);
     }
+    if (own) closeSync(openSync(__dirname + "/done/" + name, "a"));
     return undefined;
   }
   const crash = (error: unknown) => void say(["crash", String(Object(error).stack)]);

@@ -438,11 +438,13 @@ def repetitions(place):
     hangs = 0
     for variant in own or [[-1 if PLAN["variants"] else 0]]:
         if monotonic() > until or hangs == 3:
-            return
+            break
         repetition = Repetition(place, name, variant)
         yield repetition
         hangs += repetition.has_hung
-    if not own:
+    if own:
+        posix.close(posix.open(FOLDER + "/done/" + name, posix.O_CREAT))
+    else:
         others_seconds += monotonic() - started
 
 
