@@ -262,7 +262,7 @@ function varyTerm(term: Term, slot: Slot, stock: Stock): Term {
   }
   const item = pick(pick([items ?? [], slot.items]));
   if (items && item !== undefined && !slot.isTuple) {
-    const copies = Array<Term>(pick([1, 1, Math.min(stock.size(), 300)])).fill(item);
+    const copies = Array<Term>(pick([1, 1, Math.min(Math.floor(stock.size()), 300)])).fill(item);
     return withItems(term, items.toSpliced(below(items.length + 1), 0, ...copies));
   }
   const field = pick(pick(slot.options) ?? []);

@@ -79,6 +79,14 @@ it.each([
   expect(unusual(call)).toEqual(isTried ? [[null], [1], []] : []);
 });
 
+it("lengthens a list although the change names a fraction", () => {
+  const side = (limit: string) => treeOf({ "a.ts": `const limit = ${limit};` });
+  const call = { callee: "f", given: [["a"]] };
+  const { vary } = openMutations([call], readVocabulary(side("1.5"), side("2.5")), openChance(1));
+  const all = Array.from({ length: 3000 }, () => vary(call)[0] ?? null);
+  expect(lengthsOf(all)).toContain(3);
+});
+
 it("keeps the kind of a value, and a value that is no data", () => {
   expect(new Set(variantsOf("", "text").map((one) => typeof one))).toEqual(new Set(["string"]));
   expect(variantsOf("", 3).every(Number.isInteger)).toBe(true);
