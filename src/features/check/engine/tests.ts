@@ -133,8 +133,10 @@ async function runRounds(
   context: CheckContext,
 ): Promise<readonly [Round, ...Round[]]> {
   const { files, before } = await startRounds(base, head, first, context);
-  // This run also shows whether the change builds.
-  const after = head === base ? before : await head.runOnce(files, {});
+  // This run also shows whether the change builds. With its own manifests, the build that the
+  // sandbox keeps for all jobs is that of the change.
+  const own = context.trustsManifests ? { buildsOnDemand: true } : {};
+  const after = head === base ? before : await head.runOnce(files, own);
   const rounds: [Round, ...Round[]] = [{ files, before, after }];
   let leftMs = budgetMs - (base.found.findings.test.part ? 0 : testMsOf(before));
   const hasTime = () => leftMs > 0 && rounds.every((one) => one.after.outcome.kind !== "limit");
@@ -146,8 +148,8 @@ async function runRounds(
     const limitMs = Math.min(boxMs, base.limitMs / 2, head.limitMs / 2);
     const known = await base.runOnce(some, { ...onBase, isTimeBoxed: true, limitMs });
     if (known.outcome.kind === "limit") return false;
-    const own = head === base ? known : await head.runOnce(some, { buildsOnDemand: true });
-    rounds.push({ files: some, before: known, after: own });
+    const now = head === base ? known : await head.runOnce(some, { buildsOnDemand: true });
+    rounds.push({ files: some, before: known, after: now });
     leftMs -= testMsOf(known);
     return true;
   }
