@@ -259,8 +259,10 @@ export const withoutSetAside = (
 export interface SuitePart {
   /** The test files that run. */
   readonly files: readonly Path[];
-  /** The others, which are deleted from the base and from the change alike. */
+  /** The others and their snapshots, which are deleted from the base and the change alike. */
   readonly deletions: readonly Change[];
+  /** The number of all test files. */
+  readonly all: number;
 }
 
 /** What the journal keeps of a part: how many test files ran, and the first of them. */
@@ -270,10 +272,10 @@ export interface PartRun {
   readonly all: number;
 }
 
-export const partRunOf = ({ files, deletions }: SuitePart): PartRun => ({
+export const partRunOf = ({ files, all }: SuitePart): PartRun => ({
   files: files.slice(0, 20).map((path) => path.slice(0, 200)),
   ran: files.length,
-  all: files.length + deletions.length,
+  all,
 });
 
 /** The test files that can be left out, in the order of their paths. */
@@ -502,11 +504,20 @@ export function partWith(
 ): SuitePart {
   const named = all.filter((path) => isNamedIn(command, path, all));
   const kept = new Set(withNeeded([...chosen, ...named], all, tree));
+  const left = all.filter((path) => !kept.has(path));
+  // Jest fails if it finds a snapshot file without its test.
+  const snapshots = snapshotsIn(tree);
+  const tests = new Set<string>(snapshots.length > 0 ? left : []);
+  const orphans = snapshots.filter((path) => tests.has(path.replace(snapshotFile, "$1")));
   return {
     files: [...kept],
-    deletions: all.flatMap((path) => (kept.has(path) ? [] : { path, entry: null })),
+    deletions: [...left, ...orphans].map((path) => ({ path, entry: null })),
+    all: kept.size + left.length,
   };
 }
+
+const snapshotFile = /__snapshots__\/([^/]{1,255})\.snap$/u;
+const snapshotsIn = selectPaths((path) => snapshotFile.test(path));
 
 /** Adds the test files whose helpers these may use. */
 export function withNeeded(

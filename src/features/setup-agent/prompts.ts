@@ -126,9 +126,8 @@ function fileSections(tree: Tree, folder: string, workflow: string): readonly Se
   ];
 }
 
-export const sampleText = ({ files, deletions }: SuitePart): string =>
-  `This was a sample: ${files.length} of ${files.length + deletions.length} test files. ` +
-  prompts("sample");
+export const sampleText = ({ files, all }: SuitePart): string =>
+  `This was a sample: ${files.length} of ${all} test files. ` + prompts("sample");
 
 /** The last lines of an output. */
 export function endOf(output: string, charsMax: number): string {

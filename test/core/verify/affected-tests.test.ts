@@ -52,6 +52,16 @@ it("keeps one of many files called test.ts, and the one that it imports", () => 
   expect(partWith(paths.slice(0, 1), paths, tree, "vitest run").files).toEqual(paths.slice(0, 2));
 });
 
+it("leaves out a snapshot file with its test", () => {
+  const snapshots = ["round", "price"].map((name) => `test/__snapshots__/${name}.test.ts.snap`);
+  const tree = treeOf({ ...js, ...Object.fromEntries(snapshots.map((path) => [path, ""])) });
+  const part = partWith([pathOf("test/round.test.ts")], caseFilesIn(tree), tree, "jest");
+  expect([part.all, part.deletions.map(({ path }) => path).toSorted()]).toEqual([
+    3,
+    [snapshots[1], "test/names.test.ts", "test/price.test.ts"],
+  ]);
+});
+
 it("includes a test file that is new or changed", async () => {
   const tests = ["test/new.test.ts", "test/round.test.ts"];
   expect(await affected(js, ...tests)).toEqual(tests);
