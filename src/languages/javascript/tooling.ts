@@ -144,8 +144,8 @@ function denoCandidates(tree: Tree, source: string): readonly TestCandidate[] {
 
 // The version of Node.js that a repository names.
 
-/** The initials of the long-term releases: Argon is 4, Boron is 6, and so on. */
 const engines = "engines in package.json";
+/** The initials of the long-term releases: Argon is 4, Boron is 6, and so on. */
 const initials = "abcdefghijklmnopqrstuvwxyz";
 
 /** Files that pin a version come before the ranges that the package supports. */
@@ -160,6 +160,9 @@ export function nodeNeeds(tree: Tree): readonly ToolchainNeed[] {
     matched(".tool-versions", /^node(?:js)?[ \t]+(\S+)/mu),
     ["mise.toml", field(readToml(tree, "mise.toml"), "tools", "node")],
     ["volta in package.json", field(manifest, "volta", "node")],
+    ["devEngines in package.json", runtimeIn(field(manifest, "devEngines", "runtime"))],
+    ["engines.runtime in package.json", runtimeIn(field(manifest, "engines", "runtime"))],
+    ["the version of pnpm", needsNewNode(manifest) ? ">=22.13" : undefined],
     [engines, field(manifest, "engines", "node")],
     ["a workflow", oldestInWorkflows(tree)],
   ] as const;
@@ -173,6 +176,16 @@ export function nodeNeeds(tree: Tree): readonly ToolchainNeed[] {
   const required = versions.find(({ source }) => source === engines);
   return [{ program: "node", version: versions[0] ?? null, ...(required && { required }) }];
 }
+
+const runtimeIn = (runtimes: unknown): unknown =>
+  field(
+    [runtimes].flat().find((one) => field(one, "name") === "node"),
+    "version",
+  );
+
+/** pnpm 11 does not start on the older versions that a library may still support. */
+const needsNewNode = (manifest: unknown): boolean =>
+  Number(/^pnpm@(\d+)/u.exec(stringsOf(field(manifest, "packageManager"))[0] ?? "")?.[1]) >= 11;
 
 /** Workflows may test on several versions; anything from the oldest on will do. */
 function oldestInWorkflows(tree: Tree): string | undefined {
