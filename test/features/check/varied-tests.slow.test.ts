@@ -127,6 +127,14 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect([found, brokenTests]).toEqual([["difference: lib.f()"], ["a"]]);
   });
 
+  it("show no call of a function that the change adds", async () => {
+    const { found } = await inNode(
+      "export const f = () => «1|2 - 1»;\n«export const g = () => 2;»",
+      'test("a", () => assert.equal(lib.f(), 1));\n«test("b", () => assert.equal(lib.g(), 2));»',
+    );
+    expect(found).toEqual([]);
+  });
+
   it("only list a failure of a function that a library's users cannot reach", async () => {
     const { found } = await check("node --test", {
       "package.json": '{ "name": "a", "main": "index.js" }',

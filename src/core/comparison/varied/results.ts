@@ -175,7 +175,8 @@ export function comparedIn(
 /** The base lacks what the test calls, so its failure is no behaviour. */
 const missingName = new RegExp(
   "^(?:throws|fails the test with) (?:(?:Name|Import|ModuleNotFound|Reference)Error|.{0,200}" +
-    "(?:is not a (?:function|constructor)|has no attribute|unexpected keyword|Cannot find module))",
+    "(?:is not a (?:function|constructor)|unexpected keyword|Cannot find module|" +
+    "(?<!'(?:NoneType|str|bytes|int|float|bool|list|tuple|dict)' object )has no attribute))",
   "u",
 );
 
@@ -210,6 +211,7 @@ export function findDivergence(
   );
   if (other) {
     const was = textAtKey(before, other.key);
+    if (missingName.test(was)) return null;
     const isValue = isWorkingResult(was) && isWorkingResult(other.text);
     return { kind: isValue ? "value" : "mended", before: was, after: other };
   }

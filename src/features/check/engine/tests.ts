@@ -47,7 +47,9 @@ export async function testChange(
   if (broken.length === 0) noteOtherLosses(rounds.filter(isCalm), context);
   // Another runner gives every test a new name.
   const isComparable = rounds[0].before.report.runner === rounds[0].after.report.runner;
-  const idle = isComparable ? await findIdle(rounds, base, context) : [];
+  // This repeats the first round for a mere note, so slow tests are spared it.
+  const isQuick = context.runsAllTests || testMsOf(rounds[0].before) <= budgetMs;
+  const idle = isComparable && isQuick ? await findIdle(rounds, base, context) : [];
   return { broken: [...new Set(broken)], idle };
 }
 
