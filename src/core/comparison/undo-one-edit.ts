@@ -51,7 +51,7 @@ export function compareTrees(
 ): ComparedChange {
   const [moved, left] = [withMoves(base, moves), new Set(moves.values())];
   const lines = paths
-    .filter((path) => !hasNoCallers(path) && !left.has(path))
+    .filter((path) => !hasNoCallers(path, head) && !left.has(path))
     .filter((path) => !isBuildOutput(moved, { path, entry: head.get(path) ?? null }))
     .map(
       (path) =>

@@ -66,7 +66,7 @@ export function findUpdatedPackages(
   if (packages.length + submodules.length === 0) return [];
 
   const sources = [...head.keys()]
-    .filter((path) => supportAt(path) && !hasNoCallers(path))
+    .filter((path) => supportAt(path) && !hasNoCallers(path, head))
     .filter((path) => !isTestPath(path, head) && !isProtectedPath(path))
     .map((path) => {
       const text = textAt(head, path) ?? "";

@@ -1,6 +1,7 @@
 // Tells a repository's own source from vendored, generated and auxiliary files.
 import { supportedLanguages } from "../../languages/table.ts";
-import { memoizeByText } from "../kernel.ts";
+import { memoizeByText, memoizeWeakly } from "../kernel.ts";
+import type { Tree } from "../tree.ts";
 
 const vendored = new Set(["node_modules", "vendor", "third_party", "dist", "build", "out"]);
 const locks = new Set(supportedLanguages.flatMap(({ navigation }) => navigation.lockfiles ?? []));
@@ -20,10 +21,23 @@ export const isAuxiliary = (path: string): boolean =>
   auxiliary.test(path) || /\.(?:config|bench|d|test-d)\.\w+$/.test(path);
 
 /** Stricter than `isAuxiliary`: `src/doc.js` and `app/scripts/run.py` may well be the product. */
-export const hasNoCallers = (path: string): boolean =>
-  /^(?:bench(?:marks?)?\.\w+$|(?:perf|docs?|demos?|scripts|fixtures)\/)/iu.test(path) ||
+export const hasNoCallers = (path: string, tree: Tree): boolean =>
+  (/^scripts\//iu.test(path) && !importedScripts(tree).has(path.split(/[/.]/u)[1] ?? "")) ||
+  /^(?:bench(?:marks?)?\.\w+$|(?:perf|docs?|demos?|fixtures)\/)/iu.test(path) ||
   /(?:^|\/)(?:\.|(?:bench(?:es|marks?)?|examples?)\/)/iu.test(path.replace(/\bsrc\/.*/u, "")) ||
   /^[^/]+\.config\.\w+$|\.(?:bench|d|test-d)\.\w+$/u.test(path);
+
+const scriptImport = /(?:from|import|require)[ (]{0,2}["']?[./]{0,30}scripts[/.]([\w-]+)/gu;
+
+/** The files and folders directly in `scripts/` that tests or other code import. */
+const importedScripts = memoizeWeakly((tree: Tree): ReadonlySet<string | undefined> => {
+  const outside = [...tree].flatMap(([path, { content }]) =>
+    /^(?!scripts\/).*\.(?:py|[cm]?[jt]sx?)$/u.test(path) && typeof content === "string"
+      ? content
+      : [],
+  );
+  return new Set(outside.flatMap((text) => [...text.matchAll(scriptImport)].map((one) => one[1])));
+});
 
 /** Other text files, such as requirements.txt, are read by programs. */
 export const isDocument = (file: string): boolean =>

@@ -127,6 +127,19 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect([found, brokenTests]).toEqual([["difference: lib.f()"], ["a"]]);
   });
 
+  it("compare a file in scripts/ that a test imports, and no other", async () => {
+    const { found, coverage } = await check("node --test", {
+      "scripts/lib/a.js": "exports.f = (is) => { «if (!is) throw 1;» return 1; };",
+      "scripts/release.js": "console.log(«1|2»);",
+      "a.test.js":
+        'const assert = require("assert");\nassert(require("./scripts/lib/a.js").f(true));',
+    });
+    expect([found, coverage?.lines]).toEqual([
+      ['regression: require("./scripts/lib/a.js").f(false)'],
+      1,
+    ]);
+  });
+
   it("show no call of a function that the change adds", async () => {
     const { found } = await inNode(
       "export const f = () => «1|2 - 1»;\n«export const g = () => 2;»",

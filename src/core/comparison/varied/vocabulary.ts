@@ -33,7 +33,7 @@ const wordsIn = (text: string): readonly string[] => text.match(/[a-z_$][\w$]{2,
 
 export function readVocabulary(base: Tree, head: Tree): Vocabulary {
   const paths = [...new Set([...base.keys(), ...head.keys()])].filter(
-    (path) => !isTestPath(path, head) && !isDocument(path) && !hasNoCallers(path),
+    (path) => !isTestPath(path, head) && !isDocument(path) && !hasNoCallers(path, head),
   );
   const linesOf = (tree: Tree, path: Path) =>
     (textAt(tree, path) ?? "").split("\n").filter((line) => !isComment(line));

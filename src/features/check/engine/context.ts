@@ -117,7 +117,7 @@ export const nearTestsOf = memoizeWeakly((change: CheckedChange): readonly Path[
 /** Some sources that name a changed data file, such as a template. */
 function findReaders(data: readonly Path[], head: Tree): readonly Path[] {
   const names = data
-    .filter((path) => !isProtectedPath(path) && !hasNoCallers(path))
+    .filter((path) => !isProtectedPath(path) && !hasNoCallers(path, head))
     .map((path) => path.slice(path.lastIndexOf("/") + 1))
     .slice(0, 20);
   return [...head.keys()]

@@ -28,7 +28,10 @@ export function findDoubt(context: CheckContext, evidence: Evidence): string | n
   const { agent, base, head, changes, syntax, compared, coverage, updated } = context;
   const unchanged = voteKey(base.tree, [], syntax);
   const edited = (evidence.hasTests ? changes.source : changes.product)
-    .filter((one) => !hasNoCallers(one.path) && voteKey(base.tree, [one], syntax) !== unchanged)
+    .filter(
+      (one) =>
+        !hasNoCallers(one.path, head.tree) && voteKey(base.tree, [one], syntax) !== unchanged,
+    )
     .map(({ path }) => path);
   const foreign = edited.find((path) => base.tree.has(path) && !supportAt(path)?.variation);
   if (foreign && !agent)

@@ -102,7 +102,7 @@ const loadsOnBase = (path: Path, survey: Survey): boolean =>
 const lackOf = (search: Search): string =>
   search.hasRunChange()
     ? "The tests that run it use names that the base lacks, or look at no steady result."
-    : "No test near it ran a changed line in its own process.";
+    : "No test near it ran a changed line.";
 
 /** @param owner the side whose tests run on both. */
 function openSides(
