@@ -3,6 +3,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert, sha } from "../../../src/core/kernel.ts";
+import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
 import { checkChange } from "../../../src/features/check/engine/check.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
@@ -13,7 +14,7 @@ const sandbox = isolates ? await opened() : null;
 afterAll(() => sandbox?.close());
 
 /** `«old|new»` is text of the base and of the change; `«new»` is only in the change. */
-async function check(test: string, files: Readonly<Record<string, string>>) {
+async function check(test: string | null, files: Readonly<Record<string, string>>) {
   assert(sandbox !== null, "these tests are skipped without a sandbox");
   const side = (own: string) => {
     const texts = Object.entries(files).map(([path, text]) => [
@@ -31,9 +32,15 @@ async function check(test: string, files: Readonly<Record<string, string>>) {
     description: "",
     trustsManifests: true,
   };
-  const result = await checkChange(change, { sandbox, syntax: await openSyntax(), agent: null });
+  const jobs: SandboxJob[] = [];
+  const watched = { run: (job: SandboxJob) => (jobs.push(job), sandbox.run(job)) };
+  const result = await checkChange(change, {
+    sandbox: watched,
+    syntax: await openSyntax(),
+    agent: null,
+  });
   const found = result.findings.map(({ kind, call }) => `${kind}: ${call}`).toSorted();
-  return { ...result, found };
+  return { ...result, found, jobs };
 }
 
 const inNode = (source: string, tests: string, manifest = '"private": true') =>
@@ -138,6 +145,21 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
       ['regression: require("./scripts/lib/a.js").f(false)'],
       1,
     ]);
+  });
+
+  it.each([
+    ["index.js", false],
+    ["built.js", true],
+  ])("that import %s wait for a slow build: %s", async (file, isBuilt) => {
+    const scripts = { test: "sleep 5 && cp index.js built.js && node --test" };
+    const files = {
+      "package.json": JSON.stringify({ private: true, scripts }),
+      "index.js": "exports.f = (is) => { «if (!is) throw 1;» return 1; };",
+      "a.test.js": `const assert = require("assert");\nassert(require("./${file}").f(true));`,
+    };
+    const { found, jobs } = await check(null, files);
+    expect(found).toEqual([`regression: require("./${file}").f(false)`]);
+    expect(Boolean(jobs.at(-1)?.setup)).toBe(isBuilt);
   });
 
   it("show no call of a function that the change adds", async () => {

@@ -142,6 +142,11 @@ interface SideTests {
   readonly setAside: readonly Path[];
 }
 
+export interface CheckJob extends ProbeJob {
+  /** It runs without the project's build. Both sides must, or their results cannot be compared. */
+  readonly isUnbuilt?: boolean;
+}
+
 export type CheckContext = ReturnType<typeof openCheckContext>;
 
 export function openCheckContext(change: CheckedChange, means: CheckMeans, suites: Suites) {
@@ -164,11 +169,13 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
       recipe: statedRecipe(base, settings),
     };
     const terms = { project: { ...project, manifests }, setup: found?.job.setup ?? settings.setup };
-    const limitMs = settings.limits.scriptSeconds * 1000 + 2 * (found?.findings.buildMs ?? 0);
-    async function command(job: ProbeJob, _time = 1, isPatient = false) {
+    const buildMs = found?.findings.buildMs ?? 0;
+    const limitMs = settings.limits.scriptSeconds * 1000 + 2 * buildMs;
+    async function command({ isUnbuilt, ...job }: CheckJob, _time = 1, isPatient = false) {
       const outcome = await means.sandbox.run({
         ...job,
         ...terms,
+        ...(isUnbuilt && { setup: null }),
         buildsOnDemand: true,
         limitMs: isPatient ? slowMachineFactor * limitMs : limitMs,
       });
@@ -180,7 +187,7 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
       limitMs: testLimitMs(settings.limits, own.findings.test),
       setAside: own.findings.test.setAside ?? [],
     };
-    return { tree, terms, tests, sandbox: { command } };
+    return { tree, terms, tests, buildMs, sandbox: { command } };
   }
   return {
     ...change,

@@ -9,14 +9,18 @@ import { requireRan } from "../../../engine/verification/sandbox.ts";
 import { supportAt, supportedLanguages } from "../../../languages/table.ts";
 import type { Variation, VariedPlan } from "../../../languages/varied-tests.ts";
 import { readKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
-import { readLog, type Repetition } from "../../../core/comparison/varied/results.ts";
+import { placeOfName, readLog, type Repetition } from "../../../core/comparison/varied/results.ts";
 import { openSearch, type Round, type Search } from "../../../core/comparison/varied/search.ts";
 import {
   rewriteTests,
   variedJob,
   type RewrittenTests,
 } from "../../../core/comparison/varied/suite.ts";
-import { pathOfTest, type Survey } from "../../../core/comparison/varied/suspects.ts";
+import {
+  pathOfTest,
+  type Repetitions,
+  type Survey,
+} from "../../../core/comparison/varied/suspects.ts";
 import { readVocabulary } from "../../../core/comparison/varied/vocabulary.ts";
 import type { CheckContext } from "./context.ts";
 import type { ObservedCalls } from "./observe.ts";
@@ -64,8 +68,10 @@ async function varyTestsOf(
   const vocabulary = readVocabulary(base.tree, head.tree);
   const terms = { vocabulary, reachable, repeated: readKeptCalls(context.probes ?? []) };
   async function compare(owner: "base" | "head", files: readonly Path[], first?: Search) {
-    const sides = openSides(owner, files, variation, context);
-    const { survey, lack, ms } = await runSurvey(sides, context);
+    const { sides, survey, lack, ms } = await chooseSides(
+      (isUnbuilt) => openSides(owner, files, variation, context, isUnbuilt),
+      context,
+    );
     const search = openSearch(
       { ...terms, ...survey, tests: sides.tests, earlier: first?.survey },
       context.coverage,
@@ -110,6 +116,7 @@ function openSides(
   files: readonly Path[],
   variation: Variation,
   context: CheckContext,
+  isUnbuilt: boolean,
 ): VariedSides {
   const { changes, moves, project, syntax } = context;
   const own = context[owner];
@@ -142,12 +149,8 @@ function openSides(
     const { deletions } = partWith(wanted, suiteFilesIn(whole, project.folder), whole, command);
     const tree = withoutSetAside(withChanges(whole, deletions), side ?? undefined);
     const { childMarkers } = context.coverage;
-    return variedJob(
-      tests,
-      { tree, command },
-      name === "head" ? { ...plan, childMarkers } : plan,
-      limitMs,
-    );
+    const planned = name === "head" ? { ...plan, childMarkers } : plan;
+    return { ...variedJob(tests, { tree, command }, planned, limitMs), isUnbuilt };
   }
   return {
     owner,
@@ -201,23 +204,53 @@ async function runBoth(
   return { before, after };
 }
 
+const slowBuildMs = 5000;
+
+/**
+ * Markers and undone edits each need a build of their own, although most tests import the source.
+ * So a slow build is left out on both sides, unless the tests then show any sign of missing it.
+ */
+async function chooseSides(open: (isUnbuilt: boolean) => VariedSides, context: CheckContext) {
+  if (context.base.buildMs >= slowBuildMs) {
+    const sides = open(true);
+    const unbuilt = await runSurvey(sides, context, runBoth);
+    const own = [...unbuilt.survey[sides.owner === "head" ? "after" : "before"].values()];
+    const loaded = new Set(own.map(({ test }) => sides.tests.places.get(placeOfName(test))?.path));
+    const rewritten = new Set(sides.tests.changes.map(({ path }) => path));
+    const isWhole =
+      unbuilt.files.every((path) => loaded.has(path) || !rewritten.has(path)) &&
+      !own.some(({ results }) => results.some(({ text }) => missesFile.test(text)));
+    if (isWhole && reachesChange(unbuilt.survey.after, context)) return { sides, ...unbuilt };
+  }
+  const sides = open(false);
+  const built = await runSurvey(sides, context, (...job) => runMarkedIfPossible(context, ...job));
+  return { sides, ...built };
+}
+
+const missesFile = /Cannot find (?:module|package)|ENOENT|No such file|No module named/u;
+
+const reachesChange = (all: Repetitions, { coverage }: CheckContext): boolean =>
+  [...all.values()].some(({ results }) =>
+    results.some(({ markers }) => markers.some((id) => coverage.effectOf(id) === "change")),
+  );
+
 /**
  * Runs each test once as it is. Runners have an order of their own, so the nearest files get a job
  * to themselves. The others follow if these were quick, or did not reach the change.
  */
-async function runSurvey(sides: VariedSides, context: CheckContext) {
+async function runSurvey(sides: VariedSides, context: CheckContext, run: typeof runBoth) {
   const survey = { before: new Map<string, Repetition>(), after: new Map<string, Repetition>() };
   if (!hasTests(sides.tests)) {
     const lack = "No test near the change has a form that Quorum can run with other arguments.";
-    return { survey, lack, ms: 0 };
+    return { survey, lack, ms: 0, files: [] };
   }
-  const reachesChange = ({ results }: Repetition): boolean =>
-    results.some(({ markers }) => markers.some((id) => context.coverage.effectOf(id) === "change"));
+  const surveyed: Path[] = [];
   let [ms, noise] = [0, ""];
   for (const files of [sides.files.slice(0, nearestMax), sides.files.slice(nearestMax)]) {
-    const isEnough = ms > surveyMs / 2 && [...survey.after.values()].some(reachesChange);
+    const isEnough = ms > surveyMs / 2 && reachesChange(survey.after, context);
     if (files.length === 0 || isEnough) break;
-    const logs = await surveyFiles(files, sides, context);
+    const logs = await run(sides, files, planOf(null, surveyMs), surveyMs + startMs);
+    surveyed.push(...files);
     for (const side of ["before", "after"] as const) {
       for (const [key, one] of logs[side].repetitions) survey[side].set(key, one);
     }
@@ -226,11 +259,18 @@ async function runSurvey(sides: VariedSides, context: CheckContext) {
   }
   const hasRun = (sides.owner === "head" ? survey.after : survey.before).size > 0;
   const failure = "The tests did not run once Quorum had rewritten them. Their output ends with:";
-  return { survey, lack: hasRun ? null : `${failure}\n${noise.slice(-800)}\n`, ms };
+  return {
+    survey,
+    lack: hasRun ? null : `${failure}\n${noise.slice(-800)}\n`,
+    ms,
+    files: surveyed,
+  };
 }
 
-async function surveyFiles(files: readonly Path[], sides: VariedSides, context: CheckContext) {
-  const job = [files, planOf(null, surveyMs), surveyMs + startMs] as const;
+async function runMarkedIfPossible(
+  context: CheckContext,
+  ...[sides, ...job]: Parameters<typeof runBoth>
+) {
   const { before, after } = await runBoth(sides, ...job);
   const mayBeMarkers = after.repetitions.size === 0 && before.repetitions.size > 0;
   if (!mayBeMarkers || sides.owner === "base") return { before, after };
