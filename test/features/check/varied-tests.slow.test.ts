@@ -162,6 +162,18 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(Boolean(jobs.at(-1)?.setup)).toBe(isBuilt);
   });
 
+  it("do not run if the change breaks the build", async () => {
+    const scripts = { test: "node build.js && node --test" };
+    const { verdict, notes, jobs } = await check(null, {
+      "package.json": JSON.stringify({ private: true, scripts }),
+      "build.js": 'require("./index.js");',
+      "index.js": 'exports.f = () => 1;«\nif (/build/.test(process.argv[1])) throw "no build";»',
+      "a.test.js": 'const assert = require("assert");\nassert(require("./index.js").f());',
+    });
+    expect([verdict, notes[0]]).toEqual(["regression", expect.stringContaining("no build")]);
+    expect(jobs.filter(({ programs }) => programs)).toEqual([]);
+  });
+
   it("show no call of a function that the change adds", async () => {
     const { found } = await inNode(
       "export const f = () => «1|2 - 1»;\n«export const g = () => 2;»",

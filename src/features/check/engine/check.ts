@@ -72,7 +72,9 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
     return { ...refuse(because), notes: [clipText(lack, 1000)] };
   }
 
-  const { findings, comparedCalls, probes, unvaried } = await compareCalls(context);
+  const { findings, comparedCalls, probes, unvaried } = tested.breaksBuild
+    ? { findings: [], comparedCalls: 0, probes: [], unvaried: null }
+    : await compareCalls(context);
   const hasRegression = tested.broken.length > 0 || findings[0]?.kind === "regression";
   const hasTests = suites.head !== null && !suites.head.findings.test.isBuildOnly;
   const doubt =
@@ -86,7 +88,7 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
     findings,
     brokenTests: tested.broken.slice(0, namesMax).map((name) => clipText(name, 200)),
     idleTests: tested.idle.slice(0, namesMax).map((name) => clipText(name, 200)),
-    coverage: context.coverage.sum(),
+    coverage: tested.breaksBuild ? null : context.coverage.sum(),
     comparedCalls,
     ...(comparedCalls > 0 && { probes }),
     ...(context.crashes.length > 0 && { crashes: context.crashes.map(redactShapes) }),

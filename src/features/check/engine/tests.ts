@@ -1,6 +1,7 @@
 // The repository's tests in a check: which of them the change breaks, and which new ones prove
 // nothing.
 import type { Moves } from "../../../core/patch/apply.ts";
+import { redactShapes } from "../../../core/text/redact.ts";
 import { withChanges, type Path, type Tree } from "../../../core/tree.ts";
 import {
   charsIn,
@@ -26,6 +27,8 @@ import { testingText } from "./suites.ts";
 interface TestedChange {
   readonly broken: readonly string[];
   readonly idle: readonly string[];
+  /** The change fails before its tests start, so every further job would fail too. */
+  readonly breaksBuild?: boolean;
 }
 
 /** @param first the test files that run whatever time they take. */
@@ -43,6 +46,11 @@ export async function testChange(
 
   const broken: string[] = [];
   for (const round of rounds) broken.push(...(await confirmBroken(round, base, head, context)));
+  if (broken.length > 0 && failsInBuild(rounds[0].after)) {
+    const end = redactShapes(rounds[0].after.outcome.output.trim().slice(-800));
+    context.notes.unshift(`Only the build of the change ran, and it ends with:\n${end}`);
+    return { broken: [...new Set(broken)], idle: [], breaksBuild: true };
+  }
   const isCalm = ({ before, after }: Round) => findBroken(before, after).length === 0;
   if (broken.length === 0) noteOtherLosses(rounds.filter(isCalm), context);
   // Another runner gives every test a new name.
@@ -52,6 +60,9 @@ export async function testChange(
   const idle = isComparable && isQuick ? await findIdle(rounds, base, context) : [];
   return { broken: [...new Set(broken)], idle };
 }
+
+const failsInBuild = ({ outcome }: Trial): boolean =>
+  outcome.kind === "finished" && outcome.code !== 0 && outcome.setupChars === outcome.output.length;
 
 type Suite = ReturnType<typeof openSuite>;
 
@@ -141,7 +152,8 @@ async function runRounds(
   const after = head === base ? before : await head.runOnce(files, own);
   const rounds: [Round, ...Round[]] = [{ files, before, after }];
   let leftMs = budgetMs - (base.found.findings.test.part ? 0 : testMsOf(before));
-  const hasTime = () => leftMs > 0 && rounds.every((one) => one.after.outcome.kind !== "limit");
+  const hasTime = () =>
+    leftMs > 0 && !failsInBuild(after) && rounds.every((one) => one.after.outcome.kind !== "limit");
 
   /** @returns false if the base does not end in time, because a short file can take minutes. */
   async function addRound(some: readonly Path[], boxMs: number): Promise<boolean> {
