@@ -331,6 +331,9 @@ function readToxToml(settings: unknown, source: string): Session {
   };
 }
 
+/** Options of pip and uv, whose value is the next word and so no requirement. */
+const takesValue = /^(?:--(?:group|only|no-bin|config|index|extra-index|find)[^=]*|-[Cif])$/;
+
 function readNoxfile(text: string): Session {
   const running = text.split(/^def /m).filter((one) => /["'](?:pytest|unittest)["']/.test(one));
   const body = running.find((one) => /^tests?\(/.test(one)) ?? running[0] ?? "";
@@ -351,8 +354,7 @@ function readNoxfile(text: string): Session {
   return {
     source: "noxfile.py",
     requirements: installed.filter(
-      (line, i) =>
-        !/^--(?:group|only|no-bin)[^=]*$/.test(installed[i - 1] ?? "") && !/^-[^rce]/.test(line),
+      (line, i) => !takesValue.test(installed[i - 1] ?? "") && !/^-[^rce]/.test(line),
     ),
     groups: installed.filter((_, i) => installed[i - 1] === "--group"),
     commands: calls("run"),

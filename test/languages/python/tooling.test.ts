@@ -85,6 +85,7 @@ describe("the install", () => {
     [{ "requirements/test.txt": "", "docs/requirements.txt": "" }, ["-r requirements/test.txt"]],
     [tox("deps =\n  a # why\n  old: b\n  -r{toxinidir}/c.txt\ncommands = x"), ["a", "-r ./c.txt"]],
     [tox("deps =\n  -rc.txt\n  -c pins.txt\ncommands = x"), ["-r c.txt", "-c pins.txt"]],
+    [nox('install("a", "--config-settings", "b=c"); s.run("pytest")'), ["a"]],
     [nox('install("-U", "-e", ".[x]", "pytest"); s.run("pytest")'), ["-e .[x]", "pytest"]],
   ])("of %j has %j", (files, lines) => {
     expect(requirementsOf(repository(files)).lines).toEqual(lines);
