@@ -47,9 +47,12 @@ export async function testChange(
   const broken: string[] = [];
   for (const round of rounds) broken.push(...(await confirmBroken(round, base, head, context)));
   if (broken.length > 0 && failsInBuild(rounds[0].after)) {
-    const end = redactShapes(rounds[0].after.outcome.output.trim().slice(-800));
-    context.notes.unshift(`Only the build of the change ran, and it ends with:\n${end}`);
-    return { broken: [...new Set(broken)], idle: [], breaksBuild: true };
+    const { outcome, test } = rounds[0].after;
+    const end = outcome.output.trim().split("\n").slice(-12).join("\n").slice(-800);
+    context.notes.unshift(
+      `Only the build of the change ran, and it ends with:\n${redactShapes(end)}`,
+    );
+    return { broken: [shortCommandText(test.build ?? test)], idle: [], breaksBuild: true };
   }
   const isCalm = ({ before, after }: Round) => findBroken(before, after).length === 0;
   if (broken.length === 0) noteOtherLosses(rounds.filter(isCalm), context);
