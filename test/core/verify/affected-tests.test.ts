@@ -46,7 +46,7 @@ it("never leaves out a file with a test's name that source or a helper imports",
 });
 
 it("keeps one of many files called test.ts, and the one that it imports", () => {
-  const paths = [..."abcdefg"].map((name) => pathOf(`src/${name}/test.ts`));
+  const paths = Array.from("abcdefg").map((name) => pathOf(`src/${name}/test.ts`));
   const texts = paths.map((path) => [path, 'import { clock } from "../lib/test";']);
   const tree = treeOf({ ...Object.fromEntries(texts), "src/a/test.ts": 'import "../b/test";' });
   expect(partWith(paths.slice(0, 1), paths, tree, "vitest run").files).toEqual(paths.slice(0, 2));

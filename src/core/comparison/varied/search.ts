@@ -111,7 +111,7 @@ function withSwitches(input: Input, { vocabulary }: Survey): readonly Input[] {
   const named = input.given.at(-1);
   if (switches.length === 0 || !named) return [];
   const fields = [...(fieldsOf(named) ?? []), ...switches];
-  return [{ ...input, given: input.given.with(-1, withFields(named, fields)) }];
+  return [{ ...input, given: [...input.given.slice(0, -1), withFields(named, fields)] }];
 }
 
 /** Each test and each file costs time to start, so a round keeps to those that are drawn first. */

@@ -5,7 +5,6 @@ import { mentionsAny } from "../../../core/comparison/surroundings.ts";
 import { isWorkingResult, type ScriptRow } from "../../../core/comparison/script-output.ts";
 import { textAt, type Path, type Tree } from "../../../core/tree.ts";
 import { runProbe } from "../../../engine/agents/probes.ts";
-import type { ProbeJob } from "../../../languages/scripts.ts";
 import { harnessFor } from "../../../core/comparison/harness.ts";
 import type { VariedPlan } from "../../../languages/varied-tests.ts";
 import { writeKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
@@ -21,7 +20,7 @@ import {
 import type { Survey, Suspect } from "../../../core/comparison/varied/suspects.ts";
 import { describeVariant } from "../../../core/comparison/varied/variant-code.ts";
 import { codeOf, type RewrittenTests } from "../../../core/comparison/varied/suite.ts";
-import type { CheckContext } from "./context.ts";
+import type { CheckContext, CheckJob } from "./context.ts";
 import type { SeenDifference } from "./observe.ts";
 
 type SideName = "base" | "head";
@@ -39,7 +38,7 @@ export interface VariedSides {
     files: readonly Path[],
     plan: VariedPlan,
     limitMs: number,
-  ): ProbeJob;
+  ): CheckJob;
   run(
     ...job: Parameters<VariedSides["jobOn"]>
   ): Promise<ReturnType<typeof readLog> & { ms: number }>;

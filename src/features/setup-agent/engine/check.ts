@@ -48,7 +48,7 @@ export interface RecipeBench {
   readonly project: SandboxProject;
   readonly settings: TestSettings;
   readonly sandbox: TrialSandbox;
-  /** Of old code: a day such as `2020-01-31`, by which the packages that it was written for existed. */
+  /** Of old code: a day such as `2020-01-31`, by which all packages that it needs existed. */
   readonly writtenBy?: string | undefined;
 }
 
