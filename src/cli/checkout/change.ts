@@ -65,8 +65,10 @@ export function commitMessages({ path, head }: Checkout, base: string): string {
 
 const [dayMs, oldDays] = [86_400_000, 60];
 
-/** The day after the last commit, if that is long ago. */
-export function dayAfterOldCommit({ path, head }: Checkout, nowMs: number): string | undefined {
+/** The day after the last commit, if that is long ago. Uncommitted work is of today. */
+export function dayAfterOldCommit(checkout: Checkout, nowMs: number): string | undefined {
+  const { path, head, dirty } = checkout;
+  if (dirty) return undefined;
   const said = git(path, "log", "--no-show-signature", "-1", "--format=%ct", head, "--");
   const ms = said.ok ? 1000 * Number(said.value) : nowMs;
   return ms < nowMs - oldDays * dayMs ? new Date(ms + dayMs).toISOString().slice(0, 10) : undefined;

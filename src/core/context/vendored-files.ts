@@ -22,22 +22,23 @@ export const isAuxiliary = (path: string): boolean =>
 
 /** Stricter than `isAuxiliary`: `src/doc.js` and `app/scripts/run.py` may well be the product. */
 export const hasNoCallers = (path: string, tree: Tree): boolean =>
-  (/^scripts\//iu.test(path) && !importedScripts(tree).has(path.split(/[/.]/u)[1] ?? "")) ||
+  (/^scripts\//iu.test(path) && !importsScripts(tree)) ||
   /^(?:bench(?:marks?)?\.\w+$|(?:perf|docs?|demos?|fixtures)\/)/iu.test(path) ||
   /(?:^|\/)(?:\.|(?:bench(?:es|marks?)?|examples?)\/)/iu.test(path.replace(/\bsrc\/.*/u, "")) ||
   /^[^/]+\.config\.\w+$|\.(?:bench|d|test-d)\.\w+$/u.test(path);
 
-const scriptImport = /(?:from|import|require)[ (]{0,2}["']?[./]{0,30}scripts[/.]([\w-]+)/gu;
+const scriptImport =
+  /(?:from|import|require)[ (]{1,2}["'][./]{0,30}scripts\/|^(?:from|import) scripts\b/mu;
 
-/** The files and folders directly in `scripts/` that tests or other code import. */
-const importedScripts = memoizeWeakly((tree: Tree): ReadonlySet<string | undefined> => {
-  const outside = [...tree].flatMap(([path, { content }]) =>
-    /^(?!scripts\/).*\.(?:py|[cm]?[jt]sx?)$/u.test(path) && typeof content === "string"
-      ? content
-      : [],
-  );
-  return new Set(outside.flatMap((text) => [...text.matchAll(scriptImport)].map((one) => one[1])));
-});
+/** Whether tests or other code import from `scripts/`, which then holds part of the product. */
+const importsScripts = memoizeWeakly((tree: Tree): boolean =>
+  [...tree].some(
+    ([path, { content }]) =>
+      /^(?!scripts\/).*\.(?:py|[cm]?[jt]sx?)$/u.test(path) &&
+      typeof content === "string" &&
+      scriptImport.test(content),
+  ),
+);
 
 /** Other text files, such as requirements.txt, are read by programs. */
 export const isDocument = (file: string): boolean =>

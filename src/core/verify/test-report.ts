@@ -121,3 +121,10 @@ export function withPlantedFault(tree: Tree, command: string): Tree {
   }
   return planted;
 }
+
+/** A command that prints this may have looked for the output of a build that was left out. */
+export const missesFile = new RegExp(
+  "Cannot find (?:module|package)|ENOENT|No such file|No module named|" +
+    "(?:Failed|Unable) to (?:resolve|load)|: not found",
+  "u",
+);

@@ -134,10 +134,9 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect([found, brokenTests]).toEqual([["difference: lib.f()"], ["a"]]);
   });
 
-  it("compare a file in scripts/ that a test imports, and no other", async () => {
+  it("compare a file in scripts/ if a test imports from there", async () => {
     const { found, coverage } = await check("node --test", {
       "scripts/lib/a.js": "exports.f = (is) => { «if (!is) throw 1;» return 1; };",
-      "scripts/release.js": "console.log(«1|2»);",
       "a.test.js":
         'const assert = require("assert");\nassert(require("./scripts/lib/a.js").f(true));',
     });
@@ -255,6 +254,19 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     );
     expect(verdict).toBe("passed");
     expect(found).toEqual([expect.stringMatching(/^difference: lib\.label\((?:\{\}|1|.*null)/u)]);
+  });
+
+  it("list another result of a line that only a missing value reaches", async () => {
+    const { found } = await inNode(
+      `export function label(name) {
+        if (name === null) {
+          return "«anon|»";
+        }
+        return name;
+      }`,
+      'test("a", () => assert.equal(lib.label("a"), "a"));',
+    );
+    expect(found).toEqual(["difference: lib.label(null)"]);
   });
 
   it("compare a program that a test starts", async () => {

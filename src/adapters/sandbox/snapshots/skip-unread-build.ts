@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import type { Change, Tree } from "../../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
+import { missesFile } from "../../../core/verify/test-report.ts";
 import { supportAt } from "../../../languages/table.ts";
 import { insideHome, insideTree } from "../bubblewrap.ts";
 import { walkFolder } from "../folders.ts";
@@ -51,13 +52,6 @@ const resetTimes = `
   probe=${insideTree}/.quorum-probe; echo >$probe
   xargs -0 touch -c -a -d @0 $probe <${insideList} && read -r _ <$probe &&
     [ "$(stat -c %X $probe)" != 0 ] && rm $probe`;
-
-/** The command may have looked for output that only the changed tree's build writes. */
-const missesFile = new RegExp(
-  "Cannot find (?:module|package)|ENOENT|No such file|No module named|" +
-    "(?:Failed|Unable) to (?:resolve|load)|: not found",
-  "u",
-);
 
 /** A job on a changed tree. `run` adds the base's output and the list of it. */
 interface WatchedJob {

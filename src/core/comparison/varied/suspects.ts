@@ -69,11 +69,13 @@ export function openFindings(survey: Survey, markers: Markers) {
         ? after.results
         : comparedIn(before, after, unsteady, isAsserted);
     const own = shown.length > 0 ? markersOf(shown, variant.test) : [];
+    // Another value for an unusual input matters only if nothing else has compared its lines.
+    const isNews = own.some((id) => isOfChange(id) && !compared.has(id));
+    if (variant.input?.isUnusual && divergence?.kind === "value" && !isNews) return;
     for (const id of own) compared.add(id);
     // Without markers, only a difference shows that the change took part.
     if (own.some(isOfChange) || (!markers.isKnown() && divergence)) calls += 1;
     if (!divergence || (variant.input && divergence.kind === "mended")) return;
-    if (variant.input?.isUnusual && divergence.kind !== "fails") return;
     const path = all.filter(isOfChange).toSorted((a, b) => a - b);
     const suspect = { ...variant, ...divergence, markers: path };
     const group = groupOf(suspect, survey);
@@ -160,7 +162,9 @@ function rankSuspects(all: readonly Suspect[]): readonly Suspect[] {
   const unusual = [...Map.groupBy(failures, ({ after }) => after.origin).values()]
     .flatMap(([one]) => (one?.input?.isUnusual ? one : []))
     .slice(0, unusualMax);
-  const sorted = bySize.filter((one) => !one.input?.isUnusual || unusual.includes(one));
+  const sorted = bySize.filter(
+    (one) => !one.input?.isUnusual || one.kind !== "fails" || unusual.includes(one),
+  );
   const first = sorted.filter(({ kind }) => kind === "fails").slice(0, failuresFirst);
   const rest = sorted.filter((one) => !first.includes(one));
   const kinds = Map.groupBy(rest, ({ kind, input }) => `${kind} ${input === null}`);

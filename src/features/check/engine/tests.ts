@@ -46,7 +46,7 @@ export async function testChange(
 
   const broken: string[] = [];
   for (const round of rounds) broken.push(...(await confirmBroken(round, base, head, context)));
-  if (broken.length > 0 && failsInBuild(rounds[0].after)) {
+  if (broken.length > 0 && failsInBuild(rounds[0])) {
     const { outcome, test } = rounds[0].after;
     const end = outcome.output.trim().split("\n").slice(-12).join("\n").slice(-800);
     context.notes.unshift(
@@ -64,8 +64,14 @@ export async function testChange(
   return { broken: [...new Set(broken)], idle };
 }
 
-const failsInBuild = ({ outcome }: Trial): boolean =>
-  outcome.kind === "finished" && outcome.code !== 0 && outcome.setupChars === outcome.output.length;
+const hasOnlyBuilt = ({ outcome }: Trial): boolean => outcome.setupChars === outcome.output.length;
+
+/** A test command that prints nothing on the base may also fail in silence. */
+const failsInBuild = ({ before, after }: Round): boolean =>
+  after.outcome.kind === "finished" &&
+  after.outcome.code !== 0 &&
+  hasOnlyBuilt(after) &&
+  !hasOnlyBuilt(before);
 
 type Suite = ReturnType<typeof openSuite>;
 
@@ -156,7 +162,9 @@ async function runRounds(
   const rounds: [Round, ...Round[]] = [{ files, before, after }];
   let leftMs = budgetMs - (base.found.findings.test.part ? 0 : testMsOf(before));
   const hasTime = () =>
-    leftMs > 0 && !failsInBuild(after) && rounds.every((one) => one.after.outcome.kind !== "limit");
+    leftMs > 0 &&
+    !failsInBuild(rounds[0]) &&
+    rounds.every((one) => one.after.outcome.kind !== "limit");
 
   /** @returns false if the base does not end in time, because a short file can take minutes. */
   async function addRound(some: readonly Path[], boxMs: number): Promise<boolean> {

@@ -5,6 +5,7 @@ import { findHunks } from "../../../core/comparison/undo-one-edit.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
 import { partWith, suiteFilesIn, withoutSetAside } from "../../../core/verify/affected-tests.ts";
+import { missesFile } from "../../../core/verify/test-report.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
 import { supportAt, supportedLanguages } from "../../../languages/table.ts";
 import type { Variation, VariedPlan } from "../../../languages/varied-tests.ts";
@@ -211,7 +212,7 @@ const slowBuildMs = 5000;
  * So a slow build is left out on both sides, unless the tests then show any sign of missing it.
  */
 async function chooseSides(open: (isUnbuilt: boolean) => VariedSides, context: CheckContext) {
-  if (context.base.buildMs >= slowBuildMs) {
+  if (context.base.buildMs >= slowBuildMs && !mayCommitOutput(context.head.tree)) {
     const sides = open(true);
     const unbuilt = await runSurvey(sides, context, runBoth);
     const own = [...unbuilt.survey[sides.owner === "head" ? "after" : "before"].values()];
@@ -219,7 +220,9 @@ async function chooseSides(open: (isUnbuilt: boolean) => VariedSides, context: C
     const rewritten = new Set(sides.tests.changes.map(({ path }) => path));
     const isWhole =
       unbuilt.files.every((path) => loaded.has(path) || !rewritten.has(path)) &&
-      !own.some(({ results }) => results.some(({ text }) => missesFile.test(text)));
+      ![...unbuilt.survey.before.values(), ...unbuilt.survey.after.values()].some(({ results }) =>
+        results.some(({ text }) => missesFile.test(text)),
+      );
     if (isWhole && reachesChange(unbuilt.survey.after, context)) return { sides, ...unbuilt };
   }
   const sides = open(false);
@@ -227,7 +230,12 @@ async function chooseSides(open: (isUnbuilt: boolean) => VariedSides, context: C
   return { sides, ...built };
 }
 
-const missesFile = /Cannot find (?:module|package)|ENOENT|No such file|No module named/u;
+/** Tests would run committed output as it is, so that no error shows it to be stale. */
+function mayCommitOutput(tree: Tree): boolean {
+  const folders = new Set([...tree.keys()].flatMap((path) => path.split("/").slice(0, -1)));
+  const tops = new Set([...tree.keys()].map((path) => path.split("/")[0]));
+  return (tops.has("src") && tops.has("lib")) || folders.has("dist") || tops.has("build");
+}
 
 const reachesChange = (all: Repetitions, { coverage }: CheckContext): boolean =>
   [...all.values()].some(({ results }) =>

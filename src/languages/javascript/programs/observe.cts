@@ -59,13 +59,14 @@ const isThenable = (value: unknown): value is Promise<unknown> => tagOf(value) =
 const opaque = new Error("(an object)");
 
 function printCommand(value: object): string | undefined {
-  const { stdout, stderr, status, exitCode = status } = Object(value);
+  const { stdout, stderr, status, exitCode = status, pid, command } = Object(value);
   const isText = (one: unknown) => typeof one === "string" || Buffer.isBuffer(one);
-  if (typeof exitCode !== "number" || !isText(stdout) || !isText(stderr)) return undefined;
-  const uncaught = exitCode !== 0 && /^(\w*Error\b.*)\n\s+at /m.exec(String(stderr));
-  return uncaught
-    ? "throws " + uncaught[1]
-    : "exits with code " + exitCode + ": " + stdout + stderr;
+  const hasEnded = typeof exitCode === "number" && (pid || command);
+  if (!hasEnded || !isText(stdout) || !isText(stderr)) return undefined;
+  const errors = String(stderr);
+  const uncaught = exitCode !== 0 && /^(\w*Error\b.*)\n\s+at /m.exec(errors);
+  if (uncaught) return "throws " + uncaught[1];
+  return "exits with code " + exitCode + ": " + stdout + (errors && " (stderr) " + errors);
 }
 
 /** Responses, commands, mocks and elements show what a test would read from them. */
@@ -136,6 +137,7 @@ function steady(text: string): string {
 
 let markers: [holder: object, name: string][] = [];
 
+/** Only while a test has children, because all processes of a runner share the files. */
 let hasChildren = false;
 
 /** Tests may take these functions from their module before any of them reaches the runtime. */
@@ -169,7 +171,6 @@ function takeMarkerFiles(): number[] {
 
 function watchMarkers(trim: object): void {
   if (isProxy(Object.getPrototypeOf(trim))) return;
-  takeMarkerFiles();
   const has = (target: object, name: string | symbol) => {
     if (typeof name !== "string" || !name.startsWith("quorum")) return name in target;
     markers.push([trim, name]);
@@ -360,7 +361,7 @@ function repeat(place: number, test: string, body: Body, variant: Variant) {
     end(error === stop ? undefined : describeFailure(error));
   }
   say(["begin", test, variant[0]]);
-  current = run;
+  [current, hasChildren] = [run, false];
   process.exit = (code) => {
     throw new Error("process.exit(" + (code || 0) + ")");
   };

@@ -74,7 +74,7 @@ def print_known(value):
                        for one in (value.stdout, value.stderr)]
         if value.returncode and "Traceback (most recent call last)" in errors:
             return "throws " + errors.strip().splitlines()[-1]
-        return "exits with code %s: %s" % (value.returncode, out + errors)
+        return "exits with code %s: %s" % (value.returncode, out + (errors and " (stderr) " + errors))
     if kind.__name__ == "Result" and hasattr(value, "exit_code"):
         if value.exception and not isinstance(value.exception, SystemExit):
             return "throws " + error_text(value.exception)
@@ -202,8 +202,10 @@ class Repetition:
         self.has_hung = False
 
     def __enter__(self):
-        global current
+        global current, has_children
         say("begin", self.name, self.n)
+        # All processes of a runner share the markers' files, so only a parent of some takes them.
+        has_children = False
         current, self.started = self, process_time()
         self.handler = None
         if threading.current_thread() is threading.main_thread():
