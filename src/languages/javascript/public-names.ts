@@ -68,6 +68,7 @@ function isLibrary(tree: Tree, one: Package): boolean {
 function findEntries(own: Package, { base, head, paths }: ChangedFiles) {
   const later = packagesOf(head);
   const successor =
+    later.find(({ name, folder }) => name === own.name && folder === own.folder) ??
     later.find(({ name }) => name === own.name) ??
     later.find(({ folder }) => folder === own.folder);
   // A tree with one edit undone may have the package in either place.

@@ -61,6 +61,12 @@ describe.skipIf(!isolates)(`the public names of JavaScript${needsBubblewrap}`, (
     expect((await compare(base, followed)).shown).toEqual([]);
   });
 
+  it("does not take a demo with the package's name for the package", async () => {
+    const base = { ...library, "app/package.json": '{ "name": "shop" }' };
+    const changed = { "src/index.js": `${library["src/index.js"]}\nconst more = 1;` };
+    expect((await compare(base, changed)).shown).toEqual([]);
+  });
+
   it("reads TypeScript behind a build, without its private members", async () => {
     const source = (members: string) => ({ "src/cart.ts": `export class Cart { ${members} }` });
     const base = {
