@@ -142,7 +142,7 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
      * edge comes first, and the others in no order.
      */
     edges({ callee, given }: Call): readonly Arguments[] {
-      const byPart = partsOfCall(callee, given)
+      const byPart = variableParts(callee, given)
         .slice(0, partsMax)
         .map((part) =>
           [...edgesOf(part.term, slotAt(part.slot), stock), ...nullFor(part)].map(part.put),
@@ -167,7 +167,7 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
     vary(call: Call): Arguments {
       let given = chance.below(8) === 0 ? borrowArguments(call) : call.given;
       for (let edits = chance.pick([1, 1, 1, 2, 2, 3]); edits > 0; edits -= 1) {
-        const all = partsOfCall(call.callee, given);
+        const all = variableParts(call.callee, given);
         const leaves = all.filter(({ term }) => typeof term !== "object");
         const part = chance.pick(chance.pick([all, leaves])) ?? chance.pick(all);
         const term = part ? varyTerm(part.term, slotAt(part.slot), stock) : null;
@@ -176,11 +176,19 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
       return given;
     },
     smaller: ({ callee, given }: Call): readonly Arguments[] =>
-      partsOfCall(callee, given)
+      variableParts(callee, given)
         .slice(0, partsMax)
         .flatMap((part) => smallerTerms(part.term, slotAt(part.slot)).map(part.put)),
   };
 }
+
+/** A server may accept a path without its slash, but a reader would not recognize the request. */
+const variableParts = (callee: string, given: Arguments): readonly Part[] =>
+  partsOfCall(callee, given).map((part) => {
+    const isPath = typeof part.term === "string" && /^\/\w/u.test(part.term);
+    const asPath = (one: Term) => (typeof one === "string" ? one.replace(/^(?=\w)/u, "/") : one);
+    return isPath ? { ...part, put: (one) => part.put(asPath(one)) } : part;
+  });
 
 function unusualTerms(term: Term, slot: Slot): readonly Term[] {
   if (term === null || isNamed(term)) return [];

@@ -87,6 +87,12 @@ it("lengthens a list although the change names a fraction", () => {
   expect(lengthsOf(all)).toContain(3);
 });
 
+it("keeps the slash of a path", () => {
+  const all = variantsOf("", "/greet");
+  expect(all).toContain("/gree");
+  expect(all).not.toContain("greet");
+});
+
 it("keeps the kind of a value, and a value that is no data", () => {
   expect(new Set(variantsOf("", "text").map((one) => typeof one))).toEqual(new Set(["string"]));
   expect(variantsOf("", 3).every(Number.isInteger)).toBe(true);
