@@ -1,6 +1,6 @@
 // Makes similar and smaller arguments from those of the tests. The tests and the declared types are
-// the evidence of what callers can pass: a slot only gets the kinds of value that it had, and only
-// loses what some test leaves out.
+// the evidence of what callers can pass: a slot keeps its kinds of value and its required keys,
+// except in the variants that are marked as unusual.
 import { memoizeByText } from "../../kernel.ts";
 import { isList, type Term } from "../../../languages/varied-tests.ts";
 import {
