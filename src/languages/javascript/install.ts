@@ -264,7 +264,9 @@ export const testScriptCall = ({ program }: PackageManager): string =>
 function pnpmFor(lock: string): string {
   const format = Number(/^lockfileVersion: ['"]?([\d.]+)/mu.exec(lock)?.[1] ?? 9);
   if (format < 6) return "7";
-  return format < 7 ? "8" : "10";
+  if (format < 7) return "8";
+  // pnpm 11 kept the number of the format, but writes only the hash of a patch.
+  return /^patchedDependencies:\r?\n.*: \w+$/mu.test(lock) ? "11" : "10";
 }
 
 function yarnFor(lock: string, hasBerrySettings: boolean): string {

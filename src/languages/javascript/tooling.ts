@@ -162,7 +162,7 @@ export function nodeNeeds(tree: Tree): readonly ToolchainNeed[] {
     ["volta in package.json", field(manifest, "volta", "node")],
     ["devEngines in package.json", runtimeIn(field(manifest, "devEngines", "runtime"))],
     ["engines.runtime in package.json", runtimeIn(field(manifest, "engines", "runtime"))],
-    ["the version of pnpm", needsNewNode(manifest) ? ">=22.13" : undefined],
+    ["the version of pnpm", needsNewNode(tree) ? ">=22.13" : undefined],
     [engines, field(manifest, "engines", "node")],
     ["a workflow", oldestInWorkflows(tree)],
   ] as const;
@@ -184,8 +184,8 @@ const runtimeIn = (runtimes: unknown): unknown =>
   );
 
 /** pnpm 11 does not start on the older versions that a library may still support. */
-const needsNewNode = (manifest: unknown): boolean =>
-  Number(/^pnpm@(\d+)/u.exec(stringsOf(field(manifest, "packageManager"))[0] ?? "")?.[1]) >= 11;
+const needsNewNode = (tree: Tree): boolean =>
+  Number(/^pnpm@(\d+)/u.exec(managerOf(tree).spec ?? "")?.[1]) >= 11;
 
 /** Workflows may test on several versions; anything from the oldest on will do. */
 function oldestInWorkflows(tree: Tree): string | undefined {

@@ -39,6 +39,8 @@ describe("the install", () => {
     [{}, { "package-lock.json": "{}" }, /npm ci \S+ --ignore-scripts/u],
     [{}, { "pnpm-lock.yaml": "lockfileVersion: '6.0'" }, /pnpm@8 .*--frozen.*--ignore-scripts/u],
     [{ packageManager: "pnpm@9.1.0+sha1.a" }, { "yarn.lock": "" }, /pnpm@9.1.0 .*--no-frozen/u],
+    [{}, { "pnpm-lock.yaml": "patchedDependencies:\n  a@1.0.0: 3465ab\n" }, /pnpm@11 /u],
+    [{}, { "pnpm-lock.yaml": "patchedDependencies:\n  a@1.0.0:\n    hash: 34\n" }, /pnpm@10 /u],
     [{ packageManager: "pnpm@$(id)" }, {}, /pnpm@10 /u],
     [{}, { "yarn.lock": "# v1" }, /yarn@1 .*--frozen-lockfile --ignore-scripts/u],
     [{}, { "yarn.lock": "__metadata:\n  version: 8" }, /cli-dist@4 .*--immutable --mode=skip/u],

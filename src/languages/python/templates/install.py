@@ -305,14 +305,14 @@ def install_own():
     excluded.update(normal(one["Name"]) for one in installed())
 
 # Only the built metadata has what setup.py computes. Extras can include other extras.
-def with_metadata(lines, metadata):
+def with_metadata(lines, in_files, metadata):
     offered = metadata.get_all("Provides-Extra", [])
     matching = lambda pattern: [one for one in offered if re.match(pattern, one)]
     extras = matching(r"{{forTests}}") or matching(r"{{forDevelopment}}")
     extras = set(map(normal, extras + plan["extras"]))
     declared, marker = metadata.get_all("Requires-Dist", []), r"extra *== *.([\w.-]+)."
-    for line in (lines + declared) * len(offered):
-        found = re.match(r"(?:-e *)?([\w.-]+) *\[(.*?)\]", line)
+    for line in (lines + in_files + declared) * len(offered):
+        found = re.match(r"(?:-e *|--editable[ =])?([\w.-]+)/? *\[(.*?)\]", line)
         if not found or (found[1] != "." and normal(found[1]) not in excluded): continue
         if extras.issuperset(map(normal, re.findall(marker, line))):
             extras.update(map(normal, found[2].split(",")))
@@ -322,9 +322,10 @@ def with_metadata(lines, metadata):
 
 def from_pip():
     lines = plan["lines"]
-    for metadata in installed(): lines = with_metadata(lines, metadata)
-    for file in filter(Path.is_file, map(Path, plan["files"])):
-        stated = file.read_text(errors="replace").splitlines()
+    files = {file: file.read_text(errors="replace").splitlines()
+             for file in map(Path, plan["files"]) if file.is_file()}
+    for metadata in installed(): lines = with_metadata(lines, sum(files.values(), []), metadata)
+    for file, stated in files.items():
         if any(map(remote_line.fullmatch, stated)):
             file.write_text("\n".join(without_remotes(stated)))
     install(lines)
@@ -339,6 +340,13 @@ def from_uv():
         if one["name"] not in unbuilt or unbuilt[one["name"]] not in ("", one["version"]): continue
         with leaving_out([one["name"]]): download_source(one)
 
+# As with uv, the lockfile decides even if it is older than the manifest. The export still fails if
+# it lacks a package, or has a version that the manifest excludes.
+frozen_poetry = """from poetry.console.application import main
+from poetry.packages.locker import Locker
+Locker.is_fresh = lambda _: True
+raise SystemExit(main())"""
+
 def from_poetry():
     home = tools / "poetry"
     run(uv, "venv", "--no-project", "--python", sys.executable, home)
@@ -346,7 +354,7 @@ def from_poetry():
         "poetry", "poetry-plugin-export")
     (tools / "bin/poetry").symlink_to(home / "bin/poetry")
     pins = saved("pins.txt", [])
-    run(home / "bin/poetry", "export", "--output", pins, *plan["options"])
+    run(home / "bin/python", "-Ic", frozen_poetry, "export", "--output", pins, *plan["options"])
     install(pins.read_text().splitlines(), "--no-deps")
 
 # Tests have no network, so tox and nox run their commands in this environment.
