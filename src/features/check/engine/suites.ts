@@ -6,7 +6,7 @@ import { charsIn, samplePart, suiteFilesIn } from "../../../core/verify/affected
 import { namesOtherSources, submodulePathsIn } from "../../../core/verify/git-sources.ts";
 import type { SandboxJob, SandboxProject } from "../../../core/verify/sandbox-port.ts";
 import { testCandidates, type TestCommand } from "../../../core/verify/test-command-order.ts";
-import { shortCommandText } from "../../../core/verify/usable-test-command.ts";
+import { shortCommandText, type Trial } from "../../../core/verify/usable-test-command.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { findTests, type SetupMeans } from "../../../engine/verification/find-tests.ts";
 import type { Inspection } from "../../../engine/verification/try-test-commands.ts";
@@ -89,6 +89,8 @@ export function firstTestsOf(change: CheckedChange): readonly Path[] {
   return [...edited, ...edited.flatMap((path) => moves.get(path) ?? []), ...nearest, ...deleted];
 }
 
+const partsMsMax = 240_000;
+
 /**
  * Tries the nearest test files, then those with a sample of the others, and at last the whole
  * suite. Some commands need all their files, and a setup agent's recipe must hold for all of them.
@@ -102,7 +104,7 @@ async function searchTests(
   const settings = { ...change.settings, format: false, lint: false } as const;
   const { tree } = project.base;
   const all = suiteFilesIn(tree, project.folder);
-  let isInstalled = false;
+  let [isInstalled, spentMs] = [false, 0];
   async function search(testFiles: readonly Path[] | undefined, means: SetupMeans | undefined) {
     const sandbox = {
       ...given,
@@ -111,6 +113,7 @@ async function searchTests(
     };
     const progress = {
       prepared: () => void (isInstalled = true),
+      tried: ({ outcome }: Trial) => void (spentMs += outcome.ms),
       trying: (test: TestCommand) =>
         onWork?.(testingText(side, test, testFiles?.length ?? all.length, all.length)),
     };
@@ -136,8 +139,9 @@ async function searchTests(
       found.findings.counts.passed > 0 &&
       !found.findings.test.isBuildOnly;
     if (hasTests && !needsAgent) return found;
-    // More test files do not help where the install fails.
-    if (!isInstalled && found.kind !== "found" && !needsAgent) return found;
+    // More test files do not help where the install fails, and cost too much where a few are slow.
+    const isHopeless = !isInstalled || spentMs > partsMsMax;
+    if (isHopeless && found.kind !== "found" && !needsAgent) return found;
     if (!isInstalled) break;
   }
   return search(undefined, setup);
