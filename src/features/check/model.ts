@@ -62,6 +62,8 @@ export interface CheckResult {
   readonly brokenTests: readonly string[];
   /** New tests that also pass without the change. */
   readonly idleTests: readonly string[];
+  /** New tests that fail without the change; absent if none is known to. */
+  readonly provingTests?: readonly string[];
   readonly flags: readonly CheckFlag[];
   /** Null where it could not be measured. */
   readonly coverage: Coverage | null;

@@ -85,7 +85,7 @@ function linesOnlyRun(coverage: Coverage | null): readonly UnreachedLines[] {
 
 /** The few lines that follow the findings. */
 function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
-  const { brokenTests, idleTests, flags, coverage, notes } = result;
+  const { brokenTests, idleTests, provingTests = [], flags, coverage, notes } = result;
   const list = (heading: string, all: readonly string[]): readonly string[] => {
     const first = all.slice(0, 3).map((one) => quoting.code(one, 120));
     const rest = all.length > 3 ? [`and ${all.length - 3} more`] : [];
@@ -99,6 +99,7 @@ function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
         same.map(({ path, line, text }) => `${path}${line ? `:${line}` : ""} ${text}`.trim()),
       ),
     ),
+    ...list("New tests that fail without the change", provingTests),
     ...list("New tests that also pass without the change", idleTests),
     ...list("Changed lines that nothing ran", coverage?.unreached.map(unreachedText) ?? []),
     ...list(

@@ -37,7 +37,7 @@ import { findSuites, firstTestsOf, installChange } from "./suites.ts";
 import { testChange } from "./tests.ts";
 import { varyTests } from "./varied-tests.ts";
 
-const namesMax = 200;
+const clipNames = (all: readonly string[]) => all.slice(0, 200).map((name) => clipText(name, 200));
 
 /** Throws OutsideError where the model or the sandbox fails. */
 export async function checkChange(change: CheckedChange, means: CheckMeans): Promise<CheckResult> {
@@ -86,8 +86,9 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
     verdict: hasRegression ? "regression" : doubt ? "unjudged" : "passed",
     because: hasRegression || !doubt ? null : clipText(doubt, 1500),
     findings,
-    brokenTests: tested.broken.slice(0, namesMax).map((name) => clipText(name, 200)),
-    idleTests: tested.idle.slice(0, namesMax).map((name) => clipText(name, 200)),
+    brokenTests: clipNames(tested.broken),
+    idleTests: clipNames(tested.idle),
+    ...(tested.proving.length > 0 && { provingTests: clipNames(tested.proving) }),
     coverage: tested.breaksBuild ? null : context.coverage.sum(),
     comparedCalls,
     ...(comparedCalls > 0 && { probes }),

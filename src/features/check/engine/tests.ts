@@ -1,5 +1,4 @@
-// The repository's tests in a check: which of them the change breaks, and which new ones prove
-// nothing.
+// The repository's tests in a check: which of them the change breaks, and what the new ones prove.
 import type { Moves } from "../../../core/patch/apply.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { withChanges, type Path, type Tree } from "../../../core/tree.ts";
@@ -24,9 +23,16 @@ import type { FoundTests } from "../../setup-agent/engine/check.ts";
 import type { CheckContext, Suites } from "./context.ts";
 import { testingText } from "./suites.ts";
 
-interface TestedChange {
-  readonly broken: readonly string[];
+/** The new tests that pass with the change, by how they end on the base's code. */
+interface NewTests {
   readonly idle: readonly string[];
+  readonly proving: readonly string[];
+}
+
+const noNewTests: NewTests = { idle: [], proving: [] };
+
+interface TestedChange extends NewTests {
+  readonly broken: readonly string[];
   /** The change fails before its tests start, so every further job would fail too. */
   readonly breaksBuild?: boolean;
 }
@@ -37,7 +43,7 @@ export async function testChange(
   suites: Suites,
   first: readonly Path[],
 ): Promise<TestedChange> {
-  if (suites.head === null) return { broken: [], idle: [] };
+  if (suites.head === null) return { broken: [], ...noNewTests };
   const head = openSuite("head", suites.head, context);
   // Where the tests run only with the change, it is its own base, so that none counts as broken.
   const base = suites.base ? openSuite("base", suites.base, context) : head;
@@ -52,7 +58,7 @@ export async function testChange(
     context.notes.unshift(
       `Only the build of the change ran, and it ends with:\n${redactShapes(end)}`,
     );
-    return { broken: [shortCommandText(test.build ?? test)], idle: [], breaksBuild: true };
+    return { broken: [shortCommandText(test.build ?? test)], ...noNewTests, breaksBuild: true };
   }
   const isCalm = ({ before, after }: Round) => findBroken(before, after).length === 0;
   if (broken.length === 0) noteOtherLosses(rounds.filter(isCalm), context);
@@ -60,8 +66,8 @@ export async function testChange(
   const isComparable = rounds[0].before.report.runner === rounds[0].after.report.runner;
   // This repeats the first round for a mere note, so slow tests are spared it.
   const isQuick = context.runsAllTests || testMsOf(rounds[0].before) <= budgetMs;
-  const idle = isComparable && isQuick ? await findIdle(rounds, base, context) : [];
-  return { broken: [...new Set(broken)], idle };
+  const added = isComparable && isQuick ? await tryNewTests(rounds, base, context) : noNewTests;
+  return { broken: [...new Set(broken)], ...added };
 }
 
 const hasOnlyBuilt = ({ outcome }: Trial): boolean => outcome.setupChars === outcome.output.length;
@@ -268,18 +274,18 @@ async function confirmBroken(
   return broken;
 }
 
-/** The new tests that also pass on the base's code. */
-async function findIdle(rounds: readonly Round[], base: Suite, context: CheckContext) {
+async function tryNewTests(rounds: readonly Round[], base: Suite, context: CheckContext) {
   const { changes } = context;
   const addedIn = ({ before, after }: Round) =>
     namesWith(after.report, "passed").filter((name) => !before.report.tests.has(name));
   const added = rounds.flatMap(addedIn);
-  if ([added, changes.tests, changes.source].some((list) => list.length === 0)) return [];
+  if ([added, changes.tests, changes.source].some((list) => list.length === 0)) return noNewTests;
   const files = rounds.filter((one) => addedIn(one).length > 0).flatMap((one) => one.files);
   const edited = files.filter((path) => changes.tests.some((one) => one.path === path));
   const onlyTests = withChanges(context.base.tree, changes.tests);
   const { report } = await base.run(base.narrow(edited.length > 0 ? edited : files, onlyTests));
-  return added.filter((name) => report.tests.get(name) === "passed");
+  const endingAs = (status: string) => added.filter((name) => report.tests.get(name) === status);
+  return { idle: endingAs("passed"), proving: endingAs("failed") };
 }
 
 const newFailures = (before: Trial, after: Trial): readonly string[] =>
