@@ -53,10 +53,11 @@ export const variedFolder = "/tmp/quorum-varied";
  *
  * - `["begin", test, n]` before it runs variant `n` of a test.
  * - `["end", test, n, results, inputs, ms]` afterwards, with processor time. A result is `[place,
- *   text, markers, origin]`: the markers of coverage since the last one, and for a failure the
- *   line that caused it, after a "!" if it ended the test. The test's own place reports "ends". An
- *   input is `[place, assertion, address, arguments, switches]`. The last are the boolean
- *   parameters that the call leaves out, each with the opposite of its default.
+ *   text, markers, origin, printed]`, with the markers of coverage and the printed text since the
+ *   last one. A failure's origin is the line that caused it, after a "!" if it ended the test. The
+ *   test's own place reports "ends". An input is `[place, assertion, address, arguments,
+ *   switches]`. The last are the boolean parameters that the call leaves out, each with the
+ *   opposite of its default.
  * - `["crash", trace]` for an error of its own.
  *
  * Once a test with variants is over, it makes a file of that test's name in the folder `done`.
@@ -65,6 +66,8 @@ export const variedFolder = "/tmp/quorum-varied";
 export interface VariedPlan {
   /** By test. Without any, each test runs once as it is, and reports its inputs. */
   readonly variants: Readonly<Record<string, readonly PlannedVariant[]>> | null;
+  /** The places of the tests that matter. A runtime leaves out others where that saves time. */
+  readonly only?: readonly number[];
   /** For all variants of one test. */
   readonly shareMs: number;
   /** For all tests of a process without variants. They run once, since others may rely on them. */

@@ -16,7 +16,7 @@ export interface ScriptStep {
   readonly shown: string;
 }
 
-const checkPrograms = new Set(
+export const checkPrograms: ReadonlySet<string> = new Set(
   `eslint oxlint tslint jshint xo standard semistandard ts-standard biome prettier oxfmt dprint
   stylelint markdownlint remark evalmd eclint cspell tsd tstyche dtslint attw publint knip flow
   size-limit codecov coveralls audit husky simple-git-hooks lefthook`.split(/\s+/u),

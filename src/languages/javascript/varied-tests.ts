@@ -12,13 +12,15 @@ import {
   type Term,
   type Variation,
 } from "../varied-tests.ts";
+import { checkPrograms } from "./package-scripts.ts";
 
 const runtime = `${variedFolder}/observe.cjs`;
+const linters = [...checkPrograms].join();
 
 export const variation: Variation = {
   programs: "javascript",
   runtime: "observe.cjs",
-  preparation: `export NODE_OPTIONS="$NODE_OPTIONS --require ${runtime}"`,
+  preparation: `export NODE_OPTIONS="$NODE_OPTIONS --require ${runtime}" QUORUM_LINTERS=${linters}`,
   lineComment: "//",
   rewrite(parsed, add) {
     const { root, text } = parsed;
@@ -41,7 +43,7 @@ const hook = `
 function $quorum() {
   var load = process.getBuiltinModule, file = "${runtime}";
   return $quorum.api || ($quorum.api = (process.$quorum ||
-    (load ? load("module").createRequire(file) : require)(file))("".trim));
+    (load ? load("module").createRequire(file) : require)(file))("".trim, Object(globalThis.console)));
 }
 `;
 
@@ -90,8 +92,12 @@ function render(node: SyntaxNode, scope: Scope): string {
     return renderChildren(node, text, (child) => render(child, inner));
   }
   if (isInput(node, text)) return renderCall(node, inner);
+  // `Promise.all` may wait for a list of assertions.
+  const isListed = (child: SyntaxNode) => node.type === "array" && !!operandsOf(child, text);
   return renderChildren(node, text, (child) =>
-    isUsedWhole(child, node) ? renderValue(child, node, inner) : render(child, inner),
+    isUsedWhole(child, node) || isListed(child)
+      ? renderValue(child, node, inner)
+      : render(child, inner),
   );
 }
 

@@ -95,7 +95,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
   });
 
   it("do not take one tested refusal of a shared helper for all of them", async () => {
-    const { found } = await inNode(
+    const { found, provingTests } = await inNode(
       `const need = (is, text) => { if (!is) throw new Error(text); };
       export const f = (is) => { «need(is, "one reason");» return 1; };
 
@@ -104,6 +104,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
       «test("new", () => assert.throws(() => lib.f(false)));»`,
     );
     expect(found).toEqual(["asked: lib.f(false)", "regression: lib.g(false)"]);
+    expect(provingTests).toEqual([expect.stringMatching(/new$/u)]);
   });
 
   it("ignore noise, new options, refused inputs and values that a type excludes", async () => {
@@ -300,6 +301,58 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
       "a.test.js": 'const assert = require("assert");\nassert(require("./index.js").f(true));',
     });
     expect(found).toEqual(['regression: require("./index.js").f(false)']);
+  });
+
+  it("compare what the code prints, apart from its results and from what tests print", async () => {
+    const { findings } = await inNode(
+      'export const load = (name) => { console.log("«loaded|read»", name); return 1; };',
+      'test("a", () => { console.log(Math.random()); assert.equal(lib.load("a"), 1); });',
+    );
+    expect(findings).toMatchObject([
+      { kind: "difference", before: 'prints "loaded \\n"', after: 'prints "read \\n"' },
+    ]);
+  });
+
+  it("compare what Python code prints", async () => {
+    const { findings } = await inPython(
+      "def load():\n    «print('loaded')|pass»\n",
+      "    def test_load(self):\n        shop.load()\n",
+    );
+    expect(findings).toMatchObject([
+      { call: "shop.load()", before: 'prints "loaded\\n"', after: "prints nothing" },
+    ]);
+  });
+
+  it("run code with dates in a time zone that has an offset, and say so", async () => {
+    const { findings } = await inNode(
+      "export const hourOf = (ms) => new Date(ms).get«|UTC»Hours();",
+      'test("a", () => assert.equal(lib.hourOf(0), 0));',
+    );
+    expect(findings[0]?.setup).toContain("with TZ=America/New_York");
+  });
+
+  it("skip a linter that an unknown script runs before the tests", async () => {
+    const { found } = await check("sh test.sh", {
+      "package.json": '{ "private": true }',
+      "test.sh": "node tools/node_modules/eslint.js && node --test a.test.js",
+      "tools/node_modules/eslint.js":
+        'process.exit(Number(require("fs").readFileSync("a.test.js").includes("quorum")));',
+      "index.js": "exports.f = (is) => { «if (!is) throw 1;» return 1; };",
+      "a.test.js": 'const assert = require("assert");\nassert(require("./index.js").f(true));',
+    });
+    expect(found).toEqual(['regression: require("./index.js").f(false)']);
+  });
+
+  it("give a turn to a test that names the change, behind tests that use up the time", async () => {
+    const slow = [1, 2, 3].map(
+      (n) =>
+        `    def test_a${n}(self):\n        import time; time.sleep(3.5 * ("_quorum" in globals()))\n`,
+    );
+    const { found } = await inPython(
+      "def initial(text):\n    return text[«:1|0»]\n",
+      `${slow.join("")}    def test_z(self):\n        assert shop.initial("ab") == "a"\n`,
+    );
+    expect(found).toEqual(['regression: shop.initial("")']);
   });
 
   it("compare a Python program that a test starts", async () => {

@@ -26,7 +26,8 @@ const term: z.ZodType<Term> = z.lazy(() =>
 );
 export const argumentsShape = z.array(term);
 
-const resultShape = z.tuple([z.int(), z.string(), z.array(z.int()), z.string().optional()]);
+const maybeText = z.string().optional();
+const resultShape = z.tuple([z.int(), z.string(), z.array(z.int()), maybeText, maybeText]);
 const switchesShape = z.array(z.tuple([z.string(), z.boolean()]));
 const inputShape = z.tuple([
   z.int(),
@@ -57,6 +58,8 @@ export interface Result {
   /** The line that caused a failure. */
   readonly origin: string;
   readonly endsTest: boolean;
+  /** What the repository's code printed since the last result. */
+  readonly printed: string;
 }
 
 export interface Input {
@@ -94,11 +97,11 @@ function parseLine(line: string) {
 
 function resultsOf(logged: readonly z.infer<typeof resultShape>[]): readonly Result[] {
   const counts = new Map<number, number>();
-  return logged.slice(0, resultsMax).map(([place, text, markers, origin = ""]) => {
+  return logged.slice(0, resultsMax).map(([place, text, markers, origin = "", printed = ""]) => {
     const key = `${place}#${counts.get(place) ?? 0}`;
     counts.set(place, (counts.get(place) ?? 0) + 1);
     const endsTest = origin.startsWith("!");
-    return { place, key, text, markers, origin: origin.replace(/^!/u, ""), endsTest };
+    return { place, key, text, markers, origin: origin.replace(/^!/u, ""), endsTest, printed };
   });
 }
 
@@ -142,13 +145,28 @@ export function readLog(output: string) {
   return { repetitions, crashes, noise: noise.trim() };
 }
 
+/** Printed text has the negative of its result's place, so that either can be unsteady alone. */
+const printOf = (one: Result): Result => ({
+  ...one,
+  place: -one.place,
+  key: `-${one.key}`,
+  text: `prints ${one.printed ? JSON.stringify(one.printed) : "nothing"}`,
+});
+
+export const withPrints = ({ results }: Repetition): readonly Result[] => [
+  ...results,
+  ...results.map(printOf),
+];
+
 /** What a repetition shows at one key. If it never got there, that is how it ended. */
-export const textAtKey = ({ results }: Repetition, key: string): string =>
-  (results.find((one) => one.key === key) ?? results.at(-1))?.text ?? "";
+export function textAtKey(repetition: Repetition, key: string): string {
+  const all = key.startsWith("-") ? withPrints(repetition) : repetition.results;
+  return (all.find((one) => one.key === key) ?? repetition.results.at(-1))?.text ?? "";
+}
 
 /**
  * The results up to the last one that both sides showed. A test that breaks off shows nothing by
- * that, and neither does a call that returns nothing where no assertion looks.
+ * that, and neither does a call that returns and prints nothing where no assertion looks.
  * @param unsteady the places whose results differ between two runs of one side.
  */
 export function comparedIn(
@@ -157,11 +175,12 @@ export function comparedIn(
   unsteady: ReadonlySet<number>,
   isAsserted: (place: number) => boolean,
 ): readonly Result[] {
-  const shows = ({ text, place, endsTest }: Result): boolean =>
-    !endsTest &&
+  const hasValue = ({ text, place }: Result): boolean =>
     !unsteady.has(place) &&
     text !== opaqueText &&
     (isAsserted(place) || !/^(?:ends|undefined|None)$/u.test(text));
+  const shows = (one: Result): boolean =>
+    !one.endsTest && (hasValue(one) || (one.printed !== "" && !unsteady.has(-one.place)));
   const known = new Set(before.results.filter(shows).map(({ key }) => key));
   const isFixed = ({ key }: Result): boolean =>
     before.results.some((one) => one.key === key && one.endsTest && isRefusal(one.text));
@@ -190,7 +209,10 @@ export interface Divergence {
 
 const slowMsMin = 200;
 
-/** A new failure comes before a new value. What the base fails on later is no failure to report. */
+/**
+ * A new failure comes before a new value, and that before printed text. What the base fails on
+ * later is no failure to report.
+ */
 export function findDivergence(
   before: Repetition,
   after: Repetition,
@@ -198,7 +220,7 @@ export function findDivergence(
 ): Divergence | null {
   const [last] = after.results.slice(-1);
   if (!last || before.results.length === 0) return null;
-  const old = new Map(before.results.map((one) => [one.key, one.text]));
+  const old = new Map(withPrints(before).map((one) => [one.key, one.text]));
   const isRefused = before.results.some(({ endsTest }) => endsTest);
   const failure = after.results.find(
     ({ key, text }) => !isWorkingResult(text) && isWorkingResult(textAtKey(before, key)),
@@ -206,12 +228,13 @@ export function findDivergence(
   if (failure && !isRefused) {
     return { kind: "fails", before: textAtKey(before, failure.key), after: failure };
   }
-  const other = after.results.find(
+  const other = withPrints(after).find(
     ({ key, text, place }) => (old.get(key) ?? text) !== text && !unsteady.has(place),
   );
   if (other) {
     const was = textAtKey(before, other.key);
-    if (missingName.test(was)) return null;
+    const isMissing = ({ text }: Result) => missingName.test(text);
+    if (other.place < 0 ? before.results.some(isMissing) : missingName.test(was)) return null;
     const isValue = isWorkingResult(was) && isWorkingResult(other.text);
     return { kind: isValue ? "value" : "mended", before: was, after: other };
   }

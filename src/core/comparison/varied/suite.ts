@@ -25,6 +25,8 @@ export interface RewrittenTests {
   readonly changes: readonly Change[];
   /** By their numbers, from 1. */
   readonly places: ReadonlyMap<number, Place>;
+  /** The one that they run in, if not the sandbox's. */
+  readonly timeZone?: string | undefined;
 }
 
 const fixtures = /(?:^|\/)_*(?:fixtures?|snapshots?|testdata|data|expected|mocks)_*\//u;
@@ -54,7 +56,7 @@ const runner = packageText("src/core/comparison/varied/templates/run-tests.sh");
 
 /** @param limitMs after which the tests are ended, so that their log is still printed. */
 export function variedJob(
-  { variation, changes }: RewrittenTests,
+  { variation, changes, timeZone }: RewrittenTests,
   tests: ProbeJob,
   plan: VariedPlan,
   limitMs: number,
@@ -66,7 +68,7 @@ export function variedJob(
   const { programs, runtime, preparation } = variation;
   const command = fillTemplate(runner, {
     folder: variedFolder,
-    preparation,
+    preparation: timeZone ? `export TZ=${timeZone}; ${preparation}` : preparation,
     runtime: `.quorum-programs/${programs}/${runtime}`,
     seconds: String(Math.ceil(limitMs / 1000)),
     command: shellWord(tests.command),

@@ -7,6 +7,7 @@ import {
   findDivergence,
   placeOfName,
   repetitionKey,
+  withPrints,
   wordingOf,
   type Divergence,
   type Repetition,
@@ -75,7 +76,9 @@ export function openFindings(survey: Survey, markers: Markers) {
     for (const id of own) compared.add(id);
     // Without markers, only a difference shows that the change took part.
     if (own.some(isOfChange) || (!markers.isKnown() && divergence)) calls += 1;
-    if (!divergence || (variant.input && divergence.kind === "mended")) return;
+    // A variant that the base refuses, or that breaks its test there, concerns no caller.
+    const isRefused = divergence?.kind === "mended" || divergence?.before.startsWith("fails the");
+    if (!divergence || (variant.input && isRefused)) return;
     const path = all.filter(isOfChange).toSorted((a, b) => a - b);
     const suspect = { ...variant, ...divergence, markers: path };
     const group = groupOf(suspect, survey);
@@ -99,8 +102,12 @@ export function openFindings(survey: Survey, markers: Markers) {
     noteNoise(test: string, ...again: readonly Repetitions[]): void {
       const key = repetitionKey(test, 0);
       for (const [i, first] of [survey.before, survey.after].entries()) {
-        const texts = new Map(first.get(key)?.results.map((one) => [one.key, one.text]));
-        for (const one of again[i]?.get(key)?.results ?? []) {
+        const [once = [], twice = []] = [first, again[i]].map((all) => {
+          const found = all?.get(key);
+          return found && withPrints(found);
+        });
+        const texts = new Map(once.map((one) => [one.key, one.text]));
+        for (const one of twice) {
           if ((texts.get(one.key) ?? one.text) !== one.text) unsteady.add(one.place);
         }
       }
@@ -125,7 +132,7 @@ function openMarkers({ tests }: Survey, markers: Markers) {
 
 /** Such as a quote or `null`, so that one kind of difference does not hide another. */
 const shapeOf = (text: string): string =>
-  /^(?:[a-z]{1,9}$|\[\]$|""$|''$|\D|)/iu.exec(text)?.[0] ?? "";
+  /^(?:prints |[a-z]{1,9}$|\[\]$|""$|''$|\D|)/iu.exec(text)?.[0] ?? "";
 
 /** Suspects of one group probably have one cause. */
 function groupOf({ kind, input, before, after, markers }: Suspect, survey: Survey): string {

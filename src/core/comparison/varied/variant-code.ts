@@ -21,7 +21,7 @@ export function describeVariant(
   inputs: readonly Input[],
   at: number,
 ): { readonly setup: string; readonly call: string } {
-  const { places, variation } = tests;
+  const { places, variation, timeZone } = tests;
   const [test, observed] = [places.get(placeOfName(variant.test)), places.get(at)];
   if (!test || !observed) return { setup: "", call: "" };
   const varied = places.get(variant.input?.place ?? 0);
@@ -42,7 +42,7 @@ export function describeVariant(
   const needed = setupFor(`use(${used.join(", ")})`, statements.map(({ text }) => text).join("\n"));
   const isHidden = varied && !isVaried(shown) && used.length === 1;
   const comments = [
-    `In the test at ${lineOf(test)}`,
+    `In the test at ${lineOf(test)}${timeZone ? `, with TZ=${timeZone}` : ""}`,
     ...(isHidden
       ? [`At ${lineOf(varied)}: ${editedText(varied, edits).replace(/\s+/gu, " ")}`]
       : []),

@@ -23,6 +23,8 @@ export interface Vocabulary {
   isKnownName(word: string): boolean;
   /** False where declared types cover the change, and none near it admits a missing value. */
   readonly mayBeAbsent: boolean;
+  /** Whether code near the change works with dates. */
+  readonly usesDates: boolean;
   /** Whether the repository's sources define a function or class of this name. */
   defines(name: string): boolean;
 }
@@ -56,6 +58,7 @@ export function readVocabulary(base: Tree, head: Tree): Vocabulary {
     .slice(0, sourceCharsMax);
   const oldCode = old.replace(/^[ \t]*(?:\/[/*]|\*|#).*/gmu, "");
   const oldNames = new Set(oldCode.match(/[a-z_$][\w$]+/giu));
+  const sources = changed.filter((path) => supportAt(path)?.variation);
   const diff = `${removed}\n${added}`;
   const defined = new Set(old.match(/(?<=\b(?:def|class|function\*?|const|let|var) )[\w$]+/gu));
   return {
@@ -70,23 +73,27 @@ export function readVocabulary(base: Tree, head: Tree): Vocabulary {
     unions: unionsIn(old),
     isTuple: openTuples(old),
     isKnownName: (word) => oldNames.has(word),
-    mayBeAbsent: changed.some(
-      (path) => supportAt(path)?.variation && admitsAbsence(base, head, path),
-    ),
+    mayBeAbsent: sources.some((path) => admitsAbsence(base, head, path)),
+    usesDates: sources.some((path) => linesNear(base, head, path).some((one) => dates.test(one))),
     defines: (name) => defined.has(name),
   };
 }
 
 const nearLinesMax = 12;
+const dates = /\b(?:Date(?!\.now)|datetime|tzinfo|[uU][tT][cC]\w*|localtime)\b/u;
+
+/** The base's lines around the edits of a file. */
+function linesNear(base: Tree, head: Tree, path: Path): readonly string[] {
+  const lines = (textAt(base, path) ?? "").split("\n");
+  return findHunks(head, base, path).flatMap(({ line, added }) =>
+    lines.slice(Math.max(0, line - nearLinesMax), line + added + nearLinesMax),
+  );
+}
 
 function admitsAbsence(base: Tree, head: Tree, path: Path): boolean {
   const text = textAt(base, path) ?? "";
   if (text !== "" && !/\.[cm]?tsx?$/u.test(path) && !/\) -> /u.test(text)) return true;
-  const lines = text.split("\n");
-  const near = findHunks(head, base, path).flatMap(({ line, added }) =>
-    lines.slice(Math.max(0, line - nearLinesMax), line + added + nearLinesMax),
-  );
-  return near.some((line) =>
+  return linesNear(base, head, path).some((line) =>
     /\b(?:None|null|undefined|Optional|[aA]ny|unknown)\b|\?[.?:]/u.test(line),
   );
 }

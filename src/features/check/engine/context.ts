@@ -1,5 +1,5 @@
 // What the steps of a check share: the change, its sides in the sandbox, and the lines that ran.
-import { markLines } from "../../../core/comparison/coverage.ts";
+import { markLines, reportOf } from "../../../core/comparison/coverage.ts";
 import { findMoves } from "../../../core/comparison/moved-files.ts";
 import { withMoves } from "../../../core/patch/apply.ts";
 import { findOwnCrash } from "../../../core/comparison/own-crashes.ts";
@@ -263,6 +263,8 @@ function openCoverage(compared: ComparedChange, syntax: Syntax) {
     isKnown: (): boolean => isUsable,
     /** Also those in which a call hung or threw. */
     linesIn: (output: string) => marked.read(output, "some"),
+    /** The changed lines that results with these markers would leave uncompared. */
+    unreachedBy: (markers: Iterable<number>) => marked.uncompared(reportOf(new Set(markers))),
     /** The head with the markers. */
     tree: (): Tree => (isUsable ? marked.tree : compared.head),
     watch: (job: ProbeJob): ProbeJob => (isUsable ? marked.watch(job) : job),

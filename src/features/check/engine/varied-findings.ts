@@ -3,10 +3,9 @@
 import { findDifferences, type Probe } from "../../../core/comparison/changed-and-slow-calls.ts";
 import { mentionsAny } from "../../../core/comparison/surroundings.ts";
 import { isWorkingResult, type ScriptRow } from "../../../core/comparison/script-output.ts";
-import { textAt, type Path, type Tree } from "../../../core/tree.ts";
+import { textAt, type Path } from "../../../core/tree.ts";
 import { runProbe } from "../../../engine/agents/probes.ts";
 import { harnessFor } from "../../../core/comparison/harness.ts";
-import type { VariedPlan } from "../../../languages/varied-tests.ts";
 import { writeKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
 import {
   failsAlike,
@@ -19,30 +18,10 @@ import {
 } from "../../../core/comparison/varied/results.ts";
 import type { Survey, Suspect } from "../../../core/comparison/varied/suspects.ts";
 import { describeVariant } from "../../../core/comparison/varied/variant-code.ts";
-import { codeOf, type RewrittenTests } from "../../../core/comparison/varied/suite.ts";
-import type { CheckContext, CheckJob } from "./context.ts";
+import { codeOf } from "../../../core/comparison/varied/suite.ts";
+import type { CheckContext } from "./context.ts";
 import type { SeenDifference } from "./observe.ts";
-
-type SideName = "base" | "head";
-
-/** The tests of one side, as they run on either. */
-export interface VariedSides {
-  readonly owner: SideName;
-  readonly files: readonly Path[];
-  readonly tests: RewrittenTests;
-  trees(): Readonly<Record<SideName, Tree>>;
-  /** @param code the side's tree, perhaps with markers or with an edit undone. */
-  jobOn(
-    side: SideName,
-    code: Tree,
-    files: readonly Path[],
-    plan: VariedPlan,
-    limitMs: number,
-  ): CheckJob;
-  run(
-    ...job: Parameters<VariedSides["jobOn"]>
-  ): Promise<ReturnType<typeof readLog> & { ms: number }>;
-}
+import type { VariedSides } from "./varied-sides.ts";
 
 const confirmMs = 50_000;
 
@@ -56,7 +35,7 @@ export async function confirmSuspects(
     .filter((one) => one.kind !== "fails" || failuresOf(one.test, found).indexOf(one) < 2)
     .map((one) => {
       const inputs = survey.after.get(repetitionKey(one.test, 0))?.inputs ?? [];
-      return { ...one, ...describeVariant(sides.tests, one, inputs, one.after.place) };
+      return { ...one, ...describeVariant(sides.tests, one, inputs, Math.abs(one.after.place)) };
     })
     // A call with a name that the change introduces concerns none of today's callers.
     .filter((one) => !one.input || !mentionsAny(codeIn(one), survey.vocabulary.newNames));

@@ -16,10 +16,17 @@ const { setTimeout: startTimer, clearTimeout: clearTimer } = timers;
 const { cpuUsage, hrtime, exit } = process;
 const { stringify } = JSON;
 const now = () => Number(hrtime.bigint()) / 1e6;
-const limits = { results: 300, resultsOfVariant: 12, inputs: 300, inputChars: 6000, values: 2000 };
+const limits = {
+  results: 300,
+  resultsOfVariant: 12,
+  inputs: 300,
+  inputChars: 6000,
+  values: 2000,
+  printedChars: 5000,
+};
 
 type Variant = NonNullable<VariedPlan["variants"]>[string][number];
-type Result = [place: number, text: string, markers: number[], origin?: string];
+type Result = [place: number, text: string, markers: number[], origin: string, printed: string];
 type Body = (done?: (error?: unknown) => void) => unknown;
 
 /** One run of one test. */
@@ -36,6 +43,11 @@ interface Repetition {
   depth: number;
   isRecording: boolean;
 }
+
+// A test script may run linters first, which would refuse the rewritten files.
+const program = /node_modules\/(?:.*\/)?([\w-]+)(?:\.[cm]?js)?$/.exec(process.argv[1] || "");
+if (program && (process.env["QUORUM_LINTERS"] || "").split(",").includes(program[1] || "-"))
+  exit(0);
 
 let plan: VariedPlan;
 let log: number;
@@ -188,26 +200,65 @@ function takeMarkers(): number[] {
   return taken.map(([, name]) => Number(name.slice("quorum".length))).concat(takeMarkerFiles());
 }
 
+const testFile = /(?:^|\/)_*(?:tests?|specs?)_*[/.-]|[._-](?:test|spec)s?\./;
+
+/** The innermost line of the repository in an error's stack, or "". */
+function originOf(error: unknown): string {
+  const frames = String(Object(error).stack).match(/^\s+at .*/gm) || [];
+  const frame = frames.find((one) => /\/w\//.test(one) && !/node_modules|\.yarn/.test(one)) || "";
+  return frame.replace(/.*?\/w\/|:\d+\)?$/g, "");
+}
+
+// Printed text. Runners and tests print too, so the stack tells whose it is.
+
+let printed = "";
+let isPrinting = false;
+const printers = new WeakSet<object>();
+
+/** A proxy has the members of a mock that stands in for the function. */
+function watchPrinter(owner: object, name: string, isLine: boolean): void {
+  const own = Reflect.get(owner, name);
+  if (typeof own !== "function" || printers.has(own)) return;
+  const apply = (write: () => unknown, self: unknown, given: unknown[]): unknown => {
+    const isWatched = current && !isPrinting && printed.length < limits.printedChars;
+    const origin = isWatched ? originOf(new Error()) : "";
+    if (!origin || testFile.test(origin)) return Reflect.apply(write, self, given);
+    const textOf = (one: unknown) => (typeof one === "string" ? one : print(one, false));
+    printed += isLine ? given.map(textOf).join(" ") + "\n" : String(given[0]);
+    isPrinting = true;
+    try {
+      return Reflect.apply(write, self, given);
+    } finally {
+      isPrinting = false;
+    }
+  };
+  const watched = new Proxy(own, { apply });
+  printers.add(watched);
+  Reflect.set(owner, name, watched);
+}
+
+function takePrinted(): string {
+  // The lines of a stack trace move with every edit.
+  const text = printed.replace(/\n +at .*/g, "");
+  printed = "";
+  return steady(text);
+}
+
 // Results.
 
-function record(run: Repetition, place: number, text: () => string, origin?: string): Result {
+function record(run: Repetition, place: number, text: () => string, origin = ""): Result {
   const most = run.variant.length > 1 ? limits.resultsOfVariant : limits.results;
-  const isLast = place === run.test || (origin || "").startsWith("!");
-  if (!isLast && (!run.isRecording || run.results.length >= most)) return [place, "", []];
-  const result: Result = [place, steady(text()), takeMarkers()];
-  if (origin !== undefined) result.push(origin);
+  const isLast = place === run.test || origin.startsWith("!");
+  const output = takePrinted();
+  if (!isLast && (!run.isRecording || run.results.length >= most)) return [place, "", [], "", ""];
+  const result: Result = [place, steady(text()), takeMarkers(), origin, output];
   run.results.push(result);
   return result;
 }
 
-const testFile = /(?:^|\/)_*(?:tests?|specs?)_*[/.-]|[._-](?:test|spec)s?\./;
-
 /** An error of the test's own code is no failure of a call, unless a name that it uses is gone. */
 function describeFailure(error: unknown): [text: string, origin: string] {
-  const frames = String(Object(error).stack).match(/^\s+at .*/gm) || [];
-  const frame = frames.find((one) => /\/w\//.test(one) && !/node_modules|\.yarn/.test(one)) || "";
-  const origin = frame.replace(/.*?\/w\/|:\d+\)?$/g, "");
-  const text = errorText(error);
+  const [text, origin] = [errorText(error), originOf(error)];
   const isOwn = testFile.test(origin) && !/is not a (?:function|constructor)/.test(text);
   return [(isOwn ? "fails the test with " : "throws ") + text, origin];
 }
@@ -223,10 +274,8 @@ function observe(place: number, value: unknown, isAsserted: boolean): unknown {
   close(run, place);
   const result = record(run, place, () => print(value, isAsserted));
   if (!isAsserted || !isThenable(value)) return value;
-  const settle = (text: string, origin?: string) => {
-    result.splice(1, 2, steady(text), [...result[2], ...takeMarkers()]);
-    if (origin !== undefined) result.push(origin);
-  };
+  const settle = (text: string, origin = "") =>
+    result.splice(1, 3, steady(text), [...result[2], ...takeMarkers()], origin);
   const settled = value.then(
     (one) => (settle(print(one, true)), one),
     (error) => (settle(...describeFailure(error)), error),
@@ -390,7 +439,8 @@ let busy: Promise<void> | undefined;
 function test(place: number, body: Body, end: (() => void) | null) {
   const name = count(tests, String(place));
   const own = plan.variants ? plan.variants[name] : undefined;
-  const queue: Variant[] = own ? Array.from(own) : [[plan.variants ? -1 : 0]];
+  const isLeftOut = !plan.variants && plan.only && !plan.only.includes(place);
+  const queue: Variant[] = own ? Array.from(own) : isLeftOut ? [] : [[plan.variants ? -1 : 0]];
   let until = 0;
   function goOn(): Promise<void> | undefined {
     if (until === 0) [until, hangs] = [now() + (own ? plan.shareMs : plan.othersMs - othersMs), 0];
@@ -418,15 +468,20 @@ function test(place: number, body: Body, end: (() => void) | null) {
   return body.length > 0 ? undefined : done;
 }
 
-function open(trim: object) {
+/** @param trim and `terminal` are those of the test file, to which a runner may give its own. */
+function open(trim: object, terminal: object) {
   if (!plan) {
     plan = JSON.parse(readFileSync(__dirname + "/plan.json", "utf8"));
+    // A test may start a linter for a reason of its own.
+    delete process.env["QUORUM_LINTERS"];
+    for (const stream of [process.stdout, process.stderr]) watchPrinter(stream, "write", false);
     log = openSync(__dirname + "/log", "a");
     const [script, context] = [new vm.Script("task()"), vm.createContext()];
     timed = (task) =>
       script.runInContext(Object.assign(context, { task }), { timeout: plan.hangMs });
   }
   watchMarkers(trim);
+  for (const name of ["log", "info", "warn", "error"]) watchPrinter(terminal, name, true);
   return {
     test,
     wants,

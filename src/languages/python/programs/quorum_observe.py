@@ -21,7 +21,7 @@ import threading
 import traceback
 from hashlib import sha1
 from json import dumps
-from os import listdir, rename, write
+from os import fstat, listdir, pread, rename, write
 from time import monotonic, process_time
 
 FOLDER = os.path.dirname(__file__)
@@ -170,6 +170,33 @@ def take_markers():
         taken.append(int(name[len("quorum") :]))
 
 
+class Printed:
+    """
+    Standard output is a file, of the runner or of the job, so it is read back and not replaced.
+    Standard error is left out, because warnings and tracebacks name lines that every edit moves.
+    """
+
+    def __init__(self):
+        self.file = None
+        with contextlib.suppress(OSError):
+            self.file = posix.open("/proc/self/fd/1", posix.O_RDONLY | posix.O_NONBLOCK)
+        self.offset = self.size()
+
+    def size(self):
+        with contextlib.suppress(Exception):
+            sys.__stdout__.flush()
+        return fstat(self.file).st_size if self.file else 0
+
+    def take(self):
+        start, self.offset = self.offset, self.size()
+        length = min(self.offset - start, 5000)
+        return steady(pread(self.file, length, start).decode("utf8", "replace")) if length > 0 else ""
+
+    def close(self):
+        if self.file:
+            posix.close(self.file)
+
+
 # Results.
 
 
@@ -206,7 +233,7 @@ class Repetition:
         say("begin", self.name, self.n)
         # All processes of a runner share the markers' files, so only a parent of some takes them.
         has_children = False
-        current, self.started = self, process_time()
+        current, self.started, self.printed = self, process_time(), Printed()
         self.handler = None
         if threading.current_thread() is threading.main_thread():
             self.handler = signal.signal(signal.SIGALRM, hang) or signal.SIG_DFL
@@ -220,7 +247,7 @@ class Repetition:
         current, self.has_hung = None, isinstance(error, Hang)
         try:
             if error is None or isinstance(error, Stop):
-                self.results.append([self.place, "ends", take_markers()])
+                self.results.append([self.place, "ends", take_markers(), "", self.printed.take()])
             else:
                 self.fail(error, "!")
             results = self.results if self.is_recording else []
@@ -228,6 +255,7 @@ class Repetition:
             say("end", self.name, self.n, results, self.inputs, ms)
         except Exception:
             say("crash", traceback.format_exc())
+        self.printed.close()
         return not isinstance(error, KeyboardInterrupt)
 
     def has_room(self):
@@ -237,14 +265,15 @@ class Repetition:
     def fail(self, error, mark=""):
         text, origin = describe_failure(error)
         place = self.open[-1] if self.open else self.place
-        self.results.append([place, steady(text), take_markers(), mark + origin])
+        self.results.append([place, steady(text), take_markers(), mark + origin, self.printed.take()])
 
     def observe(self, place, value, is_asserted):
         if place in self.open:
             del self.open[self.open.index(place) :]
+        printed = self.printed.take()
         if self.has_room():
             markers = take_markers()
-            self.results.append([place, steady(text_of(value, is_asserted)), markers])
+            self.results.append([place, steady(text_of(value, is_asserted)), markers, "", printed])
             # What a value's own methods run to print it takes part in the result too.
             markers += take_markers()
 
@@ -469,6 +498,10 @@ def test(place):
         # Code that ran while the test file loaded takes part in no result.
         take_markers()
         is_async = inspect.iscoroutinefunction(function)
-        return functools.wraps(function)(awaited if is_async else repeated)
+        wrapper = functools.wraps(function)(awaited if is_async else repeated)
+        if place not in PLAN.get("only", [place]):
+            # So neither pytest nor unittest sets up its fixtures.
+            wrapper.__test__, wrapper.__unittest_skip__ = False, True
+        return wrapper
 
     return decorate

@@ -1,0 +1,143 @@
+// Runs the tests near a change once as they are, to learn which reach it and what they pass.
+import { likelyTests } from "../../../core/comparison/varied/likely-tests.ts";
+import { placeOfName, type Repetition } from "../../../core/comparison/varied/results.ts";
+import type { RewrittenTests } from "../../../core/comparison/varied/suite.ts";
+import type { Repetitions } from "../../../core/comparison/varied/suspects.ts";
+import type { Path, Tree } from "../../../core/tree.ts";
+import { missesFile } from "../../../core/verify/test-report.ts";
+import type { CheckContext } from "./context.ts";
+import {
+  openSides,
+  planOf,
+  runBoth,
+  startMs,
+  type SideChoices,
+  type VariedSides,
+} from "./varied-sides.ts";
+
+const [nearestMax, likelyMax, surveyMs] = [4, 20, 10_000];
+const slowBuildMs = 5000;
+
+/** @returns also the sides on which the search goes on. */
+export async function surveyTests(choices: SideChoices, context: CheckContext) {
+  const { sides, isUnbuilt, ...surveyed } = await chooseBuild(choices, context);
+  const isSlow = surveyed.ms > surveyMs;
+  const next = isSlow ? openSides({ ...choices, isUnbuilt, isSlow }, context) : sides;
+  return { ...surveyed, sides: next };
+}
+
+/**
+ * Markers and undone edits each need a build of their own, although most tests import the source.
+ * So a slow build is left out on both sides, unless the tests then show any sign of missing it.
+ */
+async function chooseBuild(choices: SideChoices, context: CheckContext) {
+  if (context.base.buildMs >= slowBuildMs && !mayCommitOutput(context.head.tree)) {
+    const sides = openSides({ ...choices, isUnbuilt: true }, context);
+    const unbuilt = await runSurvey(sides, context, runBoth);
+    const own = [...unbuilt.survey[sides.owner === "head" ? "after" : "before"].values()];
+    const loaded = new Set(own.map(({ test }) => sides.tests.places.get(placeOfName(test))?.path));
+    const rewritten = new Set(sides.tests.changes.map(({ path }) => path));
+    const isWhole =
+      unbuilt.files.every((path) => loaded.has(path) || !rewritten.has(path)) &&
+      ![...unbuilt.survey.before.values(), ...unbuilt.survey.after.values()].some(({ results }) =>
+        results.some(({ text }) => missesFile.test(text)),
+      );
+    if (isWhole && reachesChange(unbuilt.survey.after, context))
+      return { sides, isUnbuilt: true, ...unbuilt };
+  }
+  const sides = openSides(choices, context);
+  const built = await runSurvey(sides, context, (...job) => runMarkedIfPossible(context, ...job));
+  return { sides, isUnbuilt: false, ...built };
+}
+
+/** Tests would run committed output as it is, so that no error shows it to be stale. */
+function mayCommitOutput(tree: Tree): boolean {
+  const folders = new Set([...tree.keys()].flatMap((path) => path.split("/").slice(0, -1)));
+  const tops = new Set([...tree.keys()].map((path) => path.split("/")[0]));
+  return (tops.has("src") && tops.has("lib")) || folders.has("dist") || tops.has("build");
+}
+
+const reachesChange = (all: Repetitions, { coverage }: CheckContext): boolean =>
+  [...all.values()].some(({ results }) =>
+    results.some(({ markers }) => markers.some((id) => coverage.effectOf(id) === "change")),
+  );
+
+/**
+ * Runners have an order of their own, so the nearest files get a job to themselves. If they were
+ * slow and left changed lines out, the likeliest tests that had no turn get one. The other files
+ * follow if all this was quick, or did not reach the change.
+ */
+async function runSurvey(sides: VariedSides, context: CheckContext, run: typeof runBoth) {
+  const survey = { before: new Map<string, Repetition>(), after: new Map<string, Repetition>() };
+  if (!hasTests(sides.tests)) {
+    const lack = "No test near the change has a form that Quorum can run with other arguments.";
+    return { survey, lack, ms: 0, files: [] };
+  }
+  const surveyed: Path[] = [];
+  let [ms, noise] = [0, ""];
+  async function add(files: readonly Path[], only?: readonly number[]): Promise<void> {
+    if (files.length === 0) return;
+    const plan = { ...planOf(null, surveyMs), ...(only && { only }) };
+    const logs = await run(sides, files, plan, surveyMs + startMs);
+    if (!only) surveyed.push(...files);
+    for (const side of ["before", "after"] as const) {
+      for (const [key, one] of logs[side].repetitions) survey[side].set(key, one);
+    }
+    const log = sides.owner === "head" ? logs.after : logs.before;
+    [ms, noise] = [ms + log.ms, noise || log.noise];
+  }
+  const own = sides.owner === "head" ? survey.after : survey.before;
+  const isSlow = () => ms > surveyMs / 2;
+  await add(sides.files.slice(0, nearestMax));
+  if (isSlow() && !reachesAll(survey.after, context)) {
+    const { files, places } = chooseLikely(sides, own, context);
+    await add(files, places);
+  }
+  if (!isSlow() || !reachesChange(survey.after, context)) await add(sides.files.slice(nearestMax));
+  const failure = "The tests did not run once Quorum had rewritten them. Their output ends with:";
+  return {
+    survey,
+    lack: own.size > 0 ? null : `${failure}\n${noise.slice(-800)}\n`,
+    ms,
+    files: surveyed,
+  };
+}
+
+const reachesAll = (all: Repetitions, context: CheckContext): boolean =>
+  reachesChange(all, context) &&
+  context.coverage.unreachedBy(
+    [...all.values()].flatMap(({ results }) => results.flatMap(({ markers }) => markers)),
+  ).length === 0;
+
+function chooseLikely(
+  { tests, owner, files }: VariedSides,
+  done: Repetitions,
+  context: CheckContext,
+) {
+  const other = context[owner === "head" ? "base" : "head"].tree;
+  const ran = new Set([...done.values()].map(({ test }) => placeOfName(test)));
+  const pathOf = (id: number) => tests.places.get(id)?.path ?? [];
+  const places = likelyTests(tests, other, context.compared, context.syntax)
+    .filter((id) => files.some((path) => path === pathOf(id)))
+    .slice(0, likelyMax)
+    .filter((id) => !ran.has(id));
+  return { places, files: [...new Set(places.flatMap(pathOf))].slice(0, nearestMax) };
+}
+
+async function runMarkedIfPossible(
+  context: CheckContext,
+  ...[sides, ...job]: Parameters<typeof runBoth>
+) {
+  const { before, after } = await runBoth(sides, ...job);
+  const mayBeMarkers = after.repetitions.size === 0 && before.repetitions.size > 0;
+  if (!mayBeMarkers || sides.owner === "base") return { before, after };
+  const unmarked = await sides.run("head", context.head.tree, ...job);
+  if (unmarked.repetitions.size > 0) {
+    context.coverage.giveUp();
+    context.notes.push("The tests do not run with Quorum's markers, so coverage is not known.");
+  }
+  return { before, after: unmarked };
+}
+
+const hasTests = ({ places }: RewrittenTests): boolean =>
+  [...places.values()].some(({ kind }) => kind === "test");
