@@ -313,6 +313,26 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     ]);
   });
 
+  it("pass options that the changed code reads, from other calls or as switches", async () => {
+    const { found } = await inNode(
+      `export const pad = (text, options) => text.padEnd(«options.width ?? 0|0», options.fill);
+
+      export const cut = (text, options) => {
+        if (options.trim)
+          return text.trim«|End»();
+        return text;
+      };
+      export const other = () => 1;`,
+      `test("a", () => assert.equal(lib.pad("", { fill: "." }), ""));
+      test("b", () => assert.equal(lib.cut(" a", {}), " a"));
+      test("c", () => assert.ok(lib.other({ width: 3 })));`,
+    );
+    expect(found).toEqual([
+      expect.stringMatching(/^difference: lib\.cut\(" a?", \{ trim: true \}\)/u),
+      expect.stringMatching(/^difference: lib\.pad\(.*width: \d/u),
+    ]);
+  });
+
   it("compare what Python code prints", async () => {
     const { findings } = await inPython(
       "def load():\n    «print('loaded')|pass»\n",

@@ -50,6 +50,19 @@ it.runIf(hasUv)(
   },
 );
 
+it.runIf(hasUv)("installs an extra that only a requirements file names (needs uv)", async () => {
+  const folder = scratch();
+  execFileSync("python3", ["-c", index], { cwd: folder });
+  const files = {
+    "pyproject.toml": pyproject,
+    "backend.py": backend.replace("Extra: test", "Extra: full").replace("'test'", "'full'"),
+    "requirements.txt": "-e .[full]",
+    "src/own.py": "print(1)",
+  };
+  const { output } = await installedFrom(folder, "https://pypi.org/", files);
+  expect(await output("python3 -m plugin")).toBe("1\n");
+});
+
 const partBackend = `${backend}
 def build_wheel(to, *_, **__): return wheel(to, "part", "", ("part.py", open("part.py").read()))
 def build_editable(to, *_, **__): return wheel(to, "part", "", ("part.pth", os.getcwd()))

@@ -125,6 +125,10 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
         : Math.max(0, (chance.pick(limits) ?? 0) + chance.below(3) - 1),
   };
 
+  const nearFields = fieldsNear([...parts.values()].flat(), vocabulary);
+  const guessedFields = vocabulary.nearOptions
+    .filter((key) => !nearFields.some(([own]) => own === key))
+    .flatMap((key) => [true, false].map((value): Field => [key, value]));
   const nullFor = ({ slot }: Part) => slotAt(slot).terms.filter((one) => one === null);
 
   /** Where the first arguments have other kinds, the other call is of another overload. */
@@ -149,12 +153,14 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
         );
       return [
         ...chance.shuffle(byPart.flatMap((all) => all.slice(0, 1))),
+        ...chance.shuffle(withOptions(given, nearFields)).slice(0, optionsMax),
         ...chance.shuffle(byPart.flatMap((all) => all.slice(1))),
       ];
     },
-    /** What no test allows: null, a missing key or argument, or a number for a text. */
+    /** What no test allows: null, a missing value, a number for a text, or a guessed switch. */
     unusual({ callee, given }: Call): readonly Arguments[] {
-      if (!vocabulary.mayBeAbsent) return [];
+      const switched = withOptions(given, guessedFields.slice(0, optionsMax));
+      if (!vocabulary.mayBeAbsent) return switched;
       const last = given.findLastIndex((one) => !isNamed(one));
       const isOpen = ({ slot }: Pick<Part, "slot">): boolean => slotAt(slot).choices === null;
       const shorter = last >= 0 && isOpen({ slot: `${callee}(${last}` });
@@ -162,7 +168,7 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
         .slice(0, partsMax)
         .filter(isOpen)
         .flatMap((part) => unusualTerms(part.term, slotAt(part.slot)).map(part.put))
-        .concat(shorter ? [given.toSpliced(last, 1)] : []);
+        .concat(shorter ? [given.toSpliced(last, 1)] : [], switched);
     },
     vary(call: Call): Arguments {
       let given = chance.below(8) === 0 ? borrowArguments(call) : call.given;
@@ -180,6 +186,31 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
         .slice(0, partsMax)
         .flatMap((part) => smallerTerms(part.term, slotAt(part.slot)).map(part.put)),
   };
+}
+
+type Field = readonly [string, Term];
+
+/** Options that the code near the change names, with the values that any test gives them. */
+function fieldsNear(parts: readonly Part[], { nearWords, newNames }: Vocabulary): readonly Field[] {
+  const fields = parts
+    .filter(({ slot }) => /\(\d*$/u.test(slot))
+    .flatMap(({ term }) => fieldsOf(term) ?? [])
+    .filter(([key, value]) => nearWords.has(key) && !newNames.has(key) && isData(value));
+  const distinct = new Map(fields.map((field) => [keyOf(field), field]));
+  return [...Map.groupBy(distinct.values(), ([key]) => key).values()].flatMap((same) =>
+    same.slice(0, 3),
+  );
+}
+
+/** The call with each field in turn among its last object or its keyword arguments. */
+function withOptions(given: Arguments, fields: readonly Field[]): readonly Arguments[] {
+  const at = given.findLastIndex((one) => fieldsOf(one) !== null);
+  const [options = null] = given.slice(at, at + 1);
+  const own = fieldsOf(options);
+  if (own === null) return [];
+  return fields
+    .filter(([key]) => !own.some(([name]) => name === key))
+    .map((field) => given.with(at, withFields(options, [...own, field])));
 }
 
 /** A server may accept a path without its slash, but a reader would not recognize the request. */

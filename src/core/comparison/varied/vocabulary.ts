@@ -23,6 +23,9 @@ export interface Vocabulary {
   isKnownName(word: string): boolean;
   /** False where declared types cover the change, and none near it admits a missing value. */
   readonly mayBeAbsent: boolean;
+  /** The words of the base's code near the change, and those of them that it reads as options. */
+  readonly nearWords: ReadonlySet<string>;
+  readonly nearOptions: readonly string[];
   /** Whether code near the change works with dates. */
   readonly usesDates: boolean;
   /** Whether the repository's sources define a function or class of this name. */
@@ -59,6 +62,10 @@ export function readVocabulary(base: Tree, head: Tree): Vocabulary {
   const oldCode = old.replace(/^[ \t]*(?:\/[/*]|\*|#).*/gmu, "");
   const oldNames = new Set(oldCode.match(/[a-z_$][\w$]+/giu));
   const sources = changed.filter((path) => supportAt(path)?.variation);
+  const near = sources
+    .flatMap((path) => linesNear(base, head, path))
+    .filter((line) => line.length < 500 && !isComment(line))
+    .join("\n");
   const diff = `${removed}\n${added}`;
   const defined = new Set(old.match(/(?<=\b(?:def|class|function\*?|const|let|var) )[\w$]+/gu));
   return {
@@ -74,12 +81,16 @@ export function readVocabulary(base: Tree, head: Tree): Vocabulary {
     isTuple: openTuples(old),
     isKnownName: (word) => oldNames.has(word),
     mayBeAbsent: sources.some((path) => admitsAbsence(base, head, path)),
-    usesDates: sources.some((path) => linesNear(base, head, path).some((one) => dates.test(one))),
+    nearWords: new Set(wordsIn(near)),
+    nearOptions: [...new Set(near.match(optionName))],
+    usesDates: dates.test(near),
     defines: (name) => defined.has(name),
   };
 }
 
 const nearLinesMax = 12;
+const optionName =
+  /(?<=\b(?:opts?|options|config|settings)(?:\??\.|\[["']|\.get\(["']))\w+\b(?!\()/gu;
 const dates = /\b(?:Date(?!\.now)|datetime|tzinfo|[uU][tT][cC]\w*|localtime)\b/u;
 
 /** The base's lines around the edits of a file. */
