@@ -39,7 +39,7 @@ const headings: Readonly<Record<CheckFinding["kind"], string>> = {
 };
 
 /** A result that nobody explained is never shown below "No regression found". */
-export function checkTitle({ verdict, findings, brokenTests }: CheckResult): string {
+export function checkTitle({ verdict, findings, brokenTests, coverage }: CheckResult): string {
   const count = (kind: CheckFinding["kind"]) => findings.filter((one) => one.kind === kind).length;
   const parts = [
     count("regression") > 0 && many(count("regression"), "regression"),
@@ -48,7 +48,10 @@ export function checkTitle({ verdict, findings, brokenTests }: CheckResult): str
   ];
   const found = parts.filter(Boolean).join(", ");
   if (verdict === "unjudged") return `${found && `${found}. `}Could not judge the change`;
-  return found || "No regression found";
+  const isThin = coverage?.compared !== undefined && 2 * coverage.compared < coverage.lines;
+  return (
+    found || `No regression found${isThin ? ", but most changed lines were not compared" : ""}`
+  );
 }
 
 function headingOf({ kind, cause }: CheckFinding, quoting: Quoting): string {

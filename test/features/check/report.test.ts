@@ -71,6 +71,13 @@ it.each([
   expect(checkText(open).split("\n").at(-1)).toContain(`${title}. Compared`);
 });
 
+it.each([
+  [2, "No regression found, but most changed lines were not compared"],
+  [3, "No regression found"],
+])("titles a pass that compared %d of 5 lines", (compared, title) => {
+  expect(checkTitle({ ...emptyResult, coverage: { ...storedCoverage, compared } })).toBe(title);
+});
+
 it("shows the trace of a crash in the terminal and on GitHub", () => {
   const crashed = { ...emptyResult, crashes: ["TypeError: x\n    at .quorum-run.cjs:3"] };
   expect(checkText(crashed)).toContain("crashed\n  TypeError: x\n      at .quorum-run.cjs:3");
