@@ -66,7 +66,7 @@ export const variedFolder = "/tmp/quorum-varied";
 export interface VariedPlan {
   /** By test. Without any, each test runs once as it is, and reports its inputs. */
   readonly variants: Readonly<Record<string, readonly PlannedVariant[]>> | null;
-  /** The places of the tests that matter. A runtime leaves out others where that saves time. */
+  /** The places of the only tests that run. */
   readonly only?: readonly number[];
   /** For all variants of one test. */
   readonly shareMs: number;

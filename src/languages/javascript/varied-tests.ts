@@ -92,8 +92,10 @@ function render(node: SyntaxNode, scope: Scope): string {
     return renderChildren(node, text, (child) => render(child, inner));
   }
   if (isInput(node, text)) return renderCall(node, inner);
-  // `Promise.all` may wait for a list of assertions.
-  const isListed = (child: SyntaxNode) => node.type === "array" && !!operandsOf(child, text);
+  const isAwaitedList =
+    node.type === "array" && text.slice(0, node.start).trimEnd().endsWith("Promise.all(");
+  const isListed = (child: SyntaxNode) =>
+    isAwaitedList && /^(?:expect|assert)\b/u.test(textOf(child, text));
   return renderChildren(node, text, (child) =>
     isUsedWhole(child, node) || isListed(child)
       ? renderValue(child, node, inner)

@@ -333,9 +333,25 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     ]);
   });
 
+  it("do not take an unchanged log line for a result", async () => {
+    const { verdict } = await inNode(
+      'export const save = (db) => { console.log("saving"); db.push(«1|2»); };',
+      'test("a", () => { lib.save([]); });',
+    );
+    expect(verdict).toBe("unjudged");
+  });
+
+  it("call no rejection expected that breaks a test which is not edited", async () => {
+    const { found } = await inNode(
+      'export const load = async () => { «throw new Error("gone");» return 1; };',
+      'test("a", () => assert.doesNotReject(lib.load()));',
+    );
+    expect(found).toEqual(["regression: lib.load()"]);
+  });
+
   it("compare what Python code prints", async () => {
     const { findings } = await inPython(
-      "def load():\n    «print('loaded')|pass»\n",
+      "import warnings\ndef load():\n    «print('loaded')|pass\n    pass»\n    warnings.warn('old')\n",
       "    def test_load(self):\n        shop.load()\n",
     );
     expect(findings).toMatchObject([

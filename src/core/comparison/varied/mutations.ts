@@ -153,14 +153,17 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
         );
       return [
         ...chance.shuffle(byPart.flatMap((all) => all.slice(0, 1))),
-        ...chance.shuffle(withOptions(given, nearFields)).slice(0, optionsMax),
         ...chance.shuffle(byPart.flatMap((all) => all.slice(1))),
       ];
     },
-    /** What no test allows: null, a missing value, a number for a text, or a guessed switch. */
+    /** With one more option that the changed code reads. Its value may be of the wrong type. */
+    options: ({ given }: Call): readonly Arguments[] =>
+      [nearFields, guessedFields].flatMap((fields) =>
+        chance.shuffle(withOptions(given, fields)).slice(0, optionsMax),
+      ),
+    /** What no test allows: null, a missing key or argument, or a number for a text. */
     unusual({ callee, given }: Call): readonly Arguments[] {
-      const switched = withOptions(given, guessedFields.slice(0, optionsMax));
-      if (!vocabulary.mayBeAbsent) return switched;
+      if (!vocabulary.mayBeAbsent) return [];
       const last = given.findLastIndex((one) => !isNamed(one));
       const isOpen = ({ slot }: Pick<Part, "slot">): boolean => slotAt(slot).choices === null;
       const shorter = last >= 0 && isOpen({ slot: `${callee}(${last}` });
@@ -168,7 +171,7 @@ export function openMutations(calls: readonly Call[], vocabulary: Vocabulary, ch
         .slice(0, partsMax)
         .filter(isOpen)
         .flatMap((part) => unusualTerms(part.term, slotAt(part.slot)).map(part.put))
-        .concat(shorter ? [given.toSpliced(last, 1)] : [], switched);
+        .concat(shorter ? [given.toSpliced(last, 1)] : []);
     },
     vary(call: Call): Arguments {
       let given = chance.below(8) === 0 ? borrowArguments(call) : call.given;
@@ -202,16 +205,13 @@ function fieldsNear(parts: readonly Part[], { nearWords, newNames }: Vocabulary)
   );
 }
 
-/** The call with each field in turn among its last object or its keyword arguments. */
-function withOptions(given: Arguments, fields: readonly Field[]): readonly Arguments[] {
-  const at = given.findLastIndex((one) => fieldsOf(one) !== null);
-  const [options = null] = given.slice(at, at + 1);
-  const own = fieldsOf(options);
-  if (own === null) return [];
-  return fields
-    .filter(([key]) => !own.some(([name]) => name === key))
-    .map((field) => given.with(at, withFields(options, [...own, field])));
-}
+/** The call with each field in turn in one of its objects, or among its keyword arguments. */
+const withOptions = (given: Arguments, fields: readonly Field[]): readonly Arguments[] =>
+  given.flatMap((term, at) => {
+    const own = fieldsOf(term);
+    const added = fields.filter(([key]) => own?.every(([name]) => name !== key));
+    return added.map((field) => given.with(at, withFields(term, [...(own ?? []), field])));
+  });
 
 /** A server may accept a path without its slash, but a reader would not recognize the request. */
 const variableParts = (callee: string, given: Arguments): readonly Part[] =>

@@ -72,6 +72,8 @@ export interface Input {
   readonly switches?: readonly (readonly [string, boolean])[] | undefined;
   /** It lacks a value, or has one of a kind, that no test gives there. Callers may never do so. */
   readonly isUnusual?: boolean | undefined;
+  /** It is unusual for an option that the changed code reads, so callers probably do pass that. */
+  readonly addsOption?: boolean;
 }
 
 /** One run of one test. It has no results if the varied call was never made. */
@@ -166,7 +168,7 @@ export function textAtKey(repetition: Repetition, key: string): string {
 
 /**
  * The results up to the last one that both sides showed. A test that breaks off shows nothing by
- * that, and neither does a call that returns and prints nothing where no assertion looks.
+ * that, and neither does a call that returns nothing where no assertion looks, whatever it logs.
  * @param unsteady the places whose results differ between two runs of one side.
  */
 export function comparedIn(
@@ -175,12 +177,11 @@ export function comparedIn(
   unsteady: ReadonlySet<number>,
   isAsserted: (place: number) => boolean,
 ): readonly Result[] {
-  const hasValue = ({ text, place }: Result): boolean =>
+  const shows = ({ text, place, endsTest }: Result): boolean =>
+    !endsTest &&
     !unsteady.has(place) &&
     text !== opaqueText &&
     (isAsserted(place) || !/^(?:ends|undefined|None)$/u.test(text));
-  const shows = (one: Result): boolean =>
-    !one.endsTest && (hasValue(one) || (one.printed !== "" && !unsteady.has(-one.place)));
   const known = new Set(before.results.filter(shows).map(({ key }) => key));
   const isFixed = ({ key }: Result): boolean =>
     before.results.some((one) => one.key === key && one.endsTest && isRefusal(one.text));
@@ -199,6 +200,8 @@ const missingName = new RegExp(
   "u",
 );
 
+/** The test's own code failed, which is no result of a call. */
+export const failsTest = (text: string): boolean => text.startsWith("fails the test with ");
 const isRefusal = (text: string): boolean => text.startsWith("throws ");
 
 export interface Divergence {

@@ -4,7 +4,14 @@ import { isWorkingResult } from "../script-output.ts";
 import type { Path } from "../../tree.ts";
 import type { Term, VariedPlan } from "../../../languages/varied-tests.ts";
 import { openChance, openMutations, type Call } from "./mutations.ts";
-import { placeOfName, repetitionKey, type Input, type Repetition, type Result } from "./results.ts";
+import {
+  failsTest,
+  placeOfName,
+  repetitionKey,
+  type Input,
+  type Repetition,
+  type Result,
+} from "./results.ts";
 import { codeOf, contains, type Variant } from "./suite.ts";
 import {
   inTurns,
@@ -66,7 +73,11 @@ export function openSearch(survey: Survey, markers: Markers) {
     const call = callOf(seed.input);
     const unusual = mutations.unusual(call).map((given) => withArguments(seed, given, true));
     const usual = mutations.edges(call).map((given) => withArguments(seed, given));
-    const rest = inTurns([usual.slice(3), chance.shuffle(unusual).slice(0, 20)]);
+    const options = mutations.options(call).map((given) => ({
+      ...seed,
+      input: { ...seed.input, given, isUnusual: true, addsOption: true },
+    }));
+    const rest = inTurns([usual.slice(3), options, chance.shuffle(unusual).slice(0, 20)]);
     return [...usual.slice(0, 3), ...rest].slice(0, 150);
   }
   function explore(): Round | null {
@@ -97,7 +108,7 @@ export function openSearch(survey: Survey, markers: Markers) {
 
 type Learn = (seed: Seed, before: Repetition, after: Repetition) => void;
 
-const isWorking = ({ text }: Result): boolean => isWorkingResult(text) && !text.startsWith("fails");
+const isWorking = ({ text }: Result): boolean => isWorkingResult(text) && !failsTest(text);
 const seedKey = ({ test, input }: Seed): string => `${test} ${input.address} ${keyOf(input.given)}`;
 const withArguments = (
   { test, input }: Seed,

@@ -4,6 +4,7 @@ import type { Path } from "../../tree.ts";
 import type { KeptCall } from "./kept-calls.ts";
 import {
   comparedIn,
+  failsTest,
   findDivergence,
   placeOfName,
   repetitionKey,
@@ -72,12 +73,13 @@ export function openFindings(survey: Survey, markers: Markers) {
     const own = shown.length > 0 ? markersOf(shown, variant.test) : [];
     // Another value for an unusual input matters only if nothing else has compared its lines.
     const isNews = own.some((id) => isOfChange(id) && !compared.has(id));
-    if (variant.input?.isUnusual && divergence?.kind === "value" && !isNews) return;
+    const isOdd = variant.input?.isUnusual && !variant.input.addsOption;
+    if (isOdd && divergence?.kind === "value" && !isNews) return;
     for (const id of own) compared.add(id);
     // Without markers, only a difference shows that the change took part.
     if (own.some(isOfChange) || (!markers.isKnown() && divergence)) calls += 1;
     // A variant that the base refuses, or that breaks its test there, concerns no caller.
-    const isRefused = divergence?.kind === "mended" || divergence?.before.startsWith("fails the");
+    const isRefused = divergence?.kind === "mended" || failsTest(divergence?.before ?? "");
     if (!divergence || (variant.input && isRefused)) return;
     const path = all.filter(isOfChange).toSorted((a, b) => a - b);
     const suspect = { ...variant, ...divergence, markers: path };

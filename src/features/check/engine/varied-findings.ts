@@ -19,6 +19,7 @@ import {
 import type { Survey, Suspect } from "../../../core/comparison/varied/suspects.ts";
 import { describeVariant } from "../../../core/comparison/varied/variant-code.ts";
 import { codeOf } from "../../../core/comparison/varied/suite.ts";
+import { supportAt } from "../../../languages/table.ts";
 import type { CheckContext } from "./context.ts";
 import type { SeenDifference } from "./observe.ts";
 import type { VariedSides } from "./varied-sides.ts";
@@ -135,8 +136,8 @@ function judge(suspect: Suspect, survey: Survey, context: CheckContext): Ruling 
   const isOfHead = survey.earlier === undefined;
   const other = isOfHead ? context.base.tree : context.head.tree;
   const isEdited = !place || !textAt(other, place.path)?.includes(codeOf(place));
-  // A test that is not edited says nothing about what the change intends.
-  if (!input && isOfHead && isEdited && !after.endsTest) return asked;
+  // A test says nothing about what the change intends unless it is edited, nor about printed text.
+  if (!input && isOfHead && isEdited && !after.endsTest && after.place > 0) return asked;
   if (!isWorkingResult(before) || isWorkingResult(after.text)) return open();
   if (isTestedFailure(after, survey.earlier ?? survey, context)) return asked;
   if (input?.isUnusual) return open("No test passes such a value, so callers may never do so.");
@@ -172,10 +173,20 @@ function calleeOf({ input, after }: Suspect, { tests }: Survey): string {
 
 /** An error that the tests already got from the base does not excuse refusing more inputs. */
 function isTestedFailure(failure: Result, survey: Survey, { base, head, changes }: CheckContext) {
-  const tested = [...survey.after].flatMap(([key, { results }]) => {
+  const { places } = survey.tests;
+  /** Its cases may stand outside its own code: in its file, or in a data file. */
+  function mayExpect(test: string, { place }: Result): boolean {
+    const own = places.get(placeOfName(test));
+    if (!own || !textAt(base.tree, own.path)?.includes(codeOf(own))) return true;
+    const hasNewCases = changes.tests.some(({ path }) => path === own.path || !supportAt(path));
+    return hasNewCases && Object(places.get(place)).isAsserted === true;
+  }
+  const tested = [...survey.after].flatMap(([key, { test, results }]) => {
     const before = survey.before.get(key);
     const isKnown = (one: Result) => before && textAtKey(before, one.key) === one.text;
-    return results.filter((one) => !isWorkingResult(one.text) && !one.endsTest && !isKnown(one));
+    return results.filter(
+      (one) => !isWorkingResult(one.text) && !one.endsTest && !isKnown(one) && mayExpect(test, one),
+    );
   });
   const wording = wordingOf(failure.text);
   const isQuotedBy = (path: Path): boolean =>

@@ -1,5 +1,5 @@
 // Runs the rewritten tests of one side of a change on both.
-import { placeOfName, readLog } from "../../../core/comparison/varied/results.ts";
+import { readLog } from "../../../core/comparison/varied/results.ts";
 import {
   rewriteTests,
   variedJob,
@@ -40,12 +40,10 @@ export interface SideChoices {
   readonly variation: Variation;
   readonly timeZone: string | undefined;
   readonly isUnbuilt?: boolean;
-  /** Tests without variants are left out, although others may rely on them. */
-  readonly isSlow?: boolean;
 }
 
 export function openSides(choices: SideChoices, context: CheckContext): VariedSides {
-  const { owner, files, variation, timeZone, isUnbuilt = false, isSlow } = choices;
+  const { owner, files, variation, timeZone, isUnbuilt = false } = choices;
   const { changes, moves, project, syntax } = context;
   const own = context[owner];
   const cases = new Set(suiteFilesIn(own.tree));
@@ -73,8 +71,7 @@ export function openSides(choices: SideChoices, context: CheckContext): VariedSi
     const { deletions } = partWith(wanted, suiteFilesIn(whole, project.folder), whole, command);
     const tree = withoutSetAside(withChanges(whole, deletions), side ?? undefined);
     const { childMarkers } = context.coverage;
-    const only = isSlow && plan.variants && Object.keys(plan.variants).map(placeOfName);
-    const planned = { ...plan, ...(only && { only }), ...(name === "head" && { childMarkers }) };
+    const planned = name === "head" ? { ...plan, childMarkers } : plan;
     return { ...variedJob(tests, { tree, command }, planned, limitMs), isUnbuilt };
   }
   return {

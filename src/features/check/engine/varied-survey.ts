@@ -18,19 +18,11 @@ import {
 const [nearestMax, likelyMax, surveyMs] = [4, 20, 10_000];
 const slowBuildMs = 5000;
 
-/** @returns also the sides on which the search goes on. */
-export async function surveyTests(choices: SideChoices, context: CheckContext) {
-  const { sides, isUnbuilt, ...surveyed } = await chooseBuild(choices, context);
-  const isSlow = surveyed.ms > surveyMs;
-  const next = isSlow ? openSides({ ...choices, isUnbuilt, isSlow }, context) : sides;
-  return { ...surveyed, sides: next };
-}
-
 /**
  * Markers and undone edits each need a build of their own, although most tests import the source.
  * So a slow build is left out on both sides, unless the tests then show any sign of missing it.
  */
-async function chooseBuild(choices: SideChoices, context: CheckContext) {
+export async function surveyTests(choices: SideChoices, context: CheckContext) {
   if (context.base.buildMs >= slowBuildMs && !mayCommitOutput(context.head.tree)) {
     const sides = openSides({ ...choices, isUnbuilt: true }, context);
     const unbuilt = await runSurvey(sides, context, runBoth);
@@ -42,12 +34,11 @@ async function chooseBuild(choices: SideChoices, context: CheckContext) {
       ![...unbuilt.survey.before.values(), ...unbuilt.survey.after.values()].some(({ results }) =>
         results.some(({ text }) => missesFile.test(text)),
       );
-    if (isWhole && reachesChange(unbuilt.survey.after, context))
-      return { sides, isUnbuilt: true, ...unbuilt };
+    if (isWhole && reachesChange(unbuilt.survey.after, context)) return { sides, ...unbuilt };
   }
   const sides = openSides(choices, context);
   const built = await runSurvey(sides, context, (...job) => runMarkedIfPossible(context, ...job));
-  return { sides, isUnbuilt: false, ...built };
+  return { sides, ...built };
 }
 
 /** Tests would run committed output as it is, so that no error shows it to be stale. */

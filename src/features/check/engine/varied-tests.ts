@@ -6,7 +6,8 @@ import { readKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
 import { openSearch, type Round, type Search } from "../../../core/comparison/varied/search.ts";
 import { pathOfTest, type Survey } from "../../../core/comparison/varied/suspects.ts";
 import { readVocabulary } from "../../../core/comparison/varied/vocabulary.ts";
-import type { Path } from "../../../core/tree.ts";
+import { isDocument } from "../../../core/context/vendored-files.ts";
+import { textAt, type Path } from "../../../core/tree.ts";
 import { supportAt, supportedLanguages } from "../../../languages/table.ts";
 import type { Variation } from "../../../languages/varied-tests.ts";
 import type { CheckContext } from "./context.ts";
@@ -58,8 +59,7 @@ async function varyTestsOf(
   const isOwn = (path: Path): boolean => supportAt(path)?.variation === variation;
   const vocabulary = readVocabulary(base.tree, head.tree);
   const terms = { vocabulary, reachable, repeated: readKeptCalls(context.probes ?? []) };
-  const hasOwnZone = /\bTZ=/u.test(head.tests?.command ?? "");
-  const timeZone = vocabulary.usesDates && !hasOwnZone ? otherTimeZone : undefined;
+  const timeZone = vocabulary.usesDates && !setsTimeZone(context) ? otherTimeZone : undefined;
   async function compare(owner: "base" | "head", files: readonly Path[], first?: Search) {
     const choices = { owner, files, variation, timeZone };
     const { sides, survey, lack, ms } = await surveyTests(choices, context);
@@ -76,8 +76,12 @@ async function varyTestsOf(
     const suspects = search.suspects().filter(({ kind }) => !isExtra || kind === "fails");
     const seen = await confirmSuspects(suspects, search.survey, sides, context);
     context.coverage.read(reportOf(search.ran));
-    context.coverage.readCompared(reportOf(search.compared));
-    return { search, varied: { calls: search.calls(), seen, lack: lack ?? lackOf(search) } };
+    // Printed text counts only here, once it has proved to differ.
+    const differing = seen.filter(({ markers = [] }) => markers.length > 0);
+    const compared = [...search.compared, ...differing.flatMap(({ markers = [] }) => markers)];
+    context.coverage.readCompared(reportOf(compared));
+    const calls = Math.max(search.calls(), differing.length);
+    return { search, varied: { calls, seen, lack: lack ?? lackOf(search) } };
   }
   const near = nearTests.filter(isOwn).slice(0, surveyFilesMax);
   const first = await compare("head", near);
@@ -94,6 +98,14 @@ async function varyTestsOf(
   if (wanted.length === 0) return [first.varied];
   const second = await compare("base", [...new Set(wanted)].slice(0, surveyFilesMax), first.search);
   return [first.varied, second.varied];
+}
+
+const settingsOfTests = /^[^/]*$|(?:conftest|setup[\w.-]*)\.\w+$/u;
+
+function setsTimeZone({ head: { tree, tests } }: CheckContext): boolean {
+  const paths = [...tree.keys()].filter((path) => settingsOfTests.test(path) && !isDocument(path));
+  const texts = [tests?.command, ...paths.map((path) => textAt(tree, path))];
+  return texts.some((text) => /\bTZ["'\] ]*[=:](?!=)/u.test(text ?? ""));
 }
 
 const loadsOnBase = (path: Path, survey: Survey): boolean =>

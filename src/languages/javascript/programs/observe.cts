@@ -439,7 +439,7 @@ let busy: Promise<void> | undefined;
 function test(place: number, body: Body, end: (() => void) | null) {
   const name = count(tests, String(place));
   const own = plan.variants ? plan.variants[name] : undefined;
-  const isLeftOut = !plan.variants && plan.only && !plan.only.includes(place);
+  const isLeftOut = plan.only && !plan.only.includes(place);
   const queue: Variant[] = own ? Array.from(own) : isLeftOut ? [] : [[plan.variants ? -1 : 0]];
   let until = 0;
   function goOn(): Promise<void> | undefined {

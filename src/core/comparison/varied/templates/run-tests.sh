@@ -4,7 +4,7 @@
 varied={{folder}}
 mkdir -p $varied/done; : >$varied/log; {{preparation}}
 mv .quorum-plan.json $varied/plan.json; cp {{runtime}} $varied
-timeout -k 1 {{seconds}} sh -c {{command}} >$varied/output 2>&1 </dev/null &
+timeout -k 1 {{seconds}} sh -c {{command}} >$varied/output 2>$varied/errors </dev/null &
 tests=$!
 (
   silent=0
@@ -22,5 +22,5 @@ watcher=$!
 wait $tests 2>/dev/null
 case $? in 124 | 137) echo {{logMark}}late; esac
 kill $watcher 2>/dev/null
-tail -c 3000 $varied/output; echo
+tail -qc 3000 $varied/output $varied/errors; echo
 head -c 24000000 $varied/log | sed 's/^/{{logMark}}/'
