@@ -144,7 +144,9 @@ function judge(suspect: Suspect, survey: Survey, context: CheckContext): Ruling 
   const callee = calleeOf(suspect, survey);
   const { reachable, vocabulary } = survey;
   const isUnlisted = reachable && vocabulary.defines(callee) && !reachable.has(callee);
-  if (isUnlisted && place && isInChangedPackage(place.path, context)) {
+  // A variable of the test may have the name of some internal function.
+  const isLocal = place && codeOf(place).includes(` ${callee} = `);
+  if (isUnlisted && place && !isLocal && isInChangedPackage(place.path, context)) {
     return open(`Users cannot reach ${callee}, so its callers may never pass this.`);
   }
   if (!reachable && !isOfHead && isEdited) {
