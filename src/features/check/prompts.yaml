@@ -41,7 +41,8 @@ ballotForm: >-
 
 
   asked: a result of the kind that the change sets out to give, also for inputs that it does not
-  name.
+  name. A test that the change rewrites so that it avoids a call does not ask for that call to
+  fail; the description, the changelog or a test that expects the failure would.
 
   harmless: no real caller would make the call or mind the difference. It uses internals or a type
   that the interface excludes, its result was an accident or a fault before, or no way to make the
