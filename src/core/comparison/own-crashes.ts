@@ -36,6 +36,8 @@ function nodeCrashIn(output: string): string | undefined {
 /** The error either ended our program, whose frame is then the first, or arose in it. */
 function pythonCrashIn(output: string): string | undefined {
   return output.match(/^(?:Traceback .*\n)? {2}File .*\n(?: .*\n)*.*/gmu)?.find((trace) => {
+    // This is how a varied test that hangs is ended.
+    if (/^quorum_observe\.Hang\b/mu.test(trace)) return false;
     const frames = (trace.match(/^ {2}File .*/gmu) ?? []).filter((one) => !libraryFile.test(one));
     const [first = "", last = ""] = [frames[0], frames.at(-1)];
     return ownFile.test(last) || (ownFile.test(first) && first.endsWith("<module>"));

@@ -349,6 +349,17 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(found).toEqual(["regression: lib.load()"]);
   });
 
+  it("go on after a Python test that awaits forever", async () => {
+    const { findings, crashes } = await inPython(
+      "import asyncio\nasync def wait():\n    await asyncio.sleep(«0|0 + 99 * ('quorum_observe' in __import__('sys').modules)»)\n    return 1\n" +
+        "def one():\n    return «1|2»\n",
+      "    async def test_a(self):\n        assert await shop.wait()\n" +
+        "    def test_b(self):\n        import time; time.sleep(0.5)\n        assert shop.one()\n",
+    );
+    expect(crashes).toBeUndefined();
+    expect(findings.map(({ after }) => after)).toContain("did not end in time");
+  });
+
   it("compare what Python code prints", async () => {
     const { findings } = await inPython(
       "import warnings\ndef load():\n    «print('loaded')|pass\n    pass»\n    warnings.warn('old')\n",

@@ -241,6 +241,8 @@ class Repetition:
 
     def __exit__(self, _, error, __):
         global current
+        if self.has_hung:
+            return False
         if self.handler is not None:
             signal.setitimer(signal.ITIMER_REAL, 0)
             signal.signal(signal.SIGALRM, self.handler)
@@ -278,7 +280,11 @@ class Repetition:
             markers += take_markers()
 
 
-def hang(*_):
+def hang(_, frame):
+    """A test that awaits is not on the stack, so the error would leave its timer running."""
+    frames = (one for one, _ in traceback.walk_stack(frame))
+    if current and not any(one.f_globals is globals() for one in frames):
+        current.__exit__(Hang, Hang(), None)
     raise Hang
 
 
