@@ -91,7 +91,7 @@ def print_value(value, is_asserted, above=()):
     kind, join = type(value), ", ".join
     if kind in (list, tuple):
         return ("[%s]" if kind is list else "(%s)") % join(map(inner, value[:2000]))
-    if kind is dict:
+    if kind in (dict, collections.defaultdict):
         return "{%s}" % join(inner(k) + ": " + inner(v) for k, v in value.items())
     if kind in (set, frozenset):
         return "{%s}" % join(sorted(map(inner, value)))
