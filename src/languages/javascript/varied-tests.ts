@@ -43,7 +43,8 @@ const hook = `
 function $quorum() {
   var load = process.getBuiltinModule, file = "${runtime}";
   return $quorum.api || ($quorum.api = (process.$quorum ||
-    (load ? load("module").createRequire(file) : require)(file))("".trim, Object(globalThis.console)));
+    (load ? load("module").createRequire(file) : require)(file)
+  )("".trim, Object(globalThis.console)));
 }
 `;
 

@@ -351,7 +351,8 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
 
   it("go on after a Python test that awaits forever", async () => {
     const { findings, crashes } = await inPython(
-      "import asyncio\nasync def wait():\n    await asyncio.sleep(«0|0 + 99 * ('quorum_observe' in __import__('sys').modules)»)\n    return 1\n" +
+      "import asyncio, sys\nasync def wait():\n" +
+        "    await asyncio.sleep(«0|99 * ('quorum_observe' in sys.modules)»)\n    return 1\n" +
         "def one():\n    return «1|2»\n",
       "    async def test_a(self):\n        assert await shop.wait()\n" +
         "    def test_b(self):\n        import time; time.sleep(0.5)\n        assert shop.one()\n",
@@ -362,7 +363,8 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
 
   it("compare what Python code prints", async () => {
     const { findings } = await inPython(
-      "import warnings\ndef load():\n    «print('loaded')|pass\n    pass»\n    warnings.warn('old')\n",
+      "import warnings\ndef load():\n    «print('loaded')|pass\n    pass»\n" +
+        "    warnings.warn('old')\n",
       "    def test_load(self):\n        shop.load()\n",
     );
     expect(findings).toMatchObject([
