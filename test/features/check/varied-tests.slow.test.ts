@@ -361,6 +361,17 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(findings.map(({ after }) => after)).toContain("did not end in time");
   });
 
+  it("accept a failure that a new row of an unedited test expects", async () => {
+    const { found } = await inPython(
+      "def size(text):\n    «if text == '': raise ValueError\n    »return len(text)\n",
+      "    def test_size(self):\n        assert shop.size('a') == 1\n" +
+        "    def test_refused(self):\n        for one in REFUSED:\n" +
+        "            with self.assertRaises(Exception):\n                shop.size(one)\n" +
+        "REFUSED = [None«, ''»]\n",
+    );
+    expect(found).toEqual([expect.stringMatching(/^asked: shop\.size/u)]);
+  });
+
   it("compare what Python code prints", async () => {
     const { findings } = await inPython(
       "import warnings\ndef load():\n    «print('loaded')|pass\n    pass»\n" +

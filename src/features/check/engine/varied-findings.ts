@@ -19,7 +19,7 @@ import {
 import type { Survey, Suspect } from "../../../core/comparison/varied/suspects.ts";
 import { describeVariant } from "../../../core/comparison/varied/variant-code.ts";
 import { codeOf } from "../../../core/comparison/varied/suite.ts";
-import { supportAt } from "../../../languages/table.ts";
+import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import type { CheckContext } from "./context.ts";
 import type { SeenDifference } from "./observe.ts";
 import type { VariedSides } from "./varied-sides.ts";
@@ -175,13 +175,14 @@ function calleeOf({ input, after }: Suspect, { tests }: Survey): string {
 
 /** An error that the tests already got from the base does not excuse refusing more inputs. */
 function isTestedFailure(failure: Result, survey: Survey, { base, head, changes }: CheckContext) {
-  const { places } = survey.tests;
-  /** Its cases may stand outside its own code: in its file, or in a data file. */
+  const [{ places }, files] = [survey.tests, new Set(suiteFilesIn(head.tree))];
+  /** Its cases may stand outside its own code: in its file, or in a helper or data file. */
   function mayExpect(test: string, { place }: Result): boolean {
     const own = places.get(placeOfName(test));
     if (!own || !textAt(base.tree, own.path)?.includes(codeOf(own))) return true;
-    const hasNewCases = changes.tests.some(({ path }) => path === own.path || !supportAt(path));
-    return hasNewCases && Object(places.get(place)).isAsserted === true;
+    const hasNewCases = changes.tests.some(({ path }) => path === own.path || !files.has(path));
+    const looks = Object(places.get(place)).isAsserted === true || /raises/iu.test(codeOf(own));
+    return hasNewCases && looks;
   }
   const tested = [...survey.after].flatMap(([key, { test, results }]) => {
     const before = survey.before.get(key);

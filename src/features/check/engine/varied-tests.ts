@@ -6,7 +6,6 @@ import { readKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
 import { openSearch, type Round, type Search } from "../../../core/comparison/varied/search.ts";
 import { pathOfTest, type Survey } from "../../../core/comparison/varied/suspects.ts";
 import { readVocabulary } from "../../../core/comparison/varied/vocabulary.ts";
-import { isDocument } from "../../../core/context/vendored-files.ts";
 import { textAt, type Path } from "../../../core/tree.ts";
 import { supportAt, supportedLanguages } from "../../../languages/table.ts";
 import type { Variation } from "../../../languages/varied-tests.ts";
@@ -100,10 +99,10 @@ async function varyTestsOf(
   return [first.varied, second.varied];
 }
 
-const settingsOfTests = /^[^/]*$|(?:conftest|setup[\w.-]*)\.\w+$/u;
+const settingsOfTests = /(?:package\.json|\.toml|\.ini|\.config\.\w+|conftest\.py|setup[\w.-]*)$/u;
 
 function setsTimeZone({ head: { tree, tests } }: CheckContext): boolean {
-  const paths = [...tree.keys()].filter((path) => settingsOfTests.test(path) && !isDocument(path));
+  const paths = [...tree.keys()].filter((path) => settingsOfTests.test(path));
   const texts = [tests?.command, ...paths.map((path) => textAt(tree, path))];
   return texts.some((text) => /\bTZ["'\] ]*[=:](?!=)/u.test(text ?? ""));
 }
