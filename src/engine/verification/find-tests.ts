@@ -384,7 +384,7 @@ function mayImprove(result: Inspection, { settings }: RecipeBench): boolean {
     return result.kind === "unusable" && !result.unserved && !result.isSlow;
   // The first limit is long, so it is spent twice only on a command that a person chose.
   if (result.findings.test.part) return settings.test !== null;
-  return result.findings.counts.failed > 0 && isWorthRepeating(result.trial);
+  return result.findings.counts.failed > 0 && isWorthRepeating(result.trial, !!settings.testFiles);
 }
 
 function isBetterWithoutVariables(plain: Inspection, stated: Inspection): boolean {

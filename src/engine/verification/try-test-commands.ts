@@ -491,9 +491,11 @@ function hasMainSuite(trials: readonly Trial[], { project, settings }: Search): 
     );
 }
 
-export function isWorthRepeating(trial: Trial): boolean {
+/** @param isPart only some test files ran, so that a few red tests are already a large share. */
+export function isWorthRepeating(trial: Trial, isPart: boolean): boolean {
   const { passed, failed } = trial.counts;
-  return !hasPassingTests(trial) || trial.outcome.ms <= repeatMsMax || 10 * failed >= passed;
+  if (!hasPassingTests(trial) || trial.outcome.ms <= repeatMsMax) return true;
+  return !isPart && 10 * failed >= passed;
 }
 
 function isWorthTrying(
@@ -505,7 +507,7 @@ function isWorthTrying(
   if (last === undefined) return true;
   // A red test may have ended the command early, or lack a build step: one more is tried.
   if (isGreen(last) || trials.slice(0, -1).some(hasPassingTests)) return false;
-  if (!isWorthRepeating(last)) return false;
+  if (!isWorthRepeating(last, !!settings.testFiles && !next.build)) return false;
   if (trials.filter(({ outcome }) => outcome.kind === "limit").length >= limitsMax) return false;
   // The same command is repeated only with a build step, which may fix an error or produce tests.
   const same = trials.find(({ test }) => test.command === next.command);

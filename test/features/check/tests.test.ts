@@ -51,7 +51,7 @@ async function check(base: Files, head: Files, { needsAll = 0, ...options }: Opt
   const commands = [context.base.tests?.command, context.head.tests?.command];
   const plain = jobs.filter(({ command }) => commands.includes(command));
   const ran = [...new Set(plain.flatMap(({ tree }) => testsIn(tree)))].toSorted();
-  return { ...context, broken, idle, jobs: plain, ran };
+  return { ...context, broken, idle, jobs: plain, ran, all: jobs };
 }
 
 interface Options {
@@ -88,6 +88,20 @@ describe("the test files of a check", () => {
       [["test/b.test.js"], true],
     ]);
     expect(notes).toContainEqual(expect.stringMatching(/^Ran 1 of 2 test files: the others/u));
+  });
+
+  it.each([
+    [1, true],
+    [70, false],
+  ])("that take %d s and partly fail are tried with another command: %s", async (seconds, is) => {
+    const base = {
+      ...small,
+      "package.json": '{ "scripts": { "test": "node --test", "test:unit": "node --test test" } }',
+      "src/a.js": "// test/c.test.js",
+      "test/c.test.js": testOf("a", seconds),
+    };
+    const { all } = await check(base, edited(base, "// test/c.test.js, still"));
+    expect(new Set(all.map(({ command }) => command)).size > 1).toBe(is);
   });
 
   it("are all of a quick suite, whose imports may not show the way to the change", async () => {
