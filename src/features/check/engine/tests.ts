@@ -278,7 +278,7 @@ async function tryNewTests(rounds: readonly Round[], base: Suite, context: Check
   const { changes } = context;
   const addedIn = ({ before, after }: Round) =>
     namesWith(after.report, "passed").filter((name) => !before.report.tests.has(name));
-  const added = rounds.flatMap(addedIn);
+  const added = [...new Set(rounds.flatMap(addedIn))];
   if ([added, changes.tests, changes.source].some((list) => list.length === 0)) return noNewTests;
   const files = rounds.filter((one) => addedIn(one).length > 0).flatMap((one) => one.files);
   const edited = files.filter((path) => changes.tests.some((one) => one.path === path));
