@@ -226,7 +226,7 @@ class Repetition:
         # The results that are being computed, outermost first.
         self.open = []
         self.assertion, self.depth, self.is_recording = "", 0, self.wanted is None and self.n >= 0
-        self.has_hung = False
+        self.has_hung = self.is_late = False
 
     def __enter__(self):
         global current, has_children
@@ -281,11 +281,20 @@ class Repetition:
 
 
 def hang(_, frame):
-    """A test that awaits is not on the stack, so the error would leave its timer running."""
-    frames = (one for one, _ in traceback.walk_stack(frame))
-    if current and not any(one.f_globals is globals() for one in frames):
+    """A test that awaits is not on the stack, so the error passes it by and ends its event loop."""
+    names = {one.f_code.co_name for one, _ in traceback.walk_stack(frame)}
+    if current:
+        current.is_late = True
+    if names & {"repeated", "awaited", "runtest", "_callTestMethod"}:
+        raise Hang
+    is_in_test()
+
+
+def is_in_test():
+    """Ends a repetition that the runner has left behind."""
+    if current and current.is_late:
         current.__exit__(Hang, Hang(), None)
-    raise Hang
+    return current is not None
 
 
 def at(place):
@@ -488,14 +497,14 @@ def repetitions(place):
 def test(place):
     def decorate(function):
         def repeated(*given, **named):
-            if current:
+            if is_in_test():
                 return function(*given, **named)
             for repetition in repetitions(place):
                 with repetition:
                     function(*given, **named)
 
         async def awaited(*given, **named):
-            if current:
+            if is_in_test():
                 return await function(*given, **named)
             for repetition in repetitions(place):
                 with repetition:
