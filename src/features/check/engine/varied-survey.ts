@@ -78,13 +78,13 @@ async function runSurvey(sides: VariedSides, context: CheckContext, run: typeof 
     [ms, noise] = [ms + log.ms, noise || log.noise];
   }
   const own = sides.owner === "head" ? survey.after : survey.before;
-  const isSlow = () => ms > surveyMs / 2;
   await add(sides.files.slice(0, nearestMax));
-  if (isSlow() && !reachesAll(survey.after, context)) {
+  if (ms > surveyMs / 2 && !reachesAll(survey.after, context)) {
     const { files, places } = chooseLikely(sides, own, context);
     await add(files, places);
   }
-  if (!isSlow() || !reachesChange(survey.after, context)) await add(sides.files.slice(nearestMax));
+  const isQuick = ms <= surveyMs / (reachesAll(survey.after, context) ? 4 : 2);
+  if (isQuick || !reachesChange(survey.after, context)) await add(sides.files.slice(nearestMax));
   const failure = "The tests did not run once Quorum had rewritten them. Their output ends with:";
   return {
     survey,
