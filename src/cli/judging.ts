@@ -1,0 +1,165 @@
+// What `check` and `vote` share: their options, a checkout's settings, the sandbox and the model.
+import { randomBytes } from "node:crypto";
+import { machineClock } from "../adapters/clock.ts";
+import { openSyntax } from "../adapters/syntax/open.ts";
+import { projectHolding } from "../core/config/monorepo-projects.ts";
+import type { Config } from "../core/config/settings.ts";
+import { sha } from "../core/kernel.ts";
+import { flat } from "../core/report/markdown.ts";
+import { setupCostText } from "../core/report/numbers.ts";
+import { redactShapes } from "../core/text/redact.ts";
+import type { Change, Tree } from "../core/tree.ts";
+import type { Sandbox } from "../core/verify/sandbox-port.ts";
+import { OutsideError } from "../engine/ports.ts";
+import { baseProject } from "../engine/verification/sandbox.ts";
+import type { CheckAgent, CheckMeans } from "../features/check/engine/context.ts";
+import { hasSpentShare } from "../features/setup-agent/engine/agent.ts";
+import { settingsOf, type Checkout } from "./checkout/checkout.ts";
+import { provisionsOf } from "./checkout/packages-and-generated-files.ts";
+import {
+  chooseScope,
+  localRef,
+  openLocalSandbox,
+  requireLinux,
+  stoppableSandbox,
+} from "./checkout/project.ts";
+import { rememberSideJobs } from "./checkout/side-jobs.ts";
+import { Interrupted, runInterruptibly } from "./interrupt.ts";
+import { chooseModel, namesServer, type ChosenModel } from "./model.ts";
+import { openSteps } from "./progress.ts";
+import { environment } from "./secrets.ts";
+import { openCacheFile, withSetupMeans } from "./setup-agent.ts";
+import { drawFor, paidCall, type Spent } from "./spending.ts";
+import type { Terminal } from "./terminal.ts";
+import { Misuse, numberOf, Refusal, textOf, type OptionValues } from "./verb.ts";
+import { requireGit } from "./versions.ts";
+
+export const sharedOptions = {
+  repo: { type: "string", value: "PATH", help: "the git checkout (default: the current folder)" },
+  model: {
+    type: "string",
+    value: "KIND",
+    help: "none or openai (default: openai if a key or server is set)",
+  },
+  test: { type: "string", value: "COMMAND", help: "the test command (default: detected)" },
+  project: { type: "string", value: "NAME", help: "the project of a monorepo" },
+  budget: { type: "string", value: "USD", help: "the most to spend (default: budget.runUsd)" },
+  json: { type: "boolean", help: "print the result as one JSON object" },
+} as const;
+
+export const printStep = (step: string): void => console.error(flat(step));
+
+export const printJson = (value: unknown): void =>
+  console.log(
+    JSON.stringify(value, (_, one: unknown) => (typeof one === "string" ? redactShapes(one) : one)),
+  );
+
+/** Exit code 1 is a verdict, so a failure of the command itself becomes a result without one. */
+export async function runJudgment<Result>(
+  terminal: Terminal,
+  failedFor: (because: string) => Result,
+  judge: (spent: Spent, stop: AbortSignal) => Promise<Result>,
+) {
+  const spent = { microUsd: 0, tokens: 0, calls: 0 };
+  const result = await runInterruptibly((interrupt) => {
+    interrupt.next("Your checkout is unchanged, and finished installs are kept.");
+    return judge(spent, interrupt.signal);
+  }).catch((error: unknown) => {
+    if (error instanceof Misuse || error instanceof Interrupted) throw error;
+    if (!(error instanceof Refusal || error instanceof OutsideError)) terminal.unexpected(error);
+    return failedFor(error instanceof Error ? error.message : String(error));
+  });
+  if (spent.calls > 0) printStep(`model: ${setupCostText(spent)}`);
+  return { result, spent };
+}
+
+/** Throws Refusal, also if this machine cannot run a repository's code. */
+export function modelKindOf(values: OptionValues): "none" | "openai" {
+  const model = textOf(values, "model") ?? (namesServer(environment()) ? "openai" : "none");
+  if (model !== "none" && model !== "openai") {
+    throw new Misuse(`--model is "none" or "openai", not "${model}".`);
+  }
+  requireLinux();
+  requireGit();
+  return model;
+}
+
+/** The settings are those of the base, because a change may be a stranger's. */
+export function readTerms(
+  checkout: Checkout,
+  values: OptionValues,
+  { commit, tree }: { readonly commit: string; readonly tree: Tree },
+  changes: readonly Change[],
+) {
+  const stated = settingsOf({ ...checkout, head: commit });
+  const runUsd = numberOf(values, "budget", { min: 0.01, max: 10_000 }, stated.budget.runUsd);
+  const paths = changes.map(({ path }) => path);
+  const named = textOf(values, "project") ?? projectHolding(stated, tree, paths)?.name ?? null;
+  const { config, project } = chooseScope(stated, tree, { project: named });
+  const test = textOf(values, "test");
+  return {
+    project: baseProject(localRef(checkout), { head: sha(commit), tree }, stated, project?.path),
+    settings: {
+      ...config,
+      project,
+      budget: { ...config.budget, runUsd },
+      ...(test !== null && { test, testSource: "--test" }),
+    },
+  };
+}
+
+interface Judging {
+  /** For a message about the budget, such as "The check". */
+  readonly who: string;
+  readonly checkout: Checkout;
+  readonly config: Config;
+  readonly model: "none" | "openai";
+  readonly spent: Spent;
+  readonly stop: AbortSignal;
+  /** Wraps the sandbox. */
+  readonly observed?: ((sandbox: Sandbox) => Sandbox) | undefined;
+}
+
+export async function withCheckMeans<Result>(
+  judging: Judging,
+  use: (means: CheckMeans) => Promise<Result>,
+): Promise<Result> {
+  const { checkout, config, model, spent, stop, observed } = judging;
+  const opened = await openLocalSandbox(provisionsOf(checkout));
+  let chosen: ChosenModel | null = null;
+  try {
+    // The first real call shows whether the model works, so no self-check is paid for.
+    chosen = model === "none" ? null : await chooseModel({ model }, "", null, stop, true);
+    const sandbox = stoppableSandbox(observed?.(opened) ?? opened, stop);
+    const agent = chosen && openAgent(chosen, judging);
+    const steps = openSteps(machineClock, printStep);
+    const tried = openCacheFile(checkout, ".check-jobs.json", { isQuiet: true });
+    const sideJobs = rememberSideJobs(sandbox, tried);
+    const means = { sandbox, syntax: await openSyntax(), agent, sideJobs, ...steps.listeners };
+    const onStep = (step: string) => means.onStep(`setup agent: ${step}`);
+    const doctor = { checkout, config, sandbox, stop, onStep, onCost: onStep, total: spent };
+    return await withSetupMeans({ ...doctor, hasModel: chosen !== null }, (setup) =>
+      steps.during(() => use({ ...means, setup })),
+    );
+  } finally {
+    chosen?.close();
+    await opened.close();
+  }
+}
+
+function openAgent(
+  { model, models }: ChosenModel,
+  { who, config, spent, stop }: Judging,
+): CheckAgent {
+  let conversations = 0;
+  return {
+    call() {
+      const draw = drawFor(config, models, config.roles?.review, conversations++);
+      return paidCall({ who, option: "--budget", model, draw, stop }, config.budget, spent);
+    },
+    seed: randomBytes(16).toString("hex"),
+    windowTokens: model.windowTokens?.(drawFor(config, models, config.roles?.review)) ?? null,
+    isShortOfMoney: () => hasSpentShare(spent, config.budget),
+    isLasting: (error) => error instanceof Refusal && !stop.aborted,
+  };
+}
