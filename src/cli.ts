@@ -16,6 +16,10 @@ const everyday = {
     help: "Run a change beside its base, and show the calls that it breaks; needs no key",
     load: () => import("./cli/verbs/check.ts"),
   },
+  vote: {
+    help: "Choose among patches for one issue, and show the calls on which they differ",
+    load: () => import("./cli/verbs/vote.ts"),
+  },
   run: {
     help: "Work on an issue in a copy of your git repository; your checkout is not changed",
     load: () => import("./cli/verbs/run.ts"),
@@ -184,17 +188,19 @@ function parseName(name: string): Name {
 /** @returns what the options say, or null when help is asked for. Throws Misuse. */
 function valuesOf(verb: Verb, name: string, args: readonly string[]): OptionValues | null {
   try {
-    const { values, tokens } = parseArgs({
+    const { values, positionals, tokens } = parseArgs({
       args: [...args],
       options: { ...verb.options, help: { type: "boolean" } },
+      allowPositionals: verb.takesOperands === true,
       tokens: true,
     });
     if (values.help) return null;
     const wrong = optionProblem(tokens);
     if (wrong !== null) throw new Misuse(`\`${name}\`: ${wrong}\n\n${helpAsInvoked(verb.usage)}`);
-    return Object.fromEntries(
+    const given = Object.fromEntries(
       Object.entries(values).map(([k, v]) => [k, typeof v === "boolean" ? v : String(v)]),
     );
+    return verb.takesOperands ? { ...given, operands: positionals } : given;
   } catch (error) {
     const code = error instanceof Error ? Reflect.get(error, "code") : null;
     if (!String(code).startsWith("ERR_PARSE_ARGS")) throw error;

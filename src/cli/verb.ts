@@ -1,7 +1,10 @@
 // What a command of the command line is, how it reads its options, and how it refuses.
 import type { Terminal } from "./terminal.ts";
 
-export type OptionValues = Readonly<Record<string, string | boolean | undefined>>;
+/** The words that belong to no option stand under `operands`. */
+export type OptionValues = Readonly<
+  Record<string, string | boolean | readonly string[] | undefined>
+>;
 
 interface Option {
   readonly type: "string" | "boolean";
@@ -13,6 +16,7 @@ interface Option {
 
 export interface Verb {
   readonly options: Readonly<Record<string, Option>>;
+  readonly takesOperands?: true;
   /** How it is called, one or two examples. */
   readonly usage: string;
   /** @returns the exit code. Throws Refusal with a sentence for the person. */
@@ -45,7 +49,7 @@ export function numberOf(
   if (!fits || (range.whole && !Number.isInteger(value))) {
     const kind = range.whole ? "a whole number" : "a number";
     throw new Misuse(
-      `--${name} must be ${kind} from ${range.min} to ${range.max}; it is "${text}".`,
+      `--${name} must be ${kind} from ${range.min} to ${range.max}; it is "${String(text)}".`,
     );
   }
   return value;
@@ -55,4 +59,8 @@ export function numberOf(
 export function textOf(values: OptionValues, name: string): string | null {
   const text = values[name];
   return typeof text === "string" ? text : null;
+}
+
+export function operandsOf({ operands }: OptionValues): readonly string[] {
+  return typeof operands === "object" ? operands : [];
 }

@@ -118,7 +118,7 @@ function groupByCall(row: readonly Finding[]): readonly (readonly Finding[])[] {
 
 function rowText(
   row: readonly Finding[],
-  { versions, findings }: TaskOf<"review">,
+  { versions, findings, isBlind }: TaskOf<"review">,
   newOptions: NewOptions,
 ): string {
   const results = row
@@ -135,7 +135,8 @@ function rowText(
     const who = letters.join(" ");
     const question = one.required ? ": does its text do what is asked?" : "";
     if (one.kind === "version") return `${number} version ${who} as a whole${question}`;
-    const where = who || "an earlier version, so judge only whether the test is right";
+    const earlier = "an earlier version, so judge only whether the test is right";
+    const where = isBlind ? "some version" : who || earlier;
     if (one.kind === "case") {
       const error = clipText(one.error, 4 * chars);
       return `${number} the test "${one.name}" fails on ${where}:\n${error}`;
@@ -150,7 +151,7 @@ function rowText(
       one.today && `  ${when}: ${clipAround(one.today, results, Math.min(240, chars))}\n`;
     const head = i === 0 ? `${one.input}\n${today}` : "";
     const result = one.result === one.today ? "as today" : clipAround(one.result, results, chars);
-    return `${head}  ${number} ${who}: ${result}`;
+    return `${head}  ${number} ${isBlind ? "" : `${who}: `}${result}`;
   });
   return lines.join("\n");
 }

@@ -229,7 +229,7 @@ function readableParts({ edits, generation }: Patch, base: Tree) {
  * Every version under its letter. Solutions of one unit are often nearly equal, so one is shown as
  * what it changes in an earlier one wherever that is shorter than its own diff.
  */
-function versionSections(versions: readonly Patch[], base: Tree): readonly Section[] {
+export function versionSections(versions: readonly Patch[], base: Tree): readonly Section[] {
   const whole: { readonly letter: string; readonly tree: Tree }[] = [];
   return versions.map((version, i): Section => {
     const [letter, { tree, diff, spared }] = [letterOf(i), readableParts(version, base)];

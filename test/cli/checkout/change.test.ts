@@ -1,24 +1,13 @@
 // Reading the change in a checkout, and how `check` ends where there is nothing to run.
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { commitMessages, findMergeBase, readSides } from "../../../src/cli/checkout/change.ts";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { changesBetween } from "../../../src/engine/tree/merge.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 import { inProcess } from "../in-process.ts";
-import { bare } from "../quorum.ts";
-
-function repositoryAfter(script: string): string {
-  const cwd = mkdtempSync(join(tmpdir(), "quorum-change-"));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
-  const start = `save() { git add -A; git -c user.name=a -c user.email=a@b commit -qm "$1"; }
-    git init -qb main; echo out > .gitignore; echo 1 > a; echo 1 > b; echo 1 > c; save first`;
-  execFileSync("sh", ["-ec", `${start}\n${script}`], { cwd, env: bare });
-  return cwd;
-}
+import { repositoryAfter } from "./repository.ts";
 
 it("compares all of the work with the merge base, and writes nothing to the checkout", async () => {
   const path = repositoryAfter(`git branch work; echo 2 > later; save later; git checkout -q work

@@ -179,7 +179,7 @@ function changeSections({ base, changes, description }: CheckContext): readonly 
 }
 
 /** @param ballot its number from 0; null for the author of the probes. */
-function converseInCheck<Answer extends { readonly kind: string }>(
+export function converseInCheck<Answer extends { readonly kind: string }>(
   { base, head, sandbox, settings }: CheckContext,
   agent: CheckAgent,
   ballot: number | null,

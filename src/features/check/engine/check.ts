@@ -140,7 +140,7 @@ const shownFlags = new Set(
   ).split(" "),
 );
 
-function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly CheckFlag[] {
+export function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly CheckFlag[] {
   const { movedBase: base, ...sorted } = sortChanges(change);
   // A moved file has no new lines but its edits, and deletes no test.
   const isEdit = ({ path, entry }: Change) => !isSameEntry(base.get(path), entry ?? undefined);

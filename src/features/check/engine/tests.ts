@@ -10,6 +10,7 @@ import {
   withoutSetAside,
 } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
+import { errorsOf } from "../../../core/verify/flaky-and-outdated-tests.ts";
 import type { SandboxJob } from "../../../core/verify/sandbox-port.ts";
 import { testLimitMs } from "../../../core/verify/time-limits.ts";
 import {
@@ -33,6 +34,8 @@ const noNewTests: NewTests = { idle: [], proving: [] };
 
 interface TestedChange extends NewTests {
   readonly broken: readonly string[];
+  /** The same tests with their errors. */
+  readonly failures: ReturnType<typeof errorsOf>;
   /** The change fails before its tests start, so every further job would fail too. */
   readonly breaksBuild?: boolean;
 }
@@ -43,22 +46,30 @@ export async function testChange(
   suites: Suites,
   first: readonly Path[],
 ): Promise<TestedChange> {
-  if (suites.head === null) return { broken: [], ...noNewTests };
+  if (suites.head === null) return { broken: [], failures: [], ...noNewTests };
   const head = openSuite("head", suites.head, context);
   // Where the tests run only with the change, it is its own base, so that none counts as broken.
   const base = suites.base ? openSuite("base", suites.base, context) : head;
   const rounds = await runRounds({ base, head }, first, context);
   noteLeftOut(rounds, head, context);
 
-  const broken: string[] = [];
-  for (const round of rounds) broken.push(...(await confirmBroken(round, base, head, context)));
+  const failures: TestedChange["failures"] = [];
+  for (const round of rounds) {
+    failures.push(...failuresOf(round.after, await confirmBroken(round, base, head, context)));
+  }
+  const broken = failures.map(({ name }) => name);
   if (broken.length > 0 && failsInBuild(rounds[0])) {
     const { outcome, test } = rounds[0].after;
     const end = outcome.output.trim().split("\n").slice(-12).join("\n").slice(-800);
     context.notes.unshift(
       `Only the build of the change ran, and it ends with:\n${redactShapes(end)}`,
     );
-    return { broken: [shortCommandText(test.build ?? test)], ...noNewTests, breaksBuild: true };
+    return {
+      broken: [shortCommandText(test.build ?? test)],
+      failures,
+      ...noNewTests,
+      breaksBuild: true,
+    };
   }
   const isCalm = ({ before, after }: Round) => findBroken(before, after).length === 0;
   if (broken.length === 0) noteOtherLosses(rounds.filter(isCalm), context);
@@ -67,7 +78,22 @@ export async function testChange(
   // This repeats the first round for a mere note, so slow tests are spared it.
   const isQuick = context.runsAllTests || testMsOf(rounds[0].before) <= budgetMs;
   const added = isComparable && isQuick ? await tryNewTests(rounds, base, context) : noNewTests;
-  return { broken: [...new Set(broken)], ...added };
+  return { broken: [...new Set(broken)], failures, ...added };
+}
+
+export const failuresOf = ({ report, outcome }: Trial, names: readonly string[]) =>
+  errorsOf(report, outcome.output, names);
+
+/** Runs some test files of any tree as one side would. Null if that side has no tests. */
+export function runTestFiles(
+  side: "base" | "head",
+  suites: Suites,
+  tree: Tree,
+  files: readonly Path[],
+  context: CheckContext,
+): Promise<Trial> | null {
+  const suite = suites[side] && openSuite(side, suites[side], context);
+  return suite && suite.run(suite.narrow(files, tree), { buildsOnDemand: true });
 }
 
 const hasOnlyBuilt = ({ outcome }: Trial): boolean => outcome.setupChars === outcome.output.length;

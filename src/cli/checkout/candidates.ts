@@ -1,0 +1,127 @@
+// The candidates of a vote as a person names them, each as files on top of one base.
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { copyCommit, git as gitInCopy } from "../../adapters/git/git.ts";
+import { copyExternal, readTree } from "../../adapters/git/trees.ts";
+import type { Entry, Tree } from "../../core/tree.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
+import { OutsideError } from "../../engine/ports.ts";
+import { mergeTrees } from "../../engine/tree/merge.ts";
+import type { Entrant } from "../../features/vote/engine/vote.ts";
+import { callersFolder } from "../terminal.ts";
+import { Misuse, Refusal } from "../verb.ts";
+import { findMergeBase, readSides } from "./change.ts";
+import { git, openCheckout, type Checkout } from "./checkout.ts";
+
+type Source =
+  | { readonly kind: "patch"; readonly name: string; readonly file: string }
+  /** `fork` is the commit at which it left the base. */
+  | {
+      readonly kind: "commit" | "worktree";
+      readonly name: string;
+      readonly checkout: Checkout;
+      readonly fork: string;
+    };
+
+function commitOf({ path }: Checkout, name: string): string | null {
+  const said = git(path, "rev-parse", "--verify", "--end-of-options", `${name}^{commit}`);
+  return said.ok ? said.value.trim() : null;
+}
+
+/** A worktree is often named after its branch, and has that branch's commits too. */
+function findSource(name: string, checkout: Checkout, base: string | null): Source {
+  const path = resolve(callersFolder(), name);
+  const forkOf = (one: Checkout) => findMergeBase({ ...checkout, head: one.head }, base).commit;
+  if (existsSync(join(path, ".git"))) {
+    const own = openCheckout(path);
+    if (commitOf(checkout, own.head) === null) {
+      throw new Refusal(`${name} is at a commit that ${checkout.path} lacks. Fetch it first.`);
+    }
+    return { kind: "worktree", name, checkout: own, fork: forkOf(own) };
+  }
+  const head = commitOf(checkout, name);
+  if (head !== null) {
+    const own = { ...checkout, head };
+    const fork = forkOf(own);
+    // A commit of the main branch itself stands for its own change.
+    const parent = fork === head && base === null ? commitOf(checkout, `${head}^`) : null;
+    return { kind: "commit", name, checkout: own, fork: parent ?? fork };
+  }
+  if (existsSync(path) && !statSync(path).isDirectory()) return { kind: "patch", name, file: path };
+  throw new Misuse(`${name} is no branch, commit, worktree or patch file.`);
+}
+
+/** Without `--base`, the newest commit from which a candidate started; for patches alone, HEAD. */
+function chooseBase(checkout: Checkout, sources: readonly Source[], given: string | null): string {
+  const forks = sources.flatMap((one) => (one.kind === "patch" ? [] : one.fork));
+  if (given === null && forks.length > 0) {
+    const newest = git(checkout.path, "merge-base", "--independent", ...forks);
+    if (newest.ok) return newest.value.split("\n", 1)[0] ?? "";
+  }
+  const commit = commitOf(checkout, given ?? "HEAD");
+  if (commit !== null) return commit;
+  throw new Refusal(`--base ${given} is no branch, tag or commit here. Fetch it first.`);
+}
+
+/** Agents often miscount the lines of a hunk, and git would drop those beyond the count. */
+const leniencies = [["--recount"], [], ["--recount", "--ignore-whitespace", "-C1"]];
+
+/** @returns the id of the tree; null if the patch does not apply. */
+async function applyPatch(dir: string, base: string, file: string): Promise<string | null> {
+  const bytes = readFileSync(file);
+  const input = bytes.at(-1) === 10 ? bytes : Buffer.concat([bytes, Buffer.from("\n")]);
+  for (const options of leniencies) {
+    await gitInCopy(dir, ["read-tree", base]);
+    try {
+      await gitInCopy(dir, ["apply", "--cached", "--whitespace=nowarn", ...options], { input });
+      return await gitInCopy(dir, ["write-tree"]);
+    } catch (error) {
+      if (!(error instanceof OutsideError && error.lasting)) throw error;
+    }
+  }
+  return null;
+}
+
+/** Reads through a copy, so that no checkout is written. Throws Refusal. */
+export async function readCandidates(
+  checkout: Checkout,
+  names: readonly string[],
+  given: string | null,
+) {
+  const sources = names.map((name) => findSource(name, checkout, given));
+  const commit = chooseBase(checkout, sources, given);
+  const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
+  const known = new Map<string, Entry>();
+  const notes: string[] = [];
+  async function readCommit(id: string): Promise<Tree> {
+    await copyCommit(dir, checkout.path, id, { branch: `copy-${id}`, shallow: true });
+    await copyExternal(dir, checkout.path, id);
+    return readTree(dir, id, known);
+  }
+  async function read(source: Source, base: Tree): Promise<Entrant> {
+    const { name } = source;
+    if (source.kind === "patch") {
+      const id = await applyPatch(dir, commit, source.file);
+      if (id === null) return { name, because: "it is no patch that applies to the base" };
+      return { name, tree: await readTree(dir, id, known) };
+    }
+    const sides =
+      source.kind === "worktree"
+        ? await readSides(source.checkout, source.fork)
+        : { base: await readCommit(source.fork), head: await readCommit(source.checkout.head) };
+    if ("notes" in sides) notes.push(...sides.notes.map((note) => `${name}: ${note}`));
+    const { tree, conflicts } = mergeTrees(sides.base, sides.head, base);
+    if (conflicts.length === 0) return { name, tree };
+    const paths = shortList(conflicts.map(({ path }) => path));
+    return { name, because: `it conflicts with the base in ${paths}` };
+  }
+  try {
+    const base = await readCommit(commit);
+    const entrants: Entrant[] = [];
+    for (const source of sources) entrants.push(await read(source, base));
+    return { commit, base, entrants, notes };
+  } finally {
+    rmSync(dir, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,117 @@
+// `quorum vote`: elects one of several patches for an issue, and shows the calls that decide.
+import { resolve } from "node:path";
+import { shortSha } from "../../core/kernel.ts";
+import { changesBetween } from "../../engine/tree/merge.ts";
+import { holdVote } from "../../features/vote/engine/vote.ts";
+import {
+  candidatesMax,
+  candidatesMin,
+  undecided,
+  type VoteResult,
+} from "../../features/vote/model/result.ts";
+import { voteText } from "../../features/vote/report.ts";
+import { readCandidates } from "../checkout/candidates.ts";
+import { dayAfterOldCommit } from "../checkout/change.ts";
+import { openCheckout } from "../checkout/checkout.ts";
+import { machineClock } from "../../adapters/clock.ts";
+import {
+  modelKindOf,
+  printJson,
+  printStep,
+  readTerms,
+  runJudgment,
+  sharedOptions,
+  withCheckMeans,
+} from "../judging.ts";
+import { issueOf } from "../issue-file.ts";
+import type { Spent } from "../spending.ts";
+import { callersFolder } from "../terminal.ts";
+import { Misuse, operandsOf, textOf, type OptionValues, type Verb } from "../verb.ts";
+
+const exitCodes = { elected: 0, refused: 1, undecided: 2 } as const;
+const { repo, model, test, project, budget, json } = sharedOptions;
+
+export const verb: Verb = {
+  options: {
+    repo,
+    base: {
+      type: "string",
+      value: "REF",
+      help: "apply the candidates to this (default: where the newest one left the main branch)",
+    },
+    issue: {
+      type: "string",
+      value: "FILE",
+      help: "what the candidates are to do; a model needs it",
+    },
+    model,
+    test,
+    project,
+    budget,
+    json,
+  },
+  takesOperands: true,
+  usage:
+    "npm run quorum -- vote --repo ~/project --issue ~/issue.md fix-a fix-b ~/attempt.patch\n" +
+    "npm run quorum -- vote --repo ~/project --model none --json ~/worktrees/*",
+
+  async run(values, terminal) {
+    const { result, spent } = await runJudgment(terminal, undecided, (own, stop) =>
+      voteInCheckout(values, own, stop),
+    );
+    if (values["json"]) printJson({ ...result, spent });
+    else console.log(`\n${voteText(result)}`);
+    return exitCodes[result.verdict];
+  },
+};
+
+/** Throws Refusal. */
+async function voteInCheckout(
+  values: OptionValues,
+  spent: Spent,
+  stop: AbortSignal,
+): Promise<VoteResult> {
+  const names = operandsOf(values);
+  if (names.length < candidatesMin || names.length > candidatesMax) {
+    throw new Misuse(
+      `Name ${candidatesMin} to ${candidatesMax} candidates, not ${names.length}. ` +
+        "Each is a branch, a commit, a worktree or a patch file.",
+    );
+  }
+  const twice = names.find((name, i) => names.indexOf(name) < i);
+  if (twice !== undefined) throw new Misuse(`${twice} is named twice; name it once.`);
+  const hasIssue = textOf(values, "issue") !== null;
+  if (!hasIssue && textOf(values, "model") === "openai") {
+    throw new Misuse("A model judges the candidates by their issue, so add --issue FILE.");
+  }
+  const wanted = modelKindOf(values);
+  const issue = hasIssue ? issueOf(values) : { title: "", body: "" };
+  const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
+  const { commit, base, entrants, notes } = await readCandidates(
+    checkout,
+    names,
+    textOf(values, "base"),
+  );
+  if (!hasIssue && wanted === "openai")
+    notes.push("No model was asked, because --issue is missing.");
+  printStep(`comparing ${names.length} candidates on ${shortSha(commit)}`);
+  const changes = entrants.flatMap((one) => ("tree" in one ? changesBetween(base, one.tree) : []));
+  const poll = {
+    ...readTerms(checkout, values, { commit, tree: base }, changes),
+    issue,
+    entrants,
+    trustsManifests: true,
+    writtenBy: dayAfterOldCommit({ ...checkout, head: commit, dirty: false }, machineClock.now()),
+  };
+  const terms = {
+    checkout,
+    config: poll.settings,
+    model: hasIssue ? wanted : "none",
+    spent,
+    stop,
+  } as const;
+  const result = await withCheckMeans({ ...terms, who: "The vote" }, (means) =>
+    holdVote(poll, means),
+  );
+  return { ...result, notes: [...notes, ...result.notes] };
+}

@@ -1,0 +1,117 @@
+// The agents of a vote get the questions of an election: one writes a script, and ballots judge.
+import { letterOf } from "../../../core/brief/brief.ts";
+import type { Answer, TaskOf } from "../../../core/election/election.ts";
+import {
+  askResultBallot,
+  markRepeats,
+  numberFindings,
+  objectToRivals,
+  readResultBallot,
+} from "../../../core/prompts/ballot.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { askScript, buildSection } from "../../../core/prompts/script.ts";
+import { fencedIn } from "../../../core/prompts/tools.ts";
+import { recipeForAgents } from "../../../core/recipe/recipe.ts";
+import { clipAround, clipText } from "../../../core/text/clip.ts";
+import { openPrompts } from "../../../core/text/templates.ts";
+import { versionSections } from "../../../engine/agents/behaviour.ts";
+import { refuseMalformed } from "../../../engine/agents/conversation.ts";
+import { runProbe } from "../../../engine/agents/probes.ts";
+import type { Harness } from "../../../languages/scripts.ts";
+import { converseInCheck } from "../../check/engine/agents.ts";
+import type { CheckAgent, CheckContext } from "../../check/engine/context.ts";
+import type { Contender } from "./evidence.ts";
+
+const prompts = openPrompts("src/features/vote/engine/agents.yaml");
+
+interface Hearing {
+  /** That of any candidate. Its description is the issue. */
+  readonly context: CheckContext;
+  readonly agent: CheckAgent;
+  readonly versions: readonly Contender[];
+}
+
+/** Agents look at today's code, and know no candidate's name. */
+const onBase = (context: CheckContext): CheckContext => ({ ...context, head: context.base });
+
+const issueSections = ({ description, base }: CheckContext): readonly Section[] => [
+  ["issue", description],
+  ["environment", recipeForAgents(base.terms.project.recipe)],
+  ["unit", prompts("unit")],
+];
+
+const scriptsMax = 3;
+
+/** Its author sees the results of each script, and may improve it twice. */
+export function askForScript(
+  task: TaskOf<"script">,
+  harness: Harness,
+  hearing: Hearing,
+): Promise<Answer> {
+  const { context, agent } = hearing;
+  const sections = [
+    ...issueSections(context),
+    buildSection(context.base.terms.setup),
+    ...versionSections(task.versions, context.base.tree),
+  ];
+  const latest = { text: "", scripts: 0 };
+  return converseInCheck<Answer>(onBase(context), agent, null, {
+    asked: askScript(sections, task, harness.instructions),
+    memory: { latest },
+    async check({ body }) {
+      const text = fencedIn(body);
+      if (text === null) {
+        if (latest.text === "") return refuseMalformed("The reply holds no complete fenced block.");
+        return { answer: { kind: "script", text: latest.text } };
+      }
+      [latest.text, latest.scripts] = [text, latest.scripts + 1];
+      const answer = { kind: "script", text } as const;
+      if (latest.scripts >= scriptsMax || agent.isShortOfMoney()) return { answer };
+      const problem = await tryScript(text, harness, hearing);
+      return { answer, feedback: { problem, next: prompts("nextScript") } };
+    },
+  });
+}
+
+/** Each row with its results, and the output of a side on which the script stops. */
+async function tryScript(script: string, harness: Harness, { context, versions }: Hearing) {
+  const sides = [context.base, ...versions.map((one) => ({ ...one.context.head, tree: one.code }))];
+  const runs = await Promise.all(sides.map((side) => runProbe({ harness, script }, side)));
+  const nameOf = (i: number): string => (i === 0 ? "today" : letterOf(i - 1));
+  const inputs = new Set(runs.flatMap(({ rows }) => rows.map(({ input }) => input)));
+  const rows = [...inputs].map((label) => {
+    const results = runs.map(({ rows: all }) => all.find(({ input }) => input === label)?.result);
+    const texts = results.map((one) => one ?? "(no result)");
+    const lines = [...Map.groupBy(texts.keys(), (i) => texts[i] ?? "")].map(
+      ([text, same]) => `  ${same.map(nameOf).join(" ")}: ${clipAround(text, texts, 200)}`,
+    );
+    return [clipText(label, 150), ...lines].join("\n");
+  });
+  const stops = runs.flatMap(({ ended, noise }, i) =>
+    ended ? [] : `It stops early on ${nameOf(i)}:\n${clipText(noise, 1000)}`,
+  );
+  return [...rows, ...stops].join("\n");
+}
+
+/** Every other ballot sees the versions in reverse, and none sees which of them give a result. */
+export function askForBallot(
+  given: TaskOf<"review">,
+  { context, agent }: Hearing,
+): Promise<Answer> {
+  const versions = given.n % 2 === 0 ? given.versions : given.versions.toReversed();
+  const task = { ...given, versions, findings: numberFindings(given.findings), isBlind: true };
+  const sections = [...issueSections(context), ...versionSections(versions, context.base.tree)];
+  const told = { isToldOfRivals: false };
+  return converseInCheck<Answer>(onBase(context), agent, given.n, {
+    asked: askResultBallot(sections, task),
+    memory: { told },
+    check({ body }) {
+      const marks = readResultBallot(body, task.findings);
+      if (!marks.ok) return refuseMalformed(marks.error);
+      const answer = { kind: "review", marks: markRepeats(marks.value, given.findings) } as const;
+      const feedback = !told.isToldOfRivals && objectToRivals(marks.value, task.findings);
+      told.isToldOfRivals = true;
+      return feedback ? { answer, feedback } : { answer };
+    },
+  });
+}

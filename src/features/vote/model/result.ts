@@ -1,0 +1,53 @@
+// The result of a vote among patches. It is plain data, which `quorum vote --json` prints.
+
+export const [candidatesMin, candidatesMax] = [2, 10];
+
+export interface RankedCandidate {
+  /** As it was given. */
+  readonly name: string;
+  /**
+   * `equal`: nothing showed it to be worse than the winner. `open`: it could still win. `behind`:
+   * it would do, but another is better. `left out`: it does not apply or build.
+   */
+  readonly standing: "winner" | "equal" | "open" | "behind" | "refused" | "left out";
+  /** Why it is left out or behind, or what it was shown to get wrong. A winner may have faults. */
+  readonly reasons: readonly string[];
+  /** The ids of its red flags. */
+  readonly flags: readonly string[];
+}
+
+/** A call or a test, with what each version makes of it. */
+export interface VoteRow {
+  /** The lines that must run before the call. */
+  readonly setup: readonly string[];
+  readonly call: string;
+  readonly today: string;
+  /** In the order of the candidates; null for one that is left out, or has no steady result. */
+  readonly results: readonly ({ readonly text: string; readonly isWrong: boolean } | null)[];
+}
+
+export interface VoteResult {
+  readonly verdict: "elected" | "refused" | "undecided";
+  /** The name of a candidate. */
+  readonly winner: string | null;
+  /** Why there is no winner. */
+  readonly because: string | null;
+  /** What a person has to decide. Beside a winner, it concerns no rival. */
+  readonly question: string | null;
+  /** In the order in which they were given. */
+  readonly candidates: readonly RankedCandidate[];
+  /** The few that tell the candidates apart. */
+  readonly rows: readonly VoteRow[];
+  /** What limits this result. */
+  readonly notes: readonly string[];
+}
+
+export const undecided = (because: string): VoteResult => ({
+  verdict: "undecided",
+  winner: null,
+  because,
+  question: null,
+  candidates: [],
+  rows: [],
+  notes: [],
+});

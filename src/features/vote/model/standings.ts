@@ -1,0 +1,113 @@
+// From the count of a vote to its result: each candidate's standing, and the rows that explain it.
+import { setupFor } from "../../../core/comparison/pasteable-calls.ts";
+import { isRefused, type RuledFinding } from "../../../core/election/ballot-verdicts.ts";
+import { disqualifyingFindings, type Candidate } from "../../../core/election/classes-and-ties.ts";
+import { findingLine } from "../../../core/election/question.ts";
+import type { Count } from "./count.ts";
+import type { RankedCandidate, VoteRow } from "./result.ts";
+
+/** A candidate as it was given. Those with the same code share one `Candidate`. */
+export type Column =
+  | { readonly name: string; readonly flags: readonly string[]; readonly candidate: Candidate }
+  | { readonly name: string; readonly because: string };
+
+const [reasonsMax, rowsMax] = [3, 8];
+
+const sizeOf = (one: RuledFinding): number =>
+  one.kind === "result" ? one.input.length : one.kind === "case" ? 1e6 : 2e6;
+
+/** Those that put it out come first, and a short call before a test. Each reason is there once. */
+function gravestOf({ findings, refused }: Candidate): readonly RuledFinding[] {
+  const sorted = [disqualifyingFindings(findings), refused].flatMap((some) =>
+    some.toSorted((a, b) => sizeOf(a) - sizeOf(b)),
+  );
+  return [...Map.groupBy(sorted, ({ why }) => why).values()].flatMap((same) => same.slice(0, 1));
+}
+
+export const leftOut = ({
+  name,
+  because,
+}: Extract<Column, { because: string }>): RankedCandidate => ({
+  name,
+  standing: "left out",
+  reasons: [because],
+  flags: [],
+});
+
+/** @param winner the name of the winner, if there is one. */
+export function rankColumn(column: Column, count: Count, winner: string | null): RankedCandidate {
+  if (!("candidate" in column)) return leftOut(column);
+  const { name, candidate, flags } = column;
+  const reasons = gravestOf(candidate).slice(0, reasonsMax).map(findingLine);
+  if (candidate.class === null) return { name, standing: "refused", reasons, flags };
+  if (count.leaders.includes(candidate)) {
+    const standing = winner === null ? "open" : winner === name ? "winner" : "equal";
+    return { name, standing, reasons, flags };
+  }
+  const why = reasons.length > 0 ? reasons : [shortfallOf(candidate, count)];
+  return { name, standing: "behind", reasons: why, flags };
+}
+
+function shortfallOf({ findings }: Candidate, { best }: Count): string {
+  const own = findings.filter((one) => !best?.findings.includes(one));
+  const failure = own.find(({ kind, verdict }) => kind !== "result" && verdict === "open");
+  if (failure) return findingLine(failure);
+  const isOutranked = best?.findings.some((one) => one.prevails && !findings.includes(one));
+  return isOutranked ? "the ballots prefer other results" : "fewer candidates give its results";
+}
+
+const rowKey = (one: RuledFinding): string =>
+  one.kind === "result" ? one.row : one.kind === "case" ? `${one.suite} ${one.name}` : "";
+
+interface RowTerms {
+  /** By the numbers in findings. */
+  readonly scripts: readonly string[];
+  passesToday(suite: string, name: string): boolean;
+}
+
+function rowOf(same: readonly RuledFinding[], columns: readonly Column[], terms: RowTerms) {
+  const [first] = same;
+  if (!first || first.kind === "version") return [];
+  const results = columns.map((column) => {
+    if (!("candidate" in column)) return null;
+    const own = same.find((one) => column.candidate.findings.includes(one));
+    if (!own) return first.kind === "case" ? { text: "passes", isWrong: false } : null;
+    return { text: own.kind === "result" ? own.result : "fails", isWrong: isRefused(own) };
+  });
+  if (first.kind === "case") {
+    const today = terms.passesToday(first.suite, first.name) ? "passes" : "fails";
+    return { setup: [], call: `the test "${first.name}"`, today, results };
+  }
+  const setup = setupFor(first.input, terms.scripts[first.script] ?? "");
+  return { setup, call: first.input, today: first.today, results };
+}
+
+/** Which of the columns agree, and with today. */
+function patternOf({ today, results }: VoteRow): string {
+  const texts = [today, ...results.map((one) => one?.text)];
+  return texts.map((text) => texts.indexOf(text)).join();
+}
+
+/**
+ * The question, each candidate's gravest fault, and then one row for each other way in which the
+ * versions differ from each other and from today.
+ */
+export function chooseRows(
+  ruled: readonly RuledFinding[],
+  question: RuledFinding | undefined,
+  columns: readonly Column[],
+  terms: RowTerms,
+): readonly VoteRow[] {
+  const byRow = Map.groupBy(ruled, rowKey);
+  const rowsFor = (some: readonly RuledFinding[]): readonly VoteRow[] =>
+    [...new Set(some.map(rowKey))].flatMap((key) => rowOf(byRow.get(key) ?? [], columns, terms));
+  const faults = columns.flatMap((one) =>
+    "candidate" in one ? gravestOf(one.candidate).slice(0, 1) : [],
+  );
+  const needed = rowsFor([...(question ? [question] : []), ...faults]);
+  const patterns = new Set(needed.map(patternOf));
+  const others = rowsFor(ruled.toSorted((a, b) => sizeOf(a) - sizeOf(b)))
+    .filter(({ today, results }) => results.some((one) => one && one.text !== today))
+    .filter((row) => patterns.size < patterns.add(patternOf(row)).size);
+  return [...needed, ...others.slice(0, Math.max(0, rowsMax - needed.length))];
+}

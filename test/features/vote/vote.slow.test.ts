@@ -1,0 +1,127 @@
+// Whole votes in the sandbox, with and without a model.
+import { afterAll, describe, expect, it } from "vitest";
+import { openSyntax } from "../../../src/adapters/syntax/open.ts";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
+import { assert, sha } from "../../../src/core/kernel.ts";
+import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
+import type { CheckAgent } from "../../../src/features/check/engine/context.ts";
+import { holdVote } from "../../../src/features/vote/engine/vote.ts";
+import { voteText } from "../../../src/features/vote/report.ts";
+import { withFiles } from "../../../src/languages/supervisor.ts";
+import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
+
+type Files = Readonly<Record<string, string>>;
+
+const sandbox = isolates ? await opened() : null;
+afterAll(() => sandbox?.close());
+
+const code = (body: string): Files => ({
+  "index.js": `export function round(n) {\n  ${body}\n}\n`,
+});
+const testOf = (name: string, input: number, wanted: number): Files => ({
+  [`${name}.test.js`]:
+    'import assert from "node:assert";\nimport { test } from "node:test";\n' +
+    `import { round } from "./index.js";\ntest("${name}", () => assert(round(${input}) === ${wanted}));\n`,
+});
+const base = {
+  "package.json": '{ "type": "module", "private": true, "scripts": { "test": "node --test" } }',
+  ...code("return Math.round(n);"),
+  ...testOf("old", 2.4, 2),
+};
+const right = code("return Math.sign(n) * Math.round(Math.abs(n));");
+const narrow = code("return n === -2.5 ? -3 : Math.round(n);");
+
+async function vote(candidates: Readonly<Record<string, Files>>, agent: CheckAgent | null = null) {
+  assert(sandbox !== null, "these tests are skipped without a sandbox");
+  const tree = withFiles(new Map(), base);
+  const repository = { installation: 0, id: 1, owner: "a", name: "b" };
+  const commit = { head: sha("a".repeat(40)), tree };
+  const poll = {
+    project: withoutInstall(baseProject(repository, commit, defaultConfig)),
+    settings: defaultConfig,
+    trustsManifests: true,
+    issue: { title: "Halves round away from zero", body: "round(-2.5) should be -3." },
+    entrants: Object.entries(candidates).map(([name, files]) => ({
+      name,
+      tree: withFiles(tree, files),
+    })),
+  };
+  const result = await holdVote(poll, { sandbox, syntax: await openSyntax(), agent });
+  return { ...result, standings: result.candidates.map(({ standing }) => standing) };
+}
+
+/** Its ballots know that -1.5 rounds to -2, and accept all else. */
+function scripted(verdict: string) {
+  const ballots: string[] = [];
+  const script =
+    '```js\nimport { round } from "./index.js";\n' +
+    "show(() => round(-2.5));\nshow(() => round(-1.5));\n```";
+  const agent: CheckAgent = {
+    call(name) {
+      let replies = 0;
+      return async (prompt) => {
+        const whole = JSON.stringify(prompt).replaceAll("\\n", "\n");
+        const usage = { inputTokens: 1, outputTokens: 1, microUsd: 0 };
+        let text = (replies += 1) === 1 ? script : "none";
+        if (name !== "probe") {
+          ballots.push(whole);
+          const row = /^round\(-1\.5\)\n.*\n(.*\n.*)/mu.exec(whole)?.[1] ?? "";
+          const named = verdict === "open" ? /(?<=\[)\d+/gu : /\d+(?=\] as today)/gu;
+          const all = whole.match(/(?<=^ *\[)\d+/gmu) ?? [];
+          text = `fine: ${all.join(" ")}\n${verdict}: ${row.match(named)?.join(" ")} - it is a half`;
+        }
+        return { kind: "answered", text, finish: "stop", usage };
+      };
+    },
+    seed: "seed",
+    windowTokens: null,
+    isShortOfMoney: () => false,
+  };
+  return { agent, ballots };
+}
+
+describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () => {
+  it("elects without a model the one that passes everybody's tests", async () => {
+    const result = await vote({
+      narrow: { ...narrow, ...testOf("issue", -2.5, -3) },
+      breaking: { ...code("return Math.ceil(n);"), ...testOf("old", 2, 2) },
+      right: { ...right, ...testOf("other", -1.5, -2) },
+      idle: testOf("more", 1, 1),
+    });
+    expect(result.standings).toEqual(["behind", "refused", "winner", "left out"]);
+    expect(voteText(result)).toMatch(/^the test ".*old" +passes +passes +✗ fails +passes$/mu);
+    expect(voteText(result)).toMatch(/\nWinner: right$/u);
+  });
+
+  it("lets no candidate refuse a rival by a test that pins today's fault", async () => {
+    const result = await vote({
+      narrow: { ...narrow, ...testOf("pin", -1.5, -1) },
+      right: { ...right, ...testOf("other", -1.5, -2) },
+    });
+    expect([result.winner, ...result.standings]).toEqual([null, "open", "open"]);
+  });
+
+  it("elects nobody without a model if nothing shows a change", async () => {
+    const { winner, because } = await vote({
+      a: code("return Math.round(+n);"),
+      b: code("return Math.round(n + 0);"),
+    });
+    expect([winner, because]).toEqual([null, expect.stringContaining("No test and no call")]);
+  });
+
+  it("elects the one right candidate against two that agree, with blind ballots", async () => {
+    const { agent, ballots } = scripted("misses");
+    const twin = code("return n !== -2.5 ? Math.round(n) : -3;");
+    const result = await vote({ first: narrow, second: twin, third: right }, agent);
+    expect(result.standings).toEqual(["refused", "refused", "winner"]);
+    expect(voteText(result)).toMatch(/^round\(-1\.5\) +-1 +✗ -1 +✗ -1 +-2$/mu);
+    expect(voteText(result)).toMatch(/^round\(-2\.5\) +-2 +-3 +-3 +-3$/mu);
+    expect(ballots.join()).not.toMatch(/third|\] [A-C]( [A-C])*: /u);
+  });
+
+  it("asks where the ballots leave the deciding call open, however many agree", async () => {
+    const result = await vote({ a: narrow, b: narrow, c: right }, scripted("open").agent);
+    expect([result.verdict, ...result.standings]).toEqual(["undecided", "open", "open", "open"]);
+    expect(result.question).toContain("What should `round(-1.5)` give?");
+  });
+});
