@@ -246,7 +246,9 @@ class Repetition:
         if self.handler is not None:
             signal.setitimer(signal.ITIMER_REAL, 0)
             signal.signal(signal.SIGALRM, self.handler)
-        current, self.has_hung = None, isinstance(error, Hang)
+        # An event loop that ends cancels its test, which then sees another error.
+        current, self.has_hung = None, self.is_late
+        error = Hang() if self.is_late and not isinstance(error, KeyboardInterrupt) else error
         try:
             if error is None or isinstance(error, Stop):
                 self.results.append([self.place, "ends", take_markers(), "", self.printed.take()])
