@@ -1,6 +1,7 @@
 // `quorum vote`: elects one of several patches for an issue, and shows the calls that decide.
 import { resolve } from "node:path";
 import { shortSha } from "../../core/kernel.ts";
+import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { holdVote } from "../../features/vote/engine/vote.ts";
 import {
@@ -56,8 +57,8 @@ export const verb: Verb = {
     "npm run quorum -- vote --repo ~/project --model none --json ~/worktrees/*",
 
   async run(values, terminal) {
-    const { result, spent } = await runJudgment(terminal, undecided, (own, stop) =>
-      voteInCheckout(values, own, stop),
+    const { result, spent } = await runJudgment(terminal, undecided, (own, signal) =>
+      voteInCheckout(operandsOf(values), values, { spent: own, signal }),
     );
     if (values["json"]) printJson({ ...result, spent });
     else console.log(`\n${voteText(result)}`);
@@ -65,13 +66,19 @@ export const verb: Verb = {
   },
 };
 
+interface Voting {
+  readonly spent: Spent;
+  readonly signal: AbortSignal;
+  /** Wraps the sandbox. */
+  readonly observed?: (sandbox: Sandbox) => Sandbox;
+}
+
 /** Throws Refusal. */
-async function voteInCheckout(
+export async function voteInCheckout(
+  names: readonly string[],
   values: OptionValues,
-  spent: Spent,
-  stop: AbortSignal,
+  { spent, signal, observed }: Voting,
 ): Promise<VoteResult> {
-  const names = operandsOf(values);
   if (names.length < candidatesMin || names.length > candidatesMax) {
     throw new Misuse(
       `Name ${candidatesMin} to ${candidatesMax} candidates, not ${names.length}. ` +
@@ -108,7 +115,8 @@ async function voteInCheckout(
     config: poll.settings,
     model: hasIssue ? wanted : "none",
     spent,
-    stop,
+    stop: signal,
+    observed,
   } as const;
   const result = await withCheckMeans({ ...terms, who: "The vote" }, (means) =>
     holdVote(poll, means),

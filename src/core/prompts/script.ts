@@ -37,19 +37,22 @@ const angleOf = (all: readonly string[], n: number, isAlone: boolean): string =>
 /**
  * @param sections end with the versions.
  * @param instructions how a script is written in the repository's language.
+ * @param unit `unbriefed` if no brief brings the issue's examples.
  */
 export const askScript = (
   sections: readonly Section[],
   { n, versions, isAlone = false }: TaskOf<"script">,
   instructions: string,
-  isNew = false,
+  unit: "usual" | "new" | "unbriefed",
 ): AgentQuestion => ({
   task: [
-    isNew ? scriptTask : prompts("task"),
+    ...(unit === "new"
+      ? [scriptTask]
+      : [prompts("task"), prompts(unit === "usual" ? "examplesRun" : "examplesWanted")]),
     ...(versions.length > 1 ? [prompts("differences")] : []),
     rowsRule,
   ].join(" "),
-  angle: angleOf(isNew ? scriptAngles : angles, n, isAlone),
+  angle: angleOf(unit === "new" ? scriptAngles : angles, n, isAlone),
   form: `the script in one fenced block. ${instructions}`,
   sections: [...sections, ["choices of their authors", choicesText(versions)]],
 });

@@ -5,8 +5,13 @@ task: >-
   who call this code today. It runs on today's code and on each version; others judge the results.
   Choose up to 15 inputs that callers may well use and on which a version could go wrong: every
   branch of the changed lines, and what else passes through them. Use the public interface, short
-  results, and nothing random or dependent on the clock. Do not repeat the unit's examples, which
-  are run anyway.
+  results, and nothing random or dependent on the clock.
+
+examplesRun: >-
+  Do not repeat the unit's examples, which are run anyway.
+
+examplesWanted: >-
+  Begin with the issue's own examples, and the forms of them that it implies.
 
 differences: >-
   First of all, where the versions differ, find an input of real use on which they give different

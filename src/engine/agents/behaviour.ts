@@ -106,7 +106,7 @@ export async function scriptAssignment(
       ],
       task,
       harness.instructions,
-      isNewCode(unit),
+      isNewCode(unit) ? "new" : "usual",
     ),
     effort: 1 / 2,
     check({ body }) {

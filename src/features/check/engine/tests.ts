@@ -36,6 +36,8 @@ interface TestedChange extends NewTests {
   readonly broken: readonly string[];
   /** The same tests with their errors. */
   readonly failures: ReturnType<typeof errorsOf>;
+  /** Tests that passed and no longer run, where fewer pass than before. */
+  readonly lost?: readonly string[];
   /** The change fails before its tests start, so every further job would fail too. */
   readonly breaksBuild?: boolean;
 }
@@ -72,13 +74,13 @@ export async function testChange(
     };
   }
   const isCalm = ({ before, after }: Round) => findBroken(before, after).length === 0;
-  if (broken.length === 0) noteOtherLosses(rounds.filter(isCalm), context);
+  const lost = broken.length === 0 ? noteOtherLosses(rounds.filter(isCalm), context) : [];
   // Another runner gives every test a new name.
   const isComparable = rounds[0].before.report.runner === rounds[0].after.report.runner;
   // This repeats the first round for a mere note, so slow tests are spared it.
   const isQuick = context.runsAllTests || testMsOf(rounds[0].before) <= budgetMs;
   const added = isComparable && isQuick ? await tryNewTests(rounds, base, context) : noNewTests;
-  return { broken: [...new Set(broken)], failures, ...added };
+  return { broken: [...new Set(broken)], failures, lost, ...added };
 }
 
 export const failuresOf = ({ report, outcome }: Trial, names: readonly string[]) =>
@@ -332,7 +334,8 @@ function findBroken(before: Trial, after: Trial): readonly string[] {
 const lostTests = (before: Trial, after: Trial): readonly string[] =>
   namesWith(before.report, "passed").filter((name) => after.report.tests.get(name) !== "passed");
 
-function noteOtherLosses(rounds: readonly Round[], { changes, notes, doubts }: CheckContext): void {
+/** @returns the tests that are lost. */
+function noteOtherLosses(rounds: readonly Round[], { changes, notes, doubts }: CheckContext) {
   const count = (side: "before" | "after", status: "passed" | "failed"): number =>
     rounds.reduce((sum, round) => sum + round[side].counts[status], 0);
   const failing = rounds.flatMap(({ before, after }) => newFailures(before, after));
@@ -341,9 +344,9 @@ function noteOtherLosses(rounds: readonly Round[], { changes, notes, doubts }: C
     (count("before", "failed") > 0 ? notes : doubts).push(`New tests fail: ${shortList(failing)}.`);
   }
   const [passedBefore, passedAfter] = [count("before", "passed"), count("after", "passed")];
-  if (passedAfter < passedBefore) {
-    const lost = rounds.flatMap(({ before, after }) => lostTests(before, after));
-    const isDrastic = changes.tests.length === 0 && passedAfter < 0.9 * passedBefore;
-    (isDrastic ? doubts : notes).push(`Tests that passed no longer run: ${shortList(lost)}.`);
-  }
+  if (passedAfter >= passedBefore) return [];
+  const lost = rounds.flatMap(({ before, after }) => lostTests(before, after));
+  const isDrastic = changes.tests.length === 0 && passedAfter < 0.9 * passedBefore;
+  (isDrastic ? doubts : notes).push(`Tests that passed no longer run: ${shortList(lost)}.`);
+  return lost;
 }

@@ -56,7 +56,7 @@ export function askForScript(
   ];
   const latest = { text: "", scripts: 0 };
   return converseInCheck<Answer>(onBase(context), agent, null, {
-    asked: askScript(sections, task, harness.instructions),
+    asked: askScript(sections, task, harness.instructions, "unbriefed"),
     memory: { latest },
     async check({ body }) {
       const text = fencedIn(body);

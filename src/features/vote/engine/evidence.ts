@@ -83,7 +83,8 @@ export async function admitCandidate(
   if (tested.breaksBuild) return { name, because: `it does not build. ${alone.notes[0]}` };
   context.doubts.push(...[...alone.doubts, ...alone.notes].map((text) => `${name}: ${text}`));
   const flags = [...new Set(findFlags(change, means).map(({ id }) => id))];
-  const broken = leavesIn(tested.failures).slice(0, casesMax);
+  const lost = (tested.lost ?? []).map((one) => ({ name: one, error: "It no longer runs." }));
+  const broken = leavesIn([...tested.failures, ...lost]).slice(0, casesMax);
   return { name, context, suites, code, solution: { ...patchOf(others, context), flags }, broken };
 }
 
@@ -129,7 +130,10 @@ async function shareSuite(
   const before = await runTestFiles("base", suites, today, files, context);
   if (before) runs.set(todayKey, runOf(patch, before));
   for (const other of versions.filter(({ solution }) => !runs.has(solution.key))) {
-    runs.set(other.solution.key, runOf(patch, await runOn(other)));
+    const first = runOf(patch, await runOn(other));
+    // A failure counts only if it happens twice.
+    const isNews = first.failed.some(({ name }) => !other.broken.some((one) => one.name === name));
+    runs.set(other.solution.key, isNews ? runOf(patch, await runOn(other)) : first);
   }
   const red = (runs.get(todayKey)?.failed.length ?? 0) > 0;
   return { author, suite: { ...patch, kind: "tests", red }, runs };

@@ -20,12 +20,17 @@ import { emptyExamination, examineSolutions, type Panels } from "../../../core/e
 import { questionOn } from "../../../core/election/question.ts";
 import { assert } from "../../../core/kernel.ts";
 import { capitalize } from "../../../core/report/numbers.ts";
-import type { Tree } from "../../../core/tree.ts";
+import { withChanges, type Tree } from "../../../core/tree.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import type { Sandbox, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
 import { observeSteadily } from "../../../engine/agents/probes.ts";
+import { changesBetween } from "../../../engine/tree/merge.ts";
+import { jobKey } from "../../../engine/verification/sandbox.ts";
 import type { CheckContext, CheckedChange, CheckMeans } from "../../check/engine/context.ts";
 import { firstTestsOf } from "../../check/engine/suites.ts";
 import { countVote, markByRule } from "../model/count.ts";
 import { undecided, type VoteResult } from "../model/result.ts";
+import { findScratch } from "../model/scratch.ts";
 import { chooseRows, leftOut, rankColumn, type Column } from "../model/standings.ts";
 import { askForBallot, askForScript } from "./agents.ts";
 import { admitCandidate, gatherEvidence, type Evidence } from "./evidence.ts";
@@ -43,8 +48,11 @@ interface Poll extends Omit<CheckedChange, "head" | "description"> {
 type Admitted = Awaited<ReturnType<typeof admitCandidate>>;
 
 /** Throws OutsideError where the model or the sandbox fails. */
-export async function holdVote(poll: Poll, means: CheckMeans): Promise<VoteResult> {
-  const admitted = await admitAll(poll, means);
+export async function holdVote(poll: Poll, given: CheckMeans): Promise<VoteResult> {
+  const means = { ...given, sandbox: sharingBaseJobs(given.sandbox) };
+  const cleaned = poll.entrants.map((one) => withoutScratch(one, poll));
+  const entrants = cleaned.map(({ entrant }) => entrant);
+  const admitted = await admitAll({ ...poll, entrants }, means);
   const contenders = admitted.filter((one) => "solution" in one);
   const [first] = contenders;
   if (!first) {
@@ -61,7 +69,33 @@ export async function holdVote(poll: Poll, means: CheckMeans): Promise<VoteResul
   const candidates = candidatesOf(evidence.solutions, examined.ruled);
   const result = resultOf(admitted, candidates, examined, evidence, means.agent !== null);
   const doubts = contenders.flatMap(({ context }) => context.doubts);
-  return { ...result, notes: [...new Set([...untested, ...doubts])] };
+  const scratch = cleaned.flatMap(({ note }) => note ?? []);
+  return { ...result, notes: [...new Set([...untested, ...scratch, ...doubts])] };
+}
+
+/** Each candidate asks for the same tests on the base. */
+function sharingBaseJobs(sandbox: Sandbox): Sandbox {
+  const known = new Map<string, SandboxOutcome>();
+  return {
+    ...sandbox,
+    async run(job) {
+      if (!job.mayReuseOutcome) return await sandbox.run(job);
+      const outcome = known.get(jobKey(job)) ?? (await sandbox.run(job));
+      if (outcome.kind !== "unavailable") known.set(jobKey(job), outcome);
+      return outcome;
+    },
+  };
+}
+
+function withoutScratch(entrant: Entrant, { project, issue }: Poll) {
+  if (!("tree" in entrant)) return { entrant };
+  const { name, tree } = entrant;
+  const base = project.base.tree;
+  const paths = findScratch(base, changesBetween(base, tree), issueText(issue));
+  if (paths.length === 0) return { entrant };
+  const deletions = paths.map((path) => ({ path, entry: null }));
+  const note = `${name} adds files that nothing uses, which were left out: ${shortList(paths)}.`;
+  return { entrant: { name, tree: withChanges(tree, deletions) }, note };
 }
 
 async function admitAll({ issue, entrants, ...terms }: Poll, means: CheckMeans) {
