@@ -52,7 +52,10 @@ async function readSubmodule(copy: string, commit: string): Promise<Entry> {
 }
 
 /** Returns the id of the draft's tree. Uses the index, so calls must not overlap. */
-export async function writeTree(dir: string, { onto, changes }: CommitDraft): Promise<string> {
+export async function writeTree(
+  dir: string,
+  { onto, changes }: Pick<CommitDraft, "onto" | "changes">,
+): Promise<string> {
   let input = "";
   for (const { path, entry } of changes) {
     const object = entry ? `${entry.mode} ${await writeEntry(dir, entry)}` : `0 ${"0".repeat(40)}`;

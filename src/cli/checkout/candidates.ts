@@ -1,14 +1,17 @@
-// The candidates of a vote as a person names them, each as files on top of one base.
+// The candidates of a vote as a person names them, each as files on top of one base, and the
+// branch that it offers.
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { copyCommit, git as gitInCopy } from "../../adapters/git/git.ts";
-import { copyExternal, readTree } from "../../adapters/git/trees.ts";
+import { copyExternal, readTree, writeTree } from "../../adapters/git/trees.ts";
+import { sha } from "../../core/kernel.ts";
 import type { Entry, Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { mergeTrees } from "../../engine/tree/merge.ts";
-import type { Entrant } from "../../features/vote/engine/vote.ts";
+import type { Entrant } from "../../features/vote/engine/admit.ts";
+import type { OfferedCommit } from "../../features/vote/engine/offer.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, Refusal } from "../verb.ts";
 import { findMergeBase, readSides } from "./change.ts";
@@ -124,4 +127,22 @@ export async function readCandidates(
   } finally {
     rmSync(dir, { recursive: true, force: true });
   }
+}
+
+/** Puts the commits on a branch of a new repository in the temporary folder. */
+export async function writeOffer(
+  checkout: Checkout,
+  base: string,
+  commits: readonly OfferedCommit[],
+) {
+  const repository = mkdtempSync(join(tmpdir(), "quorum-vote-"));
+  await copyCommit(repository, checkout.path, base, { shallow: true });
+  let onto = sha(base);
+  for (const { message, changes } of commits) {
+    const tree = await writeTree(repository, { onto, changes });
+    onto = sha(await gitInCopy(repository, ["commit-tree", tree, "-p", onto], { input: message }));
+  }
+  const branch = `quorum/vote-${onto.slice(0, 7)}`;
+  await gitInCopy(repository, ["update-ref", `refs/heads/${branch}`, onto]);
+  return { repository, branch };
 }

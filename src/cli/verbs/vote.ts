@@ -11,7 +11,7 @@ import {
   type VoteResult,
 } from "../../features/vote/model/result.ts";
 import { voteText } from "../../features/vote/report.ts";
-import { readCandidates } from "../checkout/candidates.ts";
+import { readCandidates, writeOffer } from "../checkout/candidates.ts";
 import { dayAfterOldCommit } from "../checkout/change.ts";
 import { openCheckout } from "../checkout/checkout.ts";
 import { machineClock } from "../../adapters/clock.ts";
@@ -118,8 +118,12 @@ export async function voteInCheckout(
     stop: signal,
     observed,
   } as const;
-  const result = await withCheckMeans({ ...terms, who: "The vote" }, (means) =>
+  const { result, commits } = await withCheckMeans({ ...terms, who: "The vote" }, (means) =>
     holdVote(poll, means),
   );
-  return { ...result, notes: [...notes, ...result.notes] };
+  const offer =
+    result.offer && commits
+      ? { ...result.offer, ...(await writeOffer(checkout, commit, commits)) }
+      : null;
+  return { ...result, offer, notes: [...notes, ...result.notes] };
 }

@@ -46,7 +46,7 @@ async function vote(candidates: Readonly<Record<string, Files>>, agent: CheckAge
       tree: withFiles(tree, files),
     })),
   };
-  const result = await holdVote(poll, { sandbox, syntax: await openSyntax(), agent });
+  const { result } = await holdVote(poll, { sandbox, syntax: await openSyntax(), agent });
   return { ...result, standings: result.candidates.map(({ standing }) => standing) };
 }
 

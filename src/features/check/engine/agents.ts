@@ -81,7 +81,7 @@ export async function askForProbes(
     ["changed lines that no compared call has run yet", uncompared()],
   ];
   const answer = { kind: "probed" } as const;
-  const end = await converseInCheck(context, agent, null, {
+  const end = await converseInCheck(context, agent, "probe", {
     asked: askProbe(sections, harnesses),
     memory: { probes: memory },
     async check({ body, mode }) {
@@ -133,7 +133,7 @@ export async function askForBallots(
     const ballot = await converseInCheck<{ kind: "ballot"; rulings: readonly CheckRuling[] }>(
       context,
       agent,
-      n,
+      { round: 0, n },
       {
         asked: askBallot(changeSections(context), seen),
         check({ body }) {
@@ -178,15 +178,21 @@ function changeSections({ base, changes, description }: CheckContext): readonly 
   ];
 }
 
-/** @param ballot its number from 0; null for the author of the probes. */
+/** Ballots of one round are numbered from 0. */
+type Seat = "probe" | "repair" | { readonly round: number; readonly n: number };
+
 export function converseInCheck<Answer extends { readonly kind: string }>(
   { base, head, sandbox, settings }: CheckContext,
   agent: CheckAgent,
-  ballot: number | null,
-  dialogue: Pick<Dialogue<Answer>, "asked" | "check" | "memory">,
+  seat: Seat,
+  dialogue: Pick<Dialogue<Answer>, "asked" | "check" | "memory" | "draft">,
 ) {
+  const ballot = typeof seat === "string" ? null : seat.n;
   const role = ballot === null ? "probe" : "triage";
-  const name = ballot === null ? role : `ballot ${ballot + 1}`;
+  const name =
+    typeof seat === "string"
+      ? seat
+      : `${seat.round > 0 ? `round ${seat.round + 1}, ` : ""}ballot ${seat.n + 1}`;
   const terms = {
     nonce: nonceOf(agent.seed, role),
     variant: ballot === null ? null : ballot + 1,

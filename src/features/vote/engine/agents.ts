@@ -1,6 +1,8 @@
-// The agents of a vote get the questions of an election: one writes a script, and ballots judge.
+// The agents of a vote get the questions of an election: a script, ballots, and a repair.
 import { letterOf } from "../../../core/brief/brief.ts";
 import type { Answer, TaskOf } from "../../../core/election/election.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
+import { readEdits } from "../../../core/patch/format.ts";
 import {
   askResultBallot,
   markRepeats,
@@ -8,19 +10,23 @@ import {
   objectToRivals,
   readResultBallot,
 } from "../../../core/prompts/ballot.ts";
+import { askCode } from "../../../core/prompts/code.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { askScript, buildSection } from "../../../core/prompts/script.ts";
 import { fencedIn } from "../../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../../core/recipe/recipe.ts";
+import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
+import type { Tree } from "../../../core/tree.ts";
 import { versionSections } from "../../../engine/agents/behaviour.ts";
 import { refuseMalformed } from "../../../engine/agents/conversation.ts";
 import { runProbe } from "../../../engine/agents/probes.ts";
+import { openDraft, unappliedText } from "../../../engine/agents/workspace.ts";
 import type { Harness } from "../../../languages/scripts.ts";
 import { converseInCheck } from "../../check/engine/agents.ts";
 import type { CheckAgent, CheckContext } from "../../check/engine/context.ts";
-import type { Contender } from "./evidence.ts";
+import type { Contender } from "./admit.ts";
 
 const prompts = openPrompts("src/features/vote/engine/agents.yaml");
 
@@ -55,7 +61,7 @@ export function askForScript(
     ...versionSections(task.versions, context.base.tree),
   ];
   const latest = { text: "", scripts: 0 };
-  return converseInCheck<Answer>(onBase(context), agent, null, {
+  return converseInCheck<Answer>(onBase(context), agent, "probe", {
     asked: askScript(sections, task, harness.instructions, "unbriefed"),
     memory: { latest },
     async check({ body }) {
@@ -102,7 +108,7 @@ export function askForBallot(
   const task = { ...given, versions, findings: numberFindings(given.findings), isBlind: true };
   const sections = [...issueSections(context), ...versionSections(versions, context.base.tree)];
   const told = { isToldOfRivals: false };
-  return converseInCheck<Answer>(onBase(context), agent, given.n, {
+  return converseInCheck<Answer>(onBase(context), agent, given, {
     asked: askResultBallot(sections, task),
     memory: { told },
     check({ body }) {
@@ -114,4 +120,34 @@ export function askForBallot(
       return feedback ? { answer, feedback } : { answer };
     },
   });
+}
+
+/** @returns the candidate's code with the agent's edits; null if it made none that apply. */
+export async function askForRepair(
+  task: TaskOf<"repair">,
+  { context, code }: Contender,
+  agent: CheckAgent,
+): Promise<Tree | null> {
+  const draft = openDraft(code, (path) =>
+    isTestPath(path, code) || isProtectedPath(path, code)
+      ? `${path} is a test or a protected file, which a repair leaves alone.`
+      : null,
+  );
+  const { description: request } = context;
+  const terms = { filesMax: null, duties: null, refactors: false, readsIssue: true, request };
+  const end = await converseInCheck<{ kind: "repaired" }>(context, agent, "repair", {
+    asked: askCode(issueSections(context), task, { ...terms, instructions: [] }),
+    draft,
+    check({ body }) {
+      const read = readEdits(body, draft.tree());
+      if (!read.ok) return refuseMalformed(read.error);
+      const errors = draft.apply(read.value);
+      if (errors.length > 0) {
+        return refuseMalformed(unappliedText(errors, errors.length < read.value.length));
+      }
+      if (draft.edits().length === 0) return refuseMalformed("The reply holds no edit.");
+      return { answer: { kind: "repaired" } as const };
+    },
+  });
+  return end.kind === "repaired" ? treeAfterEdits(code, draft.solution(request, [])) : null;
 }

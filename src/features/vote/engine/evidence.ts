@@ -1,101 +1,21 @@
-// What a vote can learn without a model: the existing tests and everybody's tests on everybody's
-// code, and the calls on which any candidate differs from today.
+// What a vote observes on each version besides an agent's script: the existing tests, everybody's
+// tests, and the calls on which any candidate differs from today.
 import { isWorkingResult } from "../../../core/comparison/script-output.ts";
-import {
-  todayKey,
-  type Cell,
-  type Patch,
-  type Solution,
-  type Suite,
-  type SuiteRun,
-} from "../../../core/election/election.ts";
-import { editsBetween } from "../../../core/patch/between.ts";
-import { changedLines, diffOf } from "../../../core/patch/diff.ts";
-import { voteKey } from "../../../core/patch/vote-key.ts";
-import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
+import type { Cell, Solution, Suite, SuiteRun } from "../../../core/election/election.ts";
+import { withChanges } from "../../../core/tree.ts";
 import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { causeIn, namesWith, type Trial } from "../../../core/verify/usable-test-command.ts";
 import { observeSteadily } from "../../../engine/agents/probes.ts";
 import { leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
-import { findFlags } from "../../check/engine/check.ts";
-import {
-  openCheckContext,
-  sortChanges,
-  type CheckContext,
-  type CheckedChange,
-  type CheckMeans,
-  type Suites,
-} from "../../check/engine/context.ts";
+import type { CheckMeans } from "../../check/engine/context.ts";
 import type { SeenDifference } from "../../check/engine/observe.ts";
 import { comparePublicNames } from "../../check/engine/public-names.ts";
-import { findSuites, firstTestsOf, installChange } from "../../check/engine/suites.ts";
-import { failuresOf, runTestFiles, testChange } from "../../check/engine/tests.ts";
+import { firstTestsOf } from "../../check/engine/suites.ts";
+import { failuresOf, runTestFiles } from "../../check/engine/tests.ts";
 import { varyTests } from "../../check/engine/varied-tests.ts";
 import type { KnownFaults } from "../model/count.ts";
-
-/** A candidate that builds. */
-export interface Contender {
-  readonly name: string;
-  /** That of a check of its whole change. */
-  readonly context: CheckContext;
-  readonly suites: Suites;
-  /** The base with its code, and without its tests. */
-  readonly code: Tree;
-  readonly solution: Solution;
-  /** The existing tests that its code breaks. */
-  readonly broken: SuiteRun["failed"];
-}
-
-const existingSuite = "existing";
-
-function patchOf(changes: readonly Change[], { base, syntax }: CheckContext): Patch {
-  return {
-    key: voteKey(base.tree, changes, syntax),
-    edits: editsBetween(base.tree, withChanges(base.tree, changes)),
-    diff: diffOf(base.tree, changes),
-    lines: changedLines(base.tree, changes),
-    flags: [],
-    warned: [],
-  };
-}
-
-/**
- * Runs the existing tests as they are, so that no candidate passes by rewriting one.
- * @param first the test files that run for every candidate.
- */
-export async function admitCandidate(
-  name: string,
-  change: CheckedChange,
-  first: readonly Path[],
-  means: CheckMeans,
-): Promise<Contender | { readonly name: string; readonly because: string }> {
-  const { others } = sortChanges(change);
-  if (others.length === 0) return { name, because: "it changes no code" };
-  const suites = await findSuites(change, means);
-  if (suites.base && !suites.head)
-    return { name, because: `its tests do not run: ${suites.problem}` };
-  const context = openCheckContext(change, means, suites);
-  const lack = await installChange(context, suites);
-  if (lack !== null) return { name, because: lack };
-  const code = withChanges(context.base.tree, others);
-  const alone = openCheckContext({ ...change, head: code }, means, suites);
-  const tested = await testChange(alone, suites, first);
-  if (tested.breaksBuild) return { name, because: `it does not build. ${alone.notes[0]}` };
-  context.doubts.push(...[...alone.doubts, ...alone.notes].map((text) => `${name}: ${text}`));
-  const flags = [...new Set(findFlags(change, means).map(({ id }) => id))];
-  const lost = (tested.lost ?? []).map((one) => ({ name: one, error: "It no longer runs." }));
-  const broken = leavesIn([...tested.failures, ...lost]).slice(0, casesMax);
-  return { name, context, suites, code, solution: { ...patchOf(others, context), flags }, broken };
-}
-
-const casesMax = 6;
-
-/** One author's tests, with their runs by the key of a version. */
-interface SharedSuite {
-  readonly author: Contender;
-  readonly suite: Suite;
-  readonly runs: ReadonlyMap<string, SuiteRun>;
-}
+import { existingSuite } from "../model/standings.ts";
+import { casesMax, patchOf, type Contender } from "./admit.ts";
 
 function runOf({ key, cases }: Pick<Suite, "key" | "cases">, trial: Trial | null): SuiteRun {
   const unrun = (why: string) => [{ name: "(all cases)", error: `They do not run: ${why}` }];
@@ -108,36 +28,41 @@ function runOf({ key, cases }: Pick<Suite, "key" | "cases">, trial: Trial | null
   return { suite: key, passed, failed: unrun(causeIn(trial.outcome.output)) };
 }
 
-/** Only the cases that pass on their author's code count. Null if there are none. */
-async function shareSuite(
-  author: Contender,
-  versions: readonly Contender[],
-): Promise<SharedSuite | null> {
+/** One author's tests. Only the cases that pass on its own code count; null if there are none. */
+async function shareSuite(author: Contender) {
   const { context, suites } = author;
   const { tests } = context.changes;
   if (tests.length === 0 || suites.head === null) return null;
   const all = suiteFilesIn(context.head.tree, context.project.folder);
   const edited = all.filter((path) => tests.some((one) => one.path === path));
   const files = edited.length > 0 ? edited : firstTestsOf({ ...context, head: context.head.tree });
-  const runOn = ({ context: own, suites: found, code }: Contender) =>
+  const tryOn = ({ context: own, suites: found, code }: Contender) =>
     runTestFiles("head", found, withChanges(code, tests), files, own);
-  const own = await runOn(author);
+  const own = await tryOn(author);
   const cases = own ? namesWith(own.report, "passed") : [];
   if (!own || cases.length === 0) return null;
   const patch = { ...patchOf(tests, context), cases };
+  const withTests = withChanges(context.base.tree, tests);
+  const before = await runTestFiles("base", suites, withTests, files, context);
+  const today = before && runOf(patch, before);
+  const suite: Suite = { ...patch, kind: "tests", red: (today?.failed.length ?? 0) > 0 };
+  /** By the key of a version. */
   const runs = new Map([[author.solution.key, runOf(patch, own)]]);
-  const today = withChanges(context.base.tree, tests);
-  const before = await runTestFiles("base", suites, today, files, context);
-  if (before) runs.set(todayKey, runOf(patch, before));
-  for (const other of versions.filter(({ solution }) => !runs.has(solution.key))) {
-    const first = runOf(patch, await runOn(other));
-    // A failure counts only if it happens twice.
-    const isNews = first.failed.some(({ name }) => !other.broken.some((one) => one.name === name));
-    runs.set(other.solution.key, isNews ? runOf(patch, await runOn(other)) : first);
+
+  /** A failure counts only if it happens twice. */
+  async function runOn(version: Contender): Promise<SuiteRun> {
+    const known = runs.get(version.solution.key);
+    if (known) return known;
+    const first = runOf(patch, await tryOn(version));
+    const isNews = first.failed.some(({ name }) => !version.broken.some((b) => b.name === name));
+    const run = isNews ? runOf(patch, await tryOn(version)) : first;
+    runs.set(version.solution.key, run);
+    return run;
   }
-  const red = (runs.get(todayKey)?.failed.length ?? 0) > 0;
-  return { author, suite: { ...patch, kind: "tests", red }, runs };
+  return { author, suite, files, today, runs, runOn };
 }
+
+export type SharedSuite = NonNullable<Awaited<ReturnType<typeof shareSuite>>>;
 
 const callsMax = 6;
 const ruleOrder = ["regression", "difference", "asked"];
@@ -145,61 +70,65 @@ const rankOf = ({ byRule }: SeenDifference): number =>
   ruleOrder.indexOf(byRule?.kind ?? "difference");
 const inputOf = ({ setup, call }: SeenDifference): string => `${setup}\n${call}`.trim();
 
-/** What a check without a model finds in one version. */
-async function findDifferences({ context }: Contender): Promise<readonly SeenDifference[]> {
+/** An agent's script finds more than varied tests do, and sooner, so they only stand in for it. */
+async function findDifferences(finder: Contender) {
+  const { context } = finder;
   const { gone, reachable } = await comparePublicNames(context);
-  const { seen } = await varyTests(context, reachable);
-  return [...gone, ...seen].toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, callsMax);
+  const { seen } = context.agent ? { seen: [] } : await varyTests(context, reachable);
+  return [...gone, ...seen]
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
+    .slice(0, callsMax)
+    .map((one) => ({ ...one, finder }));
 }
 
 /** Script 0 is that of a brief, and script 1 is an agent's. */
 const firstVariedScript = 2;
 
-/** Each version's differences from today, with what every other version gives there. */
+/** Each version's differences from today, as calls that run on every version. */
 async function shareCalls(versions: readonly Contender[]) {
-  const cells = new Map<string, Cell[]>([[todayKey, []]]);
-  for (const { solution } of versions) cells.set(solution.key, []);
-  const all: SeenDifference[] = [];
-  const regressions: SeenDifference[] = [];
-  for (const finder of versions) {
-    const found = await findDifferences(finder);
-    const fresh = found.filter((one) => !all.some((known) => inputOf(known) === inputOf(one)));
-    all.push(...fresh);
-    regressions.push(...found.filter(({ byRule }) => byRule?.kind === "regression"));
-    const add = (key: string, one: SeenDifference, result: string | null) =>
-      cells
-        .get(key)
-        ?.push({ script: firstVariedScript + all.indexOf(one), input: inputOf(one), result });
-    for (const [probe, own] of Map.groupBy(fresh, (one) => one.probe)) {
-      for (const one of own) add(todayKey, one, one.before);
-      for (const one of own) add(finder.solution.key, one, one.after);
-      for (const { context, code, solution } of versions.filter((one) => one !== finder)) {
-        const rows = await observeSteadily(probe, { ...context.head, tree: code }, context.base);
-        const resultOf = ({ label }: SeenDifference) => rows.find(({ input }) => input === label);
-        for (const one of own) add(solution.key, one, resultOf(one)?.result ?? null);
+  const found: Awaited<ReturnType<typeof findDifferences>> = [];
+  for (const one of versions) found.push(...(await findDifferences(one)));
+  const calls = [...Map.groupBy(found, inputOf).values()].flatMap((same) => same.slice(0, 1));
+
+  async function cellsOf(version: Contender | null): Promise<readonly Cell[]> {
+    const results = new Map(calls.map((one) => [one, version ? null : one.before]));
+    for (const [probe, own] of version ? Map.groupBy(calls, (one) => one.probe) : []) {
+      const { context, code } = version as Contender;
+      const isFinder = own.every(({ finder }) => finder === version);
+      const rows = isFinder
+        ? own.map(({ label, after }) => ({ input: label, result: after }))
+        : await observeSteadily(probe, { ...context.head, tree: code }, context.base);
+      for (const one of own) {
+        results.set(one, rows.find(({ input }) => input === one.label)?.result ?? null);
       }
     }
+    return [...results].map(([one, result], i) => ({
+      script: firstVariedScript + i,
+      input: inputOf(one),
+      result,
+    }));
   }
-  return { cells, regressions };
+  return { cellsOf, regressions: found.filter(({ byRule }) => byRule?.kind === "regression") };
 }
 
 export type Evidence = Awaited<ReturnType<typeof gatherEvidence>>;
 
-export async function gatherEvidence(contenders: readonly Contender[], { onStep }: CheckMeans) {
-  const byKey = Map.groupBy(contenders, ({ solution }) => solution.key);
-  const versions = [...byKey.values()].flatMap((same) => same.slice(0, 1));
+/** @param versions one contender for each code. */
+export async function gatherEvidence(
+  contenders: readonly Contender[],
+  versions: readonly Contender[],
+  { onStep }: CheckMeans,
+) {
   onStep?.("running everybody's tests on everybody's code");
   const shared: SharedSuite[] = [];
   for (const author of contenders) {
-    const own = await shareSuite(author, versions);
+    const own = await shareSuite(author);
+    for (const version of versions) await own?.runOn(version);
     if (own) shared.push(own);
   }
   onStep?.("comparing the candidates with today's code");
-  const { cells, regressions } = await shareCalls(versions);
+  const { cellsOf, regressions } = await shareCalls(versions);
 
-  const passesToday = (suite: string, name: string): boolean =>
-    suite === existingSuite ||
-    shared.some((one) => one.suite.key === suite && one.runs.get(todayKey)?.passed.includes(name));
   const known: KnownFaults = {
     isRegression: ({ input, result }) =>
       regressions.some(
@@ -209,30 +138,33 @@ export async function gatherEvidence(contenders: readonly Contender[], { onStep 
     isFault: ({ suite, name, versions: keys }) =>
       suite === existingSuite &&
       !shared.some(
-        ({ runs }) =>
-          !runs.get(todayKey)?.passed.includes(name) &&
+        ({ runs, today }) =>
+          !today?.passed.includes(name) &&
           keys.every((key) => runs.get(key)?.passed.includes(name)),
       ),
   };
   return {
-    versions,
+    shared,
     known,
-    passesToday,
-    solutions: contenders.map((one): Solution => {
-      const { suite } = shared.find(({ author }) => author === one) ?? {};
+    cellsOf,
+    passesToday: (suite: string, name: string): boolean =>
+      suite === existingSuite ||
+      shared.some((one) => one.suite.key === suite && one.today?.passed.includes(name)),
+    solutionOf(one: Contender): Solution {
+      const { suite } = shared.find(({ author }) => author.name === one.name) ?? {};
       return { ...one.solution, ...(suite && { suite }) };
-    }),
-    cellsOf: (key: string): readonly Cell[] => cells.get(key) ?? [],
+    },
     /** An existing test that it breaks is listed once, although the suites have it too. */
-    runsOf({ solution, broken }: Contender): readonly SuiteRun[] {
+    async runsOf(version: Contender): Promise<readonly SuiteRun[]> {
+      const { broken } = version;
       const existing = broken.map((one) => ({ ...one, error: `It passes today.\n${one.error}` }));
-      const names = new Set(broken.map(({ name }) => name));
-      const others = shared.map(({ suite, runs }) => {
-        const { passed = [], failed = [] } = runs.get(solution.key) ?? {};
-        const own = failed.filter(({ name }) => !names.has(name)).slice(0, casesMax);
-        return { suite: suite.key, passed, failed: own };
-      });
-      return [{ suite: existingSuite, passed: [], failed: existing }, ...others];
+      const runs: SuiteRun[] = [{ suite: existingSuite, passed: [], failed: existing }];
+      for (const one of shared) {
+        const run = await one.runOn(version);
+        const failed = run.failed.filter(({ name }) => !broken.some((b) => b.name === name));
+        runs.push({ ...run, failed: failed.slice(0, casesMax) });
+      }
+      return runs;
     },
     /** Whether it passes all of some tests that today's code fails. */
     passesNewTests: (key: string): boolean =>

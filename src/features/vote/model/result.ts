@@ -26,6 +26,22 @@ export interface VoteRow {
   readonly results: readonly ({ readonly text: string; readonly isWrong: boolean } | null)[];
 }
 
+/** The best candidate with improvements, all of which were tried like a candidate. */
+export interface Offer {
+  /** The name of the candidate. */
+  readonly on: string;
+  /** Its faults, which an agent has repaired. */
+  readonly repairs: readonly string[];
+  /** The candidates whose tests are added. */
+  readonly testsOf: readonly string[];
+  /** From the candidate to the offer. A long one is cut. */
+  readonly diff: string;
+  /** Absent if none was written. */
+  readonly branch?: string;
+  /** The folder of the repository that has the branch, after a local vote. */
+  readonly repository?: string;
+}
+
 export interface VoteResult {
   readonly verdict: "elected" | "refused" | "undecided";
   /** The name of a candidate. */
@@ -38,6 +54,7 @@ export interface VoteResult {
   readonly candidates: readonly RankedCandidate[];
   /** The few that tell the candidates apart. */
   readonly rows: readonly VoteRow[];
+  readonly offer: Offer | null;
   /** What limits this result. */
   readonly notes: readonly string[];
 }
@@ -49,5 +66,6 @@ export const undecided = (because: string): VoteResult => ({
   question: null,
   candidates: [],
   rows: [],
+  offer: null,
   notes: [],
 });

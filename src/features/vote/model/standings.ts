@@ -1,15 +1,24 @@
 // From the count of a vote to its result: each candidate's standing, and the rows that explain it.
 import { setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import { isRefused, type RuledFinding } from "../../../core/election/ballot-verdicts.ts";
-import { disqualifyingFindings, type Candidate } from "../../../core/election/classes-and-ties.ts";
-import { findingLine } from "../../../core/election/question.ts";
+import {
+  disqualifyingFindings,
+  resultsIn,
+  type Candidate,
+} from "../../../core/election/classes-and-ties.ts";
+import type { Examination } from "../../../core/election/examine.ts";
+import { findingLine, questionOn } from "../../../core/election/question.ts";
+import { assert } from "../../../core/kernel.ts";
 import type { Count } from "./count.ts";
-import type { RankedCandidate, VoteRow } from "./result.ts";
+import type { RankedCandidate, VoteResult, VoteRow } from "./result.ts";
 
 /** A candidate as it was given. Those with the same code share one `Candidate`. */
-export type Column =
+type Column =
   | { readonly name: string; readonly flags: readonly string[]; readonly candidate: Candidate }
   | { readonly name: string; readonly because: string };
+
+/** The key of the tests that the base has. */
+export const existingSuite = "existing";
 
 const [reasonsMax, rowsMax] = [3, 8];
 
@@ -17,7 +26,7 @@ const sizeOf = (one: RuledFinding): number =>
   one.kind === "result" ? one.input.length : one.kind === "case" ? 1e6 : 2e6;
 
 /** Those that put it out come first, and a short call before a test. Each reason is there once. */
-function gravestOf({ findings, refused }: Candidate): readonly RuledFinding[] {
+export function gravestOf({ findings, refused }: Candidate): readonly RuledFinding[] {
   const sorted = [disqualifyingFindings(findings), refused].flatMap((some) =>
     some.toSorted((a, b) => sizeOf(a) - sizeOf(b)),
   );
@@ -35,7 +44,7 @@ export const leftOut = ({
 });
 
 /** @param winner the name of the winner, if there is one. */
-export function rankColumn(column: Column, count: Count, winner: string | null): RankedCandidate {
+function rankColumn(column: Column, count: Count, winner: string | null): RankedCandidate {
   if (!("candidate" in column)) return leftOut(column);
   const { name, candidate, flags } = column;
   const reasons = gravestOf(candidate).slice(0, reasonsMax).map(findingLine);
@@ -92,7 +101,7 @@ function patternOf({ today, results }: VoteRow): string {
  * The question, each candidate's gravest fault, and then one row for each other way in which the
  * versions differ from each other and from today.
  */
-export function chooseRows(
+function chooseRows(
   ruled: readonly RuledFinding[],
   question: RuledFinding | undefined,
   columns: readonly Column[],
@@ -110,4 +119,60 @@ export function chooseRows(
     .filter(({ today, results }) => results.some((one) => one && one.text !== today))
     .filter((row) => patterns.size < patterns.add(patternOf(row)).size);
   return [...needed, ...others.slice(0, Math.max(0, rowsMax - needed.length))];
+}
+
+type Named =
+  | { readonly name: string; readonly key: string; readonly flags: readonly string[] }
+  | { readonly name: string; readonly because: string };
+
+function columnOf(one: Named, candidates: readonly Candidate[]): Column {
+  if (!("key" in one)) return one;
+  const candidate = candidates.find(({ patch }) => patch.key === one.key);
+  assert(candidate !== undefined, "every solution is a candidate");
+  return { name: one.name, flags: one.flags, candidate };
+}
+
+const unshown =
+  "No test and no call shows that the best candidate changes anything. " +
+  "A test that fails today would help, or a model.";
+
+interface Counted extends Examination {
+  readonly candidates: readonly Candidate[];
+  readonly count: Count;
+}
+
+/** @param isJudged a model has cast the ballots. */
+export function resultOf(
+  named: readonly Named[],
+  { candidates, count, ruled, ...examined }: Counted,
+  tests: Pick<RowTerms, "passesToday"> & { passesNewTests(key: string): boolean },
+  isJudged: boolean,
+): VoteResult {
+  const { best, tie } = count;
+  const columns = named.map((one) => columnOf(one, candidates));
+  const isShown = ({ findings, patch }: Candidate): boolean =>
+    isJudged ||
+    tests.passesNewTests(patch.key) ||
+    resultsIn(findings).some(({ result, today }) => result !== today);
+  const because = !best
+    ? "Every candidate is refused or left out."
+    : tie
+      ? "The best candidates differ, and nothing that was tried decides between them."
+      : isShown(best)
+        ? null
+        : unshown;
+  const own = columns.find((one) => "candidate" in one && one.candidate === best);
+  const winner = because === null ? (own?.name ?? null) : null;
+  const open = tie ?? (isJudged ? best?.findings.find((one) => one.verdict === "open") : undefined);
+  const scripts = ["", ...examined.scripts];
+  return {
+    verdict: !best ? "refused" : winner === null ? "undecided" : "elected",
+    winner,
+    because,
+    question: open ? questionOn(open, candidates, scripts).text : null,
+    candidates: columns.map((one) => rankColumn(one, count, winner)),
+    rows: chooseRows(ruled, open, columns, { ...tests, scripts }),
+    offer: null,
+    notes: [],
+  };
 }

@@ -1,0 +1,118 @@
+// Admits a candidate to a vote: it has to change code and to build. The existing tests run on its
+// code as they are, so that no candidate passes by rewriting one.
+import type { Patch, Solution, SuiteRun } from "../../../core/election/election.ts";
+import { editsBetween } from "../../../core/patch/between.ts";
+import { changedLines, diffOf } from "../../../core/patch/diff.ts";
+import { voteKey } from "../../../core/patch/vote-key.ts";
+import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import { leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
+import { changesBetween } from "../../../engine/tree/merge.ts";
+import { findFlags } from "../../check/engine/check.ts";
+import {
+  openCheckContext,
+  sortChanges,
+  type CheckContext,
+  type CheckedChange,
+  type CheckMeans,
+  type Suites,
+} from "../../check/engine/context.ts";
+import { findSuites, firstTestsOf, installChange } from "../../check/engine/suites.ts";
+import { testChange } from "../../check/engine/tests.ts";
+import { findScratch } from "../model/scratch.ts";
+
+export interface LeftOut {
+  readonly name: string;
+  readonly because: string;
+}
+
+/** A candidate's files on top of the base, or why it has none. */
+export type Entrant = { readonly name: string; readonly tree: Tree } | LeftOut;
+
+interface TestedCode {
+  /** The existing tests that it breaks. */
+  readonly broken: SuiteRun["failed"];
+  readonly notes: readonly string[];
+}
+
+export interface Contender extends TestedCode {
+  readonly name: string;
+  /** That of a check of its whole change. */
+  readonly context: CheckContext;
+  readonly suites: Suites;
+  /** The base with its code, and without its tests. */
+  readonly code: Tree;
+  readonly solution: Solution;
+  /** Runs as many of the existing tests as a check would. Admission runs only the nearest. */
+  testWidely(): Promise<TestedCode>;
+}
+
+export const casesMax = 6;
+
+export function patchOf(changes: readonly Change[], { base, syntax }: CheckContext): Patch {
+  return {
+    key: voteKey(base.tree, changes, syntax),
+    edits: editsBetween(base.tree, withChanges(base.tree, changes)),
+    diff: diffOf(base.tree, changes),
+    lines: changedLines(base.tree, changes),
+    flags: [],
+    warned: [],
+  };
+}
+
+/** All run the same test files, which are those nearest to any of them. */
+export function openAdmission(
+  terms: Omit<CheckedChange, "head">,
+  entrants: readonly Entrant[],
+  means: CheckMeans,
+) {
+  const base = terms.project.base.tree;
+  function readChange(tree: Tree) {
+    const scratch = findScratch(base, changesBetween(base, tree), terms.description);
+    const deletions = scratch.map((path) => ({ path, entry: null }));
+    return { scratch, change: { ...terms, head: withChanges(tree, deletions) } };
+  }
+  const nearest = entrants.flatMap((one) =>
+    "tree" in one ? firstTestsOf(readChange(one.tree).change) : [],
+  );
+  const first = [...new Set(nearest)].filter((path) => base.has(path));
+
+  return async (entrant: Entrant): Promise<Contender | LeftOut> => {
+    if (!("tree" in entrant)) return entrant;
+    const { scratch, change } = readChange(entrant.tree);
+    const admitted = await admit(entrant.name, change, first, means);
+    if (!("solution" in admitted) || scratch.length === 0) return admitted;
+    const note = `Files that nothing uses were left out: ${shortList(scratch)}.`;
+    return { ...admitted, notes: [note, ...admitted.notes] };
+  };
+}
+
+async function admit(
+  name: string,
+  change: CheckedChange,
+  first: readonly Path[],
+  means: CheckMeans,
+): Promise<Contender | LeftOut> {
+  const { others } = sortChanges(change);
+  if (others.length === 0) return { name, because: "it changes no code" };
+  const suites = await findSuites(change, means);
+  if (suites.base && !suites.head) {
+    return { name, because: `its tests do not run: ${suites.problem}` };
+  }
+  const context = openCheckContext(change, means, suites);
+  const lack = await installChange(context, suites);
+  if (lack !== null) return { name, because: lack };
+  const code = withChanges(context.base.tree, others);
+  async function test(reach: "first" | "near") {
+    const alone = openCheckContext({ ...change, head: code }, means, suites);
+    const { failures, lost = [], breaksBuild } = await testChange(alone, suites, first, reach);
+    const gone = lost.map((one) => ({ name: one, error: "It no longer runs." }));
+    const broken = leavesIn([...failures, ...gone]).slice(0, casesMax);
+    return { broken, notes: [...alone.notes, ...alone.doubts], breaksBuild };
+  }
+  const { breaksBuild, ...tested } = await test("first");
+  if (breaksBuild) return { name, because: `it does not build. ${tested.notes[0]}` };
+  const flags = [...new Set(findFlags(change, means).map(({ id }) => id))];
+  const solution = { ...patchOf(others, context), flags };
+  return { name, context, suites, code, solution, ...tested, testWidely: () => test("near") };
+}

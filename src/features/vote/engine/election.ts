@@ -1,0 +1,91 @@
+// The election of a run, on solutions that others wrote. Its record is kept in memory.
+import { harnessOrShellFor } from "../../../core/comparison/harness.ts";
+import {
+  emptyElection,
+  recordElectionEntry,
+  todayKey,
+  type Answer,
+  type Cell,
+  type Observation,
+  type ObservationTask,
+  type Task,
+} from "../../../core/election/election.ts";
+import { emptyExamination, examineSolutions, type Panels } from "../../../core/election/examine.ts";
+import { assert } from "../../../core/kernel.ts";
+import { observeSteadily } from "../../../engine/agents/probes.ts";
+import type { CheckContext } from "../../check/engine/context.ts";
+import { markByRule } from "../model/count.ts";
+import type { Contender } from "./admit.ts";
+import { askForBallot, askForScript } from "./agents.ts";
+import type { Evidence } from "./evidence.ts";
+
+/**
+ * @param context that of any candidate.
+ * @returns a function that judges these versions. Called again, it asks only about what is new.
+ */
+export function openElection(
+  issue: NonNullable<Panels["issue"]>,
+  evidence: Evidence,
+  context: CheckContext,
+) {
+  const { agent, base, onStep } = context;
+  const cells = new Map<string, readonly Cell[]>();
+  let [election, before] = [emptyElection, emptyExamination];
+
+  return async function examine(versions: readonly Contender[]) {
+    const solutions = versions.map((one) => evidence.solutionOf(one));
+    const sources = versions.flatMap((one) => one.context.changes.source.map(({ path }) => path));
+    // A new file of some author must not choose the language, or be the example of an import.
+    const paths = sources.toSorted((a, b) => Number(base.tree.has(b)) - Number(base.tree.has(a)));
+    const harness = harnessOrShellFor(base.tree, paths);
+    const panels: Panels = {
+      testAuthors: 0,
+      withTests: evidence.shared.length > 0,
+      scripts: agent && harness ? 1 : 0,
+      ballots: context.settings.vote.ballots,
+      observes: true,
+      read: false,
+      settlesByBallot: agent !== null,
+      judgesByIssue: true,
+      issue,
+    };
+
+    function answer(task: Task): Answer | Promise<Answer> {
+      if (task.role === "script" && agent && harness) {
+        return askForScript(task, harness, { context, agent, versions });
+      }
+      assert(task.role === "review", "a vote asks only for scripts and ballots");
+      if (agent) return askForBallot(task, { context, agent, versions });
+      return { kind: "review", marks: task.findings.map((one) => markByRule(one, evidence.known)) };
+    }
+    async function runCalls(own: Contender | null, script: string | undefined) {
+      const side = own ? { ...own.context.head, tree: own.code } : base;
+      const rows = script && harness ? await observeSteadily({ harness, script }, side, base) : [];
+      return [...rows.map((row) => ({ script: 1, ...row })), ...(await evidence.cellsOf(own))];
+    }
+    async function observe({ version, scripts }: ObservationTask): Promise<Observation> {
+      const own = versions.find(({ solution }) => solution.key === version?.key) ?? null;
+      const of = version?.key ?? todayKey;
+      const shown = cells.get(of) ?? (await runCalls(own, scripts[0]));
+      cells.set(of, shown);
+      return { of, cells: shown, suites: own ? await evidence.runsOf(own) : [] };
+    }
+
+    // More of the existing tests may have run since the last call.
+    election = { ...election, observations: [] };
+    before = { ...before, suites: evidence.shared.map(({ suite }) => suite) };
+    for (;;) {
+      const next = examineSolutions(election, solutions, before, panels);
+      if (next.kind === "examined") before = next;
+      if (next.kind !== "open") return next;
+      const role = agent && next.tasks[0]?.role;
+      if (role) onStep?.(`asking the model for ${role === "script" ? "a script" : "ballots"}`);
+      const samples = next.tasks.map(async (task) => {
+        const { role: own, round, n } = task;
+        return { role: own, round, n, model: 0, answer: await answer(task) };
+      });
+      const entries = await Promise.all([...samples, ...next.observing.map(observe)]);
+      election = entries.reduce(recordElectionEntry, election);
+    }
+  };
+}

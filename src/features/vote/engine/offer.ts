@@ -1,0 +1,133 @@
+// What a vote offers on top of its best candidate: a repair if every candidate has a fault, and the
+// tests of the others. Both are tried like a candidate first.
+import { bestOf, candidatesOf, type Candidate } from "../../../core/election/classes-and-ties.ts";
+import type { Examination } from "../../../core/election/examine.ts";
+import { findingLine } from "../../../core/election/question.ts";
+import { diffOf } from "../../../core/patch/diff.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
+import { namesWith } from "../../../core/verify/usable-test-command.ts";
+import { changesBetween, mergeTrees } from "../../../engine/tree/merge.ts";
+import { runTestFiles } from "../../check/engine/tests.ts";
+import type { Offer, VoteResult } from "../model/result.ts";
+import { gravestOf } from "../model/standings.ts";
+import type { Contender, openAdmission } from "./admit.ts";
+import { askForRepair } from "./agents.ts";
+import type { openElection } from "./election.ts";
+import type { Evidence, SharedSuite } from "./evidence.ts";
+
+export interface OfferedCommit {
+  readonly message: string;
+  readonly changes: readonly Change[];
+}
+
+interface Judged extends Examination {
+  readonly candidates: readonly Candidate[];
+}
+
+interface HeldElection {
+  readonly contenders: readonly Contender[];
+  readonly versions: readonly Contender[];
+  readonly evidence: Evidence;
+  readonly examine: ReturnType<typeof openElection>;
+  readonly admit: ReturnType<typeof openAdmission>;
+}
+
+const diffCharsMax = 20_000;
+
+export async function makeOffer(
+  { verdict, winner }: VoteResult,
+  judged: Judged,
+  election: HeldElection,
+): Promise<{ offer?: Offer; commits?: readonly OfferedCommit[]; note?: string }> {
+  const { contenders, evidence } = election;
+  const key = verdict === "refused" ? bestOf(judged.candidates)?.patch.key : undefined;
+  const start = contenders.find(({ name, solution }) => name === winner || solution.key === key);
+  const candidate = judged.candidates.find(({ patch }) => patch.key === start?.solution.key);
+  if (!start || !candidate) return {};
+  const mayRepair = start.context.agent !== null && candidate.refused.length > 0;
+  const repaired = mayRepair ? await repair(start, candidate, judged, election) : null;
+  const note = mayRepair && !repaired ? { note: `A repair of ${start.name} did not succeed.` } : {};
+  if (!repaired && winner === null) return note;
+
+  const best = repaired ?? start;
+  const { tree, authors } = await addTests(best, start, evidence.shared);
+  if (!repaired && authors.length === 0) return note;
+  const { base, head } = start.context;
+  const commits = [
+    { message: `Apply ${start.name}`, changes: changesBetween(base.tree, head.tree) },
+    {
+      message: `Repair ${start.name}`,
+      changes: changesBetween(head.tree, best.context.head.tree),
+    },
+    {
+      message: `Add the tests of ${authors.join(" and ")}`,
+      changes: changesBetween(best.context.head.tree, tree),
+    },
+  ].filter(({ changes }) => changes.length > 0);
+  const offer = {
+    on: start.name,
+    repairs: repaired ? gravestOf(candidate).map(findingLine) : [],
+    testsOf: authors,
+    diff: clipText(diffOf(head.tree, changesBetween(head.tree, tree)), diffCharsMax),
+  };
+  return { offer, commits, ...note };
+}
+
+/** @returns the repaired candidate, if the election refuses nothing of it. */
+async function repair(
+  start: Contender,
+  { refused }: Candidate,
+  { scripts }: Judged,
+  { versions, evidence, examine, admit }: HeldElection,
+): Promise<Contender | null> {
+  const { context } = start;
+  if (!context.agent || context.agent.isShortOfMoney()) return null;
+  context.onStep?.(`asking the model to repair ${start.name}`);
+  const task = {
+    role: "repair",
+    round: 0,
+    n: 0,
+    version: start.solution,
+    refused,
+    scripts,
+  } as const;
+  const code = await askForRepair(task, start, context.agent);
+  const tree = code && withChanges(code, context.changes.tests);
+  const admitted = tree && (await admit({ name: `the repair of ${start.name}`, tree }));
+  if (!admitted || !("solution" in admitted)) return null;
+  const known = versions.find(({ solution }) => solution.key === admitted.solution.key);
+  if (known) return null;
+  const repaired = { ...admitted, ...(await admitted.testWidely()) };
+  const examined = await examine([...versions, repaired]);
+  if (examined.kind === "blocked") return null;
+  const [own] = candidatesOf([evidence.solutionOf(repaired)], examined.ruled);
+  return own?.refused.length === 0 ? repaired : null;
+}
+
+/**
+ * Adds each rival's tests that pass on `best` and show something, because today's code or another
+ * candidate fails them. Those that clash with the tests so far are left out.
+ */
+async function addTests(best: Contender, start: Contender, shared: readonly SharedSuite[]) {
+  const { context, suites, solution } = best;
+  let tree: Tree = context.head.tree;
+  const authors: string[] = [];
+  for (const { author, suite, files, runs } of shared) {
+    const showsFault = suite.red || [...runs.values()].some(({ failed }) => failed.length > 0);
+    if (author === start || !showsFault || runs.get(solution.key)?.failed.length !== 0) continue;
+    const withTests = withChanges(context.base.tree, author.context.changes.tests);
+    const merged = mergeTrees(context.base.tree, withTests, tree);
+    if (merged.conflicts.length > 0 || changesBetween(tree, merged.tree).length === 0) continue;
+    // Tests that were merged into one file have not run together yet.
+    const isMixed = author.context.changes.tests.some(
+      ({ path }) => merged.tree.get(path)?.content !== withTests.get(path)?.content,
+    );
+    const trial = isMixed ? await runTestFiles("head", suites, merged.tree, files, context) : null;
+    const passed = trial ? namesWith(trial.report, "passed") : suite.cases;
+    if (!suite.cases.every((name) => passed.includes(name))) continue;
+    tree = merged.tree;
+    authors.push(author.name);
+  }
+  return { tree, authors };
+}
