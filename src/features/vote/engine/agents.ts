@@ -35,6 +35,8 @@ interface Hearing {
   readonly context: CheckContext;
   readonly agent: CheckAgent;
   readonly versions: readonly Contender[];
+  /** Where a script runs on a version, or on today's code. */
+  readonly sideOf: (version: Contender | null) => Parameters<typeof runProbe>[1];
 }
 
 /** Agents look at today's code, and know no candidate's name. */
@@ -80,8 +82,8 @@ export function askForScript(
 }
 
 /** Each row with its results, and the output of a side on which the script stops. */
-async function tryScript(script: string, harness: Harness, { context, versions }: Hearing) {
-  const sides = [context.base, ...versions.map((one) => ({ ...one.context.head, tree: one.code }))];
+async function tryScript(script: string, harness: Harness, { sideOf, versions }: Hearing) {
+  const sides = [null, ...versions].map(sideOf);
   const runs = await Promise.all(sides.map((side) => runProbe({ harness, script }, side)));
   const nameOf = (i: number): string => (i === 0 ? "today" : letterOf(i - 1));
   const inputs = new Set(runs.flatMap(({ rows }) => rows.map(({ input }) => input)));

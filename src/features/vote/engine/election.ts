@@ -13,6 +13,7 @@ import {
 import { emptyExamination, examineSolutions, type Panels } from "../../../core/election/examine.ts";
 import { assert } from "../../../core/kernel.ts";
 import { observeSteadily } from "../../../engine/agents/probes.ts";
+import { treeDigest } from "../../../engine/tree/digest.ts";
 import type { CheckContext } from "../../check/engine/context.ts";
 import { markByRule } from "../model/count.ts";
 import type { Contender } from "./admit.ts";
@@ -31,6 +32,19 @@ export function openElection(
   const { agent, base, onStep } = context;
   const cells = new Map<string, readonly Cell[]>();
   let [election, before] = [emptyElection, emptyExamination];
+  const outcomes = new Map<string, ReturnType<typeof base.sandbox.command>>();
+
+  /** The author's try of a script counts as the first of its two runs. */
+  function sideOf(version: Contender | null) {
+    const { sandbox } = version?.context.head ?? base;
+    const command: typeof sandbox.command = (job, time = 1, isPatient = false) => {
+      const key = JSON.stringify([treeDigest(job.tree), job.command, time, isPatient]);
+      const outcome = outcomes.get(key) ?? sandbox.command(job, time, isPatient);
+      outcomes.set(key, outcome);
+      return outcome;
+    };
+    return { tree: version?.code ?? base.tree, sandbox: { command } };
+  }
 
   return async function examine(versions: readonly Contender[]) {
     const solutions = versions.map((one) => evidence.solutionOf(one));
@@ -52,14 +66,14 @@ export function openElection(
 
     function answer(task: Task): Answer | Promise<Answer> {
       if (task.role === "script" && agent && harness) {
-        return askForScript(task, harness, { context, agent, versions });
+        return askForScript(task, harness, { context, agent, versions, sideOf });
       }
       assert(task.role === "review", "a vote asks only for scripts and ballots");
-      if (agent) return askForBallot(task, { context, agent, versions });
+      if (agent) return askForBallot(task, { context, agent, versions, sideOf });
       return { kind: "review", marks: task.findings.map((one) => markByRule(one, evidence.known)) };
     }
     async function runCalls(own: Contender | null, script: string | undefined) {
-      const side = own ? { ...own.context.head, tree: own.code } : base;
+      const side = sideOf(own);
       const rows = script && harness ? await observeSteadily({ harness, script }, side, base) : [];
       return [...rows.map((row) => ({ script: 1, ...row })), ...(await evidence.cellsOf(own))];
     }
