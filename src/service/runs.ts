@@ -8,7 +8,7 @@ import { statusReply } from "../core/report/status-comment.ts";
 import { explainRun } from "../core/report/why.ts";
 import { earlierOutcomeOf, isCommand } from "../core/run/commands.ts";
 import type { CommandEvent, Event } from "../core/run/event.ts";
-import type { RunId } from "../core/run/names.ts";
+import { isVote, type RunId } from "../core/run/names.ts";
 import { routeAnswer } from "../core/run/question.ts";
 import { ownsGateOn, takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
 import type { Pace } from "../core/run/started.ts";
@@ -94,13 +94,16 @@ export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly 
     wake: (where) => engine.wake(where, newsOf(where)),
     judges: (repositoryId, head, branch) =>
       engine.snapshots(repositoryId).some((run) => ownsGateOn(run, head, branch)),
-    runsOf(repositoryId, issue) {
+    runsOf(repositoryId, issue, kind) {
       const open = engine.snapshots(repositoryId);
-      return ports.journal.ofIssue(repositoryId, issue).map(({ run: id, ended }) => {
-        const run =
-          open.find((one) => one.id === id) ?? (ended ? null : idleSnapshotOf(engine, ports, id));
-        return { id, standing: run === null ? "over" : standingOf(run) };
-      });
+      return ports.journal
+        .ofIssue(repositoryId, issue)
+        .filter(({ run }) => isVote(run) === (kind === "votes"))
+        .map(({ run: id, ended }) => {
+          const run =
+            open.find((one) => one.id === id) ?? (ended ? null : idleSnapshotOf(engine, ports, id));
+          return { id, standing: run === null ? "over" : standingOf(run) };
+        });
     },
     read: (id) => engine.read(id),
     startedBy: (...all) => startTimesOf(ports.journal, ...all),

@@ -50,7 +50,7 @@ export interface LiveRun {
   readonly isStalled: boolean;
   /** The open pull request of its last unit, if merging that closes the issue. */
   readonly completingPull?: number;
-  /** It checks the pull request with the number `issue`. */
+  /** It checks the pull request with the number `issue`, or is a vote. */
   readonly isCheck?: true;
 }
 
@@ -70,8 +70,8 @@ export interface Runs {
   live(repositoryId?: number): readonly LiveRun[];
   /** Whether the gate on this commit, or on this branch of the repository, is a live run's. */
   judges(repositoryId: number, head: string, branch: string | null): boolean;
-  /** Newest first. */
-  runsOf(repositoryId: number, issue: number): readonly RunStanding[];
+  /** Newest first. The votes on an issue are listed apart from its other runs. */
+  runsOf(repositoryId: number, issue: number, kind?: "votes"): readonly RunStanding[];
   read(run: RunId): Run | null;
   /** When a person started runs in a repository after an instant, newest first. */
   startedBy(repositoryId: number, actorId: number, since: Instant): readonly Instant[];

@@ -6,12 +6,12 @@ import { join, resolve } from "node:path";
 import { copyCommit, git as gitInCopy } from "../../adapters/git/git.ts";
 import { copyExternal, readTree, writeTree } from "../../adapters/git/trees.ts";
 import { sha } from "../../core/kernel.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Entry, Tree } from "../../core/tree.ts";
-import { shortList } from "../../core/verify/compare-reports.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { mergeTrees } from "../../engine/tree/merge.ts";
-import type { Entrant } from "../../features/vote/engine/admit.ts";
-import type { OfferedCommit } from "../../features/vote/engine/offer.ts";
+import { changesBetween } from "../../engine/tree/merge.ts";
+import { entrantOf, type Entrant } from "../../features/vote/engine/admit.ts";
+import type { OfferedCommit } from "../../features/vote/model/result.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, Refusal } from "../verb.ts";
 import { findMergeBase, readSides } from "./change.ts";
@@ -114,10 +114,7 @@ export async function readCandidates(
         ? await readSides(source.checkout, source.fork)
         : { base: await readCommit(source.fork), head: await readCommit(source.checkout.head) };
     if ("notes" in sides) notes.push(...sides.notes.map((note) => `${name}: ${note}`));
-    const { tree, conflicts } = mergeTrees(sides.base, sides.head, base);
-    if (conflicts.length === 0) return { name, tree };
-    const paths = shortList(conflicts.map(({ path }) => path));
-    return { name, because: `it conflicts with the base in ${paths}` };
+    return entrantOf(name, sides, base);
   }
   try {
     const base = await readCommit(commit);
@@ -129,19 +126,23 @@ export async function readCandidates(
   }
 }
 
-/** Puts the commits on a branch of a new repository in the temporary folder. */
+/** Puts a candidate and the commits on a branch of a new repository in the temporary folder. */
 export async function writeOffer(
   checkout: Checkout,
-  base: string,
+  base: { readonly commit: string; readonly tree: Tree },
+  start: { readonly name: string; readonly tree: Tree },
   commits: readonly OfferedCommit[],
 ) {
   const repository = mkdtempSync(join(tmpdir(), "quorum-vote-"));
-  await copyCommit(repository, checkout.path, base, { shallow: true });
-  let onto = sha(base);
-  for (const { message, changes } of commits) {
-    const tree = await writeTree(repository, { onto, changes });
-    onto = sha(await gitInCopy(repository, ["commit-tree", tree, "-p", onto], { input: message }));
+  await copyCommit(repository, checkout.path, base.commit, { shallow: true });
+  let [onto, tree] = [sha(base.commit), base.tree];
+  async function commit(input: string, next: Tree): Promise<void> {
+    const id = await writeTree(repository, { onto, changes: changesBetween(tree, next) });
+    onto = sha(await gitInCopy(repository, ["commit-tree", id, "-p", onto], { input }));
+    tree = next;
   }
+  await commit(`Apply ${start.name}`, start.tree);
+  for (const { message, edits } of commits) await commit(message, treeAfterEdits(tree, edits));
   const branch = `quorum/vote-${onto.slice(0, 7)}`;
   await gitInCopy(repository, ["update-ref", `refs/heads/${branch}`, onto]);
   return { repository, branch };

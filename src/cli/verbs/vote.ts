@@ -10,7 +10,7 @@ import {
   undecided,
   type VoteResult,
 } from "../../features/vote/model/result.ts";
-import { voteText } from "../../features/vote/report.ts";
+import { voteText } from "../../features/vote/report/terminal.ts";
 import { readCandidates, writeOffer } from "../checkout/candidates.ts";
 import { dayAfterOldCommit } from "../checkout/change.ts";
 import { openCheckout } from "../checkout/checkout.ts";
@@ -107,7 +107,6 @@ export async function voteInCheckout(
     ...readTerms(checkout, values, { commit, tree: base }, changes),
     issue,
     entrants,
-    trustsManifests: true,
     writtenBy: dayAfterOldCommit({ ...checkout, head: commit, dirty: false }, machineClock.now()),
   };
   const terms = {
@@ -121,9 +120,10 @@ export async function voteInCheckout(
   const { result, commits } = await withCheckMeans({ ...terms, who: "The vote" }, (means) =>
     holdVote(poll, means),
   );
+  const start = entrants.find(({ name }) => name === result.offer?.on);
   const offer =
-    result.offer && commits
-      ? { ...result.offer, ...(await writeOffer(checkout, commit, commits)) }
+    result.offer && commits && start && "tree" in start
+      ? { ...result.offer, ...(await writeOffer(checkout, { commit, tree: base }, start, commits)) }
       : null;
   return { ...result, offer, notes: [...notes, ...result.notes] };
 }

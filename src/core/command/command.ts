@@ -14,6 +14,8 @@ export type CommandEffect =
   /** `isConfirmed`: also if the issue has an open pull request. */
   | { readonly kind: "start"; readonly mode: "plan" | "auto"; readonly isConfirmed?: true }
   | { readonly kind: "check" }
+  /** Without numbers, among the pull requests that would close the issue. */
+  | { readonly kind: "vote"; readonly pulls: readonly number[] }
   /** `nth` counts the findings of a check from 1; null for all that need a fix. */
   | { readonly kind: "fixFindings"; readonly nth: number | null }
   | { readonly kind: "ping" }

@@ -42,9 +42,12 @@ export const parseCommand = (
   app?: string,
 ): ParsedCommand | { readonly kind: "none" } => parseCommands(comment, app)[0] ?? { kind: "none" };
 
+/** A vote is a run too. */
 export const startsRunIn = (comment: string, app?: string): boolean =>
   parseCommands(comment, app).some(
-    (one) => one.kind === "command" && one.command.effect(one.args, nobody).kind === "start",
+    (one) =>
+      one.kind === "command" &&
+      ["start", "vote"].includes(one.command.effect(one.args, nobody).kind),
   );
 
 /** Whether a text in a review has a command other than `fix`, and so asks nothing of agents. */

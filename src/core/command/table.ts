@@ -1,6 +1,7 @@
 // Every command. Parsing, permissions, `/quorum help` and the documentation use this table.
 import { contractMistakeClause, readWrittenContract } from "../../features/contracts/run/edits.ts";
 import type { PlanEdit } from "../../features/plan-edits/model.ts";
+import { candidatesMax, candidatesMin } from "../../features/vote/model/result.ts";
 import { prose } from "../report/markdown.ts";
 import type { CommandEvent } from "../run/event.ts";
 import {
@@ -184,6 +185,22 @@ export const commands: readonly Command[] = [
     needs: "write",
     help: "Runs a pull request beside its base, and reports what changes for callers.",
     effect: (args) => noArguments(args, { kind: "check" }),
+  },
+  {
+    verb: "vote",
+    usage: "vote [#12 #15]",
+    needs: "write",
+    help: "Compares the pull requests for an issue, or those named, and says which is right.",
+    effect(args) {
+      const words = args.split(/[\s,]+|\b(?:and|or|vs\.?)\s/iu).filter(Boolean);
+      const numbers = words.map((one) => Number(/^#?(\d{1,9})\.?$/u.exec(one)?.[1]));
+      const pulls = [...new Set(numbers)];
+      if (pulls.some((one) => !(one > 0))) return misused("it takes the numbers of pull requests");
+      const isFit = pulls.length >= candidatesMin && pulls.length <= candidatesMax;
+      return isFit || args === ""
+        ? { kind: "vote", pulls }
+        : misused(`it takes ${candidatesMin} to ${candidatesMax} pull requests`);
+    },
   },
   {
     verb: "fix",

@@ -22,11 +22,14 @@ import { noSuchOptionText, questionMarkdown } from "./blocked.ts";
 import { raiseProblem } from "./budget.ts";
 import { prose } from "./markdown.ts";
 
+/** The commands that apply to a check or a vote. */
+export const checkCommands: readonly string[] = ["stopped", "retried", "budgetRaised"];
+
 /** The reply to a command that does not apply to the run; null if it applies. */
 export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
   if (event.kind === "commandRefused") return event.reply;
   if (run.started.check) {
-    const applies = !isOver(run) && ["stopped", "retried", "budgetRaised"].includes(event.kind);
+    const applies = !isOver(run) && checkCommands.includes(event.kind);
     if (!applies) return onlyCheckedReply;
   }
   const unseen = unseenProblem(run, event);

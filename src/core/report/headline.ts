@@ -69,7 +69,12 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
     case "briefing":
       return { state: "working", doing: readingProgress(run) ?? briefingText(run) };
     case "checking":
-      return { state: "working", doing: "comparing the pull request with its merge base" };
+      return {
+        state: "working",
+        doing: run.started.check?.pulls
+          ? "holding a vote among pull requests"
+          : "comparing the pull request with its merge base",
+      };
     case "approval":
       return { state: "waiting for approval", doing: "the brief is ready" };
     case "units": {
@@ -127,6 +132,8 @@ function closingText(run: Run): string {
 }
 
 function doneText(run: Run): string {
+  if (run.started.check?.pulls)
+    return `the vote has ended: ${run.voted?.result.verdict ?? "cancelled"}`;
   if (run.started.check) return `the check has ended: ${run.checked?.verdict ?? "cancelled"}`;
   if (run.noChange?.kind === "answer") return "the issue is answered; it asks for no change";
   if (run.noChange) return "the code already does what the issue asks, so nothing was changed";
@@ -153,7 +160,8 @@ function doneAsks(run: Run): readonly Ask[] {
 /** What only people can do, the run's own need first. */
 export function asksOf(run: Run): readonly Ask[] {
   const { phase } = run;
-  const start = run.started.check ? "`/quorum check`" : "`/quorum run`";
+  const { check } = run.started;
+  const start = `\`/quorum ${check?.pulls ? "vote" : check ? "check" : "run"}\``;
   const forPull = haltAsk(run);
   if (forPull !== null) return [{ ask: forPull }];
   switch (phase.kind) {

@@ -15,6 +15,7 @@ import type { RemarkEvent } from "../../features/review-comments/run/remarks.ts"
 import type { RiskLearned } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
 import type { SpecLoaded } from "../../features/specification/model/section.ts";
+import type { HeldVote } from "../../features/vote/model/result.ts";
 import type { DrawnSample, Observation, Solution } from "../election/election.ts";
 import type { Deferral } from "../gate/branch-rules.ts";
 import type { Check, CiReading } from "../gate/ci-passed-or-failed.ts";
@@ -276,8 +277,13 @@ export type Event =
   | DeferralEvent
   | DeliveryEvent
   | FilesPrepared
-  /** The check of a pull request has ended; without a result if that is no longer wanted. */
-  | { readonly kind: "checked"; readonly at: Instant; readonly result: CheckResult | null }
+  /** A check or a vote has ended; without a result if that is no longer wanted. */
+  | {
+      readonly kind: "checked";
+      readonly at: Instant;
+      readonly result: CheckResult | null;
+      readonly vote?: HeldVote;
+    }
   | {
       readonly kind: "failed";
       readonly at: Instant;

@@ -153,7 +153,7 @@ function routeEvent(run: Run, event: Event): Run {
     case "branchesDeleted":
       return { ...run, branchesDeleted: true };
     case "checked":
-      return recordResult(run, event.result);
+      return recordResult(run, event);
     case "failed":
       return failRun(run, event);
     default:

@@ -19,6 +19,12 @@ export function runId(repository: RepositoryRef, issue: number, trigger: string)
   return `${issuePrefix(repository.id, issue)}${trigger}` as RunId;
 }
 
+/** @param trigger four characters of [a-z0-9]. No other run's trigger begins like a vote's. */
+export const voteId = (repository: RepositoryRef, issue: number, trigger: string): RunId =>
+  runId(repository, issue, `vote${trigger}`);
+
+export const isVote = (id: RunId): boolean => /-vote\w{4}$/u.test(id);
+
 /** @returns the id, or null when the text is none. */
 export function parseRunId(text: string): RunId | null {
   return /^\d{1,15}\/\d{1,10}-[a-z0-9]{4,12}$/.test(text) ? (text as RunId) : null;

@@ -60,6 +60,16 @@ export interface CheckedPull {
   readonly refusal?: string;
   /** The probes that found something in an earlier commit. */
   readonly probes?: readonly WrittenProbe[];
+  /** Present in a vote, whose `issue` is an issue, and whose `head` and `branch` are its base. */
+  readonly pulls?: readonly VotedPull[];
+}
+
+export interface VotedPull {
+  readonly number: number;
+  readonly head: Sha;
+  /** The merge base. */
+  readonly base: Sha;
+  readonly isFork: boolean;
 }
 
 export interface Started {

@@ -14,6 +14,7 @@ import type { Remarks } from "../../features/review-comments/run/remarks.ts";
 import type { Risk } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
 import type { Specification } from "../../features/specification/model/section.ts";
+import type { HeldVote } from "../../features/vote/model/result.ts";
 import type { Round } from "../../features/whole-program/model/conformance-round.ts";
 import type { NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
 import type { UnitsByRequirement } from "../brief/unit-graph.ts";
@@ -211,6 +212,7 @@ export interface Run {
   readonly branchesDeleted?: true;
   /** What the check of a pull request found; null if it was cancelled. */
   readonly checked?: CheckResult | null;
+  readonly voted?: HeldVote;
   readonly review?: ReadyFinal;
   readonly watch?: FinalWatch;
   readonly problem?: FinalProblem;

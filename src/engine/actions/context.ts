@@ -8,6 +8,7 @@ import type { Run } from "../../core/run/state.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import type { LoadImages } from "../../features/linked-material/engine.ts";
 import type { Setups } from "../../features/setup-agent/engine/known-setups.ts";
+import type { Voter } from "../../features/vote/engine/vote.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/reserve-and-charge.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
@@ -42,7 +43,7 @@ export interface ActionContext extends TreeContext {
   /** Holds the current state, which changes while the action runs. */
   readonly loaded: LoadedRun;
   readonly ports: Ports;
-  readonly agents: Agents & Checker;
+  readonly agents: Agents & Checker & Voter;
   readonly images: LoadImages;
   readonly setups: Setups;
   readonly sandbox: ActionSandbox;

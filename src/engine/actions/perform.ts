@@ -25,6 +25,7 @@ import { answerRemark, readRemarks } from "../../features/review-comments/engine
 import { learnRisk } from "../../features/risk/engine.ts";
 import { openSetups } from "../../features/setup-agent/engine/known-setups.ts";
 import { loadSpec } from "../../features/specification/engine.ts";
+import { voteOnPulls } from "../../features/vote/engine/pull-requests.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/reserve-and-charge.ts";
 import { retryUntilLoaded } from "../journal/fold.ts";
@@ -55,7 +56,8 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   loadSpec,
   learnRisk,
   testBase,
-  checkPull,
+  checkPull: (action, context) =>
+    (context.run.started.check?.pulls ? voteOnPulls : checkPull)(action, context),
   prepareFiles,
   verify: verifyUnit,
   measure: measureUnit,

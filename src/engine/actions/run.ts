@@ -11,6 +11,7 @@ import { isDraftTarget } from "../../core/run/unit/merge-order-and-drafts.ts";
 import type { Tree } from "../../core/tree.ts";
 import { publishCheck } from "../../features/check/engine/pull-request.ts";
 import { finalGate } from "../../features/final-pull-request/report.ts";
+import { publishVote } from "../../features/vote/engine/pull-requests.ts";
 import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
@@ -143,7 +144,7 @@ export async function publishStatus(
 ): ActionOutcome<"publish"> {
   const { run, github, now } = context;
   if (run.started.check) {
-    const comment = await publishCheck(context);
+    const comment = await (run.started.check.pulls ? publishVote : publishCheck)(context);
     return [{ kind: "published", at: now(), revision, comment }];
   }
   const { issue, run: id } = run.started;

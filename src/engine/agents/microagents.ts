@@ -25,6 +25,7 @@ import { mayStartProject } from "../../features/new-project/run.ts";
 import { withRemarks } from "../../features/review-comments/engine.ts";
 import { withShortPrompt } from "../../features/short-prompts/engine.ts";
 import { readingAssignment } from "../../features/specification/engine.ts";
+import { holdVote, type Voter } from "../../features/vote/engine/vote.ts";
 import { observeBranch } from "../../features/whole-program/engine/checks.ts";
 import { conformanceAssignment } from "../../features/whole-program/engine/conformance.ts";
 import { isBranchVersion } from "../../features/whole-program/model/conformance-round.ts";
@@ -56,7 +57,7 @@ export function openAgents(
   turns: TimeSlices,
   models: readonly string[],
   indexes: Indexes = openIndexes(syntax, turns),
-): Agents & Checker {
+): Agents & Checker & Voter {
   const read: AgentContext["read"] = async (tree, make) => {
     const index = await indexes.of(tree);
     const isTest = (path: string): boolean => isTestPath(path, tree);
@@ -75,6 +76,7 @@ export function openAgents(
       return affectedTests(await indexes.of(base), tree, changed);
     },
     check: (change, means) => checkChange(change, { ...means, syntax }),
+    vote: (poll, means) => holdVote(poll, { ...means, syntax }),
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;

@@ -1,17 +1,22 @@
 // The check of a pull request as a run. Each commit gets its own, whose issue is the pull request
 // and whose base is the merge base. It compares once, publishes the result and ends.
 import type { TimedAction } from "../../core/run/action.ts";
+import type { EventOf } from "../../core/run/event.ts";
 import { publishAt } from "../../core/run/poll-and-status-intervals.ts";
 import type { Run } from "../../core/run/state.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
-import type { CheckResult } from "./model.ts";
 
-/** Null for a commit that was replaced, or whose pull request was closed, before its result. */
-export function recordResult(run: Run, result: CheckResult | null): Run {
+/** There is no result for a commit that was replaced, or whose pull request was closed. */
+export function recordResult(run: Run, { result, vote }: EventOf<"checked">): Run {
   if (run.phase.kind === "done") return run;
-  const done: Run = { ...run, phase: { kind: "done" }, checked: result };
+  const done: Run = {
+    ...run,
+    phase: { kind: "done" },
+    checked: result,
+    ...(vote && { voted: vote }),
+  };
   // A check that is stopped or blocked has its conclusion already.
-  return result === null && run.phase.kind !== "checking" ? done : markStatusStale(done);
+  return result === null && !vote && run.phase.kind !== "checking" ? done : markStatusStale(done);
 }
 
 /** The check run is posted first, so that nothing is spent on a result that cannot be shown. */

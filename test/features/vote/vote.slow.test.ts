@@ -6,7 +6,7 @@ import { assert, sha } from "../../../src/core/kernel.ts";
 import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
 import type { CheckAgent } from "../../../src/features/check/engine/context.ts";
 import { holdVote } from "../../../src/features/vote/engine/vote.ts";
-import { voteText } from "../../../src/features/vote/report.ts";
+import { voteText } from "../../../src/features/vote/report/terminal.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 
@@ -39,7 +39,6 @@ async function vote(candidates: Readonly<Record<string, Files>>, agent: CheckAge
   const poll = {
     project: withoutInstall(baseProject(repository, commit, defaultConfig)),
     settings: defaultConfig,
-    trustsManifests: true,
     issue: { title: "Halves round away from zero", body: "round(-2.5) should be -3." },
     entrants: Object.entries(candidates).map(([name, files]) => ({
       name,

@@ -5,6 +5,7 @@ import { parseCommands, type ParsedCommand } from "../../../core/command/parse.t
 import * as replies from "../../../core/command/replies.ts";
 import { commandOf } from "../../../core/command/table.ts";
 import { assert, no, ok, unreachable, type Result } from "../../../core/kernel.ts";
+import { checkCommands } from "../../../core/report/command-replies.ts";
 import { settingsInEffect } from "../../../core/report/settings.ts";
 import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../core/run/names.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
@@ -24,6 +25,7 @@ import {
   type CommentOutcome,
 } from "./reply.ts";
 import { ageMsMax, readBase, requestRun, type TriggerContext } from "./start.ts";
+import { requestVote } from "./vote.ts";
 
 /** Bounds the replies of deliveries that were given up. */
 const unsentMax = 1000;
@@ -158,13 +160,18 @@ async function performEffect(
       const started = await requestCheck(context, command);
       return started.ok ? ok({ words: "", result: started.value }) : started;
     }
+    case "vote": {
+      const started = await requestVote(context, comment, effect.pulls, key);
+      return started.ok ? ok({ words: "", result: started.value }) : started;
+    }
     case "fixFindings": {
       const started = await fixFindings(context, comment, effect.nth, key);
       return started.ok ? answerWith(started.value) : started;
     }
     case "report":
     case "tell": {
-      const run = await findRun(context, comment);
+      const suitsVote = effect.kind === "report" || checkCommands.includes(effect.event.kind);
+      const run = (suitsVote && findVote(context, comment)) || (await findRun(context, comment));
       if (run === null) return no(issue.isPull ? noRunOnPullText : noRunText);
       if (effect.kind === "report")
         return answerWith(await retryUntilLoaded(() => context.runs.words(run, effect.about)));
@@ -181,6 +188,14 @@ async function performEffect(
     default:
       return unreachable(effect);
   }
+}
+
+/** A run that works on the issue comes before a vote, and a stopped vote after any open run. */
+function findVote({ runs }: TriggerContext, { place, issue }: CommentOutcome): RunId | null {
+  const [vote] = runs.runsOf(place.repository.id, issue.number, "votes");
+  const others = runs.runsOf(place.repository.id, issue.number).map(({ standing }) => standing);
+  if (!vote || vote.standing === "over" || others.includes("live")) return null;
+  return vote.standing === "live" || others.every((one) => one === "over") ? vote.id : null;
 }
 
 /** Only its branch ties a pull request to a run: anybody can write a text or name a fork's. */

@@ -7,7 +7,14 @@ import { resolveSettings } from "../../../core/config/account-presets.ts";
 import { settingsPaths } from "../../../core/config/file.ts";
 import { projectHolding, settingsFor } from "../../../core/config/monorepo-projects.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
-import { checkName, gateCheckId, isOwnBranch, runId, type RunId } from "../../../core/run/names.ts";
+import {
+  checkName,
+  gateCheckId,
+  isOwnBranch,
+  isVote,
+  runId,
+  type RunId,
+} from "../../../core/run/names.ts";
 import type { Actor, CheckedPull } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
@@ -137,8 +144,8 @@ export function makePullChecks(
       // One that cannot be read must not keep the others from being checked.
       const failures: unknown[] = [];
       const keep = (error: unknown) => failures.push(error);
-      for (const { issue, isCheck } of runs.live(place.repository.id)) {
-        if (isCheck && !open.some(({ number }) => number === issue))
+      for (const { id, issue, isCheck } of runs.live(place.repository.id)) {
+        if (isCheck && !isVote(id) && !open.some(({ number }) => number === issue))
           await update(place, issue).catch(keep);
       }
       for (const pull of open.filter(

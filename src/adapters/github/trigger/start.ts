@@ -173,9 +173,9 @@ async function checkAndStart(
 type IssueInputs = Pick<Started, "issue" | "material">;
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
-async function readIssue(
+export async function readIssue(
   context: TriggerContext,
-  wish: RunRequest,
+  wish: Pick<RunRequest, "place" | "issue" | "at">,
 ): Promise<Result<IssueInputs, string>> {
   const { number, title, body, author } = wish.issue;
   try {

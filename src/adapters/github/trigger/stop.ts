@@ -7,6 +7,7 @@ import { closeUntouchedPull } from "../../../engine/actions/cleanup.ts";
 import { atLeast } from "../api/user-access.ts";
 import { modeOfLabel, type WebhookOutcome } from "../webhook/payload.ts";
 import type { TriggerContext } from "./start.ts";
+import { endVotes } from "./vote.ts";
 
 type Halt = Extract<WebhookOutcome, { readonly kind: "halt" }>;
 
@@ -25,9 +26,12 @@ export const handleHalt = (context: TriggerContext, outcome: Halt): Promise<stri
       ({ standing }) => standing !== "over" && (standing !== "stopped" || isClosed),
     );
     const ended = isClosed ? runs.filter(({ standing }) => standing === "over") : [];
-    if (run === undefined && ended.length === 0) return "no run";
+    const votes = context.runs.runsOf(place.repository.id, issue.number, "votes");
+    const endsVote = outcome.why !== "unlabelled" && votes.some((one) => one.standing !== "over");
+    if (run === undefined && ended.length === 0 && !endsVote) return "no run";
     const event = await findHaltEvent(context, outcome);
     if (event === null) return "not so, or not permitted";
+    if (endsVote) await endVotes(context, place, issue.number);
     const result = run ? await tellRun(context, outcome, run.id, event) : "no run";
     // A run that failed or was replaced no longer closes its pull requests itself.
     const github = context.repository(place.repository);

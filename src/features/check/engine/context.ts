@@ -40,6 +40,8 @@ export interface CheckedChange {
   readonly trustsManifests: boolean;
   /** The whole suite runs, and not only the test files that reach the change. */
   readonly runsAllTests?: boolean;
+  /** The test files on which commands are tried, in place of those nearest to this change. */
+  readonly firstTests?: readonly Path[];
   /** Of an old change: the day after its last commit. */
   readonly writtenBy?: string | undefined;
   /** Those that found something in an earlier commit of this change. */

@@ -5,6 +5,7 @@ import { sentence } from "../../../core/report/markdown.ts";
 import { capitalize } from "../../../core/report/numbers.ts";
 import { spentText } from "../../../core/report/terminal/live.ts";
 import type { ActionOf } from "../../../core/run/action.ts";
+import type { EventOf } from "../../../core/run/event.ts";
 import { leavesNoModel } from "../../../core/run/failed-action-retries.ts";
 import { checkName, gateCheckId, isOwnBranch } from "../../../core/run/names.ts";
 import type { Run } from "../../../core/run/state.ts";
@@ -22,25 +23,39 @@ import { hasSpentShare } from "../../setup-agent/engine/agent.ts";
 import type { Setup } from "../../setup-agent/model.ts";
 import { needsAttention, type CheckResult } from "../model.ts";
 import { annotationsOf, checkMarkdown, checkTitle } from "../report.ts";
+import type { CheckMeans } from "./context.ts";
 
-export async function checkPull(
+export function checkPull(
   action: ActionOf<"checkPull">,
   context: ActionContext,
 ): ActionOutcome<"checkPull"> {
-  const { run, loaded, agents, trees, signal, now } = context;
+  const { run, agents, trees } = context;
   const { check, repository, base, config, project, issue, material } = run.started;
-  assert(!!check && !!repository && !!agents.check, "checkPull needs a pull request and agents");
+  const compare = agents.check?.bind(agents);
+  assert(!!check && !!repository && !!compare, "checkPull needs a pull request and agents");
+  return withMeansOfRun(action, context, async (means) => {
+    const tree = await trees.at(run, base.head);
+    const change = {
+      project: baseProject(repository, { head: base.head, tree }, config, project?.path),
+      settings: { ...config, project },
+      head: await trees.at(run, check.head),
+      description: [issue.title, sanitize(issue.body).text, quotableText(material)].join("\n\n"),
+      trustsManifests: check.branch !== null,
+      probes: check.probes ?? [],
+    };
+    return { result: await compare(change, means) };
+  });
+}
+
+/** Gives a check or a vote the run's sandbox, models and budget, and records its result. */
+export async function withMeansOfRun(
+  action: ActionOf<"checkPull">,
+  context: ActionContext,
+  work: (means: Omit<CheckMeans, "syntax">) => Promise<Omit<EventOf<"checked">, "kind" | "at">>,
+): ActionOutcome<"checkPull"> {
+  const { run, loaded, signal, now } = context;
   if (replaceMissingModels(context)) return [];
   const sandbox = abortableSandbox(context);
-  const tree = await trees.at(run, base.head);
-  const change = {
-    project: baseProject(repository, { head: base.head, tree }, config, project?.path),
-    settings: { ...config, project },
-    head: await trees.at(run, check.head),
-    description: [issue.title, sanitize(issue.body).text, quotableText(material)].join("\n\n"),
-    trustsManifests: check.branch !== null,
-    probes: check.probes ?? [],
-  };
   const { windowTokens, onStep } = openCalls(action, context);
   const agent = {
     call: (name: string) => openCalls(action, context, name).call,
@@ -55,7 +70,7 @@ export async function checkPull(
       error instanceof OutsideError && leavesNoModel(loaded.run, action.kind, error),
   };
   const setup = recordedSetup(action, context);
-  const result = await agents.check(change, {
+  const ended = await work({
     sandbox,
     onStep,
     ...(setup && { setup }),
@@ -65,7 +80,7 @@ export async function checkPull(
   // Only the newest runs are searched for a recipe, so a check carries the last one on.
   const [known] = loaded.run.setup ? [] : ((await setup?.known.read()) ?? []);
   signal.throwIfAborted();
-  return [...(known ? [setupEvent(known, context)] : []), { kind: "checked", at: now(), result }];
+  return [...(known ? [setupEvent(known, context)] : []), { kind: "checked", at: now(), ...ended }];
 }
 
 function abortableSandbox({ ports: { sandbox }, signal }: ActionContext): Sandbox {

@@ -20,12 +20,23 @@ import {
 } from "./context.ts";
 
 /** Throws OutsideError where the model or the sandbox fails. */
-export async function findSuites(change: CheckedChange, means: CheckMeans): Promise<Suites> {
-  const { project, head, trustsManifests } = change;
-  const { sideJobs, setup } = means;
+export async function findBaseTests(change: CheckedChange, means: CheckMeans) {
+  const { sideJobs } = means;
   const sandbox = sideJobs?.sandbox ?? means.sandbox;
-  const base = await searchTests("base", project, change, { ...means, sandbox });
+  const base = await searchTests("base", change.project, change, { ...means, sandbox });
   sideJobs?.finish(base.kind === "found" ? base.job : null);
+  return base;
+}
+
+/** Throws OutsideError where the model or the sandbox fails. */
+export async function findSuites(
+  change: CheckedChange,
+  means: CheckMeans,
+  known?: Inspection,
+): Promise<Suites> {
+  const { project, head, trustsManifests } = change;
+  const { setup } = means;
+  const base = known ?? (await findBaseTests(change, means));
 
   // A stranger's change never chooses the recipe, or the places that packages come from.
   const mayChoose = trustsManifests && !namesOtherSources(project, head);
@@ -127,7 +138,7 @@ async function searchTests(
     return found;
   }
 
-  const first = firstTestsOf(change).filter((path) => all.includes(path));
+  const first = (change.firstTests ?? firstTestsOf(change)).filter((path) => all.includes(path));
   const sample = samplePart(tree, { command: "", folder: project.folder }).files;
   const wider = [...new Set([...first, ...sample])];
   const parts = change.runsAllTests ? [] : [first, ...(wider.length > first.length ? [wider] : [])];

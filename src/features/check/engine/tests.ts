@@ -44,20 +44,20 @@ interface TestedChange extends NewTests {
 
 /**
  * @param first the test files that run whatever time they take.
- * @param reach `near` adds other files that may reach the change, while there is time.
+ * @param timeMs that of all rounds on the base. With 0, only the first runs.
  */
 export async function testChange(
   context: CheckContext,
   suites: Suites,
   first: readonly Path[],
-  reach: "first" | "near" = "near",
+  timeMs = budgetMs,
 ): Promise<TestedChange> {
   if (suites.head === null) return { broken: [], failures: [], ...noNewTests };
   const head = openSuite("head", suites.head, context);
   // Where the tests run only with the change, it is its own base, so that none counts as broken.
   const base = suites.base ? openSuite("base", suites.base, context) : head;
-  const rounds = await runRounds({ base, head }, first, reach, context);
-  if (reach === "near") noteLeftOut(rounds, head, context);
+  const rounds = await runRounds({ base, head }, first, timeMs, context);
+  if (timeMs > 0) noteLeftOut(rounds, head, context);
 
   const failures: TestedChange["failures"] = [];
   for (const round of rounds) {
@@ -190,7 +190,7 @@ function testMsOf({ outcome }: Trial): number {
 async function runRounds(
   { base, head }: { readonly base: Suite; readonly head: Suite },
   first: readonly Path[],
-  reach: "first" | "near",
+  timeMs: number,
   context: CheckContext,
 ): Promise<readonly [Round, ...Round[]]> {
   const { files, before } = await startRounds(base, head, first, context);
@@ -199,8 +199,7 @@ async function runRounds(
   const own = context.trustsManifests ? { buildsOnDemand: true } : {};
   const after = head === base ? before : await head.runOnce(files, own);
   const rounds: [Round, ...Round[]] = [{ files, before, after }];
-  if (reach === "first") return rounds;
-  let leftMs = budgetMs - (base.found.findings.test.part ? 0 : testMsOf(before));
+  let leftMs = timeMs - (base.found.findings.test.part ? 0 : testMsOf(before));
   const hasTime = () =>
     leftMs > 0 &&
     !failsInBuild(rounds[0]) &&

@@ -7,7 +7,8 @@ import { voteKey } from "../../../core/patch/vote-key.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
-import { changesBetween } from "../../../engine/tree/merge.ts";
+import { changesBetween, mergeTrees } from "../../../engine/tree/merge.ts";
+import type { Inspection } from "../../../engine/verification/try-test-commands.ts";
 import { findFlags } from "../../check/engine/check.ts";
 import {
   openCheckContext,
@@ -17,9 +18,15 @@ import {
   type CheckMeans,
   type Suites,
 } from "../../check/engine/context.ts";
-import { findSuites, firstTestsOf, installChange } from "../../check/engine/suites.ts";
+import {
+  findBaseTests,
+  findSuites,
+  firstTestsOf,
+  installChange,
+} from "../../check/engine/suites.ts";
 import { testChange } from "../../check/engine/tests.ts";
 import { findScratch } from "../model/scratch.ts";
+import { shareJobs } from "./shared-jobs.ts";
 
 export interface LeftOut {
   readonly name: string;
@@ -27,7 +34,22 @@ export interface LeftOut {
 }
 
 /** A candidate's files on top of the base, or why it has none. */
-export type Entrant = { readonly name: string; readonly tree: Tree } | LeftOut;
+export type Entrant = ({ readonly name: string; readonly tree: Tree } | LeftOut) & {
+  /** It is a stranger's, and so runs with the packages of the base. */
+  readonly isForeign?: boolean;
+};
+
+/** A change that may have begun at an older commit, merged into the base of the vote. */
+export function entrantOf(
+  name: string,
+  sides: { readonly base: Tree; readonly head: Tree },
+  base: Tree,
+): Entrant {
+  const { tree, conflicts } = mergeTrees(sides.base, sides.head, base);
+  if (conflicts.length === 0) return { name, tree };
+  const paths = shortList(conflicts.map(({ path }) => path));
+  return { name, because: `it conflicts with the base in ${paths}` };
+}
 
 interface TestedCode {
   /** The existing tests that it breaks. */
@@ -43,7 +65,7 @@ export interface Contender extends TestedCode {
   /** The base with its code, and without its tests. */
   readonly code: Tree;
   readonly solution: Solution;
-  /** Runs as many of the existing tests as a check would. Admission runs only the nearest. */
+  /** Runs more of the existing tests. Admission runs only the nearest. */
   testWidely(): Promise<TestedCode>;
 }
 
@@ -62,57 +84,84 @@ export function patchOf(changes: readonly Change[], { base, syntax }: CheckConte
 
 /** All run the same test files, which are those nearest to any of them. */
 export function openAdmission(
-  terms: Omit<CheckedChange, "head">,
+  terms: Omit<CheckedChange, "head" | "trustsManifests">,
   entrants: readonly Entrant[],
   means: CheckMeans,
 ) {
   const base = terms.project.base.tree;
-  function readChange(tree: Tree) {
+  function readChange({ tree, isForeign }: Extract<Entrant, { tree: Tree }>) {
     const scratch = findScratch(base, changesBetween(base, tree), terms.description);
     const deletions = scratch.map((path) => ({ path, entry: null }));
-    return { scratch, change: { ...terms, head: withChanges(tree, deletions) } };
+    return {
+      scratch,
+      change: { ...terms, trustsManifests: !isForeign, head: withChanges(tree, deletions) },
+    };
   }
   const nearest = entrants.flatMap((one) =>
-    "tree" in one ? firstTestsOf(readChange(one.tree).change) : [],
+    "tree" in one ? firstTestsOf(readChange(one).change) : [],
   );
-  const first = [...new Set(nearest)].filter((path) => base.has(path));
+  const firstTests = [...new Set(nearest)].filter((path) => base.has(path));
+  const sandboxOfStep = shareJobs(means.sandbox);
+  let search: Promise<Inspection> | undefined;
+  const admission: Admission = {
+    firstTests,
+    means: () => ({ ...means, sandbox: sandboxOfStep() }),
+    baseTests: (change) => (search ??= findBaseTests(change, means)),
+  };
 
   return async (entrant: Entrant): Promise<Contender | LeftOut> => {
     if (!("tree" in entrant)) return entrant;
-    const { scratch, change } = readChange(entrant.tree);
-    const admitted = await admit(entrant.name, change, first, means);
+    const { scratch, change } = readChange(entrant);
+    const admitted = await admit(entrant.name, { ...change, firstTests }, admission);
     if (!("solution" in admitted) || scratch.length === 0) return admitted;
     const note = `Files that nothing uses were left out: ${shortList(scratch)}.`;
     return { ...admitted, notes: [note, ...admitted.notes] };
   };
 }
 
+interface Admission {
+  readonly firstTests: readonly Path[];
+  /** Those of one step. */
+  readonly means: () => CheckMeans;
+  readonly baseTests: (change: CheckedChange) => Promise<Inspection>;
+}
+
+/** A person waits for the tests of all candidates before these. */
+const wideMs = 20_000;
+
 async function admit(
   name: string,
   change: CheckedChange,
-  first: readonly Path[],
-  means: CheckMeans,
+  { firstTests, means, baseTests }: Admission,
 ): Promise<Contender | LeftOut> {
   const { others } = sortChanges(change);
   if (others.length === 0) return { name, because: "it changes no code" };
-  const suites = await findSuites(change, means);
+  const suites = await findSuites(change, means(), await baseTests(change));
   if (suites.base && !suites.head) {
     return { name, because: `its tests do not run: ${suites.problem}` };
   }
-  const context = openCheckContext(change, means, suites);
+  const context = openCheckContext(change, means(), suites);
   const lack = await installChange(context, suites);
-  if (lack !== null) return { name, because: lack };
+  if (lack !== null && change.trustsManifests) return { name, because: lack };
   const code = withChanges(context.base.tree, others);
-  async function test(reach: "first" | "near") {
-    const alone = openCheckContext({ ...change, head: code }, means, suites);
-    const { failures, lost = [], breaksBuild } = await testChange(alone, suites, first, reach);
+  async function test(timeMs: number) {
+    const alone = openCheckContext({ ...change, head: code }, means(), suites);
+    const {
+      failures,
+      lost = [],
+      breaksBuild,
+    } = await testChange(alone, suites, firstTests, timeMs);
     const gone = lost.map((one) => ({ name: one, error: "It no longer runs." }));
     const broken = leavesIn([...failures, ...gone]).slice(0, casesMax);
-    return { broken, notes: [...alone.notes, ...alone.doubts], breaksBuild };
+    return {
+      broken,
+      notes: [...alone.notes, ...alone.doubts, ...(lack ? [lack] : [])],
+      breaksBuild,
+    };
   }
-  const { breaksBuild, ...tested } = await test("first");
+  const { breaksBuild, ...tested } = await test(0);
   if (breaksBuild) return { name, because: `it does not build. ${tested.notes[0]}` };
-  const flags = [...new Set(findFlags(change, means).map(({ id }) => id))];
+  const flags = [...new Set(findFlags(change, context).map(({ id }) => id))];
   const solution = { ...patchOf(others, context), flags };
-  return { name, context, suites, code, solution, ...tested, testWidely: () => test("near") };
+  return { name, context, suites, code, solution, ...tested, testWidely: () => test(wideMs) };
 }

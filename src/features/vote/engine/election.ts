@@ -73,8 +73,8 @@ export function openElection(
       return { kind: "review", marks: task.findings.map((one) => markByRule(one, evidence.known)) };
     }
     async function runCalls(own: Contender | null, script: string | undefined) {
-      const side = sideOf(own);
-      const rows = script && harness ? await observeSteadily({ harness, script }, side, base) : [];
+      const sides = [sideOf(own), sideOf(null)] as const;
+      const rows = script && harness ? await observeSteadily({ harness, script }, ...sides) : [];
       return [...rows.map((row) => ({ script: 1, ...row })), ...(await evidence.cellsOf(own))];
     }
     async function observe({ version, scripts }: ObservationTask): Promise<Observation> {

@@ -49,12 +49,13 @@ async function shareSuite(author: Contender) {
   /** By the key of a version. */
   const runs = new Map([[author.solution.key, runOf(patch, own)]]);
 
-  /** A failure counts only if it happens twice. */
+  /** A failure counts only if it has happened twice, be it on today's code. */
   async function runOn(version: Contender): Promise<SuiteRun> {
     const known = runs.get(version.solution.key);
     if (known) return known;
     const first = runOf(patch, await tryOn(version));
-    const isNews = first.failed.some(({ name }) => !version.broken.some((b) => b.name === name));
+    const seen = new Set([...version.broken, ...(today?.failed ?? [])].map(({ name }) => name));
+    const isNews = first.failed.some(({ name }) => !seen.has(name));
     const run = isNews ? runOf(patch, await tryOn(version)) : first;
     runs.set(version.solution.key, run);
     return run;

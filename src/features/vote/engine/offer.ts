@@ -3,23 +3,19 @@
 import { bestOf, candidatesOf, type Candidate } from "../../../core/election/classes-and-ties.ts";
 import type { Examination } from "../../../core/election/examine.ts";
 import { findingLine } from "../../../core/election/question.ts";
+import { editsBetween } from "../../../core/patch/between.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { clipText } from "../../../core/text/clip.ts";
-import { withChanges, type Change, type Tree } from "../../../core/tree.ts";
+import { withChanges, type Tree } from "../../../core/tree.ts";
 import { namesWith } from "../../../core/verify/usable-test-command.ts";
 import { changesBetween, mergeTrees } from "../../../engine/tree/merge.ts";
 import { runTestFiles } from "../../check/engine/tests.ts";
-import type { Offer, VoteResult } from "../model/result.ts";
+import type { Offer, OfferedCommit, VoteResult } from "../model/result.ts";
 import { gravestOf } from "../model/standings.ts";
 import type { Contender, openAdmission } from "./admit.ts";
 import { askForRepair } from "./agents.ts";
 import type { openElection } from "./election.ts";
 import type { Evidence, SharedSuite } from "./evidence.ts";
-
-export interface OfferedCommit {
-  readonly message: string;
-  readonly changes: readonly Change[];
-}
 
 interface Judged extends Examination {
   readonly candidates: readonly Candidate[];
@@ -53,18 +49,11 @@ export async function makeOffer(
   const best = repaired ?? start;
   const { tree, authors } = await addTests(best, start, evidence.shared);
   if (!repaired && authors.length === 0) return note;
-  const { base, head } = start.context;
+  const [{ head }, mended] = [start.context, best.context.head.tree];
   const commits = [
-    { message: `Apply ${start.name}`, changes: changesBetween(base.tree, head.tree) },
-    {
-      message: `Repair ${start.name}`,
-      changes: changesBetween(head.tree, best.context.head.tree),
-    },
-    {
-      message: `Add the tests of ${authors.join(" and ")}`,
-      changes: changesBetween(best.context.head.tree, tree),
-    },
-  ].filter(({ changes }) => changes.length > 0);
+    { message: "Repair the faults that a vote found", edits: editsBetween(head.tree, mended) },
+    { message: `Add the tests of ${authors.join(" and ")}`, edits: editsBetween(mended, tree) },
+  ].filter(({ edits }) => edits.length > 0);
   const offer = {
     on: start.name,
     repairs: repaired ? gravestOf(candidate).map(findingLine) : [],
@@ -94,7 +83,13 @@ async function repair(
   } as const;
   const code = await askForRepair(task, start, context.agent);
   const tree = code && withChanges(code, context.changes.tests);
-  const admitted = tree && (await admit({ name: `the repair of ${start.name}`, tree }));
+  const admitted =
+    tree &&
+    (await admit({
+      name: `the repair of ${start.name}`,
+      tree,
+      isForeign: !context.trustsManifests,
+    }));
   if (!admitted || !("solution" in admitted)) return null;
   const known = versions.find(({ solution }) => solution.key === admitted.solution.key);
   if (known) return null;

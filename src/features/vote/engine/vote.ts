@@ -3,26 +3,24 @@
 import { issueText } from "../../../core/brief/issue.ts";
 import { candidatesOf } from "../../../core/election/classes-and-ties.ts";
 import { capitalize } from "../../../core/report/numbers.ts";
-import type { Sandbox, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
-import { jobKey } from "../../../engine/verification/sandbox.ts";
 import type { CheckedChange, CheckMeans } from "../../check/engine/context.ts";
 import { countVote } from "../model/count.ts";
-import { undecided, type VoteResult } from "../model/result.ts";
+import { undecided, type HeldVote } from "../model/result.ts";
 import { leftOut, resultOf } from "../model/standings.ts";
 import { openAdmission, type Contender, type Entrant, type LeftOut } from "./admit.ts";
 import { openElection } from "./election.ts";
 import { gatherEvidence } from "./evidence.ts";
-import { makeOffer, type OfferedCommit } from "./offer.ts";
+import { makeOffer } from "./offer.ts";
 
-export interface Poll extends Omit<CheckedChange, "head" | "description"> {
+export interface Poll extends Omit<CheckedChange, "head" | "description" | "trustsManifests"> {
   readonly issue: Parameters<typeof issueText>[0];
   readonly entrants: readonly Entrant[];
 }
 
-export interface HeldVote {
-  readonly result: VoteResult;
-  /** Those of the result's offer. The first applies to the base. */
-  readonly commits?: readonly OfferedCommit[];
+/** What the engine asks of its agents for a vote, beside `Agents`. They bring the parser. */
+export interface Voter {
+  /** Absent in simulations. */
+  vote?(poll: Poll, means: Omit<CheckMeans, "syntax">): Promise<HeldVote>;
 }
 
 const versionsOf = (contenders: readonly Contender[]): readonly Contender[] =>
@@ -31,9 +29,8 @@ const versionsOf = (contenders: readonly Contender[]): readonly Contender[] =>
   );
 
 /** Throws OutsideError where the model or the sandbox fails. */
-export async function holdVote(poll: Poll, given: CheckMeans): Promise<HeldVote> {
+export async function holdVote(poll: Poll, means: CheckMeans): Promise<HeldVote> {
   const { issue, entrants, ...terms } = poll;
-  const means = { ...given, sandbox: sharingBaseJobs(given.sandbox) };
   const admit = openAdmission({ ...terms, description: issueText(issue) }, entrants, means);
   const admitted: (Contender | LeftOut)[] = [];
   for (const one of entrants) {
@@ -96,18 +93,4 @@ async function testBest(key: string, versions: readonly Contender[], { onStep }:
     all.push(tested && one === best ? tested : breaksMore ? await widen(one) : one);
   }
   return all;
-}
-
-/** Each candidate asks for the same tests on the base. */
-function sharingBaseJobs(sandbox: Sandbox): Sandbox {
-  const known = new Map<string, SandboxOutcome>();
-  return {
-    ...sandbox,
-    async run(job) {
-      if (!job.mayReuseOutcome) return await sandbox.run(job);
-      const outcome = known.get(jobKey(job)) ?? (await sandbox.run(job));
-      if (outcome.kind !== "unavailable") known.set(jobKey(job), outcome);
-      return outcome;
-    },
-  };
 }

@@ -1,4 +1,5 @@
 // The result of a vote among patches. It is plain data, which `quorum vote --json` prints.
+import type { Edit } from "../../../core/patch/edit.ts";
 
 export const [candidatesMin, candidatesMax] = [2, 10];
 
@@ -57,6 +58,17 @@ export interface VoteResult {
   readonly offer: Offer | null;
   /** What limits this result. */
   readonly notes: readonly string[];
+}
+
+export interface OfferedCommit {
+  readonly message: string;
+  readonly edits: readonly Edit[];
+}
+
+export interface HeldVote {
+  readonly result: VoteResult;
+  /** Those of the result's offer, on top of its candidate. */
+  readonly commits?: readonly OfferedCommit[];
 }
 
 export const undecided = (because: string): VoteResult => ({

@@ -1,0 +1,137 @@
+// Starts the vote of `/quorum vote`. It is a run of its issue that changes nothing, so it neither
+// waits for another run there nor holds one up.
+import { projectHolding, settingsFor } from "../../../core/config/monorepo-projects.ts";
+import { no, ok, type Result } from "../../../core/kernel.ts";
+import { code } from "../../../core/report/markdown.ts";
+import { voteId } from "../../../core/run/names.ts";
+import type { VotedPull } from "../../../core/run/started.ts";
+import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
+import { OutsideError } from "../../../engine/ports.ts";
+import { candidatesMax, candidatesMin } from "../../../features/vote/model/result.ts";
+import { readPullNow, type PullNow } from "../repository/pull-record.ts";
+import type { RepositoryPlace } from "../webhook/payload.ts";
+import * as refusals from "./refusal-texts.ts";
+import type { CommentOutcome } from "./reply.ts";
+import { limitRefusal } from "./run-limits-and-duplicates.ts";
+import { readBase, readIssue, runSuffixOf, type TriggerContext } from "./start.ts";
+
+/**
+ * Throws OutsideError when it has to be tried again.
+ * @param named the pull requests; without any, those that would close the issue.
+ * @param key the same for every delivery of the command.
+ * @returns what came of it, for the log; `error` is what to tell the person.
+ */
+export function requestVote(
+  context: TriggerContext,
+  comment: CommentOutcome,
+  named: readonly number[],
+  key: string,
+): Promise<Result<string, string>> {
+  const { runs, clock } = context;
+  const { place, issue, sender: by } = comment;
+  const run = voteId(place.repository, issue.number, runSuffixOf(key));
+  const refuse = (words: string) => no(words.replaceAll("/quorum run", "/quorum vote"));
+  return context.turns(`${place.repository.id}/${issue.number}`, async () => {
+    if (issue.isPull) return no("A vote is about an issue: write the command there.");
+    const earlier = runs.runsOf(place.repository.id, issue.number, "votes");
+    if (earlier.some(({ id }) => id === run)) return ok("exists");
+    if (issue.isEdited) return refuse(refusals.editedIssue());
+    const found = await readPulls(context, comment, named);
+    if (!found.ok) return found;
+    if ((await runs.hasRoom?.()) === false) return refuse(refusals.noRoom());
+    const repository = context.repository(place.repository);
+    const main = await readBase(repository, place.defaultBranch);
+    if (!main.ok) return refuse(main.error);
+    const read = await readIssue(context, { place, issue, at: Date.parse(comment.at) });
+    if (!read.ok) return refuse(read.error);
+    const branch = found.value[0]?.base ?? place.defaultBranch;
+    const target = await repository.head(branch);
+    if (target === null) return refuse(refusals.noBranch(branch));
+    const [pulls, paths]: [VotedPull[], string[]] = [[], []];
+    for (const { number, head, branch: own } of found.value) {
+      const { base, paths: changed } = await repository.compare(target, head);
+      pulls.push({ number, head, base, isFork: own === null });
+      paths.push(...changed);
+    }
+    const project = projectHolding(main.value.config, main.value.tree, paths);
+    const config = settingsFor(main.value.config, project);
+    return await context.turns(`starts ${place.repository.id}`, async () => {
+      const wish = { place, issue, sender: by, mode: "auto" } as const;
+      const limit = await retryUntilLoaded(() => limitRefusal(runs, config, wish, clock.now()));
+      if (limit !== null) return refuse(limit);
+      await endVotes(context, place, issue.number);
+      const started = await runs.start({
+        kind: "started",
+        format: 2,
+        at: clock.now(),
+        run,
+        repository: place.repository,
+        check: { head: target, branch, pulls },
+        ...read.value,
+        by,
+        base: { branch, head: target },
+        ...(project && { project }),
+        config,
+        mode: "auto",
+        ciRoute: "none",
+        ...(await retryUntilLoaded(() => runs.terms(config))),
+      });
+      return ok(started);
+    });
+  });
+}
+
+export async function endVotes(
+  { runs, clock }: TriggerContext,
+  { repository }: RepositoryPlace,
+  issue: number,
+): Promise<void> {
+  const open = runs.runsOf(repository.id, issue, "votes").filter((one) => one.standing !== "over");
+  for (const { id } of open)
+    await runs.tell(id, { kind: "checked", at: clock.now(), result: null });
+}
+
+const notHeld = (cause: string) => no(`No vote was held: ${cause}`);
+
+async function readPulls(
+  context: TriggerContext,
+  { place, issue, at }: CommentOutcome,
+  named: readonly number[],
+): Promise<Result<readonly PullNow[], string>> {
+  const linked =
+    named.length > 0 ? [] : await context.threads(place.repository).closing(issue.number);
+  const numbers = [
+    ...named,
+    ...linked.flatMap((one) => (one[0] === "#" ? Number(one.slice(1)) : [])),
+  ];
+  if (numbers.length < candidatesMin || numbers.length > candidatesMax) {
+    return notHeld(
+      `it takes ${candidatesMin} to ${candidatesMax} open pull requests, and the number that ` +
+        `would close this issue is ${numbers.length}. Name them, as in \`/quorum vote #12 #15\`.`,
+    );
+  }
+  const pulls: PullNow[] = [];
+  for (const number of numbers) {
+    const pull = await readPullNow(context.api(place.repository), number).catch(
+      (error: unknown) => {
+        if (error instanceof OutsideError && error.lasting) return null;
+        throw error;
+      },
+    );
+    if (pull?.state !== "open") return notHeld(`#${number} is no open pull request here.`);
+    if (pull.branch === null && pull.pushedAt > Date.parse(at)) {
+      return notHeld(
+        `the fork of #${number} has had a push since. Look at its newest commit, then comment again.`,
+      );
+    }
+    const [first = pull] = pulls;
+    if (pull.base !== first.base) {
+      return notHeld(
+        `#${first.number} goes into ${code(first.base)}, and #${number} into ${code(pull.base)}. ` +
+          "Name pull requests with one base, as in `/quorum vote #12 #15`.",
+      );
+    }
+    pulls.push(pull);
+  }
+  return ok(pulls);
+}

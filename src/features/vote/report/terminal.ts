@@ -1,0 +1,61 @@
+// The result of a vote in the terminal.
+import { exact, flat, visible } from "../../../core/report/markdown.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { redactShapes } from "../../../core/text/redact.ts";
+import { shellWord } from "../../../languages/manifests.ts";
+import type { Offer, RankedCandidate, VoteResult } from "../model/result.ts";
+import { faultWords, offerWords, standingOf, tableOf } from "./words.ts";
+
+const [lineCharsMax, callCharsMax, cellCharsMin] = [120, 40, 12];
+
+function tableText(result: VoteResult): string {
+  if (result.rows.length === 0) return "";
+  const columns = result.candidates.filter(({ standing }) => standing !== "left out").length + 1;
+  const call = Math.min(callCharsMax, Math.max(...result.rows.map((row) => row.call.length)));
+  const cell = Math.max(cellCharsMin, Math.floor((lineCharsMax - call) / columns) - 4);
+  const { names, rows } = tableOf(result, { call, cell });
+  const lines = [
+    ["", "today", ...names.map((name) => name.slice(-cell))],
+    ...rows.map((row) => [
+      row.number === null ? row.call : clipText(`[${row.number}] ${row.call}`, callCharsMax),
+      row.today,
+      ...row.cells.map((one) => (one ? `${one.isWrong ? "✗ " : ""}${one.text}` : "?")),
+    ]),
+  ].map((cells) => cells.map(exact));
+  const widthOf = (at: number) => Math.max(...lines.map((cells) => cells[at]?.length ?? 0));
+  const table = lines.map((cells) => cells.map((text, at) => text.padEnd(widthOf(at))).join("  "));
+  const below = rows.flatMap(({ number, whole }) => {
+    const all = [`[${number}] ${whole.call}`, ...whole.results.map((one) => `  ${exact(one)}`)];
+    return number === null ? [] : all.join("\n").replaceAll("\n", "\n    ");
+  });
+  return [table.map((line) => line.trimEnd()).join("\n"), below.join("\n")].join("\n\n").trimEnd();
+}
+
+function standingText(candidate: RankedCandidate): string {
+  const { words, points } = standingOf(candidate);
+  return [`${flat(candidate.name)} ${words}`, ...points.map((one) => `  ${flat(one, 600)}`)].join(
+    "\n",
+  );
+}
+
+function offerText(offer: Offer | null): string {
+  if (!offer?.branch || !offer.repository) return "";
+  const fetch = `git fetch ${shellWord(offer.repository)} ${offer.branch}:${offer.branch}`;
+  return `A branch has ${offerWords(offer, flat)}:\n  ${fetch}`;
+}
+
+export function voteText(result: VoteResult): string {
+  const { winner, because, question } = result;
+  const verdict =
+    winner === null
+      ? `No winner. ${flat(because ?? "", 1500)}`
+      : `Winner: ${flat(winner)}${faultWords(result)}`;
+  const parts = [
+    tableText(result),
+    result.candidates.map(standingText).join("\n"),
+    result.notes.map((note) => flat(note, 1000)).join("\n"),
+    offerText(result.offer),
+    [question && `Question: ${flat(question, 1000)}`, verdict].filter(Boolean).join("\n"),
+  ];
+  return visible(redactShapes(parts.filter(Boolean).join("\n\n")));
+}

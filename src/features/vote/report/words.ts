@@ -1,0 +1,101 @@
+// What the terminal and the comment on GitHub say alike about a vote. The texts are not escaped.
+import { clipAround } from "../../../core/text/clip.ts";
+import type { Offer, RankedCandidate, VoteResult, VoteRow } from "../model/result.ts";
+
+/** Where the texts of a row begin to differ, less some characters that lead up to it. */
+function startOf(texts: readonly string[], charsMax: number): number {
+  const [first = ""] = texts;
+  let same = 0;
+  while (same < first.length && texts.every((one) => one[same] === first[same])) same += 1;
+  const isAlike = texts.every((one) => one === first);
+  return isAlike || same < charsMax / 2 ? 0 : same - Math.floor(charsMax / 4);
+}
+
+export interface TableRow {
+  /** The call, or its last line if it has a number. */
+  readonly call: string;
+  /** Of a row that is also given in full below the table. */
+  readonly number: number | null;
+  readonly today: string;
+  /** For each candidate that is not left out. Null where it has no steady result. */
+  readonly cells: readonly ({ readonly text: string; readonly isWrong: boolean } | null)[];
+  /** The call with its set-up, and each result with those who give it if a cell had to be cut. */
+  readonly whole: { readonly call: string; readonly results: readonly string[] };
+}
+
+const wholeCharsMax = 240;
+
+/** @param chars the room for a call, and for a result. */
+export function tableOf(
+  { candidates, rows }: VoteResult,
+  chars: { readonly call: number; readonly cell: number },
+) {
+  const shown = [...candidates.entries()].filter(([, one]) => one.standing !== "left out");
+  const names = shown.map(([, { name }]) => name);
+  let numbered = 0;
+  function rowOf({ setup, call, today, results }: VoteRow): TableRow {
+    const own = shown.map(([i]) => results[i] ?? null);
+    const texts = [today, ...own.flatMap((one) => one?.text ?? [])];
+    const isCut = texts.some((one) => one.length > chars.cell);
+    const start = isCut ? startOf(texts, chars.cell) : 0;
+    function cut(text: string): string {
+      const rest = start > 0 ? `…${text.slice(start)}` : text;
+      return rest.length > chars.cell ? `${rest.slice(0, chars.cell - 1)}…` : rest;
+    }
+    const isLong =
+      isCut ||
+      call.length > chars.call ||
+      call.includes("\n") ||
+      setup.some((line) => !/^(?:import|from|use) |require\(/u.test(line));
+    const givers = Map.groupBy(
+      ["today", ...names].entries(),
+      ([i]) => [today, ...own.map((one) => one?.text)][i],
+    );
+    const whole = [...givers].flatMap(([text, same]) =>
+      text === undefined
+        ? []
+        : `${same.map(([, name]) => name).join(", ")}: ${clipAround(text, texts, wholeCharsMax)}`,
+    );
+    return {
+      call: call.split("\n").at(-1) ?? "",
+      number: isLong ? (numbered += 1) : null,
+      today: cut(today),
+      cells: own.map(
+        (one) => one && { ...one, text: isCut && one.text === today ? "as today" : cut(one.text) },
+      ),
+      whole: { call: [...setup, call].join("\n"), results: isCut ? whole : [] },
+    };
+  }
+  return { names, rows: rows.map(rowOf) };
+}
+
+const standings: Readonly<Record<RankedCandidate["standing"], string>> = {
+  winner: "wins",
+  equal: "is as good as the winner in all that was tried",
+  open: "could win",
+  behind: "is behind",
+  refused: "is refused",
+  "left out": "is left out",
+};
+
+/** What follows a candidate's name, and the points below it. */
+export function standingOf({ standing, reasons, flags }: RankedCandidate) {
+  const points = [...reasons, ...(flags.length > 0 ? [`red flags: ${flags.join(", ")}`] : [])];
+  const isGood = ["winner", "equal", "open"].includes(standing);
+  const end = points.length === 0 ? "." : isGood ? ", but:" : ":";
+  return { words: standings[standing] + end, points };
+}
+
+export const faultWords = ({ candidates }: VoteResult): string =>
+  candidates.some((one) => one.standing === "winner" && one.reasons.length > 0)
+    ? ", which has a fault"
+    : "";
+
+/** @param show escapes a name. */
+export function offerWords({ on, repairs, testsOf }: Offer, show: (name: string) => string) {
+  const parts = [
+    ...(repairs.length > 0 ? ["a model's repair that passed the same tests and ballots"] : []),
+    ...(testsOf.length > 0 ? [`the tests of ${testsOf.map(show).join(" and ")}`] : []),
+  ];
+  return `${show(on)} with ${parts.join(", and ")}`;
+}
