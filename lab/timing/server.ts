@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
 import { httpFetch } from "../../src/adapters/http.ts";
 import { readCompletion } from "../../src/adapters/models/chat-completions.ts";
-import type { ModelSettings } from "../../src/adapters/models/settings.ts";
+import type { ServerAccess } from "../../src/adapters/models/wire.ts";
 import { messagesShape, openReplay, type Call, type Messages } from "./recording.ts";
 
 /** Answers one request, given as its text and its messages. */
@@ -38,7 +38,7 @@ export function replaying(
 
 /** Passes each call on as a plain chat completion, and gives `keep` those answered in full. */
 export const recording =
-  (server: Pick<ModelSettings, "baseUrl" | "apiKey">, keep: (call: Call) => void): Source =>
+  (server: Pick<ServerAccess, "baseUrl" | "apiKey">, keep: (call: Call) => void): Source =>
   async (body, messages) => {
     const response = await httpFetch(`${server.baseUrl.replace(/\/$/u, "")}/chat/completions`, {
       method: "POST",

@@ -62,7 +62,12 @@ function recorded(file: string): Answers {
   using(file, "created", () => writeFileSync(file, "", { flag: "wx", mode: 0o600 }));
   const { models } = settings.value;
   return {
-    source: recording(settings.value, (call) => appendFileSync(file, `${JSON.stringify(call)}\n`)),
+    source(body, messages) {
+      const asked: unknown = JSON.parse(body).model;
+      const { access } = models.find(({ name }) => name === asked) ?? models[0];
+      const source = recording(access, (call) => appendFileSync(file, `${JSON.stringify(call)}\n`));
+      return source(body, messages);
+    },
     // A server on loopback is otherwise taken to be free, and no budget would hold.
     env: {
       QUORUM_PRICE_IN: models.map(({ tiers }) => tiers[0].input).join(),

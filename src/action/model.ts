@@ -27,16 +27,15 @@ export async function readJobModel(
   log: Log,
 ): Promise<Result<JobModel, readonly string[]>> {
   if (book !== null) return await readBookModel(book, env["QUORUM_SEED"] || "1");
-  const settings = parseModelSettings(env);
+  const settings = parseModelSettings(env, inputNames(env));
   if (!settings.ok) return no(settings.error.map(inWorkflowWords));
   for (const note of settings.value.notes) log.warn({}, note);
-  const calledAs = { ...inputNames(env), ...settings.value.calledAs };
   return ok({
     names: settings.value.models.map(({ name }) => name),
     seed: null,
     open(days) {
       const ledger = new DayLedger(days, dayLimits(settings.value), machineClock.now);
-      const model = openModel({ ...settings.value, calledAs }, machineClock, ledger);
+      const model = openModel(settings.value, machineClock, ledger);
       return { model, close: () => void ledger.release() };
     },
   });

@@ -9,6 +9,7 @@ import { openSandbox, type OpenSandbox, type SandboxOptions } from "../adapters/
 import type { SandboxRefusal } from "../adapters/sandbox/unavailable-reasons.ts";
 import { openCheckout, type Checkout } from "../cli/checkout/checkout.ts";
 import { provisionsOf } from "../cli/checkout/packages-and-generated-files.ts";
+import { valuesIn } from "../cli/secrets.ts";
 import { Refusal } from "../cli/verb.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { githubUrl } from "../core/verify/git-sources.ts";
@@ -115,7 +116,7 @@ const withoutSecrets = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
 export const secretVariables = (env: NodeJS.ProcessEnv): readonly string[] =>
   Object.entries(env)
     .flatMap(([name, value = ""]) => [
-      secretName.test(name) ? value.trim() : "",
+      ...(secretName.test(name) ? valuesIn(name, value) : []),
       ...loginsIn(value),
     ])
     .filter((one) => one.length >= secretCharsMin && !/^https?:/u.test(one) && !existsSync(one));

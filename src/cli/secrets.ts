@@ -1,6 +1,7 @@
 // Keeps secrets out of the terminal, and out of the environment that child processes inherit.
 import { readFileSync } from "node:fs";
 import { unescape } from "node:querystring";
+import { splitList } from "../core/config/variables.ts";
 import { causeOf } from "../engine/log.ts";
 import { redact, registerSecrets } from "../engine/secrets.ts";
 import type { Environment } from "../service/settings.ts";
@@ -66,12 +67,16 @@ export function withSecretFiles(env: Environment): Environment {
   return { ...env, ...Object.fromEntries(read) };
 }
 
+/** The variables for the model's key may hold one for each model, and each is a secret alone. */
+export const valuesIn = (name: string, value: string): readonly string[] =>
+  name === "OPENAI_API_KEY" || name === "INPUT_MODEL-KEY" ? splitList(value) : [value.trim()];
+
 /** Of the database's URL only the password is secret: messages name its host and database. */
 function secretsOf([name, value]: readonly [string, string]): readonly string[] {
   const url = name === "QUORUM_DATABASE_URL" ? URL.parse(value) : null;
   // An `@` after the host means that a password with `/`, `?` or `#` was not encoded.
   if (url === null || `${url.pathname}${url.search}${url.hash}`.includes("@"))
-    return [value.trim()];
+    return valuesIn(name, value);
   return [url.password, unescape(url.password), ...url.searchParams.getAll("password")];
 }
 

@@ -51,6 +51,7 @@ it.each([
 it.each([
   [{}, "The input `model-key` is empty. Add"],
   [{ "INPUT_MODEL-KEY": "k", "INPUT_BASE-URL": "ftp://x" }, "The input `base-url` "],
+  [{ "INPUT_MODEL-KEY": "k,", INPUT_MODEL: "a,b" }, "The input `model-key` has no key for b"],
   [{ INPUT_BOOK: "none.yaml", GITHUB_WORKSPACE: folder }, "The answer book: "],
 ])("names the input that is wrong in %j", async (env, words) => {
   const read = await readJobModel(settingsOf(env), silent);

@@ -15,6 +15,10 @@ it.each([
   expect(secretVariables({ [name]: text })).toEqual([secret]);
 });
 
+it.each(["INPUT_MODEL-KEY", "OPENAI_API_KEY"])("finds each model's key in %s", (name) => {
+  expect(secretVariables({ [name]: `a${value},, b${value}` })).toEqual([`a${value}`, `b${value}`]);
+});
+
 it.each([
   ["OPENAI_API_KEY", "none"],
   ["PRIVATE_KEY_PATH", import.meta.filename],

@@ -46,7 +46,7 @@ export function openModel(
   ledger: DayLedger | null,
   limits = localLimits(clock),
 ): LimitedModel {
-  const servers = settings.models.map((setting) => serverOf(setting, settings, clock, limits));
+  const servers = settings.models.map((setting) => serverOf(setting, clock, limits));
   const day = { ledger, headroom: new Headroom(), clock };
   const serverFor = (draw: Pick<Draw, "model">): ModelServer => {
     const server = servers[draw.model % servers.length];
@@ -71,7 +71,7 @@ export function openModel(
       if (sample.kind !== "faltered") return withSecretsRestored(sample, restore);
       const because = sample.because.replace(
         /\b[A-Z][A-Z_]+\b/g,
-        (name) => settings.calledAs[name] ?? name,
+        (name) => server.setting.calledAs[name] ?? name,
       );
       return { ...sample, because };
     },

@@ -61,6 +61,7 @@ const operations: readonly (readonly [RegExp, Api])[] = [
 ];
 
 export const anthropicAddress = "api.anthropic.com";
+const openaiAddress = "api.openai.com";
 
 const keyPrefixes = [
   ["sk-ant-", anthropicAddress],
@@ -73,7 +74,26 @@ const keyPrefixes = [
 
 /** A key that names its provider is never sent to another by default. */
 export const addressForKey = (key: string): string =>
-  keyPrefixes.find(([prefix]) => key.startsWith(prefix))?.[1] ?? "api.openai.com";
+  keyPrefixes.find(([prefix]) => key.startsWith(prefix))?.[1] ?? openaiAddress;
+
+/** The host of an address, with all of OpenAI's regions as one. */
+export const providerAt = (address: string): string =>
+  urlOf(address)?.hostname.replace(/^\w+\.(?=api\.openai\.com$)/, "") ?? "";
+
+/** Whether the key is plainly not that of the provider at this address. A gateway takes any. */
+export function isForeignKey(key: string, address: string): boolean {
+  const known = [["sk-", openaiAddress], ...keyPrefixes] as const;
+  const [owner, host] = [providerAt(addressForKey(key)), providerAt(address)];
+  return (
+    owner !== host &&
+    known.some(([prefix]) => key.startsWith(prefix)) &&
+    known.some(([, other]) => providerAt(other) === host)
+  );
+}
+
+/** Whether this host is known to have no Claude models. Any gateway may have them. */
+export const lacksClaude = (address: string): boolean =>
+  providerAt(address) === openaiAddress || ownModelsOnly.test(providerAt(address));
 
 /**
  * @param chosen the API that the operator asked for; null lets the address choose.

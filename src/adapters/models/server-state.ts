@@ -44,16 +44,11 @@ export interface ModelServer {
   blocked: { readonly until: Instant; readonly retry: CallRetry } | null;
 }
 
-export function serverOf(
-  setting: ModelSetting,
-  access: ServerAccess,
-  clock: Clock,
-  limits: Limits,
-): ModelServer {
+export function serverOf(setting: ModelSetting, clock: Clock, limits: Limits): ModelServer {
   const log = thinkingLog(setting.tiers[0].output, clock);
   const server: ModelServer = {
     setting,
-    access,
+    access: setting.access,
     limit: limits.open(`model ${setting.name}`, {
       atOnceMax: setting.concurrency,
       requestsPerMinute: setting.requestsPerMinute,

@@ -1,9 +1,8 @@
 // The operator's settings for language models, read from the environment.
 import { z } from "zod";
-import { complaintsOn, type Complain } from "../../core/config/variables.ts";
+import { complaintsOn, fitsCount, type Complain } from "../../core/config/variables.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import type { DayLimits } from "../../engine/budget/daily-limits.ts";
-import { registerSecrets } from "../../engine/secrets.ts";
 import { isLocal } from "../http.ts";
 import {
   assumedListing,
@@ -13,31 +12,26 @@ import {
   type Listing,
   type Prices,
 } from "./prices.ts";
-import {
-  addressForKey,
-  anthropicAddress,
-  apis,
-  defaultModels,
-  readEndpoint,
-  type Endpoint,
-} from "./providers.ts";
+import { defaultModels } from "./providers.ts";
+import { misroutedNotes, readRoutes, variablesOf, type Route } from "./routes.ts";
 import type { ServerAccess } from "./wire.ts";
 
 export interface ModelSetting extends Listing {
   readonly name: string;
+  readonly access: ServerAccess;
+  /** What this user sets in place of a variable that messages name, such as an Action's input. */
+  readonly calledAs: Readonly<Record<string, string>>;
   /** Calls in progress at the same time. */
   readonly concurrency: number;
   readonly requestsPerMinute: number;
   readonly tokensPerMinute: number;
 }
 
-export interface ModelSettings extends ServerAccess {
+export interface ModelSettings {
   /** From sending a request to having its whole answer. */
   readonly deadlineMs: number;
   /** The longest wait for a plain answer, or for the next event of a stream. */
   readonly silenceMs: number;
-  /** What this user sets in place of a variable that messages name, such as an Action's input. */
-  readonly calledAs: Readonly<Record<string, string>>;
   /** In the order of QUORUM_MODEL; a draw names one by its index. */
   readonly models: readonly [ModelSetting, ...ModelSetting[]];
   /** No more than this is spent on one UTC day, in millionths of a dollar. */
@@ -62,14 +56,14 @@ const numberShape = (min: number, max: number) =>
 
 /** What each variable means; the table in docs/settings.md is made from it. */
 export const variables = {
-  OPENAI_API_KEY: "key of the model server, of any provider; not needed for one on this machine",
-  OPENAI_BASE_URL: "address of the model server; by default that of the key's provider",
-  ANTHROPIC_API_KEY: "key for Anthropic, used without `OPENAI_API_KEY` or if all models are Claude",
+  OPENAI_API_KEY: "key of any provider: one value, or one per model; not needed for a local server",
+  OPENAI_BASE_URL: "address of the model server, likewise; by default that of the key's provider",
+  ANTHROPIC_API_KEY: "key for Claude models, and for all without `OPENAI_API_KEY`",
   ANTHROPIC_BASE_URL: "address to which `ANTHROPIC_API_KEY` is sent; by default Anthropic's",
   QUORUM_MODEL:
     `names of up to ${modelsMax} models, separated by commas; default ${defaultModels.openai}, ` +
     `or ${defaultModels.anthropic} at Anthropic`,
-  QUORUM_MODEL_API: "`responses`, `anthropic` or `chat`; by default the address chooses",
+  QUORUM_MODEL_API: "`responses`, `anthropic` or `chat`, per model; by default the address chooses",
   QUORUM_PRICE_IN:
     "dollars per million input tokens: one value, or one per model; by default the list price",
   QUORUM_PRICE_OUT: "dollars per million output tokens, likewise",
@@ -87,13 +81,21 @@ export const variables = {
 type Variable = keyof typeof variables;
 type ComplainOfSetting = Complain<typeof variables>;
 
-/** @returns the settings, or one sentence for each mistake, each naming its variable. */
-export function parseModelSettings(env: Env): Result<ModelSettings, readonly string[]> {
+/**
+ * @param calledAs what this user sets in place of variables, for messages about failed calls.
+ * @returns the settings, or one sentence for each mistake, each naming its variable.
+ */
+export function parseModelSettings(
+  env: Env,
+  calledAs: ModelSetting["calledAs"] = {},
+): Result<ModelSettings, readonly string[]> {
   const { mistakes, complain } = complaintsOn(variables);
   const one = (name: Variable, min: number, max: number, standard: number): number =>
     readNumbers(env, name, min, max, 1, standard, complain)[0] ?? standard;
-  const { access, calledAs } = readAccess(env, complain);
-  const names = readNames(env, access, complain);
+  const names = readNames(env, complain);
+  const routes = readRoutes(env, names, complain).map((route) =>
+    names.join() === "" ? withDefaultModel(route, complain) : route,
+  );
   const each = (name: Variable, min: number, max: number, standard: number): readonly number[] =>
     readNumbers(env, name, min, max, names.length, standard, complain);
   const [input, output, cacheRead] = (
@@ -105,15 +107,18 @@ export function parseModelSettings(env: Env): Result<ModelSettings, readonly str
   const seconds = one("QUORUM_MODEL_TIMEOUT_SECONDS", 1, 3600, 0);
   const dayMicroUsdMax = one("QUORUM_DAY_USD", 0, 1e6, 25) * 1e6;
   const dayTokensMax = one("QUORUM_DAY_TOKENS", 0, 1e12, Infinity);
-  if (mistakes.length > 0 || access === null) return no(mistakes);
+  // Models that share a value share its mistake.
+  if (mistakes.length > 0) return no([...new Set(mistakes)]);
 
-  const isFree = isLocal(access.baseUrl);
-  const listings = names.map((name) =>
-    isFree ? null : lookUpModel(name, access.baseUrl, Date.now()),
+  const isFree = ({ access }: Route): boolean => isLocal(access.baseUrl);
+  const listings = routes.map((route) =>
+    isFree(route) ? null : lookUpModel(route.name, route.access.baseUrl, Date.now()),
   );
-  const [first, ...others] = names.map((name, i) => ({
-    name,
-    ...withSetPrices(listings[i] ?? assumedListing(isFree), {
+  const [first, ...others] = routes.map((route, i) => ({
+    name: route.name,
+    access: route.access,
+    calledAs: { ...calledAs, ...variablesOf(route, env) },
+    ...withSetPrices(listings[i] ?? assumedListing(isFree(route)), {
       input: input?.[i],
       output: output?.[i],
       cacheRead: cacheRead?.[i],
@@ -123,18 +128,17 @@ export function parseModelSettings(env: Env): Result<ModelSettings, readonly str
     tokensPerMinute: tokens[i] ?? 1000,
   }));
   if (first === undefined) return no(mistakes);
-  const isPriced = isFree || Boolean(input?.length && output?.length);
-  const assumed = isPriced ? [] : names.filter((_, i) => listings[i] === null);
+  const isPriced = Boolean(input?.length && output?.length);
+  const assumed = routes.filter((route, i) => !isPriced && !isFree(route) && listings[i] === null);
   return ok({
-    ...access,
-    calledAs,
     deadlineMs: (seconds || 3600) * 1000,
     silenceMs: (seconds || 600) * 1000,
     models: [first, ...others],
     dayMicroUsdMax,
     dayTokensMax: dayTokensMax === Infinity ? null : dayTokensMax,
     notes: [
-      ...(assumed.length > 0 ? [assumedPriceNote(assumed)] : []),
+      ...misroutedNotes(routes),
+      ...(assumed.length > 0 ? [assumedPriceNote(assumed.map(({ name }) => name))] : []),
       ...(env["QUORUM_MODEL"]?.trim() ? [] : underpricingNotes(first, listings[0]?.tiers[0])),
     ],
   });
@@ -153,51 +157,25 @@ function underpricingNotes(
   ];
 }
 
-/** Whether Anthropic's own variables apply. Its key never goes to the server of another key. */
-function usesAnthropicVariables(env: Env): boolean {
-  const [ownKey, otherKey, address, names = ""] = [
-    env["ANTHROPIC_API_KEY"],
-    env["OPENAI_API_KEY"],
-    env["OPENAI_BASE_URL"],
-    env["QUORUM_MODEL"],
-  ].map((value) => value?.trim());
-  if (!ownKey || address) return false;
-  return !otherKey || names.split(",").every((name) => name.trim().startsWith("claude-"));
+/** For checking the other settings where the keys are not at hand. */
+export const placeholderKeys = (env: Env): string =>
+  (env["QUORUM_MODEL"] ?? "")
+    .split(",")
+    .map(() => "-")
+    .join();
+
+function withDefaultModel(route: Route, complain: ComplainOfSetting): Route {
+  const { defaultModel, baseUrl } = route.access;
+  if (defaultModel === null)
+    complain("QUORUM_MODEL", `is missing, and ${new URL(baseUrl).host} has no default model`);
+  return { ...route, name: defaultModel ?? "" };
 }
 
-function readAccess(env: Env, complain: ComplainOfSetting) {
-  const isAnthropic = usesAnthropicVariables(env);
-  const [keyName, addressName] = isAnthropic
-    ? (["ANTHROPIC_API_KEY", "ANTHROPIC_BASE_URL"] as const)
-    : (["OPENAI_API_KEY", "OPENAI_BASE_URL"] as const);
-  // Docker keeps the quotes of an env file, which would hide whose key it is.
-  const apiKey = env[keyName]?.trim().replace(/^(["'])(.*)\1$/, "$2") ?? "";
-  registerSecrets([apiKey]);
-  const named = env["QUORUM_MODEL_API"]?.trim().toLowerCase();
-  const api = apis.find((one) => one === named) ?? null;
-  if (named && api === null) complain("QUORUM_MODEL_API", "names no API");
-  const address =
-    env[addressName]?.trim() || (isAnthropic ? anthropicAddress : addressForKey(apiKey));
-  const read = readEndpoint(address, api ?? (isAnthropic ? "anthropic" : null));
-  if (!read.ok) complain(addressName, read.error);
-  const endpoint: Endpoint | null = read.ok ? read.value : null;
-  if (apiKey === "" && !isLocal(endpoint?.baseUrl ?? "")) complain(keyName, "is missing");
-  else if (/[^\x21-\x7e]/.test(apiKey)) complain(keyName, "contains an invalid character");
-  const keySetting = env[`${keyName}_FILE`]?.trim() ? `${keyName}_FILE` : keyName;
-  return {
-    access: endpoint && { ...endpoint, apiKey: apiKey || "none" },
-    calledAs: {
-      ...(keySetting !== "OPENAI_API_KEY" && { OPENAI_API_KEY: keySetting }),
-      ...(isAnthropic && { OPENAI_BASE_URL: addressName }),
-    },
-  };
-}
-
-function readNames(env: Env, at: Endpoint | null, complain: ComplainOfSetting): readonly string[] {
-  const given = env["QUORUM_MODEL"]?.trim() || at?.defaultModel;
-  if (at && !given)
-    complain("QUORUM_MODEL", `is missing, and ${new URL(at.baseUrl).host} has no default model`);
-  const names = (given ?? defaultModels.openai).split(",").map((n) => n.trim());
+/** Without QUORUM_MODEL there is one model, whose name is empty until its server is known. */
+function readNames(env: Env, complain: ComplainOfSetting): readonly string[] {
+  const given = env["QUORUM_MODEL"]?.trim();
+  if (!given) return [""];
+  const names = given.split(",").map((n) => n.trim());
   if (names.some((n) => !/^[\x21-\x7e]{1,100}$/.test(n)))
     complain("QUORUM_MODEL", "contains no name");
   else if (names.length > modelsMax) complain("QUORUM_MODEL", `names ${names.length} models`);
@@ -218,10 +196,7 @@ function readNumbers(
   const text = env[name]?.trim();
   if (!text) return Array.from({ length: count }, () => standard);
   const parts = text.split(",");
-  if (parts.length !== 1 && parts.length !== count) {
-    complain(name, `has ${parts.length} values where 1${count > 1 ? ` or ${count}` : ""} belongs`);
-    return [];
-  }
+  if (!fitsCount(name, parts, count, complain)) return [];
   const values: number[] = [];
   for (const part of parts) {
     const read = numberShape(min, max).safeParse(part);

@@ -2,7 +2,7 @@
 import { accessSync, constants } from "node:fs";
 import { readServiceSettings } from "../../adapters/github/settings.ts";
 import { makeFolder } from "../../adapters/make-folder.ts";
-import { parseModelSettings } from "../../adapters/models/settings.ts";
+import { parseModelSettings, placeholderKeys } from "../../adapters/models/settings.ts";
 import { readInstallSettings } from "../../adapters/sandbox/install/registries.ts";
 import { openApp, type App } from "../../app.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
@@ -55,7 +55,7 @@ function checkSetupSettings(
   const [github, own] = [readServiceSettings(env), readProcess(env)];
   const models = parseModelSettings({
     ...env,
-    OPENAI_API_KEY: env["OPENAI_API_KEY"]?.trim() || "-",
+    OPENAI_API_KEY: env["OPENAI_API_KEY"]?.trim() || placeholderKeys(env),
   });
   const install = readInstallSettings(env, own.ok ? own.value.data : "");
   const wrong = [github, models, own, install].flatMap((read) => (read.ok ? [] : read.error));

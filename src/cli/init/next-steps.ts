@@ -1,5 +1,6 @@
 // What `init` tells the person to do next, with links into their repository on GitHub.
 import { isLocal } from "../../adapters/http.ts";
+import { splitAddresses } from "../../adapters/models/routes.ts";
 import type { Remote } from "./remote.ts";
 import {
   releaseTag,
@@ -44,7 +45,7 @@ export function nextSteps(setup: WorkflowSetup): string {
 }
 
 function setupNotes({ options, name, remote, otherCi }: WorkflowSetup): readonly string[] {
-  const baseUrl = options.inputs["base-url"];
+  const localUrl = splitAddresses(options.inputs["base-url"]).find(isLocal);
   return [
     name.uses === unpublishedAction &&
       "The workflow cannot run yet: Quorum has no public repository, so `uses:` names none.\n" +
@@ -56,9 +57,8 @@ function setupNotes({ options, name, remote, otherCi }: WorkflowSetup): readonly
         `This copy has no tag ${releaseTag}. Fetch its tags, or make the release\n` +
         "(see Releasing in Quorum's CONTRIBUTING.md).",
     otherCi.length > 0 && `Results from ${otherCi.join(" and ")} also start the workflow.`,
-    baseUrl !== undefined &&
-      isLocal(baseUrl) &&
-      `GitHub's runners cannot reach ${baseUrl} on your machine.\n` +
+    localUrl !== undefined &&
+      `GitHub's runners cannot reach ${localUrl} on your machine.\n` +
         "Set `runs-on:` to a self-hosted runner, or choose another --base-url.",
     remote === null && "The repository has no remote on GitHub, so the steps have no links.",
   ].filter((note) => note !== false);

@@ -3,7 +3,11 @@ import { existsSync, readFileSync } from "node:fs";
 import { z } from "zod";
 import { githubVariables, readLabels } from "../../adapters/github/settings.ts";
 import { checkLabel, defaultLabels, type Labels } from "../../adapters/github/webhook/payload.ts";
-import { parseModelSettings, variables as modelVariables } from "../../adapters/models/settings.ts";
+import {
+  parseModelSettings,
+  placeholderKeys,
+  variables as modelVariables,
+} from "../../adapters/models/settings.ts";
 import type { Config } from "../../core/config/settings.ts";
 import { complaintsOn } from "../../core/config/variables.ts";
 import { packageFile } from "../../core/package-files.ts";
@@ -194,7 +198,7 @@ export function readOptions(values: OptionValues, env: Environment, config: Conf
   }
   const { mistakes, complain } = complaintsOn(githubVariables);
   const labels = readLabels(given, complain);
-  const models = parseModelSettings({ ...given, OPENAI_API_KEY: "from-the-repository-secret" });
+  const models = parseModelSettings({ ...given, OPENAI_API_KEY: placeholderKeys(given) });
   const all = [
     ...Object.entries(given)
       .filter(([, text]) => !isWritable(text))

@@ -26,6 +26,24 @@ export function complaintsOn<Table extends Variables>(
   };
 }
 
+/** Docker keeps the quotes of an env file, which would hide whose key a value is. */
+export const unquote = (text: string): string => text.trim().replace(/^["']|["']$/g, "");
+
+/** The values between commas, some of which may be empty. An unset variable has one, too. */
+export const splitList = (text = ""): readonly string[] => text.split(",").map(unquote);
+
+/** Whether a list has one value for all, or one for each of `count`. Complains otherwise. */
+export function fitsCount<Name extends string>(
+  name: Name,
+  { length }: readonly string[],
+  count: number,
+  complain: (name: Name, because: string) => void,
+): boolean {
+  if (length === 1 || length === count) return true;
+  complain(name, `has ${length} values where 1${count > 1 ? ` or ${count}` : ""} belongs`);
+  return false;
+}
+
 /** The table as the manual shows it. */
 export function variableTable(table: Variables): string {
   const rows = Object.entries(table).map(([name, meaning]) => `| \`${name}\` | ${meaning} |`);

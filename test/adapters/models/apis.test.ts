@@ -23,7 +23,7 @@ type Answer = readonly [status: number, body: object | string, headers?: Record<
 function serving(env: Record<string, string>, ...answers: readonly Answer[]) {
   const sent: { path: string; headers: Headers; body: Record<string, unknown> }[] = [];
   const chosen = settings({ QUORUM_MODEL: "gpt-6.1-sol", ...env });
-  nock(new URL(chosen.baseUrl).origin)
+  nock(new URL(chosen.models[0].access.baseUrl).origin)
     .post(() => true)
     .times(answers.length)
     .reply(async (request: Request) => {

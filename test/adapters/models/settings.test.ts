@@ -11,6 +11,12 @@ function settingsOf(env: Record<string, string>) {
   return settings.value;
 }
 
+/** The first model's server, beside the other settings. */
+function serverOf(env: Record<string, string>) {
+  const settings = settingsOf(env);
+  return { ...settings, ...settings.models[0].access };
+}
+
 describe("the address", () => {
   const azure = "https://team.openai.azure.com";
   it.each([
@@ -45,19 +51,19 @@ describe("the address", () => {
     ["localhost:1234/v1", "http://localhost:1234/v1", "chat"],
     ["http://localhost:11434/api/chat", "http://localhost:11434", "chat"],
   ])("%s is %s, which speaks %s", (OPENAI_BASE_URL, baseUrl, api) => {
-    expect(settingsOf({ OPENAI_BASE_URL, QUORUM_MODEL: "a" })).toMatchObject({ baseUrl, api });
+    expect(serverOf({ OPENAI_BASE_URL, QUORUM_MODEL: "a" })).toMatchObject({ baseUrl, api });
   });
 
   it("of an Azure deployment names the model", () => {
     const OPENAI_BASE_URL = `${azure}/openai/deployments/coder/chat/completions?api-version=2025-01-01`;
-    expect(settingsOf({ OPENAI_BASE_URL })).toMatchObject({
+    expect(serverOf({ OPENAI_BASE_URL })).toMatchObject({
       query: {},
       models: [{ name: "coder" }],
     });
   });
 
   it("gives way to QUORUM_MODEL_API", () => {
-    expect(settingsOf({ QUORUM_MODEL_API: "Chat" }).api).toBe("chat");
+    expect(serverOf({ QUORUM_MODEL_API: "Chat" }).api).toBe("chat");
   });
 });
 
@@ -84,7 +90,7 @@ describe("the key", () => {
     ],
     [{ ...both, OPENAI_API_KEY: "", OPENAI_BASE_URL: "localhost:8080" }, { apiKey: "none" }],
   ])("of %j goes to its own provider", (env, expected) => {
-    expect(settingsOf(env)).toMatchObject({ ...expected, notes: [] });
+    expect(serverOf(env)).toMatchObject({ ...expected, notes: [] });
   });
 
   const google = "https://generativelanguage.googleapis.com/v1beta/openai";
@@ -94,7 +100,7 @@ describe("the key", () => {
     ["AIzaA", google],
     ["AQ.Ab8", google],
   ])("%s goes to %s, which has no default model", (OPENAI_API_KEY, baseUrl) => {
-    expect(settingsOf({ OPENAI_API_KEY, QUORUM_MODEL: "a" })).toMatchObject({ baseUrl });
+    expect(serverOf({ OPENAI_API_KEY, QUORUM_MODEL: "a" })).toMatchObject({ baseUrl });
     const missing = `QUORUM_MODEL is missing, and ${new URL(baseUrl).host} has no default model`;
     expect(read({ OPENAI_API_KEY })).toEqual({
       ok: false,
