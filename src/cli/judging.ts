@@ -29,7 +29,7 @@ import { chooseModel, namesServer, type ChosenModel } from "./model.ts";
 import { openSteps } from "./progress.ts";
 import { environment } from "./secrets.ts";
 import { openCacheFile, withSetupMeans } from "./setup-agent.ts";
-import { drawFor, paidCall, type Spent } from "./spending.ts";
+import { drawsFor, paidCall, type Spent } from "./spending.ts";
 import type { Terminal } from "./terminal.ts";
 import { Misuse, numberOf, Refusal, textOf, type OptionValues } from "./verb.ts";
 import { requireGit } from "./versions.ts";
@@ -154,11 +154,12 @@ function openAgent(
   let conversations = 0;
   return {
     call() {
-      const draw = drawFor(config, models, config.roles?.review, conversations++);
-      return paidCall({ who, option: "--budget", model, draw, stop }, config.budget, spent);
+      const draws = drawsFor(config, models, config.roles?.review, conversations++);
+      const caller = { who, option: "--budget", model, draws, onStep: printStep, stop };
+      return paidCall(caller, config.budget, spent);
     },
     seed: randomBytes(16).toString("hex"),
-    windowTokens: model.windowTokens?.(drawFor(config, models, config.roles?.review)) ?? null,
+    windowTokens: model.windowTokens?.(drawsFor(config, models, config.roles?.review)[0]) ?? null,
     isShortOfMoney: () => hasSpentShare(spent, config.budget),
     isLasting: (error) => error instanceof Refusal && !stop.aborted,
   };

@@ -103,7 +103,9 @@ async function openServerModel(
   const names = models.join(", ");
   const small: string[] = [];
   const onShort = (index: number) => void small.push(...models.slice(index, index + 1));
-  const checked = resumes ? ok("as before") : await selfCheck(model, models.length, stop, onShort);
+  const checked = resumes
+    ? ok("as before")
+    : await selfCheck(model, models.length, stop, onShort, true);
   if (!checked.ok) {
     close();
     stop.throwIfAborted();

@@ -17,7 +17,7 @@ import { hasSpentShare, type SetupAgent } from "../features/setup-agent/engine/a
 import { parseSetup, type Setup } from "../features/setup-agent/model.ts";
 import type { Checkout } from "./checkout/checkout.ts";
 import { chooseModel, type ChosenModel } from "./model.ts";
-import { addCall, drawFor, paidCall, type Spent } from "./spending.ts";
+import { addCall, drawsFor, paidCall, type Spent } from "./spending.ts";
 import { Refusal } from "./verb.ts";
 
 /** Enough for some branches and projects. */
@@ -128,10 +128,11 @@ function openAgent(
     conversation: null,
   };
   const { spent } = state;
-  const draw = drawFor(config, models, config.roles?.brief);
+  const draws = drawsFor(config, models, config.roles?.brief);
+  const caller = { who: "The setup agent", model, draws, onStep, stop };
 
   const agent: SetupAgent = {
-    call: paidCall({ who: "The setup agent", model, draw, stop }, config.budget, spent, (cost) => {
+    call: paidCall(caller, config.budget, spent, (cost) => {
       if (total) addCall(total, cost);
       file.write(state);
     }),
@@ -140,7 +141,7 @@ function openAgent(
     stop,
     onStep,
     seed: state.seed,
-    windowTokens: model.windowTokens?.(draw) ?? null,
+    windowTokens: model.windowTokens?.(draws[0]) ?? null,
     isShortOfMoney: () => hasSpentShare(spent, config.budget),
     saved: {
       load: () => Promise.resolve(state.conversation),

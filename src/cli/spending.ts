@@ -73,7 +73,9 @@ interface Caller {
   /** Of the command line, if one sets the dollars. */
   readonly option?: string;
   readonly model: Model;
-  readonly draw: Draw;
+  /** Each answers when the one before it has failed. */
+  readonly draws: readonly [Draw, ...Draw[]];
+  readonly onStep: (step: string) => void;
   readonly stop: AbortSignal;
 }
 
@@ -86,25 +88,27 @@ export function addCall(spent: Spent, { microUsd, tokens }: SpendSum): void {
 }
 
 /** @param n the number of the conversation, from 0. Without a wanted model, they alternate. */
-export function drawFor(
+export function drawsFor(
   config: Config,
   models: readonly string[],
   wanted?: string | null,
   n = 0,
-): Draw {
+): Caller["draws"] {
   const selected = selectModels(config, models);
   const name = selected.find((one) => one === wanted) ?? selected[n % selected.length] ?? "";
-  const model = models.indexOf(name);
-  return { model, variant: 0, temperature: temperatureOf(n, 0), seed: n + 1, effort: "medium" };
+  const how = { variant: 0, temperature: temperatureOf(n, 0), seed: n + 1 };
+  const drawOf = (one: string): Draw => ({ ...how, model: models.indexOf(one), effort: "medium" });
+  return [drawOf(name), ...selected.filter((one) => one !== name).map(drawOf)];
 }
 
-/** Adds each call's cost to `spent`. Throws Refusal where the model fails or the budget ends. */
+/** Adds each call's cost to `spent`. Throws Refusal where all models fail or the budget ends. */
 export function paidCall(
-  { who, option, model, draw, stop }: Caller,
+  { who, option, model, draws, onStep, stop }: Caller,
   { runUsd, runTokens }: Budget,
   spent: Spent,
   onSpent?: (cost: SpendSum) => void,
 ): CallModel {
+  let draw = draws[0];
   return async (prompt) => {
     for (let tries = 1; ; tries += 1) {
       const exceedsUsd = spent.microUsd + model.costMax(prompt, draw) > runUsd * 1e6;
@@ -124,9 +128,15 @@ export function paidCall(
       stop.throwIfAborted();
       if (sample.tooLong)
         throw new OutsideError(sample.because, { outcome: "none", cause: tooLong });
-      if (sample.lasting || tries === callTriesMax) {
-        throw new Refusal(`${who}'s model failed: ${sample.because}`);
+      const isLastTry = sample.lasting || tries === callTriesMax;
+      const next = draws[draws.indexOf(draw) + 1];
+      // A server that says how long to wait is not down.
+      if (next && (isLastTry || (tries >= 2 && sample.retryAfterMs === null))) {
+        onStep(`another model answers in place of ${sample.because}`);
+        [draw, tries] = [next, 0];
+        continue;
       }
+      if (isLastTry) throw new Refusal(`${who}'s model failed: ${sample.because}`);
       await sleep(sample.retryAfterMs ?? 1000 * 2 ** tries, null, { signal: stop }).catch(() =>
         stop.throwIfAborted(),
       );

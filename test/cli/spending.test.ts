@@ -4,7 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { parseModelSettings } from "../../src/adapters/models/settings.ts";
-import { openAccount } from "../../src/cli/spending.ts";
+import { drawsFor, openAccount, paidCall } from "../../src/cli/spending.ts";
+import { defaultConfig } from "../../src/core/config/settings.ts";
+import type { Model } from "../../src/engine/ports.ts";
+import { prompt } from "../adapters/models/questions.ts";
 
 const home = mkdtempSync(join(tmpdir(), "quorum-state-"));
 afterAll(() => rmSync(home, { recursive: true }));
@@ -46,5 +49,50 @@ describe("the day's account", () => {
       /^Today's spending cannot be saved in .+\/file\/quorum \(.+\).+ the daily limit of \$1 /,
     );
     expect(opened(file, free)).toMatchObject({ account: null, file: null });
+  });
+});
+
+describe("the calls of a local check or vote", () => {
+  const names = ["gpt", "claude"];
+
+  /** The first conversation, in which these models fail. */
+  function conversation(down: readonly number[], lasting: boolean) {
+    const [asked, steps]: [number[], string[]] = [[], []];
+    const usage = { inputTokens: 1, outputTokens: 1, microUsd: 1 };
+    const model: Model = {
+      costMax: () => 1,
+      async sample(_, draw) {
+        asked.push(draw.model);
+        const because = `${names[draw.model]}: down`;
+        return down.includes(draw.model)
+          ? { kind: "faltered", because, retryAfterMs: null, ...(lasting && { lasting }) }
+          : { kind: "answered", text: "", finish: "stop", usage };
+      },
+    };
+    const [draws, stop] = [drawsFor(defaultConfig, names), new AbortController().signal];
+    const caller = { who: "The check", model, draws, stop, onStep: (s: string) => steps.push(s) };
+    const call = paidCall(caller, defaultConfig.budget, { microUsd: 0, tokens: 0, calls: 0 });
+    return { asked, steps, call };
+  }
+
+  it("go to another model with each ballot", () => {
+    expect([0, 1, 2].map((n) => drawsFor(defaultConfig, names, null, n)[0].model)).toEqual([
+      0, 1, 0,
+    ]);
+  });
+
+  it.each([
+    [true, [0, 1, 1]],
+    [false, [0, 0, 1, 1]],
+  ])("move to the next model for good, and say so (lasting: %s)", async (lasting, expected) => {
+    const { asked, steps, call } = conversation([0], lasting);
+    await call(prompt);
+    await call(prompt);
+    expect(asked).toEqual(expected);
+    expect(steps).toEqual(["another model answers in place of gpt: down"]);
+  });
+
+  it("end when no model is left", async () => {
+    await expect(conversation([0, 1], true).call(prompt)).rejects.toThrow("claude: down");
   });
 });

@@ -147,6 +147,27 @@ describe("a draw", () => {
     }
   });
 
+  it("differs between the ballots of a check, until failures leave them all one model", () => {
+    const failure = {
+      kind: "faltered",
+      at: 0,
+      key: "checkPull",
+      because: "",
+      outcome: "none",
+    } as const;
+    const down: Event = { ...failure, retryAfterMs: null, lasting: false, model: 1 };
+    const ballots = (failures: number) => {
+      const failed = fold(startedWith(terms), ...Array.from({ length: failures }, () => down));
+      return [1, 2].map((n) => drawFor(failed, { kind: "checkPull" }, names, `ballot ${n}`).model);
+    };
+    expect([0, 2, 4, 6].map((failures) => ballots(failures).join())).toEqual([
+      "1,0",
+      "0,1",
+      "0,0",
+      "1,1",
+    ]);
+  });
+
   it("stays with its number's model while only money is waited for", () => {
     const key = "sample/0/1/tests.0/1";
     const waits = { kind: "faltered", at: 0, key, because: "", outcome: "none" } as const;

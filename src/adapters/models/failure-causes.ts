@@ -51,6 +51,9 @@ export type ModelFailure =
 /** The wait for a server that is loading its model. llama.cpp names none. */
 const loadingMs = 10_000;
 
+/** Nothing was sent, so a server that is down does not use up the budget of the other models. */
+const unconnectedWords = /\b(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT)\b/;
+
 const contextWords = new RegExp(
   "context.?(length|size|window|limit)|maximum (context|(model|prompt) length)|" +
     "(prompt|input) (is )?too long|input token count|`inputs` (tokens|must have less)",
@@ -109,8 +112,9 @@ export function failureOf(error: unknown, now: Instant): ModelFailure {
     cause = cause.cause;
   }
   if (error instanceof APIConnectionError) {
-    return callFailure(`the model server could not be reached (${rootCauseOf(error)})`, {
-      billed: "unknown",
+    const cause = rootCauseOf(error);
+    return callFailure(`the model server could not be reached (${cause})`, {
+      billed: unconnectedWords.test(cause) ? "no" : "unknown",
     });
   }
   if (error instanceof APIError) return failureOfApiError(error, now);

@@ -28,6 +28,7 @@ const waitedMsMax = 65_000;
  * @param models how many are configured; they are asked in order.
  * @param onShort is told of each model that can only answer short prompts, beside one that follows
  * the format.
+ * @param allowsDown a server that is down for now is only named, if another model works.
  * @returns one sentence that says what was seen, or one that says what is wrong and what to do.
  */
 export async function selfCheck(
@@ -35,9 +36,11 @@ export async function selfCheck(
   models = 1,
   stop?: AbortSignal,
   onShort?: (index: number) => void,
+  allowsDown = false,
 ): Promise<Result<string, string>> {
   const said: string[] = [];
-  let short = 0;
+  const problems: string[] = [];
+  let [short, down] = [0, 0];
   for (let index = 0; index < models; index += 1) {
     const checked = await checkModel(model, index, stop);
     const mayBeSmall = !checked.ok && checked.error.hasAnswered && short < models - 1;
@@ -47,12 +50,15 @@ export async function selfCheck(
       said.push(`not model ${index + 1}, which can only write code with shortPrompts`);
     } else if (checked.ok) said.push(checked.value);
     else {
-      const { because, hasAnswered } = checked.error;
+      const { because, hasAnswered, isDown } = checked.error;
       const problem = hasAnswered ? `${because}. ${advice}` : because;
-      return no(models > 1 ? `model ${index + 1}: ${problem}` : problem);
+      problems.push(models > 1 ? `model ${index + 1}: ${problem}` : problem);
+      said.push(`not model ${index + 1}, for which another answers while it is down: ${because}`);
+      if (isDown && allowsDown) down += 1;
     }
   }
-  return ok(`follows the answer format (${said.join("; ")})`);
+  const isUsable = problems.length === down && short + down < models && !stop?.aborted;
+  return isUsable ? ok(`follows the answer format (${said.join("; ")})`) : no(problems.join("; "));
 }
 
 async function answersShort(model: Model, index: number, stop?: AbortSignal): Promise<boolean> {
@@ -67,6 +73,8 @@ interface Failure {
   readonly because: string;
   /** The call worked, and its answer was not good enough. */
   readonly hasAnswered: boolean;
+  /** The call failed for a reason that may pass without a person. */
+  readonly isDown: boolean;
 }
 
 async function checkModel(
@@ -91,7 +99,7 @@ async function checkModel(
     if (failed) waitedMs += sample.lasting ? Infinity : (sample.retryAfterMs ?? Infinity);
     else answers += 1;
     if (tries === triesMax || answers === answersMax || waitedMs > waitedMsMax) {
-      return no({ because: result.error, hasAnswered: !failed });
+      return no({ because: result.error, hasAnswered: !failed, isDown: failed && !sample.lasting });
     }
     if (needsRaisedLimit(first, sample)) prompt = withRaisedLimit(first);
   }

@@ -51,7 +51,9 @@ export function drawFor(
   // The agents of a setup or a check explore, like the author of the first brief.
   const { role, n } = action.kind === "sample" ? action.task : ({ role: "brief", n: nth } as const);
   const key = keyOf(action);
-  const own = modelForRole(started, role) ?? modelOf(started, n);
+  // One conversation at a server that is down fails the whole action, so in the end all share one.
+  const mustShare = action.kind !== "sample" && failuresOf(run, key) >= 2 * failuresPerModel;
+  const own = modelForRole(started, role) ?? modelOf(started, mustShare ? 0 : n);
   const model = workingModel(run, key, own, names);
   const how = {
     model: names.indexOf(started.models[model]?.name ?? ""),
@@ -63,12 +65,13 @@ export function drawFor(
   return { how, model };
 }
 
+const failuresOf = (run: Run, key: string): number => run.retries.get(key)?.model ?? 0;
+
 function workingModel(run: Run, key: string, own: number, names: readonly string[]): number {
   const terms = run.started;
   const count = modelCountOf(terms);
   const configured = (i: number): boolean => names.includes(terms.models[i]?.name ?? "");
-  const failures = run.retries.get(key)?.model ?? 0;
-  const first = own + Math.floor(failures / failuresPerModel);
+  const first = own + Math.floor(failuresOf(run, key) / failuresPerModel);
   const order = Array.from({ length: count }, (_, j) => (first + j) % count).filter(configured);
   const chosen = order.find((i) => !run.modelsDown.includes(i)) ?? order[0];
   assert(chosen !== undefined, "a sample is drawn before the run's models were replaced");

@@ -79,6 +79,33 @@ describe("selfCheck", () => {
     expect(away.asked).toBe(1);
   });
 
+  const down = (): Sample => ({ kind: "faltered", because: "503", retryAfterMs: null });
+  const refused = (): Sample => ({
+    kind: "faltered",
+    because: "401",
+    retryAfterMs: null,
+    lasting: true,
+  });
+
+  it("names every model that fails", async () => {
+    const error = expect.stringMatching(/^model 1: .*503; model 2: .*401$/);
+    expect(await selfCheck(modelOf(down, refused, obedient), 3)).toEqual({ ok: false, error });
+  });
+
+  it.each([
+    ["a capable model", obedient, { value: expect.stringMatching(/not model 1, .*503/) }],
+    ["a small model", small, { ok: false }],
+    ["another that is down", down, { ok: false }],
+  ])("lets a run begin with a server down only if one works: %s", async (_, other, expected) => {
+    const checked = await selfCheck(modelOf(down, other), 2, undefined, undefined, true);
+    expect(checked).toMatchObject(expected);
+  });
+
+  it("lets no run begin with a key that is refused", async () => {
+    const checked = await selfCheck(modelOf(refused, obedient), 2, undefined, undefined, true);
+    expect(checked).toMatchObject({ ok: false });
+  });
+
   it("asks again when the server only refused a field, but not for ever", async () => {
     const picky = (): Sample => ({ kind: "faltered", because: "no seed", retryAfterMs: 0 });
     const model = modelOf(picky, picky, obedient);

@@ -124,12 +124,13 @@ describe("a model server", () => {
     await closed.promise;
   });
 
-  it("that is away is named with the reason", async () => {
+  it("that is away is named with the reason, and costs nothing", async () => {
     const url = await listen(() => undefined);
     server?.close();
     const sample = await openModel(at(url), manualClock(), null).sample(prompt, draw);
     const because: unknown = expect.stringContaining("ECONNREFUSED");
     expect(sample).toMatchObject({ kind: "faltered", because });
+    expect(sample.usage).toBeUndefined();
   });
 
   it("gets no more calls at once than configured", async () => {
