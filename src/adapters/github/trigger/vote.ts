@@ -6,8 +6,8 @@ import { code } from "../../../core/report/markdown.ts";
 import { voteId } from "../../../core/run/names.ts";
 import type { VotedPull } from "../../../core/run/started.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
-import { OutsideError } from "../../../engine/ports.ts";
 import { candidatesMax, candidatesMin } from "../../../features/vote/model/result.ts";
+import { NotFound } from "../api/errors.ts";
 import { readPullNow, type PullNow } from "../repository/pull-record.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
 import * as refusals from "./refusal-texts.ts";
@@ -114,7 +114,7 @@ async function readPulls(
   for (const number of numbers) {
     const pull = await readPullNow(context.api(place.repository), number).catch(
       (error: unknown) => {
-        if (error instanceof OutsideError && error.lasting) return null;
+        if (error instanceof NotFound) return null;
         throw error;
       },
     );

@@ -2,7 +2,6 @@
 // tests of the others. Both are tried like a candidate first.
 import { bestOf, candidatesOf, type Candidate } from "../../../core/election/classes-and-ties.ts";
 import type { Examination } from "../../../core/election/examine.ts";
-import { findingLine } from "../../../core/election/question.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -11,7 +10,7 @@ import { namesWith } from "../../../core/verify/usable-test-command.ts";
 import { changesBetween, mergeTrees } from "../../../engine/tree/merge.ts";
 import { runTestFiles } from "../../check/engine/tests.ts";
 import type { Offer, OfferedCommit, VoteResult } from "../model/result.ts";
-import { gravestOf } from "../model/standings.ts";
+import { gravestOf, reasonOf } from "../model/standings.ts";
 import type { Contender, openAdmission } from "./admit.ts";
 import { askForRepair } from "./agents.ts";
 import type { openElection } from "./election.ts";
@@ -56,7 +55,7 @@ export async function makeOffer(
   ].filter(({ edits }) => edits.length > 0);
   const offer = {
     on: start.name,
-    repairs: repaired ? gravestOf(candidate).map(findingLine) : [],
+    repairs: repaired ? gravestOf(candidate).map(reasonOf) : [],
     testsOf: authors,
     diff: clipText(diffOf(head.tree, changesBetween(head.tree, tree)), diffCharsMax),
   };

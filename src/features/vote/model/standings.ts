@@ -23,7 +23,11 @@ export const existingSuite = "existing";
 const [reasonsMax, rowsMax] = [3, 8];
 
 const sizeOf = (one: RuledFinding): number =>
-  one.kind === "result" ? one.input.length : one.kind === "case" ? 1e6 : 2e6;
+  one.kind === "result"
+    ? one.input.length + one.result.length + one.today.length
+    : one.kind === "case"
+      ? 1e6
+      : 2e6;
 
 /** Those that put it out come first, and a short call before a test. Each reason is there once. */
 export function gravestOf({ findings, refused }: Candidate): readonly RuledFinding[] {
@@ -32,6 +36,12 @@ export function gravestOf({ findings, refused }: Candidate): readonly RuledFindi
   );
   return [...Map.groupBy(sorted, ({ why }) => why).values()].flatMap((same) => same.slice(0, 1));
 }
+
+/** A run has only new tests among its findings, and a vote also the existing ones. */
+export const reasonOf = (one: RuledFinding): string =>
+  one.kind === "case" && one.suite === existingSuite
+    ? `it breaks the test "${one.name}"${one.why && `: ${one.why}`}`
+    : findingLine(one);
 
 export const leftOut = ({
   name,
@@ -47,7 +57,7 @@ export const leftOut = ({
 function rankColumn(column: Column, count: Count, winner: string | null): RankedCandidate {
   if (!("candidate" in column)) return leftOut(column);
   const { name, candidate, flags } = column;
-  const reasons = gravestOf(candidate).slice(0, reasonsMax).map(findingLine);
+  const reasons = gravestOf(candidate).slice(0, reasonsMax).map(reasonOf);
   if (candidate.class === null) return { name, standing: "refused", reasons, flags };
   if (count.leaders.includes(candidate)) {
     const standing = winner === null ? "open" : winner === name ? "winner" : "equal";
@@ -60,9 +70,13 @@ function rankColumn(column: Column, count: Count, winner: string | null): Ranked
 function shortfallOf({ findings }: Candidate, { best }: Count): string {
   const own = findings.filter((one) => !best?.findings.includes(one));
   const failure = own.find(({ kind, verdict }) => kind !== "result" && verdict === "open");
-  if (failure) return findingLine(failure);
-  const isOutranked = best?.findings.some((one) => one.prevails && !findings.includes(one));
-  return isOutranked ? "the ballots prefer other results" : "fewer candidates give its results";
+  if (failure) return reasonOf(failure);
+  const [preferred] = resultsIn(best?.findings ?? [])
+    .filter((one) => one.prevails && !findings.includes(one))
+    .toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  return preferred
+    ? `it would do, but the ballots prefer that ${findingLine({ ...preferred, why: "" })}`
+    : "fewer candidates give its results";
 }
 
 const rowKey = (one: RuledFinding): string =>

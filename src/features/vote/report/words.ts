@@ -78,10 +78,13 @@ const standings: Readonly<Record<RankedCandidate["standing"], string>> = {
   "left out": "is left out",
 };
 
-/** What follows a candidate's name, and the points below it. */
+/** What follows a candidate's name, and the points below it. One fault explains a loss. */
 export function standingOf({ standing, reasons, flags }: RankedCandidate) {
-  const points = [...reasons, ...(flags.length > 0 ? [`red flags: ${flags.join(", ")}`] : [])];
   const isGood = ["winner", "equal", "open"].includes(standing);
+  const points = [
+    ...(isGood ? reasons : reasons.slice(0, 1)),
+    ...(flags.length > 0 ? [`red flags: ${flags.join(", ")}`] : []),
+  ];
   const end = points.length === 0 ? "." : isGood ? ", but:" : ":";
   return { words: standings[standing] + end, points };
 }
@@ -95,7 +98,9 @@ export const faultWords = ({ candidates }: VoteResult): string =>
 export function offerWords({ on, repairs, testsOf }: Offer, show: (name: string) => string) {
   const parts = [
     ...(repairs.length > 0 ? ["a model's repair that passed the same tests and ballots"] : []),
-    ...(testsOf.length > 0 ? [`the tests of ${testsOf.map(show).join(" and ")}`] : []),
+    ...(testsOf.length > 0
+      ? [`the tests of ${testsOf.map((one) => show(one)).join(" and ")}`]
+      : []),
   ];
   return `${show(on)} with ${parts.join(", and ")}`;
 }
