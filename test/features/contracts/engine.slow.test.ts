@@ -148,6 +148,15 @@ describe.skipIf(!isolates)("a contract in TypeScript", { timeout: 180_000 }, () 
     );
   });
 
+  it.each([
+    ["a.js", "module.exports = function (n) { return n % 7; };"],
+    ["a.ts", "export default function rest(n: number) { return n % 7; }"],
+  ])("calls the default export of %s as `default`", async (path, text) => {
+    expect(await said({ [path]: text }, "default", few, "ensures: result === n")).toBe(
+      "default(7) → 0. Broken: ensures: result === n",
+    );
+  });
+
   it("uses the repository's own fast-check", async () => {
     const own = Object.entries(libraryFiles()).map(([path, text]) => [
       path,

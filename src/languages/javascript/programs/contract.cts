@@ -43,6 +43,9 @@ const shown = (value: unknown) => attempt(() => literal(value)) ?? inspect(value
 const thrown = (error: unknown) => "throws " + shown(error);
 let abort: ((error: unknown) => void) | null = null;
 
+// `default` is a reserved word, so a call needs another name for that export.
+const callable = (text: string) => text.replace(/^default(?=[.(]|$)/, () => "$default$");
+
 async function load() {
   const define = (name: string, value: unknown) =>
     Object.defineProperty(scope, name, { value, configurable: true });
@@ -54,6 +57,7 @@ async function load() {
   refuseFailures("Loading " + run.path);
   define("equal", isDeepStrictEqual);
   for (const name of Object.keys(found)) define(name, found[name]);
+  define(callable("default"), found.default);
   const anonymous = ["", "default", "exports", "default_1"];
   const isDefault =
     typeof found.default === "function" && [...anonymous, first].includes(found.default.name);
@@ -170,14 +174,14 @@ async function main() {
   if (run.isPlainCall) {
     let type;
     try {
-      type = evaluate("typeof " + run.name);
+      type = evaluate("typeof " + callable(run.name));
     } catch {}
     if (type !== "function") refuseMissing();
   }
   const all = (word: string, texts: string[]) =>
     texts.map((text) => compiled(evaluate, word, text));
   const contract = {
-    call: compiled(evaluate, "call", run.call),
+    call: compiled(evaluate, "call", callable(run.call)),
     requires: all("requires", run.requires),
     throws: all("throws", run.throws),
     mayThrow: all("may throw", run.mayThrow),
