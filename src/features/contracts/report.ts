@@ -3,6 +3,7 @@ import type { Requirement } from "../../core/brief/brief.ts";
 import { code, exact, fenced, fitLines, flat, neutral, prose } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { Contract } from "./model/contract.ts";
 import { contractText, resultText } from "./model/parse-and-write.ts";
 import { breachesCaughtIn, contractKey, contractsOf, hasContract } from "./run/record.ts";
 
@@ -32,10 +33,19 @@ export function contractHint({ requirements }: Run): readonly string[] {
 interface Medium {
   readonly words: (text: string, max: number) => string;
   readonly code: (text: string, max: number) => string;
+  /** The contract's own lines, where no plan shows them. */
+  readonly terms: (contract: Contract) => readonly string[];
 }
 
-const markdown: Medium = { words: neutral, code };
-const terminal: Medium = { words: flat, code: (text, max) => exact(text).slice(0, max) };
+const markdown: Medium = { words: neutral, code, terms: () => [] };
+const terminal: Medium = {
+  words: flat,
+  code: (text, max) => exact(text).slice(0, max),
+  terms: (contract) =>
+    contractText(contract)
+      .split("\n")
+      .map((line) => `    ${exact(line)}`),
+};
 
 /** A block for the pull request of unit `i`, or of the whole run; none without contracts. */
 export function contractsMarkdown(run: Run, i?: number): readonly string[] {
@@ -60,10 +70,11 @@ const unitsOf = (run: Run, i?: number): readonly number[] =>
 function linesOf(run: Run, i: number | undefined, medium: Medium): readonly string[] {
   const all = i === undefined ? run.requirements.filter(hasContract) : contractsOf(run, i);
   const held = unitsOf(run, i).flatMap((j) => run.units[j]?.contracts?.held ?? []);
-  const lines = all.map((one) => {
+  const lines = all.flatMap((one) => {
     const head = `- ${medium.words(one.id, 12)} on ${medium.code(one.contract.name, 80)}:`;
     const result = held.findLast(({ contract }) => contract === contractKey(one))?.result;
-    return `${head} ${result ? medium.words(resultText(result), 200) : "Not verified yet."}`;
+    const outcome = result ? medium.words(resultText(result), 200) : "Not verified yet.";
+    return [`${head} ${outcome}`, ...medium.terms(one.contract)];
   });
   return [...lines, ...catchesLine(run, i).map((line) => `- ${line}`)];
 }

@@ -230,8 +230,14 @@ describe("the report", () => {
     const { body } = unitPull(run, 0);
     expect(body).toContain("Held for 81 inputs (fast-check 4.10.2, seed 1).");
     expect(body).not.toMatch(/\bpro(?:ved|of)/iu);
-    expect(contractsText(run).join().split("\n")).toHaveLength(2);
     expect(unitPull(elected, 0).body).toContain("Not verified yet.");
+  });
+
+  it("shows a terminal, which has no plan, what the contract says", () => {
+    expect(contractsText(plus(elected, checked)).join().split("\n").slice(1)).toEqual([
+      "- R1 on round: Held for 81 inputs (fast-check 4.10.2, seed 1).",
+      ...roundText.split("\n").map((line) => `    ${line}`),
+    ]);
   });
 
   it("counts the refused answers that tests had passed", () => {
