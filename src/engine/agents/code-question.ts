@@ -18,7 +18,7 @@ import {
 } from "../../features/conventions/engine.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { importSection, settingsSection } from "../../features/new-project/prompts.ts";
-import { proofSection, refsWithTheorems } from "../../features/proofs/engine.ts";
+import { proofSection, refsWithTheorems, withProverChecks } from "../../features/proofs/engine.ts";
 import { testDuties } from "../../features/specification/run.ts";
 import { dutySections } from "../../features/whole-program/engine/checks.ts";
 import {
@@ -83,7 +83,7 @@ export async function codeQuestion(
     ...(await dutySections(context)),
     ["workflows", mentionsWorkflows(issueOf(run)) ? prompts("workflows") : ""],
     proofSection(context),
-    checksSectionOf(run),
+    withProverChecks(checksSectionOf(run), context),
     ["code", await codeFor(context, tree)],
     ...(withTests ? await testSections(context, tree) : []),
   ];

@@ -107,6 +107,12 @@ export function proofSection({ run, unit }: UnitContext): Section {
   return ["rules for proofs", lines.join("\n")];
 }
 
+/** For the authors of a unit of proofs, whom the notes on builds and tests would mislead. */
+export const withProverChecks = ([name, usual]: Section, { run, unit }: UnitContext): Section => [
+  name,
+  isProofUnit(run.started, unit) ? prompts("checks") : usual,
+];
+
 /** For the agents on a ballot, who cannot check a proof by reading it. */
 export const provedSection = ({ run, unit }: UnitContext): Section => [
   "proofs",

@@ -1,4 +1,4 @@
-# What those who write briefs and those who judge on ballots are told about proofs.
+# What those who write briefs or proofs and those who judge on ballots are told about proofs.
 
 brief: >-
   Statements and definitions in the prover's files are frozen: only proofs can be written. A unit of
@@ -9,6 +9,10 @@ brief: >-
 
 briefWithoutTests: >-
   There is no test command: only proofs and documentation can change.
+
+checks: >-
+  Quorum runs the prover on your answer, and shows you the error if it rejects a proof. This unit
+  needs no new tests.
 
 ballot: >-
   The prover has accepted the proofs of every version, and their statements are unchanged. Judge

@@ -1,11 +1,11 @@
-// Briefs in a repository with a prover.
+// Briefs and prompts in a repository with a prover.
 import { expect, it } from "vitest";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { proofMistakes, withProofs } from "../../../src/features/proofs/engine.ts";
 import { treeOf } from "../../core/patch/trees.ts";
-import { workplace } from "../../engine/agents/workplace.ts";
+import { ask, coding, workplace } from "../../engine/agents/workplace.ts";
 import { files } from "./example.ts";
 
 const { run: usual } = workplace({});
@@ -36,4 +36,16 @@ it.each([
   ["_CoqProject", tested, 1],
 ])("lets a brief plan only what can be verified: %s", (path, run, count) => {
   expect(proofMistakes(briefOn(path), { run, tree: treeOf(files) })).toHaveLength(count);
+});
+
+it.each([
+  ["theories/Facts.v#double_add", "Quorum runs the prover", "No separate build"],
+  ["src/round.mjs", "No separate build", "Quorum runs the prover"],
+])("tells the author of %s what checks its answer", async (ref, told, untold) => {
+  const place = workplace({ files, unit: { files: [ref] } });
+  const baseTrial = { test: { command: "npm test", source: "package.json", build: null } };
+  const run = { ...place.run, started: tested.started, baseTrial };
+  const [prompt] = (await ask({ ...place, run }, coding, "ANSWER")).seen;
+  expect(prompt).toContain(told);
+  expect(prompt).not.toContain(untold);
 });
