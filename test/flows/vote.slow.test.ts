@@ -1,7 +1,7 @@
 // The App votes among pull requests: who may ask, which take part, and what is shown and pushed.
 import { afterEach, expect, it } from "vitest";
 import { editsBetween } from "../../src/core/patch/between.ts";
-import type { Poll, Voter } from "../../src/features/vote/engine/vote.ts";
+import type { Poll, Voter } from "../../src/features/vote/engine/poll.ts";
 import { undecided, type HeldVote } from "../../src/features/vote/model/result.ts";
 import { withFiles } from "../../src/languages/supervisor.ts";
 import { checking, propose } from "./checking.ts";

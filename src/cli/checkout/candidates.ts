@@ -10,7 +10,7 @@ import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Entry, Tree } from "../../core/tree.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
-import { entrantOf, type Entrant } from "../../features/vote/engine/admit.ts";
+import { entrantOf, type Entrant } from "../../features/vote/engine/poll.ts";
 import type { OfferedCommit } from "../../features/vote/model/result.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, Refusal } from "../verb.ts";

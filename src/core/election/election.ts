@@ -328,8 +328,6 @@ export type RoleTask =
       readonly findings: readonly Finding[];
       /** Why earlier rounds refused results. */
       readonly refusals?: readonly string[];
-      /** The ballot is not told which versions give a result or fail a test, nor how many. */
-      readonly isBlind?: boolean;
     }
   | ({ readonly role: "repair"; readonly version: Patch } & Lessons)
   | {

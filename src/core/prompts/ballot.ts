@@ -116,9 +116,10 @@ function groupByCall(row: readonly Finding[]): readonly (readonly Finding[])[] {
   return [...Map.groupBy(row, (one) => one.kind === "result" && one.script).values()];
 }
 
+/** A ballot is not told which versions give a result or fail a test, or how many. */
 function rowText(
   row: readonly Finding[],
-  { versions, findings, isBlind }: TaskOf<"review">,
+  { versions, findings }: TaskOf<"review">,
   newOptions: NewOptions,
 ): string {
   const results = row
@@ -136,7 +137,7 @@ function rowText(
     const question = one.required ? ": does its text do what is asked?" : "";
     if (one.kind === "version") return `${number} version ${who} as a whole${question}`;
     const earlier = "an earlier version, so judge only whether the test is right";
-    const where = isBlind ? "some version" : who || earlier;
+    const where = who ? "some version" : earlier;
     if (one.kind === "case") {
       const error = clipText(one.error, 4 * chars);
       return `${number} the test "${one.name}" fails on ${where}:\n${error}`;
@@ -151,7 +152,7 @@ function rowText(
       one.today && `  ${when}: ${clipAround(one.today, results, Math.min(240, chars))}\n`;
     const head = i === 0 ? `${one.input}\n${today}` : "";
     const result = one.result === one.today ? "as today" : clipAround(one.result, results, chars);
-    return `${head}  ${number} ${isBlind ? "" : `${who}: `}${result}`;
+    return `${head}  ${number} ${result}`;
   });
   return lines.join("\n");
 }

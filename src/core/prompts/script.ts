@@ -48,7 +48,7 @@ export const askScript = (
   task: [
     ...(unit === "new"
       ? [scriptTask]
-      : [prompts("task"), prompts(unit === "usual" ? "examplesRun" : "examplesWanted")]),
+      : [prompts("task"), unit === "usual" ? prompts("examplesRun") : prompts("examplesWanted")]),
     ...(versions.length > 1 ? [prompts("differences")] : []),
     rowsRule,
   ].join(" "),

@@ -8,7 +8,7 @@ import type { Run } from "../../core/run/state.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import type { LoadImages } from "../../features/linked-material/engine.ts";
 import type { Setups } from "../../features/setup-agent/engine/known-setups.ts";
-import type { Voter } from "../../features/vote/engine/vote.ts";
+import type { Voter } from "../../features/vote/engine/poll.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/reserve-and-charge.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";

@@ -3,13 +3,7 @@
 import { letterOf } from "../../core/brief/brief.ts";
 import { requirementsText } from "../../core/brief/text.ts";
 import { unreachedText } from "../../core/comparison/coverage.ts";
-import { isDirectCall, openNewOptions, setupFor } from "../../core/comparison/pasteable-calls.ts";
-import {
-  isBuildOutput,
-  isBundle,
-  leftOutText,
-  numberedDiff,
-} from "../../core/comparison/readable-diff.ts";
+import { isDirectCall } from "../../core/comparison/pasteable-calls.ts";
 import {
   todayKey,
   type Answer,
@@ -18,37 +12,26 @@ import {
   type TaskOf,
 } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
-import { movesIn, movesText, treeAfterEdits, withMoves } from "../../core/patch/apply.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { linesOf } from "../../core/patch/diff.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
-import {
-  askResultBallot,
-  markRepeats,
-  numberFindings,
-  objectToRivals,
-  readResultBallot,
-} from "../../core/prompts/ballot.ts";
-import type { Section } from "../../core/prompts/question.ts";
 import { askScript, buildSection, nextScript, rowsRule } from "../../core/prompts/script.ts";
 import { fencedIn, spoilSample } from "../../core/prompts/tools.ts";
-import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { isGated } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/election-rules.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import { textAt, withChanges, type Change, type Tree } from "../../core/tree.ts";
+import { textAt, type Tree } from "../../core/tree.ts";
 import { withContract } from "../../features/contracts/model/brief.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
-import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { comparableCells } from "../../features/modules/engine.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
 import { provedSection } from "../../features/proofs/engine.ts";
 import { isRevision } from "../../features/review-comments/engine.ts";
 import { checkedSection } from "../../features/whole-program/engine/checks.ts";
 import type { Harness } from "../../languages/scripts.ts";
-import { changesBetween } from "../tree/merge.ts";
 import type { Workplace } from "./agents.ts";
 import {
   codeCharsFor,
@@ -66,6 +49,7 @@ import {
 import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { outdatedWith } from "./outdated-tests.ts";
 import { runProbe } from "./probes.ts";
+import { openResultBallot, versionSections } from "./result-ballot.ts";
 import { cellsOf, examplesScript, harnessOf, isSlip, unreachedBy } from "./scripts.ts";
 import { failuresIn, leavesIn, tryTests } from "./test-runs-in-tries.ts";
 
@@ -205,84 +189,22 @@ async function findUnreachedIn(script: string, trying: ScriptContext) {
 const quoteUnreached = (all: Awaited<ReturnType<typeof findUnreachedIn>>): string =>
   clipText(all.flatMap(({ place, lines }) => [place, ...lines]).join("\n"), 4000);
 
-/** Room for twice the lines that a unit is planned to have. */
-const diffCharsMax = 120_000;
-
-/** What a version's author wrote, and the generated files that a reader is spared. */
-function readableParts({ edits, generation }: Patch, base: Tree) {
-  const after = treeAfterEdits(base, edits);
-  const moves = movesIn(edits, base, after);
-  const before = withMoves(base, moves);
-  const all = changesBetween(before, after);
-  const made = regeneratedIn(generation);
-  // Ballots judge rewritten snapshots, and the generator's output where that is the whole change.
-  const isOnlyMade = all.every(({ path }) => made.includes(path));
-  const isSpared = (one: Change): boolean =>
-    isOnlyMade ? isBundle(base, one) : made.includes(one.path) || isBuildOutput(base, one);
-  const shown = all.filter((one) => isTestPath(one.path, base) || !isSpared(one));
-  const spared = all.flatMap((one) => (shown.includes(one) ? [] : one.path));
-  const diff = movesText(moves) + numberedDiff(before, shown);
-  return { tree: withChanges(before, shown), diff, spared };
-}
-
-/**
- * Every version under its letter. Solutions of one unit are often nearly equal, so one is shown as
- * what it changes in an earlier one wherever that is shorter than its own diff.
- */
-export function versionSections(versions: readonly Patch[], base: Tree): readonly Section[] {
-  const whole: { readonly letter: string; readonly tree: Tree }[] = [];
-  return versions.map((version, i): Section => {
-    const [letter, { tree, diff, spared }] = [letterOf(i), readableParts(version, base)];
-    const textOf = (shown: string) => clipText(shown, diffCharsMax) + leftOutText(spared);
-    const [nearest] = whole
-      .map((one) => ({ ...one, diff: numberedDiff(one.tree, changesBetween(one.tree, tree)) }))
-      .toSorted((a, b) => a.diff.length - b.diff.length);
-    if (nearest && nearest.diff !== "" && nearest.diff.length < diff.length) {
-      return [`version ${letter}, as a diff from version ${nearest.letter}`, textOf(nearest.diff)];
-    }
-    whole.push({ letter, tree });
-    return [`version ${letter}`, textOf(diff)];
-  });
-}
-
-/** A ballot on results. Every other one sees the versions in reverse, so no place is favoured. */
 export function resultBallotAssignment(
-  given: TaskOf<"review">,
+  task: TaskOf<"review">,
   context: UnitContext,
 ): AgentAssignment {
-  const versions = given.n % 2 === 0 ? given.versions : given.versions.toReversed();
-  const task = { ...given, versions, findings: numberFindings(given.findings) };
   const requirements = requirementsOf(context.run, context.index);
   const setup = requirements.find(({ example }) => example)?.example?.setup ?? "";
+  const hasDocs = task.versions.some(({ docs }) => docs?.brought.length);
   const sections = [
     ...unitSections(context, unitToJudge(context)),
     checkedSection(context),
     provedSection(context),
-    [
-      "documentation",
-      versions.some(({ docs }) => docs?.brought.length) ? prompts("documentation") : "",
-    ] as const,
-    ...versionSections(versions, context.tree),
+    ["documentation", hasDocs ? prompts("documentation") : ""] as const,
   ];
-  const shown = { ...task, scripts: [setup, ...task.scripts] };
-  const [isNew, newOptions] = [isNewCode(context.unit), newOptionsIn(shown, context)];
-  const told = { isToldOfRivals: false };
-  return {
-    task,
-    asked: askResultBallot(sections, shown, isNew, newOptions),
-    effort: 1 / 2,
-    memory: { told },
-    check({ body }) {
-      const marks = readResultBallot(body, task.findings, newOptions);
-      if (!marks.ok) return refuseMalformed(marks.error);
-      const answer = { kind: "review", marks: markRepeats(marks.value, given.findings) } as const;
-      // In new code, accepted results never divide the vote.
-      const feedback = !isNew && !told.isToldOfRivals && objectToRivals(marks.value, task.findings);
-      if (!feedback) return { answer };
-      told.isToldOfRivals = true;
-      return { answer, feedback };
-    },
-  };
+  const [issue, isNew] = [issueWithMaterial(context.run), isNewCode(context.unit)];
+  const terms = { base: context.tree, issue, setup, isNew };
+  return { ...openResultBallot(task, sections, terms), effort: 1 / 2 };
 }
 
 /**
@@ -300,22 +222,6 @@ function unitToJudge(context: UnitContext): string {
   return [...(isReading ? [prompts("oneReading")] : []), unitWithoutMeans(context), ...lines].join(
     "\n",
   );
-}
-
-/** By the id of a finding, the option of its call that the versions introduce. */
-function newOptionsIn(
-  { versions, scripts, findings }: TaskOf<"review">,
-  { run, tree }: UnitContext,
-) {
-  const diffs = versions.map(({ diff }) => diff).join("\n");
-  const newOptionOf = openNewOptions(tree, issueWithMaterial(run), diffs);
-  const pairs = findings.flatMap((one) => {
-    if (one.kind !== "result") return [];
-    const setup = setupFor(one.input, scripts[one.script] ?? "");
-    const option = newOptionOf([...setup, one.input].join("\n"));
-    return option ? [[one.id, option] as const] : [];
-  });
-  return new Map(pairs);
 }
 
 /** Runs the brief's examples, all scripts and each author's tests on one version. */

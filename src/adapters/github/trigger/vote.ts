@@ -121,7 +121,7 @@ async function readPulls(
     if (pull?.state !== "open") return notHeld(`#${number} is no open pull request here.`);
     if (pull.branch === null && pull.pushedAt > Date.parse(at)) {
       return notHeld(
-        `the fork of #${number} has had a push since. Look at its newest commit, then comment again.`,
+        `the fork of #${number} has had a push since. Look at it, then comment again.`,
       );
     }
     const [first = pull] = pulls;

@@ -7,7 +7,7 @@ import { voteKey } from "../../../core/patch/vote-key.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
-import { changesBetween, mergeTrees } from "../../../engine/tree/merge.ts";
+import { changesBetween } from "../../../engine/tree/merge.ts";
 import type { Inspection } from "../../../engine/verification/try-test-commands.ts";
 import { findFlags } from "../../check/engine/check.ts";
 import {
@@ -26,30 +26,8 @@ import {
 } from "../../check/engine/suites.ts";
 import { testChange } from "../../check/engine/tests.ts";
 import { findScratch } from "../model/scratch.ts";
+import type { Entrant, LeftOut } from "./poll.ts";
 import { shareJobs } from "./shared-jobs.ts";
-
-export interface LeftOut {
-  readonly name: string;
-  readonly because: string;
-}
-
-/** A candidate's files on top of the base, or why it has none. */
-export type Entrant = ({ readonly name: string; readonly tree: Tree } | LeftOut) & {
-  /** It is a stranger's, and so runs with the packages of the base. */
-  readonly isForeign?: boolean;
-};
-
-/** A change that may have begun at an older commit, merged into the base of the vote. */
-export function entrantOf(
-  name: string,
-  sides: { readonly base: Tree; readonly head: Tree },
-  base: Tree,
-): Entrant {
-  const { tree, conflicts } = mergeTrees(sides.base, sides.head, base);
-  if (conflicts.length === 0) return { name, tree };
-  const paths = shortList(conflicts.map(({ path }) => path));
-  return { name, because: `it conflicts with the base in ${paths}` };
-}
 
 interface TestedCode {
   /** The existing tests that it breaks. */

@@ -3,13 +3,6 @@ import { letterOf } from "../../../core/brief/brief.ts";
 import type { Answer, TaskOf } from "../../../core/election/election.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { readEdits } from "../../../core/patch/format.ts";
-import {
-  askResultBallot,
-  markRepeats,
-  numberFindings,
-  objectToRivals,
-  readResultBallot,
-} from "../../../core/prompts/ballot.ts";
 import { askCode } from "../../../core/prompts/code.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { askScript, buildSection } from "../../../core/prompts/script.ts";
@@ -19,9 +12,9 @@ import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-pr
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { openPrompts } from "../../../core/text/templates.ts";
 import type { Tree } from "../../../core/tree.ts";
-import { versionSections } from "../../../engine/agents/behaviour.ts";
 import { refuseMalformed } from "../../../engine/agents/conversation.ts";
 import { runProbe } from "../../../engine/agents/probes.ts";
+import { openResultBallot, versionSections } from "../../../engine/agents/result-ballot.ts";
 import { openDraft, unappliedText } from "../../../engine/agents/workspace.ts";
 import type { Harness } from "../../../languages/scripts.ts";
 import { converseInCheck } from "../../check/engine/agents.ts";
@@ -101,27 +94,14 @@ async function tryScript(script: string, harness: Harness, { sideOf, versions }:
   return [...rows, ...stops].join("\n");
 }
 
-/** Every other ballot sees the versions in reverse, and none sees which of them give a result. */
 export function askForBallot(
-  given: TaskOf<"review">,
-  { context, agent }: Hearing,
+  task: TaskOf<"review">,
+  context: CheckContext,
+  agent: CheckAgent,
 ): Promise<Answer> {
-  const versions = given.n % 2 === 0 ? given.versions : given.versions.toReversed();
-  const task = { ...given, versions, findings: numberFindings(given.findings), isBlind: true };
-  const sections = [...issueSections(context), ...versionSections(versions, context.base.tree)];
-  const told = { isToldOfRivals: false };
-  return converseInCheck<Answer>(onBase(context), agent, given, {
-    asked: askResultBallot(sections, task),
-    memory: { told },
-    check({ body }) {
-      const marks = readResultBallot(body, task.findings);
-      if (!marks.ok) return refuseMalformed(marks.error);
-      const answer = { kind: "review", marks: markRepeats(marks.value, given.findings) } as const;
-      const feedback = !told.isToldOfRivals && objectToRivals(marks.value, task.findings);
-      told.isToldOfRivals = true;
-      return feedback ? { answer, feedback } : { answer };
-    },
-  });
+  const terms = { base: context.base.tree, issue: context.description, setup: "", isNew: false };
+  const ballot = openResultBallot(task, issueSections(context), terms);
+  return converseInCheck<Answer>(onBase(context), agent, task, ballot);
 }
 
 /** @returns the candidate's code with the agent's edits; null if it made none that apply. */

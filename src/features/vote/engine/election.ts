@@ -69,7 +69,7 @@ export function openElection(
         return askForScript(task, harness, { context, agent, versions, sideOf });
       }
       assert(task.role === "review", "a vote asks only for scripts and ballots");
-      if (agent) return askForBallot(task, { context, agent, versions, sideOf });
+      if (agent) return askForBallot(task, context, agent);
       return { kind: "review", marks: task.findings.map((one) => markByRule(one, evidence.known)) };
     }
     async function runCalls(own: Contender | null, script: string | undefined) {

@@ -11,7 +11,7 @@ import { withMeansOfRun } from "../../check/engine/pull-request.ts";
 import { quotableText } from "../../linked-material/model/material.ts";
 import type { HeldVote } from "../model/result.ts";
 import { pullName, voteComment } from "../report/comment.ts";
-import { entrantOf, type Entrant } from "./admit.ts";
+import { entrantOf, type Entrant } from "./poll.ts";
 
 export function voteOnPulls(
   action: ActionOf<"checkPull">,

@@ -3,25 +3,15 @@
 import { issueText } from "../../../core/brief/issue.ts";
 import { candidatesOf } from "../../../core/election/classes-and-ties.ts";
 import { capitalize } from "../../../core/report/numbers.ts";
-import type { CheckedChange, CheckMeans } from "../../check/engine/context.ts";
+import type { CheckMeans } from "../../check/engine/context.ts";
 import { countVote } from "../model/count.ts";
 import { undecided, type HeldVote } from "../model/result.ts";
 import { leftOut, resultOf } from "../model/standings.ts";
-import { openAdmission, type Contender, type Entrant, type LeftOut } from "./admit.ts";
+import { openAdmission, type Contender } from "./admit.ts";
 import { openElection } from "./election.ts";
 import { gatherEvidence } from "./evidence.ts";
 import { makeOffer } from "./offer.ts";
-
-export interface Poll extends Omit<CheckedChange, "head" | "description" | "trustsManifests"> {
-  readonly issue: Parameters<typeof issueText>[0];
-  readonly entrants: readonly Entrant[];
-}
-
-/** What the engine asks of its agents for a vote, beside `Agents`. They bring the parser. */
-export interface Voter {
-  /** Absent in simulations. */
-  vote?(poll: Poll, means: Omit<CheckMeans, "syntax">): Promise<HeldVote>;
-}
+import type { LeftOut, Poll } from "./poll.ts";
 
 const versionsOf = (contenders: readonly Contender[]): readonly Contender[] =>
   [...Map.groupBy(contenders, ({ solution }) => solution.key).values()].flatMap((same) =>

@@ -11,7 +11,7 @@ function startOf(texts: readonly string[], charsMax: number): number {
   return isAlike || same < charsMax / 2 ? 0 : same - Math.floor(charsMax / 4);
 }
 
-export interface TableRow {
+interface TableRow {
   /** The call, or its last line if it has a number. */
   readonly call: string;
   /** Of a row that is also given in full below the table. */
