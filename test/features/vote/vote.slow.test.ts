@@ -30,6 +30,7 @@ const base = {
 };
 const right = code("return Math.sign(n) * Math.round(Math.abs(n));");
 const narrow = code("return n === -2.5 ? -3 : Math.round(n);");
+const twin = code("return n !== -2.5 ? Math.round(n) : -3;");
 
 async function vote(candidates: Readonly<Record<string, Files>>, agent: CheckAgent | null = null) {
   assert(sandbox !== null, "these tests are skipped without a sandbox");
@@ -45,12 +46,12 @@ async function vote(candidates: Readonly<Record<string, Files>>, agent: CheckAge
       tree: withFiles(tree, files),
     })),
   };
-  const { result } = await holdVote(poll, { sandbox, syntax: await openSyntax(), agent });
-  return { ...result, standings: result.candidates.map(({ standing }) => standing) };
+  const { result, commits } = await holdVote(poll, { sandbox, syntax: await openSyntax(), agent });
+  return { ...result, commits, standings: result.candidates.map(({ standing }) => standing) };
 }
 
 /** Its ballots know that -1.5 rounds to -2, and accept all else. */
-function scripted(verdict: string) {
+function scripted(verdict: string, repair = "Math.sign(n) * Math.round(Math.abs(n))") {
   const ballots: string[] = [];
   const script =
     '```js\nimport { round } from "./index.js";\n' +
@@ -62,12 +63,16 @@ function scripted(verdict: string) {
         const whole = JSON.stringify(prompt).replaceAll("\\n", "\n");
         const usage = { inputTokens: 1, outputTokens: 1, microUsd: 0 };
         let text = (replies += 1) === 1 ? script : "none";
-        if (name !== "probe") {
+        if (name === "repair") {
+          text = `@@ index.js\n<<<<<<< old\nMath.round(n)\n=======\n${repair}\n>>>>>>> new`;
+        } else if (name !== "probe") {
           ballots.push(whole);
-          const row = /^round\(-1\.5\)\n.*\n(.*\n.*)/mu.exec(whole)?.[1] ?? "";
-          const named = verdict === "open" ? /(?<=\[)\d+/gu : /\d+(?=\] as today)/gu;
+          const row = /^round\(-1\.5\)\n.*\n((?: +\[.*\n)+)/mu.exec(whole)?.[1] ?? "";
+          const still = /\[(\d+)\] round\(-1\.5\) still/u.exec(whole)?.[1];
+          const named = verdict === "open" ? /(?<=\[)\d+/gu : /\d+(?=\] (?:as today|0))/gu;
           const all = whole.match(/(?<=^ *\[)\d+/gmu) ?? [];
-          text = `fine: ${all.join(" ")}\n${verdict}: ${row.match(named)?.join(" ")} - it is a half`;
+          const wrong = still ?? row.match(named)?.join(" ");
+          text = `fine: ${all.join(" ")}\n${verdict}: ${wrong ? `${wrong} - it is a half` : "none"}`;
         }
         return { kind: "answered", text, finish: "stop", usage };
       };
@@ -86,9 +91,16 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
       breaking: { ...code("return Math.ceil(n);"), ...testOf("old", 2, 2) },
       right: { ...right, ...testOf("other", -1.5, -2) },
       idle: testOf("more", 1, 1),
+      garbled: code("return Math.round(n));"),
     });
-    expect(result.standings).toEqual(["behind", "refused", "winner", "left out"]);
+    expect(result.standings).toEqual(["behind", "refused", "winner", "left out", "left out"]);
+    expect(result.candidates[4]?.reasons).toEqual([expect.stringContaining("build: index.js")]);
+    expect(result.offer).toMatchObject({ on: "right", testsOf: ["narrow"], repairs: [] });
+    expect(result.commits?.flatMap(({ edits }) => edits)).toMatchObject([
+      { path: "issue.test.js" },
+    ]);
     expect(voteText(result)).toMatch(/^the test ".*old" +passes +passes +✗ fails +passes$/mu);
+    expect(voteText(result)).toMatch(/^breaking is refused:\n {2}it breaks the test/mu);
     expect(voteText(result)).toMatch(/\nWinner: right$/u);
   });
 
@@ -110,12 +122,34 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
 
   it("elects the one right candidate against two that agree, with blind ballots", async () => {
     const { agent, ballots } = scripted("misses");
-    const twin = code("return n !== -2.5 ? Math.round(n) : -3;");
     const result = await vote({ first: narrow, second: twin, third: right }, agent);
     expect(result.standings).toEqual(["refused", "refused", "winner"]);
     expect(voteText(result)).toMatch(/^round\(-1\.5\) +-1 +✗ -1 +✗ -1 +-2$/mu);
     expect(voteText(result)).toMatch(/^round\(-2\.5\) +-2 +-3 +-3 +-3$/mu);
     expect(ballots.join()).not.toMatch(/third|\] [A-C]( [A-C])*: /u);
+  });
+
+  const twins = { a: narrow, b: twin };
+
+  it("offers a repair if all share a fault, once the ballots accept it", async () => {
+    const result = await vote(twins, scripted("breaks").agent);
+    expect(voteText(result)).toMatch(/\nWinner: a, which has a fault$/u);
+    expect(result.offer?.repairs).toEqual([expect.stringContaining("round(-1.5)")]);
+    expect(result.offer?.diff).toContain("Math.sign(n)");
+  });
+
+  it.each(["Math.ceil(n)", "(n === -1.5 ? 0 : Math.round(n))"])(
+    "offers no repair that a test or a ballot refuses: %s",
+    async (repair) => {
+      const { offer, notes } = await vote(twins, scripted("breaks", repair).agent);
+      expect([offer, notes]).toEqual([null, ["A repair of a did not succeed."]]);
+    },
+  );
+
+  it("lets fixed rules judge if no ballot is usable", async () => {
+    const tested = { ...right, ...testOf("other", -1.5, -2) };
+    const { winner, notes } = await vote({ narrow, tested }, scripted("misses: 999\nfine").agent);
+    expect([winner, notes]).toEqual(["tested", [expect.stringContaining("Only fixed rules")]]);
   });
 
   it("asks where the ballots leave the deciding call open, however many agree", async () => {

@@ -3,6 +3,7 @@
 import type { Patch, Solution, SuiteRun } from "../../../core/election/election.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import { changedLines, diffOf } from "../../../core/patch/diff.ts";
+import { parsedAt } from "../../../core/patch/syntax-port.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
@@ -139,7 +140,18 @@ async function admit(
   }
   const { breaksBuild, ...tested } = await test(0);
   if (breaksBuild) return { name, because: `it does not build. ${tested.notes[0]}` };
+  // A parser may not know the newest syntax, so its word counts only beside a broken test.
+  const mistake = tested.broken.length > 0 && findSyntaxError(context);
+  if (mistake) return { name, because: `it does not build: ${mistake}` };
   const flags = [...new Set(findFlags(change, context).map(({ id }) => id))];
   const solution = { ...patchOf(others, context), flags };
   return { name, context, suites, code, solution, ...tested, testWidely: () => test(wideMs) };
+}
+
+function findSyntaxError({ base, head, changes, syntax }: CheckContext): string | undefined {
+  const errorIn = (tree: Tree, path: Path) => parsedAt(tree, path, syntax)?.errors[0];
+  return changes.source.flatMap(({ path }) => {
+    const error = errorIn(head.tree, path);
+    return error && !errorIn(base.tree, path) ? `${path}: ${error}` : [];
+  })[0];
 }

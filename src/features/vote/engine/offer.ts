@@ -16,11 +16,10 @@ import { askForRepair } from "./agents.ts";
 import type { openElection } from "./election.ts";
 import type { Evidence, SharedSuite } from "./evidence.ts";
 
-interface Judged extends Examination {
+interface HeldElection extends Examination {
   readonly candidates: readonly Candidate[];
-}
-
-interface HeldElection {
+  /** A model has cast the ballots. */
+  readonly isJudged: boolean;
   readonly contenders: readonly Contender[];
   readonly versions: readonly Contender[];
   readonly evidence: Evidence;
@@ -32,16 +31,15 @@ const diffCharsMax = 20_000;
 
 export async function makeOffer(
   { verdict, winner }: VoteResult,
-  judged: Judged,
   election: HeldElection,
 ): Promise<{ offer?: Offer; commits?: readonly OfferedCommit[]; note?: string }> {
-  const { contenders, evidence } = election;
-  const key = verdict === "refused" ? bestOf(judged.candidates)?.patch.key : undefined;
+  const { contenders, candidates, evidence, isJudged } = election;
+  const key = verdict === "refused" ? bestOf(candidates)?.patch.key : undefined;
   const start = contenders.find(({ name, solution }) => name === winner || solution.key === key);
-  const candidate = judged.candidates.find(({ patch }) => patch.key === start?.solution.key);
+  const candidate = candidates.find(({ patch }) => patch.key === start?.solution.key);
   if (!start || !candidate) return {};
-  const mayRepair = start.context.agent !== null && candidate.refused.length > 0;
-  const repaired = mayRepair ? await repair(start, candidate, judged, election) : null;
+  const mayRepair = isJudged && candidate.refused.length > 0;
+  const repaired = mayRepair ? await repair(start, candidate, election) : null;
   const note = mayRepair && !repaired ? { note: `A repair of ${start.name} did not succeed.` } : {};
   if (!repaired && winner === null) return note;
 
@@ -66,8 +64,7 @@ export async function makeOffer(
 async function repair(
   start: Contender,
   { refused }: Candidate,
-  { scripts }: Judged,
-  { versions, evidence, examine, admit }: HeldElection,
+  { scripts, versions, evidence, examine, admit }: HeldElection,
 ): Promise<Contender | null> {
   const { context } = start;
   if (!context.agent || context.agent.isShortOfMoney()) return null;

@@ -2,14 +2,14 @@
 // offer that improves on it.
 import { issueText } from "../../../core/brief/issue.ts";
 import { candidatesOf } from "../../../core/election/classes-and-ties.ts";
-import { capitalize } from "../../../core/report/numbers.ts";
-import type { CheckMeans } from "../../check/engine/context.ts";
+import { assert } from "../../../core/kernel.ts";
+import type { CheckContext, CheckMeans } from "../../check/engine/context.ts";
 import { countVote } from "../model/count.ts";
 import { undecided, type HeldVote } from "../model/result.ts";
 import { leftOut, resultOf } from "../model/standings.ts";
 import { openAdmission, type Contender } from "./admit.ts";
 import { openElection } from "./election.ts";
-import { gatherEvidence } from "./evidence.ts";
+import { gatherEvidence, type Evidence } from "./evidence.ts";
 import { makeOffer } from "./offer.ts";
 import type { LeftOut, Poll } from "./poll.ts";
 
@@ -38,33 +38,53 @@ export async function holdVote(poll: Poll, means: CheckMeans): Promise<HeldVote>
   if (untested[0] && means.agent === null) return { result: undecided(untested[0]) };
 
   const evidence = await gatherEvidence(contenders, versionsOf(contenders), means);
-  const examine = openElection(issue, evidence, first.context);
-  const isJudged = means.agent !== null;
+  const byModel = await elect(issue, contenders, evidence, first.context);
+  // Without ballots, the tests still show something.
+  const elected =
+    byModel.kind === "blocked"
+      ? await elect(issue, contenders, evidence, { ...first.context, agent: null })
+      : byModel;
+  assert(elected.kind !== "blocked", "fixed rules judge every finding");
+
+  const named = admitted.map((one) => ("solution" in one ? { ...one, ...one.solution } : one));
+  const result = resultOf(named, elected, evidence, elected.isJudged);
+  const {
+    commits,
+    offer = null,
+    note,
+  } = await makeOffer(result, { ...elected, contenders, evidence, admit });
+  const notes = [
+    ...(byModel.kind === "blocked" ? [`Only fixed rules judged, after ${byModel.cause}.`] : []),
+    ...untested,
+    ...[...contenders, ...elected.versions].flatMap(({ name, notes: own, context }) => [
+      ...own.map((text) => `${name}: ${text}`),
+      ...context.doubts,
+    ]),
+    ...(note ? [note] : []),
+  ];
+  return { result: { ...result, offer, notes: [...new Set(notes)] }, ...(commits && { commits }) };
+}
+
+/** Counts once, and again after more tests on the best. */
+async function elect(
+  issue: Poll["issue"],
+  contenders: readonly Contender[],
+  evidence: Evidence,
+  context: CheckContext,
+) {
+  const examine = openElection(issue, evidence, context);
+  const isJudged = context.agent !== null;
   async function judge(versions: readonly Contender[]) {
     const examined = await examine(versions);
     if (examined.kind === "blocked") return examined;
     const solutions = contenders.map((one) => evidence.solutionOf(one));
     const candidates = candidatesOf(solutions, examined.ruled);
-    return { ...examined, candidates, count: countVote(candidates, examined.ruled, isJudged) };
+    const count = countVote(candidates, examined.ruled, isJudged);
+    return { ...examined, candidates, count, versions, examine, isJudged };
   }
-  let versions = versionsOf(contenders);
-  let judged = await judge(versions);
-  if (judged.kind !== "blocked" && judged.count.best && !judged.count.tie) {
-    versions = await testBest(judged.count.best.patch.key, versions, means);
-    judged = await judge(versions);
-  }
-  if (judged.kind === "blocked") return { result: undecided(`${capitalize(judged.cause)}.`) };
-
-  const named = admitted.map((one) => ("solution" in one ? { ...one, ...one.solution } : one));
-  const result = resultOf(named, judged, evidence, isJudged);
-  const notes = [...contenders, ...versions].flatMap(({ name, notes: own, context }) => [
-    ...own.map((text) => `${name}: ${text}`),
-    ...context.doubts,
-  ]);
-  const election = { contenders, versions, evidence, examine, admit };
-  const { commits, offer = null, note } = await makeOffer(result, judged, election);
-  const all = [...new Set([...untested, ...notes, ...(note ? [note] : [])])];
-  return { result: { ...result, offer, notes: all }, ...(commits && { commits }) };
+  const first = await judge(versionsOf(contenders));
+  if (first.kind === "blocked" || !first.count.best || first.count.tie) return first;
+  return await judge(await testBest(first.count.best.patch.key, first.versions, context));
 }
 
 /** Runs more of the existing tests on the best version, and on all if it breaks one of those. */
