@@ -120,6 +120,7 @@ function rulesOf(config: Config): ElectionRules {
     observes: true,
     read: false,
     judgesByIssue: true,
+    putsFaultsFirst: true,
     settlesByBallot: true,
     originOf: (one) => originOf(terms, one),
   };

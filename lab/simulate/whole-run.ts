@@ -89,6 +89,7 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
     config,
     mode: "auto",
     judgesByIssue: true,
+    putsFaultsFirst: true,
     ciRoute: "units",
     sandboxed: checked,
     strata: strataOf(models.length),

@@ -99,13 +99,16 @@ export const distinctPatches = <P extends Patch>(patches: readonly P[]): readonl
   patches.filter(({ key }, i) => patches.findIndex((one) => one.key === key) === i);
 
 /**
- * Of the candidates with the results that prevail, the one with the fewest refused results, side
- * effects that another avoids, objections, unasked choices, red flags and missing documentation;
- * then one that ballots have read; then one that changes every file that most of them change; then
- * one that the linter accepts and whose examples ran; then the one whose results most others share,
- * that most wrote, and that is smallest.
+ * The candidate with the fewest refused results and then the most that prevail; then the one with
+ * the fewest side effects that another avoids, objections, unasked choices, red flags and missing
+ * documentation; then one that ballots have read; then one that changes every file that most of
+ * them change; then one that the linter accepts and whose examples ran; then the one whose results
+ * most others share, that most wrote, and that is smallest.
  */
-export function bestOf(candidates: readonly Candidate[]): Candidate | undefined {
+export function bestOf(
+  candidates: readonly Candidate[],
+  { putsFaultsFirst }: { readonly putsFaultsFirst?: boolean },
+): Candidate | undefined {
   const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
   const authors = (of: (one: Candidate) => boolean): number =>
     sum(candidates.filter(of).map((one) => one.authors));
@@ -122,6 +125,7 @@ export function bestOf(candidates: readonly Candidate[]): Candidate | undefined 
   );
   const rank = (one: Candidate): readonly number[] => [
     one.class === null ? 1 : 0,
+    putsFaultsFirst ? one.refused.length : 0,
     -one.findings.filter(({ prevails }) => prevails).length,
     one.refused.length,
     resultsIn(one.findings).filter(

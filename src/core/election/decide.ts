@@ -56,6 +56,8 @@ import {
 
 export interface ElectionRules extends Panels {
   readonly rule: StopRule;
+  /** As in `Started`. */
+  readonly putsFaultsFirst?: boolean;
   /** The stratum of a sample, and what its vote weighs. */
   originOf(sample: DrawnSample): { readonly stratum: number; readonly weight: number };
 }
@@ -113,7 +115,10 @@ export function decideUnit(
     const votes = votesOf(samples, candidates, repair);
     watch?.({ candidates, votes, ruled });
     const now = tallyVotes(votes, rules);
-    const best = bestOf(candidates.filter((c) => now.kind !== "elected" || c.class === now.class));
+    const best = bestOf(
+      candidates.filter((c) => now.kind !== "elected" || c.class === now.class),
+      rules,
+    );
     if (best && best.refused.length > 0 && repair === null) {
       const { patch: version, refused } = best;
       const task: Task = { role: "repair", round: 0, n: 0, version, refused, scripts };
@@ -134,7 +139,7 @@ export function decideUnit(
     // who are told of them, get three chances of their own.
     const common = commonCause(viable ? votes.slice(rules.rule.unanimous) : votes);
     if (now.kind !== "open" || common.times >= failuresMax) {
-      return blockUndecided(votes, candidates, examined, ask);
+      return blockUndecided(votes, candidates, { ruled, rules }, ask);
     }
     // Later authors learn of refused results, and of failed cases only in new code.
     const refused = ruled.filter(
@@ -250,11 +255,11 @@ function commonCause(votes: readonly Vote[]): { readonly cause: string; readonly
 function blockUndecided(
   votes: readonly Vote[],
   candidates: readonly Candidate[],
-  { ruled }: Examination,
+  { ruled, rules }: Pick<Examination, "ruled"> & { readonly rules: ElectionRules },
   ask: (cause: string, finding: RuledFinding) => BlockedElection,
 ): BlockedElection {
   const drafts = votes.map(({ sample: { answer } }) => ("draft" in answer ? answer.draft : null));
-  const best = bestOf(candidates);
+  const best = bestOf(candidates, rules);
   const draft = best?.patch.diff ?? drafts.find((one) => one !== null);
   const dividing = dividingRows(ruled)[0]?.[0];
   if (dividing) return { ...ask("the agents are divided", dividing), draft: draft ?? null };

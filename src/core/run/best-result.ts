@@ -54,7 +54,7 @@ function bestInElection(election: Election, onto: Sha, rules: ElectionRules): Be
     .filter((answer) => answer.kind === "code")
     .filter(({ key }) => !candidates.some(({ patch }) => patch.key === key))
     .toSorted((a, b) => a.flags.length - b.flags.length || Number(!a.suite) - Number(!b.suite));
-  const leader = bestOf(candidates);
+  const leader = bestOf(candidates, rules);
   const [fault] = leader?.refused.map(findingLine) ?? [];
   return strongestOf([
     leader && {

@@ -114,6 +114,8 @@ export interface Started {
    * and a miss is no regression. In older runs one ballot may accept such a call.
    */
   readonly judgesByIssue?: true;
+  /** A refused result weighs more than one that ballots prefer. In older runs it weighs less. */
+  readonly putsFaultsFirst?: true;
   /** An agent plans refactorings for a whole program. Not in older runs, or with an answer book. */
   readonly reviewsStructure?: true;
   /** Conformance tests go by topic and share helpers. Not in older runs, or with an answer book. */
@@ -180,6 +182,7 @@ export const currentRules = {
   worksAhead: true,
   acceptsGuesses: true,
   judgesByIssue: true,
+  putsFaultsFirst: true,
 } as const satisfies Partial<Started>;
 
 /** A model as a run uses it from its start to its end. */

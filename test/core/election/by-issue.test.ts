@@ -76,6 +76,13 @@ describe("two solutions that differ", () => {
     expect(winner(worldOf({ code: versions }))).toMatchObject({ key, samples: 2, votes: 2 });
   });
 
+  it("let one without a fault win against one whose results ballots only prefer", () => {
+    const world = { code: ["new new crash", "new plain old"], repair: "new new crash#2" };
+    const rules = rulesOf({ judgesByIssue: true, putsFaultsFirst: true });
+    expect(winner(worldOf({ ...world, rules }))).toMatchObject({ key: "new plain old", flags: [] });
+    expect(winner(worldOf(world)).flags).toEqual(["regression"]);
+  });
+
   const failsForeign: World["fails"] = (version, suite) =>
     (version === "new") === (suite === "suite 0") ? undefined : "Cannot find module";
 

@@ -34,6 +34,7 @@ const unruly = fc
       observes: fc.boolean(),
       read: fc.boolean(),
       judgesByIssue: fc.boolean(),
+      putsFaultsFirst: fc.boolean(),
       settlesByBallot: fc.boolean(),
     }),
   )

@@ -72,7 +72,8 @@ function scripted(verdict: string, repair = "Math.sign(n) * Math.round(Math.abs(
           const named = verdict === "open" ? /(?<=\[)\d+/gu : /\d+(?=\] (?:as today|0))/gu;
           const all = whole.match(/(?<=^ *\[)\d+/gmu) ?? [];
           const wrong = still ?? row.match(named)?.join(" ");
-          text = `fine: ${all.join(" ")}\n${verdict}: ${wrong ? `${wrong} - it is a half` : "none"}`;
+          const example = /^round\(-2\.5\)\n.*\n +\[(\d+)\] -3/mu.exec(whole)?.[1];
+          text = `${example ? `asked: ${example}\n` : ""}fine: ${all.filter((one) => one !== example).join(" ")}\n${verdict}: ${wrong ? `${wrong} - it is a half` : "none"}`;
         }
         return { kind: "answered", text, finish: "stop", usage };
       };
@@ -136,6 +137,17 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect(voteText(result)).toMatch(/\nWinner: a, which has a fault$/u);
     expect(result.offer?.repairs).toEqual([expect.stringContaining("round(-1.5)")]);
     expect(result.offer?.diff).toContain("Math.sign(n)");
+  });
+
+  it("elects one that solves part of the issue where none solves all", async () => {
+    const result = await vote(twins, scripted("misses").agent);
+    expect(voteText(result)).toMatch(/\nWinner: a, which has a fault$/u);
+  });
+
+  it("refuses all that miss the issue's example, and still offers a repair", async () => {
+    const idle = { a: code("return Math.round(n) + 0;"), b: code("return 0 + Math.round(n);") };
+    const { verdict, offer } = await vote(idle, scripted("misses").agent);
+    expect([verdict, offer?.on]).toEqual(["refused", "a"]);
   });
 
   it.each(["Math.ceil(n)", "(n === -1.5 ? 0 : Math.round(n))"])(

@@ -32,7 +32,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
   const planUnit = run.plan.units[i];
   assert(planUnit !== undefined, `unit ${i} is in the state but not in the plan`);
   const { vote, limits } = run.started.config;
-  const { issue, judgesByIssue, settlesByBallot } = run.started;
+  const { issue, judgesByIssue, settlesByBallot, putsFaultsFirst } = run.started;
   const observes = usesSandbox(run);
   // A brief that was written beside the base's tests may name tests that nothing can run.
   const areUnrunnable = run.started.solvesIndependently && run.findings?.test.isBuildOnly;
@@ -49,6 +49,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
       settlesByBallot:
         judgesByIssue ?? (settlesByBallot && planUnit.lines > votedLinesMax) ?? false,
       ...(judgesByIssue && { judgesByIssue, issue }),
+      ...(putsFaultsFirst && { putsFaultsFirst }),
       read: openRounds(run, i).length > 0 || requirementsOf(run, i).some(({ read }) => read),
       examples: requirementsOf(run, i).flatMap(({ example }) => example ?? []),
       originOf: (sample) => originOf(run.started, sample),

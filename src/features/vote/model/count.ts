@@ -1,12 +1,19 @@
 // The count of a vote. It ranks as an election does, but no further solutions can be drawn, so a
 // tie ends with a question.
 import type { RuledFinding } from "../../../core/election/ballot-verdicts.ts";
-import { bestOf, dividingRows, type Candidate } from "../../../core/election/classes-and-ties.ts";
+import {
+  bestOf,
+  dividingRows,
+  resultsIn,
+  type Candidate,
+} from "../../../core/election/classes-and-ties.ts";
 import type { Finding, Mark, ResultFinding } from "../../../core/election/election.ts";
 
 export interface Count {
   /** Absent if every candidate is out. */
   readonly best: Candidate | undefined;
+  /** Those that are not out. */
+  readonly viable: readonly Candidate[];
   /** Those that nothing showed to be worse than the best, including it. */
   readonly leaders: readonly Candidate[];
   /** What divides the leaders, so that none wins. */
@@ -18,8 +25,8 @@ const openIn = ({ findings }: Candidate): readonly RuledFinding[] =>
 
 /** What counts against a candidate, the gravest first. What ballots leave open is a question. */
 const faultsOf = (one: Candidate, isJudged: boolean): readonly number[] => [
-  -one.findings.filter(({ prevails }) => prevails).length,
   one.refused.length,
+  -one.findings.filter(({ prevails }) => prevails).length,
   isJudged ? 0 : openIn(one).length,
 ];
 
@@ -27,6 +34,20 @@ const behaviourOf = (one: Candidate): string =>
   [one.class, ...openIn(one).map(({ id }) => id)].join();
 const authorsOf = (all: readonly Candidate[]): number =>
   all.reduce((sum, { authors }) => sum + authors, 0);
+
+export const bestCandidate = (all: readonly Candidate[]) => bestOf(all, { putsFaultsFirst: true });
+
+/**
+ * Whether it solves part of the issue, and fails no test. A script begins with the issue's own
+ * example, and then looks for what the candidates leave undone, of which it often finds much.
+ */
+function isPartlyRight({ findings, refused }: Candidate): boolean {
+  const results = resultsIn(findings);
+  return (
+    results.some(({ verdict }) => verdict === "asked") &&
+    refused.every((one) => one.kind === "result" && one !== results[0])
+  );
+}
 
 /** @param isJudged ballots have read the issue, so agreement settles nothing they left open. */
 export function countVote(
@@ -38,7 +59,10 @@ export function countVote(
     const others = faultsOf(b, isJudged);
     return faultsOf(a, isJudged).reduce((order, count, i) => order || count - (others[i] ?? 0), 0);
   }
-  const viable = candidates.filter((one) => one.class !== null).toSorted(compareFaults);
+  const sound = candidates.filter((one) => one.class !== null);
+  const viable = (sound.length > 0 ? sound : candidates.filter(isPartlyRight)).toSorted(
+    compareFaults,
+  );
   const top = viable.filter((one) => viable[0] && compareFaults(one, viable[0]) === 0);
   const [largest = [], second = []] = [...Map.groupBy(top, behaviourOf).values()].toSorted(
     (a, b) => authorsOf(b) - authorsOf(a),
@@ -50,7 +74,7 @@ export function countVote(
   const isTied = (isJudged && open !== undefined) || authorsOf(largest) === authorsOf(second);
   const tie = isTied ? (open ?? dividingRows(ruled).flat().find(divides)) : undefined;
   const leaders = tie ? top : largest;
-  return { best: bestOf(leaders), leaders, tie };
+  return { best: bestCandidate(leaders), viable, leaders, tie };
 }
 
 /** What fixed rules know, where no model can read the issue. */

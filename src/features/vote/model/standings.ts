@@ -58,7 +58,7 @@ function rankColumn(column: Column, count: Count, winner: string | null): Ranked
   if (!("candidate" in column)) return leftOut(column);
   const { name, candidate, flags } = column;
   const reasons = gravestOf(candidate).slice(0, reasonsMax).map(reasonOf);
-  if (candidate.class === null) return { name, standing: "refused", reasons, flags };
+  if (!count.viable.includes(candidate)) return { name, standing: "refused", reasons, flags };
   if (count.leaders.includes(candidate)) {
     const standing = winner === null ? "open" : winner === name ? "winner" : "equal";
     return { name, standing, reasons, flags };
