@@ -195,8 +195,9 @@ function condenseTraceback(own: readonly string[]): readonly string[] {
 // pytest's JUnit XML counts subtests without listing them, and lists a test again for each rerun
 // and for an error in its teardown, so the general reader's checks do not fit it.
 
+/** Before version 6, pytest sorts the attributes. */
 const xmlStart =
-  /<\?xml [^<>]*>(?=<testsuites name="pytest tests">|<testsuites><testsuite name="pytest")/u;
+  /<\?xml [^<>]*>(?=<testsuites name="pytest tests">|<testsuites><testsuite [^<>]*\bname="pytest")/u;
 const entities: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"' };
 
 const decodeEntities = (text: string): string =>

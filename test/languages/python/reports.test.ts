@@ -68,3 +68,17 @@ it.each([
   expect(both.tests.size).toBe(readReport(first).tests.size + readReport(second).tests.size);
   expect(readReport(first + second.slice(0, -200)).complete).toBe(false);
 });
+
+it("reads the XML of pytest 5, whatever sessions its tests print", () => {
+  const inner = "=== test session starts ===\ntest_x.py::test_y FAILED\n=== 1 failed in 0.01s ===";
+  const report = readReport(
+    '<?xml version="1.0" encoding="utf-8"?><testsuites>' +
+      '<testsuite errors="0" failures="0" name="pytest" skipped="0" tests="1">' +
+      '<testcase classname="test_plugin" file="test_plugin.py" name="test_runs">' +
+      `<system-out>\n${inner}\n</system-out></testcase></testsuite></testsuites>`,
+  );
+  expect([[...report.tests], report.complete]).toEqual([
+    [["test_plugin.py > test_runs", "passed"]],
+    true,
+  ]);
+});
