@@ -26,6 +26,8 @@ export interface Ruling {
   readonly choice?: string;
   /** Its rivals would do, but the ballots prefer it. That ranks versions and divides no vote. */
   readonly prevails?: true;
+  /** The mean of the ballots that give one. */
+  readonly place?: number;
 }
 
 export type RuledFinding = Finding & Ruling;
@@ -107,8 +109,10 @@ function rulingOf(marks: readonly Mark[], needed: number): Ruling {
   const choice = marks.find(({ isChoice }) => isChoice)?.why;
   const verdict = countVerdict(marks, "fine") < needed ? "asked" : "fine";
   const isSideEffect = verdict === "fine" && marks.some((mark) => mark.isSideEffect);
+  const places = marks.flatMap(({ place }) => place ?? []);
   return {
     ...ruling(verdict, [...against, ...marks]),
+    ...(places.length > 0 && { place: places.reduce((a, b) => a + b) / places.length }),
     ...(isSideEffect && { isSideEffect }),
     ...(choice && { choice }),
   };

@@ -101,9 +101,9 @@ export const distinctPatches = <P extends Patch>(patches: readonly P[]): readonl
 /**
  * The candidate with the fewest refused results and then the most that prevail; then the one with
  * the fewest side effects that another avoids, objections, unasked choices, red flags and missing
- * documentation; then one that ballots have read; then one that changes every file that most of
- * them change; then one that the linter accepts and whose examples ran; then the one whose results
- * most others share, that most wrote, and that is smallest.
+ * documentation; then one that ballots have read, and whose code they like best; then one that
+ * changes every file that most of them change; then one that the linter accepts and whose examples
+ * ran; then the one whose results most others share, that most wrote, and that is smallest.
  */
 export function bestOf(
   candidates: readonly Candidate[],
@@ -123,6 +123,8 @@ export function bestOf(
       .flatMap((one) => (one.class === null ? [] : resultsIn(one.findings)))
       .flatMap((one) => (one.result === one.today && !isRefused(one) ? one.row : [])),
   );
+  const placeOf = ({ findings }: Candidate) => findings.find((one) => one.place)?.place;
+  const arePlaced = putsFaultsFirst && candidates.every((one) => !one.class || placeOf(one));
   const rank = (one: Candidate): readonly number[] => [
     one.class === null ? 1 : 0,
     putsFaultsFirst ? one.refused.length : 0,
@@ -136,6 +138,7 @@ export function bestOf(
     one.patch.flags.length,
     (one.patch.docs?.lacks.length ?? 0) + (one.patch.docs?.wrong?.length ?? 0),
     one.findings.some(({ kind, unread }) => kind === "version" && unread) ? 1 : 0,
+    (arePlaced && placeOf(one)) || 0,
     usual.filter((path) => !changes(one, path)).length,
     one.patch.warned.includes(lintWarning) ? 1 : 0,
     one.patch.docs?.unrun ?? 0,

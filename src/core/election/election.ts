@@ -116,6 +116,8 @@ export interface Mark {
   readonly isSideEffect?: true;
   /** It accepts behaviour that the issue does not ask for, and `why` describes that for people. */
   readonly isChoice?: true;
+  /** Of a version as a whole: its place among the others when their code is read, from 1. */
+  readonly place?: number;
 }
 
 export type Answer =

@@ -75,9 +75,10 @@ export function askResultBallot(
       )
       .join("\n");
   };
+  const hasRivals = findings.filter(({ kind }) => kind === "version").length > 1;
   return {
     task: prompts("task"),
-    form: isNew ? newCodeBallotForm : prompts("form"),
+    form: isNew ? newCodeBallotForm : prompts("form") + (hasRivals ? `\n${prompts("order")}` : ""),
     sections: [
       ...sections,
       ["refused earlier, whatever the unit says", ballot.refusals?.join("\n") ?? ""],
@@ -192,8 +193,9 @@ export function readResultBallot(
   newOptions: NewOptions = new Map(),
 ): Result<readonly Mark[], string> {
   const marks = new Map<string, Mark>();
-  const fields = readFields(text, words);
-  if (fields.length === 0) return no("There is no line with a verdict, such as `fine: 1 2`.");
+  const fields = readFields(text, [...words, "order"]);
+  if (fields.every(({ key }) => key === "order"))
+    return no("There is no line with a verdict, such as `fine: 1 2`.");
   for (const verdict of words) {
     const values = fields.flatMap(({ key, value }) => (key === verdict ? [value] : []));
     for (const line of values.flatMap((value) => value.split(nextEntry))) {
@@ -227,9 +229,21 @@ export function readResultBallot(
     );
   }
   const left = findings.flatMap(({ id, required }, i) => (required && !marks.has(id) ? i + 1 : []));
-  return left.length > 0
-    ? no(`No verdict was given on ${left.join(" ")}.`)
-    : ok([...marks.values()]);
+  if (left.length > 0) return no(`No verdict was given on ${left.join(" ")}.`);
+  const order = fields.findLast(({ key }) => key === "order")?.value ?? "";
+  for (const [i, { id }] of readOrder(order, findings).entries()) {
+    marks.set(id, { finding: id, verdict: "fine", why: "", ...marks.get(id), place: i + 1 });
+  }
+  return ok([...marks.values()]);
+}
+
+/** An order only breaks ties, so one that lacks a version is dropped and not asked for again. */
+function readOrder(text: string, findings: readonly Finding[]): readonly Finding[] {
+  const named = /^[\d\s,>[\]`]*/u.exec(text)?.[0].match(/\d+/gu) ?? [];
+  const wholes = findings.filter(({ kind }) => kind === "version");
+  const order = [...new Set(named)].flatMap((number) => findings[Number(number) - 1] ?? []);
+  const isComplete = order.length === wholes.length && order.every((one) => wholes.includes(one));
+  return isComplete ? order : [];
 }
 
 /**

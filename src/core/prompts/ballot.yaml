@@ -53,6 +53,13 @@ form: >-
   Every number under "findings" needs a verdict; name those under "unchanged" only to object. Give a
   reason after choice, misses, breaks and open, for a reader who sees no numbers and no letters.
 
+# Follows the form where several versions are judged.
+
+order: >-
+  End with a line such as `order: 12 10 11`: the numbers of the versions as a whole, the one that
+  you would merge first. Judge by reading which removes the cause where it arises, for all inputs,
+  and fits the code around it. This decides only between versions whose results are equally good.
+
 # What a ballot is told that asks for two results of one call.
 
 rivals: >-

@@ -114,7 +114,10 @@ export interface Started {
    * and a miss is no regression. In older runs one ballot may accept such a call.
    */
   readonly judgesByIssue?: true;
-  /** A refused result weighs more than one that ballots prefer. In older runs it weighs less. */
+  /**
+   * A refused result weighs more than one that ballots prefer, and their reading breaks ties. In
+   * older runs it weighs less, and the smallest change wins a tie.
+   */
   readonly putsFaultsFirst?: true;
   /** An agent plans refactorings for a whole program. Not in older runs, or with an answer book. */
   readonly reviewsStructure?: true;

@@ -83,6 +83,21 @@ describe("two solutions that differ", () => {
     expect(winner(worldOf(world)).flags).toEqual(["regression"]);
   });
 
+  it("let the ballots' reading decide where results do not", () => {
+    const answer: World["answer"] = (task) => {
+      if (task.role !== "review") return undefined;
+      const marks = task.findings.map(({ id, kind, versions }): Mark => {
+        const place = kind === "version" && { place: versions.includes("new#2") ? 1 : 2 };
+        return { finding: id, verdict: "fine", why: "", ...place };
+      });
+      return { kind: "review", marks };
+    };
+    const world = { code: ["new", "new#2"], answer };
+    const rules = rulesOf({ judgesByIssue: true, putsFaultsFirst: true });
+    const keys = [{ ...world, rules }, world].map((one) => winner(worldOf(one)).key);
+    expect(keys).toEqual(["new#2", "new"]);
+  });
+
   const failsForeign: World["fails"] = (version, suite) =>
     (version === "new") === (suite === "suite 0") ? undefined : "Cannot find module";
 

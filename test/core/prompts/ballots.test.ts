@@ -105,6 +105,16 @@ describe("a ballot on results", () => {
     expect(readResultBallot("asked: 1-2\nfine: 2 - 0 may change", all).ok).toBe(true);
   });
 
+  it("gives each version its place in an order that names them all", () => {
+    const three = findings.slice(0, 3);
+    const placesIn = (order: string) => {
+      const marks = readResultBallot(`fine: 1\nbreaks: 2 - it hangs\norder: ${order}`, three);
+      return marks.ok && marks.value.map(({ verdict, place }) => `${verdict} ${place}`);
+    };
+    expect(placesIn("[3] > [1] > [2] - 3 is in 1 place")).toEqual(["fine 2", "breaks 3", "fine 1"]);
+    expect(placesIn("3 1")).toEqual(["fine undefined", "breaks undefined"]);
+  });
+
   it("may be its form's example", () => {
     const task = {
       role: "review",
