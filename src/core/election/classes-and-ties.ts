@@ -98,6 +98,9 @@ export function candidatesOf(
 export const distinctPatches = <P extends Patch>(patches: readonly P[]): readonly P[] =>
   patches.filter(({ key }, i) => patches.findIndex((one) => one.key === key) === i);
 
+/** Behind every place that ballots give. */
+const unplaced = 1000;
+
 /**
  * The candidate with the fewest refused results and then the most that prevail; then the one with
  * the fewest side effects that another avoids, objections, unasked choices, red flags and missing
@@ -123,8 +126,6 @@ export function bestOf(
       .flatMap((one) => (one.class === null ? [] : resultsIn(one.findings)))
       .flatMap((one) => (one.result === one.today && !isRefused(one) ? one.row : [])),
   );
-  const placeOf = ({ findings }: Candidate) => findings.find((one) => one.place)?.place;
-  const arePlaced = putsFaultsFirst && candidates.every((one) => !one.class || placeOf(one));
   const rank = (one: Candidate): readonly number[] => [
     one.class === null ? 1 : 0,
     putsFaultsFirst ? one.refused.length : 0,
@@ -138,7 +139,7 @@ export function bestOf(
     one.patch.flags.length,
     (one.patch.docs?.lacks.length ?? 0) + (one.patch.docs?.wrong?.length ?? 0),
     one.findings.some(({ kind, unread }) => kind === "version" && unread) ? 1 : 0,
-    (arePlaced && placeOf(one)) || 0,
+    (putsFaultsFirst && one.findings.find(({ place }) => place)?.place) || unplaced,
     usual.filter((path) => !changes(one, path)).length,
     one.patch.warned.includes(lintWarning) ? 1 : 0,
     one.patch.docs?.unrun ?? 0,

@@ -75,7 +75,9 @@ export function askResultBallot(
       )
       .join("\n");
   };
-  const hasRivals = findings.filter(({ kind }) => kind === "version").length > 1;
+  // Places from different rounds could not be compared.
+  const hasRivals =
+    given.round === 0 && findings.filter(({ kind }) => kind === "version").length > 1;
   return {
     task: prompts("task"),
     form: isNew ? newCodeBallotForm : prompts("form") + (hasRivals ? `\n${prompts("order")}` : ""),

@@ -22,6 +22,12 @@ it("finds scripts, tests and trial projects in the top folder", () => {
 
 it.each<[string, Files, Parameters<typeof scratchOf>[1]?]>([
   ["a module that the change imports", { "shop/cart.py": "import money\n", "money.py": "" }],
+  ["what that imports", { "shop/cart.py": "import a\n", "a.py": "import b\n", "b.py": "" }],
+  [
+    "what hides a module in use",
+    { ...fix, "json.py": "" },
+    { before: { ...nested, "shop/a.py": "import json\n" } },
+  ],
   ["a script that the issue names", { ...fix, "migrate.py": "" }, { issue: "Add migrate.py." }],
   ["what a tool loads by its name", { ...fix, "conftest.py": "", "vite.config.js": "" }],
   ["a file of a Go package", { ...fix, "round.go": "" }],

@@ -107,7 +107,7 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
 
   it("lets no candidate refuse a rival by a test that pins today's fault", async () => {
     const result = await vote({
-      narrow: { ...narrow, ...testOf("pin", -1.5, -1) },
+      narrow: { ...narrow, ...testOf("pin", -1.5, -1), ...testOf("pin2", -3.5, -3) },
       right: { ...right, ...testOf("other", -1.5, -2) },
     });
     expect([result.winner, ...result.standings]).toEqual([null, "open", "open"]);
@@ -123,7 +123,9 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
 
   it("elects the one right candidate against two that agree, with blind ballots", async () => {
     const { agent, ballots } = scripted("misses");
-    const result = await vote({ first: narrow, second: twin, third: right }, agent);
+    const third = { ...right, ...testOf("slip", 1, 2) };
+    const result = await vote({ first: narrow, second: twin, third }, agent);
+    expect(result.notes).toEqual([expect.stringMatching(/^third fails tests of its own/u)]);
     expect(result.standings).toEqual(["refused", "refused", "winner"]);
     expect(voteText(result)).toMatch(/^round\(-1\.5\) +-1 +✗ -1 +✗ -1 +-2$/mu);
     expect(voteText(result)).toMatch(/^round\(-2\.5\) +-2 +-3 +-3 +-3$/mu);
@@ -161,7 +163,7 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
   it("lets fixed rules judge if no ballot is usable", async () => {
     const tested = { ...right, ...testOf("other", -1.5, -2) };
     const { winner, notes } = await vote({ narrow, tested }, scripted("misses: 999\nfine").agent);
-    expect([winner, notes]).toEqual(["tested", [expect.stringContaining("Only fixed rules")]]);
+    expect([winner, notes]).toEqual(["tested", [expect.stringContaining("Fixed rules had")]]);
   });
 
   it("asks where the ballots leave the deciding call open, however many agree", async () => {

@@ -38,6 +38,9 @@ interface TestedChange extends NewTests {
   readonly failures: ReturnType<typeof errorsOf>;
   /** Tests that passed and no longer run, where fewer pass than before. */
   readonly lost?: readonly string[];
+  readonly passed?: readonly string[];
+  /** The test files that ran together with a broken test. */
+  readonly suspectFiles?: readonly Path[];
   /** The change fails before its tests start, so every further job would fail too. */
   readonly breaksBuild?: boolean;
 }
@@ -60,8 +63,11 @@ export async function testChange(
   if (timeMs > 0) noteLeftOut(rounds, head, context);
 
   const failures: TestedChange["failures"] = [];
+  const suspectFiles: Path[] = [];
   for (const round of rounds) {
-    failures.push(...failuresOf(round.after, await confirmBroken(round, base, head, context)));
+    const own = await confirmBroken(round, base, head, context);
+    failures.push(...failuresOf(round.after, own));
+    if (own.length > 0) suspectFiles.push(...round.files);
   }
   const broken = failures.map(({ name }) => name);
   if (broken.length > 0 && failsInBuild(rounds[0])) {
@@ -84,7 +90,8 @@ export async function testChange(
   // This repeats the first round for a mere note, so slow tests are spared it.
   const isQuick = context.runsAllTests || testMsOf(rounds[0].before) <= budgetMs;
   const added = isComparable && isQuick ? await tryNewTests(rounds, base, context) : noNewTests;
-  return { broken: [...new Set(broken)], failures, lost, ...added };
+  const passed = rounds.flatMap(({ after }) => namesWith(after.report, "passed"));
+  return { broken: [...new Set(broken)], failures, lost, passed, suspectFiles, ...added };
 }
 
 export const failuresOf = ({ report, outcome }: Trial, names: readonly string[]) =>

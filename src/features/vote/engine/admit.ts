@@ -33,6 +33,9 @@ import { shareJobs } from "./shared-jobs.ts";
 interface TestedCode {
   /** The existing tests that it breaks. */
   readonly broken: SuiteRun["failed"];
+  readonly passed: ReadonlySet<string>;
+  /** The test files that ran together with a broken test. */
+  readonly suspectFiles: readonly Path[];
   readonly notes: readonly string[];
 }
 
@@ -44,11 +47,9 @@ export interface Contender extends TestedCode {
   /** The base with its code, and without its tests. */
   readonly code: Tree;
   readonly solution: Solution;
-  /** Runs more of the existing tests. Admission runs only the nearest. */
-  testWidely(): Promise<TestedCode>;
+  /** Runs more of the existing tests, and these files in any case. Admission runs the nearest. */
+  testWidely(files: readonly Path[]): Promise<TestedCode>;
 }
-
-export const casesMax = 6;
 
 export function patchOf(changes: readonly Change[], { base, syntax }: CheckContext): Patch {
   return {
@@ -93,8 +94,11 @@ export function openAdmission(
     const { scratch, change } = readChange(entrant);
     const admitted = await admit(entrant.name, { ...change, firstTests }, admission);
     if (!("solution" in admitted) || scratch.length === 0) return admitted;
-    const note = `Files that nothing uses were left out: ${shortList(scratch)}.`;
-    return { ...admitted, notes: [note, ...admitted.notes] };
+    const note = `These look like experiments, and were not run or read: ${shortList(scratch)}.`;
+    const whole = findFlags({ ...change, head: entrant.tree }, means);
+    const flags = new Set([...admitted.solution.flags, ...whole.map(({ id }) => id)]);
+    const solution = { ...admitted.solution, flags: [...flags] };
+    return { ...admitted, solution, notes: [note, ...admitted.notes] };
   };
 }
 
@@ -123,29 +127,31 @@ async function admit(
   const lack = await installChange(context, suites);
   if (lack !== null && change.trustsManifests) return { name, because: lack };
   const code = withChanges(context.base.tree, others);
-  async function test(timeMs: number) {
+  async function test(more: readonly Path[], timeMs: number) {
     const alone = openCheckContext({ ...change, head: code }, means(), suites);
-    const {
-      failures,
-      lost = [],
-      breaksBuild,
-    } = await testChange(alone, suites, firstTests, timeMs);
+    const tried = await testChange(alone, suites, [...firstTests, ...more], timeMs);
+    const { failures, lost = [], passed, suspectFiles = [], breaksBuild } = tried;
     const gone = lost.map((one) => ({ name: one, error: "It no longer runs." }));
-    const broken = leavesIn([...failures, ...gone]).slice(0, casesMax);
-    return {
-      broken,
-      notes: [...alone.notes, ...alone.doubts, ...(lack ? [lack] : [])],
-      breaksBuild,
-    };
+    const notes = [...alone.notes, ...alone.doubts, ...(lack ? [lack] : [])];
+    const broken = leavesIn([...failures, ...gone]);
+    return { broken, passed: new Set(passed), suspectFiles, notes, breaksBuild };
   }
-  const { breaksBuild, ...tested } = await test(0);
+  const { breaksBuild, ...tested } = await test([], 0);
   if (breaksBuild) return { name, because: `it does not build. ${tested.notes[0]}` };
   // A parser may not know the newest syntax, so its word counts only beside a broken test.
   const mistake = tested.broken.length > 0 && findSyntaxError(context);
   if (mistake) return { name, because: `it does not build: ${mistake}` };
   const flags = [...new Set(findFlags(change, context).map(({ id }) => id))];
   const solution = { ...patchOf(others, context), flags };
-  return { name, context, suites, code, solution, ...tested, testWidely: () => test(wideMs) };
+  return {
+    name,
+    context,
+    suites,
+    code,
+    solution,
+    ...tested,
+    testWidely: (files) => test(files, wideMs),
+  };
 }
 
 function findSyntaxError({ base, head, changes, syntax }: CheckContext): string | undefined {

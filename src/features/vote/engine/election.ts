@@ -6,6 +6,7 @@ import {
   todayKey,
   type Answer,
   type Cell,
+  type DrawnSample,
   type Observation,
   type ObservationTask,
   type Task,
@@ -22,7 +23,8 @@ import type { Evidence } from "./evidence.ts";
 
 /**
  * @param context that of any candidate.
- * @returns a function that judges these versions. Called again, it asks only about what is new.
+ * @returns a function that judges these versions. Called again, it asks only about what is new;
+ * with `isByRule`, fixed rules judge that in place of ballots.
  */
 export function openElection(
   issue: NonNullable<Panels["issue"]>,
@@ -31,6 +33,7 @@ export function openElection(
 ) {
   const { agent, base, onStep } = context;
   const cells = new Map<string, readonly Cell[]>();
+  let example: string | undefined;
   let [election, before] = [emptyElection, emptyExamination];
   const outcomes = new Map<string, ReturnType<typeof base.sandbox.command>>();
 
@@ -46,7 +49,7 @@ export function openElection(
     return { tree: version?.code ?? base.tree, sandbox: { command } };
   }
 
-  return async function examine(versions: readonly Contender[]) {
+  return async function examine(versions: readonly Contender[], isByRule = agent === null) {
     const solutions = versions.map((one) => evidence.solutionOf(one));
     const sources = versions.flatMap((one) => one.context.changes.source.map(({ path }) => path));
     // A new file of some author must not choose the language, or be the example of an import.
@@ -59,7 +62,7 @@ export function openElection(
       ballots: context.settings.vote.ballots,
       observes: true,
       read: false,
-      settlesByBallot: agent !== null,
+      settlesByBallot: !isByRule || (before.rounds > 0 && agent !== null),
       judgesByIssue: true,
       issue,
     };
@@ -69,13 +72,18 @@ export function openElection(
         return askForScript(task, harness, { context, agent, versions, sideOf });
       }
       assert(task.role === "review", "a vote asks only for scripts and ballots");
-      if (agent) return askForBallot(task, context, agent);
+      if (agent && !isByRule) return askForBallot(task, context, agent);
       return { kind: "review", marks: task.findings.map((one) => markByRule(one, evidence.known)) };
     }
     async function runCalls(own: Contender | null, script: string | undefined) {
       const sides = [sideOf(own), sideOf(null)] as const;
       const rows = script && harness ? await observeSteadily({ harness, script }, ...sides) : [];
-      return [...rows.map((row) => ({ script: 1, ...row })), ...(await evidence.cellsOf(own))];
+      // It is the issue's own, so a version that misses it is out, as with an example of a brief.
+      example ??= rows[0]?.input;
+      return [
+        ...rows.map((row) => ({ script: Number(row.input !== example), ...row })),
+        ...(await evidence.cellsOf(own)),
+      ];
     }
     async function observe({ version, scripts }: ObservationTask): Promise<Observation> {
       const own = versions.find(({ solution }) => solution.key === version?.key) ?? null;
@@ -85,14 +93,19 @@ export function openElection(
       return { of, cells: shown, suites: own ? await evidence.runsOf(own) : [] };
     }
 
-    // More of the existing tests may have run since the last call.
-    election = { ...election, observations: [] };
+    // More of the existing tests may have run since the last call, or its ballots have failed.
+    const isFailedBallot = ({ role, round }: DrawnSample) =>
+      role === "review" && round >= before.rounds;
+    election = {
+      samples: election.samples.filter((one) => !isFailedBallot(one)),
+      observations: [],
+    };
     before = { ...before, suites: evidence.shared.map(({ suite }) => suite) };
     for (;;) {
       const next = examineSolutions(election, solutions, before, panels);
       if (next.kind === "examined") before = next;
       if (next.kind !== "open") return next;
-      const role = agent && next.tasks[0]?.role;
+      const role = !isByRule && next.tasks[0]?.role;
       if (role) onStep?.(`asking the model for ${role === "script" ? "a script" : "ballots"}`);
       const samples = next.tasks.map(async (task) => {
         const { role: own, round, n } = task;

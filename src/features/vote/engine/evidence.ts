@@ -4,6 +4,7 @@ import { isWorkingResult } from "../../../core/comparison/script-output.ts";
 import type { Cell, Solution, Suite, SuiteRun } from "../../../core/election/election.ts";
 import { withChanges } from "../../../core/tree.ts";
 import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
 import { causeIn, namesWith, type Trial } from "../../../core/verify/usable-test-command.ts";
 import { observeSteadily } from "../../../engine/agents/probes.ts";
 import { leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
@@ -13,12 +14,12 @@ import { comparePublicNames } from "../../check/engine/public-names.ts";
 import { firstTestsOf } from "../../check/engine/suites.ts";
 import { failuresOf, runTestFiles } from "../../check/engine/tests.ts";
 import { varyTests } from "../../check/engine/varied-tests.ts";
-import type { KnownFaults } from "../model/count.ts";
+import { allCases, type KnownFaults } from "../model/count.ts";
 import { existingSuite } from "../model/standings.ts";
-import { casesMax, patchOf, type Contender } from "./admit.ts";
+import { patchOf, type Contender } from "./admit.ts";
 
 function runOf({ key, cases }: Pick<Suite, "key" | "cases">, trial: Trial | null): SuiteRun {
-  const unrun = (why: string) => [{ name: "(all cases)", error: `They do not run: ${why}` }];
+  const unrun = (why: string) => [{ name: allCases, error: `They do not run: ${why}` }];
   if (!trial) return { suite: key, passed: [], failed: unrun("there is no test command") };
   const passed = cases.filter((name) => trial.report.tests.get(name) === "passed");
   const named = cases.filter((name) => trial.report.tests.get(name) === "failed");
@@ -28,7 +29,17 @@ function runOf({ key, cases }: Pick<Suite, "key" | "cases">, trial: Trial | null
   return { suite: key, passed, failed: unrun(causeIn(trial.outcome.output)) };
 }
 
-/** One author's tests. Only the cases that pass on its own code count; null if there are none. */
+const casesMax = 12;
+
+/** Many tests may fail for one cause, so those with a new kind of error come first. */
+function sampleOf(failed: SuiteRun["failed"]): SuiteRun["failed"] {
+  const kindOf = ({ error }: SuiteRun["failed"][number]) =>
+    error.replace(/\n.*/su, "").replace(/\d+|"[^"]*"|'[^']*'/gu, "");
+  const kinds = [...Map.groupBy(failed, kindOf).values()];
+  return [0, 1, 2].flatMap((nth) => kinds.flatMap((same) => same[nth] ?? [])).slice(0, casesMax);
+}
+
+/** One author's tests: those that pass on its code, and its new ones that fail there. */
 async function shareSuite(author: Contender) {
   const { context, suites } = author;
   const { tests } = context.changes;
@@ -39,8 +50,14 @@ async function shareSuite(author: Contender) {
   const tryOn = ({ context: own, suites: found, code }: Contender) =>
     runTestFiles("head", found, withChanges(code, tests), files, own);
   const own = await tryOn(author);
-  const cases = own ? namesWith(own.report, "passed") : [];
-  if (!own || cases.length === 0) return null;
+  if (!own) return null;
+  const isNew = (name: string) => suites.base?.trial.report.tests.has(name) === false;
+  const failing = namesWith(own.report, "failed").filter(isNew);
+  if (failing.length > 0) {
+    context.doubts.push(`${author.name} fails tests of its own: ${shortList(failing)}.`);
+  }
+  const cases = [...namesWith(own.report, "passed"), ...failing];
+  if (cases.length === 0) return null;
   const patch = { ...patchOf(tests, context), cases };
   const withTests = withChanges(context.base.tree, tests);
   const before = await runTestFiles("base", suites, withTests, files, context);
@@ -82,7 +99,7 @@ async function findDifferences(finder: Contender) {
     .map((one) => ({ ...one, finder }));
 }
 
-/** Script 0 is that of a brief, and script 1 is an agent's. */
+/** The first call of an agent's script counts as script 0, and its others as script 1. */
 const firstVariedScript = 2;
 
 /** Each version's differences from today, as calls that run on every version. */
@@ -131,7 +148,8 @@ export async function gatherEvidence(
   const { cellsOf, regressions } = await shareCalls(versions);
 
   const known: KnownFaults = {
-    isRegression: ({ input, result }) =>
+    isRegression: ({ script, input, today, result }) =>
+      (script < firstVariedScript && isWorkingResult(today) && !isWorkingResult(result)) ||
       regressions.some(
         (one) => inputOf(one) === input && (one.after === result || !isWorkingResult(result)),
       ),
@@ -148,9 +166,14 @@ export async function gatherEvidence(
     shared,
     known,
     cellsOf,
-    passesToday: (suite: string, name: string): boolean =>
-      suite === existingSuite ||
-      shared.some((one) => one.suite.key === suite && one.today?.passed.includes(name)),
+    /** Whether a test passes on a version, or on today's code. Null if it did not run there. */
+    passes(version: Contender | null, suite: string, name: string): boolean | null {
+      const own = shared.find((one) => one.suite.key === suite);
+      const run = version ? own?.runs.get(version.solution.key) : own?.today;
+      if (own ? run?.passed.includes(name) : (version?.passed.has(name) ?? true)) return true;
+      const failed = (own ? run?.failed : version?.broken) ?? [];
+      return failed.some((one) => [name, allCases].includes(one.name)) ? false : null;
+    },
     solutionOf(one: Contender): Solution {
       const { suite } = shared.find(({ author }) => author.name === one.name) ?? {};
       return { ...one.solution, ...(suite && { suite }) };
@@ -158,14 +181,25 @@ export async function gatherEvidence(
     /** An existing test that it breaks is listed once, although the suites have it too. */
     async runsOf(version: Contender): Promise<readonly SuiteRun[]> {
       const { broken } = version;
-      const existing = broken.map((one) => ({ ...one, error: `It passes today.\n${one.error}` }));
+      const existing = sampleOf(broken).map((one) => ({
+        ...one,
+        error: `It passes today.\n${one.error}`,
+      }));
       const runs: SuiteRun[] = [{ suite: existingSuite, passed: [], failed: existing }];
       for (const one of shared) {
         const run = await one.runOn(version);
-        const failed = run.failed.filter(({ name }) => !broken.some((b) => b.name === name));
-        runs.push({ ...run, failed: failed.slice(0, casesMax) });
+        const isListed = (name: string) =>
+          one.today?.passed.includes(name) && broken.some((known) => known.name === name);
+        runs.push({ ...run, failed: sampleOf(run.failed.filter(({ name }) => !isListed(name))) });
       }
       return runs;
+    },
+    /** Says if ballots saw only some of the existing tests that it breaks. */
+    unjudgedIn({ name, broken }: Contender): readonly string[] {
+      const seen = sampleOf(broken).length;
+      return seen < broken.length
+        ? [`${name} breaks ${broken.length} existing tests, of which ${seen} were judged.`]
+        : [];
     },
     /** Whether it passes all of some tests that today's code fails. */
     passesNewTests: (key: string): boolean =>

@@ -34,9 +34,11 @@ export async function makeOffer(
   { verdict, winner }: VoteResult,
   election: HeldElection,
 ): Promise<{ offer?: Offer; commits?: readonly OfferedCommit[]; note?: string }> {
-  const { contenders, candidates, evidence, isJudged } = election;
+  const { contenders, versions, candidates, evidence, isJudged } = election;
   const key = verdict === "refused" ? bestCandidate(candidates)?.patch.key : undefined;
-  const start = contenders.find(({ name, solution }) => name === winner || solution.key === key);
+  const start =
+    versions.find(({ name, solution }) => name === winner || solution.key === key) ??
+    contenders.find(({ name }) => name === winner);
   const candidate = candidates.find(({ patch }) => patch.key === start?.solution.key);
   if (!start || !candidate) return {};
   const mayRepair = isJudged && candidate.refused.length > 0;
@@ -90,16 +92,22 @@ async function repair(
   if (!admitted || !("solution" in admitted)) return null;
   const known = versions.find(({ solution }) => solution.key === admitted.solution.key);
   if (known) return null;
-  const repaired = { ...admitted, ...(await admitted.testWidely()) };
+  const repaired = { ...admitted, ...(await admitted.testWidely(start.suspectFiles)) };
   const examined = await examine([...versions, repaired]);
   if (examined.kind === "blocked") return null;
   const [own] = candidatesOf([evidence.solutionOf(repaired)], examined.ruled);
-  return own?.refused.length === 0 ? repaired : null;
+  // A test of the candidate's own may pin the fault, and would make the branch red.
+  const brought = evidence.shared.find(({ author }) => author.name === start.name);
+  const isGreen = !brought?.runs.get(repaired.solution.key)?.failed.length;
+  const breaksMore = repaired.broken.some(
+    ({ name }) => !start.broken.some((one) => one.name === name),
+  );
+  return own?.refused.length === 0 && isGreen && !breaksMore ? repaired : null;
 }
 
 /**
  * Adds each rival's tests that pass on `best` and show something, because today's code or another
- * candidate fails them. Those that clash with the tests so far are left out.
+ * candidate fails them. Those with a red flag, or that clash with the tests so far, are left out.
  */
 async function addTests(best: Contender, start: Contender, shared: readonly SharedSuite[]) {
   const { context, suites, solution } = best;
@@ -107,12 +115,15 @@ async function addTests(best: Contender, start: Contender, shared: readonly Shar
   const authors: string[] = [];
   for (const { author, suite, files, runs } of shared) {
     const showsFault = suite.red || [...runs.values()].some(({ failed }) => failed.length > 0);
-    if (author === start || !showsFault || runs.get(solution.key)?.failed.length !== 0) continue;
-    const withTests = withChanges(context.base.tree, author.context.changes.tests);
+    if (author.name === start.name || !showsFault || runs.get(solution.key)?.failed.length !== 0)
+      continue;
+    const { tests } = author.context.changes;
+    if (author.solution.flags.length > 0 || tests.some(({ entry }) => entry === null)) continue;
+    const withTests = withChanges(context.base.tree, tests);
     const merged = mergeTrees(context.base.tree, withTests, tree);
     if (merged.conflicts.length > 0 || changesBetween(tree, merged.tree).length === 0) continue;
     // Tests that were merged into one file have not run together yet.
-    const isMixed = author.context.changes.tests.some(
+    const isMixed = tests.some(
       ({ path }) => merged.tree.get(path)?.content !== withTests.get(path)?.content,
     );
     const trial = isMixed ? await runTestFiles("head", suites, merged.tree, files, context) : null;

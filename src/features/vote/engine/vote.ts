@@ -1,8 +1,9 @@
 // A vote from its candidates to its result: admission, election, more tests on the best, and an
 // offer that improves on it.
 import { issueText } from "../../../core/brief/issue.ts";
-import { candidatesOf } from "../../../core/election/classes-and-ties.ts";
+import { candidatesOf, resultsIn } from "../../../core/election/classes-and-ties.ts";
 import { assert } from "../../../core/kernel.ts";
+import type { Path } from "../../../core/tree.ts";
 import type { CheckContext, CheckMeans } from "../../check/engine/context.ts";
 import { countVote } from "../model/count.ts";
 import { undecided, type HeldVote } from "../model/result.ts";
@@ -38,25 +39,19 @@ export async function holdVote(poll: Poll, means: CheckMeans): Promise<HeldVote>
   if (untested[0] && means.agent === null) return { result: undecided(untested[0]) };
 
   const evidence = await gatherEvidence(contenders, versionsOf(contenders), means);
-  const byModel = await elect(issue, contenders, evidence, first.context);
-  // Without ballots, the tests still show something.
-  const elected =
-    byModel.kind === "blocked"
-      ? await elect(issue, contenders, evidence, { ...first.context, agent: null })
-      : byModel;
-  assert(elected.kind !== "blocked", "fixed rules judge every finding");
-
+  const elected = await elect(issue, contenders, evidence, first.context);
+  const { versions, isJudged, doubts } = elected;
+  const passes = (key: string | null, suite: string, name: string) =>
+    evidence.passes(versions.find(({ solution }) => solution.key === key) ?? null, suite, name);
   const named = admitted.map((one) => ("solution" in one ? { ...one, ...one.solution } : one));
-  const result = resultOf(named, elected, evidence, elected.isJudged);
-  const {
-    commits,
-    offer = null,
-    note,
-  } = await makeOffer(result, { ...elected, contenders, evidence, admit });
+  const result = resultOf(named, elected, { ...evidence, passes }, isJudged);
+  const held = { ...elected, contenders, evidence, admit };
+  const { commits, offer = null, note } = await makeOffer(result, held);
   const notes = [
-    ...(byModel.kind === "blocked" ? [`Only fixed rules judged, after ${byModel.cause}.`] : []),
+    ...doubts,
     ...untested,
-    ...[...contenders, ...elected.versions].flatMap(({ name, notes: own, context }) => [
+    ...versions.flatMap((one) => evidence.unjudgedIn(one)),
+    ...[...contenders, ...versions].flatMap(({ name, notes: own, context }) => [
       ...own.map((text) => `${name}: ${text}`),
       ...context.doubts,
     ]),
@@ -73,34 +68,44 @@ async function elect(
   context: CheckContext,
 ) {
   const examine = openElection(issue, evidence, context);
-  const isJudged = context.agent !== null;
-  async function judge(versions: readonly Contender[]) {
-    const examined = await examine(versions);
-    if (examined.kind === "blocked") return examined;
-    const solutions = contenders.map((one) => evidence.solutionOf(one));
+  // Of those with the same code, the one with the fewest red flags stands for all.
+  const sorted = contenders.toSorted((a, b) => a.solution.flags.length - b.solution.flags.length);
+  const solutions = sorted.map((one) => evidence.solutionOf(one));
+  const doubts: string[] = [];
+  async function judge(versions: readonly Contender[], hasBallots: boolean, wasJudged: boolean) {
+    const first = await examine(versions, !hasBallots);
+    if (first.kind === "blocked") doubts.push(`Fixed rules had to judge, after ${first.cause}.`);
+    const examined = first.kind === "blocked" ? await examine(versions, true) : first;
+    assert(examined.kind !== "blocked", "fixed rules judge every finding");
+    const isJudged = wasJudged || (hasBallots && first === examined);
     const candidates = candidatesOf(solutions, examined.ruled);
     const count = countVote(candidates, examined.ruled, isJudged);
-    return { ...examined, candidates, count, versions, examine, isJudged };
+    return { ...examined, candidates, count, versions, examine, isJudged, doubts };
   }
-  const first = await judge(versionsOf(contenders));
-  if (first.kind === "blocked" || !first.count.best || first.count.tie) return first;
-  return await judge(await testBest(first.count.best.patch.key, first.versions, context));
+  const first = await judge(versionsOf(sorted), context.agent !== null, false);
+  const { count, versions, ruled, isJudged } = first;
+  if (context.agent && !resultsIn(ruled).some(({ script }) => script <= 1)) {
+    doubts.push("The model wrote no script that runs, so no call of it was compared.");
+  }
+  if (!count.best || count.tie) return first;
+  return await judge(await testBest(count.best.patch.key, versions, context), isJudged, isJudged);
 }
 
 /** Runs more of the existing tests on the best version, and on all if it breaks one of those. */
 async function testBest(key: string, versions: readonly Contender[], { onStep }: CheckMeans) {
-  async function widen(one: Contender): Promise<Contender> {
+  async function widen(one: Contender, files: readonly Path[]): Promise<Contender> {
     onStep?.(`running more of the existing tests on ${one.name}`);
-    const { broken, notes } = await one.testWidely();
-    const more = broken.filter(({ name }) => !one.broken.some((known) => known.name === name));
-    return { ...one, broken: [...one.broken, ...more], notes };
+    const tested = await one.testWidely(files);
+    const more = tested.broken.filter(({ name }) => !one.broken.some((old) => old.name === name));
+    return { ...one, ...tested, broken: [...one.broken, ...more] };
   }
   const best = versions.find(({ solution }) => solution.key === key);
-  const tested = best && (await widen(best));
-  const breaksMore = tested?.broken.length !== best?.broken.length;
+  assert(best !== undefined, "the best is one of the versions");
+  const tested = await widen(best, []);
+  const breaksMore = tested.broken.length > best.broken.length;
   const all: Contender[] = [];
   for (const one of versions) {
-    all.push(tested && one === best ? tested : breaksMore ? await widen(one) : one);
+    all.push(one === best ? tested : breaksMore ? await widen(one, tested.suspectFiles) : one);
   }
   return all;
 }

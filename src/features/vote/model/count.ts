@@ -23,12 +23,19 @@ export interface Count {
 const openIn = ({ findings }: Candidate): readonly RuledFinding[] =>
   findings.filter(({ verdict }) => verdict === "open");
 
-/** What counts against a candidate, the gravest first. What ballots leave open is a question. */
-const faultsOf = (one: Candidate, isJudged: boolean): readonly number[] => [
+/** What counts against a candidate, the gravest first. */
+const faultsOf = (one: Candidate): readonly number[] => [
   one.refused.length,
   -one.findings.filter(({ prevails }) => prevails).length,
-  isJudged ? 0 : openIn(one).length,
 ];
+
+/** Anybody can add tests that a rival fails, so their number says nothing. */
+const failsMoreThan = (a: Candidate, b: Candidate): boolean => {
+  const testsOf = (one: Candidate) =>
+    new Set(openIn(one).map((open) => (open.kind === "case" ? open.suite + open.name : open.id)));
+  const [own, other] = [testsOf(a), testsOf(b)];
+  return own.size > other.size && [...other].every((name) => own.has(name));
+};
 
 const behaviourOf = (one: Candidate): string =>
   [one.class, ...openIn(one).map(({ id }) => id)].join();
@@ -38,16 +45,12 @@ const authorsOf = (all: readonly Candidate[]): number =>
 export const bestCandidate = (all: readonly Candidate[]) => bestOf(all, { putsFaultsFirst: true });
 
 /**
- * Whether it solves part of the issue, and fails no test. A script begins with the issue's own
- * example, and then looks for what the candidates leave undone, of which it often finds much.
+ * Whether it solves part of the issue, with the issue's own example, and fails no test. A script
+ * looks for what the candidates leave undone, and often finds something in each.
  */
-function isPartlyRight({ findings, refused }: Candidate): boolean {
-  const results = resultsIn(findings);
-  return (
-    results.some(({ verdict }) => verdict === "asked") &&
-    refused.every((one) => one.kind === "result" && one !== results[0])
-  );
-}
+const isPartlyRight = ({ findings, refused }: Candidate): boolean =>
+  resultsIn(findings).some(({ verdict }) => verdict === "asked") &&
+  refused.every((one) => one.kind === "result" && one.script > 0);
 
 /** @param isJudged ballots have read the issue, so agreement settles nothing they left open. */
 export function countVote(
@@ -56,14 +59,18 @@ export function countVote(
   isJudged: boolean,
 ): Count {
   function compareFaults(a: Candidate, b: Candidate): number {
-    const others = faultsOf(b, isJudged);
-    return faultsOf(a, isJudged).reduce((order, count, i) => order || count - (others[i] ?? 0), 0);
+    const others = faultsOf(b);
+    return faultsOf(a).reduce((order, count, i) => order || count - (others[i] ?? 0), 0);
   }
   const sound = candidates.filter((one) => one.class !== null);
   const viable = (sound.length > 0 ? sound : candidates.filter(isPartlyRight)).toSorted(
     compareFaults,
   );
-  const top = viable.filter((one) => viable[0] && compareFaults(one, viable[0]) === 0);
+  const fewest = viable.filter((one) => viable[0] && compareFaults(one, viable[0]) === 0);
+  // What ballots leave open is a question, and counts against nobody.
+  const top = fewest.filter(
+    (one) => isJudged || !fewest.some((other) => failsMoreThan(one, other)),
+  );
   const [largest = [], second = []] = [...Map.groupBy(top, behaviourOf).values()].toSorted(
     (a, b) => authorsOf(b) - authorsOf(a),
   );
@@ -76,6 +83,9 @@ export function countVote(
   const leaders = tie ? top : largest;
   return { best: bestCandidate(leaders), viable, leaders, tie };
 }
+
+/** The name under which tests fail that do not even load. */
+export const allCases = "(all cases)";
 
 /** What fixed rules know, where no model can read the issue. */
 export interface KnownFaults {
@@ -90,6 +100,8 @@ export function markByRule(finding: Finding, known: KnownFaults): Mark {
   const mark = (verdict: Mark["verdict"], why = "") => ({ finding: finding.id, verdict, why });
   if (finding.kind === "version") return mark("fine");
   if (finding.kind === "case") {
+    // They probably use a name that only their author's code has.
+    if (finding.name === allCases) return mark("fine");
     return known.isFault(finding) ? mark("breaks", "it passes today") : mark("open");
   }
   if (finding.result === finding.today) return mark("fine");

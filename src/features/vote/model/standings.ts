@@ -85,20 +85,28 @@ const rowKey = (one: RuledFinding): string =>
 interface RowTerms {
   /** By the numbers in findings. */
   readonly scripts: readonly string[];
-  passesToday(suite: string, name: string): boolean;
+  /** @param key of a version; null for today's code. @returns null if it did not run there. */
+  passes(key: string | null, suite: string, name: string): boolean | null;
 }
 
 function rowOf(same: readonly RuledFinding[], columns: readonly Column[], terms: RowTerms) {
   const [first] = same;
   if (!first || first.kind === "version") return [];
+  function endOf(key: string | null, { suite, name }: { suite: string; name: string }) {
+    const passes = terms.passes(key, suite, name);
+    return passes === null ? null : passes ? "passes" : "fails";
+  }
   const results = columns.map((column) => {
     if (!("candidate" in column)) return null;
     const own = same.find((one) => column.candidate.findings.includes(one));
-    if (!own) return first.kind === "case" ? { text: "passes", isWrong: false } : null;
+    if (!own) {
+      const text = first.kind === "case" && endOf(column.candidate.patch.key, first);
+      return text ? { text, isWrong: false } : null;
+    }
     return { text: own.kind === "result" ? own.result : "fails", isWrong: isRefused(own) };
   });
   if (first.kind === "case") {
-    const today = terms.passesToday(first.suite, first.name) ? "passes" : "fails";
+    const today = endOf(null, first) ?? "?";
     return { setup: [], call: `the test "${first.name}"`, today, results };
   }
   const setup = setupFor(first.input, terms.scripts[first.script] ?? "");
@@ -159,7 +167,7 @@ interface Counted extends Examination {
 export function resultOf(
   named: readonly Named[],
   { candidates, count, ruled, ...examined }: Counted,
-  tests: Pick<RowTerms, "passesToday"> & { passesNewTests(key: string): boolean },
+  tests: Pick<RowTerms, "passes"> & { passesNewTests(key: string): boolean },
   isJudged: boolean,
 ): VoteResult {
   const { best, tie } = count;
@@ -175,10 +183,13 @@ export function resultOf(
       : isShown(best)
         ? null
         : unshown;
-  const own = columns.find((one) => "candidate" in one && one.candidate === best);
+  const [own] = columns
+    .filter((one) => "candidate" in one)
+    .filter(({ candidate }) => candidate === best)
+    .toSorted((a, b) => a.flags.length - b.flags.length);
   const winner = because === null ? (own?.name ?? null) : null;
   const open = tie ?? (isJudged ? best?.findings.find((one) => one.verdict === "open") : undefined);
-  const scripts = ["", ...examined.scripts];
+  const scripts = [examined.scripts[0] ?? "", ...examined.scripts];
   return {
     verdict: !best ? "refused" : winner === null ? "undecided" : "elected",
     winner,
