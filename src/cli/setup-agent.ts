@@ -119,7 +119,7 @@ export async function withSetupMeans<T>(
 /** An agent within the budget that a run would have. Call `finish` once its result is kept. */
 function openAgent(
   { checkout, config, sandbox, stop, onStep, total }: SetupCaller,
-  { model, models }: ChosenModel,
+  { model, models, small }: ChosenModel,
 ) {
   const file = openCacheFile(checkout, ".unfinished.json");
   const state = unfinishedShape.safeParse(file.read()).data ?? {
@@ -128,7 +128,7 @@ function openAgent(
     conversation: null,
   };
   const { spent } = state;
-  const draws = drawsFor(config, models, config.roles?.brief);
+  const draws = drawsFor(config, models, config.roles?.brief, 0, small);
   const caller = { who: "The setup agent", model, draws, onStep, stop };
 
   const agent: SetupAgent = {

@@ -87,18 +87,24 @@ export function addCall(spent: Spent, { microUsd, tokens }: SpendSum): void {
   spent.calls += 1;
 }
 
-/** @param n the number of the conversation, from 0. Without a wanted model, they alternate. */
+/**
+ * @param n the number of the conversation, from 0. Without a wanted model, they alternate.
+ * @param small models that failed the self-check. They answer only if the settings demand it.
+ */
 export function drawsFor(
   config: Config,
   models: readonly string[],
   wanted?: string | null,
   n = 0,
+  small: readonly string[] = [],
 ): Caller["draws"] {
   const selected = selectModels(config, models);
-  const name = selected.find((one) => one === wanted) ?? selected[n % selected.length] ?? "";
+  const capable = selected.filter((one) => !small.includes(one));
+  const name =
+    selected.find((one) => one === wanted) ?? capable[n % capable.length] ?? selected[0] ?? "";
   const how = { variant: 0, temperature: temperatureOf(n, 0), seed: n + 1 };
   const drawOf = (one: string): Draw => ({ ...how, model: models.indexOf(one), effort: "medium" });
-  return [drawOf(name), ...selected.filter((one) => one !== name).map(drawOf)];
+  return [drawOf(name), ...capable.filter((one) => one !== name).map(drawOf)];
 }
 
 /** Adds each call's cost to `spent`. Throws Refusal where all models fail or the budget ends. */

@@ -52,6 +52,14 @@ describe("the day's account", () => {
   });
 });
 
+it.each(["a", null])(
+  "gives no call to a model that failed the self-check (wanted: %s)",
+  (wanted) => {
+    const draws = drawsFor(defaultConfig, ["small", "a", "b"], wanted, 0, ["small"]);
+    expect(draws.map(({ model }) => model)).toEqual([1, 2]);
+  },
+);
+
 describe("the calls of a local check or vote", () => {
   const names = ["gpt", "claude"];
 
