@@ -3,6 +3,7 @@ import { openBook } from "../adapters/answer-book/model.ts";
 import { readBook } from "../adapters/answer-book/parse.ts";
 import { machineClock } from "../adapters/clock.ts";
 import { openModel } from "../adapters/models/model.ts";
+import { claudeKeyRemedy } from "../adapters/models/routes.ts";
 import { dayLimits, parseModelSettings } from "../adapters/models/settings.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
@@ -29,7 +30,10 @@ export async function readJobModel(
   if (book !== null) return await readBookModel(book, env["QUORUM_SEED"] || "1");
   const settings = parseModelSettings(env, inputNames(env));
   if (!settings.ok) return no(settings.error.map(inWorkflowWords));
-  for (const note of settings.value.notes) log.warn({}, note);
+  const keys =
+    settings.value.models.length > 1 ? "one key per model, separated by commas" : "Anthropic's key";
+  const remedy = `Set the input \`model-key\` to ${keys}.`;
+  for (const note of settings.value.notes) log.warn({}, note.replace(claudeKeyRemedy, remedy));
   return ok({
     names: settings.value.models.map(({ name }) => name),
     seed: null,

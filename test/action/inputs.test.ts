@@ -74,6 +74,16 @@ it.each([
   close();
 });
 
+it.each([
+  ["gpt-6.2-sol,claude-sonnet-5-5", "one key per model, separated by commas"],
+  ["claude-sonnet-5-5", "Anthropic's key"],
+])("says where the key for Claude belongs with %s", async (INPUT_MODEL, words) => {
+  const warn = vi.fn<typeof silent.warn>();
+  await readJobModel(settingsOf({ INPUT_MODEL, "INPUT_MODEL-KEY": "k" }), { ...silent, warn });
+  const note = `api.openai.com does not serve claude-sonnet-5-5. Set the input \`model-key\` to`;
+  expect(warn.mock.calls).toEqual([[{}, `${note} ${words}.`]]);
+});
+
 it("prefers an input to its variable, and takes the variable for an empty input", () => {
   const { env } = settingsOf({ INPUT_MODEL: "a", QUORUM_MODEL: "b", OPENAI_API_KEY: "key" });
   expect(env).toMatchObject({ QUORUM_MODEL: "a", OPENAI_API_KEY: "key" });

@@ -65,6 +65,8 @@ const openaiAddress = "api.openai.com";
 
 const keyPrefixes = [
   ["sk-ant-", anthropicAddress],
+  ["sk-proj-", openaiAddress],
+  ["sk-svcacct-", openaiAddress],
   ["sk-or-", "openrouter.ai"],
   ["gsk_", "api.groq.com"],
   ["AIza", "generativelanguage.googleapis.com"],
@@ -80,15 +82,17 @@ export const addressForKey = (key: string): string =>
 export const providerAt = (address: string): string =>
   urlOf(address)?.hostname.replace(/^\w+\.(?=api\.openai\.com$)/, "") ?? "";
 
-/** Whether the key is plainly not that of the provider at this address. A gateway takes any. */
-export function isForeignKey(key: string, address: string): boolean {
-  const known = [["sk-", openaiAddress], ...keyPrefixes] as const;
-  const [owner, host] = [providerAt(addressForKey(key)), providerAt(address)];
-  return (
-    owner !== host &&
-    known.some(([prefix]) => key.startsWith(prefix)) &&
-    known.some(([, other]) => providerAt(other) === host)
-  );
+/**
+ * Whether the key is plainly not that of the provider at this address.
+ * @param hasOtherKey the address gets another key, too. Otherwise a gateway takes any.
+ */
+export function isForeignKey(key: string, address: string, hasOtherKey: boolean): boolean {
+  const host = providerAt(address);
+  if (providerAt(addressForKey(key)) === host) return false;
+  const isKnown = ownModelsOnly.test(host) || providers.some((one) => one.host.test(host));
+  const namesProvider = keyPrefixes.some(([prefix]) => key.startsWith(prefix));
+  // The keys of many gateways begin with "sk-", as OpenAI's older ones do.
+  return namesProvider ? isKnown || hasOtherKey : isKnown && key.startsWith("sk-");
 }
 
 /** Whether this host is known to have no Claude models. Any gateway may have them. */

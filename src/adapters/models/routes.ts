@@ -37,7 +37,7 @@ export function readRoutes(
   complain: ComplainOfRoute,
 ): readonly Route[] {
   const keys = splitList(env["OPENAI_API_KEY"]);
-  const addresses = splitAddresses(env["OPENAI_BASE_URL"]);
+  const addresses = splitAddresses(env["OPENAI_BASE_URL"] ?? "", names.length);
   const apiNames = splitList(env["QUORUM_MODEL_API"]?.toLowerCase());
   const anthropicKey = unquote(env["ANTHROPIC_API_KEY"] ?? "");
   registerSecrets([...keys, anthropicKey]);
@@ -76,9 +76,16 @@ export function readRoutes(
   return paired;
 }
 
-/** A comma between the values of a query, as in `?tags=a,b`, begins no second address. */
-export const splitAddresses = (text = ""): readonly string[] =>
-  /^[^,?]*\?[^,]*(,[^,.:/]+)+$/.test(text) ? [text.trim()] : splitList(text);
+/** A comma in a query, as in `?tags=a,b`, splits only before `http(s)://` or an empty value. */
+export function splitAddresses(text: string, models: number): readonly string[] {
+  if (models === 1) return [unquote(text)];
+  const addresses: string[] = [];
+  for (const part of text.split(",")) {
+    const isInQuery = addresses.at(-1)?.includes("?") && !/^(https?:\/\/|$)/i.test(unquote(part));
+    addresses.push(isInQuery ? `${addresses.pop()},${part}` : part);
+  }
+  return addresses.map(unquote);
+}
 
 interface GivenRoute extends Omit<Route, "access"> {
   readonly key: string;
@@ -101,6 +108,7 @@ function readRoute(given: GivenRoute, complain: ComplainOfRoute): readonly Route
 }
 
 const hostOf = ({ access }: Route): string => new URL(access.baseUrl).host;
+const addressOf = ({ baseUrl }: ServerAccess): string => baseUrl.replace(/\/v1$/, "");
 const countHosts = (routes: readonly Route[]): number => new Set(routes.map(hostOf)).size;
 
 /** A single key beside several addresses belongs to the one server that needs a key. */
@@ -117,7 +125,12 @@ function withKeyAtOneHost(routes: readonly Route[], complain: ComplainOfRoute): 
 /** Lists are easily put in the wrong order, which must be found before anything is sent. */
 function checkPairs(env: Env, routes: readonly Route[], complain: ComplainOfRoute): void {
   const listed = routes.filter(({ prefix }) => prefix === "OPENAI");
-  const wrong = listed.find(({ access }) => isForeignKey(access.apiKey, access.baseUrl));
+  const wrong = listed.find(({ access }) => {
+    const hasOtherKey = listed.some(
+      (one) => addressOf(one.access) === addressOf(access) && one.access.apiKey !== access.apiKey,
+    );
+    return isForeignKey(access.apiKey, access.baseUrl, hasOtherKey);
+  });
   if (wrong) {
     complain("OPENAI_API_KEY", `has another provider's key for ${wrong.name} at ${hostOf(wrong)}`);
   }
@@ -137,8 +150,10 @@ export function variablesOf({ prefix }: Route, env: Env): Readonly<Record<string
   };
 }
 
+export const claudeKeyRemedy = "Set ANTHROPIC_API_KEY for it.";
+
 /** A sentence for each Claude model that is asked where there is none. */
 export const misroutedNotes = (routes: readonly Route[]): readonly string[] =>
   routes
     .filter(({ name, access }) => isClaude(name) && lacksClaude(access.baseUrl))
-    .map((one) => `${hostOf(one)} does not serve ${one.name}. Set ANTHROPIC_API_KEY for it.`);
+    .map((one) => `${hostOf(one)} does not serve ${one.name}. ${claudeKeyRemedy}`);

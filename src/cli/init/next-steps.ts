@@ -1,6 +1,7 @@
 // What `init` tells the person to do next, with links into their repository on GitHub.
 import { isLocal } from "../../adapters/http.ts";
 import { splitAddresses } from "../../adapters/models/routes.ts";
+import { splitList } from "../../core/config/variables.ts";
 import type { Remote } from "./remote.ts";
 import {
   releaseTag,
@@ -19,6 +20,9 @@ interface WorkflowSetup {
   readonly otherCi: readonly string[];
 }
 
+const countModels = ({ inputs }: WorkflowSetup["options"]): number =>
+  splitList(inputs["model"]).length;
+
 /** What `init` tells the person to do next, with links into their repository on GitHub. */
 export function nextSteps(setup: WorkflowSetup): string {
   const { options, remote } = setup;
@@ -26,8 +30,10 @@ export function nextSteps(setup: WorkflowSetup): string {
   const at = (path: string, menu: string): string =>
     `\n   ${remote ? `${remote.site}/${remote.repository}/${path}` : menu}`;
   const secrets = at("settings/secrets/actions/new", "Settings > Secrets and variables > Actions");
+  const keys =
+    countModels(options) > 1 ? "one key per model, separated by commas," : "your model's key";
   const steps = [
-    `Add your model's key as the repository secret ${secretNames.modelKey}:${secrets}`,
+    `Add ${keys} as the repository secret ${secretNames.modelKey}:${secrets}`,
     options.usesApp
       ? `Install your GitHub App on the repository. Add its ID as the secret ${secretNames.appId}` +
         `\n   and its private key as ${secretNames.privateKey}. The App needs no webhook.`
@@ -45,7 +51,9 @@ export function nextSteps(setup: WorkflowSetup): string {
 }
 
 function setupNotes({ options, name, remote, otherCi }: WorkflowSetup): readonly string[] {
-  const localUrl = splitAddresses(options.inputs["base-url"]).find(isLocal);
+  const localUrl = splitAddresses(options.inputs["base-url"] ?? "", countModels(options)).find(
+    isLocal,
+  );
   return [
     name.uses === unpublishedAction &&
       "The workflow cannot run yet: Quorum has no public repository, so `uses:` names none.\n" +

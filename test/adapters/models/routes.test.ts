@@ -42,12 +42,25 @@ describe("two models", () => {
     [{ OPENAI_API_KEY: "", OPENAI_BASE_URL: "localhost," }, ["localhost chat none", atAnthropic]],
     [{ OPENAI_BASE_URL: "localhost,", QUORUM_MODEL: "a,b" }, ["localhost chat none", atOpenai]],
     [
-      { OPENAI_API_KEY: "c,d", OPENAI_BASE_URL: "c.example/v1?v=1,d.example" },
+      { OPENAI_API_KEY: "c,d", OPENAI_BASE_URL: "c.example/v1?v=1,https://d.example" },
       ["c.example chat c", "d.example chat d"],
     ],
     // These servers may have Claude models themselves.
     [{ OPENAI_BASE_URL: "gateway.example/v1" }, twice("gateway.example chat sk-a")],
     [{ OPENAI_BASE_URL: "gateway.example/v1?tags=a,b" }, twice("gateway.example chat sk-a")],
+    [{ OPENAI_API_KEY: "sk-or-c", OPENAI_BASE_URL: "c.example" }, twice("c.example chat sk-or-c")],
+    [
+      { OPENAI_API_KEY: "AIzaC,AIzaC", OPENAI_BASE_URL: "c.example" },
+      twice("c.example chat AIzaC"),
+    ],
+    [
+      { OPENAI_API_KEY: "sk-c,sk-d", OPENAI_BASE_URL: "c.example" },
+      ["c.example chat sk-c", "c.example chat sk-d"],
+    ],
+    [
+      { OPENAI_API_KEY: "c,sk-ant-d", OPENAI_BASE_URL: "c.example/openai,c.example/anthropic" },
+      ["c.example chat c", "c.example anthropic sk-ant-d"],
+    ],
     [{ OPENAI_BASE_URL: "localhost:4000" }, twice("localhost:4000 chat sk-a")],
     [{ OPENAI_API_KEY: "sk-or-c" }, twice("openrouter.ai chat sk-or-c")],
     [{ OPENAI_API_KEY: "" }, twice(atAnthropic)],
@@ -84,6 +97,18 @@ describe("two models", () => {
     expect(parseModelSettings({ ...mixed, ...env })).toEqual({ ok: false, error });
   });
 
+  it.each([
+    ["c,sk-ant-d", "api.mistral.ai/v1", "b at api.mistral.ai"],
+    ["c,sk-ant-d", "c.example/v1", "b at c.example"],
+    ["sk-c,sk-proj-d", "c.example,c.example/v1", "b at c.example"],
+    ["sk-ant-d,c", "api.mistral.ai/v1,api.anthropic.com", "a at api.mistral.ai"],
+    ["sk-d,c", "c.openai.azure.com,api.openai.com", "a at c.openai.azure.com"],
+  ])("with the keys %s at %s are refused", (OPENAI_API_KEY, OPENAI_BASE_URL, words) => {
+    const error = [expect.stringContaining(`has another provider's key for ${words}`)];
+    const env = { OPENAI_API_KEY, OPENAI_BASE_URL, QUORUM_MODEL: "a,b" };
+    expect(parseModelSettings(env)).toEqual({ ok: false, error });
+  });
+
   it("can be checked without their keys", () => {
     const env = { OPENAI_BASE_URL: `${google},c.example`, QUORUM_MODEL: "a,b" };
     expect(parseModelSettings({ ...env, OPENAI_API_KEY: placeholderKeys(env) }).ok).toBe(true);
@@ -108,6 +133,16 @@ describe("two models", () => {
     parseModelSettings({ OPENAI_API_KEY: keys.join() });
     expect(keys.map(redact)).toEqual(["[redacted]", "[redacted]"]);
   });
+});
+
+it.each([
+  ["a", "https://c.example/v1?to=x,https://d.example", [{ to: "x,https://d.example" }]],
+  ["a,b", "c.example/v1?m=gpt-4.1,gpt-4.2", [{ m: "gpt-4.1,gpt-4.2" }, { m: "gpt-4.1,gpt-4.2" }]],
+  ["a,b", "c.example/v1?t=a,b&v=1.0, https://d.example", [{ t: "a,b", v: "1.0" }, {}]],
+  ["a,b,c", "c.example/v1?t=a,b,,d.example/v1?t=c,d", [{ t: "a,b" }, {}, { t: "c,d" }]],
+])("the models %s keep the commas in the query of %s", (QUORUM_MODEL, OPENAI_BASE_URL, queries) => {
+  const { models } = settingsOf({ QUORUM_MODEL, OPENAI_BASE_URL, OPENAI_API_KEY: QUORUM_MODEL });
+  expect(models.map(({ access }) => access.query)).toEqual(queries);
 });
 
 /** Keeps all headers and bodies that the host receives. */

@@ -130,6 +130,11 @@ it("takes flags before variables, carries limits along, and never writes the key
   expect(written(repo) + said).not.toContain(model.OPENAI_API_KEY);
 });
 
+it("asks for a key for each of several models", async () => {
+  const { said } = await init(repository(), "--model", "gpt-6.2-sol,claude-sonnet-5-5");
+  expect(said).toContain("1. Add one key per model, separated by commas, as the repository secret");
+});
+
 it("names the models that the repository's settings ask for", async () => {
   const repo = repository({ ".github/quorum.yml": "models: [a, b]" });
   await init(repo);
