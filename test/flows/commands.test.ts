@@ -19,6 +19,7 @@ const malformed: Readonly<Record<string, string>> = {
   contract: "contract R1\nfunction: a.js",
   choose: "choose",
   check: "check all",
+  vote: "vote soon",
   fix: "fix",
   status: "status u1",
   why: "why not",

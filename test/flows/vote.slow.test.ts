@@ -93,7 +93,10 @@ it("compares the pull requests that would close an issue, in one comment", async
   const [report = "", ...others] = await s.reports();
   expect(report).toContain(`**Quorum:** #${a.pull} wins the vote.`);
   expect(report).toContain("| `round(-1.5)` | `-1` | `-2` | ❌ <code>&#x40;octo &#x7c; x</code> |");
-  expect(await s.head(/`(quorum\/\S+)`/u.exec(report)?.[1] ?? "")).toMatch(/^\w{40}$/u);
+  const offered = await s.head(/`(quorum\/\S+)`/u.exec(report)?.[1] ?? "");
+  expect(await s.files(offered ?? "")).toEqual(
+    expect.arrayContaining(["later", "more.test.js", "verdict"]),
+  );
   expect((await s.pulls()).map(({ state }) => state)).toEqual(["open", "open", "open"]);
   expect([others, s.engine.live(), s.logged]).toEqual([[], [], []]);
 });
@@ -102,8 +105,10 @@ it("gives a fork the base's packages, and pushes none of its code", async () => 
   const s = await open();
   const own = await s.attempt("a");
   const fork = await s.admin.openForkPull(name, "eve", "Mine", { verdict: "fork" });
+  await s.admin.comment(name, "ann", s.issue, `See #${own.pull}.`);
   await s.say(`/quorum vote #${own.pull}, #${fork}`);
   await s.pass(minute);
+  expect(JSON.stringify(s.polls[0]?.issue)).not.toMatch(/Tidy up|\/quorum/u);
   expect(s.polls[0]?.entrants.map(({ isForeign }) => isForeign)).toEqual([false, true]);
   const [report] = await s.reports();
   expect(report).toContain("```diff\n+more");
@@ -124,6 +129,9 @@ it("ends with a stop, another vote or its issue, and holds up no run", async () 
   expect([s.jobs.running, s.engine.live().length]).toEqual([1, 1]);
   expect(await s.say("/quorum run anyway")).toBe("Done");
   expect([s.jobs.running, s.engine.live().length]).toEqual([1, 2]);
+  await s.say("/quorum stop");
+  expect(s.engine.live().map(({ phase }) => phase.kind)).toEqual(["stopped", "stopped"]);
+  await s.say("/quorum vote");
   await s.admin.closeIssue(name, "ann", s.issue);
   await s.pass(minute);
   expect(s.jobs.running).toBe(0);

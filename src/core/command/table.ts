@@ -190,7 +190,7 @@ export const commands: readonly Command[] = [
     verb: "vote",
     usage: "vote [#12 #15]",
     needs: "write",
-    help: "Compares the pull requests for an issue, or those named, and says which is right.",
+    help: "Compares the pull requests for an issue, or those named, and elects one.",
     effect(args) {
       const words = args.split(/[\s,]+|\b(?:and|or|vs\.?)\s/iu).filter(Boolean);
       const numbers = words.map((one) => Number(/^#?(\d{1,9})\.?$/u.exec(one)?.[1]));

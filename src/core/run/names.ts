@@ -44,9 +44,11 @@ export const issueOf = (id: RunId): number => Number.parseInt(shortName(id), 10)
 export const runOfCheck = (externalId: string): RunId | null =>
   parseRunId(externalId.split(":")[0] ?? "");
 
-/** The run that a branch is named after; null for any other branch. */
-export const runOfBranch = (repositoryId: number, branch: string): RunId | null =>
-  parseRunId(`${repositoryId}/${/^quorum\/([^.]+)/.exec(branch)?.[1] ?? ""}`);
+/** The run that works on a branch; null for any other, such as the one that a vote offers. */
+export function runOfBranch(repositoryId: number, branch: string): RunId | null {
+  const id = parseRunId(`${repositoryId}/${/^quorum\/([^.]+)/.exec(branch)?.[1] ?? ""}`);
+  return id && isVote(id) ? null : id;
+}
 
 /** `7-k3fa`: the part of the id that branches carry. */
 export const shortName = (id: RunId): string => id.slice(id.indexOf("/") + 1);

@@ -5,7 +5,6 @@ import { parseCommands, type ParsedCommand } from "../../../core/command/parse.t
 import * as replies from "../../../core/command/replies.ts";
 import { commandOf } from "../../../core/command/table.ts";
 import { assert, no, ok, unreachable, type Result } from "../../../core/kernel.ts";
-import { checkCommands } from "../../../core/report/command-replies.ts";
 import { settingsInEffect } from "../../../core/report/settings.ts";
 import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../core/run/names.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
@@ -25,7 +24,7 @@ import {
   type CommentOutcome,
 } from "./reply.ts";
 import { ageMsMax, readBase, requestRun, type TriggerContext } from "./start.ts";
-import { requestVote } from "./vote.ts";
+import { findVote, requestVote } from "./vote.ts";
 
 /** Bounds the replies of deliveries that were given up. */
 const unsentMax = 1000;
@@ -170,8 +169,14 @@ async function performEffect(
     }
     case "report":
     case "tell": {
-      const suitsVote = effect.kind === "report" || checkCommands.includes(effect.event.kind);
-      const run = (suitsVote && findVote(context, comment)) || (await findRun(context, comment));
+      const own = await findRun(context, comment);
+      const about = effect.kind === "report" ? "report" : effect.event.kind;
+      const vote = await findVote(context, comment, about, own);
+      // An issue's runs take each key once.
+      if (vote?.isBeside && effect.kind === "tell") {
+        await context.runs.tell(vote.id, { ...effect.event, key: `${key}:vote` });
+      }
+      const run = vote && !vote.isBeside ? vote.id : own;
       if (run === null) return no(issue.isPull ? noRunOnPullText : noRunText);
       if (effect.kind === "report")
         return answerWith(await retryUntilLoaded(() => context.runs.words(run, effect.about)));
@@ -188,14 +193,6 @@ async function performEffect(
     default:
       return unreachable(effect);
   }
-}
-
-/** A run that works on the issue comes before a vote, and a stopped vote after any open run. */
-function findVote({ runs }: TriggerContext, { place, issue }: CommentOutcome): RunId | null {
-  const [vote] = runs.runsOf(place.repository.id, issue.number, "votes");
-  const others = runs.runsOf(place.repository.id, issue.number).map(({ standing }) => standing);
-  if (!vote || vote.standing === "over" || others.includes("live")) return null;
-  return vote.standing === "live" || others.every((one) => one === "over") ? vote.id : null;
 }
 
 /** Only its branch ties a pull request to a run: anybody can write a text or name a fork's. */

@@ -309,9 +309,9 @@ const commentShape = z.object({
   updated_at: z.string(),
 });
 
-/** A verb with at most one argument says nothing about the issue. */
+/** A verb with at most one argument says nothing about the issue, and neither does a vote. */
 export const isBareCommand = (body: string): boolean =>
-  /^[/@]quorum(?:[^\S\n]+[\w-]+){0,2}(?: anyway)?[.!]?$/i.test(body.trim());
+  /^[/@]quorum(?:[^\S\n]+[\w-]+){0,2}(?: anyway)?[.!]?$|^[/@]quorum vote\b.*$/i.test(body.trim());
 
 /** GitHub's times are whole seconds, so an edit in the trigger's second may have followed it. */
 export const wasWrittenBefore = (created: string, updated: string, until: Instant): boolean =>

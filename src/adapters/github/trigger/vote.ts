@@ -2,9 +2,11 @@
 // waits for another run there nor holds one up.
 import { projectHolding, settingsFor } from "../../../core/config/monorepo-projects.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
+import { checkCommands } from "../../../core/report/command-replies.ts";
 import { code } from "../../../core/report/markdown.ts";
-import { voteId } from "../../../core/run/names.ts";
+import { voteId, type RunId } from "../../../core/run/names.ts";
 import type { VotedPull } from "../../../core/run/started.ts";
+import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { candidatesMax, candidatesMin } from "../../../features/vote/model/result.ts";
 import { NotFound } from "../api/errors.ts";
@@ -81,6 +83,32 @@ export function requestVote(
   });
 }
 
+/**
+ * The open vote that a command on its issue is meant for. A stop reaches both it and the issue's
+ * run. Any other command goes to the run, unless only the vote has halted.
+ */
+export async function findVote(
+  { runs }: TriggerContext,
+  { place, issue }: CommentOutcome,
+  command: string,
+  run: RunId | null,
+): Promise<{ readonly id: RunId; readonly isBeside: boolean } | null> {
+  const [vote] = runs.runsOf(place.repository.id, issue.number, "votes");
+  if (!vote || vote.standing === "over") return null;
+  if (command !== "report" && !checkCommands.includes(command)) return null;
+  const [own, other] = await retryUntilLoaded(() => [runs.read(vote.id), run && runs.read(run)]);
+  if (!other || isOver(other)) return { id: vote.id, isBeside: false };
+  if (command === "stopped") {
+    return vote.standing === "stopped"
+      ? null
+      : { id: vote.id, isBeside: other.phase.kind !== "stopped" };
+  }
+  const hasHalted = (one: Run | null | undefined) =>
+    ["blocked", "stopped"].includes(one?.phase.kind ?? "");
+  const isMeant = command !== "report" && hasHalted(own) && !hasHalted(other);
+  return isMeant ? { id: vote.id, isBeside: false } : null;
+}
+
 export async function endVotes(
   { runs, clock }: TriggerContext,
   { repository }: RepositoryPlace,
@@ -119,9 +147,11 @@ async function readPulls(
       },
     );
     if (pull?.state !== "open") return notHeld(`#${number} is no open pull request here.`);
-    if (pull.branch === null && pull.pushedAt > Date.parse(at)) {
+    // A stranger can open or link a pull request after the command, which nobody then has seen.
+    const changedAt = Math.max(pull.pushedAt, named.length > 0 ? 0 : pull.updatedAt);
+    if (pull.branch === null && changedAt > Date.parse(at)) {
       return notHeld(
-        `the fork of #${number} has had a push since. Look at it, then comment again.`,
+        `#${number} is from a fork, and has changed since. Look at it, then comment again.`,
       );
     }
     const [first = pull] = pulls;

@@ -41,7 +41,7 @@ export async function makeOffer(
     contenders.find(({ name }) => name === winner);
   const candidate = candidates.find(({ patch }) => patch.key === start?.solution.key);
   if (!start || !candidate) return {};
-  const mayRepair = isJudged && candidate.refused.length > 0;
+  const mayRepair = isJudged && start.suites.base !== null && candidate.refused.length > 0;
   const repaired = mayRepair ? await repair(start, candidate, election) : null;
   const note = mayRepair && !repaired ? { note: `A repair of ${start.name} did not succeed.` } : {};
   if (!repaired && winner === null) return note;
@@ -91,7 +91,8 @@ async function repair(
     }));
   if (!admitted || !("solution" in admitted)) return null;
   const known = versions.find(({ solution }) => solution.key === admitted.solution.key);
-  if (known) return null;
+  const isFlagged = admitted.solution.flags.some((id) => !start.solution.flags.includes(id));
+  if (known || isFlagged) return null;
   const repaired = { ...admitted, ...(await admitted.testWidely(start.suspectFiles)) };
   const examined = await examine([...versions, repaired]);
   if (examined.kind === "blocked") return null;

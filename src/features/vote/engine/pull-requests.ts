@@ -1,15 +1,18 @@
 // The two actions of a vote on GitHub: holding it among pull requests, and showing its result.
 import { assert } from "../../../core/kernel.ts";
-import { applyEdits } from "../../../core/patch/apply.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { spentText } from "../../../core/report/terminal/live.ts";
 import type { ActionOf } from "../../../core/run/action.ts";
 import { runBranch, statusMarker } from "../../../core/run/names.ts";
 import type { VotedPull } from "../../../core/run/started.ts";
 import type { ActionContext, ActionOutcome } from "../../../engine/actions/context.ts";
+import { OutsideError } from "../../../engine/ports.ts";
+import { redact, redactedJson } from "../../../engine/secrets.ts";
+import { changesBetween } from "../../../engine/tree/merge.ts";
 import { baseProject } from "../../../engine/verification/sandbox.ts";
 import { withMeansOfRun } from "../../check/engine/pull-request.ts";
 import { quotableText } from "../../linked-material/model/material.ts";
-import type { HeldVote } from "../model/result.ts";
+import type { HeldVote, VoteResult } from "../model/result.ts";
 import { pullName, voteComment } from "../report/comment.ts";
 import { entrantOf, type Entrant } from "./poll.ts";
 
@@ -24,56 +27,78 @@ export function voteOnPulls(
   return withMeansOfRun(action, context, async (means) => {
     const tree = await trees.at(run, base.head);
     const entrants: Entrant[] = [];
-    for (const pull of pulls) {
-      const sides = { base: await trees.at(run, pull.base), head: await trees.at(run, pull.head) };
-      entrants.push({ ...entrantOf(pullName(pull), sides, tree), isForeign: pull.isFork });
-    }
+    for (const pull of pulls) entrants.push(await readEntrant(pull, context));
+    // The issue may mention a candidate, whose words and author must not become part of it.
+    const texts = (material?.texts ?? []).filter(
+      ({ name }) => !pulls.some(({ number }) => new RegExp(`[#/]${number}\\b`, "u").test(name)),
+    );
+    const linked = quotableText(material && { ...material, texts });
     const poll = {
       project: baseProject(repository, { head: base.head, tree }, config, project?.path),
       settings: { ...config, project },
-      issue: { ...issue, body: [issue.body, quotableText(material)].join("\n\n").trimEnd() },
+      issue: { ...issue, body: [issue.body, linked].join("\n\n").trimEnd() },
       entrants,
     };
-    return { result: null, vote: await vote(poll, means) };
+    return { result: null, vote: storable(await vote(poll, means), pulls) };
   });
+}
+
+async function readEntrant(pull: VotedPull, { run, trees }: ActionContext): Promise<Entrant> {
+  const sides = { base: await trees.at(run, pull.base), head: await trees.at(run, pull.head) };
+  const base = await trees.at(run, run.started.base.head);
+  return { ...entrantOf(pullName(pull), sides, base), isForeign: pull.isFork };
+}
+
+const editCharsMax = 200_000;
+
+/**
+ * The vote without secrets, and without commits that are not to be pushed. A fork's code would run
+ * in CI with the repository's secrets, and the agent of a repair has read about every candidate.
+ */
+function storable({ result, commits }: HeldVote, pulls: readonly VotedPull[]): HeldVote {
+  const { on, repairs = [], testsOf = [] } = result.offer ?? {};
+  const hasPart = (name: string) => name === on || repairs.length > 0 || testsOf.includes(name);
+  const isForeign = pulls.some((one) => one.isFork && hasPart(pullName(one)));
+  const edits = JSON.stringify(commits ?? []);
+  const mayPush = commits && !isForeign && edits.length <= editCharsMax && redact(edits) === edits;
+  return { result: JSON.parse(redactedJson(result)) as VoteResult, ...(mayPush && { commits }) };
 }
 
 /** Throws OutsideError. @returns the id of the comment. */
 export async function publishVote(context: ActionContext): Promise<number> {
   const { run, github } = context;
-  const { check, issue, imported, run: id } = run.started;
-  const pulls = check?.pulls ?? [];
+  const { issue, imported, run: id } = run.started;
   // Anybody with write access can have written an imported result.
-  const branch = run.voted && !imported ? await pushOffer(run.voted, pulls, context) : null;
+  const branch = run.voted && !imported ? await pushOffer(run.voted, context) : null;
   const body = `${voteComment(run, branch)}\n\n<sub>${spentText(run)}</sub>`;
   return await github.comment(issue.number, statusMarker(id), body);
 }
 
-/**
- * A fork's code would run in CI with the repository's secrets, so nothing is pushed that it has a
- * part in. The agent of a repair has read about every candidate.
- * @returns the branch; null if there is none.
- */
+/** Pushes the tree that was tried, which has the base merged in. @returns the branch, if any. */
 async function pushOffer(
-  { result: { offer }, commits = [] }: HeldVote,
-  pulls: readonly VotedPull[],
-  { run, github, trees }: ActionContext,
+  { result: { offer }, commits }: HeldVote,
+  context: ActionContext,
 ): Promise<string | null> {
-  const start = pulls.find((one) => pullName(one) === offer?.on);
-  if (!offer || !start) return null;
-  const hasPart = (one: VotedPull): boolean =>
-    one === start || offer.repairs.length > 0 || offer.testsOf.includes(pullName(one));
-  if (pulls.some((one) => one.isFork && hasPart(one))) return null;
-  const tree = await trees.at(run, start.head);
-  const changes = applyEdits(
-    tree,
-    commits.flatMap(({ edits }) => edits),
-  );
-  // The edits were made after the base was merged in, and may not fit an outdated pull request.
-  if (!changes.ok) return null;
-  const [branch, onto] = [runBranch(run.started.run), start.head];
-  const message = commits.map((one) => one.message).join("\n\n");
-  const draft = { branch, parents: [onto], onto, message, expected: null } as const;
-  const pushed = await github.commit({ ...draft, changes: changes.value });
-  return pushed.ok ? branch : null;
+  const { run, github, trees } = context;
+  const { check, base, run: id } = run.started;
+  const start = check?.pulls?.find((one) => pullName(one) === offer?.on);
+  if (!commits || !start) return null;
+  try {
+    const entrant = await readEntrant(start, context);
+    assert("tree" in entrant, "an offer is made on a candidate that applies");
+    const tree = commits.reduce((one, { edits }) => treeAfterEdits(one, edits), entrant.tree);
+    const pushed = await github.commit({
+      branch: runBranch(id),
+      parents: start.base === base.head ? [start.head] : [start.head, base.head],
+      onto: start.head,
+      changes: changesBetween(await trees.at(run, start.head), tree),
+      message: commits.map(({ message }) => message).join("\n\n"),
+      expected: null,
+    });
+    return pushed.ok ? runBranch(id) : null;
+  } catch (error) {
+    // A branch rule must not cost the result. The comment then has the patch.
+    if (error instanceof OutsideError && error.lasting) return null;
+    throw error;
+  }
 }
