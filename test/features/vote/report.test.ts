@@ -6,24 +6,32 @@ import { voteText } from "../../../src/features/vote/report/terminal.ts";
 const page = (cell: string) => `"<html><body><table class='prices'>${cell}</table></body></html>"`;
 const given = (text: string, isWrong = false) => ({ text, isWrong });
 
+const setup = ["const cart = new Cart();", "cart.add(1);"];
+
 const result: VoteResult = {
   ...undecided(""),
   verdict: "elected",
   winner: "b",
   because: null,
   candidates: [
-    { name: "a", standing: "refused", reasons: ["first fault", "second fault"], flags: [] },
+    {
+      name: "a",
+      standing: "refused",
+      reasons: ["`pad('a  b')` is wrong", "second fault"],
+      flags: [],
+    },
     { name: "gone", standing: "left out", reasons: ["it changes no code"], flags: [] },
     { name: "b", standing: "winner", reasons: [], flags: [] },
   ],
   rows: [
     { setup: [], call: 'pad("a")', today: '"a"', results: [given('"a "'), null, given('"a  "')] },
     {
-      setup: ["const cart = new Cart();"],
+      setup,
       call: "render(cart)",
       today: page("<td>"),
       results: [given(page("<td>"), true), null, given(page("<th>"))],
     },
+    { setup, call: "cart.size", today: "0", results: [null, null, given("1")] },
   ],
   offer: { on: "b", repairs: [], testsOf: ["a"], diff: "", branch: "x", repository: "/tmp/a b" },
 };

@@ -33,9 +33,10 @@ function tableText(result: VoteResult): string {
 
 function standingText(candidate: RankedCandidate): string {
   const { words, points } = standingOf(candidate);
-  return [`${flat(candidate.name)} ${words}`, ...points.map((one) => `  ${flat(one, 600)}`)].join(
-    "\n",
-  );
+  return [
+    `${flat(candidate.name)} ${words}`,
+    ...points.map((one) => `  ${exact(clipText(one, 700))}`),
+  ].join("\n");
 }
 
 function offerText(offer: Offer | null): string {

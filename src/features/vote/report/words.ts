@@ -32,7 +32,8 @@ export function tableOf(
 ) {
   const shown = [...candidates.entries()].filter(([, one]) => one.standing !== "left out");
   const names = shown.map(([, { name }]) => name);
-  let numbered = 0;
+  /** Those of the numbered rows. */
+  const setups: string[] = [];
   function rowOf({ setup, call, today, results }: VoteRow): TableRow {
     const own = shown.map(([i]) => results[i] ?? null);
     const texts = [today, ...own.flatMap((one) => one?.text ?? [])];
@@ -56,14 +57,16 @@ export function tableOf(
         ? []
         : `${same.map(([, name]) => name).join(", ")}: ${clipAround(text, texts, wholeCharsMax)}`,
     );
+    const earlier = setup.length > 1 ? setups.indexOf(setup.join("\n")) + 1 : 0;
+    const before = earlier > 0 ? [`(after the set-up of [${earlier}])`] : setup;
     return {
       call: call.split("\n").at(-1) ?? "",
-      number: isLong ? (numbered += 1) : null,
+      number: isLong ? setups.push(setup.join("\n")) : null,
       today: cut(today),
       cells: own.map(
         (one) => one && { ...one, text: isCut && one.text === today ? "as today" : cut(one.text) },
       ),
-      whole: { call: [...setup, call].join("\n"), results: isCut ? whole : [] },
+      whole: { call: [...before, call].join("\n"), results: isCut ? whole : [] },
     };
   }
   return { names, rows: rows.map(rowOf) };
