@@ -17,7 +17,7 @@ const result: VoteResult = {
     {
       name: "a",
       standing: "refused",
-      reasons: ["`pad('a  b')` is wrong", "second fault"],
+      reasons: ["pad('a  b') is wrong", "second fault"],
       flags: [],
     },
     { name: "gone", standing: "left out", reasons: ["it changes no code"], flags: [] },

@@ -45,12 +45,15 @@ const authorsOf = (all: readonly Candidate[]): number =>
 export const bestCandidate = (all: readonly Candidate[]) => bestOf(all, { putsFaultsFirst: true });
 
 /**
- * Whether it solves part of the issue, with the issue's own example, and fails no test. A script
+ * Whether it fails no test, and solves the issue's own example or most of what was tried. A script
  * looks for what the candidates leave undone, and often finds something in each.
  */
-const isPartlyRight = ({ findings, refused }: Candidate): boolean =>
-  resultsIn(findings).some(({ verdict }) => verdict === "asked") &&
-  refused.every((one) => one.kind === "result" && one.script > 0);
+function isPartlyRight({ findings, refused }: Candidate): boolean {
+  const solved = resultsIn(findings).filter(({ verdict }) => verdict === "asked").length;
+  const missed = resultsIn(refused);
+  const needed = missed.some(({ script }) => script === 0) ? missed.length + 1 : 1;
+  return missed.length === refused.length && solved >= needed;
+}
 
 /** @param isJudged ballots have read the issue, so agreement settles nothing they left open. */
 export function countVote(
