@@ -41,14 +41,18 @@ it("shows where long results differ, keeps their spaces, and gives one fault of 
     "                  today                             a           b
     pad("a")          "a"                               "a "        "a  "
     [1] render(cart)  …ices'><td></table></body></htm…  ✗ as today  …ices'><th></table></body></htm…
+    [2] cart.size     0                                 ?           1
 
     [1] const cart = new Cart();
+        cart.add(1);
         render(cart)
           today, a: "<html><body><table class='prices'><td></table></body></html>"
           b: "<html><body><table class='prices'><th></table></body></html>"
+    [2] (after the set-up of [1])
+        cart.size
 
     a is refused:
-      first fault
+      pad('a  b') is wrong
     gone is left out:
       it changes no code
     b wins.
