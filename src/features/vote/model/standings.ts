@@ -9,6 +9,7 @@ import {
 import type { Examination } from "../../../core/election/examine.ts";
 import { findingLine, questionOn } from "../../../core/election/question.ts";
 import { assert } from "../../../core/kernel.ts";
+import { clipText } from "../../../core/text/clip.ts";
 import type { Count } from "./count.ts";
 import type { RankedCandidate, VoteResult, VoteRow } from "./result.ts";
 
@@ -37,11 +38,13 @@ export function gravestOf({ findings, refused }: Candidate): readonly RuledFindi
   return [...Map.groupBy(sorted, ({ why }) => why).values()].flatMap((same) => same.slice(0, 1));
 }
 
-/** A run has only new tests among its findings, and a vote also the existing ones. */
-export const reasonOf = (one: RuledFinding): string =>
-  one.kind === "case" && one.suite === existingSuite
+/** The table has the whole call. A run has only new tests, and a vote also the existing ones. */
+export function reasonOf(one: RuledFinding): string {
+  if (one.kind === "result") return findingLine({ ...one, input: clipText(one.input, 100) });
+  return one.kind === "case" && one.suite === existingSuite
     ? `it breaks the test "${one.name}"${one.why && `: ${one.why}`}`
     : findingLine(one);
+}
 
 export const leftOut = ({
   name,
@@ -75,7 +78,7 @@ function shortfallOf({ findings }: Candidate, { best }: Count): string {
     .filter((one) => one.prevails && !findings.includes(one))
     .toSorted((a, b) => sizeOf(a) - sizeOf(b));
   return preferred
-    ? `it would do, but the ballots prefer that ${findingLine({ ...preferred, why: "" })}`
+    ? `it would do, but the ballots prefer that ${reasonOf({ ...preferred, why: "" })}`
     : "fewer candidates give its results";
 }
 

@@ -33,7 +33,7 @@ export function tableOf(
   const shown = [...candidates.entries()].filter(([, one]) => one.standing !== "left out");
   const names = shown.map(([, { name }]) => name);
   /** Those of the numbered rows. */
-  const setups: string[] = [];
+  const setups: (readonly string[])[] = [];
   function rowOf({ setup, call, today, results }: VoteRow): TableRow {
     const own = shown.map(([i]) => results[i] ?? null);
     const texts = [today, ...own.flatMap((one) => one?.text ?? [])];
@@ -57,11 +57,14 @@ export function tableOf(
         ? []
         : `${same.map(([, name]) => name).join(", ")}: ${clipAround(text, texts, wholeCharsMax)}`,
     );
-    const earlier = setup.length > 1 ? setups.indexOf(setup.join("\n")) + 1 : 0;
+    const earlier =
+      setup.length > 1
+        ? setups.findIndex((one) => setup.every((line) => one.includes(line))) + 1
+        : 0;
     const before = earlier > 0 ? [`(after the set-up of [${earlier}])`] : setup;
     return {
       call: call.split("\n").at(-1) ?? "",
-      number: isLong ? setups.push(setup.join("\n")) : null,
+      number: isLong ? setups.push(setup) : null,
       today: cut(today),
       cells: own.map(
         (one) => one && { ...one, text: isCut && one.text === today ? "as today" : cut(one.text) },
