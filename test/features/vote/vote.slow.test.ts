@@ -160,10 +160,14 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     },
   );
 
-  it("lets fixed rules judge if no ballot is usable", async () => {
+  it("elects nobody if no ballot is usable, and still shows what the tests say", async () => {
     const tested = { ...right, ...testOf("other", -1.5, -2) };
-    const { winner, notes } = await vote({ narrow, tested }, scripted("misses: 999\nfine").agent);
-    expect([winner, notes]).toEqual(["tested", [expect.stringContaining("Fixed rules had")]]);
+    const { verdict, standings, notes } = await vote(
+      { narrow, tested },
+      scripted("misses: 999\nfine").agent,
+    );
+    expect([verdict, ...standings]).toEqual(["undecided", "behind", "open"]);
+    expect(notes).toEqual([expect.stringContaining("Fixed rules had")]);
   });
 
   it("asks where the ballots leave the deciding call open, however many agree", async () => {

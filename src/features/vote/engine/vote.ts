@@ -44,7 +44,8 @@ export async function holdVote(poll: Poll, means: CheckMeans): Promise<HeldVote>
   const passes = (key: string | null, suite: string, name: string) =>
     evidence.passes(versions.find(({ solution }) => solution.key === key) ?? null, suite, name);
   const named = admitted.map((one) => ("solution" in one ? { ...one, ...one.solution } : one));
-  const result = resultOf(named, elected, { ...evidence, passes }, isJudged);
+  const ballots = isJudged ? "cast" : means.agent ? "failed" : "none";
+  const result = resultOf(named, elected, { ...evidence, passes }, ballots);
   const held = { ...elected, contenders, evidence, admit };
   const { commits, offer = null, note } = await makeOffer(result, held);
   const notes = [
@@ -87,7 +88,7 @@ async function elect(
   if (context.agent && !resultsIn(ruled).some(({ script }) => script <= 1)) {
     doubts.push("The model wrote no script that runs, so no call of it was compared.");
   }
-  if (!count.best || count.tie) return first;
+  if (!count.best || count.tie || (context.agent && !isJudged)) return first;
   return await judge(await testBest(count.best.patch.key, versions, context), isJudged, isJudged);
 }
 

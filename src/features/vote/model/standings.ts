@@ -166,26 +166,32 @@ interface Counted extends Examination {
   readonly count: Count;
 }
 
-/** @param isJudged a model has cast the ballots. */
+const unjudged = "The model failed, and tests alone decide only in a vote without one.";
+
+/** @param ballots what became of those of a model. */
 export function resultOf(
   named: readonly Named[],
   { candidates, count, ruled, ...examined }: Counted,
   tests: Pick<RowTerms, "passes"> & { passesNewTests(key: string): boolean },
-  isJudged: boolean,
+  ballots: "cast" | "failed" | "none",
 ): VoteResult {
   const { best, tie } = count;
+  const isJudged = ballots === "cast";
   const columns = named.map((one) => columnOf(one, candidates));
   const isShown = ({ findings, patch }: Candidate): boolean =>
     isJudged ||
     tests.passesNewTests(patch.key) ||
     resultsIn(findings).some(({ result, today }) => result !== today);
-  const because = !best
-    ? "Every candidate is refused or left out."
-    : tie
-      ? "The best candidates differ, and nothing that was tried decides between them."
-      : isShown(best)
-        ? null
-        : unshown;
+  const because =
+    ballots === "failed"
+      ? unjudged
+      : !best
+        ? "Every candidate is refused or left out."
+        : tie
+          ? "The best candidates differ, and nothing that was tried decides between them."
+          : isShown(best)
+            ? null
+            : unshown;
   const [own] = columns
     .filter((one) => "candidate" in one)
     .filter(({ candidate }) => candidate === best)
@@ -194,7 +200,7 @@ export function resultOf(
   const open = tie ?? (isJudged ? best?.findings.find((one) => one.verdict === "open") : undefined);
   const scripts = [examined.scripts[0] ?? "", ...examined.scripts];
   return {
-    verdict: !best ? "refused" : winner === null ? "undecided" : "elected",
+    verdict: !best && ballots !== "failed" ? "refused" : winner === null ? "undecided" : "elected",
     winner,
     because,
     question: open ? questionOn(open, candidates, scripts).text : null,

@@ -40,7 +40,7 @@ export function tableOf(
     const isCut = texts.some((one) => one.length > chars.cell);
     const start = isCut ? startOf(texts, chars.cell) : 0;
     function cut(text: string): string {
-      const rest = start > 0 ? `…${text.slice(start)}` : text;
+      const rest = start > 0 && text.length > chars.cell ? `…${text.slice(start)}` : text;
       return rest.length > chars.cell ? `${rest.slice(0, chars.cell - 1)}…` : rest;
     }
     const isLong =
