@@ -7,10 +7,10 @@ import { withFiles } from "../../../src/languages/supervisor.ts";
 type Files = Readonly<Record<string, string>>;
 
 const test = "def test_it():\n    assert True\n";
-const nested = { "shop/cart.py": "x = 1\n", "tests/test_cart.py": test };
+const nested: Files = { "shop/cart.py": "x = 1\n", "tests/test_cart.py": test };
 const fix = { "shop/cart.py": "x = 2\n" };
 
-function scratchOf(files: Files, { before = nested as Files, issue = "" } = {}) {
+function scratchOf(files: Files, { before = nested, issue = "" } = {}) {
   const base = withFiles(new Map(), before);
   return findScratch(base, changesBetween(base, withFiles(base, files)), issue).toSorted();
 }

@@ -40,7 +40,7 @@ export function openElection(
   /** The author's try of a script counts as the first of its two runs. */
   function sideOf(version: Contender | null) {
     const { sandbox } = version?.context.head ?? base;
-    const command: typeof sandbox.command = (job, time = 1, isPatient = false) => {
+    const command: typeof sandbox.command = (job, time, isPatient) => {
       const key = JSON.stringify([treeDigest(job.tree), job.command, time, isPatient]);
       const outcome = outcomes.get(key) ?? sandbox.command(job, time, isPatient);
       outcomes.set(key, outcome);
