@@ -197,7 +197,7 @@ function condenseTraceback(own: readonly string[]): readonly string[] {
 
 /** Before version 6, pytest sorts the attributes. */
 const xmlStart =
-  /<\?xml [^<>]*>(?=<testsuites name="pytest tests">|<testsuites><testsuite [^<>]*\bname="pytest")/u;
+  /<\?xml [^<>]*>(?=<testsuites name="pytest tests">|<testsuites><testsuite[^<>]* name="pytest")/u;
 const entities: Readonly<Record<string, string>> = { lt: "<", gt: ">", amp: "&", quot: '"' };
 
 const decodeEntities = (text: string): string =>

@@ -168,31 +168,38 @@ async function performEffect(
       return started.ok ? answerWith(started.value) : started;
     }
     case "report":
-    case "tell": {
-      const own = await findRun(context, comment);
-      const about = effect.kind === "report" ? "report" : effect.event.kind;
-      const vote = await findVote(context, comment, about, own);
-      // An issue's runs take each key once.
-      if (vote?.isBeside && effect.kind === "tell") {
-        await context.runs.tell(vote.id, { ...effect.event, key: `${key}:vote` });
-      }
-      const run = vote && !vote.isBeside ? vote.id : own;
-      if (run === null) return no(issue.isPull ? noRunOnPullText : noRunText);
-      if (effect.kind === "report")
-        return answerWith(await retryUntilLoaded(() => context.runs.words(run, effect.about)));
-      if (effect.event.kind === "approved") await rereadIssue(context, run, comment, true);
-      // A request in a review thread is read with its review, which also tells its line.
-      if (effect.event.kind === "fixRequested" && comment.thread !== undefined)
-        return answerWith("");
-      const isOnPull = effect.event.kind === "fixRequested" && issue.isPull;
-      const where = isOnPull && { pull: issue.number };
-      const event = { ...effect.event, ...where, writtenAt: Date.parse(comment.at) };
-      const told = await context.runs.tell(run, event);
-      return told.ok ? answerWith("") : told;
-    }
+    case "tell":
+      return await addressRun(invocation, effect, key);
     default:
       return unreachable(effect);
   }
+}
+
+async function addressRun(
+  { context, comment }: Invocation,
+  effect: Extract<CommandEffect, { readonly kind: "report" | "tell" }>,
+  key: string,
+): Promise<CommandResult> {
+  const { issue } = comment;
+  const own = await findRun(context, comment);
+  const about = effect.kind === "report" ? "report" : effect.event.kind;
+  const vote = await findVote(context, comment, about, own);
+  // An issue's runs take each key once.
+  if (vote?.isBeside && effect.kind === "tell") {
+    await context.runs.tell(vote.id, { ...effect.event, key: `${key}:vote` });
+  }
+  const run = vote && !vote.isBeside ? vote.id : own;
+  if (run === null) return no(issue.isPull ? noRunOnPullText : noRunText);
+  if (effect.kind === "report")
+    return answerWith(await retryUntilLoaded(() => context.runs.words(run, effect.about)));
+  if (effect.event.kind === "approved") await rereadIssue(context, run, comment, true);
+  // A request in a review thread is read with its review, which also tells its line.
+  if (effect.event.kind === "fixRequested" && comment.thread !== undefined) return answerWith("");
+  const isOnPull = effect.event.kind === "fixRequested" && issue.isPull;
+  const where = isOnPull && { pull: issue.number };
+  const event = { ...effect.event, ...where, writtenAt: Date.parse(comment.at) };
+  const told = await context.runs.tell(run, event);
+  return told.ok ? answerWith("") : told;
 }
 
 /** Only its branch ties a pull request to a run: anybody can write a text or name a fork's. */
