@@ -9,7 +9,7 @@ import { makeTokens } from "../../../src/adapters/github/api/tokens.ts";
 import type { NewsAddress, Runs, RunStanding } from "../../../src/adapters/github/runs-port.ts";
 import { sha, type Instant } from "../../../src/core/kernel.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import type { RepositoryRef, RunId } from "../../../src/core/run/names.ts";
+import { isVote, type RepositoryRef, type RunId } from "../../../src/core/run/names.ts";
 import type { Started } from "../../../src/core/run/started.ts";
 import type { Log } from "../../../src/engine/log.ts";
 import type { Clock } from "../../../src/engine/ports.ts";
@@ -150,8 +150,9 @@ export function fakeRuns(): FakeRuns {
     live: () => [],
     judges: () => false,
     startedBy: () => [],
-    runsOf: (repositoryId, issue) =>
+    runsOf: (repositoryId, issue, kind) =>
       started
+        .filter((one) => isVote(one.run) === (kind === "votes"))
         .filter((one) => one.repository?.id === repositoryId && one.issue.number === issue)
         .map((one) => ({ id: one.run, standing: standings.get(one.run) ?? "live" })),
     read: () => null,
