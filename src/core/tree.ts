@@ -1,5 +1,6 @@
 // A repository's files at one commit, as plain values. A changed tree shares its unchanged entries
-// with the tree that it was made from.
+// with the tree that it was made from. A unit makes some 60 trees, so what is derived from a base
+// is kept, and only the changed files are read again.
 import { memoizeWeakly, type Brand } from "./kernel.ts";
 
 /**

@@ -53,7 +53,10 @@ export interface LanguageSupport<Name extends string = string> {
 }
 
 export interface Grammar {
-  /** The tree-sitter grammar in its npm package, whose version is pinned exactly. */
+  /**
+   * The tree-sitter grammar in its npm package. Its version is pinned exactly, because another
+   * syntax tree would change stored vote keys.
+   */
   readonly wasm: string;
   /** File extensions, without the dot. */
   readonly extensions: readonly string[];

@@ -1,4 +1,6 @@
 // A worker's lease on its row in the database. All that it holds there is freed with that row.
+// A connection's lock would not do: a worker that is cut off loses its connection while it still
+// runs, so it needs time to stop.
 import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
 import { OutsideError } from "../../engine/ports.ts";

@@ -1,6 +1,7 @@
 // Solvers read the issue for themselves, so the first of them need not wait for the brief. Each
 // writes an early solution beside it. In a plan of one unit, that agent then goes on as the unit's
 // solver of the same number; in any other plan, the solvers of that number are shown its solution.
+// It is tried only once there is a unit, so that every try has the same rules and the base's tests.
 // Journals record one as the event `drafted`, and a run keeps them in `drafts`.
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { isModular } from "../../features/modules/run.ts";

@@ -1,6 +1,7 @@
 // What is known of an open run while it is not in memory: when it is due, and which events on
 // GitHub concern it. A snapshot is derived from the run alone, so one that is missing or outdated
-// is made again from the journal.
+// is made again from the journal. It does not hold the run's state, which would have to be migrated
+// with every change of `evolve`.
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { costOfReadyRun, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
 import { watchedPull } from "../../features/final-pull-request/run/begin.ts";

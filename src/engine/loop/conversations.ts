@@ -1,5 +1,7 @@
 // The conversations of a run's unfinished samples: saved as they grow, so that a retry or the next
-// process buys no reply again, and removed when nobody can continue them.
+// process buys no reply again, and removed when nobody can continue them. They lie in the journal's
+// store, so that a reply is never durable before its cost. They are no events, because they are
+// large and no state depends on them.
 import { sampleKey } from "../../core/run/action.ts";
 import { isEarlySolutionConversation } from "../../core/run/early-solutions.ts";
 import type { Event } from "../../core/run/event.ts";

@@ -1,5 +1,6 @@
 // The ref that holds a repository's journal, over Git's own protocol: a push is an exact
-// compare-and-swap, and none of these requests counts against the API's rate limit.
+// compare-and-swap, and none of these requests counts against the API's rate limit. The REST API
+// would take three of a workflow's 1,000 requests an hour for each save.
 import { hash } from "node:crypto";
 import { deflateSync } from "node:zlib";
 import { z } from "zod";

@@ -1,5 +1,6 @@
 // The commands and labels in a repository, read from GitHub's lists rather than from the job's
-// event: a job also finds what came while it ran, and what no job was started for.
+// event: a job also finds what came while it ran, and what no job was started for. GitHub drops
+// pending jobs, and a stop must reach the job that is running.
 import { z } from "zod";
 import { parseCommand, startsRunIn } from "../../../core/command/parse.ts";
 import type { Instant } from "../../../core/kernel.ts";

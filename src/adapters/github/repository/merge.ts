@@ -1,5 +1,7 @@
 // Merges exactly the head that a pass names: by fast-forward into Quorum's own branches, and
-// elsewhere by the merge method or the merge queue that the branch's rules require.
+// elsewhere by the merge method or the merge queue that the branch's rules require. After a
+// fast-forward, the branch stands at the verified commit itself, and the pull request can stay a
+// draft.
 import { z } from "zod";
 import type { MergeMethod } from "../../../core/gate/branch-rules.ts";
 import type { Pass } from "../../../core/gate/gate.ts";
