@@ -1,5 +1,5 @@
 // Whether a row of a script can be pasted as it is, and which lines of the script it needs if not.
-import { isDocument } from "../context/vendored-files.ts";
+import { isDocument } from "../context/documents.ts";
 import type { Tree } from "../tree.ts";
 import { isShellScript, shellSetupFor } from "./harness.ts";
 

@@ -1,7 +1,7 @@
 // The project of a monorepo that an issue chooses, by name or by its paths, and the settings that
 // apply to it.
 import { inFolder, isInFolder } from "../../languages/manifests.ts";
-import { isDocument } from "../context/vendored-files.ts";
+import { isDocument } from "../context/documents.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { sanitize } from "../text/sanitize.ts";
 import type { Tree } from "../tree.ts";

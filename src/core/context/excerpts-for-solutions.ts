@@ -31,7 +31,8 @@ import {
   testsIn,
   type CodeRef,
 } from "./parts.ts";
-import { isAuxiliary, isDocument } from "./vendored-files.ts";
+import { isDocument } from "./documents.ts";
+import { isAuxiliary } from "./vendored-files.ts";
 import { cutLine, oneLine, openView, sharesOf, takeFitting, type ExcerptView } from "./view.ts";
 
 /** The path of `path`, `path#symbol` or `path 10-80`; null when it is not a valid one. */

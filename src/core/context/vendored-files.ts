@@ -39,7 +39,3 @@ const importsScripts = memoizeWeakly((tree: Tree): boolean =>
       scriptImport.test(content),
   ),
 );
-
-/** Other text files, such as requirements.txt, are read by programs. */
-export const isDocument = (file: string): boolean =>
-  /\.(?:md|mdx|markdown|rst|adoc)$|^docs?\/.*\.txt$/iu.test(file);

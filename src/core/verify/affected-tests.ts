@@ -6,7 +6,7 @@ import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import { anyFile, anyProgram, moduleName } from "../../languages/testing.ts";
 import { nameHash } from "../context/code-index.ts";
 import { stemOf } from "../context/file.ts";
-import { isDocument } from "../context/vendored-files.ts";
+import { isDocument } from "../context/documents.ts";
 import { memoizeByText, memoizeWeakly } from "../kernel.ts";
 import { doubtfulTests, isTestPath } from "../red-flags/test-and-protected-paths.ts";
 import { withoutRepeatNumber } from "../test-output/reader.ts";

@@ -14,7 +14,7 @@ import { codeExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import type { Sources } from "../../core/context/file.ts";
 import { parseRef } from "../../core/context/parts.ts";
 import { lookUp } from "../../core/context/requests.ts";
-import { isDocument } from "../../core/context/vendored-files.ts";
+import { isDocument } from "../../core/context/documents.ts";
 import type { Answer, Task } from "../../core/election/election.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Section } from "../../core/prompts/question.ts";

@@ -1,7 +1,7 @@
 // The assignment of writing or repairing code, and of a unit whose work is only tests. A try runs
 // types, tests, refused inputs and contracts.
 import { testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
-import { isDocument } from "../../core/context/vendored-files.ts";
+import { isDocument } from "../../core/context/documents.ts";
 import type { Lessons, Patch, TaskOf } from "../../core/election/election.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { diffOf } from "../../core/patch/diff.ts";

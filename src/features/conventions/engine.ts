@@ -1,7 +1,7 @@
 // What authors of code are told about documentation, and its part of their try.
 import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
-import { isDocument } from "../../core/context/vendored-files.ts";
+import { isDocument } from "../../core/context/documents.ts";
 import { digest } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Instruction } from "../../core/prompts/code.ts";

@@ -1,7 +1,7 @@
 // What differs for the agents of a plan of modules: their bounds, red flags and tries.
 import { codePathsOf, ownsPath, type Unit } from "../../core/brief/brief.ts";
 import type { BriefBounds } from "../../core/brief/checks-before-ballot.ts";
-import { isDocument } from "../../core/context/vendored-files.ts";
+import { isDocument } from "../../core/context/documents.ts";
 import type { Cell, Patch } from "../../core/election/election.ts";
 import { parsedAt } from "../../core/patch/syntax-port.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";

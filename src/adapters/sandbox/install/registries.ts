@@ -1,8 +1,7 @@
 // The operator's settings for installs: registries, limits and the cache folder. Only Quorum and
 // its operator decide which registries an install may read.
 import { readFileSync } from "node:fs";
-import { homedir } from "node:os";
-import { isAbsolute, join, resolve as resolvePath } from "node:path";
+import { isAbsolute, join } from "node:path";
 import { unescape } from "node:querystring";
 import { parse } from "yaml";
 import { z } from "zod";
@@ -12,6 +11,7 @@ import { registerSecrets } from "../../../engine/secrets.ts";
 import { npmRegistryUrl } from "../../../languages/tooling.ts";
 import { proxiesIn } from "../../http.ts";
 import { isExecutable } from "../find-tools.ts";
+import { cacheFolder } from "./cache-folder.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -273,17 +273,13 @@ export function readInstallSettings(
   if (!["", "off"].includes(micromamba) && !(isAbsolute(micromamba) && isExecutable(micromamba))) {
     complain("QUORUM_MICROMAMBA", "is neither `off` nor the absolute path of a program");
   }
-  const userCache = (): string =>
-    isAbsolute(text("XDG_CACHE_HOME"))
-      ? join(text("XDG_CACHE_HOME"), "quorum")
-      : join(text("HOME") || homedir(), ".cache/quorum");
   const settings = {
     registries: registries.ok ? registries.value : [],
     allowsPublic: allowsPublic === "1",
     micromamba: micromamba || findOnPath("micromamba", text("PATH")),
     isShared: data !== null,
     outbound: proxiesIn(env),
-    folder: resolvePath(text("QUORUM_CACHE") || (data ?? userCache()), "dependencies"),
+    folder: join(cacheFolder(env, data), "dependencies"),
     limitMs: count("QUORUM_INSTALL_SECONDS", 900) * 1000,
     installBytesMax: count("QUORUM_INSTALL_MB", 5000) * mebibyte,
     cacheBytesMax: count("QUORUM_CACHE_MB", 20_000) * mebibyte,

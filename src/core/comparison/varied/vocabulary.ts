@@ -1,6 +1,7 @@
 // What the texts of both sides say about the inputs that are worth trying, and about those that no
 // caller may pass.
-import { hasNoCallers, isDocument } from "../../context/vendored-files.ts";
+import { isDocument } from "../../context/documents.ts";
+import { hasNoCallers } from "../../context/vendored-files.ts";
 import { isTestPath } from "../../red-flags/test-and-protected-paths.ts";
 import { isSameEntry, textAt, type Path, type Tree } from "../../tree.ts";
 import { findHunks } from "../undo-one-edit.ts";

@@ -9,7 +9,8 @@ import {
   type UpdatedPackage,
 } from "../../../core/comparison/updated-packages.ts";
 import type { Config } from "../../../core/config/settings.ts";
-import { hasNoCallers, isDocument } from "../../../core/context/vendored-files.ts";
+import { isDocument } from "../../../core/context/documents.ts";
+import { hasNoCallers } from "../../../core/context/vendored-files.ts";
 import { memoizeWeakly } from "../../../core/kernel.ts";
 import type { Syntax } from "../../../core/patch/syntax-port.ts";
 import { statedRecipe } from "../../../core/recipe/workflows.ts";

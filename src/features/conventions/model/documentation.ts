@@ -1,7 +1,7 @@
 // The documentation that a repository expects with a change, what an answer lacks of it, and
 // whether the answer's examples run as stated.
 import type { readRows } from "../../../core/comparison/script-output.ts";
-import { isDocument } from "../../../core/context/vendored-files.ts";
+import { isDocument } from "../../../core/context/documents.ts";
 import type { DocPart, DocsStatus } from "../../../core/election/election.ts";
 import { parsedAt, type Syntax } from "../../../core/patch/syntax-port.ts";
 import { isPublic, unpublishedPath } from "../../../core/red-flags/broken-references.ts";

@@ -1,7 +1,7 @@
 // How a repository wants contributions to look, which is found once and stored in the run's first
 // event, and how titles are put into its form.
 import { z } from "zod";
-import { isDocument } from "../../../core/context/vendored-files.ts";
+import { isDocument } from "../../../core/context/documents.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Tree } from "../../../core/tree.ts";
 import {
