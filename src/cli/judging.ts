@@ -41,6 +41,11 @@ export const sharedOptions = {
     value: "KIND",
     help: "none or openai (default: openai if a key or server is set)",
   },
+  probe: {
+    type: "string",
+    value: "FILE",
+    help: "calls of your own to compare; - reads them from standard input",
+  },
   test: { type: "string", value: "COMMAND", help: "the test command (default: detected)" },
   project: { type: "string", value: "NAME", help: "the project of a monorepo" },
   budget: { type: "string", value: "USD", help: "the most to spend (default: budget.runUsd)" },

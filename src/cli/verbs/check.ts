@@ -18,12 +18,13 @@ import {
   sharedOptions,
   withCheckMeans,
 } from "../judging.ts";
+import { probeOf, withoutProbe } from "../probe-file.ts";
 import type { Spent } from "../spending.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
 
 const exitCodes = { passed: 0, regression: 1, unjudged: 2 } as const;
-const { repo, model, test, project, budget, json } = sharedOptions;
+const { repo, model, probe, test, project, budget, json } = sharedOptions;
 
 export const verb: Verb = {
   options: {
@@ -39,7 +40,9 @@ export const verb: Verb = {
       value: "TEXT",
       help: "what the change is meant to do, besides its commit messages",
     },
+    probe,
     test,
+    quick: { type: "boolean", help: "run fewer tests and try fewer calls, to answer sooner" },
     "all-tests": {
       type: "boolean",
       help: "run the whole suite, not only the tests near the change",
@@ -55,6 +58,9 @@ export const verb: Verb = {
 
   async run(values, terminal) {
     if (values["json"] && values["sarif"]) throw new Misuse("Give --json or --sarif, not both.");
+    if (values["quick"] && values["all-tests"]) {
+      throw new Misuse("Give --quick or --all-tests, not both.");
+    }
     const { result, spent } = await runJudgment(
       terminal,
       (because): CheckResult => ({ ...emptyResult, verdict: "unjudged", because }),
@@ -75,10 +81,12 @@ export async function checkCheckout(
   observed?: (sandbox: Sandbox) => Sandbox,
 ): Promise<CheckResult> {
   const kind = modelKindOf(values);
+  const givenProbe = await probeOf(values);
   const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
   const { name, commit } = findMergeBase(checkout, textOf(values, "base"));
   printStep(`comparing the working tree with ${shortSha(commit)} (${name})`);
-  const { base: tree, head, notes } = await readSides(checkout, commit);
+  const { notes, ...sides } = await readSides(checkout, commit);
+  const [tree, head] = [sides.base, withoutProbe(sides, checkout, givenProbe)];
   const changes = changesBetween(tree, head);
   const change = {
     ...readTerms(checkout, values, { commit, tree }, changes),
@@ -89,6 +97,8 @@ export async function checkCheckout(
     trustsManifests: true,
     writtenBy: dayAfterOldCommit(checkout, machineClock.now()),
     runsAllTests: values["all-tests"] === true,
+    isQuick: values["quick"] === true,
+    givenProbe,
   };
   if (changes.length === 0) {
     const hint = "Nothing differs from the base. To check the last commit, add --base HEAD^.";

@@ -25,12 +25,13 @@ import {
   withCheckMeans,
 } from "../judging.ts";
 import { issueOf } from "../issue-file.ts";
+import { probeOf } from "../probe-file.ts";
 import type { Spent } from "../spending.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, operandsOf, textOf, type OptionValues, type Verb } from "../verb.ts";
 
 const exitCodes = { elected: 0, refused: 1, undecided: 2 } as const;
-const { repo, model, test, project, budget, json } = sharedOptions;
+const { repo, model, probe, test, project, budget, json } = sharedOptions;
 
 export const verb: Verb = {
   options: {
@@ -46,6 +47,7 @@ export const verb: Verb = {
       help: "what the candidates are to do; a model needs it",
     },
     model,
+    probe,
     test,
     project,
     budget,
@@ -93,6 +95,7 @@ export async function voteInCheckout(
   }
   const wanted = modelKindOf(values);
   const issue = hasIssue ? issueOf(values) : { title: "", body: "" };
+  const givenProbe = await probeOf(values);
   const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
   const { commit, base, entrants, notes } = await readCandidates(
     checkout,
@@ -107,6 +110,7 @@ export async function voteInCheckout(
     ...readTerms(checkout, values, { commit, tree: base }, changes),
     issue,
     entrants,
+    givenProbe,
     writtenBy: dayAfterOldCommit({ ...checkout, head: commit, dirty: false }, machineClock.now()),
   };
   const terms = {

@@ -130,3 +130,8 @@ export const absentCodeResult =
 export const isWorkingResult = (result: string): boolean =>
   !/^(?:throws|panics|does not compile|HTTP 5\d\d\b)/u.test(result) &&
   ![unsteady, notReached, timedOutText, crashedText].includes(result);
+
+/** Whether a result says that the call itself is wrong, or names what does not exist. */
+export const isSlip = (result: string): boolean =>
+  /^throws (?:Reference|Name|Import|ModuleNotFound)Error/u.test(result) ||
+  /^does not compile|^exits with code 12[67]\b|Cannot find (?:module|package)/u.test(result);

@@ -1,5 +1,6 @@
 // What changes for callers: the assignments of writing scripts and judging their results, and the
 // runs of those scripts on each version.
+import { isSlip } from "../../core/comparison/script-output.ts";
 import { letterOf } from "../../core/brief/brief.ts";
 import { requirementsText } from "../../core/brief/text.ts";
 import { unreachedText } from "../../core/comparison/coverage.ts";
@@ -50,7 +51,7 @@ import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { outdatedWith } from "./outdated-tests.ts";
 import { runProbe } from "./probes.ts";
 import { openResultBallot, versionSections } from "./result-ballot.ts";
-import { cellsOf, examplesScript, harnessOf, isSlip, unreachedBy } from "./scripts.ts";
+import { cellsOf, examplesScript, harnessOf, unreachedBy } from "./scripts.ts";
 import { failuresIn, leavesIn, tryTests } from "./test-runs-in-tries.ts";
 
 const prompts = openPrompts("src/engine/agents/behaviour.yaml");

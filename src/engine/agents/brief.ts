@@ -1,5 +1,6 @@
 // The assignments of proposing a brief and of approving briefs: for a run, a part, or a unit that
 // failed. A proposed brief is tried on today's code.
+import { isSlip } from "../../core/comparison/script-output.ts";
 import { pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
 import { briefMistakes, type BriefBounds } from "../../core/brief/checks-before-ballot.ts";
 import {
@@ -67,7 +68,7 @@ import {
 } from "./assignment.ts";
 import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { runProbe } from "./probes.ts";
-import { examplesScript, harnessOf, isSlip } from "./scripts.ts";
+import { examplesScript, harnessOf } from "./scripts.ts";
 import { checksSectionOf, reportOf } from "./test-runs-in-tries.ts";
 
 const prompts = openPrompts("src/engine/agents/brief.yaml");

@@ -27,11 +27,6 @@ export function examplesScript(harness: Harness, requirements: readonly Requirem
   return examples[0] ? harness.scriptOf(examples[0].setup, calls) : "";
 }
 
-/** Whether a result says that the call itself is wrong, or names what does not exist. */
-export const isSlip = (result: string): boolean =>
-  /^throws (?:Reference|Name|Import|ModuleNotFound)Error/u.test(result) ||
-  /^does not compile|^exits with code 12[67]\b|Cannot find (?:module|package)/u.test(result);
-
 /** Today's code, and where scripts run. */
 interface Today {
   readonly tree: Tree;

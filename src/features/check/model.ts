@@ -1,5 +1,6 @@
 // The result of checking a change. It is plain data, which `quorum check --json` prints.
 import type { UnreachedLines } from "../../core/comparison/coverage.ts";
+import type { ProbeFailure } from "../../core/comparison/given-probe.ts";
 
 /** A call whose result differs between the base and the change, twice on each side. */
 export interface CheckFinding {
@@ -52,6 +53,18 @@ export interface WrittenProbe {
   readonly script: string;
 }
 
+/** A row of the probe that came with a check. */
+export interface ProbedRow {
+  readonly call: string;
+  /** With the change. */
+  readonly result: string;
+  /**
+   * `same`: it ran a changed line, and has its old result. `missed`: it ran no changed line.
+   * `fails`: it names what does not exist. `uncompared`: it calls new code, or is not steady.
+   */
+  readonly outcome: "differs" | "same" | "missed" | "fails" | "uncompared";
+}
+
 export interface CheckResult {
   readonly verdict: "passed" | "regression" | "unjudged";
   /** Why the change could not be judged, and what can help. */
@@ -70,6 +83,9 @@ export interface CheckResult {
   readonly comparedCalls: number;
   /** Those that showed a regression or an unjudged difference; absent if no call was compared. */
   readonly probes?: readonly WrittenProbe[];
+  /** Both are absent without `--probe`, and the second also if the probe runs. */
+  readonly probedRows?: readonly ProbedRow[];
+  readonly probeFailure?: ProbeFailure;
   /** The traces of Quorum's own programs that crashed in the sandbox; absent if none did. */
   readonly crashes?: readonly string[];
   /** Where the change begins, for readers that need a place for a result without a cause. */

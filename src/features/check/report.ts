@@ -1,9 +1,11 @@
 // The result of a check in the terminal, in Markdown, as annotations and as SARIF.
 import { unreachedText, type UnreachedLines } from "../../core/comparison/coverage.ts";
+import { probeFailureText } from "../../core/comparison/given-probe.ts";
 import { callKey } from "../../core/comparison/pasteable-calls.ts";
 import { digest } from "../../core/kernel.ts";
 import {
   code,
+  exact,
   fenced,
   fitLines,
   flat,
@@ -12,7 +14,7 @@ import {
   visible,
 } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
-import { clipAround } from "../../core/text/clip.ts";
+import { clipAround, clipText } from "../../core/text/clip.ts";
 import { redactShapes } from "../../core/text/redact.ts";
 import {
   needsAttention,
@@ -137,6 +139,24 @@ const crashHeading = "One of Quorum's own programs crashed";
 
 const paragraphs = (all: readonly string[]): string => all.filter(Boolean).join("\n\n");
 
+const rowHeadings = {
+  same: "Rows of the probe that ran a changed line, with the same result",
+  missed: "Rows of the probe that ran no changed line",
+  uncompared: "Rows of the probe that call new code, or have no steady result on both sides",
+  fails: "Rows of the probe that name something missing",
+} as const;
+
+/** Those that differ are findings. */
+const probedText = ({ probedRows = [] }: CheckResult): readonly string[] =>
+  Object.entries(rowHeadings).flatMap(([outcome, heading]) => {
+    const lines = probedRows
+      .filter((row) => row.outcome === outcome)
+      .map(
+        ({ call, result }) => `  ${exact(clipText(call, 120))} → ${exact(clipText(result, 160))}`,
+      );
+    return lines.length > 0 ? [heading, ...lines].join("\n") : [];
+  });
+
 export function checkText(result: CheckResult): string {
   const open = result.findings.filter(needsAttention).map((one) => {
     const body = `${proofOf(one)}\n${reasonOf(one, inTerminal)}`.trimEnd();
@@ -149,7 +169,9 @@ export function checkText(result: CheckResult): string {
   const crashes = (result.crashes ?? []).map(
     (trace) => `${crashHeading}\n${trace.replace(/^/gmu, "  ")}`,
   );
-  return visible(redactShapes(paragraphs([...open, ...crashes, remarks, verdictText(result)])));
+  const probe = [...probedText(result), probeFailureText(result.probeFailure)];
+  const parts = [...open, ...probe, ...crashes, remarks, verdictText(result)];
+  return visible(redactShapes(paragraphs(parts)));
 }
 
 export const findingMarkdown = (finding: CheckFinding, number = ""): string =>

@@ -1,4 +1,5 @@
 // What differs for the agents of a plan of modules: their bounds, red flags and tries.
+import { isSlip } from "../../core/comparison/script-output.ts";
 import { codePathsOf, ownsPath, type Unit } from "../../core/brief/brief.ts";
 import type { BriefBounds } from "../../core/brief/checks-before-ballot.ts";
 import { isDocument } from "../../core/context/documents.ts";
@@ -11,7 +12,6 @@ import { blocksOf } from "../../core/text/sanitize.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { languagesIn } from "../../core/verify/test-command-order.ts";
 import type { AgentAssignment, AgentContext, UnitContext } from "../../engine/agents/assignment.ts";
-import { isSlip } from "../../engine/agents/scripts.ts";
 import { supportAt } from "../../languages/table.ts";
 import { verifiesWhole } from "../whole-program/run/closing-units.ts";
 import { modulesIn } from "./model/interface.ts";

@@ -250,8 +250,10 @@ export function findDivergence(
 export const wordingOf = (text: string): string =>
   text.replace(/^throws \w*: /u, "").replace(/(["'`]).*\1|: .*|-?\d+/gsu, "");
 
+type Failure = Pick<Result, "text"> & Partial<Pick<Result, "origin">>;
+
 /** A helper such as `assert` throws at one place for many reasons, so words count too. */
-export function failsAlike(a: Result, b: Result): boolean {
+export function failsAlike(a: Failure, b: Failure): boolean {
   if (a.text.split(":", 1)[0] !== b.text.split(":", 1)[0]) return false;
   const [ours = [], theirs = []] = [a, b].map(({ text }) => wordingOf(text).split(" "));
   const share = (from: number, to?: number) =>

@@ -13,7 +13,7 @@ import { buildSection } from "../../../core/prompts/script.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
 import { recipeForAgents } from "../../../core/recipe/recipe.ts";
 import { clipText } from "../../../core/text/clip.ts";
-import type { Change } from "../../../core/tree.ts";
+import type { Change, Path } from "../../../core/tree.ts";
 import { commandLimitMs } from "../../../core/verify/time-limits.ts";
 import {
   converseIn,
@@ -104,13 +104,15 @@ export async function askForProbes(
   return observed;
 }
 
-/** One for each language of the change, and the shell. */
-function harnessesFor({ head, changes }: CheckContext): readonly Harness[] {
-  // The first file of a language is the example of an import.
+/** The changed source files. The first of a language is the example of an import. */
+export function subjectsOf({ changes }: CheckContext): readonly Path[] {
   const rank = ({ path, entry }: Change): number => Number(entry === null || isAuxiliary(path));
-  const own = changes.source
-    .toSorted((a, b) => rank(a) - rank(b))
-    .flatMap(({ path }) => harnessFor(head.tree, [path]) ?? []);
+  return changes.source.toSorted((a, b) => rank(a) - rank(b)).map(({ path }) => path);
+}
+
+/** One for each language of the change, and the shell. */
+function harnessesFor(context: CheckContext): readonly Harness[] {
+  const own = subjectsOf(context).flatMap((path) => harnessFor(context.head.tree, [path]) ?? []);
   const byLanguage = Map.groupBy([...own, shellHarness], ({ language }) => language);
   return [...byLanguage.values()].flatMap((same) => same.slice(0, 1));
 }

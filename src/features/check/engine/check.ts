@@ -1,4 +1,5 @@
 // Checks a change: runs it beside its base, and says what is different for callers.
+import { probeDoesNotRun } from "../../../core/comparison/given-probe.ts";
 import { callKey, openNewOptions } from "../../../core/comparison/pasteable-calls.ts";
 import { switchesOf } from "../../../core/config/settings.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
@@ -23,8 +24,10 @@ import {
   type CheckContext,
   type CheckedChange,
   type CheckMeans,
+  type Suites,
 } from "./context.ts";
 import { findDoubt } from "./doubts.ts";
+import { judgeGivenProbe, observeGivenProbe, type ObservedProbe } from "./given-probe.ts";
 import type { SeenDifference } from "./observe.ts";
 import { comparePublicNames } from "./public-names.ts";
 import {
@@ -59,30 +62,40 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   } else if (suites.head === null) {
     const side = suites.base ? "with the change's own command" : "on the base";
     const because = `The tests do not run ${side}: ${suites.problem}`;
-    if (means.agent === null) return refuse(because);
+    if (means.agent === null && !change.givenProbe) return refuse(because);
     (suites.base ? context.doubts : context.notes).push(because);
   }
 
   means.onStep?.("testing the change");
   const lack = await installChange(context, suites);
   if (lack !== null) context.doubts.push(lack);
+  // It runs first, so that its author need not wait to learn of a mistake in it.
+  const given = change.givenProbe && (await observeGivenProbe(change.givenProbe, context));
+  if (given?.failure) return { ...refuse(probeDoesNotRun), probeFailure: given.failure };
   const tested = await testChange(context, suites, firstTestsOf(change));
   if (lack !== null && tested.broken.length > 0) {
     const because = `Tests such as ${tested.broken[0]} fail, perhaps only for lack of a package.`;
     return { ...refuse(because), notes: [clipText(lack, 1000)] };
   }
+  return { ...start, ...(await judgeChange(context, suites, tested, given)) };
+}
 
+async function judgeChange(
+  context: CheckContext,
+  suites: Suites,
+  tested: Awaited<ReturnType<typeof testChange>>,
+  given: ObservedProbe | undefined,
+): Promise<Omit<CheckResult, "flags">> {
   const { findings, comparedCalls, probes, unvaried } = tested.breaksBuild
     ? { findings: [], comparedCalls: 0, probes: [], unvaried: null }
-    : await compareCalls(context);
+    : await compareCalls(context, given);
   const hasRegression = tested.broken.length > 0 || findings[0]?.kind === "regression";
   const hasTests = suites.head !== null && !suites.head.findings.test.isBuildOnly;
   const doubt =
     context.doubts.join(" ") || findDoubt(context, { comparedCalls, hasTests, unvaried });
-  const first = context.hunks.find(({ path }) => change.head.has(path)) ?? context.hunks[0];
+  const first = context.hunks.find(({ path }) => context.head.tree.has(path)) ?? context.hunks[0];
   if (hasRegression) context.notes.push(...context.doubts);
   return {
-    ...start,
     verdict: hasRegression ? "regression" : doubt ? "unjudged" : "passed",
     because: hasRegression || !doubt ? null : clipText(doubt, 1500),
     findings,
@@ -92,17 +105,19 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
     coverage: tested.breaksBuild ? null : context.coverage.sum(),
     comparedCalls,
     ...(comparedCalls > 0 && { probes }),
+    ...(given && { probedRows: given.rows }),
     ...(context.crashes.length > 0 && { crashes: context.crashes.map(redactShapes) }),
     ...(first && { firstChange: { path: first.path, line: first.line } }),
     notes: [...new Set(context.notes)].map((note) => clipText(note, 1000)),
   };
 }
 
-async function compareCalls(context: CheckContext) {
+async function compareCalls(context: CheckContext, given: ObservedProbe | undefined) {
   const { agent, base, description, onStep } = context;
   const { gone, reachable } = await comparePublicNames(context);
   const varied = await varyTests(context, reachable);
   const observed = [{ calls: 0, seen: gone }, varied, ...(await repeatProbes(context))];
+  if (given) observed.unshift({ ...given, seen: judgeGivenProbe(given, varied.expected, context) });
   if (agent && context.changes.product.length > 0) {
     onStep?.("asking the model for probes");
     const known = selectDistinct(observed.flatMap((one) => one.seen));

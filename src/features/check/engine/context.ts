@@ -1,5 +1,6 @@
 // What the steps of a check share: the change, its sides in the sandbox, and the lines that ran.
 import { markLines, reportOf } from "../../../core/comparison/coverage.ts";
+import type { GivenProbe } from "../../../core/comparison/given-probe.ts";
 import { findMoves } from "../../../core/comparison/moved-files.ts";
 import { withMoves } from "../../../core/patch/apply.ts";
 import { findOwnCrash } from "../../../core/comparison/own-crashes.ts";
@@ -41,6 +42,9 @@ export interface CheckedChange {
   readonly trustsManifests: boolean;
   /** The whole suite runs, and not only the test files that reach the change. */
   readonly runsAllTests?: boolean;
+  /** Only the nearest tests run, and they are varied briefly. */
+  readonly isQuick?: boolean;
+  readonly givenProbe?: GivenProbe | undefined;
   /** The test files on which commands are tried, in place of those nearest to this change. */
   readonly firstTests?: readonly Path[];
   /** Of an old change: the day after its last commit. */

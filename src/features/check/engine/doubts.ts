@@ -34,8 +34,9 @@ export function findDoubt(context: CheckContext, evidence: Evidence): string | n
     )
     .map(({ path }) => path);
   const foreign = edited.find((path) => base.tree.has(path) && !supportAt(path)?.variation);
-  if (foreign && !agent)
-    return `No test broke, but only a model can compare calls into ${foreign}.`;
+  const hasProbes = agent !== null || context.givenProbe !== undefined;
+  if (foreign && !hasProbes)
+    return `No test broke, but only a model or a probe can compare calls into ${foreign}.`;
   if (evidence.comparedCalls > 0) return null;
 
   const readers = [...compared.lines.keys()].filter(
@@ -44,7 +45,9 @@ export function findDoubt(context: CheckContext, evidence: Evidence): string | n
   const areTypes = !coverage.holdsCode && edited.every((path) => holdsOnlyTypes(path, context));
   if (updated.length === 0 && readers.length === 0 && (edited.length === 0 || areTypes))
     return null;
-  const help = agent ? "" : " A test that reaches the change would help, or a model.";
+  const help = hasProbes
+    ? ""
+    : " A test or a probe that reaches the change would help, or a model.";
   return `No test broke, but no behaviour of the change was compared. ${causeOf()}${help}`;
 
   function causeOf(): string {
@@ -61,8 +64,8 @@ export function findDoubt(context: CheckContext, evidence: Evidence): string | n
     ) {
       return "It only adds files, whose code the base cannot run.";
     }
-    if (agent) return "No probe had a result on both sides for which a changed line ran.";
-    return evidence.unvaried ?? "Only a model can compare calls in its language.";
+    if (hasProbes) return "No probe had a result on both sides for which a changed line ran.";
+    return evidence.unvaried ?? "Only a model or a probe can compare calls in its language.";
   }
   function isMoved(path: string): boolean {
     return [...changes.moves.values()].some((from) => from === path);

@@ -6,6 +6,7 @@ import { callsNewCode } from "../../../core/comparison/pasteable-calls.ts";
 import { pasteableRow } from "../../../core/comparison/row-code.ts";
 import { readRowMarkers, watchRows } from "../../../core/comparison/row-coverage.ts";
 import {
+  isSlip,
   isWorkingResult,
   notReached,
   steadyPart,
@@ -15,12 +16,10 @@ import { diffOf } from "../../../core/patch/diff.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { type Path } from "../../../core/tree.ts";
 import { compareProbe } from "../../../engine/agents/probes.ts";
-import { isSlip } from "../../../engine/agents/scripts.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
 import { crashedText, timedOutText } from "../../../languages/scripts.ts";
 import { differenceText } from "../prompts.ts";
 import type { CheckContext } from "./context.ts";
-import type { ObservedCalls } from "./observe.ts";
 
 /** A row that has a result on both sides. */
 interface ObservedRow extends ScriptRow {
@@ -29,7 +28,7 @@ interface ObservedRow extends ScriptRow {
   readonly differs: boolean;
 }
 
-export async function observeProbe(probe: Probe, context: CheckContext): Promise<ObservedCalls> {
+export async function observeProbe(probe: Probe, context: CheckContext) {
   const { base, head, changes } = context;
   const { before, after, differences } = await compareProbe(probe, base, head);
   const diff = diffOf(base.tree, changes.source);
@@ -61,7 +60,16 @@ export async function observeProbe(probe: Probe, context: CheckContext): Promise
     before.ended ? "" : `Before the change, the probe stops early:\n${before.noise}`,
     after.noise && `Other output after the change:\n${after.noise}`,
   ];
-  return { calls: compared.length, seen, report: report.filter(Boolean).join("\n") };
+  return {
+    calls: compared.length,
+    seen,
+    report: report.filter(Boolean).join("\n"),
+    before,
+    after,
+    /** The labels of the rows that have a result on both sides, and of those that count. */
+    steady: observed.map(({ input }) => input),
+    counted: compared.map(({ input }) => input),
+  };
 }
 
 /** The rows that the change took part in. The lines that they ran are counted as compared. */

@@ -53,7 +53,7 @@ export async function testChange(
   context: CheckContext,
   suites: Suites,
   first: readonly Path[],
-  timeMs = budgetMs,
+  timeMs = context.isQuick ? quickMs : budgetMs,
 ): Promise<TestedChange> {
   if (suites.head === null) return { broken: [], failures: [], ...noNewTests };
   const head = openSuite("head", suites.head, context);
@@ -88,8 +88,9 @@ export async function testChange(
   // Another runner gives every test a new name.
   const isComparable = rounds[0].before.report.runner === rounds[0].after.report.runner;
   // This repeats the first round for a mere note, so slow tests are spared it.
-  const isQuick = context.runsAllTests || testMsOf(rounds[0].before) <= budgetMs;
-  const added = isComparable && isQuick ? await tryNewTests(rounds, base, context) : noNewTests;
+  const hasTime = context.runsAllTests || testMsOf(rounds[0].before) <= budgetMs;
+  const isWanted = isComparable && hasTime && !context.isQuick;
+  const added = isWanted ? await tryNewTests(rounds, base, context) : noNewTests;
   const passed = rounds.flatMap(({ after }) => namesWith(after.report, "passed"));
   return { broken: [...new Set(broken)], failures, lost, passed, suspectFiles, ...added };
 }

@@ -127,6 +127,10 @@ function harnessOf(
 type Ruling = NonNullable<SeenDifference["byRule"]>;
 
 const asked: Ruling = { kind: "asked", reason: "The change's tests expect this." };
+const regression: Ruling = {
+  kind: "regression",
+  reason: "The call returned before, and no test of the change expects it to fail.",
+};
 const open = (reason = ""): Ruling => ({ kind: "difference", reason });
 
 /** Only a call that no longer returns can be a regression. */
@@ -152,8 +156,13 @@ function judge(suspect: Suspect, survey: Survey, context: CheckContext): Ruling 
   if (!reachable && !isOfHead && isEdited) {
     return open("The change no longer makes this call in its tests, and has no public interface.");
   }
-  const reason = "The call returned before, and no test of the change expects it to fail.";
-  return { kind: "regression", reason };
+  return regression;
+}
+
+/** Of a call outside the tests that no longer returns. Where it throws is not known. */
+export function judgeFailure(text: string, expected: readonly string[], context: CheckContext) {
+  const isTested = expected.some((one) => failsAlike({ text: one }, { text }));
+  return isTested || isQuotedByNewTest(text, context) ? asked : regression;
 }
 
 /** In a workspace, public names are known only for the packages that change. */
@@ -174,7 +183,7 @@ function calleeOf({ input, after }: Suspect, { tests }: Survey): string {
 }
 
 /** An error that the tests already got from the base does not excuse refusing more inputs. */
-function isTestedFailure(failure: Result, survey: Survey, { base, head, changes }: CheckContext) {
+export function expectedFailures(survey: Survey, { base, head, changes }: CheckContext) {
   const [{ places }, files] = [survey.tests, new Set(suiteFilesIn(head.tree))];
   /** Its cases may stand outside its own code: in its file, or in a helper or data file. */
   function mayExpect(test: string, { place }: Result): boolean {
@@ -184,19 +193,23 @@ function isTestedFailure(failure: Result, survey: Survey, { base, head, changes 
     const looks = Object(places.get(place)).isAsserted === true || /raises/iu.test(codeOf(own));
     return hasNewCases && looks;
   }
-  const tested = [...survey.after].flatMap(([key, { test, results }]) => {
+  return [...survey.after].flatMap(([key, { test, results }]) => {
     const before = survey.before.get(key);
     const isKnown = (one: Result) => before && textAtKey(before, one.key) === one.text;
     return results.filter(
       (one) => !isWorkingResult(one.text) && !one.endsTest && !isKnown(one) && mayExpect(test, one),
     );
   });
-  const wording = wordingOf(failure.text);
+}
+
+const isTestedFailure = (failure: Result, survey: Survey, context: CheckContext): boolean =>
+  expectedFailures(survey, context).some((one) => failsAlike(one, failure)) ||
+  isQuotedByNewTest(failure.text, context);
+
+function isQuotedByNewTest(failure: string, { base, head, changes }: CheckContext): boolean {
+  const wording = wordingOf(failure);
   const isQuotedBy = (path: Path): boolean =>
     Boolean(textAt(head.tree, path)?.includes(wording)) &&
     !textAt(base.tree, path)?.includes(wording);
-  return (
-    tested.some((one) => failsAlike(one, failure)) ||
-    (wording.length > 10 && changes.tests.some(({ path }) => isQuotedBy(path)))
-  );
+  return wording.length > 10 && changes.tests.some(({ path }) => isQuotedBy(path));
 }

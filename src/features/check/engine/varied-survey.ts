@@ -83,8 +83,9 @@ async function runSurvey(sides: VariedSides, context: CheckContext, run: typeof 
     const { files, places } = chooseLikely(sides, own, context);
     await add(files, places);
   }
-  const isQuick = ms <= surveyMs / (reachesAll(survey.after, context) ? 4 : 2);
-  if (isQuick || !reachesChange(survey.after, context)) await add(sides.files.slice(nearestMax));
+  const isComplete = reachesAll(survey.after, context);
+  const hasTime = ms <= surveyMs / (isComplete ? 4 : 2) && !(context.isQuick && isComplete);
+  if (hasTime || !reachesChange(survey.after, context)) await add(sides.files.slice(nearestMax));
   const failure = "The tests did not run once Quorum had rewritten them. Their output ends with:";
   return {
     survey,

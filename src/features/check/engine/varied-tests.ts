@@ -11,12 +11,12 @@ import { supportAt, supportedLanguages } from "../../../languages/table.ts";
 import type { Variation } from "../../../languages/varied-tests.ts";
 import type { CheckContext } from "./context.ts";
 import type { ObservedCalls } from "./observe.ts";
-import { confirmSuspects } from "./varied-findings.ts";
+import { confirmSuspects, expectedFailures } from "./varied-findings.ts";
 import { planOf, runBoth, startMs, type VariedSides } from "./varied-sides.ts";
 import { surveyTests } from "./varied-survey.ts";
 
 const surveyFilesMax = 25;
-const [roundMsMin, roundMsMax, searchMs] = [4000, 10_000, 14_000];
+const [roundMsMin, roundMsMax, searchMs, quickSearchMs] = [4000, 10_000, 14_000, 3000];
 const [roundsMax, shrinkingRoundsMax] = [4, 3];
 /** Unlike UTC, it has an offset and daylight saving time, which code with dates often forgets. */
 const otherTimeZone = "America/New_York";
@@ -24,6 +24,8 @@ const otherTimeZone = "America/New_York";
 interface VariedTests extends ObservedCalls {
   /** Why nothing was compared, if so. */
   readonly lack: string | null;
+  /** The failures that the change's tests expect, and that the base does not have. */
+  readonly expected: readonly string[];
 }
 
 /** @param reachable the names that a library's users can reach; null for an application. */
@@ -42,7 +44,8 @@ export async function varyTests(
   }
   const calls = all.reduce((sum, one) => sum + one.calls, 0);
   const lack = calls > 0 ? null : (all[0]?.lack ?? null);
-  return { calls, seen: all.flatMap(({ seen }) => seen), lack };
+  const [seen, expected] = [all.flatMap((one) => one.seen), all.flatMap((one) => one.expected)];
+  return { calls, seen, lack, expected };
 }
 
 /**
@@ -70,7 +73,7 @@ async function varyTestsOf(
     const isExtra = first !== undefined && first.calls() > 0;
     // A runner that is slow to start gets few rounds, so each is longer.
     const roundMs = Math.min(roundMsMax, Math.max(roundMsMin, ms / 2));
-    const limitMs = searchMs / (isExtra ? 3 : 1);
+    const limitMs = (context.isQuick ? quickSearchMs : searchMs) / (isExtra ? 3 : 1);
     if (!isExtra || ms < limitMs) await runSearch(search, sides, { limitMs, roundMs });
     const suspects = search.suspects().filter(({ kind }) => !isExtra || kind === "fails");
     const seen = await confirmSuspects(suspects, search.survey, sides, context);
@@ -80,7 +83,8 @@ async function varyTestsOf(
     const compared = [...search.compared, ...differing.flatMap(({ markers = [] }) => markers)];
     context.coverage.readCompared(reportOf(compared));
     const calls = Math.max(search.calls(), differing.length);
-    return { search, varied: { calls, seen, lack: lack ?? lackOf(search) } };
+    const expected = first ? [] : expectedFailures(search.survey, context).map(({ text }) => text);
+    return { search, varied: { calls, seen, lack: lack ?? lackOf(search), expected } };
   }
   const near = nearTests.filter(isOwn).slice(0, surveyFilesMax);
   const first = await compare("head", near);

@@ -1,4 +1,5 @@
 // The election of a run, on solutions that others wrote. Its record is kept in memory.
+import { findProbeFailure, harnessOfProbe } from "../../../core/comparison/given-probe.ts";
 import { harnessOrShellFor } from "../../../core/comparison/harness.ts";
 import {
   emptyElection,
@@ -13,13 +14,37 @@ import {
 } from "../../../core/election/election.ts";
 import { emptyExamination, examineSolutions, type Panels } from "../../../core/election/examine.ts";
 import { assert } from "../../../core/kernel.ts";
-import { observeSteadily } from "../../../engine/agents/probes.ts";
+import { observeSteadily, runProbe } from "../../../engine/agents/probes.ts";
 import { treeDigest } from "../../../engine/tree/digest.ts";
 import type { CheckContext } from "../../check/engine/context.ts";
 import { markByRule } from "../model/count.ts";
 import type { Contender } from "./admit.ts";
 import { askForBallot, askForScript } from "./agents.ts";
 import type { Evidence } from "./evidence.ts";
+
+function harnessOf(versions: readonly Contender[], { base, givenProbe }: CheckContext) {
+  const sources = versions.flatMap((one) => one.context.changes.source.map(({ path }) => path));
+  // A new file of some author must not choose the language, or be the example of an import.
+  const paths = sources.toSorted((a, b) => Number(base.tree.has(b)) - Number(base.tree.has(a)));
+  return givenProbe
+    ? harnessOfProbe(givenProbe, base.tree, paths)
+    : harnessOrShellFor(base.tree, paths);
+}
+
+/** Why the probe that came with the vote runs on no version; null if it does, or none came. */
+export async function tryGivenProbe(versions: readonly Contender[], context: CheckContext) {
+  const [harness, script] = [harnessOf(versions, context), context.givenProbe?.script];
+  if (!harness || script === undefined) return null;
+  const runs = [];
+  for (const side of [
+    context.base,
+    ...versions.map((one) => ({ ...one.context.head, tree: one.code })),
+  ]) {
+    runs.push(await runProbe({ harness, script }, side));
+    if (!findProbeFailure(runs, harness)) return null;
+  }
+  return findProbeFailure(runs, harness);
+}
 
 /**
  * @param context that of any candidate.
@@ -31,7 +56,7 @@ export function openElection(
   evidence: Evidence,
   context: CheckContext,
 ) {
-  const { agent, base, onStep } = context;
+  const { agent, base, givenProbe, onStep } = context;
   const cells = new Map<string, readonly Cell[]>();
   let example: string | undefined;
   let [election, before] = [emptyElection, emptyExamination];
@@ -51,14 +76,11 @@ export function openElection(
 
   return async function examine(versions: readonly Contender[], isByRule = agent === null) {
     const solutions = versions.map((one) => evidence.solutionOf(one));
-    const sources = versions.flatMap((one) => one.context.changes.source.map(({ path }) => path));
-    // A new file of some author must not choose the language, or be the example of an import.
-    const paths = sources.toSorted((a, b) => Number(base.tree.has(b)) - Number(base.tree.has(a)));
-    const harness = harnessOrShellFor(base.tree, paths);
+    const harness = harnessOf(versions, context);
     const panels: Panels = {
       testAuthors: 0,
       withTests: evidence.shared.length > 0,
-      scripts: agent && harness ? 1 : 0,
+      scripts: (agent || givenProbe) && harness ? 1 : 0,
       ballots: context.settings.vote.ballots,
       observes: true,
       read: false,
@@ -68,6 +90,7 @@ export function openElection(
     };
 
     function answer(task: Task): Answer | Promise<Answer> {
+      if (task.role === "script" && givenProbe) return { kind: "script", text: givenProbe.script };
       if (task.role === "script" && agent && harness) {
         return askForScript(task, harness, { context, agent, versions, sideOf });
       }
@@ -78,8 +101,8 @@ export function openElection(
     async function runCalls(own: Contender | null, script: string | undefined) {
       const sides = [sideOf(own), sideOf(null)] as const;
       const rows = script && harness ? await observeSteadily({ harness, script }, ...sides) : [];
-      // It is the issue's own, so a version that misses it is out, as with an example of a brief.
-      example ??= rows[0]?.input;
+      // An agent's first row is the issue's own example, so a version that misses it is out.
+      if (!givenProbe) example ??= rows[0]?.input;
       return [
         ...rows.map((row) => ({ script: Number(row.input !== example), ...row })),
         ...(await evidence.cellsOf(own)),
@@ -106,7 +129,8 @@ export function openElection(
       if (next.kind === "examined") before = next;
       if (next.kind !== "open") return next;
       const role = !isByRule && next.tasks[0]?.role;
-      if (role) onStep?.(`asking the model for ${role === "script" ? "a script" : "ballots"}`);
+      if (role && !(role === "script" && givenProbe))
+        onStep?.(`asking the model for ${role === "script" ? "a script" : "ballots"}`);
       const samples = next.tasks.map(async (task) => {
         const { role: own, round, n } = task;
         return { role: own, round, n, model: 0, answer: await answer(task) };

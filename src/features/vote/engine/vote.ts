@@ -1,6 +1,7 @@
 // A vote from its candidates to its result: admission, election, more tests on the best, and an
 // offer that improves on it.
 import { issueText } from "../../../core/brief/issue.ts";
+import { probeDoesNotRun } from "../../../core/comparison/given-probe.ts";
 import { candidatesOf, resultsIn } from "../../../core/election/classes-and-ties.ts";
 import { assert } from "../../../core/kernel.ts";
 import type { Path } from "../../../core/tree.ts";
@@ -9,7 +10,7 @@ import { countVote } from "../model/count.ts";
 import { undecided, type HeldVote } from "../model/result.ts";
 import { leftOut, resultOf } from "../model/standings.ts";
 import { openAdmission, type Contender } from "./admit.ts";
-import { openElection } from "./election.ts";
+import { openElection, tryGivenProbe } from "./election.ts";
 import { gatherEvidence, type Evidence } from "./evidence.ts";
 import { makeOffer } from "./offer.ts";
 import type { LeftOut, Poll } from "./poll.ts";
@@ -36,7 +37,9 @@ export async function holdVote(poll: Poll, means: CheckMeans): Promise<HeldVote>
   }
   const { base, problem } = first.suites;
   const untested = base ? [] : [`The tests do not run on the base: ${problem}`];
-  if (untested[0] && means.agent === null) return { result: undecided(untested[0]) };
+  if (untested[0] && !means.agent && !poll.givenProbe) return { result: undecided(untested[0]) };
+  const probeFailure = await tryGivenProbe(contenders, first.context);
+  if (probeFailure) return { result: { ...undecided(probeDoesNotRun), probeFailure } };
 
   const evidence = await gatherEvidence(contenders, versionsOf(contenders), means);
   const elected = await elect(issue, contenders, evidence, first.context);
@@ -85,7 +88,7 @@ async function elect(
   }
   const first = await judge(versionsOf(sorted), context.agent !== null, false);
   const { count, versions, ruled, isJudged } = first;
-  if (context.agent && !resultsIn(ruled).some(({ script }) => script <= 1)) {
+  if (context.agent && !context.givenProbe && !resultsIn(ruled).some(({ script }) => script <= 1)) {
     doubts.push("The model wrote no script that runs, so no call of it was compared.");
   }
   if (!count.best || count.tie || (context.agent && !isJudged)) return first;

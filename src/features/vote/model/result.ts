@@ -1,4 +1,5 @@
 // The result of a vote among patches. It is plain data, which `quorum vote --json` prints.
+import type { ProbeFailure } from "../../../core/comparison/given-probe.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 
 export const [candidatesMin, candidatesMax] = [2, 10];
@@ -56,6 +57,8 @@ export interface VoteResult {
   /** The few that tell the candidates apart. */
   readonly rows: readonly VoteRow[];
   readonly offer: Offer | null;
+  /** Absent unless `--probe` names one that does not run. */
+  readonly probeFailure?: ProbeFailure;
   /** What limits this result. */
   readonly notes: readonly string[];
 }

@@ -159,7 +159,7 @@ function columnOf(one: Named, candidates: readonly Candidate[]): Column {
 
 const unshown =
   "No test and no call shows that the best candidate changes anything. " +
-  "A test that fails today would help, or a model.";
+  "A test that fails today would help, a probe, or a model.";
 
 interface Counted extends Examination {
   readonly candidates: readonly Candidate[];

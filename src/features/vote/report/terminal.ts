@@ -1,4 +1,5 @@
 // The result of a vote in the terminal.
+import { probeFailureText } from "../../../core/comparison/given-probe.ts";
 import { exact, flat, visible } from "../../../core/report/markdown.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
@@ -52,6 +53,7 @@ export function voteText(result: VoteResult): string {
       ? `No winner. ${flat(because ?? "", 1500)}`
       : `Winner: ${flat(winner)}${faultWords(result)}`;
   const parts = [
+    probeFailureText(result.probeFailure),
     tableText(result),
     result.candidates.map(standingText).join("\n"),
     result.notes.map((note) => flat(note, 1000)).join("\n"),

@@ -1,0 +1,60 @@
+// The probe that `--probe` names: a file, or standard input.
+import { readFileSync, realpathSync } from "node:fs";
+import { extname, join, resolve } from "node:path";
+import { buffer } from "node:stream/consumers";
+import type { GivenProbe } from "../core/comparison/given-probe.ts";
+import { withChanges, type Tree } from "../core/tree.ts";
+import { fencesIn } from "../languages/scripts.ts";
+import type { Checkout } from "./checkout/checkout.ts";
+import { decodeIssue } from "./issue-file.ts";
+import { callersFolder } from "./terminal.ts";
+import { Misuse, textOf, type OptionValues } from "./verb.ts";
+
+const probeBytesMax = 64 * 1024;
+
+export interface ProbeFile extends GivenProbe {
+  /** Absolute and without links; null for standard input. */
+  readonly path: string | null;
+}
+
+function readFile(name: string) {
+  try {
+    const path = resolve(callersFolder(), name);
+    // A pipe, as from `<(…)`, has no real path.
+    return {
+      bytes: readFileSync(path),
+      path: path.startsWith("/dev/") ? null : realpathSync(path),
+    };
+  } catch (error) {
+    const because = error instanceof Error ? error.message : String(error);
+    throw new Misuse(`The probe ${name} cannot be read (${because}).`);
+  }
+}
+
+/** Throws Misuse. */
+export async function probeOf(values: OptionValues): Promise<ProbeFile | undefined> {
+  const name = textOf(values, "probe");
+  if (name === null) return undefined;
+  const { bytes, path } =
+    name === "-" ? { bytes: await buffer(process.stdin), path: null } : readFile(name);
+  if (bytes.length > probeBytesMax) throw new Misuse("The probe is larger than 64 KiB.");
+  const text = decodeIssue(bytes)?.replace(/\r\n?/gu, "\n");
+  if (text === undefined) throw new Misuse("The probe is not UTF-8 text. Save it as UTF-8.");
+  if (text.trim() === "") throw new Misuse("The probe is empty.");
+  // It may be pasted from a chat.
+  const [fenced] = /^\s*```/u.test(text) ? fencesIn(text) : [];
+  return { path, extension: extname(name).toLowerCase(), script: fenced?.code ?? text };
+}
+
+/** A probe that is saved in the checkout is no part of the change. */
+export function withoutProbe(
+  sides: { readonly base: Tree; readonly head: Tree },
+  { path: top }: Checkout,
+  probe: ProbeFile | undefined,
+): Tree {
+  const own = [...sides.head.keys()].filter((path) => join(top, path) === probe?.path);
+  return withChanges(
+    sides.head,
+    own.map((path) => ({ path, entry: sides.base.get(path) ?? null })),
+  );
+}
