@@ -24,6 +24,10 @@ const everyday = {
     help: "Work on an issue in a copy of your git repository; your checkout is not changed",
     load: () => import("./cli/verbs/run.ts"),
   },
+  mcp: {
+    help: "Serve checks, probes and votes to a coding agent, by the Model Context Protocol",
+    load: () => import("./cli/verbs/mcp.ts"),
+  },
   doctor: {
     help: "Check this machine, or with --repo a repository; suggest a fix for each problem",
     load: () => import("./cli/verbs/doctor.ts"),

@@ -1,0 +1,125 @@
+// The tools of `quorum mcp`. The calling agent is the model, so no tool asks one or spends money.
+import { setTimeout } from "node:timers/promises";
+import { McpServer, type CallToolResult, type ServerContext } from "@modelcontextprotocol/server";
+import { z } from "zod";
+import { packageText } from "../../core/package-files.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+import { candidatesMax, candidatesMin } from "../../features/vote/model/result.ts";
+import { Refusal } from "../verb.ts";
+import type { Job, Jobs } from "./jobs.ts";
+import type { ServedRepositories } from "./served-repositories.ts";
+
+const prompts = openPrompts("src/cli/agents/tools.yaml");
+
+interface Serving {
+  readonly jobs: Jobs;
+  readonly repositories: ServedRepositories;
+  /** After this, a call answers with a handle. */
+  readonly patienceMs: number;
+}
+
+const answer = (text: string, isError = false): CallToolResult => ({
+  content: [{ type: "text", text }],
+  ...(isError && { isError }),
+});
+
+/** Reports the job's steps until it ends or the time is up. A cancelled call ends the job. */
+async function follow(job: Job, { mcpReq }: ServerContext, patienceMs: number) {
+  const progressToken = mcpReq["_meta"]?.progressToken;
+  let progress = 0;
+  function report(message: string): void {
+    if (progressToken === undefined) return;
+    const params = { progressToken, progress: (progress += 1), message };
+    mcpReq.notify({ method: "notifications/progress", params }).catch(() => {});
+  }
+  const ended = new AbortController();
+  mcpReq.signal.addEventListener("abort", () => job.stop(), { signal: ended.signal });
+  job.events.on("step", report);
+  const late = setTimeout(patienceMs, null, { signal: ended.signal }).catch(() => null);
+  const outcome = await Promise.race([job.outcome, late]);
+  ended.abort();
+  job.events.off("step", report);
+  if (outcome === null) return answer(prompts("running", { step: job.step(), handle: job.handle }));
+  const text = outcome.output.trim();
+  return text ? answer(text) : answer(outcome.steps.join("\n") || "It was cancelled.", true);
+}
+
+function inputsOf() {
+  const optional = (description: string) => z.string().optional().describe(description);
+  const common = {
+    repository: optional(prompts("repository")),
+    base: optional(prompts("base")),
+    test: optional(prompts("test")),
+  };
+  const candidates = z.array(z.string()).min(candidatesMin).max(candidatesMax);
+  return {
+    check: z.object(common),
+    probe: z.object({ script: z.string().describe(prompts("script")), ...common }),
+    vote: z.object({
+      candidates: candidates.describe(prompts("candidates")),
+      script: optional(prompts("script")),
+      ...common,
+    }),
+    wait: z.object({ handle: z.string() }),
+  };
+}
+
+type Input = Partial<z.infer<ReturnType<typeof inputsOf>["vote"]>>;
+
+/** Each value is joined to its option, so that none can be read as another option. */
+function argumentsOf({ base, test, script, candidates }: Input): readonly string[] {
+  return [
+    "--model=none",
+    ...(base ? [`--base=${base}`] : []),
+    ...(test ? [`--test=${test}`] : []),
+    ...(script ? ["--probe=-"] : []),
+    ...(candidates ? ["--", ...candidates] : []),
+  ];
+}
+
+export function openMcpServer({ jobs, repositories, patienceMs }: Serving): McpServer {
+  const { version } = z
+    .object({ version: z.string() })
+    .parse(JSON.parse(packageText("package.json")));
+  const server = new McpServer({ name: "quorum", version }, { instructions: prompts("server") });
+  const inputs = inputsOf();
+  // No tool changes the checkout. Installs reach package registries, and nothing else does.
+  const annotations = { readOnlyHint: true };
+  /** The SDK answers with the message of what a tool throws. */
+  const run =
+    (...command: readonly string[]) =>
+    (input: Input, context: ServerContext) => {
+      const folder = repositories.findCheckout(input.repository || undefined);
+      for (const name of input.candidates ?? []) repositories.requireCandidate(name, folder);
+      const args = [...command, ...argumentsOf(input)];
+      return follow(jobs.start({ args, folder, input: input.script ?? "" }), context, patienceMs);
+    };
+  server.registerTool(
+    "check",
+    { description: prompts("check"), inputSchema: inputs.check, annotations },
+    run("check"),
+  );
+  server.registerTool(
+    "probe",
+    { description: prompts("probe"), inputSchema: inputs.probe, annotations },
+    (input, context) => {
+      if (input.script.trim() === "") throw new Refusal("The probe is empty.");
+      return run("check", "--quick")(input, context);
+    },
+  );
+  server.registerTool(
+    "vote",
+    { description: prompts("vote"), inputSchema: inputs.vote, annotations },
+    run("vote"),
+  );
+  server.registerTool(
+    "wait",
+    { description: prompts("wait"), inputSchema: inputs.wait, annotations },
+    ({ handle }, context) => {
+      const job = jobs.find(handle);
+      if (!job) throw new Refusal(`No work has the handle "${handle}". Start it again.`);
+      return follow(job, context, patienceMs);
+    },
+  );
+  return server;
+}

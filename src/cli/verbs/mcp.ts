@@ -1,0 +1,45 @@
+// `quorum mcp`: serves checks, probes and votes to a coding agent on standard input and output.
+import { resolve } from "node:path";
+import { finished } from "node:stream/promises";
+import { serveStdio } from "@modelcontextprotocol/server/stdio";
+import { openJobs } from "../agents/jobs.ts";
+import { openMcpServer } from "../agents/mcp-server.ts";
+import { serveRepositories } from "../agents/served-repositories.ts";
+import { onSignals } from "../interrupt.ts";
+import { callersFolder } from "../terminal.ts";
+import { numberOf, operandsOf, textOf, type Verb } from "../verb.ts";
+
+/** The shortest time after which a host is known to give up on a tool is 60 seconds. */
+const waitSeconds = 45;
+
+export const verb: Verb = {
+  options: {
+    repo: {
+      type: "string",
+      value: "PATH",
+      help: "the repository to serve (default: the current folder); name more after the options",
+    },
+    wait: {
+      type: "string",
+      value: "SECONDS",
+      help: `answer with a handle after this time (default: ${waitSeconds})`,
+    },
+  },
+  takesOperands: true,
+  usage: "npm run quorum -- init --agent claude --repo ~/project   # registers this server",
+
+  async run(values) {
+    const patienceMs = 1000 * numberOf(values, "wait", { min: 0, max: 3600 }, waitSeconds);
+    const named = [textOf(values, "repo") ?? [], operandsOf(values)].flat();
+    const folders = (named.length > 0 ? named : ["."]).map((one) => resolve(callersFolder(), one));
+    const serving = { jobs: openJobs(), repositories: serveRepositories(folders), patienceMs };
+    const connection = serveStdio(() => openMcpServer(serving));
+    const ended = Promise.withResolvers<unknown>();
+    const stopListening = onSignals(["SIGINT", "SIGTERM", "SIGHUP"], ended.resolve, true);
+    finished(process.stdin).then(ended.resolve, ended.resolve);
+    await ended.promise;
+    await Promise.all([connection.close(), serving.jobs.close()]);
+    stopListening();
+    return 0;
+  },
+};
