@@ -88,9 +88,12 @@ const rankOf = ({ byRule }: SeenDifference): number =>
   ruleOrder.indexOf(byRule?.kind ?? "difference");
 const inputOf = ({ setup, call }: SeenDifference): string => `${setup}\n${call}`.trim();
 
-/** An agent's script finds more than varied tests do, and sooner, so they only stand in for it. */
+/**
+ * An agent's script finds more than varied tests do, and sooner, so they only stand in for it. Each
+ * version's search is short, because what any of them finds runs on all.
+ */
 async function findDifferences(finder: Contender) {
-  const { context } = finder;
+  const context = { ...finder.context, isQuick: true };
   const { gone, reachable } = await comparePublicNames(context);
   const { seen } = context.agent ? { seen: [] } : await varyTests(context, reachable);
   return [...gone, ...seen]
