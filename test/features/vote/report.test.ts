@@ -38,18 +38,18 @@ const result: VoteResult = {
 
 it("shows where long results differ, keeps their spaces, and gives one fault of a loser", () => {
   expect(voteText(result)).toMatchInlineSnapshot(`
-    "                  today                             a           b
-    pad("a")          "a"                               "a "        "a  "
-    [1] render(cart)  …ices'><td></table></body></htm…  ✗ as today  …ices'><th></table></body></htm…
-    [2] cart.size     0                                 ?           1
-
-    [1] const cart = new Cart();
+    "[1] const cart = new Cart();
         cart.add(1);
         render(cart)
           today, a: "<html><body><table class='prices'><td></table></body></html>"
           b: "<html><body><table class='prices'><th></table></body></html>"
     [2] (after the set-up of [1])
         cart.size
+
+                      today                             a           b
+    pad("a")          "a"                               "a "        "a  "
+    [1] render(cart)  …ices'><td></table></body></htm…  ✗ as today  …ices'><th></table></body></htm…
+    [2] cart.size     0                                 ?           1
 
     a is refused:
       pad('a  b') is wrong
@@ -62,4 +62,22 @@ it("shows where long results differ, keeps their spaces, and gives one fault of 
 
     Winner: b"
   `);
+});
+
+it("names a tie and the evidence, and tells long calls apart", () => {
+  const call = (text: string) => `new Parser({ trim: true, strict: false }).parse("${text}").rows`;
+  const results = [given("1"), given("1")];
+  const text = voteText({
+    ...result,
+    offer: null,
+    evidence: { tests: 12, isJudged: true },
+    candidates: [
+      { name: "a", standing: "equal", reasons: [], flags: [], lines: 9 },
+      { name: "b", standing: "winner", reasons: [], flags: [], lines: 1 },
+    ],
+    rows: ["x,y", ""].map((input) => ({ setup: [], call: call(input), today: "0", results })),
+  });
+  expect(text).toMatch(/\n\[1\] ….*parse\("x,y"\)\.rows +0 +1 +1\n\[2\] ….*parse\(""\)/u);
+  expect(text).toContain("b (1 line) wins only by the tie-break.");
+  expect(text).toContain("12 existing tests passed on the best candidate. A model judged");
 });

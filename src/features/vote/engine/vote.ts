@@ -48,7 +48,11 @@ export async function holdVote(poll: Poll, means: CheckMeans): Promise<HeldVote>
     evidence.passes(versions.find(({ solution }) => solution.key === key) ?? null, suite, name);
   const named = admitted.map((one) => ("solution" in one ? { ...one, ...one.solution } : one));
   const ballots = isJudged ? "cast" : means.agent ? "failed" : "none";
-  const result = resultOf(named, elected, { ...evidence, passes }, ballots);
+  const best = versions.find(({ solution }) => solution.key === elected.count.best?.patch.key);
+  const result = {
+    ...resultOf(named, elected, { ...evidence, passes }, ballots),
+    evidence: { tests: best?.passed.size ?? 0, isJudged },
+  };
   const held = { ...elected, contenders, evidence, admit };
   const { commits, offer = null, note } = await makeOffer(result, held);
   const notes = [

@@ -16,6 +16,8 @@ export interface RankedCandidate {
   readonly reasons: readonly string[];
   /** The ids of its red flags. */
   readonly flags: readonly string[];
+  /** How many it changes, without its tests. Absent if it is left out. */
+  readonly lines?: number;
 }
 
 /** A call or a test, with what each version makes of it. */
@@ -56,6 +58,13 @@ export interface VoteResult {
   readonly candidates: readonly RankedCandidate[];
   /** The few that tell the candidates apart. */
   readonly rows: readonly VoteRow[];
+  /** Absent if no candidate was compared. */
+  readonly evidence?: {
+    /** The existing tests that ran and pass on the best candidate. */
+    readonly tests: number;
+    /** Whether a model's ballots judged the results. */
+    readonly isJudged: boolean;
+  };
   readonly offer: Offer | null;
   /** Absent unless `--probe` names one that does not run. */
   readonly probeFailure?: ProbeFailure;

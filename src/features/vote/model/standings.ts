@@ -60,14 +60,15 @@ export const leftOut = ({
 function rankColumn(column: Column, count: Count, winner: string | null): RankedCandidate {
   if (!("candidate" in column)) return leftOut(column);
   const { name, candidate, flags } = column;
+  const facts = { name, flags, lines: candidate.patch.lines };
   const reasons = gravestOf(candidate).slice(0, reasonsMax).map(reasonOf);
-  if (!count.viable.includes(candidate)) return { name, standing: "refused", reasons, flags };
+  if (!count.viable.includes(candidate)) return { ...facts, standing: "refused", reasons };
   if (count.leaders.includes(candidate)) {
     const standing = winner === null ? "open" : winner === name ? "winner" : "equal";
-    return { name, standing, reasons, flags };
+    return { ...facts, standing, reasons };
   }
   const why = reasons.length > 0 ? reasons : [shortfallOf(candidate, count)];
-  return { name, standing: "behind", reasons: why, flags };
+  return { ...facts, standing: "behind", reasons: why };
 }
 
 function shortfallOf({ findings }: Candidate, { best }: Count): string {
@@ -122,6 +123,13 @@ function patternOf({ today, results }: VoteRow): string {
   return texts.map((text) => texts.indexOf(text)).join();
 }
 
+const shortRowCharsMax = 200;
+
+/** A row on which the candidates agree only shows what they all change. */
+const isWorthItsRoom = ({ setup, call, results }: VoteRow): boolean =>
+  new Set(results.flatMap((one) => one?.text ?? [])).size > 1 ||
+  [...setup, call].join().length <= shortRowCharsMax;
+
 /**
  * The question, each candidate's gravest fault, and then one row for each other way in which the
  * versions differ from each other and from today.
@@ -142,6 +150,7 @@ function chooseRows(
   const patterns = new Set(needed.map(patternOf));
   const others = rowsFor(ruled.toSorted((a, b) => sizeOf(a) - sizeOf(b)))
     .filter(({ today, results }) => results.some((one) => one && one.text !== today))
+    .filter((row) => needed.length === 0 || isWorthItsRoom(row))
     .filter((row) => patterns.size < patterns.add(patternOf(row)).size);
   return [...needed, ...others.slice(0, Math.max(0, rowsMax - needed.length))];
 }

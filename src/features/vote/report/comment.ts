@@ -14,7 +14,7 @@ import { capitalize } from "../../../core/report/numbers.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import type { Offer, RankedCandidate, VoteResult } from "../model/result.ts";
-import { faultWords, offerWords, standingOf, tableOf } from "./words.ts";
+import { evidenceWords, faultWords, offerWords, standingOf, tableOf } from "./words.ts";
 
 export const pullName = ({ number }: { readonly number: number }): string => `#${number}`;
 
@@ -50,8 +50,8 @@ function tableMarkdown(result: VoteResult): readonly string[] {
   return [table.join("\n"), ...details];
 }
 
-function standingMarkdown(candidate: RankedCandidate): string {
-  const { words, points } = standingOf(candidate);
+function standingMarkdown(candidate: RankedCandidate, result: VoteResult): string {
+  const { words, points } = standingOf(candidate, result);
   const below = points.map((one) => `  - ${prose(redactShapes(one), 600)}`);
   return [`- ${nameMarkdown(candidate.name)} ${words}`, ...below].join("\n");
 }
@@ -76,7 +76,8 @@ function resultMarkdown(result: VoteResult, branch: string | null): string {
     `**Quorum:** ${verdict}`,
     ...(question ? [`**Question:** ${prose(question, 1000)}`] : []),
     ...tableMarkdown(result),
-    result.candidates.map(standingMarkdown).join("\n"),
+    result.candidates.map((one) => standingMarkdown(one, result)).join("\n"),
+    ...(result.evidence ? [evidenceWords(result)] : []),
     ...(offer ? [offerMarkdown(offer, branch)] : []),
     ...(limits ? [folded("What limits this result", limits)] : []),
   ];

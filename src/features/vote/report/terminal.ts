@@ -5,7 +5,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import type { Offer, RankedCandidate, VoteResult } from "../model/result.ts";
-import { faultWords, offerWords, standingOf, tableOf } from "./words.ts";
+import { evidenceWords, faultWords, offerWords, standingOf, tableOf } from "./words.ts";
 
 const [lineCharsMax, callCharsMax, cellCharsMin] = [120, 40, 12];
 
@@ -25,15 +25,18 @@ function tableText(result: VoteResult): string {
   ].map((cells) => cells.map(exact));
   const widthOf = (at: number) => Math.max(...lines.map((cells) => cells[at]?.length ?? 0));
   const table = lines.map((cells) => cells.map((text, at) => text.padEnd(widthOf(at))).join("  "));
-  const below = rows.flatMap(({ number, whole }) => {
+  const details = rows.flatMap(({ number, whole }) => {
     const all = [`[${number}] ${whole.call}`, ...whole.results.map((one) => `  ${exact(one)}`)];
     return number === null ? [] : all.join("\n").replaceAll("\n", "\n    ");
   });
-  return [table.map((line) => line.trimEnd()).join("\n"), below.join("\n")].join("\n\n").trimEnd();
+  // A terminal shows the end of the output, so the table stands next to the verdict.
+  return [details.join("\n"), table.map((line) => line.trimEnd()).join("\n")]
+    .filter(Boolean)
+    .join("\n\n");
 }
 
-function standingText(candidate: RankedCandidate): string {
-  const { words, points } = standingOf(candidate);
+function standingText(candidate: RankedCandidate, result: VoteResult): string {
+  const { words, points } = standingOf(candidate, result);
   return [
     `${flat(candidate.name)} ${words}`,
     ...points.map((one) => `  ${exact(clipText(one, 700))}`),
@@ -55,8 +58,8 @@ export function voteText(result: VoteResult): string {
   const parts = [
     probeFailureText(result.probeFailure),
     tableText(result),
-    result.candidates.map(standingText).join("\n"),
-    result.notes.map((note) => flat(note, 1000)).join("\n"),
+    result.candidates.map((one) => standingText(one, result)).join("\n"),
+    [evidenceWords(result), ...result.notes.map((note) => flat(note, 1000))].join("\n").trim(),
     offerText(result.offer),
     [question && `Question: ${flat(question, 1000)}`, verdict].filter(Boolean).join("\n"),
   ];

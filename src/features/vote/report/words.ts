@@ -1,4 +1,5 @@
 // What the terminal and the comment on GitHub say alike about a vote. The texts are not escaped.
+import { many } from "../../../core/report/numbers.ts";
 import { clipAround } from "../../../core/text/clip.ts";
 import type { Offer, RankedCandidate, VoteResult, VoteRow } from "../model/result.ts";
 
@@ -9,6 +10,16 @@ function startOf(texts: readonly string[], charsMax: number): number {
   while (same < first.length && texts.every((one) => one[same] === first[same])) same += 1;
   const isAlike = texts.every((one) => one === first);
   return isAlike || same < charsMax / 2 ? 0 : same - Math.floor(charsMax / 4);
+}
+
+/** A call's last line, from where it differs from the other calls that begin as it does. */
+function labelOf(call: string, rows: readonly VoteRow[], charsMax: number): string {
+  const lastLine = (text: string): string => text.split("\n").at(-1) ?? "";
+  const own = lastLine(call);
+  const opening = own.slice(0, charsMax - 8);
+  const alike = rows.map((row) => lastLine(row.call)).filter((one) => one.startsWith(opening));
+  const start = own.length > charsMax ? startOf(alike, charsMax) : 0;
+  return start > 0 ? `…${own.slice(start)}` : own;
 }
 
 interface TableRow {
@@ -63,7 +74,7 @@ export function tableOf(
         : 0;
     const before = earlier > 0 ? [`(after the set-up of [${earlier}])`] : setup;
     return {
-      call: call.split("\n").at(-1) ?? "",
+      call: labelOf(call, rows, chars.call),
       number: isLong ? setups.push(setup) : null,
       today: cut(today),
       cells: own.map(
@@ -85,14 +96,30 @@ const standings: Readonly<Record<RankedCandidate["standing"], string>> = {
 };
 
 /** What follows a candidate's name, and the points below it. One fault explains a loss. */
-export function standingOf({ standing, reasons, flags }: RankedCandidate) {
+export function standingOf(candidate: RankedCandidate, { candidates }: VoteResult) {
+  const { standing, reasons, flags, lines } = candidate;
+  const isTied = standing === "winner" && candidates.some((one) => one.standing === "equal");
   const isGood = ["winner", "equal", "open"].includes(standing);
   const points = [
     ...(isGood ? reasons : reasons.slice(0, 1)),
     ...(flags.length > 0 ? [`red flags: ${flags.join(", ")}`] : []),
   ];
   const end = points.length === 0 ? "." : isGood ? ", but:" : ":";
-  return { words: standings[standing] + end, points };
+  const size = lines === undefined ? "" : `(${many(lines, "line")}) `;
+  return {
+    words: size + (isTied ? "wins only by the tie-break" : standings[standing]) + end,
+    points,
+  };
+}
+
+/** What a reader needs to weigh the table. */
+export function evidenceWords({ evidence }: VoteResult): string {
+  if (!evidence) return "";
+  const tests = `${many(evidence.tests, "existing test")} passed on the best candidate. `;
+  const judge = evidence.isJudged
+    ? "A model judged the calls by the issue."
+    : "No model read the issue, so a call counts as wrong only if it works today and now fails.";
+  return (evidence.tests > 0 ? tests : "") + judge;
 }
 
 export const faultWords = ({ candidates }: VoteResult): string =>
