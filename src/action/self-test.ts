@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { openCheckout, type Checkout } from "../cli/checkout/checkout.ts";
 import { readProject } from "../cli/checkout/last-commit.ts";
+import { checkoutTokens, installationOf, secretVariables } from "../cli/ci/secrets.ts";
 import { splitIssue } from "../cli/issue-file.ts";
 import { gitHost, workLocally } from "../cli/local-run.ts";
 import { bundledBook, chooseModel } from "../cli/model.ts";
@@ -19,13 +20,7 @@ import type { Log } from "../engine/log.ts";
 import { redact } from "../engine/secrets.ts";
 import { withoutInstall } from "../engine/verification/sandbox.ts";
 import { shellWord } from "../languages/manifests.ts";
-import {
-  checkoutTokens,
-  installationOf,
-  openRunnerSandbox,
-  secretVariables,
-  workspaceCheckout,
-} from "./sandbox.ts";
+import { openRunnerSandbox, workspaceCheckout } from "./sandbox.ts";
 
 /** One line that starts with our own text, so that the runner takes none of it for a command. */
 const say = (text: string): void => console.log(`quorum: ${oneLine(text)}`);

@@ -1,6 +1,6 @@
 // Which variables of a job are secrets: installed files that hold one are withheld from tests.
 import { expect, it } from "vitest";
-import { secretVariables } from "../../src/action/sandbox.ts";
+import { secretVariables } from "../../src/cli/ci/secrets.ts";
 
 const value = "0123456789abcdefghij";
 
