@@ -1,9 +1,9 @@
 // The action's inputs and the runner's variables, as the settings of one job.
-import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { jobTimes, speedUpTimes, type JobTimes } from "../adapters/github/action/retry.ts";
 import type { JobSettings } from "../adapters/github/action/workflow-or-app-token.ts";
 import { privateKeyProblem, readCommonSettings } from "../adapters/github/settings.ts";
+import { readEventFile } from "../cli/ci/job.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Pace } from "../core/run/started.ts";
 import { registerSecrets } from "../engine/secrets.ts";
@@ -108,13 +108,8 @@ const notInWorkflowText =
   "GITHUB_EVENT_NAME or the file GITHUB_EVENT_PATH is missing.";
 
 function readEvent(env: Environment): JobSettings["event"] | null {
-  const name = env["GITHUB_EVENT_NAME"];
-  try {
-    const payload: unknown = JSON.parse(readFileSync(env["GITHUB_EVENT_PATH"] ?? "", "utf8"));
-    return name ? { name, payload } : null;
-  } catch {
-    return null;
-  }
+  const [name, payload] = [env["GITHUB_EVENT_NAME"], readEventFile(env)];
+  return name && payload !== null ? { name, payload } : null;
 }
 
 function readApp(env: Environment): Result<JobSettings["app"], readonly string[]> {

@@ -187,8 +187,3 @@ function otherImageRefusal(refusal: SandboxRefusal): SandboxRefusal {
     remedy: `Use ${hostedRunner}, without earlier steps that restrict user namespaces.`,
   };
 }
-
-export const belowUsrRefusal = (folder: string): SandboxRefusal => ({
-  because: `The runner's folder ${folder} is below /usr, which tested code can read.`,
-  remedy: "Move the runner, its work folder and its user's home elsewhere, such as below /home.",
-});

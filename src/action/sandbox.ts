@@ -8,17 +8,12 @@ import { openSandbox, type OpenSandbox, type SandboxOptions } from "../adapters/
 import type { SandboxRefusal } from "../adapters/sandbox/unavailable-reasons.ts";
 import { openCheckout, type Checkout } from "../cli/checkout/checkout.ts";
 import { provisionsOf } from "../cli/checkout/packages-and-generated-files.ts";
-import {
-  checkoutTokens,
-  runnerFolders,
-  secretVariables,
-  withoutSecrets,
-} from "../cli/ci/secrets.ts";
+import { hideJobSecrets } from "../cli/ci/sandbox.ts";
 import { Refusal } from "../cli/verb.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import { githubUrl } from "../core/verify/git-sources.ts";
 import type { Log } from "../engine/log.ts";
-import { belowUsrRefusal, openWithSetup, type RunnerMachine } from "./runner-setup.ts";
+import { openWithSetup, type RunnerMachine } from "./runner-setup.ts";
 
 const thisMachine: RunnerMachine = { root: "/", folders: systemFolders, limitSeconds: 120 };
 
@@ -32,25 +27,34 @@ export async function openRunnerSandbox(
   log: Log,
   machine = thisMachine,
 ): Promise<Result<OpenSandbox, SandboxRefusal>> {
-  const exposed = runnerFolders(env).find((folder) => folder.startsWith("/usr/"));
-  if (exposed !== undefined) return no(belowUsrRefusal(exposed));
+  const hidden = hideJobSecrets(env, env["GITHUB_WORKSPACE"], (line) => log.info({}, line));
+  if (!hidden.ok) return hidden;
   const install = readInstallSettings(env, null);
   if (!install.ok) {
     return no({ because: `${install.error.join(". ")}.`, remedy: "See docs/dependencies.md." });
   }
   const failed = ({ because }: SandboxRefusal): void =>
     log.error({ because }, "the sandbox runs no jobs until its self-test passes again");
-  const secrets = [...secretVariables(env), ...checkoutTokens(env["GITHUB_WORKSPACE"])];
   const options: SandboxOptions = {
     ...installedByWorkflow(env, log),
-    env: withoutSecrets(env),
-    workflow: { secrets, tell: (line) => log.info({}, line) },
+    ...hidden.value,
     site: env["GITHUB_SERVER_URL"] || githubUrl,
     install: install.value,
     toolFolders: machine.folders,
     retest: { failed },
   };
   return await openWithSetup(() => openSandbox(options), env, machine, log);
+}
+
+/** Only sets the runner up, for a command that opens its own sandbox. @returns why it cannot. */
+export async function prepareRunner(
+  env: NodeJS.ProcessEnv,
+  log: Log,
+): Promise<SandboxRefusal | null> {
+  const opened = await openWithSetup(() => openSandbox({}), env, thisMachine, log);
+  if (!opened.ok) return opened.error;
+  await opened.value.close();
+  return null;
 }
 
 /** The checkout at the top of GITHUB_WORKSPACE, or why there is none. */

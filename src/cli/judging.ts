@@ -14,8 +14,7 @@ import { OutsideError } from "../engine/ports.ts";
 import { baseProject } from "../engine/verification/sandbox.ts";
 import type { CheckAgent, CheckMeans } from "../features/check/engine/context.ts";
 import { hasSpentShare } from "../features/setup-agent/engine/agent.ts";
-import { settingsOf, type Checkout } from "./checkout/checkout.ts";
-import { provisionsOf } from "./checkout/packages-and-generated-files.ts";
+import { settingsIn, type Checkout } from "./checkout/checkout.ts";
 import {
   chooseScope,
   localRef,
@@ -24,6 +23,7 @@ import {
   stoppableSandbox,
 } from "./checkout/project.ts";
 import { rememberSideJobs } from "./checkout/side-jobs.ts";
+import { provisionsForCheck } from "./ci/sandbox.ts";
 import { Interrupted, runInterruptibly } from "./interrupt.ts";
 import { chooseModel, namesServer, type ChosenModel } from "./model.ts";
 import { openSteps } from "./progress.ts";
@@ -96,7 +96,7 @@ export function readTerms(
   { commit, tree }: { readonly commit: string; readonly tree: Tree },
   changes: readonly Change[],
 ) {
-  const stated = settingsOf({ ...checkout, head: commit });
+  const stated = settingsIn(tree);
   const runUsd = numberOf(values, "budget", { min: 0.01, max: 10_000 }, stated.budget.runUsd);
   const paths = changes.map(({ path }) => path);
   const named = textOf(values, "project") ?? projectHolding(stated, tree, paths)?.name ?? null;
@@ -130,7 +130,7 @@ export async function withCheckMeans<Result>(
   use: (means: CheckMeans) => Promise<Result>,
 ): Promise<Result> {
   const { checkout, config, model, spent, stop, observed } = judging;
-  const opened = await openLocalSandbox(provisionsOf(checkout));
+  const opened = await openLocalSandbox(provisionsForCheck(checkout, environment(), printStep));
   let chosen: ChosenModel | null = null;
   try {
     // The first real call shows whether the model works, so no self-check is paid for.

@@ -80,13 +80,21 @@ const neverMeant = [
   /(?:^|\/)\.(?:env[^/]{0,40}|(?:npm|net|pypi)rc)$|\.(?:pem|key|p12)$|\/$/u,
 ];
 
+interface Reading {
+  /** Gets a base that the checkout lacks. */
+  readonly fetchInto?: ((dir: string) => Promise<void>) | undefined;
+  /** Leaves out the work that is not committed. */
+  readonly isCommitOnly?: boolean;
+}
+
 /** Reads through a copy, so that the checkout is not written and its filters never run. */
 export async function readSides(
   checkout: Checkout,
   base: string,
+  { fetchInto, isCommitOnly = false }: Reading = {},
 ): Promise<{ readonly base: Tree; readonly head: Tree; readonly notes: readonly string[] }> {
   const leftOut = new Set<string>();
-  const paths = uncommittedFiles(checkout).flatMap(({ path, isTracked }) => {
+  const paths = (isCommitOnly ? [] : uncommittedFiles(checkout)).flatMap(({ path, isTracked }) => {
     const found = isTracked ? null : neverMeant.map((one) => one.exec(path)).find(Boolean);
     if (found) leftOut.add(path.slice(0, found.index + found[0].length));
     return found ? [] : path;
@@ -96,10 +104,11 @@ export async function readSides(
 
   const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
   try {
-    for (const [branch, commit] of Object.entries({ base, head: checkout.head })) {
-      await copyCommit(dir, checkout.path, commit, { branch, shallow: true });
-      await copyExternal(dir, checkout.path, commit);
-    }
+    // HEAD comes first, so that a server sends only what the base has besides.
+    await copyCommit(dir, checkout.path, checkout.head, { branch: "head", shallow: true });
+    if (fetchInto) await fetchInto(dir);
+    else await copyCommit(dir, checkout.path, base, { branch: "base", shallow: true });
+    for (const commit of [base, checkout.head]) await copyExternal(dir, checkout.path, commit);
     const habits = ["core.autocrlf", "core.fileMode"].flatMap((key) => {
       const said = git(checkout.path, "config", "--get", key);
       return said.ok ? ["-c", `${key}=${said.value.trim()}`] : [];

@@ -72,6 +72,11 @@ export function settingsOf({ path, head }: Checkout): Config {
     const isLink = listing.ok && listing.value.startsWith("120000");
     files.set(file, { mode: isLink ? "120000" : "100644", content: blob.bytes });
   }
+  return settingsIn(files);
+}
+
+/** The same from the files of a commit. */
+export function settingsIn(files: ReadonlyMap<string, Entry>): Config {
   const read = readSettings(files);
   if (read.ok) return read.value;
   const mistakes = read.error.mistakes.map((line) => `- ${line}`).join("\n");

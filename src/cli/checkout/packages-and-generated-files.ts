@@ -10,7 +10,7 @@ import { modulesOf } from "./installed/node.ts";
 import { interpreterOf, venvOf } from "./installed/python.ts";
 
 export interface Provisions {
-  readonly options: Required<Pick<SandboxOptions, "local" | "generated">>;
+  readonly options: SandboxOptions & Required<Pick<SandboxOptions, "local" | "generated">>;
   /** Why packages that are installed are not used. */
   readonly unfit: readonly string[];
   /** Lines that say what is left out or added; the sandbox names the packages that it uses. */

@@ -14,8 +14,8 @@ export const installationOf = (node: string): string | null =>
   /^(.+)\/externals[^/]*\/node[^/]*\/bin\/node$/u.exec(node)?.[1] ?? null;
 
 /** Real paths. */
-export const runnerFolders = (env: NodeJS.ProcessEnv): readonly string[] =>
-  [installationOf(process.execPath), env["GITHUB_WORKSPACE"], env["RUNNER_TEMP"], env["HOME"]]
+export const runnerFolders = (env: NodeJS.ProcessEnv, workspace?: string): readonly string[] =>
+  [installationOf(process.execPath), workspace, env["RUNNER_TEMP"], env["HOME"]]
     .map((folder) => (folder ? realPathOf(folder) : null))
     .filter((folder) => folder !== null);
 

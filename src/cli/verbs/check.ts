@@ -7,8 +7,9 @@ import { changesBetween } from "../../engine/tree/merge.ts";
 import { checkChange } from "../../features/check/engine/check.ts";
 import { emptyResult, type CheckResult } from "../../features/check/model.ts";
 import { checkSarif, checkText } from "../../features/check/report.ts";
-import { commitMessages, dayAfterOldCommit, findMergeBase, readSides } from "../checkout/change.ts";
+import { dayAfterOldCommit, readSides } from "../checkout/change.ts";
 import { openCheckout } from "../checkout/checkout.ts";
+import { findBase } from "../ci/base.ts";
 import {
   modelKindOf,
   printJson,
@@ -19,6 +20,7 @@ import {
   withCheckMeans,
 } from "../judging.ts";
 import { probeOf, withoutProbe } from "../probe-file.ts";
+import { environment } from "../secrets.ts";
 import type { Spent } from "../spending.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
@@ -34,6 +36,7 @@ export const verb: Verb = {
       value: "REF",
       help: "compare with the merge base of this and HEAD (default: the main branch)",
     },
+    committed: { type: "boolean", help: "leave out uncommitted work, such as a job's leftovers" },
     model,
     description: {
       type: "string",
@@ -83,17 +86,17 @@ export async function checkCheckout(
   const kind = modelKindOf(values);
   const givenProbe = await probeOf(values);
   const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
-  const { name, commit } = findMergeBase(checkout, textOf(values, "base"));
-  printStep(`comparing the working tree with ${shortSha(commit)} (${name})`);
-  const { notes, ...sides } = await readSides(checkout, commit);
+  const base = await findBase(checkout, textOf(values, "base"), environment(), stop);
+  const [{ name, commit }, isCommitOnly] = [base, values["committed"] === true];
+  const side = isCommitOnly ? "HEAD" : "the working tree";
+  printStep(`comparing ${side} with ${shortSha(commit)} (${name})`);
+  const { notes, ...sides } = await readSides(checkout, commit, { ...base, isCommitOnly });
   const [tree, head] = [sides.base, withoutProbe(sides, checkout, givenProbe)];
   const changes = changesBetween(tree, head);
   const change = {
     ...readTerms(checkout, values, { commit, tree }, changes),
     head,
-    description: [textOf(values, "description"), commitMessages(checkout, commit)]
-      .join("\n")
-      .trim(),
+    description: [textOf(values, "description"), base.description].join("\n").trim(),
     trustsManifests: true,
     writtenBy: dayAfterOldCommit(checkout, machineClock.now()),
     runsAllTests: values["all-tests"] === true,
