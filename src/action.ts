@@ -26,6 +26,8 @@ import { OutsideError } from "./engine/ports.ts";
 import { openRuns } from "./service/runs.ts";
 import { readProcess, type Environment, type ProcessSettings } from "./service/settings.ts";
 
+export { runCheckStep } from "./action/check-step.ts";
+
 /** SIGINT and SIGTERM cancel the job. @returns the exit code. */
 export async function runAction(given: Environment): Promise<number> {
   const env = { ...given };

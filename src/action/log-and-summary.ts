@@ -66,29 +66,51 @@ export const jobEndingTexts: Readonly<Record<Exclude<JobEnding, "app">, string>>
   replaced: "Another job or the GitHub App has taken over the journal, and continues the work.",
 };
 
+export interface Annotation {
+  readonly level: "notice" | "warning" | "error";
+  readonly message: string;
+  readonly title?: string;
+  readonly file?: string;
+  readonly line?: number;
+}
+
 export interface JobOutput {
   /** Ends the log with a notice, or with an error for each line. @returns the exit code. */
   end(kind: "notice" | "error", lines: readonly string[]): number;
+  /** Ends the log with these annotations. @param summary Markdown for the job's page. */
+  report(annotations: readonly Annotation[], summary: string): void;
 }
 
 /**
- * The log quotes people and models, so the runner takes no workflow command from it until `end`.
+ * The log quotes people and models, so the runner takes no workflow command from it until its end.
  * Source: GitHub docs, "Workflow commands for GitHub Actions".
  */
 export function openOutput(env: Environment): JobOutput {
   const resume = randomUUID();
   console.log(`::stop-commands::${resume}`);
+  const report: JobOutput["report"] = (annotations, summary) => {
+    console.log(`::${resume}::`);
+    for (const one of annotations) console.log(commandOf(one));
+    console.log(`::stop-commands::${randomUUID()}`);
+    const file = env["GITHUB_STEP_SUMMARY"];
+    if (file) appendFileSync(file, `${redact(summary)}\n`);
+  };
   return {
-    end(kind, lines) {
-      const texts = lines.map(redact);
-      console.log(`::${resume}::`);
-      for (const text of texts) console.log(`::${kind}::${escapeAnnotation(text)}`);
-      console.log(`::stop-commands::${randomUUID()}`);
-      const summary = env["GITHUB_STEP_SUMMARY"];
-      if (summary) appendFileSync(summary, `${texts.join("\n\n")}\n`);
-      return kind === "error" ? 1 : 0;
+    report,
+    end(level, lines) {
+      const annotations = lines.map((message) => ({ level, message }));
+      report(annotations, lines.join("\n\n"));
+      return level === "error" ? 1 : 0;
     },
   };
 }
 
-const escapeAnnotation = (text: string): string => text.replace(/[%\r\n]/g, encodeURIComponent);
+function commandOf({ level, message, ...properties }: Annotation): string {
+  const pairs = Object.entries(properties).map(
+    ([name, value]) => `${name}=${escapeIn(String(value), /[%\r\n:,]/g)}`,
+  );
+  return `::${`${level} ${pairs.join(",")}`.trim()}::${escapeIn(message, /[%\r\n]/g)}`;
+}
+
+const escapeIn = (text: string, special: RegExp): string =>
+  redact(text).replace(special, encodeURIComponent);

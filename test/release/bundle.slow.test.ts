@@ -12,7 +12,9 @@ import { buildBundle } from "../../scripts/release/bundle.ts";
 import { tagRelease } from "../../scripts/release/tag.ts";
 import { safeCharsMax } from "../../src/adapters/syntax/parser.ts";
 import { renderWorkflow, workflowPath } from "../../src/cli/init/workflow.ts";
+import { breaking, runCheckStep } from "../action/step.ts";
 import { privateRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
+import { token } from "../cli/ci/server.ts";
 import { book, git, issue, repository, rightCode, write } from "../cli/halves.ts";
 import { makeReader } from "../flows/reader.ts";
 import { repository as name, root, setStage } from "../lab/forge/stage.ts";
@@ -22,7 +24,7 @@ import { top } from "../tidy/source.ts";
 /** Has this machine's native part instead of the two downloads, and no source to fall back on. */
 async function unpackedTag(): Promise<string> {
   const [clone, stage, folder] = [scratch(), scratch(), scratch()];
-  for (const path of ["action.yml", "app.yml", "bin", "package.json", "sample"]) {
+  for (const path of ["action.yml", "app.yml", "bin", "check", "package.json", "sample"]) {
     cpSync(join(top, path), join(clone, path), { recursive: true });
   }
   // Prompts and templates are read where they stand.
@@ -104,4 +106,16 @@ it("takes a labelled issue to a verified pull request", async () => {
   expect(pull?.body).toContain('"key": "k1:');
   // The install's proxy is loaded late, and its forwarder is found by path.
   expect(registry.requests).not.toEqual([]);
+});
+
+it("checks a shallow merge commit as a step, with a token that only reads", async () => {
+  const step = await runCheckStep(await unpackedTag(), breaking);
+  expect(step, step.log).toMatchObject({ code: 1, output: "verdict=regression\n", errors: "" });
+  expect(step.commands).toEqual([
+    expect.stringMatching(/^::error title=Quorum%3A 1 regression::/u),
+    expect.stringMatching(/^::error line=3,title=Regression,file=a%2Cb%3A%3Ac\.js::.*100%25/u),
+  ]);
+  expect(step.summary).toMatch(/^### Quorum: 1 regression\n[^]*initial\(""\)/u);
+  expect(step.log).toMatch(/withheld from tests, because it holds a secret: .*install\.log/u);
+  expect([step.server.refused, step.log.includes(token)]).toEqual([[], false]);
 });
