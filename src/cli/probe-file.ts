@@ -1,11 +1,10 @@
 // The probe that `--probe` names: a file, or standard input.
-import { readFileSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { extname, join, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
 import type { GivenProbe } from "../core/comparison/given-probe.ts";
 import { withChanges, type Tree } from "../core/tree.ts";
 import { fencesIn } from "../languages/scripts.ts";
-import type { Checkout } from "./checkout/checkout.ts";
 import { decodeIssue } from "./issue-file.ts";
 import { callersFolder } from "./terminal.ts";
 import { Misuse, textOf, type OptionValues } from "./verb.ts";
@@ -49,9 +48,10 @@ export async function probeOf(values: OptionValues): Promise<ProbeFile | undefin
 /** A probe that is saved in the checkout is no part of the change. */
 export function withoutProbe(
   sides: { readonly base: Tree; readonly head: Tree },
-  { path: top }: Checkout,
+  folder: string,
   probe: ProbeFile | undefined,
 ): Tree {
+  const top = existsSync(folder) ? realpathSync(folder) : folder;
   const own = [...sides.head.keys()].filter((path) => join(top, path) === probe?.path);
   return withChanges(
     sides.head,

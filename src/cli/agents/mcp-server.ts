@@ -51,10 +51,11 @@ function inputsOf() {
     base: optional(prompts("base")),
     test: optional(prompts("test")),
   };
+  const description = optional(prompts("description"));
   const candidates = z.array(z.string()).min(candidatesMin).max(candidatesMax);
   return {
-    check: z.object(common),
-    probe: z.object({ script: z.string().describe(prompts("script")), ...common }),
+    check: z.object({ description, ...common }),
+    probe: z.object({ script: z.string().describe(prompts("script")), description, ...common }),
     vote: z.object({
       candidates: candidates.describe(prompts("candidates")),
       script: optional(prompts("script")),
@@ -64,14 +65,16 @@ function inputsOf() {
   };
 }
 
-type Input = Partial<z.infer<ReturnType<typeof inputsOf>["vote"]>>;
+type Inputs = ReturnType<typeof inputsOf>;
+type Input = z.infer<Inputs["check"]> & Partial<z.infer<Inputs["vote"]>>;
 
 /** Each value is joined to its option, so that none can be read as another option. */
-function argumentsOf({ base, test, script, candidates }: Input): readonly string[] {
+function argumentsOf({ base, test, description, script, candidates }: Input): readonly string[] {
   return [
     "--model=none",
     ...(base ? [`--base=${base}`] : []),
     ...(test ? [`--test=${test}`] : []),
+    ...(description?.trim() ? [`--description=${description.slice(0, 12_000)}`] : []),
     ...(script ? ["--probe=-"] : []),
     ...(candidates ? ["--", ...candidates] : []),
   ];

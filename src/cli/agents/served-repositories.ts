@@ -12,12 +12,14 @@ function isWithin(folder: string, path: string): boolean {
   return inner.split(sep)[0] !== ".." && !isAbsolute(inner);
 }
 
+/** The folder that holds the history. */
+function commonOf(folder: string): string | null {
+  const said = git(folder, "rev-parse", "--path-format=absolute", "--git-common-dir");
+  return said.ok ? realPathOf(said.value.trim()) : null;
+}
+
 /** A worktree counts only if it names the repository in turn, since anybody can list a folder. */
 function worktreesOf(top: string): readonly string[] {
-  const commonOf = (folder: string): string | null => {
-    const said = git(folder, "rev-parse", "--path-format=absolute", "--git-common-dir");
-    return said.ok ? realPathOf(said.value.trim()) : null;
-  };
   const listed = git(top, "worktree", "list", "--porcelain", "-z");
   const common = commonOf(top);
   const others = (listed.ok ? listed.value.split("\0") : [])
@@ -33,6 +35,7 @@ export function serveRepositories(folders: readonly string[]) {
     return realPathOf(said.ok ? resolve(said.value.trim()) : folder);
   };
   const tops = folders.map(topOf);
+  const histories = [...tops, ...tops.flatMap((top) => commonOf(top) ?? [])];
   const refuse = (name: string): Refusal =>
     new Refusal(`${name} is outside what this server was started for: ${tops.join(", ")}.`);
   const worktrees = (): readonly string[] => tops.flatMap(worktreesOf);
@@ -41,9 +44,11 @@ export function serveRepositories(folders: readonly string[]) {
   function findCheckout(given = "."): string {
     const [path, all] = [realPathOf(resolve(tops[0] ?? "", given)), worktrees()];
     if (!all.some((folder) => isWithin(folder, path))) throw refuse(given);
-    // A setting of git can place a checkout's files anywhere.
+    // A setting of git can place a checkout's files anywhere, and a file `.git` its history.
     const top = realPathOf(resolve(openCheckout(path).path));
     if (!all.some((folder) => isWithin(folder, top))) throw refuse(top);
+    const history = commonOf(top) ?? "";
+    if (!histories.some((folder) => isWithin(folder, history))) throw refuse(history);
     return top;
   }
   /** A name that is no path is a branch or a commit of the checkout. Throws Refusal. */

@@ -32,6 +32,8 @@ base: >-
   The branch or commit to compare with. By default, where the work left the main branch. HEAD^
   checks the last commit, and HEAD only uncommitted work.
 
+description: What the change is meant to do, with the names of any new options.
+
 test: The test command, only if Quorum does not find the right one.
 
 candidates: Branches, commits, worktrees, or patch files within the repository.

@@ -91,7 +91,7 @@ export async function checkCheckout(
   const side = isCommitOnly ? "HEAD" : "the working tree";
   printStep(`comparing ${side} with ${shortSha(commit)} (${name})`);
   const { notes, ...sides } = await readSides(checkout, commit, { ...base, isCommitOnly });
-  const [tree, head] = [sides.base, withoutProbe(sides, checkout, givenProbe)];
+  const [tree, head] = [sides.base, withoutProbe(sides, checkout.path, givenProbe)];
   const changes = changesBetween(tree, head);
   const change = {
     ...readTerms(checkout, values, { commit, tree }, changes),

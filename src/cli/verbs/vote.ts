@@ -25,7 +25,7 @@ import {
   withCheckMeans,
 } from "../judging.ts";
 import { issueOf } from "../issue-file.ts";
-import { probeOf } from "../probe-file.ts";
+import { probeOf, withoutProbe } from "../probe-file.ts";
 import type { Spent } from "../spending.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, operandsOf, textOf, type OptionValues, type Verb } from "../verb.ts";
@@ -97,11 +97,16 @@ export async function voteInCheckout(
   const issue = hasIssue ? issueOf(values) : { title: "", body: "" };
   const givenProbe = await probeOf(values);
   const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
-  const { commit, base, entrants, notes } = await readCandidates(
+  const { commit, base, notes, ...read } = await readCandidates(
     checkout,
     names,
     textOf(values, "base"),
   );
+  const entrants = read.entrants.map((one) => {
+    if (!("tree" in one)) return one;
+    const folder = resolve(callersFolder(), one.name);
+    return { ...one, tree: withoutProbe({ base, head: one.tree }, folder, givenProbe) };
+  });
   if (!hasIssue && wanted === "openai")
     notes.push("No model was asked, because --issue is missing.");
   printStep(`comparing ${names.length} candidates on ${shortSha(commit)}`);

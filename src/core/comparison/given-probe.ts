@@ -6,7 +6,8 @@ import { clipText } from "../text/clip.ts";
 import { redactShapes } from "../text/redact.ts";
 import { parseStoredPath, type Path, type Tree } from "../tree.ts";
 import { harnessFor, isShellScript, shellHarness } from "./harness.ts";
-import { isSlip, type readRows } from "./script-output.ts";
+import { maskStrings } from "./pasteable-calls.ts";
+import { isSlip, isWorkingResult, type readRows } from "./script-output.ts";
 
 export interface GivenProbe {
   /** That of its file, such as `.py`; empty if there is none. */
@@ -20,13 +21,13 @@ export interface ProbeFailure {
   readonly example: string;
 }
 
-/** Each language has a form of `show` that the others lack. */
+/** Each language has a form of `show` that the others lack. Masked strings are runs of quotes. */
 const forms: readonly (readonly [RegExp, string])[] = [
-  [/\bshow\(.*\bfunc\(\)/u, ".go"],
-  [/\bshow\.source\(|\bshow\((?:.*, *)?\s*lambda *:/u, ".py"],
-  [/\bshow\(\s*(?:move )?\|\|/u, ".rs"],
-  [/\bshow\((?:.*, *)?\s*(?:async *)?\(\) *=>/u, ".js"],
-  [/\bshow(?:\(.*\))? *(?:\{|do\b)/u, ".rb"],
+  [/\bshow\(\s*(?:"+,\s*)?func\(\)/u, ".go"],
+  [/\bshow\.source\(|\bshow\(\s*(?:"+,\s*)?lambda *:/u, ".py"],
+  [/\bshow\(\s*(?:"+,\s*)?(?:move )?\|\|/u, ".rs"],
+  [/\bshow\(\s*(?:"+,\s*)?(?:async *)?(?:\(\) *=>|function\b)/u, ".js"],
+  [/\bshow(?:\("+\))? *(?:\{|do\b)/u, ".rb"],
 ];
 
 /**
@@ -43,7 +44,8 @@ export function harnessOfProbe(
     const path = parseStoredPath(`probe${ending}`);
     return path && supportAt(path)?.harness;
   };
-  const ending = supportOf(extension) ? extension : forms.find(([form]) => form.test(script))?.[1];
+  const code = maskStrings(script);
+  const ending = supportOf(extension) ? extension : forms.find(([form]) => form.test(code))?.[1];
   if (ending === undefined) return harnessFor(tree, changed) ?? shellHarness;
   const others = [...tree.keys()].filter((path) => !isTestPath(path, tree));
   const own = [...changed, ...others].filter(
@@ -73,6 +75,13 @@ export function findProbeFailure(
   ];
   return { error: redactShapes(lines.filter(Boolean).join("\n")), example: instructions };
 }
+
+const succeeds = (result: string): boolean =>
+  isWorkingResult(result) && !result.startsWith("exits with code ");
+
+/** Whether a call that returned no longer does, or a command that succeeded now fails. */
+export const stopsWorking = (before: string, after: string): boolean =>
+  succeeds(before) && !succeeds(after);
 
 export const probeDoesNotRun = "The probe does not run.";
 

@@ -56,6 +56,8 @@ export interface WrittenProbe {
 /** A row of the probe that came with a check. */
 export interface ProbedRow {
   readonly call: string;
+  /** Absent unless it differs. */
+  readonly before?: string;
   /** With the change. */
   readonly result: string;
   /**

@@ -22,6 +22,7 @@ import {
   type CheckFlag,
   type CheckResult,
   type Coverage,
+  type ProbedRow,
 } from "./model.ts";
 
 /** How text that others wrote is shown: names and code, and sentences. */
@@ -88,12 +89,15 @@ function linesOnlyRun(coverage: Coverage | null): readonly UnreachedLines[] {
   });
 }
 
+/** Probes are aimed at the lines that are listed. */
+const filesMax = 20;
+
 /** The few lines that follow the findings. */
 function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
   const { brokenTests, idleTests, provingTests = [], flags, coverage, notes } = result;
-  const list = (heading: string, all: readonly string[]): readonly string[] => {
-    const first = all.slice(0, 3).map((one) => quoting.code(one, 120));
-    const rest = all.length > 3 ? [`and ${all.length - 3} more`] : [];
+  const list = (heading: string, all: readonly string[], max = 3): readonly string[] => {
+    const first = all.slice(0, max).map((one) => quoting.code(one, 120));
+    const rest = all.length > max ? [`and ${all.length - max} more`] : [];
     return all.length === 0 ? [] : [`${heading}: ${[...first, ...rest].join("; ")}`];
   };
   return [
@@ -106,10 +110,15 @@ function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
     ),
     ...list("New tests that fail without the change", provingTests),
     ...list("New tests that also pass without the change", idleTests),
-    ...list("Changed lines that nothing ran", coverage?.unreached.map(unreachedText) ?? []),
+    ...list(
+      "Changed lines that nothing ran",
+      coverage?.unreached.map(unreachedText) ?? [],
+      filesMax,
+    ),
     ...list(
       "Changed lines that ran, but were not compared",
       linesOnlyRun(coverage).map(unreachedText),
+      filesMax,
     ),
     ...notes.map((note) => quoting.prose(note, 1000)),
   ];
@@ -140,22 +149,30 @@ const crashHeading = "One of Quorum's own programs crashed";
 const paragraphs = (all: readonly string[]): string => all.filter(Boolean).join("\n\n");
 
 const rowHeadings = {
+  differs: "Further rows of the probe that differ",
   same: "Rows of the probe that ran a changed line, with the same result",
   missed: "Rows of the probe that ran no changed line",
   uncompared: "Rows of the probe that call new code, or have no steady result on both sides",
   fails: "Rows of the probe that name something missing",
 } as const;
 
-/** Those that differ are findings. */
-const probedText = ({ probedRows = [] }: CheckResult): readonly string[] =>
-  Object.entries(rowHeadings).flatMap(([outcome, heading]) => {
-    const lines = probedRows
-      .filter((row) => row.outcome === outcome)
-      .map(
-        ({ call, result }) => `  ${exact(clipText(call, 120))} → ${exact(clipText(result, 160))}`,
-      );
-    return lines.length > 0 ? [heading, ...lines].join("\n") : [];
+/** A finding shows only a few of its calls, and the one that matters may be among the others. */
+function probedText({ probedRows = [], findings }: CheckResult): readonly string[] {
+  const shown = findings
+    .filter(needsAttention)
+    .flatMap(({ call, similar = [] }) => [
+      call,
+      ...similar.slice(0, similarMax).map((one) => one.call),
+    ]);
+  function lineOf({ call, before, result }: ProbedRow): string {
+    const [own, now] = [exact(clipText(call, 200)), exact(clipText(result, 170))];
+    return before === undefined ? `  ${own} → ${now}` : `  ${own}\n    ${exact(before)} → ${now}`;
+  }
+  return Object.entries(rowHeadings).flatMap(([outcome, heading]) => {
+    const rows = probedRows.filter((row) => row.outcome === outcome && !shown.includes(row.call));
+    return rows.length > 0 ? [heading, ...rows.map(lineOf)].join("\n") : [];
   });
+}
 
 export function checkText(result: CheckResult): string {
   const open = result.findings.filter(needsAttention).map((one) => {

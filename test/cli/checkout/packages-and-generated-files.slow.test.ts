@@ -73,11 +73,12 @@ describe.skipIf(!isolates)(`provisions${needsBubblewrap}`, () => {
       expect(said()).toMatch(/requirements: c is 1, not 2, d is missing, f is 4, not 3$/u);
     }));
 
-  it("hold nested node_modules, but none that is a committed link", () =>
+  it("hold nested node_modules, but none that is a link to another folder", () =>
     inFolder(0o700, async (folder) => {
       write(folder, { "b/package.json": "{}" });
       symlinkSync("../private", join(folder, "b/node_modules"));
-      repository(folder, { "package.json": "{}", "a/package.json": "{}" });
+      repository(folder, { "package.json": "{}", "a/package.json": "{}", "c/package.json": "{}" });
+      symlinkSync("../private", join(folder, "c/node_modules"));
       write(folder, { "a/node_modules/x/index.js": "nested\n", "private/key": "canary" });
       expect(await printed(folder, "cat a/node_modules/x/index.js; ls")).toBe("nested\na\n");
     }));

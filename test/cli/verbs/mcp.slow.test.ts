@@ -127,8 +127,11 @@ describe.skipIf(!isolates)(`a caller's probe${needsBubblewrap}`, { timeout: 240_
 it("refuses every folder and file that the server was not started for", async () => {
   const [own, other] = [repository("own", sound), repository("other", broken)];
   symlinkSync(other.path, join(own.path, "link"));
+  mkdirSync(join(own.path, "inner"));
+  writeFileSync(join(own.path, "inner/.git"), `gitdir: ${other.path}/.git\n`);
   const { call } = await connect("--repo", own.path);
   const calls = [
+    await call("check", { repository: "inner" }),
     await call("check", { repository: other.path }),
     await call("check", { repository: "../other" }),
     await call("probe", { repository: "link", script }),

@@ -23,6 +23,9 @@ describe("the language of a caller's probe", () => {
     ["", "show(|| f(1));", "use shop::*;"],
     ["", "show('f(1)') { f(1) }", 'require "./lib/shop"'],
     ["", "show 'node -p \"(() => 1)()\"'", "make -s"],
+    ["", "show(lambda: p.func())", "import shop"],
+    ["", 'show(() => parse("func() {}"));', 'import { start } from "./web/app.ts";'],
+    ["", "show(function () { return 1; });", 'import { start } from "./web/app.ts";'],
     [".py", "show(f(1))", "import shop"],
     [".txt", "show(f(1))", 'import { start } from "./web/app.ts";'],
   ])("with the extension %j and %j", (extension, script, setupExample) => {

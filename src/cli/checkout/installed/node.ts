@@ -1,6 +1,6 @@
 // Whether a checkout's node_modules is what its last commit asks for, before any model call.
 import { existsSync, readFileSync, realpathSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import semver from "semver";
 import { z } from "zod";
 import { messageOf } from "../../../core/config/parse.ts";
@@ -80,7 +80,10 @@ export function modulesOf(checkout: Checkout): InstalledFinding {
   return findingOf(manifestMismatches(folder, declared), "package.json", summary);
 }
 
-/** Each node_modules beside a package.json, but no committed link, which could name any folder. */
+/**
+ * Each node_modules beside a package.json. A link could name any folder, so it counts only if it
+ * is not committed, and leads to another node_modules.
+ */
 function foldersOf(checkout: Checkout): readonly string[] {
   const top = realpathSync(checkout.path);
   const nested = committedFiles(checkout)
@@ -90,7 +93,8 @@ function foldersOf(checkout: Checkout): readonly string[] {
     .filter((one) => existsSync(join(top, one, "node_modules")))
     .filter((one) => realpathSync(join(top, one)) === join(top, one))
     .map((one) => join(one, "node_modules"))
-    .filter((one) => checkout.read(one) === null);
+    .filter((one) => checkout.read(one) === null)
+    .filter((one) => basename(realpathSync(join(top, one))) === "node_modules");
 }
 
 /** Names with versions, from the last document: an earlier one lists pnpm itself. */

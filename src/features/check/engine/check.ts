@@ -92,7 +92,7 @@ async function judgeChange(
   const hasRegression = tested.broken.length > 0 || findings[0]?.kind === "regression";
   const hasTests = suites.head !== null && !suites.head.findings.test.isBuildOnly;
   const doubt =
-    context.doubts.join(" ") || findDoubt(context, { comparedCalls, hasTests, unvaried });
+    context.doubts.join(" ") || findDoubt(context, { comparedCalls, hasTests, unvaried, given });
   const first = context.hunks.find(({ path }) => context.head.tree.has(path)) ?? context.hunks[0];
   if (hasRegression) context.notes.push(...context.doubts);
   return {
@@ -117,7 +117,8 @@ async function compareCalls(context: CheckContext, given: ObservedProbe | undefi
   const { gone, reachable } = await comparePublicNames(context);
   const varied = await varyTests(context, reachable);
   const observed = [{ calls: 0, seen: gone }, varied, ...(await repeatProbes(context))];
-  if (given) observed.unshift({ ...given, seen: judgeGivenProbe(given, varied.expected, context) });
+  if (given)
+    observed.unshift({ ...given, seen: judgeGivenProbe(given, { ...varied, reachable }, context) });
   if (agent && context.changes.product.length > 0) {
     onStep?.("asking the model for probes");
     const known = selectDistinct(observed.flatMap((one) => one.seen));

@@ -11,6 +11,7 @@ interface Evidence {
   readonly hasTests: boolean;
   /** Why the varied tests compared nothing. */
   readonly unvaried: string | null;
+  readonly given: { mayReach(path: Path): boolean } | undefined;
 }
 
 /** Of a file in which no statement can be marked. It may still pass values on. */
@@ -33,10 +34,15 @@ export function findDoubt(context: CheckContext, evidence: Evidence): string | n
         !hasNoCallers(one.path, head.tree) && voteKey(base.tree, [one], syntax) !== unchanged,
     )
     .map(({ path }) => path);
-  const foreign = edited.find((path) => base.tree.has(path) && !supportAt(path)?.variation);
-  const hasProbes = agent !== null || context.givenProbe !== undefined;
-  if (foreign && !hasProbes)
-    return `No test broke, but only a model or a probe can compare calls into ${foreign}.`;
+  const foreign = edited.find(
+    (path) => base.tree.has(path) && !supportAt(path)?.variation && !evidence.given?.mayReach(path),
+  );
+  const hasProbes = agent !== null || evidence.given !== undefined;
+  if (foreign && !agent) {
+    return evidence.given
+      ? `No test broke, but the probe compared no call into ${foreign}.`
+      : `No test broke, but only a model or a probe can compare calls into ${foreign}.`;
+  }
   if (evidence.comparedCalls > 0) return null;
 
   const readers = [...compared.lines.keys()].filter(

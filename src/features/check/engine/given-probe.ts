@@ -2,20 +2,23 @@
 import {
   findProbeFailure,
   harnessOfProbe,
+  stopsWorking,
   type GivenProbe,
 } from "../../../core/comparison/given-probe.ts";
-import { openNewOptions } from "../../../core/comparison/pasteable-calls.ts";
+import { harnessFor, shellHarness } from "../../../core/comparison/harness.ts";
+import { maskStrings, openNewOptions } from "../../../core/comparison/pasteable-calls.ts";
 import { isSlip } from "../../../core/comparison/script-output.ts";
+import { readVocabulary } from "../../../core/comparison/varied/vocabulary.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
-import { clipText } from "../../../core/text/clip.ts";
+import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
+import type { Path } from "../../../core/tree.ts";
 import { rowsMax } from "../../../languages/scripts.ts";
 import type { ProbedRow } from "../model.ts";
 import { subjectsOf } from "./agents.ts";
 import type { CheckContext } from "./context.ts";
 import type { SeenDifference } from "./observe.ts";
 import { observeProbe } from "./probes.ts";
-import { failsNow } from "./regressions-and-causes.ts";
 import { judgeFailure } from "./varied-findings.ts";
 
 export type ObservedProbe = Awaited<ReturnType<typeof observeGivenProbe>>;
@@ -28,34 +31,74 @@ export async function observeGivenProbe(given: GivenProbe, context: CheckContext
     context,
   );
   function outcomeOf(input: string, result: string): ProbedRow["outcome"] {
-    if (seen.some(({ label }) => label === input)) return "differs";
     if (counted.includes(input)) return "same";
     if (steady.includes(input)) return "missed";
     return isSlip(result) ? "fails" : "uncompared";
   }
-  const rows = after.rows.map(({ input, result }) => ({
-    call: redactShapes(input),
-    result: clipText(redactShapes(result), 300),
-    outcome: outcomeOf(input, result),
-  }));
+  const shorten = (text: string): string => clipText(redactShapes(text), 300);
+  const rows = after.rows.map(({ input, result }): ProbedRow => {
+    const own = seen.find(({ label }) => label === input);
+    if (!own)
+      return {
+        call: redactShapes(input),
+        result: shorten(result),
+        outcome: outcomeOf(input, result),
+      };
+    return {
+      call: redactShapes(own.call),
+      before: redactShapes(clipAround(own.before, [own.after], 160)),
+      result: redactShapes(clipAround(own.after, [own.before], 160)),
+      outcome: "differs",
+    };
+  });
   if (rows.length >= rowsMax) context.notes.push(`Only a probe's first ${rowsMax} rows run.`);
-  if (!before.ended) {
-    context.notes.push(`On the base, the probe stops early: ${before.noise.slice(-500)}`);
+  for (const [side, run] of [
+    ["On the base", before],
+    ["With the change", after],
+  ] as const) {
+    const noise = redactShapes(run.noise).slice(-500);
+    if (!run.ended) context.notes.push(`${side}, the probe stops early: ${noise}`);
+    else if (noise && run.rows.some(({ result }) => isSlip(result))) {
+      context.notes.push(`${side}, the probe also printed: ${noise}`);
+    }
   }
-  return { calls, seen, rows, failure: findProbeFailure([before, after], harness) };
+  /** Whether it compared calls that could lead into this file. */
+  const mayReach = (path: Path): boolean =>
+    calls > 0 &&
+    (harness === shellHarness ||
+      harnessFor(context.head.tree, [path])?.language === harness.language);
+  return { calls, seen, rows, mayReach, failure: findProbeFailure([before, after], harness) };
 }
 
-/** @param expected the failures that the change's tests expect. */
+interface Known {
+  /** The failures that the change's tests expect. */
+  readonly expected: readonly string[];
+  /** The names that a library's users can reach; null for an application. */
+  readonly reachable: ReadonlySet<string> | null;
+}
+
+/** Gives a ruling to each call that now fails. The others are left to the probe's author. */
 export function judgeGivenProbe(
-  { seen }: ObservedProbe,
-  expected: readonly string[],
+  { seen }: Pick<ObservedProbe, "seen">,
+  { expected, reachable }: Known,
   context: CheckContext,
 ): readonly SeenDifference[] {
-  const { base, description, changes } = context;
+  const { base, head, description, changes } = context;
+  if (seen.length === 0) return [];
   const newOptionOf = openNewOptions(base.tree, description, diffOf(base.tree, changes.source));
-  return seen.map((one) =>
-    failsNow(one) && newOptionOf(`${one.setup}\n${one.call}`) === undefined
-      ? { ...one, byRule: judgeFailure(one.after, expected, context) }
-      : one,
-  );
+  const { defines } = readVocabulary(base.tree, head.tree);
+  const isInternal = (name: string): boolean =>
+    /^_(?!_)/u.test(name) || (reachable !== null && defines(name) && !reachable.has(name));
+  function judge({ setup, call, before, after }: SeenDifference) {
+    if (!stopsWorking(before, after)) return undefined;
+    if (newOptionOf(`${setup}\n${call}`)) return undefined;
+    const ruling = judgeFailure(after, expected, context);
+    const callee = /([\w$]+)\(/u.exec(maskStrings(call))?.[1] ?? "";
+    if (ruling.kind !== "regression" || !isInternal(callee)) return ruling;
+    return { kind: "difference", reason: `Users cannot reach ${callee}.` } as const;
+  }
+  return seen.map((one) => {
+    const byRule = judge(one);
+    return { ...one, ...(byRule && { byRule }) };
+  });
 }

@@ -159,10 +159,12 @@ function judge(suspect: Suspect, survey: Survey, context: CheckContext): Ruling 
   return regression;
 }
 
-/** Of a call outside the tests that no longer returns. Where it throws is not known. */
+/** Of a call outside the tests that now fails. Where it throws is not known, only its words. */
 export function judgeFailure(text: string, expected: readonly string[], context: CheckContext) {
-  const isTested = expected.some((one) => failsAlike({ text: one }, { text }));
-  return isTested || isQuotedByNewTest(text, context) ? asked : regression;
+  const alike = expected.filter((one) => failsAlike({ text: one }, { text }));
+  if (alike.some((one) => wordingOf(one) === wordingOf(text))) return asked;
+  if (isQuotedByNewTest(text, context)) return asked;
+  return alike.length > 0 ? open("A test of the change expects a similar failure.") : regression;
 }
 
 /** In a workspace, public names are known only for the packages that change. */

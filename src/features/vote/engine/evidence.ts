@@ -1,5 +1,6 @@
 // What a vote observes on each version besides an agent's script: the existing tests, everybody's
 // tests, and the calls on which any candidate differs from today.
+import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { isWorkingResult } from "../../../core/comparison/script-output.ts";
 import type { Cell, Solution, Suite, SuiteRun } from "../../../core/election/election.ts";
 import { withChanges } from "../../../core/tree.ts";
@@ -13,6 +14,7 @@ import type { SeenDifference } from "../../check/engine/observe.ts";
 import { comparePublicNames } from "../../check/engine/public-names.ts";
 import { firstTestsOf } from "../../check/engine/suites.ts";
 import { failuresOf, runTestFiles } from "../../check/engine/tests.ts";
+import { judgeFailure } from "../../check/engine/varied-findings.ts";
 import { varyTests } from "../../check/engine/varied-tests.ts";
 import { allCases, type KnownFaults } from "../model/count.ts";
 import { existingSuite } from "../model/standings.ts";
@@ -95,11 +97,13 @@ const inputOf = ({ setup, call }: SeenDifference): string => `${setup}\n${call}`
 async function findDifferences(finder: Contender) {
   const context = { ...finder.context, isQuick: true };
   const { gone, reachable } = await comparePublicNames(context);
-  const { seen } = context.agent ? { seen: [] } : await varyTests(context, reachable);
-  return [...gone, ...seen]
+  const { seen = [], expected = [] } = context.agent ? {} : await varyTests(context, reachable);
+  const calls = [...gone, ...seen]
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .slice(0, callsMax)
     .map((one) => ({ ...one, finder }));
+  const expects = (failure: string) => judgeFailure(failure, expected, context).kind === "asked";
+  return { calls, expects };
 }
 
 /** The first call of an agent's script counts as script 0, and its others as script 1. */
@@ -107,8 +111,9 @@ const firstVariedScript = 2;
 
 /** Each version's differences from today, as calls that run on every version. */
 async function shareCalls(versions: readonly Contender[]) {
-  const found: Awaited<ReturnType<typeof findDifferences>> = [];
-  for (const one of versions) found.push(...(await findDifferences(one)));
+  const searches: Awaited<ReturnType<typeof findDifferences>>[] = [];
+  for (const one of versions) searches.push(await findDifferences(one));
+  const found = searches.flatMap((one) => one.calls);
   const calls = [...Map.groupBy(found, inputOf).values()].flatMap((same) => same.slice(0, 1));
 
   async function cellsOf(version: Contender | null): Promise<readonly Cell[]> {
@@ -129,7 +134,12 @@ async function shareCalls(versions: readonly Contender[]) {
       result,
     }));
   }
-  return { cellsOf, regressions: found.filter(({ byRule }) => byRule?.kind === "regression") };
+  return {
+    cellsOf,
+    regressions: found.filter(({ byRule }) => byRule?.kind === "regression"),
+    /** Whether a new test of any candidate expects this failure. */
+    isExpected: (failure: string): boolean => searches.some(({ expects }) => expects(failure)),
+  };
 }
 
 export type Evidence = Awaited<ReturnType<typeof gatherEvidence>>;
@@ -148,11 +158,11 @@ export async function gatherEvidence(
     if (own) shared.push(own);
   }
   onStep?.("comparing the candidates with today's code");
-  const { cellsOf, regressions } = await shareCalls(versions);
+  const { cellsOf, regressions, isExpected } = await shareCalls(versions);
 
   const known: KnownFaults = {
     isRegression: ({ script, input, today, result }) =>
-      (script < firstVariedScript && isWorkingResult(today) && !isWorkingResult(result)) ||
+      (script < firstVariedScript && stopsWorking(today, result) && !isExpected(result)) ||
       regressions.some(
         (one) => inputOf(one) === input && (one.after === result || !isWorkingResult(result)),
       ),
