@@ -269,7 +269,8 @@ async function workUntilIdle(parts: JobParts, session: JobSession, job: Job): Pr
 }
 
 /**
- * Follows pull requests while the job works, since a new commit's job has to wait for this one.
+ * Follows pull requests while the job works or waits for CI. A new commit's own job has to wait for
+ * this one, because the journal has one writer, but its check must not.
  * @returns whether nothing is left to do. What the job itself pushed last may need a check, and a
  * merge may have waited for one.
  */
@@ -283,9 +284,9 @@ function watchPulls({ clock, times, repository }: JobParts, job: Job): () => boo
       if (wasChecking && !isChecking) job.runs.wake({ repositoryId: repository });
       wasChecking = isChecking;
       const isBusy = hasWork();
-      if (isBusy) isCurrent = false;
-      const dueAt = readAt + times.eventsMs * (isChecking ? 1 : 10);
-      if (isBusy ? clock.now() < dueAt : isCurrent) continue;
+      const isDue = clock.now() >= readAt + times.eventsMs * (isChecking ? 1 : 10);
+      if (isBusy || isDue) isCurrent = false;
+      if (!isDue && (isBusy || isCurrent)) continue;
       await job.followPulls();
       [isCurrent, readAt] = [!isBusy, clock.now()];
     }

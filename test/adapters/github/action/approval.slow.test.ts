@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { findRepository } from "../../../../lab/forge/admin.ts";
 import type { Policy } from "../../../../lab/forge/policy.ts";
+import { checking, checksAll, propose } from "../../../flows/checking.ts";
 import { oneUnit } from "../../../flows/held.ts";
 import { name, type Scene } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
@@ -56,6 +57,17 @@ it.each<Policy>([{}, { approvedRuns: "end silently" }])(
     expect(await s.start(approval).ended(3 * minute)).toBe(event ? "idle" : "continued");
   },
 );
+
+it("checks a new pull request while it waits for CI", async () => {
+  const { s } = await held(checking(checksAll).scene);
+  await approveSlowCi(s);
+  const waiting = s.start(dispatch);
+  expect(await waiting.ended(minute)).toBeUndefined();
+  const { head } = await propose(s.admin, "regression");
+  const isChecked = async () => (await s.check(head, "quorum/check"))?.conclusion === "failure";
+  await s.within(3 * minute, isChecked);
+  expect(await waiting.ended(1000)).toBeUndefined();
+});
 
 const isOfPull = ({ payload }: { readonly payload: unknown }): boolean =>
   JSON.stringify(payload).includes('"event":"pull_request"');

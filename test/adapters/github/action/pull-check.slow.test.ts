@@ -37,6 +37,16 @@ it("turns to a commit that is pushed while the job works on a labelled pull requ
   expect([await conclusion(s, head), await conclusion(s, next)]).toEqual(["cancelled", "success"]);
 });
 
+it("checks a new pull request while the job of a long run goes on", async () => {
+  const s = await quickStage(checking(checksAll).scene);
+  await s.labelled("quorum:auto");
+  const job = s.start(s.last(), { tryMs: 60 * minute });
+  await s.within(minute, () => s.calls.length > 0);
+  const { head } = await propose(s.admin, "regression");
+  await s.within(3 * minute, async () => (await conclusion(s, head)) === "failure");
+  expect(await job.ended(1000)).toBeUndefined();
+});
+
 it("refuses a fork's commit that came between the command and its job", async () => {
   const { scene, changes } = checking();
   const s = await quickStage(scene);
