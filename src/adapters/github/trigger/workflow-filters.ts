@@ -269,9 +269,10 @@ function jobsWithAction(text: string): readonly boolean[] {
   const workflow = parseWorkflow(text);
   if (!workflow || !/"(?:issues|issue_comment)"/.test(JSON.stringify(workflow.on ?? ""))) return [];
   return Object.values(workflow.jobs).map(({ steps }) =>
-    steps.some(
-      (one) => /\/quorum(?:-action)?\/?(?:@|$)/i.test(one.uses) || "model-key" in one.with,
-    ),
+    steps
+      // The step that only checks takes a key too, but is CI and handles no command.
+      .filter((one) => !/^[^/]+\/[^/]+\/check\/?@/.test(one.uses))
+      .some((one) => /\/quorum(?:-action)?\/?(?:@|$)/i.test(one.uses) || "model-key" in one.with),
   );
 }
 

@@ -55,6 +55,7 @@ it.each([
   [true, renderWorkflow({ action: "acme/fork@0123abc" })],
   [true, step("[issues]", "{uses: acme/Quorum@main}")],
   [false, step("push", "{uses: ./, with: {self-test: true, model-key: a}}")],
+  [false, step("issue_comment", "{uses: acme/quorum/check@v1, with: {model-key: a}}")],
   [false, step("issues", "{uses: acme/quorum-check@v1}, {run: quorum}")],
   [false, "on: issues # uses: octo/quorum@v1\njobs: ["],
   [false, "on: &a [issues, *a]\njobs: {} # quorum"],
