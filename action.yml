@@ -1,5 +1,5 @@
 name: Quorum
-description: Turns a labelled issue into voted, verified pull requests.
+description: Solves an issue, checks a change, or chooses between patches, by running code beside today's and comparing the results.
 branding:
   icon: check-circle
   color: green

@@ -94,10 +94,9 @@ describe("release.yml", () => {
     ]);
     for (const job of jobs) expect(job.steps[0]?.with).toEqual({ "persist-credentials": false });
     const given = steps.filter((step) => /\$\{\{(?! steps\.push\.)/.test(JSON.stringify(step)));
-    expect(given.map(({ run }) => /(git|docker) push/.exec(run ?? "")?.[1])).toEqual([
-      "git",
-      "docker",
-    ]);
+    expect(
+      given.map(({ run }) => /(git|docker|npm) (?:push|publish)/.exec(run ?? "")?.[1]),
+    ).toEqual(["git", "docker", "npm"]);
     expect(JSON.stringify(publish)).not.toMatch(/npm (ci|install|run|pack)/);
   });
 

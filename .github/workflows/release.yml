@@ -48,6 +48,8 @@ jobs:
           docker build --tag quorum --label "org.opencontainers.image.revision=$GITHUB_SHA" \
             --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
           docker build --target tarball --output release .
+      - name: Name a second tarball after its owner
+        run: node scripts/scope-package.js "$GITHUB_REPOSITORY" release/*.tgz >scoped-tarball
       - name: Run the demo in the image, as a worker runs
         run: |
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
@@ -96,3 +98,10 @@ jobs:
         with:
           subject-path: release/*.tgz
           sbom-path: release/tarball.spdx.json
+      - name: Publish it on npm, if the repository has a token
+        run: |
+          [ -n "$NPM_TOKEN" ] || { echo "There is no secret NPM_TOKEN." && exit; }
+          echo "//registry.npmjs.org/:_authToken=\${NPM_TOKEN}" >"$RUNNER_TEMP/npmrc"
+          npm publish --userconfig "$RUNNER_TEMP/npmrc" "$(cat scoped-tarball)"
+        env:
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}

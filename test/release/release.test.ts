@@ -7,6 +7,7 @@ import { expect, it } from "vitest";
 import lock from "../../package-lock.json" with { type: "json" };
 import { addPackage, licenceText, nativePackages } from "../../scripts/release/packages.ts";
 import { requireReleasable, tagRelease } from "../../scripts/release/tag.ts";
+import { nameAction, releaseTag } from "../../src/cli/init/workflow.ts";
 import { scratch } from "../adapters/sandbox/install/registry.ts";
 import { git, repository, write } from "../cli/halves.ts";
 
@@ -59,6 +60,26 @@ it("commits the bundle on the tag only, once, and from a clean checkout", () => 
   expect(() => requireReleasable(root, "v1")).toThrow("The tag v1 exists");
   write(root, { "new.ts": "" });
   expect(() => requireReleasable(root, "v2")).toThrow("not committed");
+});
+
+it("names a package after its owner, and keeps its command and its files", () => {
+  const [root, unpacked] = [scratch(), scratch()];
+  const own = JSON.parse(readFileSync("package.json", "utf8"));
+  write(root, { "package/package.json": JSON.stringify(own), "package/bin/a b.js": "1" });
+  execFileSync("tar", ["-czf", "q.tgz", "package/package.json", "package/bin/a b.js"], {
+    cwd: root,
+  });
+  const scope = (name: string) =>
+    spawnSync(process.execPath, ["scripts/scope-package.js", name, join(root, "q.tgz")]);
+  expect(scope("@Octo-Org").status).toBe(2);
+  const made = scope("Octo-Org/my-quorum").stdout.toString().trim();
+  expect(made).toBe(join(root, `octo-org-quorum-${own.version}.tgz`));
+  execFileSync("tar", ["-xzf", made, "--strip-components=1"], { cwd: unpacked });
+  const scoped = JSON.parse(readFileSync(join(unpacked, "package.json"), "utf8"));
+  expect([own.name, own.private, scoped.private]).toEqual(["quorum", true, undefined]);
+  expect(scoped).toMatchObject({ name: "@octo-org/quorum", bin: own.bin, exports: own.exports });
+  expect(readFileSync(join(unpacked, "bin/a b.js"), "utf8")).toBe("1");
+  expect(nameAction(null, unpacked).uses).toBe(`Octo-Org/my-quorum@${releaseTag}`);
 });
 
 it("says to pin a release tag when the action is used from a branch", () => {
