@@ -1,9 +1,9 @@
-// `npm run lint:workflows`: actionlint on our workflows and on all that `quorum init` writes.
+// `npm run lint:workflows`: actionlint on our workflows, the README's, and those of `quorum init`.
 import { spawnSync } from "node:child_process";
 import { globSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { workflowVariants } from "./workflow-variants.ts";
+import { checkWorkflow, workflowVariants } from "./workflow-variants.ts";
 
 /** Its authors publish it as a Go module, which Go checks against its checksum database. */
 const actionlint = "github.com/rhysd/actionlint/cmd/actionlint@v1.7.12";
@@ -13,6 +13,7 @@ const unknownQueue = '^unexpected key "queue" for "concurrency" section';
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-workflows-"));
 for (const [name, text] of workflowVariants) writeFileSync(join(folder, name), text);
+writeFileSync(join(folder, "check.yml"), checkWorkflow);
 const files = globSync([".github/workflows/*.yml", `${folder}/*.yml`]);
 const { status, error } = spawnSync("go", ["run", actionlint, "-ignore", unknownQueue, ...files], {
   stdio: "inherit",

@@ -1,4 +1,5 @@
-// Every kind of workflow that `quorum init` writes, by file name, for the linters.
+// For the linters: every kind of workflow that `quorum init` writes, and that of the README.
+import { packageText } from "../src/core/package-files.ts";
 import { renderWorkflow, unpublishedAction } from "../src/cli/init/workflow.ts";
 
 const settings = {
@@ -16,3 +17,5 @@ for (const usesApp of [false, true]) {
     workflowVariants.set(`${name}-settings.yml`, renderWorkflow({ ...options, ...settings }));
   }
 }
+
+export const checkWorkflow = /^on: pull_request\n[^`]+/mu.exec(packageText("README.md"))?.[0] ?? "";

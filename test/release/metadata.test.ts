@@ -3,7 +3,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { registerHooks } from "node:module";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
-import { workflowVariants } from "../../scripts/workflow-variants.ts";
+import { checkWorkflow, workflowVariants } from "../../scripts/workflow-variants.ts";
+import { releaseTag } from "../../src/cli/init/workflow.ts";
 
 // GitHub's parser imports JSON without the attribute that Node demands.
 const hooks = registerHooks({
@@ -38,9 +39,18 @@ async function workflowErrors(content: string): Promise<readonly string[]> {
   return context.errors.getErrors().map((error) => error.message);
 }
 
-it("accepts action.yml, whose entry exists", () => {
-  expect(actionErrors(metadata)).toEqual([]);
-  expect(existsSync(parse(metadata).runs.main)).toBe(true);
+it.each([".", "check"])("accepts %s/action.yml, whose entry exists", (folder) => {
+  const text = readFileSync(`${folder}/action.yml`, "utf8");
+  expect(actionErrors(text)).toEqual([]);
+  expect(existsSync(`${folder}/${parse(text).runs.main}`)).toBe(true);
+});
+
+it("accepts the README's check, which has six lines, only reads, and needs no secret", async () => {
+  expect(await workflowErrors(checkWorkflow)).toEqual([]);
+  expect(checkWorkflow.trim().split("\n")).toHaveLength(6);
+  const { permissions, jobs } = parse(checkWorkflow);
+  expect(permissions).toEqual({ contents: "read" });
+  expect(jobs.check.steps.at(-1)).toEqual({ uses: `<owner>/quorum/check@${releaseTag}` });
 });
 
 it.each([

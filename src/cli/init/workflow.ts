@@ -14,7 +14,7 @@ import { packageFile } from "../../core/package-files.ts";
 import type { Environment } from "../../service/settings.ts";
 import { git } from "../checkout/checkout.ts";
 import { Misuse, textOf, type OptionValues } from "../verb.ts";
-import { githubSite, remoteOf } from "./remote.ts";
+import { githubSite, parseRemote, remoteOf } from "./remote.ts";
 
 export const workflowPath = ".github/workflows/quorum.yml";
 
@@ -64,18 +64,20 @@ export function renderWorkflow(options: WorkflowOptions): string {
     "name: Quorum",
     "on:",
     ...indentLines(2, [...triggers, ...(hasOtherCi ? otherCiTriggers : [])]),
-    `permissions: { ${(usesApp ? journalPermissions : allPermissions).join(", ")} }`,
+    "permissions:",
+    ...indentLines(2, [journalPermission, ...(usesApp ? [] : otherPermissions)]),
     "jobs:",
     "  quorum:",
-    "    if: >-",
-    ...indentLines(6, conditions(labels, hasOtherCi, usesApp).join(" ||\n").split("\n")),
     "    runs-on: ubuntu-24.04",
-    "    concurrency: { group: quorum, queue: max }",
+    "    concurrency: { group: quorum, queue: max } # the journal has one writer",
     "    steps:",
     `      - uses: ${action}`,
     "        with:",
     ...indentLines(10, inputs),
     ...(env.length > 0 ? ["        env:", ...indentLines(10, env)] : []),
+    "    # This only saves runner minutes. The job itself checks who may command it.",
+    "    if: >-",
+    ...indentLines(6, conditionLines(labels, hasOtherCi, usesApp)),
   ];
   return `${lines.join("\n")}\n`;
 }
@@ -100,60 +102,99 @@ const triggers = [
   "workflow_dispatch:",
 ];
 
-/** These have no branch filter; `conditions` has it. */
+/** These have no branch filter; `conditionLines` has it. */
 const otherCiTriggers = ["check_suite: { types: [completed] }", "status:"];
 
-const journalPermissions = ["contents: write"];
-const allPermissions = [
-  ...journalPermissions,
+const journalPermission = "contents: write # its branches and its journal";
+const otherPermissions = [
   "issues: write",
   "pull-requests: write",
   "checks: write",
   "statuses: write",
-  "actions: read",
+  "actions: read # the logs of failed CI",
 ];
 
-/** Any of these starts a runner. They only save minutes: the job checks each event itself. */
-function conditions(labels: Labels, hasOtherCi: boolean, usesApp: boolean): readonly string[] {
-  const names = [labels.plan, labels.auto].map((name) => `'${name.replaceAll("'", "''")}'`);
-  const isOurs = names.map((name) => `github.event.label.name == ${name}`).join(" || ");
-  const labelled = `github.event.issue && (${isOurs})`;
-  const isOwnPull = "startsWith(github.event.pull_request.head.ref, 'quorum/')";
-  const ofPulls = [
-    // The jobs of forks and of Dependabot get no secrets.
-    "github.event.pull_request",
-    "github.event.pull_request.head.repo.id == github.event.repository.id",
-    "github.event.sender.login != 'dependabot[bot]'",
-    `(!github.event.label || github.event.label.name == '${checkLabel}')`,
-    `(${isOwnPull} || !github.event.review && github.event.action != 'closed')`,
-    "(github.event.action != 'edited' || github.event.changes.base)",
-    "github.event.review.user.type != 'Bot'",
-    // An App's own pushes and pull requests are no news to the job that made them.
-    ...(usesApp
-      ? [`(!${isOwnPull} || github.event.sender.type != 'Bot' || github.event.action == 'closed')`]
-      : []),
-  ];
-  return [
+const isEvent = (name: string): string => `github.event_name == '${name}'`;
+const isOwnPull = "startsWith(github.event.pull_request.head.ref, 'quorum/')";
+/** The jobs of forks get no secrets, and neither do those of Dependabot. */
+const isNoFork = "github.event.pull_request.head.repo.id == github.event.repository.id";
+
+/** The lines of a condition. Any of these starts a runner, whose job checks the event itself. */
+function conditionLines(labels: Labels, hasOtherCi: boolean, usesApp: boolean): readonly string[] {
+  const isLabel = (name: string) => `github.event.label.name == '${name.replaceAll("'", "''")}'`;
+  return joinClauses("||", [
+    ...["schedule", "workflow_dispatch", "repository_dispatch"].map(isEvent),
+    // Quorum's own runs for a pull request are on its branch, and their end is no news.
+    allOf(isEvent("workflow_run"), "github.event.workflow_run.name != 'Quorum'"),
     // Also for an issue without our labels that was closed: `/quorum run` needs none.
-    ...(hasOtherCi ? [...otherCiConditions, labelled] : [`${unfiltered} || ${labelled}`]),
-    ofPulls.join(" && "),
-    // A command may be on any line. The last is for typos. All ignore letter case.
-    "(contains(BODY, '/quorum') || contains(BODY, '@quorum') || startsWith(BODY, '/q'))".replaceAll(
-      "BODY",
-      "github.event.comment.body",
-    ) + " && github.event.sender.type != 'Bot'",
-  ];
+    allOf(
+      isEvent("issues"),
+      anyOf("!github.event.label", isLabel(labels.plan), isLabel(labels.auto)),
+    ),
+    allOf(
+      isEvent("issue_comment"),
+      "github.event.sender.type != 'Bot'",
+      // A command may be on any line. The last is for typos. All ignore letter case.
+      anyOf(
+        "contains(github.event.comment.body, '/quorum')",
+        "contains(github.event.comment.body, '@quorum')",
+        "startsWith(github.event.comment.body, '/q')",
+      ),
+    ),
+    allOf(
+      isEvent("pull_request"),
+      isNoFork,
+      "github.event.sender.login != 'dependabot[bot]'",
+      anyOf("github.event.action != 'labeled'", isLabel(checkLabel)),
+      anyOf("github.event.action != 'edited'", "github.event.changes.base"),
+      anyOf("github.event.action != 'closed'", isOwnPull),
+      ...(usesApp ? [isNewsToApp] : []),
+    ),
+    allOf(
+      isEvent("pull_request_review"),
+      isNoFork,
+      isOwnPull,
+      "github.event.review.user.type != 'Bot'",
+    ),
+    ...(hasOtherCi ? otherCiConditions : []),
+  ]);
 }
 
-/** Quorum's own runs for a pull request are on its branch, and their end is no news. */
-const unfiltered =
-  "!github.event.label && !github.event.comment && !github.event.pull_request && " +
-  "github.event.workflow_run.name != 'Quorum'";
+/** One line, or the lines of a group in parentheses. */
+type Clause = string | readonly string[];
+
+/** Each clause begins a line with its operator, and the further lines of a group are indented. */
+const joinClauses = (operator: string, clauses: readonly Clause[]): readonly string[] =>
+  clauses.flatMap((clause, i) => {
+    const [first = "", ...rest] = [clause].flat();
+    return [i === 0 ? first : `${operator} ${first}`, ...rest];
+  });
+
+function group(operator: string, clauses: readonly Clause[]): Clause {
+  const [first, ...rest] = joinClauses(operator, clauses);
+  return `(${first}\n${indentLines(2, rest).join("\n")})`.split("\n");
+}
+
+const allOf = (...clauses: readonly Clause[]): Clause => group("&&", clauses);
+const anyOf = (...clauses: readonly Clause[]): Clause => group("||", clauses);
+
+const indentLines = (spaces: number, lines: readonly string[]): readonly string[] =>
+  lines.map((line) => " ".repeat(spaces) + line);
+
+/** An App's own pushes and pull requests are no news to the job that made them. */
+const isNewsToApp = anyOf(
+  "github.event.sender.type != 'Bot'",
+  "github.event.action == 'closed'",
+  `!${isOwnPull}`,
+);
 
 const otherCiConditions = [
-  `${unfiltered} && !github.event.check_suite && github.event_name != 'status'`,
-  "startsWith(github.event.check_suite.head_branch, 'quorum/')",
-  "contains(join(github.event.branches.*.name), 'quorum/') && github.event.state != 'pending'",
+  allOf(isEvent("check_suite"), "startsWith(github.event.check_suite.head_branch, 'quorum/')"),
+  allOf(
+    isEvent("status"),
+    "github.event.state != 'pending'",
+    "contains(join(github.event.branches.*.name), 'quorum/')",
+  ),
 ];
 
 const secret = (name: string): string => `\${{ secrets.${name} }}`;
@@ -166,9 +207,6 @@ const appInputs = [
 /** A JSON string is a double-quoted YAML scalar. */
 const quotedPairs = (values: Readonly<Record<string, string>>): readonly string[] =>
   Object.entries(values).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
-
-const indentLines = (spaces: number, lines: readonly string[]): readonly string[] =>
-  lines.map((line) => " ".repeat(spaces) + line);
 
 // The workflow's labels, inputs and variables, from flags, the environment and the settings.
 
@@ -225,8 +263,15 @@ export function readOptions(values: OptionValues, env: Environment, config: Conf
 
 // What a workflow's `uses:` calls Quorum. No address is guessed: it would get the user's secrets.
 
-const manifest = JSON.parse(readFileSync(packageFile("package.json"), "utf8"));
-export const releaseTag = `v${z.object({ version: z.string() }).parse(manifest).version}`;
+const manifestShape = z.object({
+  version: z.string(),
+  /** Only a published package has it. */
+  repository: z.object({ url: z.string() }).optional().catch(undefined),
+});
+
+const readManifest = (file: string) => manifestShape.parse(JSON.parse(readFileSync(file, "utf8")));
+
+export const releaseTag = `v${readManifest(packageFile("package.json")).version}`;
 
 /** Stands in until Quorum has a public repository. No account on GitHub can have this name. */
 export const unpublishedAction = `<owner>/quorum@${releaseTag}`;
@@ -239,7 +284,7 @@ export interface ActionName {
 
 /**
  * @param given the value of --action. Throws Misuse when it names no action.
- * @param own Quorum's own folder; its remote counts if it is a clone from GitHub.
+ * @param own Quorum's own folder; a published package names its repository, and a clone its remote.
  */
 export function nameAction(given: string | null, own: string): ActionName {
   if (given !== null) {
@@ -249,6 +294,11 @@ export function nameAction(given: string | null, own: string): ActionName {
       );
     }
     return { uses: given.includes("@") ? given : `${given}@${releaseTag}`, isReleased: true };
+  }
+  const file = `${own}/package.json`;
+  const published = parseRemote((existsSync(file) && readManifest(file).repository?.url) || "");
+  if (published?.site === githubSite) {
+    return { uses: `${published.repository}@${releaseTag}`, isReleased: true };
   }
   // An installed copy may lie inside somebody else's repository.
   const remote = existsSync(`${own}/.git`) ? remoteOf(own) : null;

@@ -1,4 +1,4 @@
-// The rendered workflow: short, valid YAML for any label, and in step with the action and the App.
+// The rendered workflow: readable, valid YAML for any label, and in step with the action and the App.
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
@@ -18,12 +18,14 @@ const action = "octo/quorum@v1.2.3";
 const parsed = (options: Partial<WorkflowOptions> = {}) =>
   parse(renderWorkflow({ action, ...options }));
 
-it("has at most 25 lines, also with an App", () => {
-  expect(workflowPath).toMatch(/^\.github\/workflows\//);
-  for (const usesApp of [false, true]) {
-    expect(renderWorkflow({ action, usesApp }).match(/\n/g)?.length).toBeLessThanOrEqual(25);
-  }
-});
+it.each([false, true])(
+  "has one clause on each line of its condition; with an App: %s",
+  (usesApp) => {
+    expect(workflowPath).toMatch(/^\.github\/workflows\//);
+    const lines = renderWorkflow({ action, usesApp, hasOtherCi: true }).split("\n");
+    expect(lines.filter((line) => /\S.*(?:&&|\|\|)/u.test(line) || line.length > 104)).toEqual([]);
+  },
+);
 
 it("asks for the permissions that the App's tokens have, and to write statuses", () => {
   const { rerun: _optional, ...usual } = phasePermissions;
@@ -64,7 +66,7 @@ it("carries any writable label unchanged into the variable and the condition", (
     fc.property(fc.string({ unit, minLength: 1 }).filter(isWritable), (plan) => {
       const job = parsed({ labels: { plan, auto: "quorum:auto" } }).jobs.quorum;
       expect(job.steps[0].env).toEqual({ QUORUM_LABEL: plan });
-      const literal = /label\.name == '((?:[^']|'')*)' \|\| github/.exec(job.if)?.[1];
+      const literal = /label\.name == '((?:[^']|'')*)'\n/.exec(job.if)?.[1];
       expect(literal?.replaceAll("''", "'")).toBe(plan);
       expect(job.if).not.toContain("${{");
     }),

@@ -100,10 +100,12 @@ it("writes the workflow from a subfolder, and names what remains with links", as
   `);
 });
 
-it("writes the workflow that the README shows", async () => {
+it("writes the workflow that the manual shows", async () => {
   const repo = repository();
   await init(repo);
-  const shown = /^```yaml\n([^]*?)^```/m.exec(readFileSync(join(top, "README.md"), "utf8"))?.[1];
+  const shown = /^name: Quorum\n[^]*?(?=^```)/m.exec(
+    readFileSync(join(top, "docs/action.md"), "utf8"),
+  )?.[0];
   expect(shown).toBe(written(repo).replace(action, unpublishedAction));
 });
 
@@ -125,7 +127,7 @@ it("takes flags before variables, carries limits along, and never writes the key
   const { said } = await init(repo, "--label", "ask bot", "--model", "m1,m2");
   expect(stepIn(repo).env).toEqual({ ...env, QUORUM_LABEL: "ask bot" });
   expect(stepIn(repo).with).toMatchObject({ model: "m1,m2", "base-url": model.OPENAI_BASE_URL });
-  expect(written(repo)).toContain("== 'ask bot' || github.event.label.name == 'it''s: #go'");
+  expect(written(repo)).toMatch(/== 'ask bot'\s+\|\| github.event.label.name == 'it''s: #go'/);
   expect(said).toContain('"ask bot" to an issue');
   expect(written(repo) + said).not.toContain(model.OPENAI_API_KEY);
 });

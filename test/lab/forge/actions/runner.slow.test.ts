@@ -186,7 +186,9 @@ describe("a job", () => {
 
 describe("closed pull requests", () => {
   const written = renderWorkflow({ action: "test/probe@v1" });
-  const earlier = written.replace(/pull_request: .*/, "pull_request_target: { types: [closed] }");
+  const earlier = written
+    .replace(/pull_request: .*/, "pull_request_target: { types: [closed] }")
+    .replace("== 'pull_request'", "== 'pull_request_target'");
 
   it.each([
     ["the workflow of `quorum init`, in public", written, true, "success success skipped"],
