@@ -41,7 +41,7 @@ export async function serve(repository: string, login: string) {
     );
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  onTestFinished(() => void server.close().closeAllConnections());
+  onTestFinished(() => server.close().closeAllConnections());
   const site = `http://127.0.0.1:${z.object({ port: z.number() }).parse(server.address()).port}`;
   const commit = (name: string): string => git(repository, "rev-parse", name).trim();
   return { repository, site, read, refused, commit };
