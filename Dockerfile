@@ -5,22 +5,29 @@ ARG MICROMAMBA=docker.io/mambaorg/micromamba:2.9.0
 
 FROM ${MICROMAMBA} AS micromamba
 
-FROM ${BASE} AS build
+# The context is a checkout, or the installed package, which is compiled and has no lockfile.
+FROM ${BASE} AS installed
 WORKDIR /src
-COPY package.json package-lock.json ./
-RUN npm ci --ignore-scripts --no-audit --no-fund
-COPY . .
-RUN mkdir /tarball /opt/quorum \
- && npm pack --loglevel=warn --pack-destination /tarball \
- && tar -xzf /tarball/*.tgz -C /opt/quorum --strip-components=1 --no-same-owner --exclude=node_modules
-# The lockfile's packages, without what is never loaded: the grammars' C, types and source maps.
+COPY package*.json ./
+RUN if [ -f package-lock.json ]; then set ci; else set install --omit=dev; fi \
+ && npm "$@" --ignore-scripts --no-audit --no-fund
+
+# The packages without what is never loaded: the grammars' C, types and source maps.
+FROM installed AS packages
 RUN npm prune --omit=dev --ignore-scripts --no-audit --no-fund \
  && rm -rf node_modules/node \
  && find node_modules/tree-sitter-* -type f \
       ! -name '*.wasm' ! -name package.json ! -name 'LICENSE*' -delete \
  && find node_modules -type f \( -name '*.map' -o -name '*.ts' -o -name '*.[cm]ts' \) -delete \
  && find node_modules -type d -empty -delete \
- && mv node_modules /opt/quorum \
+ && chmod -R a+rX,go-w node_modules
+
+FROM installed AS build
+COPY . .
+RUN mkdir /tarball /opt/quorum \
+ && { [ -f scripts/prepare.js ] || npm pkg delete scripts.prepare; } \
+ && npm pack --loglevel=warn --pack-destination /tarball \
+ && tar -xzf /tarball/*.tgz -C /opt/quorum --strip-components=1 --no-same-owner --exclude=node_modules \
  && chmod +x /opt/quorum/bin/quorum.js \
  && chmod -R a+rX,go-w /opt/quorum
 
@@ -37,8 +44,8 @@ RUN apt-get update \
  && useradd --uid 10001 --gid 10001 --home-dir /data --no-log-init quorum \
  && install -d -o quorum -g quorum -m 700 /data
 COPY --from=micromamba /bin/micromamba /usr/local/bin/
-COPY --from=build /opt/quorum /opt/quorum
 RUN ln -s /opt/quorum/bin/quorum.js /usr/local/bin/quorum
+COPY --from=packages /src/node_modules /opt/quorum/node_modules
 ENV HOME=/data QUORUM_DATA=/data HOST=0.0.0.0 PORT=3000
 WORKDIR /data
 USER 10001:10001
@@ -49,3 +56,5 @@ HEALTHCHECK --interval=15s --timeout=5s --start-period=60s \
 # tini passes signals on, and reaps the processes that killed sandbox jobs leave behind.
 ENTRYPOINT ["tini", "--", "node", "--max-semi-space-size=8", "/opt/quorum/bin/quorum.js"]
 CMD ["start"]
+# Last, because a change of the source changes only this layer.
+COPY --from=build /opt/quorum /opt/quorum
