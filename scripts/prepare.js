@@ -26,7 +26,8 @@ if (!isInnerInstall && !isCheckoutInstall) {
  * such a package before its dependencies instead of at the same time.
  */
 function removeLinkToClone() {
-  const target = join(env.npm_config_global_prefix, "lib/node_modules", env.npm_package_name);
+  const modules = process.platform === "win32" ? "node_modules" : "lib/node_modules";
+  const target = join(env.npm_config_global_prefix, modules, env.npm_package_name);
   if (!existsSync(target) || realpathSync(target) !== root) return;
   unlinkSync(target);
   mkdirSync(target);

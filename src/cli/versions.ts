@@ -1,5 +1,5 @@
 // The programs that Quorum needs beside itself: which version is there, and whether it will do.
-import { execFileSync } from "node:child_process";
+import { execFileSync, execSync } from "node:child_process";
 import type { DoctorFinding } from "../core/report/terminal/doctor.ts";
 import { Refusal } from "./verb.ts";
 
@@ -39,7 +39,7 @@ export const programs: readonly Program[] = [
     command: "bwrap",
     least: [0, 8],
     because: "the sandbox is built with it; only Linux has it",
-    remedy: "`apt-get install bubblewrap` or `dnf install bubblewrap`",
+    remedy: "`apt-get install bubblewrap` or `dnf install bubblewrap`; or use Docker or Podman",
   },
 ];
 
@@ -74,6 +74,9 @@ export function requireGit(): void {
 function versionOf(command: string): string | null {
   try {
     const stdio = ["ignore", "pipe", "ignore"] as const;
+    // On Windows, npm is a script that only a shell can start.
+    if (command === "npm" && process.platform === "win32")
+      return execSync("npm --version").toString();
     return execFileSync(command, ["--version"], { encoding: "utf8", stdio: [...stdio] });
   } catch {
     return null; // Not there, or it cannot even name itself: both mean that it must be installed.
