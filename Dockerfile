@@ -23,8 +23,11 @@ RUN npm prune --omit=dev --ignore-scripts --no-audit --no-fund \
  && chmod -R a+rX,go-w node_modules
 
 FROM installed AS build
+# The published image, which the package then uses where there is no bubblewrap.
+ARG IMAGE
 COPY . .
 RUN mkdir /tarball /opt/quorum \
+ && { [ -z "$IMAGE" ] || npm pkg set config.image="$IMAGE"; } \
  && { [ -f scripts/prepare.js ] || npm pkg delete scripts.prepare; } \
  && npm pack --loglevel=warn --pack-destination /tarball \
  && tar -xzf /tarball/*.tgz -C /opt/quorum --strip-components=1 --no-same-owner --exclude=node_modules \

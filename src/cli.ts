@@ -177,7 +177,10 @@ async function dispatch(argv: readonly string[], terminal: Terminal): Promise<nu
   const known = parseName(name);
   const { verb } = await verbs[known].load();
   const values = valuesOf(verb, name, rest);
-  return values === null ? await printHelp(known) : await verb.run(values, terminal);
+  if (values === null) return await printHelp(known);
+  if (!["check", "vote", "run", "doctor"].includes(name)) return await verb.run(values, terminal);
+  const { runWhereSandboxIs } = await import("./cli/container/run.ts");
+  return await runWhereSandboxIs(name, verb, values, terminal);
 }
 
 function parseName(name: string): Name {

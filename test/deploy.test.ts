@@ -73,10 +73,12 @@ function settingsOf(given: Readonly<Record<string, string>>, args: readonly stri
 it("builds the image from files that exist, and exposes the port that it listens on", () => {
   const copied = read(".dockerignore").match(/(?<=^!).*/gm) ?? [];
   const programs = dockerfile.match(/(?<=\/opt\/quorum\/)[\w./]+/g) ?? [];
-  expect([...copied, ...programs].filter((path) => !existsSync(path))).toEqual([]);
+  // Only the installed package has dist.
+  const missing = [...copied, ...programs].filter((path) => path !== "dist" && !existsSync(path));
+  expect(missing).toEqual([]);
   const { files } = z.object({ files: strings }).parse(JSON.parse(read("package.json")));
   const isCopied = (file: string) => copied.some((path) => `${file}/`.startsWith(`${path}/`));
-  expect(files.filter((file) => !file.startsWith("!") && !isCopied(file))).toEqual(["dist"]);
+  expect(files.filter((file) => !file.startsWith("!") && !isCopied(file))).toEqual([]);
   expect(dockerfile).toContain(`\nEXPOSE ${imageEnv["PORT"]}\n`);
   expect(dockerfile).toContain(`\nVOLUME ${imageEnv["QUORUM_DATA"]}\n`);
 });

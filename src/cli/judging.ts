@@ -68,6 +68,7 @@ export async function runJudgment<Result>(
   const spent = { microUsd: 0, tokens: 0, calls: 0 };
   const result = await runInterruptibly((interrupt) => {
     interrupt.next("Your checkout is unchanged, and finished installs are kept.");
+    if (terminal.obstacle) throw terminal.obstacle;
     return judge(spent, interrupt.signal);
   }).catch((error: unknown) => {
     if (error instanceof Misuse || error instanceof Interrupted) throw error;

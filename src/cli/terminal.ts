@@ -4,6 +4,7 @@ import { visible } from "../core/report/markdown.ts";
 import { unexpectedErrorText, type ErrorCause } from "../core/report/terminal/unexpected-error.ts";
 import type { Log } from "../engine/log.ts";
 import { OutsideError } from "../engine/ports.ts";
+import { host } from "./container/host.ts";
 
 /**
  * refused: the run did not end well, or the machine, the repository or a setting refuses · misuse:
@@ -12,6 +13,8 @@ import { OutsideError } from "../engine/ports.ts";
 export const exitCode = { refused: 1, misuse: 2, bug: 70 } as const;
 
 export interface Terminal {
+  /** Why the verb cannot work on this machine. It then only prints that in its result's form. */
+  readonly obstacle?: Error;
   /**
    * Says where the verb keeps its data, for the message about an unexpected error.
    * @param next how to resume, if that is possible.
@@ -56,7 +59,12 @@ export function terminalLog(from: keyof typeof levels): Log {
 
 // Messages name a checkout's npm scripts; users of the installed command see `quorum …` instead.
 
-const isInstalled = basename(process.argv[1] ?? "") === "quorum";
+export const isInstalled =
+  host?.isInstalled ??
+  // On Windows, npm installs a script that starts the file under its own name.
+  (process.platform === "win32"
+    ? process.env["npm_lifecycle_script"]?.includes("bin/quorum.js") !== true
+    : basename(process.argv[1] ?? "") === "quorum");
 
 /** For text that may quote the user's repository, whose own `npm start` must stay as it is. */
 export const asInvoked = (text: string): string =>

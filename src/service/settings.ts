@@ -96,6 +96,9 @@ export const variables = {
     "memory of one sandbox job in MiB; default 4096, less on a small machine",
   QUORUM_SANDBOX_SPACE_MB:
     "MiB that one sandbox job may add to its tree; default 4096, less on a small machine",
+  QUORUM_IMAGE:
+    "the image in which `check`, `vote`, `run` and `doctor` run, also where bubblewrap is " +
+    "installed; by default this version's own, and only without bubblewrap",
   QUORUM_SEED:
     "any text: `demo` and `run` draw the same answers from an answer book, and ask a model with " +
     "the same seeds, again; default 1 for `demo`, a new one for each `run`, which prints it",

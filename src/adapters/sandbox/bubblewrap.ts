@@ -1,6 +1,7 @@
 // The exact command that isolates one job: it drops the real uid, sets limits, and starts
 // bubblewrap. Also chooses the uids, and finds the open files that a job must not inherit.
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { hostname } from "node:os";
 import type { HostUser, Mount, Provision } from "./provision.ts";
 
 export interface IsolationTools {
@@ -51,6 +52,7 @@ const fileLimitMinMb = 1024;
 /** How long after the wall limit the command ends by itself if nobody supervises it any more. */
 const graceSeconds = 5;
 
+export const insideHostname = "sandbox";
 export const insideHome = "/home/u";
 export const insideTree = "/w";
 /** Quorum's own Node; `node` may be the repository's. */
@@ -85,7 +87,9 @@ export function bubblewrapOptions(
   ];
   return [
     ["user", "ipc", "pid", "net", "uts", "cgroup-try"].map((name) => `--unshare-${name}`),
-    ["--disable-userns", "--uid", "1000", "--gid", "1000", "--hostname", "sandbox"],
+    ["--disable-userns", "--uid", "1000", "--gid", "1000"],
+    // Podman's seccomp profile allows all of the sandbox but this call.
+    hostname() === insideHostname ? [] : ["--hostname", insideHostname],
     ["--die-with-parent", "--new-session", "--cap-drop", "ALL", "--clearenv"],
     Object.entries(env).flatMap(([k, v]) => ["--setenv", k, v]),
     readOnly("/usr", "/usr"),

@@ -12,6 +12,7 @@ import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { entrantOf, type Entrant } from "../../features/vote/engine/poll.ts";
 import type { OfferedCommit } from "../../features/vote/model/result.ts";
+import { host, resultsFolder } from "../container/host.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, Refusal } from "../verb.ts";
 import { findMergeBase, readSides } from "./change.ts";
@@ -34,7 +35,7 @@ function commitOf({ path }: Checkout, name: string): string | null {
 
 /** A worktree is often named after its branch, and has that branch's commits too. */
 function findSource(name: string, checkout: Checkout, base: string | null): Source {
-  const path = resolve(callersFolder(), name);
+  const path = host?.operands[name] ?? resolve(callersFolder(), name);
   const forkOf = (one: Checkout) => findMergeBase({ ...checkout, head: one.head }, base).commit;
   if (existsSync(join(path, ".git"))) {
     const own = openCheckout(path);
@@ -133,7 +134,7 @@ export async function writeOffer(
   start: { readonly name: string; readonly tree: Tree },
   commits: readonly OfferedCommit[],
 ) {
-  const repository = mkdtempSync(join(tmpdir(), "quorum-vote-"));
+  const repository = mkdtempSync(join(resultsFolder(), "quorum-vote-"));
   await copyCommit(repository, checkout.path, base.commit, { shallow: true });
   let [onto, tree] = [sha(base.commit), base.tree];
   async function commit(input: string, next: Tree): Promise<void> {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { SandboxOptions } from "../../adapters/sandbox/sandbox.ts";
 import { parseStoredPath, type Entry, type Path, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
+import { host } from "../container/host.ts";
 import { remoteOf } from "../init/remote.ts";
 import { ignoredFiles, originOf, type Checkout } from "./checkout.ts";
 import { modulesOf } from "./installed/node.ts";
@@ -22,8 +23,9 @@ export interface Provisions {
  * @param python an interpreter whose own packages count if the checkout has no environment.
  */
 export function provisionsOf(checkout: Checkout, python: string | null = null): Provisions {
-  const environment = venvOf(checkout) ?? (python ? interpreterOf(checkout, python) : null);
-  const found = [modulesOf(checkout), environment].filter((one) => one !== null);
+  const environment = () => venvOf(checkout) ?? (python ? interpreterOf(checkout, python) : null);
+  // What a container's host has installed is for another system, or another Node or Python.
+  const found = host ? [] : [modulesOf(checkout), environment()].filter((one) => one !== null);
   const remote = remoteOf(checkout.path);
   const local = {
     path: checkout.path,

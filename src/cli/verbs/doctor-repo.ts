@@ -100,6 +100,15 @@ export const doctorRepo = (repo: string, values: OptionValues): Promise<number> 
     }
   });
 
+/** Ends the command where no sandbox can be had. Throws the obstacle, unless JSON is asked for. */
+export function reportObstacle(obstacle: Error, values: OptionValues): number {
+  if (!values["json"]) throw obstacle;
+  console.log(
+    JSON.stringify({ ready: false, verdict: obstacle.message, rows: [], findings: null }),
+  );
+  return 1;
+}
+
 function verdictOn(result: Verifiers): DoctorRow {
   switch (result.kind) {
     case "found": {

@@ -28,7 +28,7 @@ import { openAccount } from "../spending.ts";
 import { helpAsInvoked } from "../terminal.ts";
 import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
 import { checkVersions } from "../versions.ts";
-import { doctorRepo } from "./doctor-repo.ts";
+import { doctorRepo, reportObstacle } from "./doctor-repo.ts";
 
 export const verb: Verb = {
   usage:
@@ -64,18 +64,19 @@ export const verb: Verb = {
     },
     json: { type: "boolean", help: "print the result as JSON" },
   },
-  async run(values) {
+  async run(values, { obstacle }) {
     const repo = textOf(values, "repo");
     const stray = (repo === null ? ["project", "test", "runs", "model", "write"] : ["for"]).find(
       (name) => values[name] !== undefined,
     );
     if (stray)
       throw new Misuse(`--${stray} ${repo === null ? "needs" : "does not go with"} --repo PATH.`);
-    if (repo !== null) return doctorRepo(repo, values);
+    if (repo !== null)
+      return obstacle ? reportObstacle(obstacle, values) : doctorRepo(repo, values);
     const wanted = purposesOf(values);
     // Only the App reads `.env`: `doctor` may be called in somebody else's repository.
     const env = wanted.includes("start") ? loadServiceEnvironment().env : environment();
-    const isolation = await checkSandbox();
+    const isolation = await checkSandbox(obstacle);
     const findings = [
       ...checkVersions(),
       isolation,
@@ -98,16 +99,24 @@ function purposesOf(values: OptionValues): readonly DoctorPurpose[] {
   throw new Misuse(`--for is "demo", "run" or "start", not "${text}".`);
 }
 
-async function checkSandbox(): Promise<DoctorFinding> {
+async function checkSandbox(obstacle?: Error): Promise<DoctorFinding> {
+  if (obstacle) return { name: "sandbox", state: "bad", lines: [obstacle.message] };
   const opened = await openSandbox({});
   if (!opened.ok)
     return { name: "sandbox", state: "bad", lines: [opened.error.because, opened.error.remedy] };
+  // Only agents' workspaces lie in the temporary folder, so the self-test cannot show this.
+  const command = "cp /bin/true . && ./true";
+  const job = { tree: new Map(), command, limitMs: 60_000, workspace: { name: null } };
+  const outcome = await opened.value.run(job);
   await opened.value.close();
-  return {
-    name: "sandbox",
-    state: "good",
-    lines: ["available; the isolation self-test passed"],
-  };
+  const lines = ["available; the isolation self-test passed"];
+  if (outcome.kind === "finished" && outcome.code === 126) {
+    lines.push(
+      "warning: the temporary folder is mounted noexec, so agents cannot run scripts or what " +
+        "they build. Name another in TMPDIR; in a container, use `--volume /tmp`, not `--tmpfs`.",
+    );
+  }
+  return { name: "sandbox", state: "good", lines };
 }
 
 /** Where the toolchains and servers that this machine lacks would come from. Downloads nothing. */

@@ -1,7 +1,6 @@
 // `run`: an issue from a file on the user's own git repository, worked on a copy of it.
 import { randomBytes } from "node:crypto";
 import { mkdtempSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { machineClock } from "../../adapters/clock.ts";
 import { namesIn, parseBudget } from "../../core/command/command.ts";
@@ -13,6 +12,7 @@ import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts
 import { provisionsOf, type Provisions } from "../checkout/packages-and-generated-files.ts";
 import { openLocalSandbox, requireLinux } from "../checkout/project.ts";
 import { preflight } from "../checkout/test-base-first.ts";
+import { resultsFolder } from "../container/host.ts";
 import { openCostHistory } from "../cost-history.ts";
 import { runInterruptibly } from "../interrupt.ts";
 import { issueOf, localSources, type splitIssue } from "../issue-file.ts";
@@ -241,7 +241,7 @@ function prepareFolder({ keep, inputs, saved }: RunOptions, models: readonly str
     requireSameInputs(keep, saved, { models: [...models] });
     return keep;
   }
-  const folder = keep ?? mkdtempSync(join(tmpdir(), "quorum-run-"));
+  const folder = keep ?? mkdtempSync(join(resultsFolder(), "quorum-run-"));
   writeInputs(folder, { ...inputs, models: [...models] });
   return folder;
 }

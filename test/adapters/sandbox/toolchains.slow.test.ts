@@ -1,5 +1,4 @@
 // Which of the host's toolchains a repository gets, and what its jobs see of it.
-import { spawnSync } from "node:child_process";
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -60,17 +59,4 @@ describe.skipIf(!isolates)(`toolchains${needsBubblewrap}`, () => {
       await sandbox.close();
       expect(finished(outcome).output).toBe("sdk\n");
     }));
-});
-
-it.each([
-  ["darwin", "run", /this is macOS .* virtual machine .* untried/u],
-  ["win32", "doctor", /this is Windows .* WSL 2 .* untried/u],
-])("on %s, %s names another way before it checks anything else", (platform, verb, words) => {
-  const script = `const { main } = await import("./src/cli.ts");
-    await import("./src/cli/verbs/${verb}.ts");
-    Object.defineProperty(process, "platform", { value: "${platform}" });
-    await main(["${verb}", "--repo", "missing"]);`;
-  const said = spawnSync(process.execPath, ["--input-type=module", "-e", script], { env: {} });
-  expect(said.stderr.toString()).toMatch(words);
-  expect(said.status).toBe(1);
 });
