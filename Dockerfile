@@ -24,7 +24,7 @@ RUN npm prune --omit=dev --ignore-scripts --no-audit --no-fund \
 
 FROM installed AS build
 # The published image, which the package then uses where there is no bubblewrap.
-ARG IMAGE
+ARG IMAGE=""
 COPY . .
 RUN mkdir /tarball /opt/quorum \
  && { [ -z "$IMAGE" ] || npm pkg set config.image="$IMAGE"; } \

@@ -1,51 +1,48 @@
-// `npm run verify:deploy`: validates deploy/, then builds the image and smoke-tests it.
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+// `npm run verify:deploy`: validates deploy/, then builds the image with Docker or Podman and runs
+// the demo, the App and the command line in it.
 import { parseArgs } from "node:util";
-import { killContainers } from "./deploy/container.ts";
-import { buildImage, sizeOf, storeIn } from "./deploy/image.ts";
+import { inScope, type Scope } from "../lab/cluster/scope.ts";
+import { findEngine } from "../src/cli/container/engine.ts";
+import { checkCommands } from "./deploy/commands.ts";
+import { services } from "./deploy/compose.ts";
 import { checkManifests } from "./deploy/manifests.ts";
-import { attempt, isInstalled } from "./deploy/programs.ts";
-import { checkFiles, checkSandbox, checkService } from "./deploy/smoke.ts";
+import { check, root, run } from "./deploy/programs.ts";
+import { checkApp, checkImage } from "./deploy/smoke.ts";
 
 const { values } = parseArgs({
   options: {
-    /** The base image; by default a stand-in made of Debian's packages. */
+    /** Other images than the Dockerfile and compose.yml name. */
     base: { type: "string" },
-    /** A folder that keeps the layers for the next call. */
-    keep: { type: "string" },
+    micromamba: { type: "string" },
+    postgres: { type: "string", default: services.postgres.image },
     "no-image": { type: "boolean" },
   },
 });
-const folder = resolve(values.keep ?? mkdtempSync(join(tmpdir(), "quorum-deploy-")));
-mkdirSync(folder, { recursive: true });
+const image = "localhost/quorum:verified";
 
-async function checkImage(): Promise<void> {
-  const programs = values.base ? ["buildah"] : ["buildah", "mmdebstrap"];
-  if (process.getuid?.() !== 0 || !programs.every(isInstalled)) {
-    throw new Error(`The image needs root, ${programs.join(" and ")}. To skip it, add --no-image.`);
-  }
-  try {
-    const image = await buildImage(folder, values.base ?? null, values.keep !== undefined);
-    console.log(`built: ${await sizeOf(image)}`);
-    await checkFiles(image);
-    await checkSandbox(image);
-    await checkService(image);
-  } finally {
-    await killContainers();
-    await attempt("buildah", ...storeIn(folder), "rm", "--all");
-    // buildah leaves its store mounted.
-    await attempt("umount", join(folder, "store/overlay"));
-  }
+async function verifyImage(scope: Scope): Promise<void> {
+  const engine = await findEngine();
+  await check(`${engine.program} builds ${image}`, async () => {
+    const options = [
+      ...(values.base ? [`--build-arg=BASE=${values.base}`] : []),
+      ...(values.micromamba ? [`--build-arg=MICROMAMBA=${values.micromamba}`] : []),
+      // Podman's own format has no health check.
+      ...(engine.kind === "podman" ? ["--format=docker"] : []),
+    ];
+    await run(engine.program, "build", ...options, `--tag=${image}`, root);
+  });
+  const bench = { ...scope, engine, image };
+  await checkImage(bench);
+  await checkCommands(bench);
+  await checkApp(bench, values.postgres);
 }
 
 try {
-  await checkManifests(folder);
-  if (!values["no-image"]) await checkImage();
+  await inScope(async (scope) => {
+    await checkManifests(scope.folder);
+    if (!values["no-image"]) await verifyImage(scope);
+  });
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 1;
-} finally {
-  if (values.keep === undefined) rmSync(folder, { recursive: true });
 }

@@ -82,7 +82,9 @@ describe("release.yml", () => {
 
   it("releases only by hand and after the tests", () => {
     expect(Object.keys(on)).toEqual(["workflow_dispatch"]);
-    expect(release?.steps.slice(-3, -1)).toEqual([{ run: ".ci/run" }, { run: "npm run release" }]);
+    expect(release?.steps.slice(-4, -1)).toEqual(
+      [".ci/run", "npm run verify:deploy", "npm run release"].map((run) => ({ run })),
+    );
     expect(publish?.needs).toBe("release");
   });
 

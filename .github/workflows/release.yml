@@ -14,7 +14,7 @@ jobs:
     permissions:
       contents: write # to push the tag
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 75
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -22,6 +22,7 @@ jobs:
       # Ubuntu's AppArmor profile keeps bubblewrap from making user namespaces.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
+      - run: npm run verify:deploy
       - run: npm run release
       # Without --force, so a published tag never moves.
       - run: gh auth setup-git && git push origin --tags
@@ -47,13 +48,15 @@ jobs:
         run: |
           docker build --tag quorum --label "org.opencontainers.image.revision=$GITHUB_SHA" \
             --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
-          docker build --target tarball --output release .
+          version=$(npm pkg get version | tr -d '"')
+          docker build --target tarball --output release \
+            --build-arg "IMAGE=ghcr.io/${GITHUB_REPOSITORY,,}:$version" .
       - name: Name a second tarball after its owner
         run: node scripts/scope-package.js "$GITHUB_REPOSITORY" release/*.tgz >scoped-tarball
       - name: Run the demo in the image, as a worker runs
         run: |
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-          docker run --rm --read-only --tmpfs /tmp --cap-drop ALL \
+          docker run --rm --read-only --volume /tmp --cap-drop ALL \
             --security-opt no-new-privileges=true --security-opt seccomp=unconfined \
             --security-opt apparmor=unconfined --security-opt systempaths=unconfined \
             --entrypoint sh quorum -c 'quorum doctor --for run && quorum demo'

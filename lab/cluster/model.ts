@@ -84,7 +84,8 @@ const fenced = (text: string): string => `\`\`\`\n${text}\`\`\``;
 
 /** A server gets no `prompt.about`, so the role is told by the form that the answer must have. */
 export function replyTo(prompt: string): string {
-  const [name, result] = Object.entries(demandsIn(prompt))[0] ?? ["", 0];
+  // A command's self-check has no such issue, and asks for a function `add`.
+  const [name, result] = Object.entries(demandsIn(prompt))[0] ?? ["add", 0];
   const [code, test] = [`src/${name}.js`, `test/${name}.test.js`];
   if (prompt.includes("\napprove: ")) {
     const letters = [...prompt.matchAll(/^<brief (\w+) /gmu)].map(([, letter]) => letter);

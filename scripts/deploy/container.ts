@@ -1,78 +1,99 @@
-// Starts the image as a container runtime does, for machines on which none can run.
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { chownSync, mkdtempSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import type { Image } from "./image.ts";
+// Starts containers with Docker or Podman, with the rights and mounts that compose.yml gives them.
+import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
+import { mkdtempSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { textAt } from "../../lab/cluster/process.ts";
+import type { Scope } from "../../lab/cluster/scope.ts";
+import type { Engine } from "../../src/cli/container/arguments.ts";
+import type { Service } from "./compose.ts";
+import { attempt, run, until } from "./programs.ts";
 
-export interface Options {
-  readonly env?: Readonly<Record<string, string>>;
-  /** A folder to mount read-only at /run/secrets. */
-  readonly secrets?: string;
-  /** Masks a part of /proc, as runtimes do by default. */
-  readonly isMasked?: boolean;
+export interface Bench extends Scope {
+  readonly engine: Engine;
+  readonly image: string;
 }
 
-export interface Container {
-  /** Standard output and error so far. */
-  output(): string;
-  readonly code: Promise<number | null>;
-  hasEnded(): boolean;
-  /** Signals its process 1. */
-  signal(name: NodeJS.Signals): void;
-}
+type Texts = Readonly<Record<string, string>>;
 
-/** Its own process ids and mounts, a read-only root and a noexec /tmp. The network is shared. */
-const enter = `
-  files=$1 data=$2 secrets=$3 masked=$4 folder=$5; shift 5
-  mount --bind "$files" "$files"; cd "$files"
-  mount -t proc proc proc; mount --rbind /dev dev
-  [ -z "$masked" ] || mount --bind /dev/null proc/keys
-  mount -t tmpfs -o noexec,nosuid,nodev tmpfs tmp; mount --bind "$data" data
-  [ -z "$secrets" ] || mount --bind -o ro,X-mount.mkdir "$secrets" run/secrets
-  pivot_root . media; umount --lazy /media; mount -o remount,bind,ro /
-  cd "$folder"; exec "$@"`;
-
-const running = new Set<Container>();
-
-/** Runs a command as the image's user, without capabilities and with a new volume at /data. */
-export function startContainer(image: Image, command: readonly string[], options: Options = {}) {
-  const [uid = "", gid = ""] = image.User.split(":");
-  const data = mkdtempSync(join(dirname(image.files), "volume-"));
-  chownSync(data, Number(uid), Number(gid));
-  const env = Object.entries(options.env ?? {}).map(([name, value]) => `${name}=${value}`);
-  const args = [
-    ["--mount", "--pid", "--kill-child", "sh", "-ec", enter, "sh", image.files, data],
-    [options.secrets ?? "", options.isMasked ? "1" : "", image.WorkingDir],
-    ["setpriv", `--reuid=${uid}`, `--regid=${gid}`, "--clear-groups", "--no-new-privs"],
-    ["--bounding-set=-all", "--pdeathsig=KILL", "env", "-i", ...image.Env, ...env, ...command],
+/** Named volumes become anonymous, so that they go with the container. */
+function optionsOf(service: Service): readonly string[] {
+  return [
+    // The checks run it themselves; Podman would need systemd for it.
+    "--no-healthcheck",
+    ...(service.read_only ? ["--read-only"] : []),
+    ...service.cap_drop.map((one) => `--cap-drop=${one}`),
+    ...service.security_opt.map((one) => `--security-opt=${one.replace("=true", "")}`),
+    // Docker mounts these without exec, and Podman must be told to.
+    ...service.tmpfs.map((one) => `--tmpfs=${one.includes(":") ? one : `${one}:noexec`}`),
+    ...service.volumes.map((one) => `--volume=${one.replace(/^\w+:/u, "")}`),
   ];
-  const child = spawn("unshare", args.flat());
-  let output = "";
-  for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
-  const container: Container = {
-    output: () => output,
-    code: once(child, "close").then(() => {
-      running.delete(container);
-      return child.exitCode;
-    }),
-    hasEnded: () => !running.has(container),
-    signal(name) {
-      if (child.exitCode !== null) return;
-      const first = Number(readFileSync(`/proc/${child.pid}/task/${child.pid}/children`, "utf8"));
-      if (first > 0) process.kill(first, name);
+}
+
+/** Runs a program of the image to its end, in a container like the service's. */
+export function runAs({ engine, image }: Bench, service: Service, ...command: readonly string[]) {
+  const options = ["--rm", "--network=none", ...optionsOf(service), "--entrypoint=tini"];
+  return attempt(engine.program, "run", ...options, image, "--", ...command);
+}
+
+/** Files that only Quorum's user can read, as in docs/deployment.md. @returns the folder. */
+export async function writeSecrets({ engine, image, folder }: Bench, texts: Texts) {
+  const secrets = mkdtempSync(join(folder, "secrets-"));
+  for (const [name, text] of Object.entries(texts)) {
+    writeFileSync(join(secrets, name), `${text}\n`, { mode: 0o400 });
+  }
+  const options = [
+    "--rm",
+    "--no-healthcheck",
+    "--user=0",
+    `--volume=${secrets}:/secrets:z`,
+    "--entrypoint=chown",
+  ];
+  const files = Object.keys(texts).map((name) => `/secrets/${name}`);
+  await run(engine.program, "run", ...options, image, "10001", ...files);
+  return secrets;
+}
+
+/** It shares the host's network, because the forge and the model listen on the loopback only. */
+export async function startService(bench: Bench, service: Service, secrets: string, more: Texts) {
+  const { program } = bench.engine;
+  const name = `quorum-verify-${randomBytes(4).toString("hex")}`;
+  const env = { ...service.environment, ...more };
+  const options = [
+    "--detach",
+    `--name=${name}`,
+    "--network=host",
+    ...optionsOf(service),
+    ...service.secrets.map((one) => `--volume=${join(secrets, one)}:/run/secrets/${one}:ro`),
+    ...Object.entries(env).map(([key, value]) => `--env=${key}=${value}`),
+  ];
+  bench.atEnd(async () => {
+    await attempt(program, "kill", name);
+    await attempt(program, "rm", "--force", "--volumes", name);
+  });
+  await run(program, "run", ...options, service.image, ...service.command);
+  const inspect = (field: string) => run(program, "inspect", `--format={{.State.${field}}}`, name);
+  const log = () => attempt(program, "logs", name).then(({ stdout, stderr }) => stdout + stderr);
+  const succeeds = async (...command: readonly string[]) =>
+    (await attempt(program, "exec", name, ...command)).code === 0;
+  const ready = () =>
+    until(`${service.image} is ready`, async () => {
+      if ((await inspect("Running")) !== "true") assert.fail(await log());
+      if (service.healthcheck) return succeeds(...service.healthcheck.test.slice(1));
+      return (await textAt(Number(env["PORT"]), "/readyz")) !== null;
+    });
+  await ready();
+  return {
+    log,
+    succeeds,
+    async kill(): Promise<void> {
+      await run(program, "kill", name);
+      await run(program, "wait", name);
+    },
+    restart: () => run(program, "start", name).then(ready),
+    async stop(): Promise<void> {
+      await run(program, "stop", name);
+      assert.equal(await inspect("ExitCode"), "0", await log());
     },
   };
-  running.add(container);
-  return container;
-}
-
-export async function runContainer(image: Image, command: readonly string[], options?: Options) {
-  const container = startContainer(image, command, options);
-  return { code: await container.code, output: container.output() };
-}
-
-export async function killContainers(): Promise<void> {
-  for (const container of running) container.signal("SIGKILL");
-  await Promise.all([...running].map(({ code }) => code));
 }

@@ -33,7 +33,8 @@ function openMachine(engines: readonly string[] = ["podman"]) {
   repository(repo, committed);
   fs.writeFileSync(log, "");
   fs.symlinkSync(execFileSync("which", ["git"], { encoding: "utf8" }).trim(), join(bin, "git"));
-  const fake = `#!/bin/sh\nexec '${process.execPath}' '${import.meta.dirname}/fake-engine.ts' "$@"\n`;
+  const program = join(import.meta.dirname, "fake-engine.ts");
+  const fake = `#!/bin/sh\nexec '${process.execPath}' '${program}' "$@"\n`;
   for (const name of engines) fs.writeFileSync(join(bin, name), fake, { mode: 0o755 });
   const usual = { PATH: bin, TMPDIR: temporary, QUORUM_IMAGE: "an-image", FAKE_LOG: log };
   function start(args: readonly string[], more: Readonly<Record<string, string>> = {}) {
