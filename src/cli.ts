@@ -33,8 +33,12 @@ const everyday = {
     load: () => import("./cli/verbs/doctor.ts"),
   },
   init: {
-    help: "Write the workflow that runs Quorum as a GitHub Action into your repository",
+    help: "Set up a repository: the GitHub Action's workflow, or with --agent a coding agent",
     load: () => import("./cli/verbs/init.ts"),
+  },
+  hook: {
+    help: "Hand a regression back to a coding agent, or stop a push; `init` sets it up",
+    load: () => import("./cli/verbs/hook.ts"),
   },
   start: {
     help: "Run the GitHub App; the first time, create it in the browser",

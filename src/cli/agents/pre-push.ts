@@ -1,0 +1,29 @@
+// The hook that pre-commit runs before a push: only a proved regression stops the push.
+import { checkText } from "../../features/check/report.ts";
+import { git } from "../checkout/git.ts";
+import { asInvoked } from "../terminal.ts";
+import { checkInChild } from "./child-check.ts";
+import { findCheckout } from "./turn.ts";
+
+/** @returns the exit code. */
+export async function checkPush(folder: string): Promise<number> {
+  // pre-commit names no range for a push that begins with the first commit.
+  const { PRE_COMMIT_FROM_REF: from, PRE_COMMIT_TO_REF: to } = process.env;
+  const place = findCheckout(folder);
+  if (place === null) return skip("This folder is in no git repository with a commit.");
+  const { top, head } = place;
+  const pushed = git(top, "rev-parse", "--verify", "--end-of-options", `${to || head}^{commit}`);
+  if (!pushed.ok || pushed.value.trim() !== head) {
+    return skip("The commit that is being pushed is not the one that is checked out.");
+  }
+  const result = await checkInChild(top, ["--committed", ...(from ? [`--base=${from}`] : [])], 0);
+  console.log(asInvoked(checkText(result)));
+  if (result.verdict !== "regression") return 0;
+  console.log("If this is intended, push with `SKIP=quorum git push`.");
+  return 1;
+}
+
+function skip(because: string): number {
+  console.log(`Nothing was checked. ${because}`);
+  return 0;
+}

@@ -1,0 +1,84 @@
+// The hook of a coding agent: notes where a turn starts, and at its end decides whether the agent
+// must hear of a regression.
+import { checkLimitMs } from "./hosts.ts";
+import {
+  baseOf,
+  digestOfCode,
+  findCheckout,
+  openMemory,
+  turnFrom,
+  type HookMemory,
+} from "./turn.ts";
+
+/** A text for the agent, which then goes on, or for the person. Null is silence. */
+export type Word = { readonly to: "agent" | "person"; readonly text: string } | null;
+
+/** An agent whose every fix breaks something else is let go after this many. */
+const returnsMax = 3;
+const toldMax = 500;
+
+/** A prompt in an open turn, or after an interrupted one, must not hide the edits made so far. */
+export function startTurn(folder: string, session: string): void {
+  const place = findCheckout(folder);
+  if (place === null) return;
+  const memory = openMemory(place.top);
+  if (!memory.turnOf(session)?.isOpen) memory.saveTurn(turnFrom(place, session));
+}
+
+/** Throws where git or the cache fails, so that nothing is handed back that is not remembered. */
+export async function endTurn(
+  folder: string,
+  session: string,
+  limitMs = checkLimitMs,
+): Promise<Word> {
+  const place = findCheckout(folder);
+  if (place === null) return null;
+  const memory = openMemory(place.top);
+  const release = memory.lock();
+  if (release === null) return null;
+  try {
+    // If the host did not report the start, the turn began when the last one ended.
+    const [turn, next] = [memory.turnOf(session), turnFrom(place, session)];
+    const base = baseOf(place, turn);
+    const seen = base === place.head ? next.seen : digestOfCode(place, base);
+    const returns = turn?.returns ?? 0;
+    // The change was taken back, and its findings with it.
+    if (seen === "" && turn?.seen) memory.write({ told: [] });
+    const word =
+      seen === "" || seen === turn?.seen
+        ? null
+        : await checkTurn(memory, { top: place.top, base, limitMs }, returns < returnsMax);
+    memory.saveTurn(
+      word?.to === "agent"
+        ? { ...(turn ?? next), seen, isOpen: true, returns: returns + 1 }
+        : { ...next, isOpen: false },
+    );
+    return word;
+  } finally {
+    release();
+  }
+}
+
+async function checkTurn(
+  memory: HookMemory,
+  { top, base, limitMs }: { top: string; base: string; limitMs: number },
+  mayReturn: boolean,
+): Promise<Word> {
+  const { checkInChild } = await import("./child-check.ts");
+  const result = await checkInChild(top, ["--quick", "--base", base], limitMs);
+  const { told, notice } = memory.read();
+  if (result.verdict === "passed") {
+    // A regression that comes back after its fix is a new one.
+    memory.write({ told: [] });
+    return null;
+  }
+  const { handBackText, noticeText, selectUntold } = await import("./hand-back.ts");
+  const { untold, marks } = selectUntold(result, told, top);
+  if (untold !== null && mayReturn) {
+    memory.write({ told: [...new Set([...marks, ...told])].slice(0, toldMax), notice: "" });
+    return { to: "agent", text: handBackText(untold, base) };
+  }
+  const text = noticeText(result);
+  memory.write({ notice: text });
+  return text === notice ? null : { to: "person", text };
+}

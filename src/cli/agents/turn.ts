@@ -1,0 +1,162 @@
+// A coding agent's turn in a checkout: where it began, and whether it has changed any code. This
+// runs twice in every turn, so it loads nothing that a check needs.
+import { hash } from "node:crypto";
+import { lstatSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { z } from "zod";
+import { makeFolder } from "../../adapters/make-folder.ts";
+import { cacheFolder } from "../../adapters/sandbox/install/cache-folder.ts";
+import { isDocument } from "../../core/context/documents.ts";
+import { git, uncommittedFiles } from "../checkout/git.ts";
+import { Refusal } from "../verb.ts";
+import { hookLimitMs, hosts } from "./hosts.ts";
+
+const turnShape = z.object({
+  session: z.string(),
+  /** HEAD when the turn began, and the time of that. */
+  head: z.string().regex(/^[\da-f]+$/u),
+  sinceMs: z.number(),
+  /** The digest of the code that needs no check, because the turn began with it or it had one. */
+  seen: z.string(),
+  /** False once the agent has stopped. */
+  isOpen: z.boolean(),
+  /** How often the agent was sent back in this turn. */
+  returns: z.number(),
+});
+
+const memoryShape = z.object({
+  /** The latest of each session, newest first. */
+  turns: z.array(turnShape).default([]),
+  /** The marks of the findings that an agent was given. */
+  told: z.array(z.string()).default([]),
+  /** The last thing that the person was told. */
+  notice: z.string().default(""),
+});
+
+type Turn = z.infer<typeof turnShape>;
+type Memory = z.infer<typeof memoryShape>;
+
+const sessionsMax = 20;
+
+/** What the hook remembers of a checkout, in Quorum's cache. Writing throws. */
+export function openMemory(top: string) {
+  const file = join(cacheFolder(process.env, null), "turns", hash("sha256", top).slice(0, 32));
+  makeFolder(dirname(file), 0o711);
+  const read = (): Memory => {
+    try {
+      return memoryShape.parse(JSON.parse(readFileSync(`${file}.json`, "utf8")));
+    } catch {
+      return memoryShape.parse({});
+    }
+  };
+  const write = (changes: Partial<Memory>): void => {
+    const draft = `${file}.${process.pid}`;
+    writeFileSync(draft, JSON.stringify({ ...read(), ...changes }), { mode: 0o600 });
+    renameSync(draft, `${file}.json`);
+  };
+  return {
+    read,
+    write,
+    turnOf: (session: string) => read().turns.find((one) => one.session === session),
+    saveTurn(turn: Turn): void {
+      const others = read().turns.filter(({ session }) => session !== turn.session);
+      write({ turns: [turn, ...others].slice(0, sessionsMax) });
+    },
+    lock: () => takeLock(`${file}.lock`),
+  };
+}
+
+export type HookMemory = ReturnType<typeof openMemory>;
+
+/** @returns the function that releases it, or null while another hook holds it. */
+function takeLock(file: string): (() => void) | null {
+  const release = () => rmSync(file, { force: true });
+  if (isAbandoned(file)) release();
+  try {
+    writeFileSync(file, String(process.pid), { flag: "wx" });
+    return release;
+  } catch (error) {
+    if (codeOf(error) === "EEXIST") return null;
+    throw error;
+  }
+}
+
+/** Hosts kill a hook when the person interrupts. The age covers a process id that is used again. */
+function isAbandoned(lock: string): boolean {
+  try {
+    if (Date.now() - statSync(lock).mtimeMs > hookLimitMs) return true;
+    return !process.kill(Number(readFileSync(lock, "utf8")), 0);
+  } catch (error) {
+    return codeOf(error) === "ESRCH";
+  }
+}
+
+const codeOf = (error: unknown): unknown => error instanceof Error && Reflect.get(error, "code");
+
+/** Null outside a git working tree, and before its first commit. */
+export function findCheckout(folder: string) {
+  const said = git(folder, "rev-parse", "HEAD", "--show-toplevel");
+  const [, head, top] = (said.ok && /^([\da-f]+)\n(.+)\n$/su.exec(said.value)) || [];
+  return head && top ? { top, head } : null;
+}
+
+export type Place = NonNullable<ReturnType<typeof findCheckout>>;
+
+/**
+ * The commit below those that were made in the turn. Older work on the branch is left out, and so
+ * is other people's, which a pull, a merge or a change of branch brings.
+ */
+export function baseOf({ top, head }: Place, turn: Turn | undefined): string {
+  if (turn === undefined || turn.head === head) return head;
+  const since = `--max-age=${Math.floor(turn.sinceMs / 1000)}`;
+  const made = git(top, "rev-list", "--first-parent", "--parents", since, head, `^${turn.head}`);
+  let base = head;
+  for (const line of made.ok ? made.value.split("\n") : []) {
+    const [, parent, merged] = line.split(" ");
+    if (parent === undefined || merged !== undefined) break;
+    base = parent;
+  }
+  return base;
+}
+
+/** Hosts write to their own settings in a turn, for example when the person allows a command. */
+const hostFiles = new Set<string>(
+  Object.values(hosts).flatMap(({ server, hooks }) => [server.file, hooks.file]),
+);
+
+/** Beyond these limits, a file's size and time stand for its content. */
+const [readFilesMax, readBytesMax] = [300, 500_000];
+
+/** A digest of the code that differs from `base`, committed or not. Empty if none does. */
+export function digestOfCode({ top, head }: Place, base: string): string {
+  const diff = git(top, "diff-tree", "-r", "-z", "--name-only", base, head, "--");
+  if (!diff.ok) throw new Refusal(`The commits of ${top} cannot be read: ${diff.error}`);
+  const committed = diff.value.split("\0").filter(Boolean);
+  const uncommitted = uncommittedFiles({ path: top }).map(({ path }) => path);
+  const files = [...new Set([...committed, ...uncommitted])]
+    .filter((path) => !isDocument(path) && !hostFiles.has(path))
+    .toSorted()
+    .map((path, i) => [path, stateOf(join(top, path), i < readFilesMax)]);
+  return files.length === 0 ? "" : hash("sha256", JSON.stringify([base, files]));
+}
+
+function stateOf(file: string, mayRead: boolean): string {
+  try {
+    const stat = lstatSync(file);
+    const isRead = mayRead && stat.isFile() && stat.size <= readBytesMax;
+    const content = isRead ? hash("sha256", readFileSync(file)) : stat.mtimeMs;
+    return `${stat.mode} ${stat.size} ${content}`;
+  } catch {
+    return "gone";
+  }
+}
+
+/** A turn that begins with the checkout as it is now. */
+export const turnFrom = (place: Place, session: string): Turn => ({
+  session,
+  head: place.head,
+  sinceMs: Date.now(),
+  seen: digestOfCode(place, place.head),
+  isOpen: true,
+  returns: 0,
+});
