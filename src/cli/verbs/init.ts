@@ -1,4 +1,5 @@
-// `init`: writes the workflow that runs Quorum as a GitHub Action, and says what remains to do.
+// `init`: writes the workflow that runs Quorum as a GitHub Action, or the files of coding agents,
+// and says what remains to do.
 import { realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { packageFile } from "../../core/package-files.ts";
@@ -21,17 +22,20 @@ import {
   workflowPath,
 } from "../init/workflow.ts";
 import { callersFolder } from "../terminal.ts";
-import { textOf, type Verb } from "../verb.ts";
+import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
 
 const text = (value: string, help: string) => ({ type: "string", value, help }) as const;
 const flag = (help: string) => ({ type: "boolean", help }) as const;
 
 export const verb: Verb = {
   usage:
-    "npm run quorum -- init --repo PATH\n\n" +
+    "npm run quorum -- init --repo PATH\n" +
+    "npm run quorum -- init --repo PATH --agent claude,codex\n\n" +
     "Prices and limits that are set as variables, such as QUORUM_DAY_USD, are written too.",
   options: {
     repo: text("PATH", "a folder in your repository; default: the current one"),
+    agent: text("NAMES", "no workflow, but set up claude, codex, cursor or gemini; use commas"),
+    "pre-commit": flag("no workflow, but add a pre-push hook to pre-commit's settings"),
     action: text("OWNER/REPO[@TAG]", "where Quorum is released; default: this checkout's origin"),
     label: text("NAME", "label whose runs wait for approval; default: QUORUM_LABEL or quorum"),
     "label-auto": text(
@@ -51,6 +55,7 @@ export const verb: Verb = {
     if (repo === null && top === own) {
       throw initRefusal("This is Quorum's own checkout. Name your repository with --repo PATH.");
     }
+    if (values["agent"] || values["pre-commit"]) return await initHosts(top, values);
     const config = configIn(top);
     const otherCi = otherCiIn(top, config);
     const name = nameAction(textOf(values, "action"), own);
@@ -77,3 +82,13 @@ export const verb: Verb = {
     return 0;
   },
 };
+
+async function initHosts(top: string, values: OptionValues): Promise<number> {
+  const other = Object.keys(values).find((name) => !["repo", "agent", "pre-commit"].includes(name));
+  if (other !== undefined) {
+    throw new Misuse(`--${other} is for the workflow. Run \`init\` once more for that.`);
+  }
+  const { setUpHosts } = await import("../agents/set-up.ts");
+  console.log(visible(setUpHosts(top, textOf(values, "agent"), values["pre-commit"] === true)));
+  return 0;
+}
