@@ -113,6 +113,14 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect([result.winner, ...result.standings]).toEqual([null, "open", "open"]);
   });
 
+  it("takes a test for outdated that each candidate rewrites in its own way", async () => {
+    const { standings } = await vote({
+      up: { ...code("return Math.ceil(n);"), ...testOf("old", 2.4, 3) },
+      exact: { ...code("return n;"), ...testOf("old", 2.4, 2.4) },
+    });
+    expect(standings).toEqual(["open", "open"]);
+  });
+
   it("elects nobody without a model if nothing shows a change", async () => {
     const { winner, because } = await vote({
       a: code("return Math.round(+n);"),

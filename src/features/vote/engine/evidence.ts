@@ -169,10 +169,11 @@ export async function gatherEvidence(
     // A rival's test may pin the fault. An old one is outdated if a rewritten form of it passes.
     isFault: ({ suite, name, versions: keys }) =>
       suite === existingSuite &&
-      !shared.some(
-        ({ runs, today }) =>
-          !today?.passed.includes(name) &&
-          keys.every((key) => runs.get(key)?.passed.includes(name)),
+      !keys.every((key) =>
+        shared.some(
+          ({ runs, today }) =>
+            !today?.passed.includes(name) && runs.get(key)?.passed.includes(name),
+        ),
       ),
   };
   return {
