@@ -27,6 +27,8 @@ try {
     // `quorum init` writes this repository into the workflow.
     repository: { type: "git", url: `git+https://github.com/${repository}.git` },
     publishConfig: { access: "public" },
+    // The tarball is built and lacks this script, but npm would ask its users to allow it.
+    scripts: { ...manifest.scripts, prepare: undefined },
   };
   writeFileSync(file, `${JSON.stringify(scoped, null, 2)}\n`);
   const made = join(dirname(tarball), `${owner}-${manifest.name}-${manifest.version}.tgz`);

@@ -1,6 +1,5 @@
 // `quorum check` as a step of the user's own job. It keeps no journal and writes nothing to GitHub,
 // so it needs only `contents: read`, and reports through the runner.
-import { Console } from "node:console";
 import { appendFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { Interrupted } from "../cli/interrupt.ts";
@@ -13,7 +12,7 @@ import { no, ok, type Result } from "../core/kernel.ts";
 import { fenced } from "../core/report/markdown.ts";
 import { redactShapes } from "../core/text/redact.ts";
 import { shortList } from "../core/verify/compare-reports.ts";
-import type { CheckResult } from "../features/check/model.ts";
+import { needsAttention, type CheckResult } from "../features/check/model.ts";
 import { annotationsOf, checkMarkdown, checkText, checkTitle } from "../features/check/report.ts";
 import type { Environment } from "../service/settings.ts";
 import { inWorkflowWords, readActionInput } from "./inputs.ts";
@@ -29,8 +28,8 @@ export async function runCheckStep(given: Environment): Promise<number> {
   const env = { ...given };
   useModelOfInputs(env);
   guardSecrets();
-  // The runner reads the two streams in any order, and stops commands only by a line of this one.
-  globalThis.console = new Console(process.stdout, process.stdout);
+  // The runner reads the two streams in any order, so a second one could outrun `stop-commands`.
+  process.stderr.write = process.stdout.write.bind(process.stdout);
   const output = openOutput(env);
   const checked = await check(env);
   if (!checked.ok) {
@@ -99,7 +98,7 @@ const levels = { passed: "notice", unjudged: "warning", regression: "error" } as
 
 /** The verdict is first, because GitHub shows only the first ten annotations of each level. */
 function annotationsFor(result: CheckResult): readonly Annotation[] {
-  const { verdict, because, brokenTests } = result;
+  const { verdict, because, brokenTests, findings } = result;
   const message = [
     because,
     brokenTests.length > 0 && `These tests fail with the change: ${shortList(brokenTests)}.`,
@@ -107,7 +106,7 @@ function annotationsFor(result: CheckResult): readonly Annotation[] {
   ];
   return [
     {
-      level: levels[verdict],
+      level: verdict === "passed" && findings.some(needsAttention) ? "warning" : levels[verdict],
       title: `Quorum: ${checkTitle(result)}`,
       message: redactShapes(message.filter(Boolean).join("\n")),
     },

@@ -6,7 +6,7 @@ import { portOf } from "../adapters/sandbox/install/registry.ts";
 import { gitLabJob, token } from "../cli/ci/server.ts";
 import { quorum } from "../cli/quorum.ts";
 import { top } from "../tidy/source.ts";
-import { breaking, merge, pullRequestJob, runCheckStep, sourcePath } from "./step.ts";
+import { breaking, differing, merge, pullRequestJob, runCheckStep, sourcePath } from "./step.ts";
 
 it("passes a change of documents, and uses no model of the job's own", async () => {
   const own = { OPENAI_API_KEY: "key-for-the-tests", OPENAI_BASE_URL: "no address" };
@@ -19,6 +19,12 @@ it("warns of a change that it cannot judge, and does not fail", async () => {
   const step = await runCheckStep(top, { "new.js": "export const one = () => 1;\n" });
   expect(step, step.log).toMatchObject({ code: 0, output: "verdict=unjudged\n" });
   expect(step.commands).toEqual([expect.stringMatching(/^::warning .*It only adds files/u)]);
+});
+
+it("warns of a different result that nobody judged, and does not fail", async () => {
+  const step = await runCheckStep(top, differing);
+  expect(step, step.log).toMatchObject({ code: 0, output: "verdict=passed\n", errors: "" });
+  expect(step.commands[0]).toMatch(/^::warning title=Quorum%3A 1 different result/u);
 });
 
 it.each([

@@ -18,6 +18,7 @@ const initial = (body: string): string =>
 export const sourcePath = "a,b::c.js";
 const fault = String.raw`if (!name) throw new Error("100%\n::add-mask::a ##[add-mask]b");`;
 export const breaking = { [sourcePath]: initial(`${fault}\n  return upper(name.slice(0, 1));`) };
+export const differing = { [sourcePath]: initial('return upper(name.charAt(0) || "?");') };
 
 const files = {
   ".gitignore": "node_modules\n",

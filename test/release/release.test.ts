@@ -78,6 +78,7 @@ it("names a package after its owner, and keeps its command and its files", () =>
   const scoped = JSON.parse(readFileSync(join(unpacked, "package.json"), "utf8"));
   expect([own.name, own.private, scoped.private]).toEqual(["quorum", true, undefined]);
   expect(scoped).toMatchObject({ name: "@octo-org/quorum", bin: own.bin, exports: own.exports });
+  expect(scoped.scripts).not.toHaveProperty("prepare");
   expect(readFileSync(join(unpacked, "bin/a b.js"), "utf8")).toBe("1");
   expect(nameAction(null, unpacked).uses).toBe(`Octo-Org/my-quorum@${releaseTag}`);
 });

@@ -11,7 +11,7 @@ import { git, type Checkout } from "../checkout/checkout.ts";
 import { Refusal } from "../verb.ts";
 import { hasCommit, readCiJob, type CiJob } from "./job.ts";
 
-export interface Base {
+interface Base {
   readonly name: string;
   readonly commit: string;
   /** What the author says of the change: its pull request in a job, and its commit messages. */

@@ -55,7 +55,7 @@ const commitIn = (text = ""): string | null => (/^(?!0+$)[\da-f]{40}$/u.test(tex
 const descriptionOf = (title = "", body = ""): string =>
   `${sanitizePlain(title)}\n\n${sanitize(body).text}`.trim();
 
-/** A push to another branch is compared like a pull request, so that a finding stays until fixed. */
+/** Other branches are compared like pull requests, so that a finding stays until it is fixed. */
 function targetOfPush(branch?: string, main?: string, before?: string): string {
   const last = main !== undefined && branch === main ? commitIn(before) : null;
   return last ?? `origin/${main ?? "HEAD"}`;

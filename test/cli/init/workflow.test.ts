@@ -1,4 +1,4 @@
-// The rendered workflow: readable, valid YAML for any label, and in step with the action and the App.
+// The rendered workflow: readable, valid for any label, and in step with the action and the App.
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
