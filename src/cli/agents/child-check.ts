@@ -9,7 +9,7 @@ export function checkInChild(
   top: string,
   options: readonly string[],
   limitMs: number,
-): Promise<CheckResult> {
+): Promise<CheckResult & { readonly isCutOff?: boolean }> {
   const args = [packageFile("bin/quorum.js"), "check", "--json", "--model", "none", "--repo", top];
   const how = { timeout: limitMs, maxBuffer: Infinity };
   return new Promise((resolve) => {
@@ -22,7 +22,7 @@ export function checkInChild(
           ? "It was stopped before it had a result. Run `quorum check` once, so that the " +
             "installs and the base's test results are ready."
           : err.trim().split("\n").slice(-3).join(" ") || "It ended without a result.";
-        resolve({ ...emptyResult, verdict: "unjudged", because });
+        resolve({ ...emptyResult, verdict: "unjudged", because, isCutOff: child.killed });
       }
     });
     const stop = () => child.kill();

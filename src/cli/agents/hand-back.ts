@@ -7,7 +7,7 @@ import { shortSha } from "../../core/kernel.ts";
 import { fenced, flat } from "../../core/report/markdown.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { emptyResult, type CheckFinding, type CheckResult } from "../../features/check/model.ts";
-import { checkText, checkTitle } from "../../features/check/report.ts";
+import { checkText, checkTitle, listedMax } from "../../features/check/report.ts";
 import { asInvoked } from "../terminal.ts";
 
 const prompts = openPrompts("src/cli/agents/hand-back.yaml");
@@ -36,7 +36,7 @@ export function selectUntold(result: CheckResult, told: readonly string[], top: 
   const findings = proved.findings
     .filter((one) => one.kind === "regression" && marksOf(one, top).every(isNew))
     .slice(0, findingsMax);
-  const brokenTests = proved.brokenTests.filter((name) => isNew(markOf(name)));
+  const brokenTests = proved.brokenTests.filter((name) => isNew(markOf(name))).slice(0, listedMax);
   const marks = [
     ...findings.flatMap((one) => marksOf(one, top)),
     ...brokenTests.map((name) => markOf(name)),

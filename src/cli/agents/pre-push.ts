@@ -16,7 +16,12 @@ export async function checkPush(folder: string): Promise<number> {
   if (!pushed.ok || pushed.value.trim() !== head) {
     return skip("The commit that is being pushed is not the one that is checked out.");
   }
-  const result = await checkInChild(top, ["--committed", ...(from ? [`--base=${from}`] : [])], 0);
+  // A merge brings other people's work into the range, so the branch is then compared with main.
+  const merges =
+    from && git(top, "rev-list", "--merges", "-1", "--end-of-options", `${from}..${head}`);
+  const hasMerge = merges && merges.ok && merges.value !== "";
+  const base = from && !hasMerge ? [`--base=${from}`] : [];
+  const result = await checkInChild(top, ["--committed", ...base], 0);
   console.log(asInvoked(checkText(result)));
   if (result.verdict !== "regression") return 0;
   console.log("If this is intended, push with `SKIP=quorum git push`.");

@@ -49,6 +49,9 @@ function setJson(given: string, path: jsonc.JSONPath, value: unknown): string {
 }
 
 const ownHook = /\bquorum(?:\.js)?['"]? hook /u;
+/** A command as `init` writes it. Any other is the person's own, and stays as it is. */
+const writtenHook =
+  /^(?:(?:'[^']*'|[^\s=']+) )?(?:'[^']*'|\S*quorum(?:\.js)?) hook [\w -]+(?:; exit 0)?$/u;
 
 /** @param name the host's name in `quorum hook NAME`. Throws UnfitSettings. */
 export function withHooks(given: string, name: string, { hooks }: Host, own: OwnCommand): string {
@@ -67,24 +70,29 @@ export function withHooks(given: string, name: string, { hooks }: Host, own: Own
     const added = hasGroups
       ? { hooks: [{ type: "command", command, timeout }] }
       : { command, timeout };
-    text = found
-      ? setJson(setJson(text, [...found, "command"], command), [...found, "timeout"], timeout)
-      : setJson(text, ["hooks", event, -1], added);
+    if (!found) text = setJson(text, ["hooks", event, -1], added);
+    else if (writtenHook.test(found.command)) {
+      text = setJson(text, [...found.at, "command"], command);
+      text = setJson(text, [...found.at, "timeout"], timeout);
+    }
   }
   return text;
 }
 
-function findOwnHook(entries: readonly unknown[], at: jsonc.JSONPath): jsonc.JSONPath | undefined {
+function findOwnHook(
+  entries: readonly unknown[],
+  at: jsonc.JSONPath,
+): { at: jsonc.JSONPath; command: string } | undefined {
   return entries
     .map((entry, i) => {
       const { command, hooks } = fieldsOf(entry, "a hook");
-      if (ownHook.test(String(command))) return [...at, i];
+      if (ownHook.test(String(command))) return { at: [...at, i], command: String(command) };
       return findOwnHook(listOf(hooks, "a group of hooks"), [...at, i, "hooks"]);
     })
     .find(Boolean);
 }
 
-/** The fields to set in the entry `quorum`. Options that the person gave the server stay. */
+/** The fields to set in the entry `quorum`. The person's options for the server stay, as does a wrapper. */
 function serverFields(servers: Fields, { server }: Host, { words }: OwnCommand): Fields {
   const [command, ...first] = words;
   if (servers["quorum"] === undefined) {
@@ -96,7 +104,8 @@ function serverFields(servers: Fields, { server }: Host, { words }: OwnCommand):
   if (!/\bquorum(?:\.js)?$/u.test(oldWords[at - 1] ?? "")) {
     throw new UnfitSettings("has another MCP server with the name quorum. Rename or remove it.");
   }
-  return { command, args: [...first, ...oldWords.slice(at)] };
+  const isWrapped = at > 2 || (at === 2 && !/node[^/]*$/u.test(oldWords[0] ?? ""));
+  return isWrapped ? {} : { command, args: [...first, ...oldWords.slice(at)] };
 }
 
 /** Throws UnfitSettings. */

@@ -1,5 +1,6 @@
 // The hook of a coding agent: notes where a turn starts, and at its end decides whether the agent
 // must hear of a regression.
+import type { CheckResult } from "../../features/check/model.ts";
 import { checkLimitMs } from "./hosts.ts";
 import {
   baseOf,
@@ -22,7 +23,11 @@ export function startTurn(folder: string, session: string): void {
   const place = findCheckout(folder);
   if (place === null) return;
   const memory = openMemory(place.top);
-  if (!memory.turnOf(session)?.isOpen) memory.saveTurn(turnFrom(place, session));
+  if (memory.turnOf(session)?.isOpen) return;
+  const turn = turnFrom(place, session);
+  memory.saveTurn(turn);
+  // Whatever was found earlier is committed or gone, so the same finding would be a new one.
+  if (turn.seen === "") memory.write({ told: [] });
 }
 
 /** Throws where git or the cache fails, so that nothing is handed back that is not remembered. */
@@ -44,32 +49,36 @@ export async function endTurn(
     const returns = turn?.returns ?? 0;
     // The change was taken back, and its findings with it.
     if (seen === "" && turn?.seen) memory.write({ told: [] });
-    const word =
-      seen === "" || seen === turn?.seen
-        ? null
-        : await checkTurn(memory, { top: place.top, base, limitMs }, returns < returnsMax);
-    memory.saveTurn(
-      word?.to === "agent"
-        ? { ...(turn ?? next), seen, isOpen: true, returns: returns + 1 }
-        : { ...next, isOpen: false },
-    );
+    const isNew = seen !== "" && seen !== turn?.seen;
+    const result = isNew ? await check(place.top, base, limitMs) : null;
+    const word = result && (await wordOn(result, memory, { ...place, base }, returns < returnsMax));
+    if (word?.to === "agent") {
+      memory.saveTurn({ ...(turn ?? next), seen, isOpen: true, returns: returns + 1 });
+    } else if (result?.isCutOff && !turn?.wasCutOff) {
+      // Its installs are kept, so one more try at the next stop may well end in time.
+      memory.saveTurn({ ...(turn ?? { ...next, seen: "" }), isOpen: true, wasCutOff: true });
+    } else memory.saveTurn({ ...next, isOpen: false });
     return word;
   } finally {
     release();
   }
 }
 
-async function checkTurn(
+async function check(top: string, base: string, limitMs: number) {
+  const { checkInChild } = await import("./child-check.ts");
+  return await checkInChild(top, ["--quick", "--base", base], limitMs);
+}
+
+async function wordOn(
+  result: CheckResult,
   memory: HookMemory,
-  { top, base, limitMs }: { top: string; base: string; limitMs: number },
+  { top, base }: { top: string; base: string },
   mayReturn: boolean,
 ): Promise<Word> {
-  const { checkInChild } = await import("./child-check.ts");
-  const result = await checkInChild(top, ["--quick", "--base", base], limitMs);
   const { told, notice } = memory.read();
   if (result.verdict === "passed") {
     // A regression that comes back after its fix is a new one.
-    memory.write({ told: [] });
+    memory.write({ told: [], notice: "" });
     return null;
   }
   const { handBackText, noticeText, selectUntold } = await import("./hand-back.ts");

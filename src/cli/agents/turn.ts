@@ -22,6 +22,8 @@ const turnShape = z.object({
   isOpen: z.boolean(),
   /** How often the agent was sent back in this turn. */
   returns: z.number(),
+  /** A check of this turn did not end in time. */
+  wasCutOff: z.boolean().optional(),
 });
 
 const memoryShape = z.object({

@@ -36,10 +36,14 @@ export type ToHost =
   | { readonly kind: "connect"; readonly id: number; readonly address: number }
   | { readonly kind: "ended"; readonly code: number };
 
+/** JSON leaves Unicode's line and paragraph separators as they are, and readline splits at them. */
+const lineOf = (message: ToHost | ToRelay): string =>
+  JSON.stringify(message).replaceAll("\u2028", "\\u2028").replaceAll("\u2029", "\\u2029");
+
 export const sendTo =
   (output: Writable) =>
   (message: ToHost | ToRelay): void =>
-    void output.write(`${JSON.stringify(message)}\n`);
+    void output.write(`${lineOf(message)}\n`);
 
 /** Lines that are no message, such as an engine's own words, are passed over. */
 export async function* messagesIn<Message>(input: Readable): AsyncIterable<Message> {

@@ -18,6 +18,7 @@ import { basename, dirname, join, resolve, sep } from "node:path";
 import { causeOf } from "../../engine/log.ts";
 import { openCheckout } from "../checkout/checkout.ts";
 import { git } from "../checkout/git.ts";
+import { decodeIssue } from "../issue-file.ts";
 import { callersFolder } from "../terminal.ts";
 import { operandsOf, Refusal, textOf, type OptionValues } from "../verb.ts";
 import { requireGit } from "../versions.ts";
@@ -144,6 +145,17 @@ function showOperand(files: Files, path: string): string {
   return existsSync(path) && statSync(path).isDirectory() ? inside(path) : files.showFile(path);
 }
 
+/** The screenshots and logs that an issue names. Its folder may be the person's whole home. */
+function showAttachments(files: Files, issue: string): void {
+  const text = decodeIssue(readFileSync(issue)) ?? "";
+  for (const entry of readdirSync(dirname(issue), { withFileTypes: true })) {
+    const name = entry.isDirectory() ? `${entry.name}/` : entry.name;
+    const isPlain = (entry.isFile() || entry.isDirectory()) && !name.startsWith(".");
+    const isNamed = [name, encodeURI(name)].some((one) => text.includes(one));
+    if (isPlain && isNamed) files.show(join(dirname(issue), entry.name));
+  }
+}
+
 /** Shows what a command's options and variables name. Throws Refusal. */
 export function showNamedFiles(files: Files, verb: string, given: OptionValues) {
   const isJudging = verb === "check" || verb === "vote";
@@ -168,9 +180,8 @@ export function showNamedFiles(files: Files, verb: string, given: OptionValues) 
     if (file !== null && file !== "-") values[name] = files.showFile(resolve(folder, file));
   }
   const [issue, keep] = [textOf(given, "issue"), textOf(given, "keep")];
-  // A run reads the screenshots and logs that lie beside its issue.
-  if (verb === "run" && issue !== null && existsSync(issue) && !isPipe(issue)) {
-    files.show(dirname(realpathSync.native(issue)));
+  if (verb === "run" && issue !== null && existsSync(issue) && statSync(issue).isFile()) {
+    showAttachments(files, realpathSync.native(issue));
   }
   if (keep !== null) values["keep"] = files.showWritable(resolve(keep));
   for (const name of ["QUORUM_REGISTRIES_PATH", "NODE_EXTRA_CA_CERTS"]) {

@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { connect } from "node:net";
 import { isatty } from "node:tty";
 import { findTools, systemFolders } from "../../adapters/sandbox/find-tools.ts";
+import { causeOf } from "../../engine/log.ts";
 import { isCiJob } from "../ci/job.ts";
 import { Interrupted, onSignals, runInterruptibly } from "../interrupt.ts";
 import { environment } from "../secrets.ts";
@@ -51,9 +52,13 @@ export async function runWhereSandboxIs(
   try {
     return await runInContainer(name, values, files);
   } catch (error) {
-    const isObstacle = error instanceof Refusal && name !== "run";
-    if (!isObstacle || error instanceof Misuse || error instanceof Interrupted) throw error;
-    return await verb.run(values, { ...terminal, obstacle: error });
+    if (name === "run" || error instanceof Misuse || error instanceof Interrupted) throw error;
+    // Exit code 1 is a verdict, so a failure of this machine must become a result without one.
+    const obstacle =
+      error instanceof Refusal
+        ? error
+        : new Refusal(`The container could not be started: ${causeOf(error)}`);
+    return await verb.run(values, { ...terminal, obstacle });
   } finally {
     files.close();
   }

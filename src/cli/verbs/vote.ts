@@ -24,6 +24,7 @@ import {
   sharedOptions,
   withCheckMeans,
 } from "../judging.ts";
+import { host } from "../container/host.ts";
 import { issueOf } from "../issue-file.ts";
 import { probeOf, withoutProbe } from "../probe-file.ts";
 import type { Spent } from "../spending.ts";
@@ -104,7 +105,7 @@ export async function voteInCheckout(
   );
   const entrants = read.entrants.map((one) => {
     if (!("tree" in one)) return one;
-    const folder = resolve(callersFolder(), one.name);
+    const folder = host?.operands[one.name] ?? resolve(callersFolder(), one.name);
     return { ...one, tree: withoutProbe({ base, head: one.tree }, folder, givenProbe) };
   });
   if (!hasIssue && wanted === "openai")

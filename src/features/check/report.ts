@@ -89,8 +89,8 @@ function linesOnlyRun(coverage: Coverage | null): readonly UnreachedLines[] {
   });
 }
 
-/** Probes are aimed at the lines that are listed. */
-const filesMax = 20;
+/** Of the tests that a reader has to repair, and the files at which probes are aimed. */
+export const listedMax = 20;
 
 /** The few lines that follow the findings. */
 function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
@@ -101,7 +101,7 @@ function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
     return all.length === 0 ? [] : [`${heading}: ${[...first, ...rest].join("; ")}`];
   };
   return [
-    ...list("Tests that pass before the change and fail with it", brokenTests),
+    ...list("Tests that pass before the change and fail with it", brokenTests, listedMax),
     ...[...Map.groupBy(flags, ({ id }) => id)].flatMap(([id, same]) =>
       list(
         `Red flag ${id}`,
@@ -113,12 +113,12 @@ function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
     ...list(
       "Changed lines that nothing ran",
       coverage?.unreached.map(unreachedText) ?? [],
-      filesMax,
+      listedMax,
     ),
     ...list(
       "Changed lines that ran, but were not compared",
       linesOnlyRun(coverage).map(unreachedText),
-      filesMax,
+      listedMax,
     ),
     ...notes.map((note) => quoting.prose(note, 1000)),
   ];

@@ -47,15 +47,17 @@ describe("the end of a turn", () => {
     startTurn(folder, "s");
     sh(during);
     expect(await end(folder)).toEqual(cutOff);
-    expect(openMemory(folder).turnOf("s")?.isOpen).toBe(false);
   });
 
-  it("does not check the same code at the next stop", async () => {
+  it("tries code whose check was cut off at one more stop, and then no longer", async () => {
     const { folder, sh } = openUnjudged();
     sh(edit);
     expect(await end(folder)).toEqual(cutOff);
-    openMemory(folder).write({ notice: "" });
-    expect(await end(folder)).toBeNull();
+    for (const expected of [cutOff, null]) {
+      openMemory(folder).write({ notice: "" });
+      startTurn(folder, "s");
+      expect(await end(folder)).toEqual(expected);
+    }
   });
 
   it("keeps edits in sight through another prompt, and another session's start", async () => {

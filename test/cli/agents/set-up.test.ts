@@ -118,6 +118,16 @@ describe("existing files", () => {
     });
   });
 
+  it("keep a command that the person has wrapped", async () => {
+    const hooks = '{"hooks":{"Stop":[{"hooks":[{"command":"make lint && quorum hook claude"}]}]}}';
+    const server = '{"mcpServers":{"quorum":{"command":"wsl","args":["quorum","mcp"]}}}';
+    const own = ".claude/settings.local.json";
+    const { init, read } = openRepository({ [own]: hooks, ".mcp.json": server });
+    await init("--agent", "claude");
+    expect(JSON.parse(read(own)).hooks.Stop).toEqual(JSON.parse(hooks).hooks.Stop);
+    expect(read(".mcp.json")).toBe(server);
+  });
+
   it("keep every byte of TOML but Quorum's command", async () => {
     const other = '# Ours.\nmodel = "m" # why\n\n[mcp_servers.other]\ncommand = "x"';
     const added = openRepository({ ".codex/config.toml": other });

@@ -5,6 +5,7 @@ import { expect, it } from "vitest";
 import { readCandidates } from "../../../src/cli/checkout/candidates.ts";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { changesBetween } from "../../../src/engine/tree/merge.ts";
+import { isolates } from "../../adapters/sandbox/opened.ts";
 import { inProcess } from "../in-process.ts";
 import { repositoryAfter } from "./repository.ts";
 
@@ -53,7 +54,7 @@ it("applies no patch that leaves the repository", async () => {
   expect(await read(script, ["out/fix"])).toEqual(["it is no patch that applies to the base"]);
 });
 
-it.runIf(process.platform === "linux").each([
+it.runIf(isolates).each([
   [["main"], "Name 2 to 10 candidates, not 1."],
   [["main", "main"], "main is named twice"],
   [["main", "absent"], "absent is no branch, commit, worktree or patch file."],

@@ -6,6 +6,7 @@ import { commitMessages, findMergeBase, readSides } from "../../../src/cli/check
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { changesBetween } from "../../../src/engine/tree/merge.ts";
 import { pathAt } from "../../core/patch/trees.ts";
+import { isolates } from "../../adapters/sandbox/opened.ts";
 import { inProcess } from "../in-process.ts";
 import { repositoryAfter } from "./repository.ts";
 
@@ -48,7 +49,7 @@ it.each([
   expect(() => findMergeBase(checkout, null)).toThrow(advice);
 });
 
-it.runIf(process.platform === "linux").each([
+it.runIf(isolates).each([
   [[], 0, "Nothing differs from the base"],
   [["--base", "nowhere", "--json"], 2, '"verdict":"unjudged","because":"--base nowhere is no'],
   [["--model", "book"], 2, '--model is "none" or "openai"'],

@@ -47,7 +47,8 @@ const shape = z.object({
   verdicts: z.array(z.object({ purpose: z.string(), ready: z.boolean() })),
 });
 
-describe("the doctor", () => {
+// Without bubblewrap, the command would start a container.
+describe.runIf(isolates)("the doctor", () => {
   it("fails nobody who only wants a demo for settings that only the app needs", async () => {
     for (const name of ["OPENAI_API_KEY", "OPENAI_BASE_URL", "APP_ID", "PORT"])
       vi.stubEnv(name, undefined);
