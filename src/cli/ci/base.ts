@@ -33,13 +33,14 @@ export async function findBase(
   const local = () => baseInCheckout(checkout, target);
   const remote = () => fetchBase(checkout, target, openRemote(job, env, stop), job);
   // A runner that reuses a shallow clone keeps the branches of earlier jobs, which are out of date.
-  const mayBeStale = given === null && target.startsWith("origin/") && isShallow(checkout);
+  const mayBeStale = target.startsWith("origin/") && isShallow(checkout);
   let base: Base;
   try {
     base = mayBeStale ? await remote() : local();
   } catch (error) {
     if (!(error instanceof Refusal) || stop.aborted) throw error;
-    base = mayBeStale ? orThrow(local, error) : await remote();
+    const name = `${target} of the clone, since the server's could not be fetched`;
+    base = mayBeStale ? { ...orThrow(local, error), name } : await remote();
   }
   return { ...base, description: `${job.description}\n\n${base.description}`.trim() };
 }

@@ -103,6 +103,10 @@ export async function checkCheckout(
     isQuick: values["quick"] === true,
     givenProbe,
   };
+  if (isCommitOnly && commit === checkout.head) {
+    const because = `HEAD is its own base (${name}). Name another base, such as HEAD^.`;
+    return { ...emptyResult, verdict: "unjudged", because };
+  }
   if (changes.length === 0) {
     const hint = "Nothing differs from the base. To check the last commit, add --base HEAD^.";
     return { ...emptyResult, notes: [...notes, hint] };

@@ -52,6 +52,7 @@ it.each([
 it.runIf(isolates).each([
   [[], 0, "Nothing differs from the base"],
   [["--base", "nowhere", "--json"], 2, '"verdict":"unjudged","because":"--base nowhere is no'],
+  [["--committed"], 2, "HEAD is its own base"],
   [["--model", "book"], 2, '--model is "none" or "openai"'],
 ])("ends check %j with %i", async (args, expected, text) => {
   const { code, out, err } = await inProcess(["check", "--repo", repositoryAfter(""), ...args]);
