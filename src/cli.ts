@@ -266,7 +266,7 @@ async function printHelp(command: Name): Promise<number> {
 }
 
 function listVerbs(): number {
-  console.log("Quorum: voted, verified, merged units from a labelled issue.");
+  console.log("Quorum solves issues, checks changes, and chooses between patches.");
   for (const [heading, group] of groups) {
     console.log(`\n${heading}:`);
     for (const [name, { help }] of Object.entries(group))

@@ -21,6 +21,7 @@ import { materialLimits } from "../features/linked-material/model/material.ts";
 import type { Environment } from "../service/settings.ts";
 import { git, type Checkout } from "./checkout/checkout.ts";
 import { githubSite, remoteOf } from "./init/remote.ts";
+import { decodeTypedText } from "./typed-text.ts";
 import { Misuse, Refusal, textOf, type OptionValues } from "./verb.ts";
 
 const issueBytesMax = 64 * 1024;
@@ -32,31 +33,12 @@ export function splitIssue(text: string): { readonly title: string; readonly bod
   return { title: first.replace(/^#+(?:\s+|$)/, "").trim(), body: body.trimEnd() };
 }
 
-/** UTF-16, UTF-32 and binary files have NULs throughout, so the first line already shows them. */
-const wideCharacters = /^[^\n]*(?:\0\n|\n\0|\0.?\0)/u;
-
-/**
- * @returns the text of UTF-8, or of UTF-16 with a byte order mark, as Windows tools write it, less
- * the NULs of a pasted log. Null for anything else, since a guessed encoding alters words silently.
- */
-export function decodeIssue(bytes: Uint8Array): string | null {
-  const mark = Buffer.from(bytes.subarray(0, 2)).toString("hex");
-  const encoding = { fffe: "utf-16le", feff: "utf-16be" }[mark] ?? "utf-8";
-  try {
-    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    return wideCharacters.test(text) ? null : text.replaceAll("\0", "");
-  } catch (error) {
-    if (error instanceof TypeError) return null;
-    throw error;
-  }
-}
-
 /** The issue that `--issue` names. Throws Refusal. */
 export function issueOf(values: OptionValues): ReturnType<typeof splitIssue> {
   const file = textOf(values, "issue");
   if (file === null)
     throw new Misuse("Which issue? Give --issue FILE.md (its first line is the title).");
-  const text = decodeIssue(readIssue(file));
+  const text = decodeTypedText(readIssue(file));
   if (text === null) {
     throw new Refusal(
       `${file} is not UTF-8 text, nor UTF-16 with a byte order mark. ` +

@@ -5,13 +5,13 @@ import { buffer } from "node:stream/consumers";
 import type { GivenProbe } from "../core/comparison/given-probe.ts";
 import { withChanges, type Tree } from "../core/tree.ts";
 import { fencesIn } from "../languages/scripts.ts";
-import { decodeIssue } from "./issue-file.ts";
+import { decodeTypedText } from "./typed-text.ts";
 import { callersFolder } from "./terminal.ts";
 import { Misuse, textOf, type OptionValues } from "./verb.ts";
 
 const probeBytesMax = 64 * 1024;
 
-export interface ProbeFile extends GivenProbe {
+interface ProbeFile extends GivenProbe {
   /** Absolute and without links; null for standard input. */
   readonly path: string | null;
 }
@@ -37,7 +37,7 @@ export async function probeOf(values: OptionValues): Promise<ProbeFile | undefin
   const { bytes, path } =
     name === "-" ? { bytes: await buffer(process.stdin), path: null } : readFile(name);
   if (bytes.length > probeBytesMax) throw new Misuse("The probe is larger than 64 KiB.");
-  const text = decodeIssue(bytes)?.replace(/\r\n?/gu, "\n");
+  const text = decodeTypedText(bytes)?.replace(/\r\n?/gu, "\n");
   if (text === undefined) throw new Misuse("The probe is not UTF-8 text. Save it as UTF-8.");
   if (text.trim() === "") throw new Misuse("The probe is empty.");
   // It may be pasted from a chat.

@@ -1,6 +1,7 @@
 // Issue files as editors and shells write them.
 import { expect, it } from "vitest";
-import { decodeIssue, splitIssue } from "../../src/cli/issue-file.ts";
+import { splitIssue } from "../../src/cli/issue-file.ts";
+import { decodeTypedText } from "../../src/cli/typed-text.ts";
 
 const text = "\uFEFF# Größe\r\n\r\n    code\r\nmore\r\n";
 
@@ -9,30 +10,33 @@ it.each([
   ["UTF-16LE", Buffer.from(text, "utf16le")],
   ["UTF-16BE", Buffer.from(text, "utf16le").swap16()],
 ])("reads %s with a byte order mark and CRLF", (_, bytes) => {
-  expect(splitIssue(decodeIssue(bytes) ?? "")).toEqual({ title: "Größe", body: "    code\nmore" });
+  expect(splitIssue(decodeTypedText(bytes) ?? "")).toEqual({
+    title: "Größe",
+    body: "    code\nmore",
+  });
 });
 
 it("guesses no other encoding", () => {
-  expect(decodeIssue(Buffer.from("Größe", "latin1"))).toBeNull();
-  expect(decodeIssue(Buffer.from("Size", "utf16le"))).toBeNull();
+  expect(decodeTypedText(Buffer.from("Größe", "latin1"))).toBeNull();
+  expect(decodeTypedText(Buffer.from("Size", "utf16le"))).toBeNull();
 });
 
 it.each(["Size\ntext", "Привет\nмир", "It’s\nő"])(
   "refuses %j in UTF-16 without a mark",
   (words) => {
-    expect(decodeIssue(Buffer.from(words, "utf16le"))).toBeNull();
-    expect(decodeIssue(Buffer.from(words, "utf16le").swap16())).toBeNull();
+    expect(decodeTypedText(Buffer.from(words, "utf16le"))).toBeNull();
+    expect(decodeTypedText(Buffer.from(words, "utf16le").swap16())).toBeNull();
   },
 );
 
 it("refuses UTF-32, whose mark begins like that of UTF-16", () => {
   const points = Uint32Array.from("\uFEFFSize\ntext", (one) => one.charCodeAt(0));
-  expect(decodeIssue(new Uint8Array(points.buffer))).toBeNull();
+  expect(decodeTypedText(new Uint8Array(points.buffer))).toBeNull();
 });
 
 it.each(["utf8", "utf16le"] as const)("reads a log with NULs in %s", (encoding) => {
   const bytes = Buffer.from("\uFEFF# Si\0ze\n\nfirst\0\n\0\0\0second\0\n", encoding);
-  expect(decodeIssue(bytes)).toBe("# Size\n\nfirst\nsecond\n");
+  expect(decodeTypedText(bytes)).toBe("# Size\n\nfirst\nsecond\n");
 });
 
 it("keeps a number sign that marks no heading", () => {

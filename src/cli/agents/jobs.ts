@@ -6,13 +6,13 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import pLimit from "p-limit";
 
-export interface Command {
+interface Command {
   readonly args: readonly string[];
   readonly folder: string;
   readonly input: string;
 }
 
-export interface Outcome {
+interface Outcome {
   /** Standard output, which is empty if the command was refused or ended. */
   readonly output: string;
   /** The end of standard error. */

@@ -9,7 +9,7 @@ import { Refusal } from "../verb.ts";
 import type { Job, Jobs } from "./jobs.ts";
 import type { ServedRepositories } from "./served-repositories.ts";
 
-const prompts = openPrompts("src/cli/agents/tools.yaml");
+const prompts = openPrompts("src/cli/agents/mcp-server.yaml");
 
 interface Serving {
   readonly jobs: Jobs;

@@ -18,7 +18,7 @@ import { basename, dirname, join, resolve, sep } from "node:path";
 import { causeOf } from "../../engine/log.ts";
 import { openCheckout } from "../checkout/checkout.ts";
 import { git } from "../checkout/git.ts";
-import { decodeIssue } from "../issue-file.ts";
+import { decodeTypedText } from "../typed-text.ts";
 import { callersFolder } from "../terminal.ts";
 import { operandsOf, Refusal, textOf, type OptionValues } from "../verb.ts";
 import { requireGit } from "../versions.ts";
@@ -147,7 +147,7 @@ function showOperand(files: Files, path: string): string {
 
 /** The screenshots and logs that an issue names. Its folder may be the person's whole home. */
 function showAttachments(files: Files, issue: string): void {
-  const text = decodeIssue(readFileSync(issue)) ?? "";
+  const text = decodeTypedText(readFileSync(issue)) ?? "";
   for (const entry of readdirSync(dirname(issue), { withFileTypes: true })) {
     const name = entry.isDirectory() ? `${entry.name}/` : entry.name;
     const isPlain = (entry.isFile() || entry.isDirectory()) && !name.startsWith(".");

@@ -1,3 +1,4 @@
+// The messages between a command and its container.
 import { PassThrough } from "node:stream";
 import { expect, it } from "vitest";
 import { messagesIn, sendTo } from "../../../src/cli/container/channel.ts";
@@ -9,5 +10,7 @@ it("passes text with any kind of line break", async () => {
   ] as const;
   sendTo(stream)(message);
   stream.end();
-  expect(await Array.fromAsync(messagesIn(stream))).toEqual([message]);
+  const heard = [];
+  for await (const one of messagesIn(stream)) heard.push(one);
+  expect(heard).toEqual([message]);
 });

@@ -83,7 +83,7 @@ describe.skipIf(!isolates)(`a caller's probe${needsBubblewrap}`, { timeout: 240_
     expect(steps).toContain("running the probe");
   });
 
-  it("is read from a file in the checkout as Windows writes it, and is no part of the change", async () => {
+  it("may be a file in the checkout, as Windows writes it, and is then no change", async () => {
     const { path } = repository("saved", sound);
     const file = join(path, "probe.js");
     writeFileSync(file, `\uFEFF${script.replaceAll("\n", "\r\n")}`, "utf16le");

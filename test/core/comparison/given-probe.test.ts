@@ -1,3 +1,4 @@
+// The language of a caller's probe, and when it counts as not running.
 import { describe, expect, it } from "vitest";
 import { findProbeFailure, harnessOfProbe } from "../../../src/core/comparison/given-probe.ts";
 import { shellHarness } from "../../../src/core/comparison/harness.ts";
