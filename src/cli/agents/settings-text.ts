@@ -92,7 +92,7 @@ function findOwnHook(
     .find(Boolean);
 }
 
-/** The fields to set in the entry `quorum`. The person's options for the server stay, as does a wrapper. */
+/** The fields to set in the entry `quorum`. The person's options and wrapper stay. */
 function serverFields(servers: Fields, { server }: Host, { words }: OwnCommand): Fields {
   const [command, ...first] = words;
   if (servers["quorum"] === undefined) {
