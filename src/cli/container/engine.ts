@@ -33,6 +33,7 @@ const dockerInfo = z.object({
   OSType: z.literal("linux"),
   Architecture: z.string(),
   SecurityOptions: z.array(z.string()).nullish(),
+  ProductLicense: z.string().optional(),
 });
 
 /** @returns null for an engine that runs no Linux containers. */
@@ -46,7 +47,9 @@ function parseEngine(program: string, text: string): Engine | null {
   const docker = dockerInfo.safeParse(info).data;
   if (!docker) return null;
   const isRootless = docker.SecurityOptions?.includes("name=rootless") === true;
-  return { program, kind: "docker", isRootless, isX64: /x86_64|amd64/u.test(docker.Architecture) };
+  // Docker's client may talk to Podman, which then ignores Docker's way to unmask /proc.
+  const kind = docker.ProductLicense === "Apache-2.0" ? "podman" : "docker";
+  return { program, kind, isRootless, isX64: /x86_64|amd64/u.test(docker.Architecture) };
 }
 
 const ways = {

@@ -97,6 +97,16 @@ it("builds a missing image of this source, and keeps standard output for the res
   ]);
 });
 
+it.each([
+  ["Community Engine", "systempaths=unconfined"],
+  ["Apache-2.0", "unmask=/proc/*"],
+])("tells the engine behind Docker's client by its licence, %s", async (ProductLicense, option) => {
+  const { start, calls } = openMachine(["docker"]);
+  const FAKE_INFO = JSON.stringify({ OSType: "linux", Architecture: "x86_64", ProductLicense });
+  await start(["doctor"], { ...playing({ start: [ended(0)] }), FAKE_INFO }).result;
+  expect(calls().at(-1)).toContain(`--security-opt=${option}`);
+});
+
 it("names another image when a file of its context changes, and only then", () => {
   const folder = temporaryFolder();
   const after = (files: Record<string, string>) => (write(folder, files), digestOfContext(folder));
