@@ -3,7 +3,7 @@ import { execFile, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { z } from "zod";
 import { packageFile, packageText } from "../../core/package-files.ts";
 import { Refusal } from "../verb.ts";
@@ -127,7 +127,7 @@ export async function provideImage(engine: Engine, stop: AbortSignal): Promise<s
   // Releases are for x64, and the sandbox's filter of system calls does not work under emulation.
   const published = engine.isX64 ? config?.image : undefined;
   if (published && (await has(published))) return published;
-  const top = packageFile(".");
+  const top = dirname(packageFile("Dockerfile"));
   const own = `localhost/quorum:${version.replaceAll("+", "-")}-${digestOfContext(top)}`;
   if (await has(own)) return own;
   if (published && (await pull(published))) return published;
