@@ -101,7 +101,9 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
       { path: "issue.test.js" },
     ]);
     expect(voteText(result)).toMatch(/^the test ".*old" +passes +passes +✗ fails +passes$/mu);
-    expect(voteText(result)).toMatch(/^breaking \(\d+ lines\) is refused:\n {2}it breaks the test/mu);
+    expect(voteText(result)).toMatch(
+      /^breaking \(\d+ lines\) is refused:\n {2}it breaks the test/mu,
+    );
     expect(voteText(result)).toMatch(/\nWinner: right$/u);
   });
 
