@@ -18,7 +18,7 @@ import { importsIn } from "./syntax.ts";
 
 const typeOnlyStatement = /^(?:\/[/*]|;$|(?:export |import )?(?:type|interface) [\w${])/u;
 
-const importsRunner = /(?:from |require\()["'](?:ava|node:test)["']/u;
+const importsRunner = /(?:from |require\()["'](?:ava|node:test|tape?|uvu)["']/u;
 const exportsSomething = /^export |\bexports\b/mu;
 
 export const testing: Testing = {

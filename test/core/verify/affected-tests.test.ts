@@ -45,6 +45,15 @@ it("never leaves out a file with a test's name that source or a helper imports",
   expect(caseFilesIn(tree)).toEqual(["tests/test_cart.py", "tests/unittest_price.py"]);
 });
 
+it.each(["tap", "tape", "uvu"])("tells a file of %s from its helper", (runner) => {
+  const start = `const t = require("${runner}");\n`;
+  const tree = treeOf({
+    "tests/test-parse.js": `${start}t.equal(1, 1);`,
+    "tests/common.js": `${start}module.exports = () => t.pass();`,
+  });
+  expect(caseFilesIn(tree)).toEqual(["tests/test-parse.js"]);
+});
+
 it("keeps one of many files called test.ts, and the one that it imports", () => {
   const paths = Array.from("abcdefg").map((name) => pathOf(`src/${name}/test.ts`));
   const texts = paths.map((path) => [path, 'import { clock } from "../lib/test";']);

@@ -204,6 +204,16 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(found).toContainEqual(expect.stringMatching(/^regression: .*run\(false/u));
   });
 
+  it("vary plain scripts, none of which can be left out of the suite", async () => {
+    const { found } = await check("node tests/initial.js", {
+      "package.json": '{ "name": "a", "main": "index.js" }',
+      "index.js": "exports.initial = (text) => text«.charAt(0)|[0]».toUpperCase();",
+      "tests/initial.js": `const assert = require("assert");
+        assert.equal(require("../index.js").initial("ann"), "A");`,
+    });
+    expect(found).toContainEqual(expect.stringMatching(/^regression: .*initial\(""\)/u));
+  });
+
   it.each([
     ["only another function", "assert.equal(lib.other(1), 1);", "No test near it ran a changed"],
     ["no result", "lib.make(1);", "look at no steady result"],

@@ -17,6 +17,7 @@ import {
 
 const [nearestMax, likelyMax, surveyMs] = [4, 20, 10_000];
 const slowBuildMs = 5000;
+const noTests = "No test near the change has a form that Quorum can run with other arguments.";
 
 /**
  * Markers and undone edits each need a build of their own, although most tests import the source.
@@ -60,14 +61,10 @@ const reachesChange = (all: Repetitions, { coverage }: CheckContext): boolean =>
  */
 async function runSurvey(sides: VariedSides, context: CheckContext, run: typeof runBoth) {
   const survey = { before: new Map<string, Repetition>(), after: new Map<string, Repetition>() };
-  if (!hasTests(sides.tests)) {
-    const lack = "No test near the change has a form that Quorum can run with other arguments.";
-    return { survey, lack, ms: 0, files: [] };
-  }
+  if (!hasTests(sides.tests)) return { survey, lack: noTests, ms: 0, files: [] };
   const surveyed: Path[] = [];
   let [ms, noise] = [0, ""];
   async function add(files: readonly Path[], only?: readonly number[]): Promise<void> {
-    if (files.length === 0) return;
     const plan = { ...planOf(null, surveyMs), ...(only && { only }) };
     const logs = await run(sides, files, plan, surveyMs + startMs);
     if (!only) surveyed.push(...files);
@@ -78,21 +75,19 @@ async function runSurvey(sides: VariedSides, context: CheckContext, run: typeof 
     [ms, noise] = [ms + log.ms, noise || log.noise];
   }
   const own = sides.owner === "head" ? survey.after : survey.before;
-  await add(sides.files.slice(0, nearestMax));
+  const [nearest, others] = [sides.files.slice(0, nearestMax), sides.files.slice(nearestMax)];
+  // Even without any such file, the tests run that cannot be left out, such as plain scripts.
+  await add(nearest);
   if (ms > surveyMs / 2 && !reachesAll(survey.after, context)) {
     const { files, places } = chooseLikely(sides, own, context);
-    await add(files, places);
+    if (files.length > 0) await add(files, places);
   }
   const isComplete = reachesAll(survey.after, context);
   const hasTime = ms <= surveyMs / (isComplete ? 4 : 2) && !(context.isQuick && isComplete);
-  if (hasTime || !reachesChange(survey.after, context)) await add(sides.files.slice(nearestMax));
+  if (others.length > 0 && (hasTime || !reachesChange(survey.after, context))) await add(others);
   const failure = "The tests did not run once Quorum had rewritten them. Their output ends with:";
-  return {
-    survey,
-    lack: own.size > 0 ? null : `${failure}\n${noise.slice(-800)}\n`,
-    ms,
-    files: surveyed,
-  };
+  const lack = nearest.length > 0 ? `${failure}\n${noise.slice(-800)}\n` : noTests;
+  return { survey, lack: own.size > 0 ? null : lack, ms, files: surveyed };
 }
 
 const reachesAll = (all: Repetitions, context: CheckContext): boolean =>
