@@ -27,7 +27,7 @@ const record = z.discriminatedUnion("kind", [
 ]);
 const dayMs = 86_400_000;
 /** A quicker suite is repeated, because a fresh result is worth that much. */
-const slowMs = 2000;
+const slowMs = 500;
 
 /**
  * Many failures suggest that the machine lacks something, which its owner may install. No key shows

@@ -53,6 +53,14 @@ it.each([
   },
 );
 
+it.each([
+  [900, 1],
+  [100, 2],
+])("repeats a suite only if that costs next to nothing: %d ms", async (ms, times) => {
+  const outcome = { kind: "finished", code: 0, output: green, ms } as const;
+  expect((await runTwice(outcome, {}, {})).times).toBe(times);
+});
+
 it("says how long a reused outcome took without its kept build", async () => {
   const outcome = { kind: "finished", code: 0, output: green, ms: 9000, savedMs: 5000 } as const;
   expect((await runTwice(outcome, {}, {})).later).toMatchObject({ savedMs: 9000, ranMs: 4000 });

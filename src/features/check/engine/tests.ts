@@ -183,7 +183,7 @@ interface Round {
 
 /** No round starts that would take the base's tests beyond this. */
 const budgetMs = 30_000;
-/** Quicker outcomes are not kept, so their times must not decide anything. */
+/** Shorter times vary too much, and the shortest are not kept, so they must not decide anything. */
 const roundMsMin = 2000;
 /** Test files that do not import the change run only if they end in this time together. */
 const quickMs = 6000;

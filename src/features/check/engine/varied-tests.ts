@@ -15,7 +15,7 @@ import { confirmSuspects, expectedFailures } from "./varied-findings.ts";
 import { planOf, runBoth, startMs, type VariedSides } from "./varied-sides.ts";
 import { surveyTests } from "./varied-survey.ts";
 
-const surveyFilesMax = 25;
+const [surveyFilesMax, quickFilesMax] = [25, 8];
 const [roundMsMin, roundMsMax, searchMs, quickSearchMs] = [4000, 10_000, 14_000, 3000];
 const [roundsMax, shrinkingRoundsMax] = [4, 3];
 /** Unlike UTC, it has an offset and daylight saving time, which code with dates often forgets. */
@@ -86,7 +86,8 @@ async function varyTestsOf(
     const expected = first ? [] : expectedFailures(search.survey, context).map(({ text }) => text);
     return { search, varied: { calls, seen, lack: lack ?? lackOf(search), expected } };
   }
-  const near = nearTests.filter(isOwn).slice(0, surveyFilesMax);
+  const filesMax = context.isQuick ? quickFilesMax : surveyFilesMax;
+  const near = nearTests.filter(isOwn).slice(0, filesMax);
   const first = await compare("head", near);
   const oldPaths = near.map((path) => context.moves.get(path) ?? path);
   const edited = changes.tests
@@ -99,7 +100,7 @@ async function varyTestsOf(
       ? [...edited, ...oldPaths.filter((path) => base.tree.has(path))]
       : edited.filter((path) => losesCode(path) || !loadsOnBase(path, first.search.survey));
   if (wanted.length === 0) return [first.varied];
-  const second = await compare("base", [...new Set(wanted)].slice(0, surveyFilesMax), first.search);
+  const second = await compare("base", [...new Set(wanted)].slice(0, filesMax), first.search);
   return [first.varied, second.varied];
 }
 
