@@ -30,6 +30,15 @@ describe.skipIf(!isolates)(`the public names of JavaScript${needsBubblewrap}`, (
     "src/helper.js": "export function round() {}\n",
   };
 
+  it("sees no loss where a class replaces util.inherits", async () => {
+    const old = 'import { inherits } from "node:util";\nexport function Cart() {}\n';
+    const { shown } = await compare(
+      { ...library, "src/index.js": `${old}inherits(Cart, Error);\n` },
+      { "src/index.js": "export class Cart extends Error {}\n" },
+    );
+    expect(shown).toEqual([]);
+  });
+
   it("shows a renamed export and a lost member, but no helper", async () => {
     const { reachable, gone, shown } = await compare(library, {
       "src/index.js": library["src/index.js"].replace("total", "sum"),

@@ -19,7 +19,8 @@ const namesMax = 20_000;
 const loadMsMax = 20_000;
 /** A larger object is a table of data, whose keys are no names. */
 const constantsMax = 50;
-const builtIn = new Set(["length", "name", "prototype", "constructor", "arguments", "caller"]);
+/** The last is left by `util.inherits`, and goes when a class is written in today's syntax. */
+const builtIn = new Set("length name prototype constructor arguments caller super_".split(" "));
 const roots: unknown[] = [null, Object.prototype, Function.prototype];
 
 /** With the inherited ones. Getters are not run. */
