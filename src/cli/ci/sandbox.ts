@@ -36,7 +36,11 @@ export function provisionsForCheck(
   env: NodeJS.ProcessEnv,
   tell: (line: string) => void,
 ): Provisions {
-  if (!isCiJob(env)) return provisionsOf(checkout);
+  if (!isCiJob(env)) {
+    const own = provisionsOf(checkout);
+    for (const line of own.lines) tell(line);
+    return own;
+  }
   const hidden = hideJobSecrets(env, checkout.path, tell);
   if (!hidden.ok) throw new Refusal(`${hidden.error.because} ${hidden.error.remedy}`);
   const found = provisionsOf(checkout, findWorkflowProgram("python3", env));
