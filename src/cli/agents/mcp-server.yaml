@@ -12,7 +12,8 @@ check: >-
 
 probe: >-
   Runs calls that you write on the base and on the working tree, and returns those whose result
-  differs, with the changed line that causes it, and the changed lines that are still uncompared.
+  differs, with the changed line that causes it, and the changed lines that they did not compare.
+  It does not repeat what check ran.
 
 vote: >-
   Compares several attempts at one task: runs everybody's tests on everybody's code, and returns a

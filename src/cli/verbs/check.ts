@@ -45,7 +45,7 @@ export const verb: Verb = {
     },
     probe,
     test,
-    quick: { type: "boolean", help: "run fewer tests and try fewer calls, to answer sooner" },
+    quick: { type: "boolean", help: "answer sooner: try fewer tests and calls, or only the probe" },
     "all-tests": {
       type: "boolean",
       help: "run the whole suite, not only the tests near the change",

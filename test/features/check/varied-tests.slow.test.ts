@@ -6,6 +6,7 @@ import { assert, sha } from "../../../src/core/kernel.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
 import { checkChange } from "../../../src/features/check/engine/check.ts";
+import type { CheckedChange } from "../../../src/features/check/engine/context.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { variedFolder } from "../../../src/languages/varied-tests.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
@@ -14,7 +15,11 @@ const sandbox = isolates ? await opened() : null;
 afterAll(() => sandbox?.close());
 
 /** `«old|new»` is text of the base and of the change; `«new»` is only in the change. */
-async function check(test: string | null, files: Readonly<Record<string, string>>) {
+async function check(
+  test: string | null,
+  files: Readonly<Record<string, string>>,
+  more: Partial<CheckedChange> = {},
+) {
   assert(sandbox !== null, "these tests are skipped without a sandbox");
   const side = (own: string) => {
     const texts = Object.entries(files).map(([path, text]) => [
@@ -31,6 +36,7 @@ async function check(test: string | null, files: Readonly<Record<string, string>
     head: side("$2"),
     description: "",
     trustsManifests: true,
+    ...more,
   };
   const jobs: SandboxJob[] = [];
   const watched = { run: (job: SandboxJob) => (jobs.push(job), sandbox.run(job)) };
@@ -202,6 +208,26 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
         assert(require("./index.js").run(true, true));`,
     });
     expect(found).toContainEqual(expect.stringMatching(/^regression: .*run\(false/u));
+  });
+
+  it.each([
+    ["no new test", "", "regression", false],
+    ["a new test that expects the failure", "«assert.throws(() => lib.half(-1));»", "asked", true],
+  ])("run beside a quick probe only to judge it: %s", async (_, added, kind, runsTests) => {
+    const script = 'import { half } from "./index.js";\nshow(() => half(-4));';
+    const { found, jobs, comparedCalls } = await check(
+      "node --test",
+      {
+        "package.json": '{ "type": "module", "private": true }',
+        "index.js": 'export function half(n) { «if (n < 0) throw Error("low");» return n / 2; }',
+        "a.test.js": `import assert from "node:assert"; import { test } from "node:test";
+          import * as lib from "./index.js";
+          test("a", () => { assert.equal(lib.half(2), 1); ${added} });`,
+      },
+      { isQuick: true, givenProbe: { script, extension: ".js" } },
+    );
+    expect([found, comparedCalls]).toEqual([[`${kind}: half(-4)`], 1]);
+    expect(jobs.some(({ command }) => command.includes(variedFolder))).toBe(runsTests);
   });
 
   it("vary plain scripts, none of which can be left out of the suite", async () => {

@@ -37,8 +37,8 @@ import {
   judgeByRule,
 } from "./regressions-and-causes.ts";
 import { findSuites, firstTestsOf, installChange } from "./suites.ts";
-import { testChange } from "./tests.ts";
-import { varyTests } from "./varied-tests.ts";
+import { testChange, untested } from "./tests.ts";
+import { unvariedTests, varyTests } from "./varied-tests.ts";
 
 const clipNames = (all: readonly string[]) => all.slice(0, 200).map((name) => clipText(name, 200));
 
@@ -72,7 +72,11 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   // It runs first, so that its author need not wait to learn of a mistake in it.
   const given = change.givenProbe && (await observeGivenProbe(change.givenProbe, context));
   if (given?.failure) return { ...refuse(probeDoesNotRun), probeFailure: given.failure };
-  const tested = await testChange(context, suites, firstTestsOf(change));
+  const tested = context.isProbeOnly
+    ? untested
+    : await testChange(context, suites, firstTestsOf(change));
+  if (context.isProbeOnly)
+    context.notes.push("Only the probe was compared; a check runs the tests.");
   if (lack !== null && tested.broken.length > 0) {
     const because = `Tests such as ${tested.broken[0]} fail, perhaps only for lack of a package.`;
     return { ...refuse(because), notes: [clipText(lack, 1000)] };
@@ -115,7 +119,10 @@ async function judgeChange(
 async function compareCalls(context: CheckContext, given: ObservedProbe | undefined) {
   const { agent, base, description, onStep } = context;
   const { gone, reachable } = await comparePublicNames(context);
-  const varied = await varyTests(context, reachable);
+  // The change's tests show which new failures it intends.
+  const needsTests = context.changes.tests.length > 0 && given?.seen.some(failsNow);
+  const varied =
+    context.isProbeOnly && !needsTests ? unvariedTests : await varyTests(context, reachable);
   const observed = [{ calls: 0, seen: gone }, varied, ...(await repeatProbes(context))];
   if (given)
     observed.unshift({ ...given, seen: judgeGivenProbe(given, { ...varied, reachable }, context) });

@@ -42,7 +42,7 @@ export interface CheckedChange {
   readonly trustsManifests: boolean;
   /** The whole suite runs, and not only the test files that reach the change. */
   readonly runsAllTests?: boolean;
-  /** Only the nearest tests run, and they are varied briefly. */
+  /** Only the nearest tests run, and they are varied briefly. A probe replaces both. */
   readonly isQuick?: boolean;
   readonly givenProbe?: GivenProbe | undefined;
   /** The test files on which commands are tried, in place of those nearest to this change. */
@@ -202,6 +202,8 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
     changes,
     /** From the new path of each moved file to its old one. */
     moves,
+    /** A quick check compares nothing but the caller's probe, if it has no model. */
+    isProbeOnly: change.isQuick === true && !!change.givenProbe && means.agent === null,
     /** The head's test files that may reach the change, nearest first. */
     nearTests: nearTestsOf(change),
     /** Packages and submodules with another version, and the source files that use them. */

@@ -45,6 +45,8 @@ interface TestedChange extends NewTests {
   readonly breaksBuild?: boolean;
 }
 
+export const untested: TestedChange = { broken: [], failures: [], ...noNewTests };
+
 /**
  * @param first the test files that run whatever time they take.
  * @param timeMs that of all rounds on the base. With 0, only the first runs.
@@ -55,7 +57,7 @@ export async function testChange(
   first: readonly Path[],
   timeMs = context.isQuick ? quickMs : budgetMs,
 ): Promise<TestedChange> {
-  if (suites.head === null) return { broken: [], failures: [], ...noNewTests };
+  if (suites.head === null) return untested;
   const head = openSuite("head", suites.head, context);
   // Where the tests run only with the change, it is its own base, so that none counts as broken.
   const base = suites.base ? openSuite("base", suites.base, context) : head;

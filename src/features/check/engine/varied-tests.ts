@@ -28,6 +28,8 @@ interface VariedTests extends ObservedCalls {
   readonly expected: readonly string[];
 }
 
+export const unvariedTests: VariedTests = { calls: 0, seen: [], lack: null, expected: [] };
+
 /** @param reachable the names that a library's users can reach; null for an application. */
 export async function varyTests(
   context: CheckContext,
@@ -69,6 +71,8 @@ async function varyTestsOf(
       { ...terms, ...survey, tests: sides.tests, earlier: first?.survey },
       context.coverage,
     );
+    const expected = first ? [] : expectedFailures(search.survey, context).map(({ text }) => text);
+    if (context.isProbeOnly) return { search, varied: { ...unvariedTests, expected } };
     // Where the change's tests were compared, the base's only add the calls that now fail.
     const isExtra = first !== undefined && first.calls() > 0;
     // A runner that is slow to start gets few rounds, so each is longer.
@@ -83,12 +87,12 @@ async function varyTestsOf(
     const compared = [...search.compared, ...differing.flatMap(({ markers = [] }) => markers)];
     context.coverage.readCompared(reportOf(compared));
     const calls = Math.max(search.calls(), differing.length);
-    const expected = first ? [] : expectedFailures(search.survey, context).map(({ text }) => text);
     return { search, varied: { calls, seen, lack: lack ?? lackOf(search), expected } };
   }
   const filesMax = context.isQuick ? quickFilesMax : surveyFilesMax;
   const near = nearTests.filter(isOwn).slice(0, filesMax);
   const first = await compare("head", near);
+  if (context.isProbeOnly) return [first.varied];
   const oldPaths = near.map((path) => context.moves.get(path) ?? path);
   const edited = changes.tests
     .map(({ path }) => path)
