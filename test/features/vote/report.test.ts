@@ -81,3 +81,9 @@ it("names a tie and the evidence, and tells long calls apart", () => {
   expect(text).toContain("b (1 line) wins only by the tie-break.");
   expect(text).toContain("12 existing tests passed on the best candidate. A model judged");
 });
+
+it("heads the columns with file names where whole paths do not fit", () => {
+  const folder = "/home/somebody/projects/attempts/of/today/";
+  const candidates = result.candidates.map((one) => ({ ...one, name: folder + one.name }));
+  expect(voteText({ ...result, candidates })).toMatch(/^ +today +a +b$/mu);
+});

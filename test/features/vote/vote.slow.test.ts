@@ -32,7 +32,11 @@ const right = code("return Math.sign(n) * Math.round(Math.abs(n));");
 const narrow = code("return n === -2.5 ? -3 : Math.round(n);");
 const twin = code("return n !== -2.5 ? Math.round(n) : -3;");
 
-async function vote(candidates: Readonly<Record<string, Files>>, agent: CheckAgent | null = null) {
+async function vote(
+  candidates: Readonly<Record<string, Files>>,
+  agent: CheckAgent | null = null,
+  script?: string,
+) {
   assert(sandbox !== null, "these tests are skipped without a sandbox");
   const tree = withFiles(new Map(), base);
   const repository = { installation: 0, id: 1, owner: "a", name: "b" };
@@ -41,6 +45,7 @@ async function vote(candidates: Readonly<Record<string, Files>>, agent: CheckAge
     project: withoutInstall(baseProject(repository, commit, defaultConfig)),
     settings: defaultConfig,
     issue: { title: "Halves round away from zero", body: "round(-2.5) should be -3." },
+    givenProbe: script === undefined ? undefined : { script, extension: ".js" },
     entrants: Object.entries(candidates).map(([name, files]) => ({
       name,
       tree: withFiles(tree, files),
@@ -86,6 +91,19 @@ function scripted(verdict: string, repair = "Math.sign(n) * Math.round(Math.abs(
 }
 
 describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () => {
+  it("asks about the call that divides the most candidates", async () => {
+    const { question } = await vote(
+      {
+        idle: code("return Math.round(+n);"),
+        away: right,
+        zero: code("return n === -2.5 ? -3 : n === -11.5 ? 0 : Math.round(n);"),
+      },
+      null,
+      'import { round } from "./index.js";\nshow(() => round(-2.5));\nshow(() => round(-11.5));',
+    );
+    expect(question).toContain("round(-11.5)");
+  });
+
   it("elects without a model the one that passes everybody's tests", async () => {
     const result = await vote({
       narrow: { ...narrow, ...testOf("issue", -2.5, -3) },

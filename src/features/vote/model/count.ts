@@ -82,7 +82,11 @@ export function countVote(
     top.some(({ findings }) => !findings.includes(one));
   const open = top.flatMap(openIn).find(divides);
   const isTied = (isJudged && open !== undefined) || authorsOf(largest) === authorsOf(second);
-  const tie = isTied ? (open ?? dividingRows(ruled).flat().find(divides)) : undefined;
+  // The call with the most results settles the most.
+  const rows = dividingRows(ruled)
+    .map((row) => row.filter(divides))
+    .toSorted((a, b) => b.length - a.length);
+  const tie = isTied ? (open ?? rows.flat()[0]) : undefined;
   const leaders = tie ? top : largest;
   return { best: bestCandidate(leaders), viable, leaders, tie };
 }

@@ -9,6 +9,14 @@ import { evidenceWords, faultWords, offerWords, standingOf, tableOf } from "./wo
 
 const [lineCharsMax, callCharsMax, cellCharsMin] = [120, 40, 12];
 
+/** Folders are left out where the names do not fit, and differ without them. */
+function headingsOf(names: readonly string[], charsMax: number): readonly string[] {
+  const short = names.map((name) => name.split("/").findLast(Boolean) ?? name);
+  const isShortened =
+    names.some(({ length }) => length > charsMax) && new Set(short).size === names.length;
+  return (isShortened ? short : names).map((name) => name.slice(-charsMax));
+}
+
 function tableText(result: VoteResult): string {
   if (result.rows.length === 0) return "";
   const columns = result.candidates.filter(({ standing }) => standing !== "left out").length + 1;
@@ -16,7 +24,7 @@ function tableText(result: VoteResult): string {
   const cell = Math.max(cellCharsMin, Math.floor((lineCharsMax - call) / columns) - 4);
   const { names, rows } = tableOf(result, { call, cell });
   const lines = [
-    ["", "today", ...names.map((name) => name.slice(-cell))],
+    ["", "today", ...headingsOf(names, cell)],
     ...rows.map((row) => [
       row.number === null ? row.call : clipText(`[${row.number}] ${row.call}`, callCharsMax),
       row.today,
