@@ -4,6 +4,6 @@ handBack: |-
 
   {{report}}
 
-  Fix each of these in the code, and do not weaken a test for it. If one is what the user asked
+  Fix each finding in the code, and do not weaken a test for it. If one is what the user asked
   for, or comes from work that is not yours, leave it and tell the user which call or
   test is affected. Quorum checks again if you change code, and does not repeat a finding.

@@ -139,7 +139,7 @@ function readGitLabJob(env: Environment): CiJob | null {
     commit,
     target,
     description: descriptionOf(env["CI_MERGE_REQUEST_TITLE"], env["CI_MERGE_REQUEST_DESCRIPTION"]),
-    url: url.origin + url.pathname,
+    url: `${url.protocol}//${url.host}${url.pathname}`,
     header: headerFor("gitlab-ci-token", env["CI_JOB_TOKEN"]),
     remedy: 'Set the variable `GIT_DEPTH: "0"` for the job.',
   };

@@ -26,6 +26,8 @@ import { callersFolder } from "../terminal.ts";
 import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
 
 const exitCodes = { passed: 0, regression: 1, unjudged: 2 } as const;
+const onlyVariedTests =
+  "All calls came from your tests, and such calls miss most regressions. A probe adds others.";
 const { repo, model, probe, test, project, budget, json } = sharedOptions;
 
 export const verb: Verb = {
@@ -89,7 +91,7 @@ export async function checkCheckout(
   const base = await findBase(checkout, textOf(values, "base"), environment(), stop);
   const [{ name, commit }, isCommitOnly] = [base, values["committed"] === true];
   const side = isCommitOnly ? "HEAD" : "the working tree";
-  printStep(`comparing ${side} with ${shortSha(commit)} (${name})`);
+  printStep(`comparing ${side} with ${shortSha(commit)}${name === commit ? "" : ` (${name})`}`);
   const { notes, ...sides } = await readSides(checkout, commit, { ...base, isCommitOnly });
   const [tree, head] = [sides.base, withoutProbe(sides, checkout.path, givenProbe)];
   const changes = changesBetween(tree, head);
@@ -115,5 +117,7 @@ export async function checkCheckout(
     { who: "The check", checkout, config: change.settings, model: kind, spent, stop, observed },
     (means) => checkChange(change, means),
   );
-  return { ...result, notes: [...notes, ...result.notes] };
+  const isWeak = result.verdict === "passed" && result.comparedCalls > 0 && kind === "none";
+  const caveat = isWeak && !givenProbe ? [onlyVariedTests] : [];
+  return { ...result, notes: [...notes, ...result.notes, ...caveat] };
 }

@@ -96,7 +96,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
       expect.stringMatching(/^regression: lib\.later\(true, /u),
     ]);
     expect(findings.map(({ setup }) => setup)).toContain(
-      "// In the test at a.test.js:6\nconst api = { search: mock.fn(async () => []) };",
+      "// Based on the test at a.test.js:6\nconst api = { search: mock.fn(async () => []) };",
     );
   });
 
@@ -499,7 +499,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
       "regression: shop.wait(slowly=True)",
     ]);
     expect(findings.map(({ setup }) => setup)).toContain(
-      "# In the test at test_shop.py:8\napi = mock.Mock()\napi.search.return_value = []",
+      "# Based on the test at test_shop.py:8\napi = mock.Mock()\napi.search.return_value = []",
     );
   });
 });

@@ -42,7 +42,7 @@ export function describeVariant(
   const needed = setupFor(`use(${used.join(", ")})`, statements.map(({ text }) => text).join("\n"));
   const isHidden = varied && !isVaried(shown) && used.length === 1;
   const comments = [
-    `In the test at ${lineOf(test)}${timeZone ? `, with TZ=${timeZone}` : ""}`,
+    `Based on the test at ${lineOf(test)}${timeZone ? `, with TZ=${timeZone}` : ""}`,
     ...(isHidden
       ? [`At ${lineOf(varied)}: ${editedText(varied, edits).replace(/\s+/gu, " ")}`]
       : []),

@@ -293,7 +293,7 @@ function noteLeftOut(rounds: readonly Round[], head: Suite, context: CheckContex
   const left = filesLeft(rounds, head);
   if (left.length === 0) return;
   const which = nearTests.some((path) => left.includes(path))
-    ? `the nearest of ${nearTests.length} that may reach the change`
+    ? `those nearest to the change, which ${nearTests.length} may reach`
     : "the others do not import the change";
   const advice = runsAllTests
     ? "To run all, raise limits.testSeconds"
