@@ -408,6 +408,16 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(found).toEqual([expect.stringMatching(/^asked: shop\.size/u)]);
   });
 
+  it("name an error whose text cannot be made", async () => {
+    const { findings, crashes } = await inPython(
+      "class Odd(Exception):\n    def __str__(self):\n        return None\n" +
+        "def size(text):\n    «if text == '': raise Odd()\n    »return len(text)\n",
+      "    def test_size(self):\n        assert shop.size('a') == 1\n",
+    );
+    expect(crashes).toBeUndefined();
+    expect(findings.map(({ after }) => after)).toContain("throws Odd");
+  });
+
   it("compare what Python code prints", async () => {
     const { findings } = await inPython(
       "import warnings\ndef load():\n    «print('loaded')|pass\n    pass»\n" +

@@ -118,7 +118,11 @@ def text_of(value, is_asserted):
 
 
 def error_text(error):
-    return "%s: %s" % (type(error).__name__, error)
+    try:
+        return "%s: %s" % (type(error).__name__, error)
+    except Exception:
+        # An error's own `__str__` can fail, especially with varied arguments.
+        return type(error).__name__
 
 
 NOISE = re.compile(r" at 0x[0-9a-fA-F]{6,}| id='\d+'|(?<=/tmp/)[\w.-]+(?:/pytest-\d+)?")

@@ -56,7 +56,11 @@ def without_addresses(text):
 
 
 def thrown(error):
-    return "throws %s: %s" % (type(error).__name__, error)
+    try:
+        return "throws %s: %s" % (type(error).__name__, error)
+    except Exception:
+        # An error's own `__str__` can fail.
+        return "throws " + type(error).__name__
 
 
 def execute(statements, scope):
