@@ -88,6 +88,8 @@ export interface CheckResult {
   /** Both are absent without `--probe`, and the second also if the probe runs. */
   readonly probedRows?: readonly ProbedRow[];
   readonly probeFailure?: ProbeFailure;
+  /** Present if nothing but the probe was compared, as in a quick check without a model. */
+  readonly isProbeOnly?: boolean;
   /** The traces of Quorum's own programs that crashed in the sandbox; absent if none did. */
   readonly crashes?: readonly string[];
   /** Where the change begins, for readers that need a place for a result without a cause. */

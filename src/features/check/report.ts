@@ -42,7 +42,8 @@ const headings: Readonly<Record<CheckFinding["kind"], string>> = {
 };
 
 /** A result that nobody explained is never shown below "No regression found". */
-export function checkTitle({ verdict, findings, brokenTests, coverage }: CheckResult): string {
+export function checkTitle(result: CheckResult): string {
+  const { verdict, findings, brokenTests, coverage } = result;
   const count = (kind: CheckFinding["kind"]) => findings.filter((one) => one.kind === kind).length;
   const parts = [
     count("regression") > 0 && many(count("regression"), "regression"),
@@ -51,6 +52,8 @@ export function checkTitle({ verdict, findings, brokenTests, coverage }: CheckRe
   ];
   const found = parts.filter(Boolean).join(", ");
   if (verdict === "unjudged") return `${found && `${found}. `}Could not judge the change`;
+  if (result.isProbeOnly)
+    return found || "No regression in the probe's calls; no test was compared";
   const isThin = coverage?.compared !== undefined && 2 * coverage.compared < coverage.lines;
   return (
     found || `No regression found${isThin ? ", but most changed lines were not compared" : ""}`
@@ -111,7 +114,7 @@ function remarksOf(result: CheckResult, quoting: Quoting): readonly string[] {
     ...list("New tests that fail without the change", provingTests),
     ...list("New tests that also pass without the change", idleTests),
     ...list(
-      "Changed lines that nothing ran",
+      `Changed lines that ${result.isProbeOnly ? "the probe did not run" : "nothing ran"}`,
       coverage?.unreached.map(unreachedText) ?? [],
       listedMax,
     ),

@@ -141,7 +141,7 @@ describe("the test files of a check", () => {
   it("are the nearest within the time, where all of them do", async () => {
     const { ran, notes } = await check(libraryOf(5), edited(libraryOf(5)));
     expect([ran.length, ran[0]]).toEqual([6, "test/a.test.js"]);
-    expect(notes).toContainEqual(expect.stringMatching(/^Ran 6 of 42 .*nearest .* 41 may reach/u));
+    expect(notes).toContainEqual(expect.stringMatching(/^Ran 6 of 42 .*nearest of 41 files/u));
   });
 
   it("are all that import it if they are quick, and a far one counts as broken", async () => {

@@ -7,6 +7,7 @@ import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
 import { checkChange } from "../../../src/features/check/engine/check.ts";
 import type { CheckedChange } from "../../../src/features/check/engine/context.ts";
+import { checkTitle } from "../../../src/features/check/report.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { variedFolder } from "../../../src/languages/varied-tests.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
@@ -228,6 +229,23 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     );
     expect([found, comparedCalls]).toEqual([[`${kind}: half(-4)`], 1]);
     expect(jobs.some(({ command }) => command.includes(variedFolder))).toBe(runsTests);
+  });
+
+  it.each([
+    ["one", "Could not judge the change"],
+    ["two", "No regression in the probe's calls; no test was compared"],
+  ])("are not vouched for by a quick probe of %s()", async (name, title) => {
+    const script = `show(() => require("./index.js").${name}());`;
+    const result = await check(
+      "node --test",
+      {
+        "package.json": '{ "private": true }',
+        "index.js": "exports.one = () => 1;\n\nexports.two = () => «2|1 + 1»;",
+        "a.test.js": 'require("node:test")("a", () => { «throw 1;» });',
+      },
+      { isQuick: true, givenProbe: { script, extension: ".cjs" } },
+    );
+    expect(checkTitle(result)).toBe(title);
   });
 
   it("vary plain scripts, none of which can be left out of the suite", async () => {

@@ -75,8 +75,6 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
   const tested = context.isProbeOnly
     ? untested
     : await testChange(context, suites, firstTestsOf(change));
-  if (context.isProbeOnly)
-    context.notes.push("Only the probe was compared; a check runs the tests.");
   if (lack !== null && tested.broken.length > 0) {
     const because = `Tests such as ${tested.broken[0]} fail, perhaps only for lack of a package.`;
     return { ...refuse(because), notes: [clipText(lack, 1000)] };
@@ -110,6 +108,7 @@ async function judgeChange(
     comparedCalls,
     ...(comparedCalls > 0 && { probes }),
     ...(given && { probedRows: given.rows }),
+    ...(context.isProbeOnly && { isProbeOnly: true }),
     ...(context.crashes.length > 0 && { crashes: context.crashes.map(redactShapes) }),
     ...(first && { firstChange: { path: first.path, line: first.line } }),
     notes: [...new Set(context.notes)].map((note) => clipText(note, 1000)),
@@ -123,7 +122,8 @@ async function compareCalls(context: CheckContext, given: ObservedProbe | undefi
   const needsTests = context.changes.tests.length > 0 && given?.seen.some(failsNow);
   const varied =
     context.isProbeOnly && !needsTests ? unvariedTests : await varyTests(context, reachable);
-  const observed = [{ calls: 0, seen: gone }, varied, ...(await repeatProbes(context))];
+  const lost = context.isProbeOnly ? [] : gone;
+  const observed = [{ calls: 0, seen: lost }, varied, ...(await repeatProbes(context))];
   if (given)
     observed.unshift({ ...given, seen: judgeGivenProbe(given, { ...varied, reachable }, context) });
   if (agent && context.changes.product.length > 0) {

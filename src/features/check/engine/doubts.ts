@@ -38,10 +38,13 @@ export function findDoubt(context: CheckContext, evidence: Evidence): string | n
     (path) => base.tree.has(path) && !supportAt(path)?.variation && !evidence.given?.mayReach(path),
   );
   const hasProbes = agent !== null || evidence.given !== undefined;
-  const lead = context.isProbeOnly ? "No test was run, and" : "No test broke, but";
+  if (context.isProbeOnly && evidence.comparedCalls === 0) {
+    return "No row of the probe had a result on both sides for which a changed line ran.";
+  }
+  if (foreign && context.isProbeOnly) return `The probe compared no call into ${foreign}.`;
   if (foreign && !agent) {
     return evidence.given
-      ? `${lead} the probe compared no call into ${foreign}.`
+      ? `No test broke, but the probe compared no call into ${foreign}.`
       : `No test broke, but only a model or a probe can compare calls into ${foreign}.`;
   }
   if (evidence.comparedCalls > 0) return null;
@@ -55,7 +58,7 @@ export function findDoubt(context: CheckContext, evidence: Evidence): string | n
   const help = hasProbes
     ? ""
     : " A test or a probe that reaches the change would help, or a model.";
-  return `${lead} no behaviour of the change was compared. ${causeOf()}${help}`;
+  return `No test broke, but no behaviour of the change was compared. ${causeOf()}${help}`;
 
   function causeOf(): string {
     if (updated.length > 0 && edited.length === 0) {

@@ -293,7 +293,7 @@ function noteLeftOut(rounds: readonly Round[], head: Suite, context: CheckContex
   const left = filesLeft(rounds, head);
   if (left.length === 0) return;
   const which = nearTests.some((path) => left.includes(path))
-    ? `those nearest to the change, which ${nearTests.length} may reach`
+    ? `the nearest of ${nearTests.length} files that may reach the change`
     : "the others do not import the change";
   const advice = runsAllTests
     ? "To run all, raise limits.testSeconds"

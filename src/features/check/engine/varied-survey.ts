@@ -86,7 +86,7 @@ async function runSurvey(sides: VariedSides, context: CheckContext, run: typeof 
   const hasTime = ms <= surveyMs / (isComplete ? 4 : 2) && !(context.isQuick && isComplete);
   if (others.length > 0 && (hasTime || !reachesChange(survey.after, context))) await add(others);
   const failure = "The tests did not run once Quorum had rewritten them. Their output ends with:";
-  const lack = nearest.length > 0 ? `${failure}\n${noise.slice(-800)}\n` : noTests;
+  const lack = noise.trim() || nearest.length > 0 ? `${failure}\n${noise.slice(-800)}\n` : noTests;
   return { survey, lack: own.size > 0 ? null : lack, ms, files: surveyed };
 }
 

@@ -168,7 +168,7 @@ function columnOf(one: Named, candidates: readonly Candidate[]): Column {
 
 const unshown =
   "No test and no call shows that the best candidate changes anything. " +
-  "Without a model, a vote needs a test that fails today, or your own calls in `--probe FILE`.";
+  "A test that fails today would help, as would calls that reach the change (`--probe FILE`).";
 
 interface Counted extends Examination {
   readonly candidates: readonly Candidate[];
