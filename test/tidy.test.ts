@@ -78,6 +78,19 @@ describe("imports", () => {
     expect(circle(merged)).toBeNull();
   });
 
+  it("keep the readers of earlier journal formats apart from today's election", () => {
+    const isReader = (file: string): boolean => /^src\/core\/run\/format\d\//.test(file);
+    const rules = /\/core\/election\/(?!election\.ts|outcome\.ts)|\/unit\/count\.ts/;
+    const wrong = complaints(shipped, ({ file: from, imports }) =>
+      imports.flatMap(({ file }) => {
+        if (file === null || from === "src/core/run/evolve.ts") return [];
+        const isWrong = isReader(from) ? rules.test(file) : file.includes("/run/format2/");
+        return isWrong ? ` imports ${file}` : [];
+      }),
+    );
+    expect(wrong).toEqual([]);
+  });
+
   it("take from packages only what the layer may use", () => {
     const wrong = complaints(shipped, (source) =>
       source.imports.flatMap(({ from, file }) => {

@@ -10,7 +10,7 @@ import {
   type DrawnSample,
   type Task,
 } from "../../src/core/election/election.ts";
-import { regressionFlag, unmetFlag } from "../../src/core/election/winner.ts";
+import { regressionFlag, unmetFlag } from "../../src/core/election/outcome.ts";
 import { variantCount } from "../../src/core/prompts/question.ts";
 import { stopRuleOf } from "../../src/core/run/begin.ts";
 import { originOf } from "../../src/core/run/sample-origin.ts";
@@ -119,9 +119,6 @@ function rulesOf(config: Config): ElectionRules {
     rule: stopRuleOf(terms),
     observes: true,
     read: false,
-    judgesByIssue: true,
-    putsFaultsFirst: true,
-    settlesByBallot: true,
     originOf: (one) => originOf(terms, one),
   };
 }

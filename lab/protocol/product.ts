@@ -162,7 +162,7 @@ async function vote(product: Product, { unit, detail }: Step): Promise<string | 
 async function examine(product: Product): Promise<void> {
   for (;;) {
     const next = allDueActions(product.loaded.run).find(
-      (one) => ["sample", "observe"].includes(one.action.kind) && !isCode(one),
+      (one) => ["sample", "observe", "decide"].includes(one.action.kind) && !isCode(one),
     );
     if (!next) return;
     const events = await perform(product, next.action, "");

@@ -5,7 +5,7 @@ import { todayKey, type Answer } from "../../src/core/election/election.ts";
 import { assert, type Sha } from "../../src/core/kernel.ts";
 import type { ActionOf } from "../../src/core/run/action.ts";
 import { runId } from "../../src/core/run/names.ts";
-import type { Started } from "../../src/core/run/started.ts";
+import { journalFormat, type Started } from "../../src/core/run/started.ts";
 import { parsePath, type Path } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
@@ -31,7 +31,7 @@ export function startedOn(base: Sha): Started {
   const panels = { proposals: 1, ballots: 1, scripts: 0, strataMin: 1, replan: false };
   return {
     kind: "started",
-    format: 2,
+    format: journalFormat,
     at: 0,
     run: runId(repository, 7, "protocol"),
     repository,

@@ -3,7 +3,7 @@ import { defaultConfig } from "../../src/core/config/settings.ts";
 import { assert, type Sha } from "../../src/core/kernel.ts";
 import type { Syntax } from "../../src/core/patch/syntax-port.ts";
 import { runId } from "../../src/core/run/names.ts";
-import type { Started } from "../../src/core/run/started.ts";
+import { journalFormat, type Started } from "../../src/core/run/started.ts";
 import { parsePath, type Tree } from "../../src/core/tree.ts";
 import { strataOf } from "../../src/engine/agents/draws.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
@@ -153,7 +153,7 @@ function startedOn(head: Sha, { units, seed }: Setting): Started {
   const budget = { ...defaultConfig.budget, runUsd: 0.2 + units * 0.025 };
   return {
     kind: "started",
-    format: 2,
+    format: journalFormat,
     at: startMs,
     run: runId(repository, 7, "scale"),
     repository,

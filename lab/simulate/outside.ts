@@ -193,7 +193,6 @@ function choose(run: Run, life: Life, scene: Scene, chance: Random): void {
     by: actor,
     key: `${time.now()}`,
     text: chance.chance(0.7) ? "A" : "Say right.",
-    keepsSolutions: true,
   } as const;
   const tell = (): void => {
     const unit = questionOf(life.engine()?.read(id) ?? run)?.unit ?? null;

@@ -2,7 +2,7 @@
 import type { Config } from "../../src/core/config/settings.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { runBranch, runId } from "../../src/core/run/names.ts";
-import type { IssueSnapshot } from "../../src/core/run/started.ts";
+import { journalFormat, type IssueSnapshot } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
@@ -79,7 +79,7 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
   const id = runId(ref, 7, "whole");
   const begun = engine.start({
     kind: "started",
-    format: 2,
+    format: journalFormat,
     at: startMs,
     run: id,
     repository: ref,
@@ -88,8 +88,6 @@ export async function wholeRun(setting: Setting): Promise<Ended> {
     base: { branch: "main", head: base },
     config,
     mode: "auto",
-    judgesByIssue: true,
-    putsFaultsFirst: true,
     ciRoute: "units",
     sandboxed: checked,
     strata: strataOf(models.length),

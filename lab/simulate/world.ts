@@ -1,7 +1,7 @@
 // One simulated run from one seed, with faults injected into every port.
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { runId } from "../../src/core/run/names.ts";
-import type { Started } from "../../src/core/run/started.ts";
+import { journalFormat, type Started } from "../../src/core/run/started.ts";
 import { openEngine } from "../../src/engine/engine.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
@@ -199,7 +199,7 @@ function startedBy(scene: Scene, delivery: number): Started {
   const { seed, bug, base } = scene;
   return {
     kind: "started",
-    format: 2,
+    format: journalFormat,
     at: scene.time.now(),
     run: runId({ installation: 1, id: 1, owner: "o", name: "n" }, 7, `seed${delivery}`),
     repository: { installation: 1, id: 1, owner: "o", name: "n" },
@@ -217,7 +217,6 @@ function startedBy(scene: Scene, delivery: number): Started {
     ...(seed % 2 === 0 && !asksForNumber(seed) && { follows: true }),
     ...(seed % 7 !== 0 && { worksAhead: true }),
     ...(seed % 4 === 1 && { solvesIndependently: true }),
-    ...(seed % 11 !== 0 && { judgesByIssue: true }),
     ...(seed % 13 !== 0 && { keepsResults: true }),
     ciRoute: "units",
     sandboxed: true,

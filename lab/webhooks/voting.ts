@@ -2,7 +2,7 @@
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { runId } from "../../src/core/run/names.ts";
-import type { Started } from "../../src/core/run/started.ts";
+import { journalFormat, type Started } from "../../src/core/run/started.ts";
 import type { Clock, Model, Ports, Repository } from "../../src/engine/ports.ts";
 import { simulatedAgents } from "../simulate/agents.ts";
 import { hub } from "../simulate/hub.ts";
@@ -45,7 +45,7 @@ export function votingRuns(clock: Clock): Pick<Ports, "repository"> & { next(): 
       const repository = { installation: 1, id, owner: "o", name: "n" };
       return {
         kind: "started",
-        format: 2,
+        format: journalFormat,
         at: clock.now(),
         run: runId(repository, 7, "load"),
         repository,

@@ -28,7 +28,7 @@ import { deliverableOf } from "../core/run/delivery.ts";
 import type { Event } from "../core/run/event.ts";
 import { runId, type RunId } from "../core/run/names.ts";
 import { allQuestions } from "../core/run/question.ts";
-import { currentRules } from "../core/run/started.ts";
+import { currentRules, journalFormat } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Engine } from "../engine/interface.ts";
 import { commitResult } from "../engine/actions/delivery.ts";
@@ -272,7 +272,7 @@ export function gitHost(
       const material = await readMaterial({ number: null, ...issue }, sources, trust);
       await runs.start({
         kind: "started",
-        format: 2,
+        format: journalFormat,
         at: machineClock.now(),
         run: runId(ref, firstIssue, randomBytes(2).toString("hex")),
         repository: ref,

@@ -1,7 +1,7 @@
 // The engine's loop: folds the journal, starts the actions that are due and appends their events.
 import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
-import { evolve } from "../core/run/evolve.ts";
+import { evolve, mustRaiseFormat } from "../core/run/evolve.ts";
 import type { RunId } from "../core/run/names.ts";
 import { allDueActions } from "../core/run/next.ts";
 import {
@@ -10,7 +10,7 @@ import {
   type GitHubNews,
   type RunSnapshot,
 } from "../core/run/snapshot.ts";
-import type { Started } from "../core/run/started.ts";
+import { journalFormat, type Started } from "../core/run/started.ts";
 import { isOver, type Run } from "../core/run/state.ts";
 import { openPerformer } from "./actions/perform.ts";
 import type { Agents } from "./agents/agents.ts";
@@ -79,6 +79,10 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     if (runs.get(loaded.run.started.run) !== loaded) return false;
     const events = loaded.noted;
     loaded.noted = [];
+    if (mustRaiseFormat(loaded.run)) {
+      const at = events[0]?.at ?? clock.now();
+      events.unshift({ kind: "formatRaised", at, format: journalFormat });
+    }
     if (events.length > 0 && !append(loaded, events)) return false;
     failOnBug(loaded, () => {
       for (const event of events) apply(loaded, event);
@@ -174,6 +178,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
 
   function launchDue(loaded: LoadedRun): void {
     if (stopping || runs.get(loaded.run.started.run) !== loaded) return;
+    if (mustRaiseFormat(loaded.run)) return void drain(loaded);
     const { ready, soonest } = takeDueActions(loaded, clock.now());
     for (const { action, key } of ready) {
       if (!loaded.inFlight.has(laneOf(action, key))) launch(loaded, action, key);

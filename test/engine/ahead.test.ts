@@ -25,7 +25,7 @@ async function held(play: Play = {}) {
   const one = stage({
     plan: chain,
     config: { vote: defaultConfig.vote },
-    terms: { keepsLarge: true, worksAhead: true },
+    terms: { worksAhead: true },
     agents: (usual) => ({
       ...usual,
       sample(action, place, call) {

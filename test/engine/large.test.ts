@@ -11,7 +11,6 @@ it("a unit over a written limit waits for its review, while independent units me
     plan: planOf(unit("u1"), unit("u2"), unit("u3", ["u1"]), unit("u4", ["u2"])),
     troubles: { "Unit u1": "too large" },
     config: { vote: defaultConfig.vote },
-    terms: { keepsLarge: true },
   });
   await one.play(3_600_000);
   const { units } = one.run();
@@ -27,11 +26,11 @@ it("a unit over a written limit waits for its review, while independent units me
   expect(one.violations()).toEqual([]);
 });
 
-it("an older run splits such a unit, and merges each half by itself", async () => {
+it("splits a unit that is too hard, and merges each half by itself", async () => {
   const seen: string[][] = [];
   const one = stage({
     plan: planOf(unit("u1"), unit("u2", ["u1"], 2), unit("u3", ["u2"])),
-    troubles: { "Unit u2": "too large" },
+    troubles: { "Unit u2": "too hard" },
     config: { vote: defaultConfig.vote },
     agents: (usual) => ({
       ...usual,

@@ -33,6 +33,13 @@ export function shown(events: readonly Event[]): unknown {
   if (run === null) throw new Error("a journal has a first event");
   const { started, units, retries, ...rest } = run;
   const due = allDueActions(run).map(({ key, due: at }) => `${key} from ${at}`);
-  const state = { run: started.run, units, retries: [...retries], ...rest, due };
+  const state = {
+    run: started.run,
+    format: started.format,
+    units,
+    retries: [...retries],
+    ...rest,
+    due,
+  };
   return JSON.parse(JSON.stringify(state));
 }

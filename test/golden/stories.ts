@@ -5,6 +5,7 @@ import { noRules } from "../../src/core/gate/branch-rules.ts";
 import { no } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
+import { currentRules } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { awaitedPackages } from "../../src/features/new-packages/run.ts";
 import { treeOf } from "../core/patch/trees.ts";
@@ -66,16 +67,11 @@ const isBlocked = (run: Run): boolean =>
   run.phase.kind === "blocked" || blockedUnits(run).length > 0;
 
 /** The run asks a question, and a maintainer chooses the first option. */
-async function decided(
-  play: Play,
-  unit: number | null,
-  more = {},
-  isAsked = isBlocked,
-): Promise<Stage> {
+async function decided(play: Play, unit: number | null, isAsked = isBlocked): Promise<Stage> {
   const one = stage(play);
   await until(one, isAsked);
   const said = { at: one.time.now(), by: maintainer, key: "comment 1", text: "a" };
-  void one.engine().tell(one.started.run, { kind: "chosen", unit, ...said, ...more });
+  void one.engine().tell(one.started.run, { kind: "chosen", unit, ...said });
   await one.play();
   return one;
 }
@@ -175,12 +171,8 @@ export const stories: Readonly<Record<string, Story>> = {
   },
   "no-change": () => played({ plan: { units: [] } }),
   "chosen-for-run": () => decided({ plan: { units: [unit("u1")] }, unclear: true }, null),
-  "chosen-for-unit": () =>
-    decided({ troubles: { "Unit u1": "ambiguous" }, config: voting({ scripts: 1 }) }, 0),
   "chosen-among-solutions": () =>
-    decided({ troubles: { "Unit u1": "ambiguous" }, config: voting({ scripts: 1 }) }, 0, {
-      keepsSolutions: true,
-    }),
+    decided({ troubles: { "Unit u1": "ambiguous" }, config: voting({ scripts: 1 }) }, 0),
   repaired: () => played({ troubles: { "Unit u1": "regression" }, config: voting({ scripts: 1 }) }),
   "new-brief": () =>
     played({ troubles: { "Unit u1": "too hard" }, config: voting({ replan: true }) }),
@@ -209,7 +201,6 @@ export const stories: Readonly<Record<string, Story>> = {
     const one = stage({
       troubles: { "Unit u1": "too large" },
       config: { vote: { ...defaultConfig.vote, replan: true } },
-      terms: { keepsLarge: true },
       agents: (usual) => ({
         ...usual,
         async sample(...given) {
@@ -226,7 +217,7 @@ export const stories: Readonly<Record<string, Story>> = {
       plan: planOf(unit("u1"), unit("u2", ["u1"]), unit("u3", ["u2"])),
       troubles: { "Unit u1": "too large" },
       config: { vote: defaultConfig.vote },
-      terms: { keepsLarge: true, worksAhead: true },
+      terms: { worksAhead: true },
     });
     await until(one, (run) => run.units[2]?.phase.kind === "elected");
     return one;
@@ -260,19 +251,31 @@ export const stories: Readonly<Record<string, Story>> = {
         terms: { keepsResults: true },
       },
       0,
-      { keepsSolutions: true },
       (run) => run.delivery?.standing === "open",
     ),
   "accepts-guesses": () =>
     played({ config: { vote: defaultConfig.vote }, terms: { acceptsGuesses: true } }),
-  "settles-by-ballot": () =>
-    played({
-      plan: planOf({ ...unit("u1"), lines: 400 }),
-      config: { vote: defaultConfig.vote },
-      terms: { keepsLarge: true, settlesByBallot: true },
-    }),
-  "judges-by-issue": () =>
-    played({ config: { vote: defaultConfig.vote }, terms: { judgesByIssue: true } }),
+  "outcomes-recorded": () =>
+    decided(
+      {
+        plan: planOf(unit("u1"), unit("u2"), unit("u3")),
+        troubles: { "Unit u1": "ambiguous", "Unit u2": "regression", "Unit u3": "too hard" },
+        config: { vote: defaultConfig.vote },
+        terms: currentRules,
+      },
+      0,
+    ),
+  async "format-raised"() {
+    const events = eventsOf("judges-by-issue");
+    const one = await takenUp([
+      events.slice(
+        0,
+        events.findIndex(({ kind }) => kind === "observed"),
+      ),
+    ]);
+    await one.play();
+    return one;
+  },
   "wrong-environment": () =>
     played(
       {

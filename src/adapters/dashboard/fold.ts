@@ -5,13 +5,13 @@ import { LRUCache } from "lru-cache";
 import { emptyElection, recordElectionEntry, type Election } from "../../core/election/election.ts";
 import type { Instant } from "../../core/kernel.ts";
 import { scoreText } from "../../core/report/numbers.ts";
-import { evolve } from "../../core/run/evolve.ts";
+import type { ElectionResult } from "../../core/run/event.ts";
+import { evolve, outcomeIn } from "../../core/run/evolve.ts";
 import type { StoredEvent } from "../../core/run/format1/event.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { actualSpend, type Spend } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
-import { unitContext } from "../../core/run/unit/election-rules.ts";
-import type { TransitionContext, UnitPhase } from "../../core/run/unit/state.ts";
+import { electionPhaseOf } from "../../core/run/unit/state.ts";
 import type { Archive, JournalHead } from "../../engine/journal/archive.ts";
 import { OutsideError, type Version } from "../../engine/ports.ts";
 import { dayOf } from "../../engine/stores.ts";
@@ -108,6 +108,8 @@ function applyEvent(folded: FoldedRun, event: StoredEvent, focus: string): void 
     folded.days.set(day, addUsage(folded.days.get(day) ?? noUsage, used));
   }
   notePoll(folded.polls, { before, event, after, used }, focus);
+  if (after.revision !== before.revision)
+    noteOutcome(folded.polls, { before, event, after, used }, focus);
   noteModel(folded.models, event, after);
 }
 
@@ -144,13 +146,11 @@ export interface Poll {
   /** Null while it is open, and where it was abandoned. `words` may quote outside text. */
   result: { readonly isElected: boolean; readonly words: string } | null;
   /** Kept only for the election that somebody looks at. */
-  record?: { readonly election: Election; readonly context: TransitionContext | null };
+  election?: Election;
+  decided?: ElectionResult;
 }
 
 export type Polls = Map<string, Poll>;
-
-const phaseBeforePause = (phase: UnitPhase | undefined): UnitPhase | undefined =>
-  phase?.kind === "blocked" && phase.paused ? phase.paused.phase : phase;
 
 export function isPollOpen(run: Run, { unit, attempt, of }: Poll): boolean {
   if (run.phase.kind === "failed" || run.phase.kind === "done") return false;
@@ -160,7 +160,7 @@ export function isPollOpen(run: Run, { unit, attempt, of }: Poll): boolean {
   }
   const state = run.units[run.plan.units.findIndex(({ id }) => id === unit)];
   const kind = of === "brief" ? "briefing" : "voting";
-  return state?.attempt === attempt && phaseBeforePause(state.phase)?.kind === kind;
+  return state?.attempt === attempt && electionPhaseOf(state)?.kind === kind;
 }
 
 interface Step {
@@ -172,7 +172,7 @@ interface Step {
 }
 
 /** Enters one event. @param focus the election whose samples and observations are kept. */
-function notePoll(polls: Polls, { before, event, after, used }: Step, focus: string): void {
+function notePoll(polls: Polls, { before, event, used }: Step, focus: string): void {
   if (event.kind !== "called" && event.kind !== "answered" && event.kind !== "observed") return;
   const index = event.unit;
   const state = index === null ? undefined : before.units[index];
@@ -182,45 +182,54 @@ function notePoll(polls: Polls, { before, event, after, used }: Step, focus: str
   const isRebrief =
     event.kind === "answered"
       ? ["brief", "approval"].includes(event.sample.role)
-      : event.kind === "called" && phaseBeforePause(state?.phase)?.kind === "briefing";
-  const of = unit === null || isRebrief ? "brief" : "code";
-  const id = `${unit ?? "brief"}-${attempt}${unit !== null && isRebrief ? "-brief" : ""}`;
-  const blank = { samples: 0, spoiled: 0, usage: noUsage, result: null };
-  const poll: Poll = polls.get(id) ?? { id, unit, attempt, of, ...blank };
-  polls.set(id, poll);
+      : event.kind === "called" && electionPhaseOf(state)?.kind === "briefing";
+  const poll = pollOf(polls, unit, attempt, unit === null || isRebrief ? "brief" : "code");
   if (used) poll.usage = addUsage(poll.usage, used);
   if (event.kind === "called") return;
   if (event.kind === "answered") {
     poll.samples += 1;
     if (event.sample.answer.kind === "spoiled") poll.spoiled += 1;
   }
-  if (isPollOpen(before, poll)) poll.result = resultOf(poll, after, index);
-  if (id !== focus) return;
+  if (poll.id !== focus) return;
   const entry = event.kind === "answered" ? event.sample : event.observation;
   // After a person's choice, an election begins with the solutions of the one that asked.
-  const phase = isPollOpen(before, poll) ? phaseBeforePause(state?.phase) : undefined;
-  const start = phase?.kind === "voting" ? phase.election : emptyElection;
-  poll.record = {
-    election: recordElectionEntry(poll.record?.election ?? start, entry),
-    context: poll.record?.context ?? (index === null ? null : unitContext(before, index)),
-  };
+  const open = isPollOpen(before, poll) ? electionPhaseOf(state)?.election : undefined;
+  poll.election = recordElectionEntry(open ?? poll.election ?? emptyElection, entry);
 }
 
-function resultOf(poll: Poll, run: Run, index: number | null): Poll["result"] {
+function pollOf(polls: Polls, unit: string | null, attempt: number, of: Poll["of"]): Poll {
+  const id = `${unit ?? "brief"}-${attempt}${unit !== null && of === "brief" ? "-brief" : ""}`;
+  const blank = { samples: 0, spoiled: 0, usage: noUsage, result: null };
+  const poll = polls.get(id) ?? { id, unit, attempt, of, ...blank };
+  polls.set(id, poll);
+  return poll;
+}
+
+function noteOutcome(polls: Polls, { before, event, after }: Step, focus: string): void {
+  const decided = outcomeIn(before, event);
+  if (!decided) return;
+  const unit = decided.unit === null ? null : (before.plan.units[decided.unit]?.id ?? "");
+  const poll = pollOf(polls, unit, decided.attempt, decided.of);
+  poll.result = resultOf(decided, after);
+  if (poll.id === focus) poll.decided = decided;
+}
+
+/** @param run the run after the outcome. */
+function resultOf({ unit, outcome, of }: ElectionResult, run: Run): Poll["result"] {
   const lost = (words: string) => ({ isElected: false, words });
-  if (index === null && run.phase.kind === "blocked" && !run.phase.budget) {
-    return lost(run.phase.cause);
+  if (of === "brief" && unit !== null) {
+    const isNew = outcome.kind === "elected" && outcome.brief.kind === "change";
+    if (!isNew) return lost("no new brief was approved");
   }
-  if (isPollOpen(run, poll)) return null;
-  const own = index === null ? undefined : run.units[index];
-  if (poll.of === "brief") {
-    const isKept = own?.attempt === poll.attempt;
-    return isKept ? lost("no new brief was approved") : { isElected: true, words: "elected" };
-  }
-  const phase = own?.phase.kind === "briefing" ? own.phase.otherwise : own?.phase;
-  if (phase?.kind === "blocked") return lost(phase.cause);
-  const won = phase && "won" in phase ? phase.won : null;
-  return { isElected: true, words: won ? `elected ${scoreText(won)}` : "finished" };
+  if (outcome.kind === "blocked") return lost(outcome.cause);
+  // An elected brief may be a question, and a finished round may leave failing tests.
+  const phase = unit === null ? run.phase : run.units[unit]?.phase;
+  if (phase?.kind === "blocked" && !("paused" in phase)) return lost(phase.cause);
+  if (outcome.kind !== "elected") return { isElected: true, words: "finished" };
+  return {
+    isElected: true,
+    words: "won" in outcome ? `elected ${scoreText(outcome.won)}` : "elected",
+  };
 }
 
 /** What model calls took: of a day, a run or an election. Child runs have their own journals. */

@@ -4,14 +4,11 @@ import {
   awaitTasks,
   blockElection,
   type AnswerOf,
-  type BlockedElection,
   type Election,
   type OpenElection,
 } from "./election.ts";
+import type { BriefOutcome } from "./outcome.ts";
 import { collectAnswers, majorityOf, panelOf, pollPanel } from "./samples.ts";
-
-type BriefOutcome =
-  OpenElection | BlockedElection | { readonly kind: "elected"; readonly brief: Brief };
 
 const rounds = 2;
 
@@ -23,7 +20,7 @@ const rounds = 2;
 export function decideBrief(
   election: Election,
   vote: { readonly proposals: number; readonly ballots: number | null },
-): BriefOutcome {
+): OpenElection | BriefOutcome {
   const panel = panelOf(vote.ballots);
   const majority = majorityOf(panel);
   let faults: readonly string[] = [];
@@ -56,7 +53,7 @@ export function decideBrief(
     const [winner] = scoreBriefs(briefs, ballots.answers)
       .filter(({ approvals }) => approvals >= needed)
       .toSorted((a, b) => b.covered - a.covered);
-    if (winner) return { kind: "elected", brief: winner.brief };
+    if (winner) return { kind: "elected", brief: winner.brief, round, index: winner.index };
     faults = faultsNamed(ballots.answers);
   }
   const fault = faults[0] ?? "the ballots named no fault";
@@ -82,6 +79,7 @@ export function faultsOfRefusedBriefs({ samples }: Election): readonly string[] 
 const scoreBriefs = (briefs: readonly Brief[], ballots: readonly AnswerOf<"approval">[]) =>
   briefs.map((brief, i) => ({
     brief,
+    index: i,
     approvals: ballots.filter((ballot) => ballot.briefs[i]?.approved).length,
     covered: ballots.reduce((sum, ballot) => sum + (ballot.briefs[i]?.covered ?? 0), 0),
   }));

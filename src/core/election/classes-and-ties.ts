@@ -108,10 +108,7 @@ const unplaced = 1000;
  * changes every file that most of them change; then one that the linter accepts and whose examples
  * ran; then the one whose results most others share, that most wrote, and that is smallest.
  */
-export function bestOf(
-  candidates: readonly Candidate[],
-  { putsFaultsFirst }: { readonly putsFaultsFirst?: boolean },
-): Candidate | undefined {
+export function bestOf(candidates: readonly Candidate[]): Candidate | undefined {
   const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
   const authors = (of: (one: Candidate) => boolean): number =>
     sum(candidates.filter(of).map((one) => one.authors));
@@ -128,9 +125,8 @@ export function bestOf(
   );
   const rank = (one: Candidate): readonly number[] => [
     one.class === null ? 1 : 0,
-    putsFaultsFirst ? one.refused.length : 0,
-    -one.findings.filter(({ prevails }) => prevails).length,
     one.refused.length,
+    -one.findings.filter(({ prevails }) => prevails).length,
     resultsIn(one.findings).filter(
       ({ isSideEffect, row }) => isSideEffect && unchangedRows.has(row),
     ).length,
@@ -139,7 +135,7 @@ export function bestOf(
     one.patch.flags.length,
     (one.patch.docs?.lacks.length ?? 0) + (one.patch.docs?.wrong?.length ?? 0),
     one.findings.some(({ kind, unread }) => kind === "version" && unread) ? 1 : 0,
-    (putsFaultsFirst && one.findings.find(({ place }) => place)?.place) || unplaced,
+    one.findings.find(({ place }) => place)?.place ?? unplaced,
     usual.filter((path) => !changes(one, path)).length,
     one.patch.warned.includes(lintWarning) ? 1 : 0,
     one.patch.docs?.unrun ?? 0,

@@ -8,6 +8,7 @@ import {
   candidatesOf,
   disqualifyingFindings,
   dividingRows,
+  resultsIn,
   type Candidate,
 } from "./classes-and-ties.ts";
 import {
@@ -15,11 +16,9 @@ import {
   blockElection,
   observationOf,
   sampleAt,
-  todayKey,
   type BlockedElection,
   type DrawnSample,
   type Election,
-  type Observation,
   type OpenElection,
   type Patch,
   type Solution,
@@ -33,6 +32,7 @@ import {
   type Examination,
   type Panels,
 } from "./examine.ts";
+import { regressionFlag, unmetFlag, type Count, type UnitOutcome, type Winner } from "./outcome.ts";
 import { findingLine, questionOn, resultsOn } from "./question.ts";
 import { blockIfEnvironmentBlamed, failuresMax } from "./samples.ts";
 import {
@@ -45,25 +45,21 @@ import {
   type StopRule,
   type TallyVote,
 } from "./stop-rule.ts";
-import {
-  behaviourOf,
-  noticedChoices,
-  regressionFlag,
-  suiteFor,
-  unmetFlag,
-  type Winner,
-} from "./winner.ts";
+import { behaviourOf, noticedChoices, suiteFor } from "./winner.ts";
 
 export interface ElectionRules extends Panels {
   readonly rule: StopRule;
-  /** As in `Started`. */
-  readonly putsFaultsFirst?: boolean;
   /** The stratum of a sample, and what its vote weighs. */
   originOf(sample: DrawnSample): { readonly stratum: number; readonly weight: number };
 }
 
 export type ElectionOutcome =
   OpenElection | BlockedElection | { readonly kind: "elected"; readonly won: Winner };
+
+export interface CountedElection {
+  readonly outcome: OpenElection | UnitOutcome;
+  readonly count: Count;
+}
 
 /** A sample of code and the version that it stands for; none where it is spoiled. */
 interface Vote {
@@ -80,7 +76,7 @@ interface Repair {
 }
 
 /** One count of an election. Each entry of `votes` is a sample of code. */
-export interface Recount {
+interface Recount {
   readonly candidates: readonly Candidate[];
   readonly votes: readonly Vote[];
   readonly ruled: Examination["ruled"];
@@ -115,10 +111,7 @@ export function decideUnit(
     const votes = votesOf(samples, candidates, repair);
     watch?.({ candidates, votes, ruled });
     const now = tallyVotes(votes, rules);
-    const best = bestOf(
-      candidates.filter((c) => now.kind !== "elected" || c.class === now.class),
-      rules,
-    );
+    const best = bestOf(candidates.filter((c) => now.kind !== "elected" || c.class === now.class));
     if (best && best.refused.length > 0 && repair === null) {
       const { patch: version, refused } = best;
       const task: Task = { role: "repair", round: 0, n: 0, version, refused, scripts };
@@ -128,7 +121,7 @@ export function decideUnit(
       continue;
     }
     const viable = best?.class == null ? undefined : best;
-    const divided = viable && undecidedFor(viable, candidates, rules);
+    const divided = viable && undecidedFor(viable, candidates);
     const ask = (cause: string, one: RuledFinding) =>
       askAboutFinding(cause, one, candidates, { best, scripts: allScripts(scripts, rules) });
     if (divided) return ask("the ballots are divided", divided);
@@ -139,7 +132,7 @@ export function decideUnit(
     // who are told of them, get three chances of their own.
     const common = commonCause(viable ? votes.slice(rules.rule.unanimous) : votes);
     if (now.kind !== "open" || common.times >= failuresMax) {
-      return blockUndecided(votes, candidates, { ruled, rules }, ask);
+      return blockUndecided(votes, candidates, ruled, ask);
     }
     // Later authors learn of refused results, and of failed cases only in new code.
     const refused = ruled.filter(
@@ -159,24 +152,45 @@ export function decideUnit(
  * What a person must decide before a version can win. If the ballots leave open whether a rival
  * rightly fails a test, the version must not win just because it passes that test.
  */
-function undecidedFor(
-  best: Candidate,
-  candidates: readonly Candidate[],
-  { judgesByIssue }: ElectionRules,
-): RuledFinding | undefined {
-  const rivals = judgesByIssue ? candidates.filter((one) => one.class !== null) : [];
+function undecidedFor(best: Candidate, candidates: readonly Candidate[]): RuledFinding | undefined {
+  const rivals = candidates.filter((one) => one.class !== null);
   const cases = rivals.flatMap(({ findings }) => findings.filter(({ kind }) => kind === "case"));
   return [...best.findings, ...cases].find(({ verdict }) => verdict === "open");
 }
 
-/** What the ballots of an election refused, a line each. */
-export function faultsIn(election: Election, rules: ElectionRules): readonly string[] {
+/** A count as the journal keeps it. */
+function countOf(election: Election, { candidates, votes, ruled }: Recount): Count {
   const hasRefusal = election.samples.some(
     ({ answer }) => answer.kind === "review" && answer.marks.some(isRefused),
   );
-  let last: Examination["ruled"] = [];
-  if (hasRefusal) decideUnit(election, rules, ({ ruled }) => (last = ruled));
-  return last.filter(isRefused).map(findingLine);
+  const rows = Map.groupBy(resultsIn(ruled), ({ row }) => row);
+  const differences = [
+    ...[...rows.values()].filter((row) => row.length > 1).flat(),
+    ...ruled.filter(({ kind }) => kind === "case"),
+  ];
+  return {
+    samples: votes.length,
+    leader: bestOf(candidates)?.patch.key ?? null,
+    versions: candidates.map((own) => ({
+      key: own.patch.key,
+      class: own.class,
+      votes: votes.filter(({ candidate }) => candidate?.class === own.class).length,
+      ...(own.refused[0] && { fault: findingLine(own.refused[0]) }),
+    })),
+    rulings: differences.map(({ id, verdict, objections, why }) => ({
+      finding: id,
+      verdict,
+      why: objections > 0 ? why : "",
+    })),
+    faults: hasRefusal ? ruled.filter(isRefused).map(findingLine) : [],
+  };
+}
+
+/** What the election waits for or has come to, with its latest count. */
+export function countUnit(election: Election, rules: ElectionRules) {
+  let latest: Recount = { candidates: [], votes: [], ruled: [] };
+  const outcome = decideUnit(election, rules, (count) => (latest = count));
+  return { outcome, count: countOf(election, latest) };
 }
 
 /** The election waits for a person's answer about a finding. */
@@ -255,11 +269,11 @@ function commonCause(votes: readonly Vote[]): { readonly cause: string; readonly
 function blockUndecided(
   votes: readonly Vote[],
   candidates: readonly Candidate[],
-  { ruled, rules }: Pick<Examination, "ruled"> & { readonly rules: ElectionRules },
+  ruled: Examination["ruled"],
   ask: (cause: string, finding: RuledFinding) => BlockedElection,
 ): BlockedElection {
   const drafts = votes.map(({ sample: { answer } }) => ("draft" in answer ? answer.draft : null));
-  const best = bestOf(candidates, rules);
+  const best = bestOf(candidates);
   const draft = best?.patch.diff ?? drafts.find((one) => one !== null);
   const dividing = dividingRows(ruled)[0]?.[0];
   if (dividing) return { ...ask("the agents are divided", dividing), draft: draft ?? null };
@@ -289,8 +303,8 @@ function electCandidate(
   examined: Examination,
   rules: ElectionRules,
 ): ElectionOutcome {
-  const { observes, judgesByIssue = false, examples = [] } = rules;
-  const suite = suiteFor(election, winner, examined, judgesByIssue);
+  const { observes, examples = [] } = rules;
+  const suite = suiteFor(election, winner, examined);
   if (suite !== null && suite.kind !== "tests") return suite;
   const { key, edits, diff, lines, flags, warned, docs, withheld } = winner.patch;
   const { summary, choices: own, stated } = winner.patch;
@@ -306,7 +320,7 @@ function electCandidate(
   const tested = isChecked || (suite !== null && (suite.red || !observes));
   const departures = departuresOf(winner.findings, examples);
   const unrepaired = winner.refused.map(({ verdict }) =>
-    judgesByIssue && verdict === "misses" ? unmetFlag : regressionFlag,
+    verdict === "misses" ? unmetFlag : regressionFlag,
   );
   const unreached = observationOf(election, key)?.unreached;
   // Some languages keep tests in the files of the code.
@@ -344,39 +358,4 @@ function electCandidate(
   const { generation, newCases } = winner.patch;
   const asTests = newCases && { code: [], tests: edits, cases: newCases, read: false };
   return { kind: "elected", won: { ...won, ...asTests, ...(generation && { generation }) } };
-}
-
-// A shortcut that tells that an election is still open. Without it, reading a journal would spend
-// most of its time deciding elections again.
-
-/** A part of what each election waits for. */
-const awaited = new WeakMap<Election, OpenElection>();
-
-export const noteAwaited = (election: Election, result: OpenElection): void =>
-  void awaited.set(election, result);
-
-/**
- * Whether the entry leaves others of its batch outstanding: no step of an election ends before its
- * whole batch has arrived. A spoiled sample may shorten its batch, so false is returned for it.
- * @param after the election with the entry.
- */
-export function isMidBatch(
-  before: Election,
-  entry: DrawnSample | Observation,
-  after: Election,
-): boolean {
-  const { tasks, observing } = awaited.get(before) ?? awaitTasks([]);
-  if ("role" in entry) {
-    const isPeer = (one: (typeof tasks)[number]) =>
-      one.role === entry.role && one.round === entry.round;
-    const rest = tasks.filter((one) => !isPeer(one) || one.n !== entry.n);
-    if (entry.answer.kind === "spoiled" || rest.length === tasks.length) return false;
-    if (!rest.some(isPeer)) return false;
-    noteAwaited(after, awaitTasks(rest));
-    return true;
-  }
-  const rest = observing.filter(({ version }) => (version?.key ?? todayKey) !== entry.of);
-  if (rest.length === 0 || rest.length === observing.length) return false;
-  noteAwaited(after, awaitTasks([], rest));
-  return true;
 }

@@ -437,7 +437,7 @@ interface Memo {
 }
 
 /**
- * An election is decided from its start at each event, so reading a journal would compute the same
+ * An election is decided from its start after each sample, which would compute the same
  * findings again and again. The key is the election's observation of today's code.
  */
 const memos = new WeakMap<object, Memo>();

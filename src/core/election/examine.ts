@@ -22,6 +22,7 @@ import {
   type Solution,
   type Suite,
 } from "./election.ts";
+import type { Departure } from "./outcome.ts";
 import { collectAnswers, panelOf, type CollectedAnswers } from "./samples.ts";
 
 export interface Panels {
@@ -39,12 +40,10 @@ export interface Panels {
   readonly read: boolean;
   /** Whether all of its code is new in a plan of modules. */
   readonly isNew?: boolean;
-  /** Whether results that the ballots prefer may prevail without more votes. */
-  readonly settlesByBallot?: boolean;
+  /** Fixed rules stand in for the ballots, so no result prevails because they prefer it. */
+  readonly isJudgedByRule?: boolean;
   /** Those of the unit's requirements. */
   readonly examples?: readonly Example[];
-  /** As in `Started`. */
-  readonly judgesByIssue?: boolean;
   /** One ballot may accept the changed calls that it spells out. */
   readonly issue?: Parameters<typeof issueText>[0];
 }
@@ -127,11 +126,11 @@ function isContested(
 
 /** The size of the panel on these findings; null where a first ballot may decide alone. */
 function panelFor(all: readonly Finding[], before: Examination, panels: Panels): number | null {
-  const { ballots, issue, judgesByIssue } = panels;
+  const { ballots, issue } = panels;
   const changed = all
     .filter((one) => one.kind === "result")
     .filter(({ today, result }) => isWorkingResult(today) && result !== today);
-  if (judgesByIssue && changed.length > 0) {
+  if (changed.length > 0) {
     // No setting lets one ballot accept that a call which returned now fails.
     const isFailing = changed.some(({ result }) => !isWorkingResult(result));
     if (isFailing) return panelOf(ballots === 1 ? null : ballots);
@@ -203,7 +202,7 @@ export function examineSolutions(
     ...(chosenRulingOf(one, election) ?? rulings.get(one.id) ?? unopposed),
   }));
   const compared = panels.isNew ? judged.map((one) => equateAcceptedRivals(one, judged)) : judged;
-  const ruled = panels.settlesByBallot ? markPrevailingResults(compared) : compared;
+  const ruled = panels.isJudgedByRule ? compared : markPrevailingResults(compared);
   return { kind: "examined", suites, scripts, ruled, rulings, rounds };
 }
 
@@ -232,17 +231,6 @@ function equateAcceptedRivals(one: RuledFinding, all: readonly RuledFinding[]): 
 }
 
 // Results that differ from what the brief's examples expect, and whether the brief only guessed.
-
-/** An example of the brief for which a version gives another result. */
-export interface Departure {
-  readonly call: string;
-  readonly today: string;
-  readonly result: string;
-  /** Empty where the brief says that the result stays. */
-  readonly expected: string;
-  /** A ballot objected to the result. */
-  readonly isDoubted?: true;
-}
 
 /** The examples that results contradict, however either is spelled. The first result counts. */
 export function departuresOf(

@@ -1,8 +1,6 @@
-// The winner of a unit as it is kept: its edits, how it won, what it changes for callers, and the
-// tests that are merged with it.
+// What the winner of a unit changes for callers, and the tests that are merged with it.
 import { setupFor } from "../comparison/pasteable-calls.ts";
 import { notReached, unsteady } from "../comparison/script-output.ts";
-import type { Edit } from "../patch/edit.ts";
 import { isRefused, type RuledFinding } from "./ballot-verdicts.ts";
 import { resultsIn, type Candidate } from "./classes-and-ties.ts";
 import {
@@ -12,93 +10,14 @@ import {
   observationOf,
   type AnswerOf,
   type BlockedElection,
-  type DocsStatus,
   type Election,
   type OpenElection,
-  type Patch,
   type ResultFinding,
 } from "./election.ts";
-import type { Departure, Examination } from "./examine.ts";
+import type { Examination } from "./examine.ts";
+import type { Behaviour, ChangedRow, OpenResult } from "./outcome.ts";
 import { findingLine } from "./question.ts";
 import { collectAnswers } from "./samples.ts";
-
-/** An input whose result the winner changes. */
-export interface ChangedRow {
-  readonly input: string;
-  readonly today: string;
-  readonly after: string;
-  /**
-   * `asked` by the issue; `also`: not asked for, and accepted by all ballots; `doubted`: accepted
-   * by most; `refused` by most, and the repair failed.
-   */
-  readonly kind: "asked" | "also" | "doubted" | "refused";
-  /** The objection, for `doubted` and `refused`. */
-  readonly why: string;
-  /** The statements of its script that the call relies on; absent where it needs none. */
-  readonly setup?: readonly string[];
-}
-
-/** A call on which versions differ and the ballots accept each: the issue leaves it open. */
-interface OpenResult {
-  readonly input: string;
-  readonly chosen: string;
-  readonly others: readonly string[];
-  readonly setup?: readonly string[];
-}
-
-export interface Behaviour {
-  readonly changed: readonly ChangedRow[];
-  /** Inputs that were tried and give the same as today. */
-  readonly unchanged: number;
-  /** What was refused in other versions and is right in this one; a line for each reason. */
-  readonly caught: readonly string[];
-  /** Objections to the winner that are about no changed row; a line each. */
-  readonly objections: readonly string[];
-  readonly open?: readonly OpenResult[];
-}
-
-export interface Winner
-  extends Behaviour, Pick<Patch, "summary" | "choices" | "stated" | "outdated"> {
-  readonly key: string;
-  readonly code: readonly Edit[];
-  readonly diff: string;
-  /** As in `Patch`. */
-  readonly withheld?: string;
-  readonly generation?: NonNullable<Patch["generation"]>;
-  readonly tests: readonly Edit[];
-  /** Names of the new tests, which every verification demands. */
-  readonly cases: readonly string[];
-  /** Present if it answers remarks of reviewers. */
-  readonly notes?: { readonly code: Patch["notes"]; readonly tests: Patch["notes"] };
-  /** Changed lines of code. */
-  readonly lines: number;
-  readonly votes: number;
-  readonly runnerUp: number;
-  /** Samples of code that were drawn, and how many texts were among them. */
-  readonly samples: number;
-  readonly versions: number;
-  /** By the index of their model: samples that voted for its class, and those that did not. */
-  readonly agreed: readonly number[];
-  readonly disagreed: readonly number[];
-  readonly repaired: boolean;
-  /** An example of the brief gives another result than the brief says. */
-  readonly departs: boolean;
-  readonly departures?: readonly Departure[];
-  /** As in `Observation`. */
-  readonly unreached?: readonly string[];
-  /**
-   * It was only read by ballots: no test fails without it or, lacking tests, no script shows it.
-   */
-  readonly read: boolean;
-  /** Flags that ask for a person at the gate, and those that are only shown. */
-  readonly flags: readonly string[];
-  readonly warned: readonly string[];
-  readonly flagged?: NonNullable<Patch["flagged"]>;
-  readonly docs?: DocsStatus;
-}
-
-/** The flags of a winner that could not be repaired: it breaks a call, or misses the issue. */
-export const [regressionFlag, unmetFlag] = ["regression", "unmet"] as const;
 
 /** What ballots noticed in a version, or between it and its rivals, that the issue leaves open. */
 export function noticedChoices(
@@ -173,13 +92,11 @@ const keptMax = 6;
  * The tests that are merged with a winner; null where the unit has none. They are one author's, so
  * that they read as one piece, corrected to drop wrong cases and to add the inputs that some
  * version got wrong.
- * @param mayNotFit whether tests may rely on names that only their author's code has.
  */
 export function suiteFor(
   election: Election,
   winner: Candidate,
   { suites, ruled, scripts }: Examination,
-  mayNotFit: boolean,
 ): OpenElection | BlockedElection | AnswerOf<"tests"> | null {
   const runs = observationOf(election, winner.patch.key)?.suites ?? [];
   // Tests that were written with the code fit it best, so they win where they are as good.
@@ -203,7 +120,7 @@ export function suiteFor(
         b.passed.length - a.passed.length,
     );
   // Tests that do not even load on the winner would have to be written anew.
-  const fitting = mayNotFit ? ranked.filter((one) => !one.wrong[0] || one.passed[0]) : [];
+  const fitting = ranked.filter((one) => !one.wrong[0] || one.passed[0]);
   const best = fitting[0] ?? ranked[0];
   if (!best) return null;
   const { wrong, passed } = best;

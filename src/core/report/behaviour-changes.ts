@@ -8,8 +8,8 @@ import {
 } from "../../features/whole-program/run/closing-units.ts";
 import { callKey, callsNewCode, isCode } from "../comparison/pasteable-calls.ts";
 import { absentCodeResult } from "../comparison/script-output.ts";
-import { isWrongGuess, type Departure } from "../election/examine.ts";
-import type { Behaviour, ChangedRow, Winner } from "../election/winner.ts";
+import { isWrongGuess } from "../election/examine.ts";
+import type { Behaviour, ChangedRow, Departure, Winner } from "../election/outcome.ts";
 import type { Run } from "../run/state.ts";
 import { requirementsOf } from "../run/unit/election-rules.ts";
 import { winnerOf } from "../run/unit/state.ts";

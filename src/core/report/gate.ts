@@ -2,7 +2,7 @@
 // meaning of red flags, and the buttons.
 import { advisoryList } from "../../features/new-packages/report.ts";
 import { lintWarning } from "../election/election.ts";
-import { regressionFlag, unmetFlag, type Winner } from "../election/winner.ts";
+import { regressionFlag, unmetFlag, type Winner } from "../election/outcome.ts";
 import { conditionNames, needsPerson, type GateCondition, type GateVerdict } from "../gate/gate.ts";
 import { unreachable } from "../kernel.ts";
 import { placeText } from "../red-flags/flag.ts";

@@ -1,5 +1,5 @@
 // Formats money, durations, times of day and votes.
-import type { Winner } from "../election/winner.ts";
+import type { Winner } from "../election/outcome.ts";
 import type { Instant } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
 

@@ -147,12 +147,12 @@ function flagBlocks(run: Run, i: number): readonly string[] {
 function voteLines(run: Run, i: number): readonly string[] {
   const won = winnerOf(run.units[i]);
   if (won === null || won.samples === 0) return [];
-  const { unit, rules } = unitContext(run, i);
+  const { unit } = unitContext(run, i);
   if (isDecidedByProver(run.started, unit)) {
     const answers = many(won.samples, "answer");
     return [`- The first proof that the prover and the ballots accepted won, of ${answers}.`];
   }
-  const { unanimous, lead } = rules.rule;
+  const { unanimous, lead } = run.rule;
   return [
     `- Elected ${scoreText(won)} from ${many(won.samples, "solution")} ` +
       `(${many(won.versions, "distinct version")}). Versions that behave alike vote together; ` +

@@ -18,9 +18,8 @@ import { shortSha, unreachable } from "../kernel.ts";
 import { dueActionsIn } from "../run/next.ts";
 import { questionOf } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
-import { electionOutcomeOf } from "../run/unit/attempts.ts";
+import { countElection } from "../run/unit/count.ts";
 import { deferralOf } from "../run/unit/deferred-merge.ts";
-import { unitContext } from "../run/unit/election-rules.ts";
 import { verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
 import { nextToMerge, unitHoldingPushes } from "../run/unit/merge-order-and-drafts.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
@@ -67,7 +66,7 @@ export function unitWait(run: Run, i: number): Wait {
       return needsWait(run, i);
     case "voting": {
       if (isUnprepared(run, i)) return packagesWait(run, i);
-      const { on, what } = unitPending(run, i, phase.election);
+      const { on, what } = unitPending(run, i);
       return wait(on, `is waiting for ${what}`);
     }
     case "child":
@@ -320,8 +319,8 @@ export function briefPending(run: Run, election: Election): string {
 }
 
 /** Who the election of unit `i` waits for, and for what: `3 solutions and 2 test suites`. */
-export function unitPending(run: Run, i: number, election: Election) {
-  const result = electionOutcomeOf(election, unitContext(run, i));
-  if (result.kind !== "open") return { on: "agents", what: "the count" } as const;
+export function unitPending(run: Run, i: number) {
+  const result = countElection(run, i)?.outcome;
+  if (result?.kind !== "open") return { on: "agents", what: "the count" } as const;
   return { on: result.tasks.length > 0 ? "agents" : "sandbox", what: pendingText(result) } as const;
 }

@@ -113,6 +113,7 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   measure: "Measuring in the sandbox",
   measureBranch: "Measuring the run branch in the sandbox",
   observe: "Running scripts and tests in the sandbox",
+  decide: "Recording the outcome of the election",
   loadSpec: "Loading the specification",
   learnRisk: "Reading the history",
   testBase: "Running the tests on the base",

@@ -4,7 +4,7 @@ import type { BaseMerge } from "../../features/final-pull-request/run/state.ts";
 import { todayKey, type ObservationTask, type Seat, type Task } from "../election/election.ts";
 import type { Pass } from "../gate/gate.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { ElectionRef, Event } from "./event.ts";
+import type { ElectionRef, ElectionResult, Event } from "./event.ts";
 
 type Attempt = { unit: number; attempt: number };
 
@@ -12,6 +12,7 @@ type Attempt = { unit: number; attempt: number };
 interface Arguments {
   sample: ElectionRef & { onto: Sha; task: Task };
   observe: Attempt & { onto: Sha; observing: ObservationTask };
+  decide: ElectionResult;
   loadSpec: unknown;
   learnRisk: unknown;
   testBase: unknown;
@@ -108,6 +109,12 @@ const table = {
     key: (a) => observeKey(a, a.observing.version?.key ?? todayKey),
     access: "compute",
     events: ["observed"],
+  },
+  /** Records what the current rules make of an election that waits for nothing more. */
+  decide: {
+    key: (a) => `decide/${a.unit ?? "run"}/${a.attempt}/${a.of}`,
+    access: "read",
+    events: ["decided"],
   },
   /** Cuts the documents that the issue points to into sections, or refuses them. */
   loadSpec: {

@@ -6,7 +6,6 @@ import { approvePackages, rejectPackage } from "../../features/new-packages/run.
 import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { rejectBrief } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { withPlanning } from "../../features/plan-edits/run/what-approval-covers.ts";
-import { advanceBriefing } from "./elected-brief.ts";
 import type { Event, EventOf } from "./event.ts";
 import type { BudgetLimit } from "./spend.ts";
 import type { Phase, Run } from "./state.ts";
@@ -78,7 +77,7 @@ export const finalWithoutGate = ({ final }: Run): Run["final"] =>
 
 /** A run that is back in its phase acts on what finished while it was blocked or stopped. */
 export function continueRun(run: Run): Run {
-  if (run.phase.kind !== "units") return advanceBriefing(run);
+  if (run.phase.kind !== "units") return run;
   return run.merged === run.units.length ? finishUnitsPhase(run) : startReadyUnits(run);
 }
 

@@ -1,14 +1,12 @@
 // The best result of a unit so far, with the evidence that it has. Evidence decides what may merge.
 // It never decides whether a person gets the result.
-import { bestOf } from "../election/classes-and-ties.ts";
-import { decideUnit, type ElectionRules, type Recount } from "../election/decide.ts";
 import type { Election, FailedTry, Solution } from "../election/election.ts";
-import { findingLine } from "../election/question.ts";
+import { emptyCount, type Count } from "../election/outcome.ts";
 import { digest, type Sha } from "../kernel.ts";
 import type { EarlySolution } from "./event.ts";
 import { evidences, type BestResult } from "./result-evidence.ts";
 import type { Run } from "./state.ts";
-import type { TransitionContext, UnitState } from "./unit/state.ts";
+import { unpausedPhaseOf, type TransitionContext, type UnitState } from "./unit/state.ts";
 
 /** Of results with equal evidence, the first. */
 const strongestOf = (results: readonly (BestResult | null | undefined)[]): BestResult | null =>
@@ -16,10 +14,17 @@ const strongestOf = (results: readonly (BestResult | null | undefined)[]): BestR
     .flatMap((one) => one ?? [])
     .toSorted((a, b) => evidences.indexOf(a.evidence) - evidences.indexOf(b.evidence))[0] ?? null;
 
-/** Null before the unit's first answer that can be delivered, and after its merge. */
-export function bestResultOf(state: UnitState, context: TransitionContext): BestResult | null {
+/**
+ * Null before the unit's first answer that can be delivered, and after its merge.
+ * @param count of its open election. Without one, solutions are ranked by their tries alone.
+ */
+export function bestResultOf(
+  state: UnitState,
+  context: TransitionContext,
+  count: Count = emptyCount,
+): BestResult | null {
   const { best } = state;
-  const phase = (state.phase.kind === "blocked" && state.phase.paused?.phase) || state.phase;
+  const phase = unpausedPhaseOf(state);
   if (phase.kind === "elected" && phase.won) {
     const onto = phase.verifiedOnto ?? best?.onto ?? context.target;
     const { key, code, tests, summary, flags } = phase.won;
@@ -27,7 +32,7 @@ export function bestResultOf(state: UnitState, context: TransitionContext): Best
     return onto && { evidence, onto, key, code, tests, flags, ...(summary && { summary }) };
   }
   if (phase.kind !== "voting") return best ?? null;
-  const latest = bestInElection(phase.election, phase.onto, context.rules);
+  const latest = bestInElection(phase.election, phase.onto, count);
   // Writing the same code again does not undo what was found against it.
   return strongestOf([latest?.key === best?.key ? null : latest, best]);
 }
@@ -43,24 +48,23 @@ export function bestEarlySolution(run: Run): BestResult | null {
   return best ? { ...triedResult(best, run.started.base.head), evidence: "untried" } : null;
 }
 
-function bestInElection(election: Election, onto: Sha, rules: ElectionRules): BestResult | null {
-  let candidates: Recount["candidates"] = [];
-  decideUnit(election, rules, (count) => ({ candidates } = count));
-  const answers = election.samples
-    .filter(({ role }) => role === "code" || role === "repair")
-    .toSorted((a, b) => a.n - b.n)
+function bestInElection(election: Election, onto: Sha, count: Count): BestResult | null {
+  const answers = ["code", "repair"]
+    .flatMap((role) =>
+      election.samples.filter((one) => one.role === role).sort((a, b) => a.n - b.n),
+    )
     .map(({ answer }) => answer);
-  const unjudged = answers
-    .filter((answer) => answer.kind === "code")
-    .filter(({ key }) => !candidates.some(({ patch }) => patch.key === key))
+  const solutions = answers.filter((answer) => answer.kind === "code");
+  const unjudged = solutions
+    .filter(({ key }) => !count.versions.some((one) => one.key === key))
     .toSorted((a, b) => a.flags.length - b.flags.length || Number(!a.suite) - Number(!b.suite));
-  const leader = bestOf(candidates, rules);
-  const [fault] = leader?.refused.map(findingLine) ?? [];
+  const leader = count.versions.find(({ key }) => key === count.leader);
+  const patch = solutions.find(({ key }) => key === leader?.key);
   return strongestOf([
-    leader && {
-      ...triedResult(leader.patch, onto),
-      ...(leader.class === null && { evidence: "refuted" }),
-      ...(fault !== undefined && { fault }),
+    patch && {
+      ...triedResult(patch, onto),
+      ...(leader?.class === null && { evidence: "refuted" }),
+      ...(leader?.fault !== undefined && { fault: leader.fault }),
     },
     ...unjudged.map((one) => triedResult(one, onto)),
     ...answers.map((one) =>
@@ -94,12 +98,15 @@ export function keepBestResult(
   before: UnitState,
   after: UnitState,
   context: TransitionContext,
+  count: Count,
 ): UnitState {
-  const stays = before.phase.kind === after.phase.kind && before.attempt === after.attempt;
-  if (!context.keepsResults || stays || after.best !== before.best) return after;
+  const stays =
+    unpausedPhaseOf(before).kind === unpausedPhaseOf(after).kind &&
+    before.attempt === after.attempt;
+  if (!context.keepsResults || stays) return after;
   const { best: _merged, ...rest } = after;
   if (after.phase.kind === "merged") return rest;
-  const best = bestResultOf(before, context);
+  const best = bestResultOf(before, context, count);
   if (best === null) return after;
   if (before.phase.kind === "voting" && after.phase.kind === "elected") {
     return { ...after, best: { ...best, onto: before.phase.onto } };

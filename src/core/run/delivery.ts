@@ -7,6 +7,7 @@ import { bestEarlyAnswer, bestEarlySolution, bestResultOf } from "./best-result.
 import type { DeliveredPart, DeliveryEvent, EarlySolution, Event } from "./event.ts";
 import type { BestResult } from "./result-evidence.ts";
 import type { Delivery, Run } from "./state.ts";
+import { countElection } from "./unit/count.ts";
 import { unitContext, usesSandbox } from "./unit/election-rules.ts";
 import { unitActions } from "./unit/next.ts";
 import { markStatusStale } from "./unit/plan.ts";
@@ -64,7 +65,7 @@ const resultsOfUnits = (run: Run): Deliverable["results"] =>
     // A unit that was solved ahead rests on code that is not on the run branch.
     const isAhead = state?.ahead && isParked(run, unit);
     if (!state || isProposed(state) || isAhead) return [];
-    const best = bestResultOf(state, unitContext(run, unit));
+    const best = bestResultOf(state, unitContext(run, unit), countElection(run, unit)?.count);
     return best ? [{ ...best, unit }] : [];
   });
 

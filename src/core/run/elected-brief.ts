@@ -10,13 +10,8 @@ import {
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { highestIdNumber, isChild, type Brief, type Unit } from "../brief/brief.ts";
 import { splitInPlace } from "../brief/unit-graph.ts";
-import { decideBrief } from "../election/briefs.ts";
-import {
-  emptyElection,
-  recordElectionEntry,
-  type BlockedElection,
-  type DrawnSample,
-} from "../election/election.ts";
+import { emptyElection, type BlockedElection } from "../election/election.ts";
+import type { BriefOutcome } from "../election/outcome.ts";
 import { environmentCause } from "../election/samples.ts";
 import { runBranch } from "./names.ts";
 import { isGated, type Run } from "./state.ts";
@@ -26,7 +21,6 @@ import {
   finishUnitsPhase,
   markStatusStale,
   startReadyUnits,
-  withUnit,
   withUnitAndStatus,
   withUnitPlan,
 } from "./unit/plan.ts";
@@ -39,11 +33,8 @@ export function restartBriefing(run: Run, note?: string): Run {
   return { ...run, briefing: { attempt: attempt + 1, election: emptyElection, notes: told } };
 }
 
-/** Acts on the outcome of the election of the run's brief, once it has one. */
-export function advanceBriefing(run: Run): Run {
-  if (run.phase.kind !== "briefing") return run;
-  const result = decideBrief(run.briefing.election, run.started.config.vote);
-  if (result.kind === "open") return run;
+/** Acts on the outcome of the election of the run's brief. */
+export function endBriefing(run: Run, result: BriefOutcome): Run {
   const brief = result.kind === "elected" ? result.brief : result;
   const elections = run.spend.elections + 1;
   const noAgreement = run.spend.noAgreement + (brief.kind === "blocked" ? 1 : 0);
@@ -73,7 +64,7 @@ export function advanceBriefing(run: Run): Run {
         kind: "blocked",
         cause,
         question: brief.question,
-        resume: run.phase,
+        resume: { kind: "briefing" },
       } as const;
       return { ...restartBriefing(after), phase: { ...phase, ...complaint } };
     }
@@ -157,15 +148,11 @@ function withUnits(run: Run, units: readonly Unit[], proposed: Run["requirements
   return withUnitPlan({ ...run, requirements, active: [] }, plan, states);
 }
 
-/** Records a sample of one unit's new brief; elected units take the old one's place. */
-export function recordRebriefSample(run: Run, i: number, sample: DrawnSample): Run {
+/** Acts on the outcome of one unit's new brief: elected units take the old one's place. */
+export function endRebrief(run: Run, i: number, result: BriefOutcome): Run {
   const state = run.units[i];
   if (state?.phase.kind !== "briefing") return run;
   const { phase } = state;
-  const election = recordElectionEntry(phase.election, sample);
-  const result = decideBrief(election, run.started.config.vote);
-  if (result.kind === "open")
-    return withUnit(run, i, (s) => ({ ...s, phase: { ...phase, election } }));
   const brief = result.kind === "elected" ? result.brief : null;
   if (brief?.kind !== "change") {
     const { otherwise } = phase;

@@ -17,6 +17,7 @@ import type { Setup } from "../../features/setup-agent/model.ts";
 import type { SpecLoaded } from "../../features/specification/model/section.ts";
 import type { HeldVote } from "../../features/vote/model/result.ts";
 import type { DrawnSample, Observation, Solution } from "../election/election.ts";
+import type { BriefOutcome, Count, UnitOutcome } from "../election/outcome.ts";
 import type { Deferral } from "../gate/branch-rules.ts";
 import type { Check, CiReading } from "../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
@@ -66,8 +67,6 @@ export type CommandEvent =
       readonly text: string;
       /** The issue of the descendant that asked; absent for the run's own question. */
       readonly issue?: number;
-      /** Absent in older journals, where every answer was followed by new solutions. */
-      readonly keepsSolutions?: true;
     })
   /** `pull`: where it was written; absent for the issue. */
   | (CommandOrigin & {
@@ -86,6 +85,18 @@ export interface ElectionRef {
   readonly attempt: number;
 }
 
+/** An election and how it ended. A unit elects a brief after its code has failed. */
+export type ElectionResult = ElectionRef &
+  (
+    | { readonly of: "brief"; readonly outcome: BriefOutcome }
+    | {
+        readonly of: "code";
+        readonly unit: number;
+        readonly outcome: UnitOutcome;
+        readonly count: Count;
+      }
+  );
+
 /** A solver's first answer to the whole issue, written beside the brief and not yet tried. */
 export interface EarlySolution {
   /** Of the run's brief. */
@@ -103,8 +114,10 @@ export type Event =
   | Started
   /** A process resumed the run; the outcomes of its unfinished writes are unknown. */
   | { readonly kind: "resumed"; readonly at: Instant }
-  /** A run of format 1 has closed its unmerged work; all later events are of format 2. */
+  /** A run of format 1 has closed its unmerged work, and is of format 2 from here on. */
   | { readonly kind: "upgraded"; readonly at: Instant }
+  /** All later events are of this format. Releases that do not know it stop reading here. */
+  | { readonly kind: "formatRaised"; readonly at: Instant; readonly format: 3 }
   /** None of the run's models is configured any more, so it goes on with these. */
   | { readonly kind: "modelsReplaced"; readonly at: Instant; readonly names: readonly string[] }
   /** Money set aside before the calls that may spend it, in millionths of a dollar. */
@@ -131,6 +144,8 @@ export type Event =
       /** Present if its agent did not get all of the issue's images. */
       readonly unseenImages?: UnseenImages;
     })
+  /** An election has ended. Whoever reads the journal takes this outcome, and counts nothing. */
+  | (ElectionResult & { readonly kind: "decided"; readonly at: Instant })
   | (EarlySolution & { readonly kind: "drafted"; readonly at: Instant; readonly n: number })
   /** The base's tests take long, so agents begin. Null: they must wait for a setup agent. */
   | { readonly kind: "baseTrying"; readonly at: Instant; readonly trial: BaseTrial | null }

@@ -27,8 +27,9 @@ import { applyDeliveryEvent, isDeliveryEvent } from "./delivery.ts";
 import { recordEarlySolution } from "./early-solutions.ts";
 import type { Event, EventOf } from "./event.ts";
 import { clearSettledRetries, recordActionFailure } from "./failed-action-retries.ts";
-import type { StoredEvent } from "./format1/event.ts";
+import { isCurrent, type StoredEvent } from "./format1/event.ts";
 import { applyFormatUpgrade, readStored } from "./format1/read.ts";
+import { impliedOutcome, readFormat2 } from "./format2/read.ts";
 import { replaceModels } from "./models.ts";
 import { recordPublication } from "./poll-and-status-intervals.ts";
 import {
@@ -39,8 +40,9 @@ import {
   recordBranchPoll,
   renameBaseBranch,
 } from "./run-branch.ts";
-import { recordModelCall, recordObservation, recordSample } from "./samples.ts";
-import type { Run } from "./state.ts";
+import { applyOutcome, recordModelCall, recordObservation, recordSample } from "./samples.ts";
+import { journalFormat } from "./started.ts";
+import { isOver, type Run } from "./state.ts";
 import { recordBaseTest, recordBaseTrial } from "./test-commands.ts";
 import { recordVerification } from "./unit/attempts.ts";
 import { recordDeferral } from "./unit/deferred-merge.ts";
@@ -62,7 +64,21 @@ import { withUnitsAhead } from "./unit/solve-ahead-of-review.ts";
 export const evolve = (run: Run | null, event: StoredEvent): Run =>
   readStored(run, event, applyEvent);
 
+/** The outcome that an event records or, in a journal of format 2, brings about. */
+export function outcomeIn(before: Run, event: StoredEvent): EventOf<"decided"> | null {
+  if (event.kind === "decided") return event;
+  const mayImply = before.started.format === 2 && !before.format1 && isCurrent(event);
+  return mayImply ? impliedOutcome(before, event, routeEvent(before, event)) : null;
+}
+
+/** Whether `formatRaised` has to be recorded before the run may do or record anything else. */
+export const mustRaiseFormat = (run: Run): boolean =>
+  run.started.format < journalFormat && !run.format1 && !isOver(run);
+
 function applyEvent(run: Run | null, event: Event): Run {
+  if ("format" in event && event.format > journalFormat) {
+    throw new Error(`a newer version wrote it, in format ${event.format}`);
+  }
   if (run === null) {
     assert(event.kind === "started", `a run begins with started, not ${event.kind}`);
     return beginRun(event);
@@ -75,7 +91,8 @@ function applyEvent(run: Run | null, event: Event): Run {
 
 /** What every event does, in this order. `before` is the run before the first step. */
 const steps: readonly ((run: Run, event: Event, before: Run) => Run)[] = [
-  (run, event) => routeEvent(run, withTypedCause(event)),
+  (run, event) =>
+    run.started.format === 2 ? readFormat2(run, event, routeEvent) : routeEvent(run, event),
   advanceRounds,
   skipBlockedRefactorings,
   (run, event, before) => withUnitsAhead(before, run, unitIn(event)),
@@ -84,21 +101,6 @@ const steps: readonly ((run: Run, event: Event, before: Run) => Run)[] = [
 
 const unitIn = (event: Event): number | null =>
   "unit" in event && typeof event.unit === "number" ? event.unit : null;
-
-/**
- * Earlier releases stored these causes only in words. The words below are theirs, and must stay
- * when today's messages change.
- */
-function withTypedCause(event: Event): Event {
-  if (event.kind === "failed" && event.because.startsWith("a new run was started in its place")) {
-    return { ...event, isReplaced: true };
-  }
-  if (event.kind !== "childSeen" || !event.view.needs) return event;
-  const waits = event.view.needs.waits.map((wait) =>
-    /^in issue \d+: stopped by /u.test(wait.because) ? { ...wait, isStopped: true as const } : wait,
-  );
-  return { ...event, view: { ...event.view, needs: { ...event.view.needs, waits } } };
-}
 
 /** A failed run still delivers, updates its status, ends its child runs and leaves the queue. */
 const countsAfterFailure = (event: Event): boolean =>
@@ -115,6 +117,7 @@ function routeEvent(run: Run, event: Event): Run {
   if (isBranchEvent(event)) return applyBranchEvent(run, event);
   switch (event.kind) {
     case "started":
+    case "formatRaised":
       return run;
     case "called":
       return recordModelCall(run, event);
@@ -138,6 +141,8 @@ function routeEvent(run: Run, event: Event): Run {
       return recordBaseTest(run, event);
     case "observed":
       return recordObservation(run, event);
+    case "decided":
+      return applyOutcome(run, event);
     case "upgraded":
       return applyFormatUpgrade(run);
     case "resumed":

@@ -7,6 +7,7 @@ import { fixedBaseActions, rerunActions } from "../../features/red-ci/run.ts";
 import { remarkActions } from "../../features/review-comments/run/rounds.ts";
 import { riskActions } from "../../features/risk/run.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
+import { decideBrief } from "../election/briefs.ts";
 import type { Sha } from "../kernel.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
@@ -51,12 +52,7 @@ function runActions(run: Run): TimedAction[] {
   if (unloaded) list.push([{ kind: "loadSpec" }, 0]);
   else if (untried && (phase.kind === "briefing" || opens)) list.push([{ kind: "testBase" }, 0]);
   const mayAsk = !unloaded && (!untried || run.baseTrial !== undefined);
-  if (phase.kind === "briefing" && mayAsk) {
-    const { attempt, election } = run.briefing;
-    const onto = run.branch.head ?? started.base.head;
-    if (run.spec?.unread?.length) list.push(...readingActions(run));
-    else list.push(...briefActions(run, election, { unit: null, attempt, onto }));
-  }
+  if (phase.kind === "briefing") list.push(...briefingActions(run, mayAsk));
   if (started.repository === null) return list;
   if (mayAsk) list.push(...earlySolutionActions(run));
   list.push(...childOrders(run), ...rerunActions(run), ...fixedBaseActions(run));
@@ -72,6 +68,16 @@ function runActions(run: Run): TimedAction[] {
   if (seen < run.revision && !mayBeMerged(run) && !isDelivering(run))
     list.push([{ kind: "publish", revision: run.revision }, publishAt(run)]);
   return list;
+}
+
+function briefingActions(run: Run, mayAsk: boolean): TimedAction[] {
+  const { attempt, election } = run.briefing;
+  const ref = { unit: null, attempt };
+  const outcome = decideBrief(election, run.started.config.vote);
+  if (outcome.kind !== "open") return [[{ kind: "decide", ...ref, of: "brief", outcome }, 0]];
+  if (!mayAsk) return [];
+  if (run.spec?.unread?.length) return readingActions(run);
+  return briefActions(run, election, { ...ref, onto: run.branch.head ?? run.started.base.head });
 }
 
 /**

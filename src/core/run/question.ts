@@ -57,17 +57,14 @@ export function parseAddressedAnswer<Q extends OpenQuestion>(open: readonly Q[],
 export function routeAnswer(run: Run, event: EventOf<"chosen">): EventOf<"chosen"> {
   const { asked, text } = parseAddressedAnswer(allQuestions(run), event.text);
   const below = asked && asked.issue !== run.started.issue.number && { issue: asked.issue };
-  return { ...event, text, unit: asked?.unit ?? null, ...below, keepsSolutions: true };
+  return { ...event, text, unit: asked?.unit ?? null, ...below };
 }
 
 /**
  * The answer becomes part of the issue for all later agents, and a requirement of the unit that
  * asked. An answer to no question changes nothing.
  */
-export function applyPersonsAnswer(
-  run: Run,
-  { by, text, unit, keepsSolutions }: EventOf<"chosen">,
-): Run {
+export function applyPersonsAnswer(run: Run, { by, text, unit }: EventOf<"chosen">): Run {
   const own = unit === null ? run.phase : run.units[unit]?.phase;
   const question = own?.kind === "blocked" ? own.question : null;
   const answer = question && answerTo(question, text);
@@ -88,7 +85,7 @@ export function applyPersonsAnswer(
     i === unit ? { ...one, requirements: [...one.requirements, id] } : one,
   );
   // Solutions are kept only for a listed option: free text may ask for what none of them has tried.
-  const option = keepsSolutions ? question.options.indexOf(answer) : -1;
+  const option = question.options.indexOf(answer);
   return withUnitAndStatus({ ...after, requirements, plan: { units } }, unit, (state, context) =>
     applyChosenOption(state, option, context),
   );

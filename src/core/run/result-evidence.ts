@@ -1,5 +1,5 @@
 // A result that can be delivered, and how strong its evidence is.
-import type { Winner } from "../election/winner.ts";
+import type { Winner } from "../election/outcome.ts";
 import type { Sha } from "../kernel.ts";
 
 /**

@@ -1,17 +1,19 @@
-// Model calls and finished samples as they enter the run.
+// Model calls, finished samples and the outcomes of elections as they enter the run.
 import { breachesOf } from "../../features/contracts/model/breaches.ts";
 import { withBreaches } from "../../features/contracts/run/record.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
 import { recordBatchReading } from "../../features/specification/run.ts";
-import { advanceDutyUnit } from "../../features/whole-program/run/rounds.ts";
-import { recordElectionEntry } from "../election/election.ts";
+import { concludeRound, skipUnit } from "../../features/whole-program/run/rounds.ts";
+import { recordElectionEntry, type DrawnSample, type Observation } from "../election/election.ts";
+import type { Count, UnitOutcome } from "../election/outcome.ts";
 import { blockRun } from "./approve-stop-retry.ts";
-import { advanceBriefing, recordRebriefSample } from "./elected-brief.ts";
+import { endBriefing, endRebrief } from "./elected-brief.ts";
 import type { EventOf } from "./event.ts";
 import { addInterrupted } from "./spend.ts";
 import { isSettingUp, type Run } from "./state.ts";
-import { chargeUnit, countUnitEntry, haltUnit } from "./unit/attempts.ts";
+import { chargeUnit, endElection, haltUnit } from "./unit/attempts.ts";
 import { markStatusStale, withUnit } from "./unit/plan.ts";
+import { electionPhaseOf } from "./unit/state.ts";
 
 /** A model call is paid for, whatever becomes of its sample. */
 export function recordModelCall(run: Run, event: EventOf<"called">): Run {
@@ -51,15 +53,14 @@ export function recordSample(before: Run, event: EventOf<"answered">): Run {
   if (unit === null) {
     if (attempt !== run.briefing.attempt) return run;
     const election = recordElectionEntry(run.briefing.election, sample);
-    return advanceBriefing({ ...run, briefing: { ...run.briefing, election } });
+    return { ...run, briefing: { ...run.briefing, election } };
   }
   if (run.units[unit]?.attempt !== attempt) return run;
   // In a conformance unit, the role `brief` judges the program's structure and is no new brief.
   const isReview = run.plan.units[unit]?.duty?.kind === "conformance";
-  const enter =
-    (role === "brief" && !isReview) || role === "approval" ? recordRebriefSample : countEntry;
+  const isOfBrief = (role === "brief" && !isReview) || role === "approval";
   const noted = withUnit(run, unit, (state) => withBreaches(state, breachesOf(answer)));
-  return enterEvenIfPaused(noted, unit, (open) => enter(open, unit, sample));
+  return enterElection(noted, unit, isOfBrief ? "briefing" : "voting", sample);
 }
 
 /** People are told once of each model that takes no images, and of each image that is gone. */
@@ -77,9 +78,22 @@ export const recordObservation = (
   run: Run,
   { unit, attempt, observation }: EventOf<"observed">,
 ): Run =>
-  run.units[unit]?.attempt === attempt
-    ? enterEvenIfPaused(run, unit, (open) => countEntry(open, unit, observation))
-    : run;
+  run.units[unit]?.attempt === attempt ? enterElection(run, unit, "voting", observation) : run;
+
+function enterElection(
+  run: Run,
+  unit: number,
+  kind: "briefing" | "voting",
+  entry: DrawnSample | Observation,
+): Run {
+  const phase = electionPhaseOf(run.units[unit]);
+  if (phase?.kind !== kind) return run;
+  const election = recordElectionEntry(phase.election, entry);
+  if (election === phase.election) return run;
+  return enterEvenIfPaused(run, unit, (open) =>
+    withUnit(open, unit, (state) => ({ ...state, phase: { ...phase, election } })),
+  );
+}
 
 /** What finishes after a unit's budget blocked it is paid for, so it still enters the election. */
 function enterEvenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {
@@ -90,17 +104,37 @@ function enterEvenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Ru
   return withUnit(after, unit, (state) => haltUnit(state, cause, paused.budget));
 }
 
-/** Counts a sample or an observation. The status is updated only when the election ends. */
-function countEntry(run: Run, unit: number, entry: Parameters<typeof countUnitEntry>[1]): Run {
-  const tallied = withUnit(run, unit, (state, context) => countUnitEntry(state, entry, context));
-  const after = tallied === run ? run : advanceDutyUnit(tallied, unit);
-  if (after !== tallied) return after;
-  const phase = after.units[unit]?.phase;
-  if (after === run || phase?.kind === "voting") return after;
-  if (phase && "blamesEnvironment" in phase && phase.kind === "blocked")
-    return blockRun(after, phase.cause);
-  const won = (phase?.kind === "briefing" ? phase.otherwise : phase)?.kind === "elected";
+/** Ends an election as the event says. The outcome of one that is not open changes nothing. */
+export function applyOutcome(run: Run, event: EventOf<"decided">): Run {
+  const { unit, attempt } = event;
+  if (unit === null) {
+    const isOpen = run.phase.kind === "briefing" && run.briefing.attempt === attempt;
+    return isOpen && event.of === "brief" ? endBriefing(run, event.outcome) : run;
+  }
+  const state = run.units[unit];
+  const kind = event.of === "brief" ? "briefing" : "voting";
+  if (state?.attempt !== attempt || electionPhaseOf(state)?.kind !== kind) return run;
+  return enterEvenIfPaused(run, unit, (open) =>
+    event.of === "brief"
+      ? endRebrief(open, unit, event.outcome)
+      : endVoting(open, unit, event.outcome, event.count),
+  );
+}
+
+function endVoting(run: Run, unit: number, outcome: UnitOutcome, count: Count): Run {
+  if (outcome.kind === "round") return concludeRound(run, unit, outcome);
+  if (outcome.kind === "skipped") return skipUnit(run, unit, outcome.cause);
+  const after = withUnit(
+    run,
+    unit,
+    (state, context) => endElection(state, outcome, count, context),
+    count,
+  );
+  if (outcome.kind === "blocked") {
+    if (run.plan.units[unit]?.duty?.kind === "cleanup") return skipUnit(after, unit, outcome.cause);
+    if (outcome.blamesEnvironment) return blockRun(after, outcome.cause);
+  }
   const elections = run.spend.elections + 1;
-  const noAgreement = run.spend.noAgreement + (won ? 0 : 1);
+  const noAgreement = run.spend.noAgreement + (outcome.kind === "elected" ? 0 : 1);
   return markStatusStale({ ...after, spend: { ...run.spend, elections, noAgreement } });
 }

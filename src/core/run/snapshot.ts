@@ -19,8 +19,8 @@ import { conclusionOf, verdictOf } from "./unit/gate-and-weak-evidence.ts";
 import { completingPull } from "./unit/merge-order-and-drafts.ts";
 import type { UnitState } from "./unit/state.ts";
 
-/** Raise it when a field or its meaning changes; stored snapshots are then made again. */
-const format = 1;
+/** Raise it when a field changes, or what is due in a run. Stored snapshots are then made again. */
+const format = 2;
 
 export interface RunSnapshot {
   readonly format: typeof format;

@@ -72,10 +72,13 @@ export interface VotedPull {
   readonly isFork: boolean;
 }
 
+/** The format in which journals are written. */
+export const journalFormat = 3;
+
 export interface Started {
   readonly kind: "started";
-  /** The format of the run's journal. */
-  readonly format: 2;
+  /** The format of the run's journal. In the state, `formatRaised` changes it. */
+  readonly format: 2 | typeof journalFormat;
   readonly at: Instant;
   readonly run: RunId;
   /** Null for a run that publishes nothing: it only votes. */
@@ -101,24 +104,10 @@ export interface Started {
    * may have been ready for weeks.
    */
   readonly announcesReady?: true;
-  /** A winner is never replaced for its size. Older runs split it once, under a new brief. */
-  readonly keepsLarge?: true;
   /** Units are solved while one that they need waits for a review. In older runs they wait. */
   readonly worksAhead?: true;
   /** A brief's wrong guess at a result needs no review. In older runs it holds the gate. */
   readonly acceptsGuesses?: true;
-  /** In a large unit, ballots settle what they can. Runs with `judgesByIssue` do not need it. */
-  readonly settlesByBallot?: true;
-  /**
-   * Ballots settle what they can in units of any size, two of them judge a changed working call,
-   * and a miss is no regression. In older runs one ballot may accept such a call.
-   */
-  readonly judgesByIssue?: true;
-  /**
-   * A refused result weighs more than one that ballots prefer, and their reading breaks ties. In
-   * older runs it weighs less, and the smallest change wins a tie.
-   */
-  readonly putsFaultsFirst?: true;
   /** An agent plans refactorings for a whole program. Not in older runs, or with an answer book. */
   readonly reviewsStructure?: true;
   /** Conformance tests go by topic and share helpers. Not in older runs, or with an answer book. */
@@ -180,12 +169,9 @@ export interface Started {
 
 /** The rules that every new run has, wherever it starts. Older runs keep their own. */
 export const currentRules = {
-  keepsLarge: true,
   keepsResults: true,
   worksAhead: true,
   acceptsGuesses: true,
-  judgesByIssue: true,
-  putsFaultsFirst: true,
 } as const satisfies Partial<Started>;
 
 /** A model as a run uses it from its start to its end. */

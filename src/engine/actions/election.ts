@@ -1,5 +1,5 @@
-// The actions of an election, which draw a sample or observe a version of the code, and the paid
-// model calls through which an agent works.
+// The actions of an election, which draw a sample, observe a version of the code or record the
+// outcome, and the paid model calls through which an agent works.
 import type { Answer } from "../../core/election/election.ts";
 import { thinkingUsedUpText } from "../../core/prompts/tools.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
@@ -84,6 +84,11 @@ export async function observeVersion(
   const observation = await agents.observe(action, { run, tree, ...base, sandbox });
   return [{ kind: "observed", at: now(), unit, attempt, observation }];
 }
+
+export const recordOutcome = async (
+  action: ActionOf<"decide">,
+  { now }: ActionContext,
+): ActionOutcome<"decide"> => [{ ...action, kind: "decided", at: now() }];
 
 /**
  * Records replacements if none of the run's models is configured any more.

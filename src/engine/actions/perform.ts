@@ -37,7 +37,7 @@ import { openRunSandboxes, projectOf } from "../verification/run-sandbox.ts";
 import { closePulls, deleteBranches } from "./cleanup.ts";
 import type { ActionOutcome, Performer, Runs } from "./context.ts";
 import { withdrawResult, proposeResult, pushResult } from "./delivery.ts";
-import { drawSample, observeVersion } from "./election.ts";
+import { drawSample, observeVersion, recordOutcome } from "./election.ts";
 import {
   dequeueUnit,
   mergeUnit,
@@ -53,6 +53,7 @@ import { measureBranch, measureUnit, testBase, verifyUnit } from "./verification
 const performers: { [K in ActionKind]: Performer<K> } = {
   sample: drawSample,
   observe: observeVersion,
+  decide: recordOutcome,
   loadSpec,
   learnRisk,
   testBase,

@@ -1,7 +1,7 @@
 // The trees that the engine works on: commits, which are read once and cached, and what a unit's
 // edits and prepared files make of them.
 import { isChild } from "../../core/brief/brief.ts";
-import type { Winner } from "../../core/election/winner.ts";
+import type { Winner } from "../../core/election/outcome.ts";
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import type { Run } from "../../core/run/state.ts";

@@ -2,7 +2,7 @@
 // anybody, and lists the documentation that came with a change.
 import type { Unit } from "../../core/brief/brief.ts";
 import type { DocPart, DocsStatus } from "../../core/election/election.ts";
-import { regressionFlag } from "../../core/election/winner.ts";
+import { regressionFlag } from "../../core/election/outcome.ts";
 import { code, fitLines, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";

@@ -1,5 +1,5 @@
 // What a person should review first, and why. It orders reviews and never opens the gate.
-import type { Winner } from "../../core/election/winner.ts";
+import type { Winner } from "../../core/election/outcome.ts";
 import { unreachable } from "../../core/kernel.ts";
 import { isNewCodeRow, withNewCodeMarked } from "../../core/report/behaviour-changes.ts";
 import { many } from "../../core/report/numbers.ts";

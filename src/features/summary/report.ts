@@ -1,6 +1,6 @@
 // The opening of a result: what was wrong and what the change does, in its authors' words.
 import type { Unit } from "../../core/brief/brief.ts";
-import type { Winner } from "../../core/election/winner.ts";
+import type { Winner } from "../../core/election/outcome.ts";
 import { fitLines, flat, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";

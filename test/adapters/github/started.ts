@@ -1,12 +1,12 @@
 // A run as it begins, for tests that need one to be there.
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { runId } from "../../../src/core/run/names.ts";
-import type { Started } from "../../../src/core/run/started.ts";
+import { journalFormat, type Started } from "../../../src/core/run/started.ts";
 import { repo, shaOf } from "./world.ts";
 
 export const started: Started = {
   kind: "started",
-  format: 2,
+  format: journalFormat,
   at: 0,
   run: runId(repo, 7, "abcd"),
   repository: repo,

@@ -2,18 +2,16 @@
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Finding, Mark } from "../../../src/core/election/election.ts";
-import type { Started } from "../../../src/core/run/started.ts";
-import { unitContext } from "../../../src/core/run/unit/election-rules.ts";
+import { electionRulesOf } from "../../../src/core/run/unit/count.ts";
 import { code, opened, planOf, sandboxed, spoiled, tests, unit } from "../run/facts.ts";
 import { play, winner, type World } from "./world.ts";
 
-function rulesOf(terms: Partial<Started> = { judgesByIssue: true }, ballots: number | null = null) {
+function rulesOf(ballots: number | null = null) {
   const plan = planOf({ ...unit("u1"), tests: ["test/a.test.js"] });
   const config = { ...sandboxed.config, vote: { ...defaultConfig.vote, ballots } };
   const issue = { number: 7, title: "Say more", body: "`f( 0 )` should be new." };
-  return unitContext(opened(plan, { ...sandboxed, strata: 4, config, issue, ...terms }), 0).rules;
+  return electionRulesOf(opened(plan, { ...sandboxed, strata: 4, config, issue }), 0);
 }
-const older = rulesOf({});
 
 /** Solution n brings the suite `suite n`. */
 const worldOf = (world: World): World => ({
@@ -36,9 +34,8 @@ describe("a first ballot that objects to nothing", () => {
     ["an example that only the brief has", { code: ["new new"], script: 0 }, 2],
     ["another working call", { code: ["new"] }, 2],
     ["an example that now fails", { code: ["throws"], script: 0 }, 2],
-    ["a working call, under a setting of one", { code: ["new"], rules: rulesOf(undefined, 1) }, 1],
-    ["a failure, under a setting of one", { code: ["throws"], rules: rulesOf(undefined, 1) }, 2],
-    ["a failure, in an older run", { code: ["throws"], rules: older }, 1],
+    ["a working call, under a setting of one", { code: ["new"], rules: rulesOf(1) }, 1],
+    ["a failure, under a setting of one", { code: ["throws"], rules: rulesOf(1) }, 2],
   ])("on a change of %s is joined by others or not", (_, world, ballots) => {
     expect(ballotsIn(world)).toBe(ballots);
   });
@@ -49,23 +46,21 @@ describe("a first ballot that objects to nothing", () => {
       role === "code"
         ? { ...code("throws"), outdated, suite: { ...tests("a"), outdated } }
         : undefined;
-    expect(ballotsIn({ code: ["throws"], rules: rulesOf(undefined, 1), answer })).toBe(2);
+    expect(ballotsIn({ code: ["throws"], rules: rulesOf(1), answer })).toBe(2);
   });
 
   it("does not let a crash through that the others see", () => {
     const judge: World["judge"] = (one, n) => (n > 0 && isOn("throws")(one) ? "breaks" : undefined);
     const world = { code: ["new throws"], repair: "new old", judge };
     expect(winner(worldOf(world))).toMatchObject({ key: "new old", repaired: true, flags: [] });
-    expect(winner(worldOf({ ...world, rules: older })).key).toBe("new throws");
   });
 });
 
 it.each([
-  ["new new wrong", rulesOf(), ["unmet"]],
-  ["new new crash", rulesOf(), ["regression"]],
-  ["new new wrong", older, ["regression"]],
-])("flags a winner %j that could not be repaired: %#", (version, rules, flags) => {
-  expect(winner(worldOf({ code: [version], rules })).flags).toEqual(flags);
+  ["new new wrong", ["unmet"]],
+  ["new new crash", ["regression"]],
+])("flags a winner %j that could not be repaired", (version, flags) => {
+  expect(winner(worldOf({ code: [version] })).flags).toEqual(flags);
 });
 
 describe("two solutions that differ", () => {
@@ -78,9 +73,7 @@ describe("two solutions that differ", () => {
 
   it("let one without a fault win against one whose results ballots only prefer", () => {
     const world = { code: ["new new crash", "new plain old"], repair: "new new crash#2" };
-    const rules = rulesOf({ judgesByIssue: true, putsFaultsFirst: true });
-    expect(winner(worldOf({ ...world, rules }))).toMatchObject({ key: "new plain old", flags: [] });
-    expect(winner(worldOf(world)).flags).toEqual(["regression"]);
+    expect(winner(worldOf(world))).toMatchObject({ key: "new plain old", flags: [] });
   });
 
   it("let the ballots' reading decide where results do not", () => {
@@ -93,9 +86,7 @@ describe("two solutions that differ", () => {
       return { kind: "review", marks };
     };
     const world = { code: ["new", "new#2"], answer };
-    const rules = rulesOf({ judgesByIssue: true, putsFaultsFirst: true });
-    const keys = [{ ...world, rules }, world].map((one) => winner(worldOf(one)).key);
-    expect(keys).toEqual(["new#2", "new"]);
+    expect(winner(worldOf(world)).key).toBe("new#2");
   });
 
   const failsForeign: World["fails"] = (version, suite) =>
@@ -136,7 +127,6 @@ describe("two solutions that differ", () => {
       kind: "blocked",
       question: { text: expect.stringContaining("1 != 2") },
     });
-    expect(play(worldOf({ ...world, rules: older })).end.kind).toBe("elected");
   });
 
   it("are not blocked by a suite that cannot be corrected, if another passes", () => {
@@ -150,7 +140,6 @@ describe("two solutions that differ", () => {
       },
     };
     expect(winner(worldOf(world))).toMatchObject({ cases: ["suite 1 works"], read: true });
-    expect(play(worldOf({ ...world, rules: older })).end.kind).toBe("blocked");
   });
 });
 

@@ -2,15 +2,16 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
-import { decideUnit, faultsIn } from "../../../src/core/election/decide.ts";
+import { countUnit, decideUnit } from "../../../src/core/election/decide.ts";
 import { emptyElection, findingsOf } from "../../../src/core/election/election.ts";
-import type { Started } from "../../../src/core/run/started.ts";
-import { unitContext } from "../../../src/core/run/unit/election-rules.ts";
-import { code, opened, planOf, sandboxed, spoiled, tests, unit } from "../run/facts.ts";
+import { code, spoiled, tests } from "../run/facts.ts";
 import { play, rulesUnder, winner, type World } from "./world.ts";
 
 const { vote } = defaultConfig;
 const rules = rulesUnder({ vote });
+
+/** A changed call that works today is never left to one ballot. */
+const today = "throws";
 
 /** Solution n brings the suite `suite n`, except those that are listed as bare. */
 const lean = (world: World, bare: readonly number[] = []): World => ({
@@ -33,14 +34,14 @@ describe("by default", () => {
     expect(decideUnit(emptyElection, rules)).toMatchObject({ tasks: [solution, solution] });
   });
 
-  it("two that agree, one script and one ballot decide", () => {
-    const world = lean({ code: ["new", "new#2"] });
+  it("two that agree, one script and one ballot decide on a call that fails today", () => {
+    const world = lean({ code: ["new", "new#2"], today });
     expect(rolesIn(world)).toBe("code code script review");
     expect(winner(world)).toMatchObject({ votes: 2, runnerUp: 0 });
   });
 
   it.each([1, 0])("equal code under an old and a new key agrees, with %d scripts", (scripts) => {
-    const world = lean({ code: ["new#k1:v5", "new#k1:v6"], rules: { ...rules, scripts } });
+    const world = lean({ code: ["new#k1:v5", "new#k1:v6"], today, rules: { ...rules, scripts } });
     expect(play(world).asked("review")).toHaveLength(1);
     expect(winner(world)).toMatchObject({ votes: 2, runnerUp: 0, samples: 2 });
   });
@@ -63,7 +64,7 @@ describe("by default", () => {
     ["a case fails", { code: ["new"], fails: (_, suite) => (suite === "suite 1" ? "no" : "") }, 2],
     ["the first objects", { code: ["new"], judge: (_, n) => (n === 0 ? "breaks" : undefined) }, 3],
   ])("the panel is asked where %s", (_, world, ballots) => {
-    const { asked, end } = play(lean(world));
+    const { asked, end } = play(lean({ ...world, today }));
     expect(asked("review").filter(({ round }) => round === 0)).toHaveLength(ballots);
     expect(end.kind).toBe("elected");
   });
@@ -74,8 +75,10 @@ describe("by default", () => {
   ])(
     "where the brief expects %s of a result that is new, ballots number %d",
     (expected, ballots) => {
-      const examples = [{ setup: "", call: "f(0)", expected, today: "old" }];
-      const { asked } = play(lean({ code: ["new"], script: 0, rules: { ...rules, examples } }));
+      const examples = [{ setup: "", call: "f(0)", expected, today }];
+      const { asked } = play(
+        lean({ code: ["new"], today, script: 0, rules: { ...rules, examples } }),
+      );
       expect(asked("review")).toHaveLength(ballots);
     },
   );
@@ -83,7 +86,7 @@ describe("by default", () => {
   it("a repair is not left to one ballot, and its cause is remembered", () => {
     const { asked, election } = play(lean({ code: ["new crash"], repair: "new new" }));
     expect(asked("review").map(({ round }) => round)).toEqual([0, 0, 1, 1]);
-    expect(faultsIn(election, rules)).toEqual(["`f(1)` gives `crash`: it breaks"]);
+    expect(countUnit(election, rules).count.faults).toEqual(["`f(1)` gives `crash`: it breaks"]);
   });
 });
 
@@ -168,8 +171,8 @@ describe("the tests that solutions bring", () => {
   });
 
   it("make a separate author needless, unless nobody brings any", () => {
-    expect(rolesIn(lean({ code: ["new"] }, [0]))).toBe("code code script review");
-    expect(rolesIn(lean({ code: ["new"] }, [0, 1]))).toBe("code code tests script review");
+    expect(rolesIn(lean({ code: ["new"], today }, [0]))).toBe("code code script review");
+    expect(rolesIn(lean({ code: ["new"], today }, [0, 1]))).toBe("code code tests script review");
   });
 });
 
@@ -192,59 +195,45 @@ describe("written settings", () => {
 });
 
 describe("where ballots call one result asked for and accept another", () => {
-  const rulesFor = (lines: number, terms: Partial<Started> = { settlesByBallot: true }) => {
-    const plan = planOf({ ...unit("u1"), tests: ["test/a.test.js"], lines });
-    const config = { ...sandboxed.config, vote };
-    return unitContext(opened(plan, { ...sandboxed, strata: 4, config, ...terms }), 0).rules;
-  };
-  const large = rulesFor(151);
   const differing = ["new plain", "new new", "new plain#2", "new plain#3"];
 
-  it("a large unit takes the version with that result, and lists the other", () => {
-    const won = winner(lean({ code: differing, rules: large }));
+  it("the election takes the version with that result, and lists the other", () => {
+    const won = winner(lean({ code: differing }));
     expect(won).toMatchObject({ key: "new new", samples: 2, votes: 2 });
     expect(won.open).toEqual([{ input: "f(1)", chosen: "new", others: ["plain"] }]);
   });
 
-  it.each([
-    ["a small unit", rulesFor(150)],
-    ["a large unit of an older run", rulesFor(400, {})],
-  ])("%s buys more votes", (_, own) => {
-    const won = winner(lean({ code: differing, rules: own }));
-    expect(won).toMatchObject({ key: "new plain", samples: 4, votes: 3, runnerUp: 1 });
-  });
-
-  it("a large unit buys more votes if both results are asked for", () => {
-    const won = winner(lean({ code: ["new", "other", "new#2", "new#3"], rules: large }));
+  it("the election buys more votes if both results are asked for", () => {
+    const won = winner(lean({ code: ["new", "other", "new#2", "new#3"] }));
     expect(won).toMatchObject({ samples: 4, votes: 3, runnerUp: 1 });
   });
 
-  it("a large unit buys more votes if a ballot objects to the result", () => {
+  it("the election buys more votes if a ballot objects to the result", () => {
     const judge: World["judge"] = (one, ballot) =>
       ballot === 0 && one.kind === "result" && one.input === "f(1)" && one.result === "new"
         ? "breaks"
         : undefined;
-    const won = winner(lean({ code: differing, rules: large, judge }));
+    const won = winner(lean({ code: differing, judge }));
     expect(won).toMatchObject({ key: "new plain", samples: 4 });
   });
 
   it("a side effect does not hand the win to the version that does less", () => {
-    const won = winner(lean({ code: ["new old old", "new new plain"], rules: large }));
+    const won = winner(lean({ code: ["new old old", "new new plain"] }));
     expect(won).toMatchObject({ key: "new new plain", samples: 2 });
   });
 
-  it("a regression in the fuller version is repaired", () => {
-    const world = { code: ["new old old", "new new crash"], repair: "new new old", rules: large };
-    expect(winner(lean(world))).toMatchObject({ key: "new new old", samples: 2, flags: [] });
+  it("a regression in the fuller version hands the win to the other", () => {
+    const world = { code: ["new old old", "new new crash"], repair: "new new old" };
+    expect(winner(lean(world))).toMatchObject({ key: "new old old", samples: 2, flags: [] });
   });
 
   it.each([
     ["each version has half of what is asked for", ["new new old", "new old new"]],
     ["the fuller version is out", ["new old old", "wrong new old"]],
     ["another row stays divided", ["new new old", "other old old"]],
-  ])("a large unit buys more votes if %s", (_, first) => {
+  ])("the election buys more votes if %s", (_, first) => {
     const later = [1, 2, 3, 4].map((n) => `new new new#${n}`);
-    const won = winner(lean({ code: [...first, ...later], rules: large }));
+    const won = winner(lean({ code: [...first, ...later] }));
     expect(won.key).toMatch(/^new new new/u);
   });
 });

@@ -33,9 +33,7 @@ const unruly = fc
       scripts: fc.nat(2),
       observes: fc.boolean(),
       read: fc.boolean(),
-      judgesByIssue: fc.boolean(),
-      putsFaultsFirst: fc.boolean(),
-      settlesByBallot: fc.boolean(),
+      isJudgedByRule: fc.boolean(),
     }),
   )
   .map(([world, die, panels]): World => ({
@@ -119,7 +117,7 @@ describe("a version whose result differs between runs", () => {
         judge: (one) => (one.kind === "result" && one.result === unsteady ? verdict : undefined),
       }).end;
     expect(ruled("misses")).toMatchObject({ won: { key: "new x" } });
-    expect(ruled("fine")).toMatchObject({ kind: "blocked", draft: "+new x" });
+    expect(ruled("fine")).toMatchObject({ won: { key: "new x" } });
     expect(play({ code, today: "throws" }).end).toMatchObject({ won: { key: "new x" } });
   });
 });

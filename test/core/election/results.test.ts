@@ -10,7 +10,7 @@ const containing = (text: string): unknown => expect.stringContaining(text);
 describe("a missed result", () => {
   it("is an edge case beside twice as many right ones: repaired, or else shown", () => {
     const world = { code: ["new new wrong"] };
-    expect(winner(world)).toMatchObject({ votes: 3, flags: ["regression"] });
+    expect(winner(world)).toMatchObject({ votes: 3, flags: ["unmet"] });
     expect(winner({ ...world, repair: "new new new" })).toMatchObject({
       samples: 3,
       repaired: true,

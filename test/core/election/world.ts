@@ -17,9 +17,9 @@ import {
   type ObservationTask,
   type Task,
 } from "../../../src/core/election/election.ts";
-import type { Winner } from "../../../src/core/election/winner.ts";
+import type { Winner } from "../../../src/core/election/outcome.ts";
 import { assert } from "../../../src/core/kernel.ts";
-import { unitContext } from "../../../src/core/run/unit/election-rules.ts";
+import { electionRulesOf } from "../../../src/core/run/unit/count.ts";
 import { agreeing } from "../run/answers.ts";
 import { code, opened, planOf, sandboxed, spoiled, unit } from "../run/facts.ts";
 
@@ -44,10 +44,10 @@ export interface World {
 
 const plan = planOf({ ...unit("u1"), tests: ["test/a.test.js"] });
 export const rulesUnder = (config: Partial<Config>): ElectionRules =>
-  unitContext(
+  electionRulesOf(
     opened(plan, { ...sandboxed, strata: 4, config: { ...sandboxed.config, ...config } }),
     0,
-  ).rules;
+  );
 /** Every panel is asked in full, unless a world has other rules. */
 export const rules = rulesUnder({ vote: fullVote });
 

@@ -1,6 +1,6 @@
 // What changes for callers: few telling rows, objections first, and nothing dropped silently.
 import { expect, it } from "vitest";
-import type { ChangedRow, Winner } from "../../../src/core/election/winner.ts";
+import type { ChangedRow, Winner } from "../../../src/core/election/outcome.ts";
 import {
   allChangesText,
   changesMarkdown,

@@ -5,9 +5,8 @@ import { findingsOf, type Mark, type Patch } from "../../../src/core/election/el
 import { sha, type Sha } from "../../../src/core/kernel.ts";
 import { inputsDigest } from "../../../src/core/report/status-comment.ts";
 import type { Event, EventOf } from "../../../src/core/run/event.ts";
-import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
-import type { Started } from "../../../src/core/run/started.ts";
+import { journalFormat, type Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import * as facts from "../run/facts.ts";
 
@@ -19,7 +18,7 @@ const repository = { installation: 1, id: 42, owner: "octo", name: "tables" };
 
 export const started: Started = {
   kind: "started",
-  format: 2,
+  format: journalFormat,
   models: [{ name: "model", weight: 1 }],
   at: start,
   run: runId(repository, 7, "k3fa"),
@@ -76,7 +75,7 @@ export const plan: Plan = facts.planOf(first, {
 export function told(events: readonly Event[]): Run {
   let run: Run | null = null;
   events.forEach((event, i) => {
-    run = evolve(run, { ...event, at: start + i * 1000 });
+    run = facts.evolveAndDecide(run, { ...event, at: start + i * 1000 });
   });
   if (run === null) throw new Error("no events");
   return run;

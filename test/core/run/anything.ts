@@ -226,7 +226,6 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
   }),
   record("chosen", {
     issue: fc.constantFrom(undefined, 7, 12),
-    keepsSolutions: fc.constantFrom(undefined, true),
     at,
     by,
     unit: fc.option(place),

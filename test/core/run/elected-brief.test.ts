@@ -169,9 +169,9 @@ describe("a unit's new brief", () => {
     expect(stateOf(run, 0)).toMatchObject({ branch: a, pull: 100, phase: { kind: "voting" } });
   });
 
-  it("is asked for a winner that is too large, which otherwise stands with its flag", () => {
+  it("was asked for a winner that is too large in early journals of format 2", () => {
     const large = { flags: ["large"] };
-    const run = plus(opened(two, replan), elect(0, 1, large));
+    const run = plus(opened(two, { ...replan, format: 2 }), elect(0, 1, large));
     expect([stateOf(run, 0).phase.kind, run.spend.noAgreement]).toEqual(["briefing", 0]);
     expect(stateOf(plus(run, unusable), 0).phase).toMatchObject({ won: large });
     const twice = plus(run, briefed(two, { unit: 0 }), elect(0, 2, large));

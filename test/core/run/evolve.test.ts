@@ -55,7 +55,7 @@ describe("the fold", () => {
       fc.property(story, ([start, events]) => {
         let run = start;
         for (const event of events) {
-          run = evolve(run, event);
+          run = plus(run, event);
           allDueActions(run);
         }
       }),
@@ -69,7 +69,7 @@ describe("the fold", () => {
         const runs: Run[] = [start];
         const texts = runs.map((run) => JSON.stringify(run));
         for (const event of events) {
-          const run = evolve(runs.at(-1) ?? null, event);
+          const run = plus(runs.at(-1) ?? start, event);
           runs.push(run);
           texts.push(JSON.stringify(run));
         }
@@ -87,7 +87,7 @@ describe("the fold", () => {
         let cache = askedOfAll(run);
         for (const event of events) {
           const before = run;
-          run = evolve(before, event);
+          run = plus(before, event);
           const unitOnly = votedOnly(event, before, run);
           if (unitOnly === null) cache = askedOfAll(run);
           else cache.set(unitOnly, dueActionsIn(run, unitOnly));

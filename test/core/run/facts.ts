@@ -14,7 +14,7 @@ import type { ElectionRef, Event, EventOf } from "../../../src/core/run/event.ts
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
-import type { Started } from "../../../src/core/run/started.ts";
+import { journalFormat, type Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import type { UnitState } from "../../../src/core/run/unit/state.ts";
 import { agreeing, briefOf, code, spoiled } from "./answers.ts";
@@ -62,7 +62,7 @@ export function startedWith(settings: Settings = {}): Started {
   const { vote, limits, config, ...rest } = settings;
   return {
     kind: "started",
-    format: 2,
+    format: journalFormat,
     at: 0,
     run: runId(repository, 7, "aaaa"),
     repository,
@@ -92,15 +92,38 @@ export const sandboxed = { sandboxed: true, config: { test: "npm test" } } as co
 /** One event, or the several that an election takes. */
 export type Told = Event | readonly Event[];
 
+/** The event and the outcomes that the engine would record at once, each with the run after it. */
+export function stepsOf(before: Run | null, event: Event): readonly (readonly [Event, Run])[] {
+  const run = evolve(before, event);
+  const mayDecide = ["answered", "observed", "retried", "budgetRaised", "decided"];
+  const isCounted = mayDecide.includes(event.kind) && run.started.format === journalFormat;
+  const due = isCounted ? allDueActions(run).map(({ action }) => action) : [];
+  const result = due.find((action) => action.kind === "decide");
+  return [
+    [event, run],
+    ...(result ? stepsOf(run, { ...result, kind: "decided", at: event.at }) : []),
+  ];
+}
+
+export const evolveAndDecide = (before: Run | null, event: Event): Run =>
+  stepsOf(before, event).reduce((_, last) => last)[1];
+
+/** The steps of the journal that the engine would write for these events. */
+export const journalOf = (events: readonly Event[]) =>
+  events.reduce<ReturnType<typeof stepsOf>>(
+    (steps, event) => [...steps, ...stepsOf(steps.at(-1)?.[1] ?? null, event)],
+    [],
+  );
+
 export function fold(...events: readonly Told[]): Run {
   let run: Run | null = null;
-  for (const event of events.flat()) run = evolve(run, event);
+  for (const event of events.flat()) run = evolveAndDecide(run, event);
   if (run === null) throw new Error("no events");
   return run;
 }
 
 export const plus = (run: Run, ...events: readonly Told[]): Run =>
-  events.flat().reduce(evolve, run);
+  events.flat().reduce(evolveAndDecide, run);
 
 /** A run whose brief is elected, with its branch open. With one unit, it is `single`. */
 export function opened(plan: Plan, settings: Settings = {}, asked?: readonly Requirement[]): Run {

@@ -1,13 +1,13 @@
 // A run's state does not grow with the length of its journal.
 import { describe, expect, it } from "vitest";
 import type { Event } from "../../../src/core/run/event.ts";
-import { evolve } from "../../../src/core/run/evolve.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import {
   briefed,
   commit,
   elect,
+  evolveAndDecide,
   lineOpened,
   looked,
   planOf,
@@ -43,7 +43,7 @@ function* story(rounds: number): Generator<Event> {
 
 function folded(rounds: number): Run {
   let run: Run | null = null;
-  for (const event of story(rounds)) run = evolve(run, event);
+  for (const event of story(rounds)) run = evolveAndDecide(run, event);
   if (run === null) throw new Error("no events");
   return run;
 }

@@ -85,7 +85,7 @@ async function until(one: Stage, isFar: (run: Run) => boolean): Promise<void> {
 const hasSolution = ({ units: [state] }: Run): boolean =>
   state?.phase.kind === "voting" && state.phase.election.samples.some((s) => s.role === "code");
 
-const choice = { kind: "chosen", unit: 0, text: "A", keepsSolutions: true } as const;
+const choice = { kind: "chosen", unit: 0, text: "A" } as const;
 
 describe("the best result is a draft pull request", () => {
   const budget = new OutsideError("its budget is used up", { ...lasting, budget: "runUsd" });

@@ -71,7 +71,7 @@ describe.skipIf(!isolates)("a changelog entry", () => {
       [2, "[]"],
       [2, "[]"],
     ]);
-    expect(bestOf(candidates, {})?.patch.docs?.lacks).toEqual([]);
+    expect(bestOf(candidates)?.patch.docs?.lacks).toEqual([]);
   });
 });
 

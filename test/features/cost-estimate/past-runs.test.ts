@@ -15,24 +15,35 @@ const names = ["big", "small"];
 const head = commit("a");
 
 /** The small model dissents once; the units take three calls and one. */
-const unmerged = [
-  facts.startedWith({ models: names.map((name) => ({ name, weight: 1 })) }),
-  called(null, 1000),
-  ...facts.briefed(planOf(unit("u1"), unit("u2"))),
-  facts.lineOpened,
-  ...[0, 0, 0, 1].map((i) => called(i, 10)),
-  ...["wrong", "right", "right", "right"].map((key, n) => {
-    const sample = {
-      role: "code",
-      round: 0,
-      n,
-      model: n === 0 ? 1 : 0,
-      answer: facts.code(key),
-    } as const;
-    return { kind: "answered", at: 0, unit: 0, attempt: 1, sample } as const;
-  }),
-  ...facts.readyUnit(0, head),
-];
+const unmerged = facts
+  .journalOf([
+    facts.startedWith({ models: names.map((name) => ({ name, weight: 1 })) }),
+    called(null, 1000),
+    ...facts.briefed(planOf(unit("u1"), unit("u2"))),
+    facts.lineOpened,
+    ...[0, 0, 0, 1].map((i) => called(i, 10)),
+    ...["wrong", "right", "right", "right"].map((key, n) => {
+      const sample = {
+        role: "code",
+        round: 0,
+        n,
+        model: n === 0 ? 1 : 0,
+        answer: facts.code(key),
+      } as const;
+      return { kind: "answered", at: 0, unit: 0, attempt: 1, sample } as const;
+    }),
+    ...facts
+      .elect(0)
+      .flatMap((one) =>
+        one.kind === "answered" && one.sample.role === "review"
+          ? { ...one, sample: { ...one.sample, n: 1 } }
+          : one.kind === "observed"
+            ? one
+            : [],
+      ),
+    ...facts.readyUnit(0, head),
+  ])
+  .map(([event]) => event);
 const events = [...unmerged, facts.merged(0, head, commit("b"))];
 const past = pastOf([events]);
 

@@ -3,7 +3,6 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";
-import { evolve } from "../../../src/core/run/evolve.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { readyFinalGate } from "../../../src/features/final-pull-request/report.ts";
@@ -13,6 +12,7 @@ import { patch } from "../../core/run/answers.ts";
 import {
   commit,
   elect,
+  evolveAndDecide,
   maintainer,
   opened,
   planOf,
@@ -70,7 +70,7 @@ it("pushes only while it works, has one amendment at most, and ends with the mer
   const holds = (choices: readonly Choice[]): void => {
     let run = ready;
     for (const one of choices) {
-      run = eventsFor(run, one).reduce(evolve, run);
+      run = eventsFor(run, one).reduce(evolveAndDecide, run);
       const { kind } = run.phase;
       const due = allDueActions(run).map(({ action }) => action.kind);
       if (kind !== "review" && kind !== "units") expect(due).not.toContain("pushFinal");

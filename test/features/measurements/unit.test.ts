@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Requirement } from "../../../src/core/brief/brief.ts";
 import type { Config } from "../../../src/core/config/settings.ts";
-import type { Departure } from "../../../src/core/election/examine.ts";
+import type { Departure } from "../../../src/core/election/outcome.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";

@@ -1,6 +1,6 @@
 // The review risk: what the history says, the reasons beside it, and the order of units.
 import { expect, it } from "vitest";
-import type { Winner } from "../../../src/core/election/winner.ts";
+import type { Winner } from "../../../src/core/election/outcome.ts";
 import { overviewOf } from "../../../src/core/report/behaviour-changes.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import type { Run } from "../../../src/core/run/state.ts";

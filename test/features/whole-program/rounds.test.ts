@@ -18,6 +18,7 @@ import {
   plus,
   sandboxed,
   stateOf,
+  stepsOf,
   unit,
   verified,
 } from "../../core/run/facts.ts";
@@ -115,10 +116,10 @@ it("names batches and the end of the check in live lines", () => {
   const lines = [0, 1].flatMap(() =>
     allDueActions(run)
       .flatMap(({ action }) => eventsOf(action, {}))
-      .map((event) => eventLine(event, (run = plus(run, event)))),
+      .flatMap((told) =>
+        stepsOf(run, told).map(([event, after]) => eventLine(event, (run = after))),
+      ),
   );
   expect(lines).toContainEqual(expect.stringContaining("test suite 1 for batch 1:"));
-  expect(lines.at(-1)).toBe(
-    "u1 checked the run branch → the check of the whole program is finished",
-  );
+  expect(lines.at(-1)).toBe("u1 finished the check of the whole program");
 });

@@ -1,9 +1,6 @@
 // One election as it stands: its answers, what tells them apart, its red flags and its cost.
 import { letterOf, type Brief } from "../../../core/brief/brief.ts";
-import type { RuledFinding } from "../../../core/election/ballot-verdicts.ts";
-import { decideBrief } from "../../../core/election/briefs.ts";
 import { distinctPatches } from "../../../core/election/classes-and-ties.ts";
-import { decideUnit, type Recount } from "../../../core/election/decide.ts";
 import {
   emptyElection,
   findingsOf,
@@ -11,17 +8,20 @@ import {
   type DrawnSample,
   type Election,
   type Finding,
+  type Mark,
   type Patch,
 } from "../../../core/election/election.ts";
-import { findingLine } from "../../../core/election/question.ts";
+import { emptyCount, type Count } from "../../../core/election/outcome.ts";
 import { majorityOf, panelOf } from "../../../core/election/samples.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import { capitalize, many } from "../../../core/report/numbers.ts";
 import { answerSummary } from "../../../core/report/terminal/live.ts";
 import { briefPending, sampleNames, unitPending } from "../../../core/report/waits.ts";
-import type { TransitionContext } from "../../../core/run/unit/state.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { countElection, electionRulesOf } from "../../../core/run/unit/count.ts";
 import { clipAround } from "../../../core/text/clip.ts";
 import { redact } from "../../../engine/secrets.ts";
+import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
 import { isPollOpen, type Poll } from "../fold.ts";
 import type { Page } from "../frame.ts";
 import { markup, type Html, type HtmlValue } from "../html.ts";
@@ -48,18 +48,18 @@ import { requirementText, type RunSubject } from "./run.ts";
 
 export function electionPage(subject: RunSubject, poll: Poll): Page {
   const { context, summary, run } = subject;
-  const { election = emptyElection, context: rules = null } = poll.record ?? {};
+  const { election = emptyElection } = poll;
   const index = run.plan.units.findIndex(({ id }) => id === poll.unit);
   const isLive = poll.result === null && isPollOpen(run, poll);
   const pending = (): string =>
-    poll.of === "brief" ? briefPending(run, election) : unitPending(run, index, election).what;
+    poll.of === "brief" ? briefPending(run, election) : unitPending(run, index).what;
   const { result } = poll;
   const status = result?.isElected
     ? pill("good", capitalize(result.words))
     : result
       ? pill("warn", "No winner")
       : pill(isLive ? "busy" : "plain", isLive ? "Open" : "Abandoned");
-  const { unanimous, lead } = rules?.rules.rule ?? run.rule;
+  const { unanimous, lead } = index < 0 ? run.rule : electionRulesOf(run, index).rule;
   const { ballots } = run.started.config.vote;
   const { items, pager } = paginate(election.samples, context.query, 100);
   const samples = items.map((one) => sampleRow(subject, one));
@@ -80,7 +80,7 @@ ${facts(issueLink(context, summary), `${name}, attempt ${poll.attempt}`)}</div>`
         : ["To win", many(unanimous, "vote"), `or a lead of ${lead} after dissent`],
       ...usageFigures(poll.usage),
     ),
-    poll.of === "brief" ? proposalsSection(subject, election) : versionSections(election, rules),
+    poll.of === "brief" ? proposalsSection(poll) : versionSections(run, index, poll),
     section("flags", "Red flags", list(flagRows(election), "No red flag was raised.")),
     section("samples", "Samples", [list(samples, "None has arrived yet."), pager]),
   ];
@@ -145,8 +145,8 @@ const effects = {
   warns: pill("plain", "Warning"),
 };
 
-function proposalsSection({ run }: RunSubject, election: Election): Html {
-  const decided = decideBrief(election, run.started.config.vote);
+function proposalsSection({ election = emptyElection, decided }: Poll): Html {
+  const outcome = decided?.of === "brief" ? decided.outcome : null;
   const sorted = election.samples.toSorted((a, b) => a.round - b.round || a.n - b.n);
   const rows = [...Map.groupBy(sorted, ({ round }) => round)].flatMap(([round, samples]) => {
     const answers = samples.map(({ answer }) => answer);
@@ -158,7 +158,8 @@ function proposalsSection({ run }: RunSubject, election: Election): Html {
       const marks = ballots.flatMap((ballot) => ballot.briefs[i] ?? []);
       const faults = [...new Set(marks.map(({ fault }) => fault))].filter(Boolean);
       const approvals = marks.filter(({ approved }) => approved).length;
-      const isWinner = decided.kind === "elected" && decided.brief === brief;
+      const isWinner =
+        outcome?.kind === "elected" && outcome.round === round && outcome.index === i;
       const id = `proposal-${round}-${n}`;
       const badge = isWinner && pill("good", "Elected");
       return markup`<li id="${id}"><div class="spread">
@@ -188,7 +189,8 @@ function briefText(brief: Brief): HtmlValue {
 
 // The versions of code in an election, with their votes, and the results in which they differ.
 
-interface Standing extends Recount {
+interface Standing {
+  readonly count: Count;
   /** Each text once, in the order of their samples. */
   readonly versions: readonly Patch[];
   readonly winner: string | null;
@@ -196,7 +198,7 @@ interface Standing extends Recount {
 
 const rowsMax = 50;
 
-const verdicts: Readonly<Record<RuledFinding["verdict"], Html>> = {
+const verdicts: Readonly<Record<Mark["verdict"], Html>> = {
   asked: pill("good", "As asked"),
   fine: pill("plain", "Acceptable"),
   misses: pill("bad", "Misses the issue"),
@@ -205,9 +207,10 @@ const verdicts: Readonly<Record<RuledFinding["verdict"], Html>> = {
 };
 
 /** Nothing for the check of a whole program, in which no versions compete. */
-function versionSections(election: Election, context: TransitionContext | null): HtmlValue {
-  if (context?.decide) return null;
-  const standing = standingOf(election, context);
+function versionSections(run: Run, index: number, poll: Poll): HtmlValue {
+  if (dutyOf(run, run.plan.units[index])) return null;
+  const { election = emptyElection } = poll;
+  const standing = standingOf(run, index, poll);
   const versions = standing.versions.map((patch) => versionRow(election, standing, patch));
   const rows = differenceRows(election, standing);
   const none =
@@ -223,32 +226,32 @@ function versionSections(election: Election, context: TransitionContext | null):
   ];
 }
 
-function standingOf(election: Election, context: TransitionContext | null): Standing {
-  let count: Recount = { candidates: [], votes: [], ruled: [] };
-  const decided = context && decideUnit(election, context.rules, (latest) => (count = latest));
+/** An election that has ended is shown as it was recorded. Only an open one is counted. */
+function standingOf(run: Run, index: number, poll: Poll): Standing {
+  const { election = emptyElection, decided } = poll;
+  const ended = decided?.of === "code" ? decided : null;
+  const counted = ended ?? (isPollOpen(run, poll) ? countElection(run, index) : null);
   const patches = election.samples.flatMap(({ answer }) => (answer.kind === "code" ? answer : []));
-  const winner = decided?.kind === "elected" ? decided.won.key : null;
-  return { ...count, versions: distinctPatches(patches), winner };
+  const winner = ended?.outcome.kind === "elected" ? ended.outcome.won.key : null;
+  return { count: counted?.count ?? emptyCount, versions: distinctPatches(patches), winner };
 }
 
-function versionMark({ versions, candidates, winner }: Standing, key: string): Html {
-  const isOut = candidates.find(({ patch }) => patch.key === key)?.class === null;
+function versionMark({ versions, count, winner }: Standing, key: string): Html {
+  const isOut = count.versions.find((one) => one.key === key)?.class === null;
   const tone = key === winner ? "good" : isOut ? "bad" : "busy";
   return mark(tone, letterOf(versions.findIndex((one) => one.key === key)));
 }
 
 function versionRow(election: Election, standing: Standing, patch: Patch): Html {
   const { key, lines } = patch;
-  const { candidates, votes, winner, versions } = standing;
-  const own = candidates.find((one) => one.patch.key === key);
+  const { count, winner, versions } = standing;
+  const own = count.versions.find((one) => one.key === key);
   const authors = election.samples.filter(({ answer }) => "key" in answer && answer.key === key);
   const solutions = authors.filter(({ role }) => role === "code").length;
-  const pooled = votes.filter(
-    ({ candidate }) => candidate && candidate.class === own?.class,
-  ).length;
-  const alike = candidates
+  const [votes, samples] = [own?.votes ?? 0, count.samples];
+  const alike = count.versions
     .filter((one) => one !== own && one.class === own?.class)
-    .map((one) => letterOf(versions.findIndex((other) => other.key === one.patch.key)));
+    .map((one) => letterOf(versions.findIndex((other) => other.key === one.key)));
   const status = !own
     ? pill("plain", "Not counted yet")
     : own.class === null
@@ -257,30 +260,29 @@ function versionRow(election: Election, standing: Standing, patch: Patch): Html 
   const suites = observationOf(election, key)?.suites ?? [];
   const passed = suites.flatMap((suite) => suite.passed).length;
   const tests = passed + suites.flatMap(({ failed }) => failed).length;
-  const refused = own?.refused[0];
   const isFix = authors.some(({ role }) => role === "repair");
   const counts = own?.class != null;
   return markup`<li id="version-${key}"><div class="spread">
 <h3 class="beside">${versionMark(standing, key)}Version ${key.slice(-7)}</h3>${status}</div>
 ${facts(
-  counts && markup`${bar(pooled, votes.length, "good")}${pooled} of ${many(votes.length, "vote")}`,
+  counts && markup`${bar(votes, samples, "good")}${votes} of ${many(samples, "vote")}`,
   counts && alike.length > 0 && `Pooled with ${alike.join(", ")}`,
   solutions > 0 && `Written by ${many(solutions, "agent")}`,
   isFix && `${solutions > 0 ? "Also a" : "A"} fix of another version`,
   tests > 0 && `${passed} of ${many(tests, "new test")} passed`,
 )}
-${refused && markup`<p><b class="bad">Refused:</b> ${prose(findingLine(refused))}</p>`}
+${own?.fault && markup`<p><b class="bad">Refused:</b> ${prose(own.fault)}</p>`}
 ${details(`diff-${key}`, many(lines, "changed line"), diff(patch.diff))}</li>`;
 }
 
 function differenceRows(election: Election, standing: Standing): readonly Html[] {
   const observed = standing.versions.filter(({ key }) => observationOf(election, key));
   const findings = findingsOf(election, observed, false);
-  const rulings = new Map(standing.ruled.map((one) => [one.id, one]));
+  const rulings = new Map(standing.count.rulings.map((one) => [one.finding, one]));
   const outcome = (finding: Finding, shown: Html): Html => {
     const ruling = rulings.get(finding.id);
     const isDismissed = finding.kind === "case" && /^(?:asked|fine)$/.test(ruling?.verdict ?? "");
-    const why = ruling && ruling.objections > 0 ? prose(capitalize(ruling.why), 400) : null;
+    const why = ruling?.why ? prose(capitalize(ruling.why), 400) : null;
     const verdict = ruling ? verdicts[ruling.verdict] : pill("plain", "Not judged yet");
     return markup`<div class="result">
 <span class="wrap">${finding.versions.map((key) => versionMark(standing, key))}</span>

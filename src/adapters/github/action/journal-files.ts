@@ -335,7 +335,6 @@ const statePath = "state.json";
  * `replies` of earlier versions is dropped.
  */
 const stateShape = z.object({
-  format: z.literal(1),
   /** A copy of the repository may carry the ref, but not its runs. */
   repository: z.number(),
   createdAt: z.number(),
@@ -356,6 +355,10 @@ const stateShape = z.object({
   /** The daily spending ledger. */
   days: z.record(z.string(), z.number()),
 });
+
+/** Format 2 has the fields of format 1. It keeps out versions that cannot read today's journals. */
+const stateFormat = 2;
+const formatShape = z.object({ format: z.literal([1, stateFormat]) });
 
 export type JournalState = z.output<typeof stateShape>;
 
@@ -381,7 +384,9 @@ export async function readStoredJournal(
 
 function parseState(text: string): JournalState {
   try {
-    return stateShape.parse(JSON.parse(text));
+    const stored: unknown = JSON.parse(text);
+    formatShape.parse(stored);
+    return stateShape.parse(stored);
   } catch (cause) {
     throw new OutsideError(
       `The journal in ${journalRef} is damaged, or a newer version of Quorum wrote it. Quorum ` +
@@ -392,4 +397,4 @@ function parseState(text: string): JournalState {
 }
 
 export const stateFile = (state: JournalState) =>
-  [statePath, `${JSON.stringify(state)}\n`] as const;
+  [statePath, `${JSON.stringify({ format: stateFormat, ...state })}\n`] as const;

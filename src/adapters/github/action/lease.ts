@@ -244,7 +244,6 @@ async function takeSession(
     snapshot,
     files,
     state: () => ({
-      format: 1,
       repository,
       identities,
       ...cursor,

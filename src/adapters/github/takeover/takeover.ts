@@ -238,7 +238,6 @@ async function claimJournal(open: () => JournalRef, wish: Claim): Promise<Stored
 }
 
 const emptyState = ({ repository, now }: Claim): JournalState => ({
-  format: 1,
   repository,
   createdAt: now(),
   lease: { job: "", until: 0 },

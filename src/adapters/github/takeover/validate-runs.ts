@@ -8,7 +8,7 @@ import { recipeShape } from "../../../core/recipe/recipe.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { evolve } from "../../../core/run/evolve.ts";
 import { issueOf, parseRunId, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
-import type { Pace, Started } from "../../../core/run/started.ts";
+import { journalFormat, type Pace, type Started } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/election-rules.ts";
 import { conventionsShape } from "../../../features/conventions/model/titles-and-scopes.ts";
@@ -49,7 +49,7 @@ const eventShape = z.object({
 
 const startedShape = z.object({
   kind: z.literal("started"),
-  format: z.literal(2),
+  format: z.literal([2, journalFormat]),
   issue: z.object({ number: z.number(), title: z.string(), body: z.string() }),
   base: z.object({ branch: z.string(), head: z.string().refine((text) => parseSha(text)) }),
   check: z.object({ head: z.string().refine((text) => parseSha(text)) }).optional(),

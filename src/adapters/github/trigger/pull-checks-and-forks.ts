@@ -15,7 +15,7 @@ import {
   runId,
   type RunId,
 } from "../../../core/run/names.ts";
-import type { Actor, CheckedPull } from "../../../core/run/started.ts";
+import { journalFormat, type Actor, type CheckedPull } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
@@ -278,7 +278,7 @@ async function startCheck(
     const probes = last?.checked?.probes ?? last?.started.check?.probes ?? [];
     const started = await runs.start({
       kind: "started",
-      format: 2,
+      format: journalFormat,
       at: clock.now(),
       run: runId(place.repository, number, nameOfHead(pull) + runSuffixOf(cause)),
       repository: place.repository,

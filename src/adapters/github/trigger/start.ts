@@ -14,6 +14,7 @@ import { no, ok, type Instant, type Result, type Sha } from "../../../core/kerne
 import { runId, shortName, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
 import {
   currentRules,
+  journalFormat,
   type Actor,
   type IssueSnapshot,
   type Started,
@@ -257,7 +258,7 @@ async function startRun(
   const notes = [...base.notes, ...guideNotes(base.tree, config)];
   return await context.runs.start({
     kind: "started",
-    format: 2,
+    format: journalFormat,
     at: context.clock.now(),
     run,
     repository: place.repository,

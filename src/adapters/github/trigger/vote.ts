@@ -5,7 +5,7 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import { checkCommands } from "../../../core/report/command-replies.ts";
 import { code } from "../../../core/report/markdown.ts";
 import { voteId, type RunId } from "../../../core/run/names.ts";
-import type { VotedPull } from "../../../core/run/started.ts";
+import { journalFormat, type VotedPull } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { candidatesMax, candidatesMin } from "../../../features/vote/model/result.ts";
@@ -64,7 +64,7 @@ export function requestVote(
       await endVotes(context, place, issue.number);
       const started = await runs.start({
         kind: "started",
-        format: 2,
+        format: journalFormat,
         at: clock.now(),
         run,
         repository: place.repository,

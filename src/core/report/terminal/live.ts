@@ -76,6 +76,7 @@ const silentKinds = [
   "branchesDeleted",
   "riskLearned",
   "checked",
+  "formatRaised",
 ] as const;
 
 const isSilent = (event: Event): event is EventOf<(typeof silentKinds)[number]> =>
@@ -91,6 +92,8 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
       return startedLine(event);
     case "answered":
       return answeredLine(event, run);
+    case "decided":
+      return decidedLine(event, run);
     case "drafted":
       return earlySolutionLine(event);
     case "specLoaded":
@@ -113,10 +116,7 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
     case "lineLooked":
       return branchLine(event, run);
     case "pushed":
-      return (
-        `${unitIdOf(run, event.unit)} pushed ` +
-        `${shortSha(event.head)} onto ${shortSha(event.onto)}`
-      );
+      return pushedLine(event, run);
     case "displaced":
       return `${unitIdOf(run, event.unit)} cannot continue (${event.because}): ${event.detail}`;
     case "takenOver":
@@ -208,6 +208,9 @@ function commandLine(event: CommandEvent, run: Run): string | null {
 const startedLine = ({ run, issue, base }: EventOf<"started">): string =>
   `run ${run}: “${issue.title}” on ${base.branch} at ${shortSha(base.head)}`;
 
+const pushedLine = ({ unit, head, onto }: EventOf<"pushed">, run: Run): string =>
+  `${unitIdOf(run, unit)} pushed ${shortSha(head)} onto ${shortSha(onto)}`;
+
 const resumptionLine = ({ unit, head }: EventOf<"takenOver">, run: Run): string =>
   `${unitIdOf(run, unit)} resumes from ${head ? shortSha(head) : "scratch"}`;
 
@@ -289,7 +292,7 @@ function pullPolledLine(event: EventOf<"looked">, run: Run): string {
   return `${unitIdOf(run, event.unit)} CI on ${shortSha(event.head)}: ${ci}${reviews}`;
 }
 
-// The events of an election, each with the result that it led to.
+// The events of an election.
 
 /** `u1 solution 2: 14 changed lines`. @param run the run after the event. */
 function answeredLine(event: EventOf<"answered">, run: Run): string {
@@ -300,9 +303,7 @@ function answeredLine(event: EventOf<"answered">, run: Run): string {
   const place = isConformance(run, event.unit) ? ` for ${step} ${round + 1}` : later;
   const isOfStructure = role === "brief" && isConformance(run, event.unit);
   const name = isOfStructure ? "review of the structure" : `${sampleNames[role]} ${n + 1}${place}`;
-  // Usable tests end no election, and may arrive after it has ended.
-  const decides = role !== "tests" || answer.kind === "spoiled";
-  return electionLine(event, run, `${name}: ${flat(answerSummary(answer), 160)}`, decides);
+  return electionLine(event, run, `${name}: ${flat(answerSummary(answer), 160)}`);
 }
 
 function earlySolutionLine({ n, diff, solution }: EventOf<"drafted">): string {
@@ -327,17 +328,22 @@ const isConformance = (run: Run, unit: number | null): boolean =>
 
 const versionName = (key: string): string => `version ${key.slice(-7)}`;
 
-function electionLine(
-  { unit, attempt }: ElectionRef,
-  run: Run,
-  words: string,
-  decides = true,
-): string {
+function electionLine({ unit, attempt }: ElectionRef, run: Run, words: string): string {
   const who = unit === null ? "brief" : unitIdOf(run, unit);
-  const again = attempt > 1 ? ` (attempt ${attempt})` : "";
-  const outcome = unit === null ? briefOutcome(run) : unitOutcome(run, unit, attempt);
-  return `${who}${again} ${words}${decides && outcome ? ` → ${outcome}` : ""}`;
+  return `${who}${attempt > 1 ? ` (attempt ${attempt})` : ""} ${words}`;
 }
+
+/** `u1 elected 2–0, changes 1 call`. */
+function decidedLine(event: EventOf<"decided">, run: Run): string | null {
+  const { outcome } = event;
+  const words = outcome.kind === "skipped" ? `skipped: ${outcome.cause}` : outcomeText(event, run);
+  if (words === "") return null;
+  return event.unit === null ? words : electionLine(event, run, words);
+}
+
+/** Where an election has left the run or its unit; empty while it is open. */
+export const outcomeText = ({ unit, attempt }: ElectionRef, run: Run): string =>
+  unit === null ? briefOutcome(run) : unitOutcome(run, unit, attempt);
 
 const noUnits = { answer: "an answer", holds: "holds already", question: "a question" } as const;
 
@@ -405,7 +411,7 @@ function unitOutcome(run: Run, i: number, attempt: number): string {
     return `needs a new brief: ${phase.cause}`;
   }
   if (phase.kind !== "elected" || phase.won === null) return "";
-  if (isConformance(run, i)) return "the check of the whole program is finished";
+  if (isConformance(run, i)) return "finished the check of the whole program";
   const { length } = phase.won.changed;
   return `elected ${scoreText(phase.won)}${length > 0 ? `, changes ${many(length, "call")}` : ""}`;
 }

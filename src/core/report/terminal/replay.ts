@@ -1,8 +1,9 @@
 // One line for an event of a stored journal, whichever format it has.
+import type { EventOf } from "../../run/event.ts";
 import type { OldSampled, StoredEvent } from "../../run/format1/event.ts";
 import type { Run } from "../../run/state.ts";
 import { flat } from "../markdown.ts";
-import { eventLine, unitIdOf } from "./live.ts";
+import { eventLine, outcomeText, unitIdOf } from "./live.ts";
 
 const lineMax = 300;
 
@@ -23,9 +24,22 @@ export function storedLine(event: StoredEvent, run: Run): string | null {
       const step = `${unitIdOf(run, event.unit)} step ${event.step + 1}`;
       return line(`${step}: ${shortClass(event.class)} ${event.verdict}: ${event.because}`);
     }
+    case "answered":
+    case "observed": {
+      const outcome = mayImplyOutcome(event, run) ? outcomeText(event, run) : "";
+      return line(`${eventLine(event, run)}${outcome && ` → ${outcome}`}`);
+    }
     default:
       return eventLine(event, run);
   }
+}
+
+/** Format 2 has no event for an outcome. Usable tests end no election, and may arrive later. */
+function mayImplyOutcome(event: EventOf<"answered" | "observed">, { started }: Run): boolean {
+  if (started.format !== 2) return false;
+  if (event.kind === "observed") return true;
+  const { role, answer } = event.sample;
+  return role !== "reading" && (role !== "tests" || answer.kind === "spoiled");
 }
 
 /** Names of classes begin alike and end with a digest. */

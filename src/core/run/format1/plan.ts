@@ -6,14 +6,14 @@ import {
   castVote,
   emptyTally,
   failedCheckFlag,
+  originOf,
   standingOfTally,
   type ClassId,
   type Standing,
   type StopRule,
   type TallyVote,
-} from "../../election/stop-rule.ts";
+} from "../format2/stop-rule.ts";
 import { blockRun } from "../approve-stop-retry.ts";
-import { modelOf, originOf } from "../sample-origin.ts";
 import { emptyChoice, type Format1, type OldChoice, type Run } from "../state.ts";
 import { startReadyUnits, withUnitPlan } from "../unit/plan.ts";
 import {
@@ -134,19 +134,18 @@ export function standingsAfterEachVote(
   let tally = emptyTally;
   return votes
     .filter(({ n }, i) => n === i)
-    .map(({ n, model = modelOf(started, n), class: name }) => {
-      const { stratum, weight } = originOf(started, { n, model });
-      tally = castVote(tally, n, stratum, parseVote(name, failed), weight);
+    .map((vote) => {
+      const { stratum, weight } = originOf(started, vote);
+      tally = castVote(tally, vote.n, stratum, parseVote(vote.class, failed), weight);
       return standingOfTally(tally, rule);
     });
 }
 
 function parseVote(name: string | undefined, failed: readonly (string | null)[]): TallyVote {
   if (name === undefined) return { kind: "spoiled", flags: ["spoiled"] };
-  const of = { class: name as ClassId };
   return failed.includes(name)
-    ? { kind: "spoiled", flags: [failedCheckFlag], ...of }
-    : { kind: "valid", ...of };
+    ? { kind: "spoiled", flags: [failedCheckFlag] }
+    : { kind: "valid", class: name as ClassId };
 }
 
 /** The first standing that ends an election. */

@@ -7,24 +7,9 @@ import {
   requestBranchRead,
 } from "../../../features/manual-commits/run.ts";
 import { isChild, type Unit } from "../../brief/brief.ts";
-import {
-  decideUnit,
-  faultsIn,
-  isMidBatch,
-  noteAwaited,
-  type ElectionOutcome,
-} from "../../election/decide.ts";
-import {
-  emptyElection,
-  recordElectionEntry,
-  withoutBallots,
-  type DrawnSample,
-  type Election,
-  type Observation,
-} from "../../election/election.ts";
-import type { Winner } from "../../election/winner.ts";
+import { emptyElection, withoutBallots } from "../../election/election.ts";
+import type { Count, UnitOutcome, Winner } from "../../election/outcome.ts";
 import { shortSha, type Sha } from "../../kernel.ts";
-import { keepBestResult } from "../best-result.ts";
 import type { EventOf } from "../event.ts";
 import type { BudgetLimit, SpendSum } from "../spend.ts";
 import {
@@ -97,7 +82,7 @@ export function startNextAttempt(
 }
 
 /** Opens the election of a new brief, once for each unit. Otherwise the unit stays in its phase. */
-function startRebrief(
+export function startRebrief(
   state: UnitState,
   cause: string,
   { rebriefs, target }: TransitionContext,
@@ -114,81 +99,36 @@ export const rebriefOrBlock = (
   context: TransitionContext,
 ): UnitState => startRebrief({ ...state, phase: blockedPhase(cause) }, cause, context);
 
-const results = new WeakMap<Election, ElectionOutcome>();
-
-/** What a unit's election has come to; worked out once, though every model call asks. */
-export function electionOutcomeOf(
-  election: Election,
-  { rules, decide }: TransitionContext,
-): ElectionOutcome {
-  const result = results.get(election) ?? decide?.(election) ?? decideUnit(election, rules);
-  // `emptyElection` is shared by all units, whose rules differ, so its result is not cached.
-  if (election !== emptyElection) results.set(election, result);
-  return result;
-}
-
 /** An election is dropped when it ends, and later briefs and authors must not repeat its faults. */
-function withFaults(state: UnitState, election: Election, context: TransitionContext): UnitState {
-  const found = context.unit.duty?.kind === "conformance" ? [] : faultsIn(election, context.rules);
-  if (found.length === 0) return state;
-  return { ...state, faults: [...new Set([...(state.faults ?? []), ...found])].slice(-faultsMax) };
+function withFaults(state: UnitState, { faults }: Count): UnitState {
+  if (faults.length === 0) return state;
+  return { ...state, faults: [...new Set([...(state.faults ?? []), ...faults])].slice(-faultsMax) };
 }
 
-/** Records a sample or an observation of the unit's election, and moves on when that decides. */
-export function countUnitEntry(
-  state: UnitState,
-  entry: DrawnSample | Observation,
+/** The unit goes on with its winner, gets a new brief, or waits for a person. */
+export function endElection(
+  before: UnitState,
+  outcome: Extract<UnitOutcome, { readonly kind: "elected" | "blocked" }>,
+  count: Count,
   context: TransitionContext,
 ): UnitState {
-  const { phase } = state;
-  if (phase.kind !== "voting") return state;
-  const election = recordElectionEntry(phase.election, entry);
-  if (!context.decide && isMidBatch(phase.election, entry, election)) {
-    return { ...state, phase: { ...phase, election } };
-  }
-  const result = electionOutcomeOf(election, context);
-  const counted = { ...state, phase: { ...phase, election } };
-  if (result.kind !== "open") {
-    return keepBestResult(counted, endElection(state, counted.phase, result, context), context);
-  }
-  if (election !== emptyElection) noteAwaited(election, result);
-  return election === phase.election ? state : counted;
-}
-
-function endElection(
-  state: UnitState,
-  { onto, election }: { readonly onto: Sha; readonly election: Election },
-  result: Exclude<ElectionOutcome, { readonly kind: "open" }>,
-  context: TransitionContext,
-): UnitState {
-  switch (result.kind) {
-    case "blocked": {
-      const { cause, question } = result;
-      const { among, ...asked } = result;
-      const kept = among && {
-        unjudged: { ...among, onto, election: withoutBallots(election) },
-      };
-      const known = withFaults(state, election, context);
-      const blocked: UnitState = { ...known, phase: { ...asked, ...(!context.decide && kept) } };
-      if (result.blamesEnvironment) return blocked;
-      return question ? blocked : startRebrief(withEvidence(blocked, cause), cause, context);
-    }
-    case "elected":
-      return acceptWinner(withFaults(state, election, context), result.won, context);
-  }
+  if (before.phase.kind !== "voting") return before;
+  const state = withFaults(before, count);
+  if (outcome.kind === "elected") return acceptWinner(state, outcome.won, context);
+  const { onto, election } = before.phase;
+  const { among, ...asked } = outcome;
+  const kept = among && { unjudged: { ...among, onto, election: withoutBallots(election) } };
+  const blocked: UnitState = { ...state, phase: { ...asked, ...kept } };
+  if (outcome.blamesEnvironment || outcome.question) return blocked;
+  return startRebrief(withEvidence(blocked, outcome.cause), outcome.cause, context);
 }
 
 /**
- * A winner above the size limit needs a review, or in older runs a new brief. The only unit of a
- * run is reviewed anyway, so there its size is a mere warning.
+ * A winner above the size limit needs a review. The only unit of a run is reviewed anyway, so there
+ * its size is a mere warning.
  */
-function acceptWinner(state: UnitState, won: Winner, context: TransitionContext): UnitState {
-  const after = { ...state, phase: electedPhase(won) };
-  if (!won.flags.includes("large")) return after;
-  if (!context.single) {
-    if (context.keepsLarge) return after;
-    return startRebrief(after, `it changes ${won.lines} lines, too many for one unit`, context);
-  }
+function acceptWinner(state: UnitState, won: Winner, { single }: TransitionContext): UnitState {
+  if (!single || !won.flags.includes("large")) return { ...state, phase: electedPhase(won) };
   const flags = won.flags.filter((flag) => flag !== "large");
   return { ...state, phase: electedPhase({ ...won, flags, warned: [...won.warned, "large"] }) };
 }

@@ -10,16 +10,16 @@ import { needsPerson } from "../../gate/gate.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { TimedAction } from "../action.ts";
 import { awaitsEarlySolution } from "../early-solutions.ts";
-import type { ElectionRef } from "../event.ts";
+import type { ElectionRef, ElectionResult } from "../event.ts";
 import { nextPollAt } from "../poll-and-status-intervals.ts";
-import type { Run } from "../state.ts";
-import { electionOutcomeOf } from "./attempts.ts";
+import { isOver, type Run } from "../state.ts";
+import { countElection } from "./count.ts";
 import { deferralOf, mustDequeue, recheckAt } from "./deferred-merge.ts";
-import { unitContext, usesSandbox } from "./election-rules.ts";
+import { usesSandbox } from "./election-rules.ts";
 import { conclusionOf, isUnitUnmeasured, verdictOf } from "./gate-and-weak-evidence.ts";
 import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
 import { isParked } from "./solve-ahead-of-review.ts";
-import type { ElectedPhase, UnitState } from "./state.ts";
+import { electionPhaseOf, type ElectedPhase, type UnitState } from "./state.ts";
 
 const inconclusivePauseMs = 5000;
 
@@ -28,6 +28,8 @@ export function unitActions(run: Run, i: number): TimedAction[] {
   if (state?.pull && mustDequeue(run, i, state)) {
     return [[{ kind: "dequeue", unit: i, pull: state.pull }, 0]];
   }
+  const result = resultOfUnit(run, i);
+  if (result) return [[{ kind: "decide", ...result }, 0]];
   const isLast = run.single || state?.saysFixes;
   if (state && isLast && run.phase.kind === "stopped") return pollWhenWoken(i, state);
   // Child runs keep working while their parent is blocked.
@@ -47,6 +49,21 @@ export function unitActions(run: Run, i: number): TimedAction[] {
   if (phase.kind !== "elected" || run.branch.head === null || run.branch.lost) return [];
   const actionsOf = isAmendment(run, i) ? amendmentActions : electedActions;
   return actionsOf(run, i, state, phase, run.branch.head);
+}
+
+/** The last answers may arrive while the run or the unit is halted. They still end the election. */
+function resultOfUnit(run: Run, unit: number): ElectionResult | null {
+  const state = run.units[unit];
+  const phase = electionPhaseOf(state);
+  if (!state || !phase || isOver(run)) return null;
+  const ref = { unit, attempt: state.attempt };
+  const counted = countElection(run, unit);
+  if (counted) {
+    const { outcome, count } = counted;
+    return outcome.kind === "open" ? null : { ...ref, of: "code", outcome, count };
+  }
+  const outcome = decideBrief(phase.election, run.started.config.vote);
+  return outcome.kind === "open" ? null : { ...ref, of: "brief", outcome };
 }
 
 /** A merge by hand closes the issue, which stops the run; the merge's own webhook then ends it. */
@@ -73,8 +90,8 @@ function votingActions(run: Run, i: number, state: UnitState): TimedAction[] {
     const isDue = onto !== null && !lost && mayPrepare(run, i);
     return isDue ? [[{ kind: "prepareFiles", unit: i, attempt, onto }, 0]] : [];
   }
-  const result = electionOutcomeOf(phase.election, unitContext(run, i));
-  if (result.kind !== "open") return [];
+  const result = countElection(run, i)?.outcome;
+  if (result?.kind !== "open") return [];
   const ref = { unit: i, attempt, onto: phase.onto };
   return [
     ...result.tasks

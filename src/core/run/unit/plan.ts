@@ -4,6 +4,7 @@ import { addDesign, withPartRevisions } from "../../../features/modules/run.ts";
 import { closingUnits } from "../../../features/whole-program/run/closing-units.ts";
 import type { Plan } from "../../brief/brief.ts";
 import { dependentsOf, servingOf } from "../../brief/unit-graph.ts";
+import { emptyCount, type Count } from "../../election/outcome.ts";
 import type { Sha } from "../../kernel.ts";
 import { keepBestResult } from "../best-result.ts";
 import type { Run } from "../state.ts";
@@ -59,18 +60,22 @@ export function withUnitAndStatus(
   return after === run ? run : markStatusStale(after);
 }
 
-/** Applies a transition to one unit without making an update of the status due. */
+/**
+ * Applies a transition to one unit without making an update of the status due.
+ * @param count of the election that the transition ends.
+ */
 export function withUnit(
   run: Run,
   i: number,
   move: (state: UnitState, context: TransitionContext) => UnitState,
+  count: Count = emptyCount,
 ): Run {
   const state = run.units[i];
   if (!state) return run;
   const context = unitContext(run, i);
   const after = move(state, context);
   if (after === state) return run;
-  return { ...run, units: run.units.with(i, keepBestResult(state, after, context)) };
+  return { ...run, units: run.units.with(i, keepBestResult(state, after, context, count)) };
 }
 
 /** A unit is merged: its dependents wait for one less; the last one closes the run. */

@@ -6,9 +6,8 @@ import type { MeasureReading } from "../../../features/measurements/model.ts";
 import type { FilesPrepared } from "../../../features/new-packages/model.ts";
 import type { ProverResult } from "../../../features/proofs/model/verdict.ts";
 import type { Question, Unit } from "../../brief/brief.ts";
-import type { ElectionOutcome, ElectionRules } from "../../election/decide.ts";
 import type { Election, QuestionRow } from "../../election/election.ts";
-import type { Winner } from "../../election/winner.ts";
+import type { Winner } from "../../election/outcome.ts";
 import type { Deferral } from "../../gate/branch-rules.ts";
 import type { CiReading } from "../../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../../kernel.ts";
@@ -208,16 +207,12 @@ interface Measurement {
 /** What a transition needs to know besides the unit itself. */
 export interface TransitionContext {
   readonly unit: Unit;
-  readonly rules: ElectionRules;
-  /** Replaces the usual election, for a unit with a duty. */
-  readonly decide?: (election: Election) => ElectionOutcome;
   readonly target: Sha | null;
   /** How long CI may stay pending, in milliseconds. */
   readonly ciMs: number;
   /** Whether a unit that fails gets one new brief before a person is asked. */
   readonly rebriefs: boolean;
   /** As in `Started`. */
-  readonly keepsLarge?: boolean;
   readonly keepsResults?: boolean;
   /** The unit's pull request is the run's only one, and people merge it. */
   readonly single: boolean;
@@ -227,4 +222,14 @@ export interface TransitionContext {
 export function winnerOf(state: UnitState | undefined): Winner | null {
   const phase = state?.phase;
   return phase && "won" in phase ? phase.won : null;
+}
+
+/** A unit's phase or, while its budget blocks it, the phase in which it will go on. */
+export const unpausedPhaseOf = ({ phase }: UnitState): UnitPhase =>
+  (phase.kind === "blocked" && phase.paused?.phase) || phase;
+
+/** The phase that holds a unit's open election, even if that is paused; null without one. */
+export function electionPhaseOf(state: UnitState | undefined) {
+  const phase = state && unpausedPhaseOf(state);
+  return phase?.kind === "voting" || phase?.kind === "briefing" ? phase : null;
 }

@@ -1,7 +1,7 @@
 // What a requirement needs beyond tests: measurements, or acceptance by a person.
 import { measureLine, type Measure, type Requirement } from "../../../core/brief/brief.ts";
 import { isWrongGuess } from "../../../core/election/examine.ts";
-import type { Winner } from "../../../core/election/winner.ts";
+import type { Winner } from "../../../core/election/outcome.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";

@@ -1,7 +1,7 @@
 // What a run's journal tells of each unit: its vote, its flags, and whether it was corrected before
 // the merge.
 import { isChild, type Unit } from "../../../core/brief/brief.ts";
-import type { Winner } from "../../../core/election/winner.ts";
+import type { Winner } from "../../../core/election/outcome.ts";
 import type { Instant } from "../../../core/kernel.ts";
 import { evolve } from "../../../core/run/evolve.ts";
 import type { StoredEvent } from "../../../core/run/format1/event.ts";

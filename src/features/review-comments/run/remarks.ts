@@ -1,5 +1,5 @@
 // What reviewers ask of a pull request, as the journal and the run keep it.
-import type { Winner } from "../../../core/election/winner.ts";
+import type { Winner } from "../../../core/election/outcome.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { ElectedPhase } from "../../../core/run/unit/state.ts";
 import type { Remark } from "../prompts.ts";

@@ -1,6 +1,6 @@
 // How reviews and `/quorum fix` become rounds of remarks, and how an attempt answers each round.
 import { isChild } from "../../../core/brief/brief.ts";
-import type { Winner } from "../../../core/election/winner.ts";
+import type { Winner } from "../../../core/election/outcome.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";

@@ -84,8 +84,7 @@ export function openElection(
       ballots: context.settings.vote.ballots,
       observes: true,
       read: false,
-      settlesByBallot: !isByRule || (before.rounds > 0 && agent !== null),
-      judgesByIssue: true,
+      isJudgedByRule: isByRule && (before.rounds === 0 || agent === null),
       issue,
     };
 

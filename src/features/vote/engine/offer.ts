@@ -1,6 +1,6 @@
 // What a vote offers on top of its best candidate: a repair if every candidate has a fault, and the
 // tests of the others. Both are tried like a candidate first.
-import { candidatesOf, type Candidate } from "../../../core/election/classes-and-ties.ts";
+import { bestOf, candidatesOf, type Candidate } from "../../../core/election/classes-and-ties.ts";
 import type { Examination } from "../../../core/election/examine.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
@@ -9,7 +9,6 @@ import { withChanges, type Tree } from "../../../core/tree.ts";
 import { namesWith } from "../../../core/verify/usable-test-command.ts";
 import { changesBetween, mergeTrees } from "../../../engine/tree/merge.ts";
 import { runTestFiles } from "../../check/engine/tests.ts";
-import { bestCandidate } from "../model/count.ts";
 import type { Offer, OfferedCommit, VoteResult } from "../model/result.ts";
 import { gravestOf, reasonOf } from "../model/standings.ts";
 import type { Contender, openAdmission } from "./admit.ts";
@@ -35,7 +34,7 @@ export async function makeOffer(
   election: HeldElection,
 ): Promise<{ offer?: Offer; commits?: readonly OfferedCommit[]; note?: string }> {
   const { contenders, versions, candidates, evidence, isJudged } = election;
-  const key = verdict === "refused" ? bestCandidate(candidates)?.patch.key : undefined;
+  const key = verdict === "refused" ? bestOf(candidates)?.patch.key : undefined;
   const start =
     versions.find(({ name, solution }) => name === winner || solution.key === key) ??
     contenders.find(({ name }) => name === winner);

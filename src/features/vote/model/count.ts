@@ -42,8 +42,6 @@ const behaviourOf = (one: Candidate): string =>
 const authorsOf = (all: readonly Candidate[]): number =>
   all.reduce((sum, { authors }) => sum + authors, 0);
 
-export const bestCandidate = (all: readonly Candidate[]) => bestOf(all, { putsFaultsFirst: true });
-
 /**
  * Whether it fails no test, and solves the issue's own example or most of what was tried. A script
  * looks for what the candidates leave undone, and often finds something in each.
@@ -88,7 +86,7 @@ export function countVote(
     .toSorted((a, b) => b.length - a.length);
   const tie = isTied ? (open ?? rows.flat()[0]) : undefined;
   const leaders = tie ? top : largest;
-  return { best: bestCandidate(leaders), viable, leaders, tie };
+  return { best: bestOf(leaders), viable, leaders, tie };
 }
 
 /** The name under which tests fail that do not even load. */

@@ -1,5 +1,5 @@
-// Which runs verify their whole program, the units that Quorum adds to their plan to verify and
-// finish it, and how the elections of those units differ.
+// Which runs verify their whole program, and the units that Quorum adds to their plan to verify
+// and finish it.
 import {
   emptyLists,
   highestIdNumber,
@@ -10,21 +10,9 @@ import {
   type Unit,
 } from "../../../core/brief/brief.ts";
 import { ownUnitFilesMax } from "../../../core/config/settings.ts";
-import { decideUnit, type ElectionOutcome } from "../../../core/election/decide.ts";
-import {
-  awaitTasks,
-  blockElection,
-  observationOf,
-  type Election,
-  type Leftover,
-  type Patch,
-} from "../../../core/election/election.ts";
-import { panelOf } from "../../../core/election/samples.ts";
-import type { Winner } from "../../../core/election/winner.ts";
+import type { Leftover, Patch } from "../../../core/election/election.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
-import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import type { Run } from "../../../core/run/state.ts";
-import type { TransitionContext } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { languageOf, supportAt } from "../../../languages/table.ts";
 import { reachesBar } from "../../measurements/model.ts";
@@ -36,13 +24,7 @@ import {
   specLimits,
   type SpecSection,
 } from "../../specification/model/section.ts";
-import {
-  authorOf,
-  branchVersion,
-  decideRound,
-  type JudgedCase,
-  type Round,
-} from "../model/conformance-round.ts";
+import { authorOf, type JudgedCase, type Round } from "../model/conformance-round.ts";
 import { isReadme, isRemovable, leftoverText, readmePath } from "../model/dead-code-and-exports.ts";
 import { refactoringLimits } from "../prompts.ts";
 
@@ -269,17 +251,7 @@ function cleanupUnit(run: Run, all: readonly Leftover[]): UnitDraft {
   };
 }
 
-// The elections of units with a duty.
-
-export const roundOf = (run: Run, election: Election) =>
-  decideRound(election, {
-    batches: testBatches(run).length,
-    measures: scriptedRequirements(run).length,
-    ballots: panelOf(run.started.config.vote.ballots),
-    reviewsStructure: run.started.reviewsStructure === true,
-    hasLead: hasLeadAuthor(run),
-    last: run.whole?.last,
-  });
+// The conformance tests.
 
 /** The first batch's own test file, and the helpers that its author wrote for all batches. */
 export function leadTests({ plan, units, whole }: Run) {
@@ -300,14 +272,6 @@ export function withHelpers(run: Run, suites: readonly Patch[]): readonly Edit[]
   return edits.length === 0 ? [] : [...edits, ...helpers.filter(isMissing)];
 }
 
-const recheck = branchVersion("recheck");
-
-/** Whether other units have already made the cases of a fix pass. */
-export function isFixed(duty: Duty, election: Election): boolean {
-  const passed = observationOf(election, recheck.key)?.suites.flatMap((one) => one.passed) ?? [];
-  return duty.kind === "fix" && duty.cases.every((name) => passed.includes(name));
-}
-
 /** The conformance test files that hold any of these failing cases. */
 export const suitesWith = ({ whole }: Run, cases: readonly string[]) =>
   (whole?.last.suites ?? []).flatMap((suite, n) =>
@@ -315,44 +279,3 @@ export const suitesWith = ({ whole }: Run, cases: readonly string[]) =>
       ? [suite]
       : [],
   );
-
-/** No ballot can excuse a change of behaviour. The tests in its patch are verified with it. */
-function acceptRefactoring(won: Winner): ElectionOutcome {
-  const [changed] = won.changed;
-  if (changed)
-    return blockElection(`it changes the result of ${clipText(changed.input, 200)}`, won.diff);
-  if (won.flags.length > 0) return blockElection(`it has the red flag ${won.flags[0]}`, won.diff);
-  const { code = [], tests = [] } = Object.groupBy(won.code, ({ path }) =>
-    isTestPath(path) ? "tests" : "code",
-  );
-  return { kind: "elected", won: { ...won, code, tests } };
-}
-
-/** The context of unit `i`, unchanged if it has no duty. */
-export function withDuty(run: Run, i: number, context: TransitionContext): TransitionContext {
-  const duty = dutyOf(run, context.unit);
-  if (!duty) return context;
-  const keepsBehaviour = ["cleanup", "refactoring", "threshold"].includes(duty.kind);
-  const rules = { ...context.rules, examples: [], ...(!keepsBehaviour && { scripts: 0 }) };
-  const decide = (election: Election): ElectionOutcome => {
-    if (duty.kind === "conformance") {
-      const round = roundOf(run, election);
-      // A finished round changes the plan, which `advanceDutyUnit` does.
-      return round.kind === "round" ? awaitTasks([]) : round;
-    }
-    const isRepeated = (run.units[i]?.attempt ?? 1) > 1;
-    if (duty.kind === "fix" && isRepeated && !observationOf(election, recheck.key)) {
-      return awaitTasks(
-        [],
-        [{ version: recheck, scripts: [], suites: suitesWith(run, duty.cases) }],
-      );
-    }
-    const result = decideUnit(election, rules);
-    if (result.kind !== "elected") return result;
-    // Every solution that counts has shown in its try that it fulfils the duty.
-    const won = { ...result.won, read: duty.kind === "readme" && !runsScripts(run) };
-    return duty.kind === "refactoring" ? acceptRefactoring(won) : { ...result, won };
-  };
-  // A fix may need a brief that declares existing tests outdated.
-  return { ...context, rules, decide, rebriefs: context.rebriefs && duty.kind === "fix" };
-}

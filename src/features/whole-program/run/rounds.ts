@@ -1,7 +1,7 @@
 // What a finished round does to the plan. The conformance unit waits for the units that it adds,
 // runs again, and is elected only when none of its tests fails.
 import type { Unit } from "../../../core/brief/brief.ts";
-import type { Winner } from "../../../core/election/winner.ts";
+import type { Winner } from "../../../core/election/outcome.ts";
 import { digest } from "../../../core/kernel.ts";
 import type { Run } from "../../../core/run/state.ts";
 import {
@@ -14,21 +14,10 @@ import {
 import { blockedPhase, electedPhase, type UnitPhase } from "../../../core/run/unit/state.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import type { Round } from "../model/conformance-round.ts";
-import { followUpUnits, isFixed, roundOf } from "./closing-units.ts";
+import { followUpUnits } from "./closing-units.ts";
 
 /** Rounds of added units before a person is asked. Each answer or retry allows one more. */
 const roundsMax = 3;
-
-/** The run after a sample or an observation entered the election of unit `i`. */
-export function advanceDutyUnit(run: Run, i: number): Run {
-  const [duty, phase] = [run.plan.units[i]?.duty, run.units[i]?.phase];
-  if (!duty || !phase) return run;
-  if (duty.kind === "cleanup" && phase.kind === "blocked") return skipUnit(run, i, phase.cause);
-  if (phase.kind !== "voting") return run;
-  if (isFixed(duty, phase.election)) return skipUnit(run, i, "another unit fixed its failures");
-  const round = duty.kind === "conformance" ? roundOf(run, phase.election) : null;
-  return round?.kind === "round" ? concludeRound(run, i, round) : run;
-}
 
 /** The program is right without a refactoring, so whatever blocks one only ends it. */
 export function skipBlockedRefactorings(run: Run): Run {
@@ -39,7 +28,7 @@ export function skipBlockedRefactorings(run: Run): Run {
   }, run);
 }
 
-function concludeRound(before: Run, i: number, last: Round): Run {
+export function concludeRound(before: Run, i: number, last: Round): Run {
   const { roundsLeft = roundsMax, upheld = [], rejected = [] } = before.whole ?? {};
   const whole = {
     last,
@@ -113,7 +102,7 @@ function waitForUnits(run: Run, i: number, added: readonly Unit[]): Run {
 }
 
 /** The unit ends without a change. The next round finds whatever it left undone. */
-function skipUnit(run: Run, i: number, because: string): Run {
+export function skipUnit(run: Run, i: number, because: string): Run {
   const { head } = run.branch;
   if (head === null) return run;
   const after = withUnitAndStatus(run, i, ({ pull, ...state }) => ({

@@ -5,6 +5,7 @@ import { machineClock } from "../../../../src/adapters/clock.ts";
 import {
   openRunFiles,
   readStoredJournal,
+  stateFile,
 } from "../../../../src/adapters/github/action/journal-files.ts";
 import {
   journalRef,
@@ -89,26 +90,35 @@ it("opens a state of format 1, but not in a copy of the repository", async () =>
     '"identities":[{"appId":15368,"login":"github-actions[bot]"}],"handled":{"comment:7:9":4},' +
     '"unsent":[[9,"Done."]],"days":{"2026-12-25":5},"app":{"login":"quorum[bot]","told":false}}';
   await save(null, [["state.json", text]]);
-  expect((await readStoredJournal(ref, 7)).state).toEqual(JSON.parse(text));
+  const { state } = await readStoredJournal(ref, 7);
+  // Earlier versions take only format 1, and so leave the journal alone from now on.
+  expect(state && JSON.parse(stateFile(state)[1])).toEqual({ ...JSON.parse(text), format: 2 });
   expect((await readStoredJournal(ref, 8)).state).toBeNull();
 });
 
 it("opens a state with the replies that earlier versions kept in it", async () => {
   const { ref, save } = await open();
   const lease = { job: "5.1", until: 2 };
-  const state = { format: 1, repository: 7, createdAt: 1, lease, since: 3, identities: [] };
+  const state = { repository: 7, createdAt: 1, lease, since: 3, identities: [] };
   const whole = { ...state, handled: {}, unsent: [], days: {} };
   const usage = { inputTokens: 1, outputTokens: 1, microUsd: 1 };
   const replies = { [`7/1-abcd ${key}`]: { digest: { kind: "refused", text: "No.", usage } } };
-  await save(null, [["state.json", JSON.stringify({ ...whole, replies })]]);
+  await save(null, [["state.json", JSON.stringify({ format: 1, ...whole, replies })]]);
   expect((await readStoredJournal(ref, 7)).state).toEqual(whole);
 });
 
-it.each(["{", '{"format":2}'])("refuses the state %s without changing it", async (text) => {
-  const { ref, save } = await open();
-  await save(null, [["state.json", text]]);
-  await expect(readStoredJournal(ref, 7)).rejects.toThrow(/damaged, or a newer version/);
-});
+const newerState =
+  '{"format":3,"repository":7,"createdAt":1,"lease":{"job":"5.1","until":2},"since":3,' +
+  '"identities":[],"handled":{},"unsent":[],"days":{}}';
+
+it.each(["{", '{"format":2}', newerState])(
+  "refuses the state %s without changing it",
+  async (text) => {
+    const { ref, save } = await open();
+    await save(null, [["state.json", text]]);
+    await expect(readStoredJournal(ref, 7)).rejects.toThrow(/damaged, or a newer version/);
+  },
+);
 
 it("keeps runs in order, and loads those that have ended only on request", async () => {
   const { ref, save } = await open();

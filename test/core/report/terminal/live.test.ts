@@ -6,19 +6,19 @@ import * as facts from "../../run/facts.ts";
 import * as story from "../story.ts";
 
 it("tells a run from the trigger to the final pull request", () => {
-  const lines = story.finished.map((event, i) =>
-    eventLine(event, story.told(story.finished.slice(0, i + 1))),
-  );
+  const lines = facts.journalOf(story.finished).map((step) => eventLine(...step));
   expect(lines.filter(Boolean).join("\n")).toMatchInlineSnapshot(`
     "run 42/7-k3fa: “Join two tables” on main at aaaaaaaaaaaa
     brief proposal 1: 2 units
-    brief ballot 1: approves 1 of 1 → brief elected, 2 units: u1, u2 ← u1
+    brief ballot 1: approves 1 of 1
+    brief elected, 2 units: u1, u2 ← u1
     branch quorum/7-k3fa is at aaaaaaaaaaaa
     u1 solution 1: version a, 1 changed line
     u1 solution 2: version a, 1 changed line
     u1 ran today's code: 2 calls
     u1 ran version a: 2 calls
-    u1 review 1: no objection → elected 2–0, changes 1 call
+    u1 review 1: no objection
+    u1 elected 2–0, changes 1 call
     u1 pushed bbbbbbbbbbbb onto aaaaaaaaaaaa
     u1 pull request #12 opened
     u1 CI on bbbbbbbbbbbb: pending (no check named test yet)
@@ -28,7 +28,8 @@ it("tells a run from the trigger to the final pull request", () => {
     u2 solution 2: version a, 1 changed line
     u2 ran today's code: 3 calls
     u2 ran version a: 3 calls
-    u2 review 1: no objection → elected 2–0, changes 2 calls
+    u2 review 1: no objection
+    u2 elected 2–0, changes 2 calls
     u2 pushed dddddddddddd onto cccccccccccc
     u2 pull request #13 opened
     u2 CI on dddddddddddd: green (test succeeded)
@@ -93,11 +94,15 @@ it("tells that one unit gets a new brief, and not that the run has one", () => {
     ...story.failing(),
     ...facts.briefed(facts.planOf(facts.unit("u1")), { unit: 0 }),
   ];
-  const lines = events.map((event) => eventLine(event, (run = facts.plus(run, event))));
+  const lines = events.flatMap((told) =>
+    facts.stepsOf(run, told).map(([event, after]) => eventLine(event, (run = after))),
+  );
   expect(lines.slice(3).join("\n")).toMatchInlineSnapshot(`
-    "u1 solution 4: spoiled (check): the test "sorts" fails → needs a new brief: 4 of 4 answers failed because the test "sorts" fails
+    "u1 solution 4: spoiled (check): the test "sorts" fails
+    u1 needs a new brief: 4 of 4 answers failed because the test "sorts" fails
     u1 proposal 1: 1 unit
-    u1 ballot 1: approves 1 of 1 → now at attempt 2"
+    u1 ballot 1: approves 1 of 1
+    u1 now at attempt 2"
   `);
 });
 

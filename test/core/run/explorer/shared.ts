@@ -5,6 +5,7 @@ import type { Event } from "../../../../src/core/run/event.ts";
 import { evolve } from "../../../../src/core/run/evolve.ts";
 import { allDueActions } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
+import { evolveAndDecide } from "../facts.ts";
 
 /** What an owner found out or did and has not recorded yet. */
 export interface Held {
@@ -70,7 +71,7 @@ export function after(run: Run, what: Held): Run {
   folds.set(run, known);
   const found = known.get(what);
   if (found) return found;
-  const fresh = canonical(what.events.reduce((r: Run, e) => evolve(r, e), run));
+  const fresh = canonical(what.events.reduce<Run>(evolveAndDecide, run));
   known.set(what, fresh);
   return fresh;
 }

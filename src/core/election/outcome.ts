@@ -1,0 +1,143 @@
+// What an election has come to, as the journal records it. Fields are stored, so they are never
+// renamed.
+import type { Round } from "../../features/whole-program/model/conformance-round.ts";
+import type { Brief } from "../brief/brief.ts";
+import type { Edit } from "../patch/edit.ts";
+import type { BlockedElection, DocsStatus, Mark, Patch } from "./election.ts";
+
+export type BriefOutcome =
+  /** `index`: its place among the usable proposals of its round. */
+  | {
+      readonly kind: "elected";
+      readonly brief: Brief;
+      readonly round: number;
+      readonly index: number;
+    }
+  | BlockedElection;
+
+export type UnitOutcome =
+  | { readonly kind: "elected"; readonly won: Winner }
+  | BlockedElection
+  /** The unit is no longer needed. */
+  | { readonly kind: "skipped"; readonly cause: string }
+  | Round;
+
+/** How the versions of a unit's code stood when they were last counted. */
+export interface Count {
+  /** Samples of code, spoiled ones included. */
+  readonly samples: number;
+  /** The key of the best version, even if that is out; null before any is judged. */
+  readonly leader: string | null;
+  readonly versions: readonly CountedVersion[];
+  /** The ballots' verdicts on what tells the versions apart. Only objections have a reason. */
+  readonly rulings: readonly Mark[];
+  /** What ballots refused, a line each. */
+  readonly faults: readonly string[];
+}
+
+interface CountedVersion {
+  readonly key: string;
+  /** The same for versions that behave alike; null where it is out. */
+  readonly class: string | null;
+  /** Those of its whole class. */
+  readonly votes: number;
+  /** The first thing that ballots refused in it. */
+  readonly fault?: string;
+}
+
+export const emptyCount: Count = {
+  samples: 0,
+  leader: null,
+  versions: [],
+  rulings: [],
+  faults: [],
+};
+
+/** An input whose result the winner changes. */
+export interface ChangedRow {
+  readonly input: string;
+  readonly today: string;
+  readonly after: string;
+  /**
+   * `asked` by the issue; `also`: not asked for, and accepted by all ballots; `doubted`: accepted
+   * by most; `refused` by most, and the repair failed.
+   */
+  readonly kind: "asked" | "also" | "doubted" | "refused";
+  /** The objection, for `doubted` and `refused`. */
+  readonly why: string;
+  /** The statements of its script that the call relies on; absent where it needs none. */
+  readonly setup?: readonly string[];
+}
+
+/** A call on which versions differ and the ballots accept each: the issue leaves it open. */
+export interface OpenResult {
+  readonly input: string;
+  readonly chosen: string;
+  readonly others: readonly string[];
+  readonly setup?: readonly string[];
+}
+
+export interface Behaviour {
+  readonly changed: readonly ChangedRow[];
+  /** Inputs that were tried and give the same as today. */
+  readonly unchanged: number;
+  /** What was refused in other versions and is right in this one; a line for each reason. */
+  readonly caught: readonly string[];
+  /** Objections to the winner that are about no changed row; a line each. */
+  readonly objections: readonly string[];
+  readonly open?: readonly OpenResult[];
+}
+
+export interface Winner
+  extends Behaviour, Pick<Patch, "summary" | "choices" | "stated" | "outdated"> {
+  readonly key: string;
+  readonly code: readonly Edit[];
+  readonly diff: string;
+  /** As in `Patch`. */
+  readonly withheld?: string;
+  readonly generation?: NonNullable<Patch["generation"]>;
+  readonly tests: readonly Edit[];
+  /** Names of the new tests, which every verification demands. */
+  readonly cases: readonly string[];
+  /** Present if it answers remarks of reviewers. */
+  readonly notes?: { readonly code: Patch["notes"]; readonly tests: Patch["notes"] };
+  /** Changed lines of code. */
+  readonly lines: number;
+  readonly votes: number;
+  readonly runnerUp: number;
+  /** Samples of code that were drawn, and how many texts were among them. */
+  readonly samples: number;
+  readonly versions: number;
+  /** By the index of their model: samples that voted for its class, and those that did not. */
+  readonly agreed: readonly number[];
+  readonly disagreed: readonly number[];
+  readonly repaired: boolean;
+  /** An example of the brief gives another result than the brief says. */
+  readonly departs: boolean;
+  readonly departures?: readonly Departure[];
+  /** As in `Observation`. */
+  readonly unreached?: readonly string[];
+  /**
+   * It was only read by ballots: no test fails without it or, lacking tests, no script shows it.
+   */
+  readonly read: boolean;
+  /** Flags that ask for a person at the gate, and those that are only shown. */
+  readonly flags: readonly string[];
+  readonly warned: readonly string[];
+  readonly flagged?: NonNullable<Patch["flagged"]>;
+  readonly docs?: DocsStatus;
+}
+
+/** The flags of a winner that could not be repaired: it breaks a call, or misses the issue. */
+export const [regressionFlag, unmetFlag] = ["regression", "unmet"] as const;
+
+/** An example of the brief for which a version gives another result. */
+export interface Departure {
+  readonly call: string;
+  readonly today: string;
+  readonly result: string;
+  /** Empty where the brief says that the result stays. */
+  readonly expected: string;
+  /** A ballot objected to the result. */
+  readonly isDoubted?: true;
+}

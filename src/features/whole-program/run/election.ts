@@ -1,0 +1,94 @@
+// How the election of a unit with a duty differs from the usual one.
+import type { Duty } from "../../../core/brief/brief.ts";
+import {
+  countUnit,
+  type CountedElection,
+  type ElectionRules,
+} from "../../../core/election/decide.ts";
+import {
+  awaitTasks,
+  blockElection,
+  observationOf,
+  type Election,
+} from "../../../core/election/election.ts";
+import { emptyCount, type UnitOutcome, type Winner } from "../../../core/election/outcome.ts";
+import { panelOf } from "../../../core/election/samples.ts";
+import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { branchVersion, decideRound } from "../model/conformance-round.ts";
+import {
+  dutyOf,
+  hasLeadAuthor,
+  runsScripts,
+  scriptedRequirements,
+  suitesWith,
+  testBatches,
+} from "./closing-units.ts";
+
+/** Null if unit `i` has no duty. */
+export function countDutyElection(
+  run: Run,
+  i: number,
+  election: Election,
+  usual: ElectionRules,
+): CountedElection | null {
+  const duty = dutyOf(run, run.plan.units[i]);
+  if (!duty) return null;
+  const early =
+    duty.kind === "conformance" ? roundOf(run, election) : recheckFix(run, i, duty, election);
+  if (early) return { outcome: early, count: emptyCount };
+  const keepsBehaviour = ["cleanup", "refactoring", "threshold"].includes(duty.kind);
+  const rules = { ...usual, examples: [], ...(!keepsBehaviour && { scripts: 0 }) };
+  const { outcome, count } = countUnit(election, rules);
+  if (outcome.kind === "open") return { outcome, count };
+  if (outcome.kind === "blocked") {
+    // After a person's answer, such a unit is solved again.
+    const { among: _among, ...blocked } = outcome;
+    return { outcome: blocked, count };
+  }
+  // Every solution that counts has shown in its try that it fulfils the duty.
+  const won = { ...outcome.won, read: duty.kind === "readme" && !runsScripts(run) };
+  return {
+    outcome: duty.kind === "refactoring" ? acceptRefactoring(won) : { ...outcome, won },
+    count,
+  };
+}
+
+const roundOf = (run: Run, election: Election) =>
+  decideRound(election, {
+    batches: testBatches(run).length,
+    measures: scriptedRequirements(run).length,
+    ballots: panelOf(run.started.config.vote.ballots),
+    reviewsStructure: run.started.reviewsStructure === true,
+    hasLead: hasLeadAuthor(run),
+    last: run.whole?.last,
+  });
+
+/** Before a fix is tried again, its cases are run: other units may have made them pass. */
+function recheckFix(
+  run: Run,
+  i: number,
+  duty: Duty,
+  election: Election,
+): CountedElection["outcome"] | null {
+  if (duty.kind !== "fix" || run.units[i]?.attempt === 1) return null;
+  const version = branchVersion("recheck");
+  const passed = observationOf(election, version.key)?.suites.flatMap((one) => one.passed);
+  if (!passed)
+    return awaitTasks([], [{ version, scripts: [], suites: suitesWith(run, duty.cases) }]);
+  const isFixed = duty.cases.every((name) => passed.includes(name));
+  return isFixed ? { kind: "skipped", cause: "another unit fixed its failures" } : null;
+}
+
+/** No ballot can excuse a change of behaviour. The tests in its patch are verified with it. */
+function acceptRefactoring(won: Winner): UnitOutcome {
+  const [changed] = won.changed;
+  if (changed)
+    return blockElection(`it changes the result of ${clipText(changed.input, 200)}`, won.diff);
+  if (won.flags.length > 0) return blockElection(`it has the red flag ${won.flags[0]}`, won.diff);
+  const { code = [], tests = [] } = Object.groupBy(won.code, ({ path }) =>
+    isTestPath(path) ? "tests" : "code",
+  );
+  return { kind: "elected", won: { ...won, code, tests } };
+}

@@ -1,0 +1,26 @@
+// A rule of the election can change without changing what any stored journal means.
+import { execFile } from "node:child_process";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { expect, it } from "vitest";
+import { readings } from "./readings.ts";
+
+const usual = await readings();
+
+it.each([
+  [
+    "the worst version wins",
+    "classes-and-ties.ts",
+    "toSorted((a, b) => a.rank",
+    "toSorted((b, a) => a.rank",
+  ],
+  ["a winner needs a further vote", "stop-rule.ts", "lacking <= 0", "lacking <= -1"],
+  ["a brief needs a further approval", "briefs.ts", "approvals >= needed", "approvals > needed"],
+])("replays every stored journal as before if %s", async (_, file, text, replacement) => {
+  const changes = JSON.stringify([[`src/core/election/${file}`, text, replacement]]);
+  const program = join(import.meta.dirname, "other-rules.ts");
+  const { stdout } = await promisify(execFile)(process.execPath, [program, changes]);
+  const changed: typeof usual = JSON.parse(stdout);
+  expect(changed.recounts).not.toEqual(usual.recounts);
+  expect(changed.stored).toEqual(usual.stored);
+});
