@@ -10,14 +10,21 @@ const usual = await readings();
 it.each([
   [
     "the worst version wins",
-    "classes-and-ties.ts",
+    "election/classes-and-ties.ts",
     "toSorted((a, b) => a.rank",
     "toSorted((b, a) => a.rank",
   ],
-  ["a winner needs a further vote", "stop-rule.ts", "lacking <= 0", "lacking <= -1"],
-  ["a brief needs a further approval", "briefs.ts", "approvals >= needed", "approvals > needed"],
+  ["a winner needs a further vote", "election/stop-rule.ts", "lacking <= 0", "lacking <= -1"],
+  [
+    "a brief needs a further approval",
+    "election/briefs.ts",
+    "approvals >= needed",
+    "approvals > needed",
+  ],
+  ["the settings ask for a further vote", "run/begin.ts", "vote.unanimous,", "vote.unanimous + 1,"],
+  ["an answer drops the script", "election/election.ts", '"tests", "script"]', '"tests"]'],
 ])("replays every stored journal as before if %s", async (_, file, text, replacement) => {
-  const changes = JSON.stringify([[`src/core/election/${file}`, text, replacement]]);
+  const changes = JSON.stringify([[`src/core/${file}`, text, replacement]]);
   const program = join(import.meta.dirname, "other-rules.ts");
   const { stdout } = await promisify(execFile)(process.execPath, [program, changes]);
   const changed: typeof usual = JSON.parse(stdout);

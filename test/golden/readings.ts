@@ -24,7 +24,8 @@ async function readingOf(name: string) {
   const { polls } = await makeFold(archive, 1, () => false).fold(head);
   return {
     status: statusLine(run),
-    state: digest(JSON.stringify(run)),
+    // The stop rule is that of the elections to come.
+    state: digest(JSON.stringify({ ...run, rule: null })),
     audit: digest(JSON.stringify([...auditFiles(run, steps)])),
     elections: [...polls.values()].map(({ id, result }) => `${id}: ${result?.words}`),
   };

@@ -148,6 +148,8 @@ export interface Poll {
   /** Kept only for the election that somebody looks at. */
   election?: Election;
   decided?: ElectionResult;
+  /** The run after its latest entry, for an election that was abandoned without an outcome. */
+  lastOpenIn?: Run;
 }
 
 export type Polls = Map<string, Poll>;
@@ -172,7 +174,7 @@ interface Step {
 }
 
 /** Enters one event. @param focus the election whose samples and observations are kept. */
-function notePoll(polls: Polls, { before, event, used }: Step, focus: string): void {
+function notePoll(polls: Polls, { before, event, after, used }: Step, focus: string): void {
   if (event.kind !== "called" && event.kind !== "answered" && event.kind !== "observed") return;
   const index = event.unit;
   const state = index === null ? undefined : before.units[index];
@@ -195,6 +197,7 @@ function notePoll(polls: Polls, { before, event, used }: Step, focus: string): v
   // After a person's choice, an election begins with the solutions of the one that asked.
   const open = isPollOpen(before, poll) ? electionPhaseOf(state)?.election : undefined;
   poll.election = recordElectionEntry(open ?? poll.election ?? emptyElection, entry);
+  if (isPollOpen(after, poll)) poll.lastOpenIn = after;
 }
 
 function pollOf(polls: Polls, unit: string | null, attempt: number, of: Poll["of"]): Poll {

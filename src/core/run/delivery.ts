@@ -2,7 +2,7 @@
 // unit is ever on that branch, so the gate cannot pass it and Quorum cannot merge it.
 import { awaitsCi } from "../gate/ci-passed-or-failed.ts";
 import { digest, memoizeWeakly, type Sha } from "../kernel.ts";
-import { actions, keyOf, type Action, type TimedAction } from "./action.ts";
+import { actions, isDeliveryKey, keyOf, type Action, type TimedAction } from "./action.ts";
 import { bestEarlyAnswer, bestEarlySolution, bestResultOf } from "./best-result.ts";
 import type { DeliveredPart, DeliveryEvent, EarlySolution, Event } from "./event.ts";
 import type { BestResult } from "./result-evidence.ts";
@@ -144,9 +144,14 @@ export function deliveryFailureOf(run: Run): string | null {
   return run.retries.get(keyOf(action))?.because ?? null;
 }
 
+/** A failure leaves elections open. Later rules must not choose another draft from them. */
+const isFinal = (run: Run): boolean =>
+  run.phase.kind === "failed" && isHalted(run) && ![...run.retries.keys()].some(isDeliveryKey);
+
 /** The open draft, unless the run has got further since it was written. */
 export const currentDeliveryOf = (run: Run): Delivery | null =>
-  run.delivery?.standing === "open" && run.delivery.key === deliverableOf(run)?.key
+  run.delivery?.standing === "open" &&
+  (isFinal(run) || run.delivery.key === deliverableOf(run)?.key)
     ? run.delivery
     : null;
 

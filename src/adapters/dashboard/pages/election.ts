@@ -226,11 +226,11 @@ function versionSections(run: Run, index: number, poll: Poll): HtmlValue {
   ];
 }
 
-/** An election that has ended is shown as it was recorded. Only an open one is counted. */
+/** A decided election is shown as it was recorded. Only one without an outcome is counted. */
 function standingOf(run: Run, index: number, poll: Poll): Standing {
   const { election = emptyElection, decided } = poll;
   const ended = decided?.of === "code" ? decided : null;
-  const counted = ended ?? (isPollOpen(run, poll) ? countElection(run, index) : null);
+  const counted = ended ?? countElection(poll.lastOpenIn ?? run, index);
   const patches = election.samples.flatMap(({ answer }) => (answer.kind === "code" ? answer : []));
   const winner = ended?.outcome.kind === "elected" ? ended.outcome.won.key : null;
   return { count: counted?.count ?? emptyCount, versions: distinctPatches(patches), winner };

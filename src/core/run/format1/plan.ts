@@ -8,6 +8,7 @@ import {
   failedCheckFlag,
   originOf,
   standingOfTally,
+  stopRuleOf,
   type ClassId,
   type Standing,
   type StopRule,
@@ -174,8 +175,11 @@ export function countChoice(
     return text === undefined ? { kind: "blocked", cause } : { kind: "elected", text };
   };
   if (valid.length === 0) return { kind: "blocked", cause: "all proposals were spoiled" };
-  if (new Set(valid).size === 1 && valid.length >= run.rule.unanimous) return elected(valid[0]);
-  const end = endOf(standingsAfterEachVote(run, { ...run.rule, discardsFrom: 0 }, choice.choose));
+  if (new Set(valid).size === 1 && valid.length >= stopRuleOf(run.started).unanimous)
+    return elected(valid[0]);
+  const end = endOf(
+    standingsAfterEachVote(run, { ...stopRuleOf(run.started), discardsFrom: 0 }, choice.choose),
+  );
   if (end?.kind === "elected") return elected(end.class);
   return end ? { kind: "blocked", cause: "the ballots did not agree" } : { kind: "open", choice };
 }

@@ -2,6 +2,7 @@
 // an event of a later attempt that the earlier one failed. Only that a unit is blocked has no event
 // of its own; that is inferred from its last votes, and any later event corrects it.
 import { emptyElection } from "../../election/election.ts";
+import { stopRuleOf } from "../format2/stop-rule.ts";
 import { emptyChoice, type OldUnitProgress, type Run } from "../state.ts";
 import { restartUnit } from "../unit/attempts.ts";
 import { releaseDependents, startReadyUnits, withUnit, withUnitPlan } from "../unit/plan.ts";
@@ -109,7 +110,12 @@ function outcomeOf(run: OldRun, known: OldUnitProgress) {
       return behaviour === undefined ? vote : { ...vote, class: behaviour };
     });
     const end = endOf(
-      standingsAfterEachVote(run, { ...run.rule, discardsFrom: 0, scatterMax: 0 }, alike, failed),
+      standingsAfterEachVote(
+        run,
+        { ...stopRuleOf(run.started), discardsFrom: 0, scatterMax: 0 },
+        alike,
+        failed,
+      ),
     );
     const against = end?.kind === "elected" && checks.some((c) => c.doubt?.behaviour === end.class);
     if (against) return "contradicted";
@@ -123,7 +129,8 @@ function countOf(
   { votes, runoff }: OldUnitProgress,
   failed: readonly (string | null)[],
 ) {
-  const { rule, format1, started } = run;
+  const { format1, started } = run;
+  const rule = stopRuleOf(started);
   if (runoff.length > 0) {
     const end = endOf(standingsAfterEachVote(run, { ...rule, scatterMax: 0 }, runoff));
     const won = end?.kind === "elected" && end.class !== "none" && !format1.cautious;

@@ -21,7 +21,10 @@ export function readFormat2(run: Run, event: Event, route: Route): Run {
   if (event.kind === "formatRaised") return upgradeToFormat3(run);
   const entered = route(withoutOutdatedSolutions(run, event, route), withTypedCause(event));
   const decided = impliedOutcome(run, event, entered);
-  return decided ? rebriefIfLarge(run, route(entered, decided), decided) : entered;
+  if (!decided) return entered;
+  const after = route(entered, decided);
+  if (decided.of === "brief") return after;
+  return rebriefIfLarge(entered, keepUnjudged(entered, after, decided.unit), decided.unit);
 }
 
 /**
@@ -54,8 +57,17 @@ export function impliedOutcome(before: Run, event: Event, run: Run): EventOf<"de
   return null;
 }
 
-function rebriefIfLarge(before: Run, run: Run, { unit, of }: EventOf<"decided">): Run {
-  if (unit === null || of === "brief" || switchesOf(run).keepsLarge) return run;
+/** The samples with which the next election began, after a person had answered the question. */
+function keepUnjudged(before: Run, run: Run, unit: number): Run {
+  const [ended, phase] = [electionPhaseOf(before.units[unit])?.election, run.units[unit]?.phase];
+  if (!ended || phase?.kind !== "blocked" || !phase.unjudged) return run;
+  const samples = ended.samples.filter(({ role }) => ["code", "tests", "script"].includes(role));
+  const unjudged = { ...phase.unjudged, election: { ...ended, samples } };
+  return withUnit(run, unit, (state) => ({ ...state, phase: { ...phase, unjudged } }));
+}
+
+function rebriefIfLarge(before: Run, run: Run, unit: number): Run {
+  if (switchesOf(run).keepsLarge) return run;
   const state = run.units[unit];
   const won = winnerOf(state);
   if (!state || !won?.flags.includes("large") || won.samples === 0) return run;
