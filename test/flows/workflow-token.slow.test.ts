@@ -31,8 +31,10 @@ const reaches = (s: Stage, phase: string) => until(phase, () => s.run()?.phase.k
 
 /** Waits until the status comment asks for approval on the nth pull request. */
 async function asked(s: Stage, nth: number) {
-  await until(`pull request ${nth}`, async () => (await s.pulls()).length > nth);
-  const pull = (await s.pulls())[nth];
+  // A run that was blocked may open the draft of its best result first.
+  const pulls = async () => (await s.pulls()).filter(({ head }) => !head.ref.endsWith(".draft"));
+  await until(`pull request ${nth}`, async () => (await pulls()).length > nth);
+  const pull = (await pulls())[nth];
   if (!pull) throw new Error("no pull request");
   const status = await s.told(s.number, `/pull/${pull.number}) and select ${button}`);
   const gate = async () => await s.check(pull.head.sha, "quorum/gate");

@@ -5,6 +5,7 @@ import type { Health } from "../../../src/engine/dashboard-ports.ts";
 import { registerSecrets } from "../../../src/engine/secrets.ts";
 import * as story from "../../core/report/story.ts";
 import { patch } from "../../core/run/answers.ts";
+import { journalOf } from "../../core/run/facts.ts";
 import { alarming, soothing } from "../../features/risk/models.ts";
 import { eventsOf, names } from "../../golden/golden.ts";
 import { add, stage } from "./stage.ts";
@@ -76,7 +77,11 @@ it("lists what waits by review risk", async () => {
       const answer = { ...event.sample.answer, ...patch("a", "a.js"), flags: ["capability"] };
       return { ...event, sample: { ...event.sample, answer } };
     });
-    add(journal, events, { issue: i + 1, title: `Change ${i}` }).play();
+    add(
+      journal,
+      journalOf(events).map(([event]) => event),
+      { issue: i + 1, title: `Change ${i}` },
+    ).play();
   }
   expect((await get("/waiting")).text).toMatch(
     /Change 1 .*risk: 99th percentile.* Change 0 .* Change 2 .*risk: 0th percentile/,
