@@ -1,5 +1,10 @@
-import { delimiter, dirname } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { defineConfig } from "vitest/config";
+
+// Node then strips the types of a file once for all workers, and for the processes that they start.
+process.env["NODE_COMPILE_CACHE"] ??= join(import.meta.dirname, "node_modules/.cache/compiled");
+// Workers grow large, and each process that one starts copies its page table. Huge pages shrink it.
+process.env["GLIBC_TUNABLES"] = "glibc.malloc.hugetlb=1";
 
 export default defineConfig({
   test: {

@@ -11,6 +11,8 @@ afterAll(() => nock.restore());
 
 /** Processes that tests start must stay offline too. */
 Object.assign(process.env, offline);
+/** They are small, so the huge pages of vitest.config.ts would slow them down. */
+delete process.env["GLIBC_TUNABLES"];
 
 /** A property that fails fails again. */
 fc.configureGlobal({ seed: 251109030 });

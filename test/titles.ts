@@ -1,4 +1,4 @@
-// Checks that a link in a checklist of this folder names a test that exists.
+// Checks that a link in a checklist of this folder names a test that every run of CI has.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseSync } from "oxc-parser";
@@ -14,7 +14,9 @@ function titlesIn(file: string): readonly string[] {
     const given: unknown[] = Array.isArray(node["arguments"]) ? node["arguments"] : [];
     const [title] = given;
     const isTest = /^(?:it|describe|suite|real)\b/.test(text.slice(node.start, node.start + 9));
-    return isTest && given.length > 1 && isNode(title) ? text.slice(title.start, title.end) : [];
+    if (!isTest || given.length < 2 || !isNode(title)) return [];
+    const isFullOnly = text.slice(node.start, title.start).includes("isFull");
+    return isFullOnly ? [] : text.slice(title.start, title.end);
   });
 }
 

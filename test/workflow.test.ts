@@ -25,6 +25,7 @@ const shape = z.strictObject({
         z.strictObject({
           name: z.string().optional(),
           id: z.string().optional(),
+          if: z.string().optional(),
           uses: z.string().optional(),
           run: z.string().optional(),
           with: mapping.optional(),
@@ -83,7 +84,7 @@ describe("release.yml", () => {
   it("releases only by hand and after the tests", () => {
     expect(Object.keys(on)).toEqual(["workflow_dispatch"]);
     expect(release?.steps.slice(-4, -1)).toEqual(
-      [".ci/run", "npm run verify:deploy", "npm run release"].map((run) => ({ run })),
+      [".ci/run --full", "npm run verify:deploy", "npm run release"].map((run) => ({ run })),
     );
     expect(publish?.needs).toBe("release");
   });
@@ -119,8 +120,13 @@ describe("release.yml", () => {
   });
 });
 
-it("ends with what everybody runs", () => {
-  expect(workflow("test.yml").steps.at(-1)?.run).toBe(".ci/run");
+it("ends with what everybody runs, and each night with everything", () => {
+  const { on, steps } = workflow("test.yml");
+  expect(on["schedule"]).toEqual([{ cron: expect.stringMatching(/^\d+ \d+ \* \* \*$/u) }]);
+  expect(steps.slice(-2)).toEqual([
+    { if: "github.event_name != 'schedule'", run: ".ci/run" },
+    { if: "github.event_name == 'schedule'", run: ".ci/run --full" },
+  ]);
   expect(read(".ci/run")).toMatch(/^npm ci\nnpm test$/m);
 });
 

@@ -21,7 +21,7 @@ jobs:
           persist-credentials: false
       # Ubuntu's AppArmor profile keeps bubblewrap from making user namespaces.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/run
+      - run: .ci/run --full
       - run: npm run verify:deploy
       - run: npm run release
       # Without --force, so a published tag never moves.

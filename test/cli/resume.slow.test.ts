@@ -22,6 +22,7 @@ import { writeInputs } from "../../src/cli/resume.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { holdingServer } from "../adapters/models/holding.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
+import { isFull } from "../full.ts";
 import { top } from "../tidy/source.ts";
 import { until } from "../until.ts";
 import * as halves from "./halves.ts";
@@ -195,7 +196,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     busyMs,
   );
 
-  it(
+  it.runIf(isFull)(
     "by SIGINT or SIGTERM aborts the model call in flight and sends none that is queued",
     { timeout: busyMs },
     async ({ onTestFinished }) => {
@@ -231,7 +232,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     },
   );
 
-  it(
+  it.runIf(isFull)(
     "by a full disk says so and ends; with room the same command resumes",
     async () => {
       const disk = path("disk");

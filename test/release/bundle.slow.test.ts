@@ -17,6 +17,7 @@ import { privateRegistry, scratch } from "../adapters/sandbox/install/registry.t
 import { token } from "../cli/ci/server.ts";
 import { book, git, issue, repository, rightCode, write } from "../cli/halves.ts";
 import { makeReader } from "../flows/reader.ts";
+import { isFull } from "../full.ts";
 import { repository as name, root, setStage } from "../lab/forge/stage.ts";
 import { offline } from "../offline.ts";
 import { top } from "../tidy/source.ts";
@@ -56,7 +57,7 @@ async function errorsIn(folder: string, text: string): Promise<unknown> {
   return answer.read?.errors;
 }
 
-it("takes a labelled issue to a verified pull request", async () => {
+it.runIf(isFull)("takes a labelled issue to a verified pull request", async () => {
   const [folder, registry, books] = [await unpackedTag(), await privateRegistry(), scratch()];
   const licences = readFileSync(join(folder, "bundle/LICENSES.txt"), "utf8");
   expect(licences).toContain(`oxc-parser ${manifest.dependencies["oxc-parser"]} (MIT)\n\nMIT`);
@@ -108,14 +109,17 @@ it("takes a labelled issue to a verified pull request", async () => {
   expect(registry.requests).not.toEqual([]);
 });
 
-it("checks a shallow merge commit as a step, with a token that only reads", async () => {
-  const step = await runCheckStep(await unpackedTag(), breaking);
-  expect(step, step.log).toMatchObject({ code: 1, output: "verdict=regression\n", errors: "" });
-  expect(step.commands).toEqual([
-    expect.stringMatching(/^::error title=Quorum%3A 1 regression::/u),
-    expect.stringMatching(/^::error line=3,title=Regression,file=a%2Cb%3A%3Ac\.js::.*100%25/u),
-  ]);
-  expect(step.summary).toMatch(/^### Quorum: 1 regression\n[^]*initial\(""\)/u);
-  expect(step.log).toMatch(/withheld from tests, because it holds a secret: .*install\.log/u);
-  expect([step.server.refused, step.log.includes(token)]).toEqual([[], false]);
-});
+it.runIf(isFull)(
+  "checks a shallow merge commit as a step, with a token that only reads",
+  async () => {
+    const step = await runCheckStep(await unpackedTag(), breaking);
+    expect(step, step.log).toMatchObject({ code: 1, output: "verdict=regression\n", errors: "" });
+    expect(step.commands).toEqual([
+      expect.stringMatching(/^::error title=Quorum%3A 1 regression::/u),
+      expect.stringMatching(/^::error line=3,title=Regression,file=a%2Cb%3A%3Ac\.js::.*100%25/u),
+    ]);
+    expect(step.summary).toMatch(/^### Quorum: 1 regression\n[^]*initial\(""\)/u);
+    expect(step.log).toMatch(/withheld from tests, because it holds a secret: .*install\.log/u);
+    expect([step.server.refused, step.log.includes(token)]).toEqual([[], false]);
+  },
+);

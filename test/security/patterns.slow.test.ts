@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { expect, it } from "vitest";
 import { z } from "zod";
+import { isFull, recentChanges } from "../full.ts";
 import { top } from "../tidy/source.ts";
 
 const recheck: { check(source: string, flags: string, limits: object): Promise<unknown> } =
@@ -54,10 +55,13 @@ it.each(["^(a+)+$", "^(a|a)*$", "a*b?a*$", String.raw`^(?=a)(\w+\s?)*$`, "(?<!b)
 );
 
 const printed = execFileSync(process.execPath, ["test/security/patterns.ts"], { cwd: top });
+const isRecent = recentChanges();
 const patterns = z
   .array(z.object({ source: z.string(), flags: z.string(), at: z.string() }))
   .min(1000)
-  .parse(JSON.parse(printed.toString()));
+  .parse(JSON.parse(printed.toString()))
+  // A pattern keeps its verdict until it is changed.
+  .filter(({ at }) => isFull || isRecent(at.replace(/:.*/u, "")));
 const folders = ["src/languages", "src/core/red-flags", "src"];
 const folderOf = (at: string) => folders.find((folder) => at.startsWith(folder));
 

@@ -70,8 +70,12 @@ function parse(file: string): Source {
   return { file, lines: text.split("\n"), imports, comments: said, nodes: nodesBelow(program) };
 }
 
-export const lineAt = (text: string, offset: number): number =>
-  text.slice(0, offset).split("\n").length;
+export function lineAt(text: string, offset: number): number {
+  let line = 1;
+  for (let at = text.indexOf("\n"); at >= 0 && at < offset; at = text.indexOf("\n", at + 1))
+    line += 1;
+  return line;
+}
 
 /** A node of the syntax tree; its other fields are read by name. */
 export interface Node {

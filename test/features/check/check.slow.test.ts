@@ -11,6 +11,7 @@ import type { CheckAgent } from "../../../src/features/check/engine/context.ts";
 import type { WrittenProbe } from "../../../src/features/check/model.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
+import { isFull } from "../../full.ts";
 import { sharingJobs, withLessPatience } from "../sharing.ts";
 
 type Files = Readonly<Record<string, string>>;
@@ -178,7 +179,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     expect(await check(broken, library)).toMatchObject({ verdict: "passed", notes });
   });
 
-  it("finds a hang, and its line among many edits", async () => {
+  it.runIf(isFull)("finds a hang, and its line among many edits", async () => {
     const constants = (n: number) =>
       Array.from({ length: 12 }, (_, i) => `const a${i} = ${n};\n\n`).join("");
     const hanging = source("while (!text) {} return text.charAt(0).toUpperCase();");

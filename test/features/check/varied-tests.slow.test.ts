@@ -11,6 +11,7 @@ import { checkTitle } from "../../../src/features/check/report.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { variedFolder } from "../../../src/languages/varied-tests.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
+import { isFull } from "../../full.ts";
 
 const sandbox = isolates ? await opened() : null;
 afterAll(() => sandbox?.close());
@@ -154,7 +155,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     ]);
   });
 
-  it.each([
+  it.runIf(isFull).each([
     ["index.js", false],
     ["built.js", true],
   ])("that import %s wait for a slow build: %s", async (file, isBuilt) => {
@@ -403,7 +404,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(found).toEqual(["regression: lib.load()"]);
   });
 
-  it("go on after a Python test that awaits forever", async () => {
+  it.runIf(isFull)("go on after a Python test that awaits forever", async () => {
     const { findings, crashes } = await inPython(
       "import asyncio, sys\nasync def wait():\n" +
         "    await asyncio.sleep(«0|99 * ('quorum_observe' in sys.modules)»)\n    return 1\n" +
@@ -467,19 +468,22 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(found).toEqual(['regression: require("./index.js").f(false)']);
   });
 
-  it("give a turn to a test that names the change, behind tests that use up the time", async () => {
-    const slow = [1, 2, 3].map(
-      (n) =>
-        `    def test_a${n}(self):\n        import time; time.sleep(3.5 * ("_quorum" in globals()))\n`,
-    );
-    const { found } = await inPython(
-      "def initial(text):\n    return text[«:1|0»]\n",
-      `${slow.join("")}    def test_z(self):\n        assert shop.initial("ab") == "a"\n`,
-    );
-    expect(found).toEqual(['regression: shop.initial("")']);
-  });
+  it.runIf(isFull)(
+    "give a turn to a test that names the change, behind tests that use up the time",
+    async () => {
+      const slow = [1, 2, 3].map(
+        (n) =>
+          `    def test_a${n}(self):\n        import time; time.sleep(3.5 * ("_quorum" in globals()))\n`,
+      );
+      const { found } = await inPython(
+        "def initial(text):\n    return text[«:1|0»]\n",
+        `${slow.join("")}    def test_z(self):\n        assert shop.initial("ab") == "a"\n`,
+      );
+      expect(found).toEqual(['regression: shop.initial("")']);
+    },
+  );
 
-  it("compare a Python program that a test starts", async () => {
+  it.runIf(isFull)("compare a Python program that a test starts", async () => {
     const { verdict, coverage } = await inPython(
       "def main():\n    print(«2|1 + 1»)\n\nif __name__ == '__main__':\n    main()\n",
       "    def test_main(self):\n        import subprocess, sys\n" +

@@ -9,6 +9,7 @@ import { holdVote } from "../../../src/features/vote/engine/vote.ts";
 import { voteText } from "../../../src/features/vote/report/terminal.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
+import { isFull } from "../../full.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -125,21 +126,27 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect(voteText(result)).toMatch(/\nWinner: right$/u);
   });
 
-  it("lets no candidate refuse a rival by a test that pins today's fault", async () => {
-    const result = await vote({
-      narrow: { ...narrow, ...testOf("pin", -1.5, -1), ...testOf("pin2", -3.5, -3) },
-      right: { ...right, ...testOf("other", -1.5, -2) },
-    });
-    expect([result.winner, ...result.standings]).toEqual([null, "open", "open"]);
-  });
+  it.runIf(isFull)(
+    "lets no candidate refuse a rival by a test that pins today's fault",
+    async () => {
+      const result = await vote({
+        narrow: { ...narrow, ...testOf("pin", -1.5, -1), ...testOf("pin2", -3.5, -3) },
+        right: { ...right, ...testOf("other", -1.5, -2) },
+      });
+      expect([result.winner, ...result.standings]).toEqual([null, "open", "open"]);
+    },
+  );
 
-  it("takes a test for outdated that each candidate rewrites in its own way", async () => {
-    const { standings } = await vote({
-      up: { ...code("return Math.ceil(n);"), ...testOf("old", 2.4, 3) },
-      exact: { ...code("return n;"), ...testOf("old", 2.4, 2.4) },
-    });
-    expect(standings).toEqual(["open", "open"]);
-  });
+  it.runIf(isFull)(
+    "takes a test for outdated that each candidate rewrites in its own way",
+    async () => {
+      const { standings } = await vote({
+        up: { ...code("return Math.ceil(n);"), ...testOf("old", 2.4, 3) },
+        exact: { ...code("return n;"), ...testOf("old", 2.4, 2.4) },
+      });
+      expect(standings).toEqual(["open", "open"]);
+    },
+  );
 
   it("elects nobody without a model if nothing shows a change", async () => {
     const { winner, because } = await vote({

@@ -4,6 +4,7 @@ import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
 import { readFailure, toOutsideError } from "../../../src/adapters/github/api/errors.ts";
 import { makeOctokit } from "../../../src/adapters/github/api/request.ts";
+import { inRotation, isFull } from "../../full.ts";
 import type { Pull } from "../reader.ts";
 import { name, tearDown } from "../stage.ts";
 import { minute, virtualStage, type VirtualStage } from "../virtual.ts";
@@ -147,7 +148,15 @@ it.each(Object.entries(faults).filter(([named]) => /^(?:reset|timeout)/.test(nam
 
 const distinct = Object.entries(faults).filter(([named]) => !alike.includes(named));
 
-it.each(distinct)("every operation meets %s", async (_name, fault) => {
+const rotating = Object.entries(stories).flatMap(([title, story], i) =>
+  inRotation(distinct, i).map(([named, fault]) => ({ title, story, named, fault })),
+);
+
+it.skipIf(isFull).each(rotating)("the story $title meets $named", async ({ story, fault }) => {
+  expect(await play(story, fault)).not.toEqual([]);
+});
+
+it.runIf(isFull).each(distinct)("every operation meets %s", async (_name, fault) => {
   const fired: string[] = [];
   for (const story of Object.values(stories)) fired.push(...(await play(story, fault)));
   expect([...new Set(fired)].toSorted()).toEqual(operationsInSource());

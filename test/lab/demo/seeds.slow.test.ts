@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { expect, it } from "vitest";
 import { packageFile } from "../../../src/core/package-files.ts";
+import { isFull } from "../../full.ts";
 
 function demo(seeds: string) {
   const args = [packageFile("bin/quorum.js"), "demo", "--seeds", seeds];
@@ -9,7 +10,7 @@ function demo(seeds: string) {
   return spawnSync(process.execPath, args, { env, encoding: "utf8" });
 }
 
-it(
+it.runIf(isFull)(
   "merges no wrong unit on seed 77, where one ballot overlooks a crash",
   { timeout: 300_000 },
   () => {

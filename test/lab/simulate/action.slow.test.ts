@@ -5,6 +5,7 @@ import { expect, it } from "vitest";
 import { actionCampaign } from "../../../lab/simulate/action/campaign.ts";
 import { actionBugs, type ActionBug } from "../../../lab/simulate/action/scene.ts";
 import { simulateAction } from "../../../lab/simulate/action/world.ts";
+import { isFull } from "../../full.ts";
 
 const faults = [
   "answers lost",
@@ -29,12 +30,15 @@ const faults = [
   "schedule",
 ];
 
-it("meets every kind of fault in 200 worlds and breaks no promise", async () => {
-  const seeds = Array.from({ length: 200 }, (_, i) => i + 1);
+it("meets every kind of fault and breaks no promise", async () => {
+  // Seed 151 is the first in which a person pushes.
+  const seeds = Array.from({ length: 200 }, (_, i) => i + 1).filter(
+    (seed) => isFull || seed <= 25 || seed === 151,
+  );
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));
-  expect(report.issues).toBeGreaterThan(200);
+  expect(report.issues).toBeGreaterThan(seeds.length);
 });
 
 /** What each bug causes, and the seed from which to look for it. */
