@@ -89,10 +89,12 @@ export function simulatedRepository(world: World): Repository {
   const pullBy = (branch: string, base: string): Pull | undefined =>
     hub.pulls.find((p) => p.branch === branch && p.base === base && p.state === "open");
 
-  /** A commit of ours with the same parents is the one that an earlier try made. */
+  /** A commit of ours with the same parents and tree is the one that an earlier try made. */
   const ours = (at: Sha | null, draft: CommitDraft): boolean => {
     const found = at === null ? undefined : hub.commits.get(at);
-    return found?.by === "quorum" && found.parents.join() === draft.parents.join();
+    if (found?.by !== "quorum" || found.parents.join() !== draft.parents.join()) return false;
+    const wanted = withChanges(hub.commits.get(draft.onto)?.tree ?? new Map(), draft.changes);
+    return changesBetween(found.tree, wanted).length === 0;
   };
 
   async function commit(draft: CommitDraft) {
