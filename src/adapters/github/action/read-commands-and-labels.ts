@@ -85,8 +85,10 @@ export function makeFeed(parts: Parts): Feed {
         one.at < createdAt && hasAnswer(one, earlier) ? commentKey(parts.place, one.id) : [],
       ),
     );
-    const wasAnswered = ({ key, issue, at }: FeedItem): boolean =>
-      answered.has(key) || earlier.some((one) => one.issue === issue && one.at >= at);
+    // Times are whole seconds, so a comment of the same second may have come before a command.
+    const wasAnswered = ({ key, issue, at, isComment }: FeedItem): boolean =>
+      answered.has(key) ||
+      earlier.some((one) => one.issue === issue && (isComment ? one.at > at : one.at >= at));
     const isListed = own.kind === "trigger" || (own.kind === "halt" && own.why !== "left");
     const isBehind = isAhead || (isListed && !mine);
     return { items: items.filter((one) => !wasAnswered(one)), isBehind };

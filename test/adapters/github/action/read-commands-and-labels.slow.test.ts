@@ -38,6 +38,18 @@ it("starts a run for a label that is added while it works", async () => {
   expect(await job.ended()).toBe("idle");
 });
 
+it("takes a stop from the second in which the journal and the status were created", async () => {
+  const s = await quickStage();
+  await s.pass(1100 - (Date.now() % 1000));
+  const issue = await s.labelled();
+  s.start(s.last(), { callMs: minute });
+  await s.pass(700);
+  expect(await lastComment(s, issue)).toContain("<!-- quorum:status");
+  await s.admin.comment(name, "ann", issue, "/quorum stop");
+  await s.pass(2 * minute);
+  expect(kinds(s)).toContain("stopped");
+});
+
 it("waits for the lists to show its own label", async () => {
   const s = await quickStage({ readLagMs: 20_000 });
   await s.pass(minute);
