@@ -11,7 +11,7 @@ import { absentCodeResult } from "../comparison/script-output.ts";
 import { isWrongGuess } from "../election/examine.ts";
 import type { Behaviour, ChangedRow, Departure, Winner } from "../election/outcome.ts";
 import type { Run } from "../run/state.ts";
-import { requirementsOf } from "../run/unit/election-rules.ts";
+import { requirementsOf } from "../run/unit/terms.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { clipAround, clipText } from "../text/clip.ts";
 import {

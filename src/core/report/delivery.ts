@@ -9,7 +9,7 @@ import { draftBranch } from "../run/names.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Evidence } from "../run/result-evidence.ts";
 import type { Run } from "../run/state.ts";
-import { unitContext, usesSandbox } from "../run/unit/election-rules.ts";
+import { unitContext, usesSandbox } from "../run/unit/terms.ts";
 import { verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
 import { readableCause } from "./blocked.ts";
 import { flagMeanings } from "./gate.ts";

@@ -5,7 +5,7 @@ import type { FoundCommand } from "../../languages/tooling.ts";
 import { pathsOf } from "../brief/brief.ts";
 import { recipeLines } from "../recipe/recipe.ts";
 import type { Run } from "../run/state.ts";
-import { usesSandbox } from "../run/unit/election-rules.ts";
+import { usesSandbox } from "../run/unit/terms.ts";
 import { ciRunsTheRest } from "../run/unit/gate-and-weak-evidence.ts";
 import type { TestEvidence } from "../run/unit/state.ts";
 import type { TestCommand } from "../verify/test-command-order.ts";

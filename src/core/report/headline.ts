@@ -16,7 +16,7 @@ import { shortSha, unreachable } from "../kernel.ts";
 import { stoppedByCommand } from "../run/approve-stop-retry.ts";
 import { actualSpend } from "../run/spend.ts";
 import { isSettingUp, type Run } from "../run/state.ts";
-import { ciRouteOf } from "../run/unit/election-rules.ts";
+import { ciRouteOf } from "../run/unit/terms.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import { chooseAsk } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";

@@ -16,7 +16,7 @@ import { conditionNames } from "../gate/gate.ts";
 import { assert, shortSha } from "../kernel.ts";
 import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
-import { requirementsOf, unitContext } from "../run/unit/election-rules.ts";
+import { requirementsOf, unitContext } from "../run/unit/terms.ts";
 import { verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
 import { completesRun } from "../run/unit/merge-order-and-drafts.ts";
 import { winnerOf } from "../run/unit/state.ts";

@@ -8,7 +8,7 @@ import type { Spend } from "./spend.ts";
 import type { Started } from "./started.ts";
 import type { Run } from "./state.ts";
 import { ciNotAllowed, hasCiOnUnits, whereToSet } from "./test-commands.ts";
-import { startsWithSandbox } from "./unit/election-rules.ts";
+import { startsWithSandbox } from "./unit/terms.ts";
 
 const noSpend: Spend = {
   reserved: 0,

@@ -8,7 +8,7 @@ import type { DeliveredPart, DeliveryEvent, EarlySolution, Event } from "./event
 import type { BestResult } from "./result-evidence.ts";
 import type { Delivery, Run } from "./state.ts";
 import { countElection } from "./unit/count.ts";
-import { unitContext, usesSandbox } from "./unit/election-rules.ts";
+import { unitContext, usesSandbox } from "./unit/terms.ts";
 import { unitActions } from "./unit/next.ts";
 import { markStatusStale } from "./unit/plan.ts";
 import { isParked } from "./unit/solve-ahead-of-review.ts";

@@ -12,7 +12,7 @@ import type { Seat, Task } from "../election/election.ts";
 import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
 import { isGated, type Run } from "./state.ts";
-import { testWriters, usesSandbox } from "./unit/election-rules.ts";
+import { testWriters, usesSandbox } from "./unit/terms.ts";
 import { markStatusStale } from "./unit/plan.ts";
 
 /**

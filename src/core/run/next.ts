@@ -17,7 +17,7 @@ import { heldUntil } from "./failed-action-retries.ts";
 import { actionsBeforeUpgrade } from "./format1/read.ts";
 import { nextPollAt, publishAt } from "./poll-and-status-intervals.ts";
 import type { Run } from "./state.ts";
-import { ciRouteOf } from "./unit/election-rules.ts";
+import { ciRouteOf } from "./unit/terms.ts";
 import { briefActions, haltedGateActions, unitActions } from "./unit/next.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */

@@ -8,7 +8,7 @@ import type { EarlySolution } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
 import { dueActionsIn } from "../../core/run/next.ts";
 import { withUnseenImages } from "../../core/run/samples.ts";
-import { usesSandbox } from "../../core/run/unit/election-rules.ts";
+import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";

@@ -12,7 +12,7 @@ import {
 import { isCi, unheardSystems } from "../../core/gate/what-counts-as-ci.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { Run } from "../../core/run/state.ts";
-import { usesSandbox } from "../../core/run/unit/election-rules.ts";
+import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { ciRunsTheRest } from "../../core/run/unit/gate-and-weak-evidence.ts";
 import { actionsApp } from "../../core/run/workflow-token.ts";
 import { triageRedCi, type PolledCi } from "../../features/red-ci/engine.ts";

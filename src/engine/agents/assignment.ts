@@ -21,7 +21,7 @@ import type { Section } from "../../core/prompts/question.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import { readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
-import { requirementsOf, testWriters } from "../../core/run/unit/election-rules.ts";
+import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";

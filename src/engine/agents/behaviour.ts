@@ -21,7 +21,7 @@ import { fencedIn, spoilSample } from "../../core/prompts/tools.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { isGated } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
-import { requirementsOf } from "../../core/run/unit/election-rules.ts";
+import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { textAt, type Tree } from "../../core/tree.ts";

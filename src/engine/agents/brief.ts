@@ -24,7 +24,7 @@ import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected
 import { followsPlan, writesEarlySolutions } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { requirementsOf, testWriters } from "../../core/run/unit/election-rules.ts";
+import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Tree } from "../../core/tree.ts";

@@ -10,7 +10,7 @@ import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { requirementsOf } from "../../core/run/unit/election-rules.ts";
+import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";

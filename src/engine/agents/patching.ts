@@ -29,7 +29,7 @@ import {
 import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
-import { requirementsOf } from "../../core/run/unit/election-rules.ts";
+import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";

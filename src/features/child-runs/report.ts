@@ -13,7 +13,7 @@ import type { RunId } from "../../core/run/names.ts";
 import { allQuestions } from "../../core/run/question.ts";
 import { actualSpend, allInterrupted, type SpendSum } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
-import { requirementsOf } from "../../core/run/unit/election-rules.ts";
+import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { changedContracts } from "../contracts/run/edits.ts";
 import { hasManualCommits, manualCommits } from "../manual-commits/run.ts";
 import { replacedDesign, revisionsFor } from "../modules/run.ts";

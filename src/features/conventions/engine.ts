@@ -7,7 +7,7 @@ import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Instruction } from "../../core/prompts/code.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
-import { requirementsOf } from "../../core/run/unit/election-rules.ts";
+import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { findPath, resolvePath, type Path, type Tree } from "../../core/tree.ts";
 import type { UnitContext } from "../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../engine/agents/conversation.ts";

@@ -8,7 +8,7 @@ import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
-import { usesSandbox } from "../../core/run/unit/election-rules.ts";
+import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath, type Tree } from "../../core/tree.ts";

@@ -6,7 +6,7 @@ import { code, flat, neutral, plain } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { approvalAsk, unstartedNote } from "../../core/report/workflow-token-notes.ts";
 import type { Run } from "../../core/run/state.ts";
-import { usesSandbox } from "../../core/run/unit/election-rules.ts";
+import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { creditsOf } from "../conventions/run.ts";
 import type { Feature } from "../feature.ts";
 import { hasProvers, hasUngatedUnit, lacksProverReport } from "../proofs/run.ts";

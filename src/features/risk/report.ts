@@ -4,7 +4,7 @@ import { unreachable } from "../../core/kernel.ts";
 import { isNewCodeRow, withNewCodeMarked } from "../../core/report/behaviour-changes.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
-import { usesSandbox } from "../../core/run/unit/election-rules.ts";
+import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { hasManualCommits } from "../manual-commits/run.ts";
 import {

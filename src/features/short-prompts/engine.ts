@@ -5,7 +5,7 @@ import type { TaskOf } from "../../core/election/election.ts";
 import { writeEdits } from "../../core/patch/format.ts";
 import { parsedAt } from "../../core/patch/syntax-port.ts";
 import { refusedText } from "../../core/prompts/code.ts";
-import { requirementsOf } from "../../core/run/unit/election-rules.ts";
+import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import {

@@ -4,7 +4,7 @@ import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { commandsOf } from "../../../src/core/run/test-commands.ts";
-import { usesSandbox } from "../../../src/core/run/unit/election-rules.ts";
+import { usesSandbox } from "../../../src/core/run/unit/terms.ts";
 import { fold, opened, planOf, plus, sandboxed, startedWith, unit } from "./facts.ts";
 
 const one = planOf(unit("u1"));

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Event } from "../../../src/core/run/event.ts";
 import { questionOf } from "../../../src/core/run/question.ts";
-import { requirementsOf } from "../../../src/core/run/unit/election-rules.ts";
+import { requirementsOf } from "../../../src/core/run/unit/terms.ts";
 import { eventsOf } from "../../golden/golden.ts";
 import {
   briefed,

@@ -10,7 +10,7 @@ import { evolve } from "../../../core/run/evolve.ts";
 import { issueOf, parseRunId, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
 import { journalFormat, type Pace, type Started } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
-import { usesSandbox } from "../../../core/run/unit/election-rules.ts";
+import { usesSandbox } from "../../../core/run/unit/terms.ts";
 import { conventionsShape } from "../../../features/conventions/model/titles-and-scopes.ts";
 import { materialShape } from "../../../features/linked-material/model/material.ts";
 

@@ -6,7 +6,7 @@ import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
 import type { Event, EventOf } from "../event.ts";
 import type { Run } from "../state.ts";
 import { haltUnit, startRebrief } from "../unit/attempts.ts";
-import { unitContext } from "../unit/election-rules.ts";
+import { unitContext } from "../unit/terms.ts";
 import { withUnit } from "../unit/plan.ts";
 import { electionPhaseOf, winnerOf, type UnitPhase } from "../unit/state.ts";
 import { decideBrief } from "./briefs.ts";

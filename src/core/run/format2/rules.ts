@@ -16,7 +16,7 @@ import { isTestPath } from "../../red-flags/test-and-protected-paths.ts";
 import { clipText } from "../../text/clip.ts";
 import type { Started } from "../started.ts";
 import type { Run } from "../state.ts";
-import { requirementsOf, usesSandbox } from "../unit/election-rules.ts";
+import { requirementsOf, usesSandbox } from "../unit/terms.ts";
 import { decideRound } from "./conformance.ts";
 import { countUnit, type ElectionRules } from "./decide.ts";
 import { awaitTasks, panelOf, type OpenElection } from "./samples.ts";

@@ -8,7 +8,7 @@ import { countUnit, type CountedElection, type ElectionRules } from "../../elect
 import { emptyElection, type Election } from "../../election/election.ts";
 import { originOf } from "../sample-origin.ts";
 import type { Run } from "../state.ts";
-import { requirementsOf, testWriters, unitContext, usesSandbox } from "./election-rules.ts";
+import { requirementsOf, testWriters, unitContext, usesSandbox } from "./terms.ts";
 import { electionPhaseOf } from "./state.ts";
 
 export function electionRulesOf(run: Run, i: number): ElectionRules {

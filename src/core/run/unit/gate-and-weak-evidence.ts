@@ -12,7 +12,7 @@ import type { Sha } from "../../kernel.ts";
 import { isProse } from "../../red-flags/test-and-protected-paths.ts";
 import type { GateConclusion } from "../action.ts";
 import type { Run } from "../state.ts";
-import { ciRouteOf, usesSandbox } from "./election-rules.ts";
+import { ciRouteOf, usesSandbox } from "./terms.ts";
 
 /** The gate's verdict on a unit as it stands. */
 export const verdictOf = (run: Run, i: number): GateVerdict => evaluateGate(gateInputOf(run, i));

@@ -15,7 +15,7 @@ import { nextPollAt } from "../poll-and-status-intervals.ts";
 import { isOver, type Run } from "../state.ts";
 import { countElection } from "./count.ts";
 import { deferralOf, mustDequeue, recheckAt } from "./deferred-merge.ts";
-import { usesSandbox } from "./election-rules.ts";
+import { usesSandbox } from "./terms.ts";
 import { conclusionOf, isUnitUnmeasured, verdictOf } from "./gate-and-weak-evidence.ts";
 import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
 import { isParked } from "./solve-ahead-of-review.ts";

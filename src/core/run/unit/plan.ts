@@ -9,7 +9,7 @@ import type { Sha } from "../../kernel.ts";
 import { keepBestResult } from "../best-result.ts";
 import type { Run } from "../state.ts";
 import { beginUnitWork, unitAtStart } from "./attempts.ts";
-import { unitContext } from "./election-rules.ts";
+import { unitContext } from "./terms.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
 
 /** The run with a plan. @param known states of its first units; the others wait. */

@@ -10,7 +10,7 @@ import { runBranch, runId, unitBranch, type RunId } from "../../../core/run/name
 import { addInterrupted, type SpendSum } from "../../../core/run/spend.ts";
 import type { IssueSnapshot, Started } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { ciRouteOf, requirementsOf, usesSandbox } from "../../../core/run/unit/election-rules.ts";
+import { ciRouteOf, requirementsOf, usesSandbox } from "../../../core/run/unit/terms.ts";
 import { markStatusStale, withUnit, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import { requirementForChild } from "../../contracts/run/record.ts";

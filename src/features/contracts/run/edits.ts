@@ -5,7 +5,7 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { retryUnit } from "../../../core/run/unit/attempts.ts";
-import { usesSandbox } from "../../../core/run/unit/election-rules.ts";
+import { usesSandbox } from "../../../core/run/unit/terms.ts";
 import { markStatusStale, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
 import { markBriefReplaced, withPlanning } from "../../plan-edits/run/what-approval-covers.ts";
 import { contractOptions } from "../model/breaches.ts";

@@ -5,7 +5,7 @@ import type { Winner } from "../../../core/election/outcome.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { usesSandbox } from "../../../core/run/unit/election-rules.ts";
+import { usesSandbox } from "../../../core/run/unit/terms.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import {
   isAboutReadme,
