@@ -78,6 +78,16 @@ export function inboxContract(name: string, open: () => KeptInbox | Promise<Kept
       expect(await inbox.figures()).toEqual({ waiting: 3, dead: 0 });
     });
 
+    it("counts the tries anew when what was given up comes again", async () => {
+      const { inbox } = kept;
+      await inbox.put(one(1));
+      inbox.claim(2000);
+      inbox.failed("d1", "never", null);
+      await kept.settled();
+      await inbox.put(one(1));
+      expect(inbox.claim(2000)).toMatchObject({ delivery: "d1", tries: 1 });
+    });
+
     it("knows what it has seen", async () => {
       const { inbox } = kept;
       await inbox.put(one(1, { semanticKey: "labeled:1:2:x", at: 5000 }));

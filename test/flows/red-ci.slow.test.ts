@@ -83,6 +83,23 @@ it.each([
   expect(await s.files((await s.pulls())[0]?.head.sha ?? "")).toContain("fix");
 });
 
+it("asks a person to take in the base's fix where history must be linear", async () => {
+  const s = await mendingStage({
+    ...hourlySweeps,
+    plan: twoUnits,
+    files: onBoth,
+    ci: unlessFixed,
+    policy: { rulesets: [{ branches: "all", linearHistory: true }] },
+  });
+  await s.begin();
+  await s.says("test fails on main too");
+  const commits = () => s.sent().filter((one) => one.endsWith("/git/commits")).length;
+  const before = commits();
+  await s.admin.pushCommit(name, "ann", { branch: "main", message: "Fix CI" }, { fix: "1\n" });
+  expect(await s.says("CI needs the fix on main")).toContain("update that branch");
+  expect(commits()).toBe(before);
+});
+
 it("mends the final pull request with the log, but not for a base that broke", async () => {
   const s = await mendingStage({ files: onBoth });
   const pushToMain = (file: string) =>

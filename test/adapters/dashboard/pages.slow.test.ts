@@ -88,6 +88,16 @@ it("lists what waits by review risk", async () => {
   );
 });
 
+it("lists what has waited longest first, at equal risk", async () => {
+  const { journal, get } = stage();
+  for (const [i, hours] of [2, 3, 1].entries()) {
+    const earlier = (event: Event): Event => ({ ...event, at: event.at - hours * 3_600_000 });
+    const events = eventsOf("chosen-for-unit").map(earlier);
+    add(journal, events, { issue: i + 1, title: `Waited ${hours}` }).play(33);
+  }
+  expect((await get("/waiting")).text).toMatch(/Waited 3 .* Waited 2 .* Waited 1 /);
+});
+
 it("adds up spending by repository and day, with cached tokens", async () => {
   const { journal, get, pass } = stage();
   const call = (day: number, microUsd: number, more = {}): Event => {

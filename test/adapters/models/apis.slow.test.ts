@@ -442,6 +442,14 @@ it("prices the whole of a long call by its tier", async () => {
   expect(sample.usage?.microUsd).toBe(300_000 * 4 + 10 * 15);
 });
 
+it("counts cached tokens towards the tier of a long call", async () => {
+  const input = { input_tokens: 300_000, input_tokens_details: { cached_tokens: 200_000 } };
+  const long = { ...given.response, usage: { ...input, output_tokens: 10 } };
+  const listPrices = { ...responses, QUORUM_PRICE_IN: "", QUORUM_PRICE_OUT: "" };
+  const sample = await serving(listPrices, [200, long]).ask();
+  expect(sample.usage?.microUsd).toBe(100_000 * 4 + 200_000 * 0.2 + 10 * 15);
+});
+
 it("asks for a key of one workspace where Anthropic misses the workspace", async () => {
   const env = { OPENAI_BASE_URL: "", OPENAI_API_KEY: "", ANTHROPIC_API_KEY: "sk-ant-0123456789" };
   const words =

@@ -163,6 +163,16 @@ describe.each(stores)("forget on %s", (store) => {
     journal.close();
   });
 
+  it("deletes the payload of a dead webhook that is old enough", async () => {
+    const { quorum, sql, db } = await siteOf(store, [{ run: a }]);
+    const [column, value] = db ? [", repository", ", 1"] : ["", ""];
+    const columns = `(delivery, semantic, event, payload, state, at, due${column})`;
+    const row = `('d', 's', 'issues', '{}', 'dead', 1, 1${value})`;
+    await sql(`insert into quorum.inbox ${columns} values ${row}`, "inbox");
+    await quorum("forget", "--older-than", "1");
+    expect(await sql("select payload from quorum.inbox", "inbox")).toEqual([{ payload: "" }]);
+  });
+
   it("deletes an installation's webhooks and texts, and no other's", async () => {
     const { quorum, sql, db } = await siteOf(store, [{ run: a }, { run: b, installation: 2 }]);
     for (const n of [1, 2]) {

@@ -150,6 +150,12 @@ describe("a winner", () => {
   ])("of %j lists the results that ballots accepted beside its own", (texts, open) => {
     expect(winner({ code: texts }).open).toEqual(open);
   });
+
+  it("lists no open decision for a result that it leaves as it is today", () => {
+    const { changed, open } = winner({ code: ["new old", "new down"] });
+    expect(changed).toMatchObject([{ input: "f(0)" }]);
+    expect(open).toBeUndefined();
+  });
 });
 
 describe("a side effect that ballots accept", () => {

@@ -100,6 +100,12 @@ describe("verdict", () => {
     expect(judgeTestReport(two, red, [], ["b"]).kind).toBe("failed");
   });
 
+  it("fails where a retired test is only skipped", () => {
+    const two = based({ a: "passed", b: "passed" });
+    const after = ended({ a: "passed", b: "skipped" });
+    expect(judgeTestReport(two, after, [], ["b"])).toMatchObject({ kind: "failed", tests: ["b"] });
+  });
+
   it("is inconclusive when every test is red, with the change and without", () => {
     const red = { old: "failed" } as const;
     expect(judgeTestReport(based(red), ended(red, 1), [])).toMatchObject({ kind: "inconclusive" });

@@ -182,3 +182,15 @@ it("does not take a failed build that runs a test runner for an empty suite", ()
   expect(readOutcome(outcome).complete).toBe(true);
   expect(readOutcome({ ...outcome, setupChars: printed.length }).complete).toBe(false);
 });
+
+it.each(["panic: test timed out after 1s", "exit status 1"])(
+  "counts a Go test as failed that is cut off by `%s`",
+  (cause) => {
+    const ran = "=== RUN   TestA\n--- PASS: TestA (0.00s)\n=== RUN   TestB\n";
+    const { tests } = readReport(`${ran}${cause}\nFAIL\tshop\t1.00s\nFAIL\n`);
+    expect(Object.fromEntries(tests)).toEqual({
+      "shop > TestA": "passed",
+      "shop > TestB": "failed",
+    });
+  },
+);

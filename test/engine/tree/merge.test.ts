@@ -19,3 +19,11 @@ it.each([
 ])("has a conflict in a file that is %s", (_, ours, theirs, path, isText) => {
   expect(mergeTrees(common, treeOf(ours), treeOf(theirs)).conflicts).toEqual([{ path, isText }]);
 });
+
+it("keeps either side's change of the executable bit in a file that both changed", () => {
+  const executable = (content: string) => treeOf({ a: { mode: "100755", content }, b: "1\n" });
+  const edited = treeOf({ a: "2\n", b: "1\n" });
+  const merged = { tree: executable("2\n"), conflicts: [] };
+  expect(mergeTrees(common, executable("1\n"), edited)).toEqual(merged);
+  expect(mergeTrees(common, edited, executable("1\n"))).toEqual(merged);
+});

@@ -149,4 +149,13 @@ describe.skipIf(!isolates)(`the public names of Python${needsBubblewrap}`, () =>
     const base = { "app/__init__.py": cart };
     expect(await compare(base, { "app/__init__.py": "" })).toMatchObject({ reachable: null });
   });
+
+  it("are none in a Django application in a subfolder", async () => {
+    const base = {
+      "web/pyproject.toml": library["pyproject.toml"],
+      "web/manage.py": "",
+      "web/shop/__init__.py": cart,
+    };
+    expect(await compare(base, { "web/shop/__init__.py": "" })).toMatchObject({ reachable: null });
+  });
 });

@@ -1,5 +1,6 @@
 // What Quorum reads from a repository's history and files.
 import { describe, expect, it } from "vitest";
+import { expectedEntryFor } from "../../../src/features/conventions/model/changelog.ts";
 import { conventionsIn, noreplyAddress } from "../../../src/features/conventions/model/find.ts";
 import {
   conventionsShape,
@@ -97,4 +98,14 @@ it.each([
   { "CHANGELOG.md": "## 2.0.0\n\n## 1.0.0 (unreleased)\n" },
 ])("asks for no changelog entry in %j", (files) => {
   expect(found(files).changelog).toBeUndefined();
+});
+
+it.each([true, false])("a changeset names the changed package (private root: %s)", (isPrivate) => {
+  const tree = treeOf({
+    "package.json": JSON.stringify({ name: "root", private: isPrivate, workspaces: ["cart"] }),
+    "cart/package.json": '{ "name": "cart" }',
+  });
+  const naming = { issue: 7, slug: "a", index: 0 };
+  const entry = expectedEntryFor({ kind: "changesets", ignored: [] }, tree, ["cart/a.js"], naming);
+  expect(entry?.told).toContain('"cart": patch');
 });

@@ -70,6 +70,20 @@ it("counts a file that does not load as a failed test, and keeps JSON from agent
   expect(tailOf(text)).not.toContain("assertionResults");
 });
 
+it.each(["passed", "skipped"])(
+  "counts a file whose hook fails beside a %s test as failed",
+  (status) => {
+    const assertionResults = [{ ancestorTitles: [], title: "adds", status }];
+    const testResults = [{ name: "a.test.js", status: "failed", assertionResults }];
+    const sums = { numTotalTestSuites: 1, numTotalTests: 1, numFailedTests: 0 };
+    const { tests } = readReport(JSON.stringify({ ...sums, testResults }));
+    expect(Object.fromEntries(tests)).toEqual({
+      "a.test.js > adds": status,
+      "a.test.js": "failed",
+    });
+  },
+);
+
 it.each(["ava", "ava-tap"])("%s keeps its names when a second file adds prefixes", (name) => {
   const prefixed = output(name).replace(/ (adds|breaks)/gu, " unit › a › $1");
   expect(readReport(prefixed)).toEqual(readReport(output(name)));
