@@ -11,7 +11,7 @@ import { countElection } from "./unit/count.ts";
 import { unitContext, usesSandbox } from "./unit/terms.ts";
 import { unitActions } from "./unit/next.ts";
 import { markStatusStale } from "./unit/plan.ts";
-import { isParked } from "./unit/solve-ahead-of-review.ts";
+import { isAhead } from "./unit/solve-ahead-of-review.ts";
 import type { UnitState } from "./unit/state.ts";
 
 /** What a draft is to hold. */
@@ -62,9 +62,7 @@ export function undeliveredEarlyAnswer(run: Run): EarlySolution | null {
 const resultsOfUnits = (run: Run): Deliverable["results"] =>
   run.active.flatMap((unit) => {
     const state = run.units[unit];
-    // A unit that was solved ahead rests on code that is not on the run branch.
-    const isAhead = state?.ahead && isParked(run, unit);
-    if (!state || isProposed(state) || isAhead) return [];
+    if (!state || isProposed(state) || isAhead(run, unit)) return [];
     const best = bestResultOf(state, unitContext(run, unit), countElection(run, unit)?.count);
     return best ? [{ ...best, unit }] : [];
   });

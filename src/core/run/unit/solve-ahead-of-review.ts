@@ -20,10 +20,13 @@ function awaitedBy(run: Run, i: number): number | null {
   return needsOf(run, i).find((j) => run.units[j]?.phase.kind !== "merged") ?? null;
 }
 
+/** Whether a unit's work rests on code that is not on the run branch yet. */
+export const isAhead = (run: Run, i: number): boolean => awaitedBy(run, i) !== null;
+
 /** Whether a unit has done what it can ahead of the merges that it needs. */
 export function isParked(run: Run, i: number): boolean {
   const state = run.units[i];
-  return state !== undefined && !isVotingAhead(state) && awaitedBy(run, i) !== null;
+  return state !== undefined && !isVotingAhead(state) && isAhead(run, i);
 }
 
 /** The unit whose merge a parked one waits for; null if it is not parked, or is blocked too. */
