@@ -340,7 +340,7 @@ const typescript: Starter = {
       exclude: ["**/*.test.ts"],
     }),
     "src/index.ts": ["export {};"],
-    "test/package.slow.test.ts": firstTest,
+    "test/package.test.ts": firstTest,
   }),
   ignored: ["node_modules/", "dist/"],
   steps: [...workflowSetup, "- run: npm run build", "- run: npm test"],
