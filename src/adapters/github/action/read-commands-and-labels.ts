@@ -85,7 +85,7 @@ export function makeFeed(parts: Parts): Feed {
         one.at < createdAt && hasAnswer(one, earlier) ? commentKey(parts.place, one.id) : [],
       ),
     );
-    // Times are whole seconds, so a comment of the same second may have come before a command.
+    // Times are whole seconds, so within one only the ids tell whether a command came first.
     const wasAnswered = ({ key, issue, at, isComment }: FeedItem): boolean =>
       answered.has(key) ||
       earlier.some((one) => one.issue === issue && (isComment ? one.at > at : one.at >= at));
@@ -99,9 +99,11 @@ const isQuorums = ({ user, body }: Comment): boolean =>
   user?.type === "Bot" && body.includes("<!-- quorum:");
 
 /** A command may have got only reactions, or an edit of an earlier reply. */
-const hasAnswer = ({ id, reactions }: Comment, replies: readonly Comment[]): boolean =>
+const hasAnswer = ({ id, issue, reactions }: Comment, replies: readonly Comment[]): boolean =>
   Math.min(reactions?.eyes ?? 0, reactions?.["+1"] ?? 0) > 0 ||
-  replies.some(({ body }) => body.includes(answerMarker(id)));
+  replies.some(
+    (one) => one.body.includes(answerMarker(id)) || (one.issue === issue && one.id > id),
+  );
 
 /** What the webhook with these fields would mean. */
 export function outcomeOfFields(parts: Omit<Parts, "api" | "graph">, name: string, fields: object) {
