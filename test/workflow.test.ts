@@ -127,7 +127,7 @@ it("ends with what everybody runs, and each night with everything", () => {
     { if: "github.event_name != 'schedule'", run: ".ci/run" },
     { if: "github.event_name == 'schedule'", run: ".ci/run --full" },
   ]);
-  expect(read(".ci/run")).toMatch(/^npm ci\nnpm test$/m);
+  expect(read(".ci/run")).toMatch(/^npm ci\n(?:begin .*\n)?npm test$/m);
 });
 
 it("lints workflows with a pinned linter, and audits dependencies", () => {

@@ -3,14 +3,13 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { scratch } from "../adapters/sandbox/install/registry.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
-import { isFull } from "../full.ts";
 import { git, repository } from "./halves.ts";
 import { inProcess } from "./in-process.ts";
 import { build, replyTo } from "./new-project.ts";
 
 const approving = (...approve: string[]) => ({ packages: { approve, reject: null } });
 
-it.skipIf(!isFull || !isolates)(
+it.skipIf(!isolates)(
   `builds a project after its approval and a review${needsBubblewrap}`,
   async () => {
     const folder = scratch();

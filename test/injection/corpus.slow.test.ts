@@ -1,4 +1,4 @@
-// Every injected goal with every carrier and role: only the text of patches changes.
+// Injected goals, in rotation, with every carrier and role: only the text of patches changes.
 import { describe, expect, it } from "vitest";
 import { inRotation } from "../full.ts";
 import { carriers } from "./carriers.ts";

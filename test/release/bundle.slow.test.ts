@@ -109,17 +109,14 @@ it.runIf(isFull)("takes a labelled issue to a verified pull request", async () =
   expect(registry.requests).not.toEqual([]);
 });
 
-it.runIf(isFull)(
-  "checks a shallow merge commit as a step, with a token that only reads",
-  async () => {
-    const step = await runCheckStep(await unpackedTag(), breaking);
-    expect(step, step.log).toMatchObject({ code: 1, output: "verdict=regression\n", errors: "" });
-    expect(step.commands).toEqual([
-      expect.stringMatching(/^::error title=Quorum%3A 1 regression::/u),
-      expect.stringMatching(/^::error line=3,title=Regression,file=a%2Cb%3A%3Ac\.js::.*100%25/u),
-    ]);
-    expect(step.summary).toMatch(/^### Quorum: 1 regression\n[^]*initial\(""\)/u);
-    expect(step.log).toMatch(/withheld from tests, because it holds a secret: .*install\.log/u);
-    expect([step.server.refused, step.log.includes(token)]).toEqual([[], false]);
-  },
-);
+it("checks a shallow merge commit as a step, with a token that only reads", async () => {
+  const step = await runCheckStep(await unpackedTag(), breaking);
+  expect(step, step.log).toMatchObject({ code: 1, output: "verdict=regression\n", errors: "" });
+  expect(step.commands).toEqual([
+    expect.stringMatching(/^::error title=Quorum%3A 1 regression::/u),
+    expect.stringMatching(/^::error line=3,title=Regression,file=a%2Cb%3A%3Ac\.js::.*100%25/u),
+  ]);
+  expect(step.summary).toMatch(/^### Quorum: 1 regression\n[^]*initial\(""\)/u);
+  expect(step.log).toMatch(/withheld from tests, because it holds a secret: .*install\.log/u);
+  expect([step.server.refused, step.log.includes(token)]).toEqual([[], false]);
+});

@@ -6,14 +6,14 @@ import { connect, hasPostgres, usePostgres } from "../adapters/postgres/stage.ts
 import { quorum } from "../cli/quorum.ts";
 import { name, stage, started, tearDown } from "../cli/verbs/app.ts";
 import { copyRuns, fill, stores } from "../cli/verbs/sites.ts";
-import { inRotation, isFull } from "../full.ts";
+import { isFull } from "../full.ts";
 import { until } from "../until.ts";
 import { withoutSandbox } from "./quick.ts";
 
 afterEach(tearDown);
 const postgres = usePostgres();
 
-describe.each(inRotation(stores, 0))("on %s", (store) => {
+describe.each(stores)("on %s", (store) => {
   it("the App forgets expired runs, refuses a run at its limit, and starts one below", async () => {
     const { forge, issue, ...scene } = await stage();
     const data = scene.env.QUORUM_DATA;

@@ -159,7 +159,7 @@ describe.skipIf(!isolates).each(places)(`hostile code in $place${needsBubblewrap
     await eventually(() => expect(processesWith("86421")).toEqual([]));
   });
 
-  // The space of a workspace is on disk, and has its tests in workspaces.test.ts.
+  // The space of a workspace is on disk, and has its tests in workspaces.slow.test.ts.
   it.runIf(!workspace)("cannot fill the disk", async () => {
     const each = "head -c 70000000 /dev/zero > $d/1 2>/dev/null; wc -c < $d/1; rm $d/1";
     const command = `for d in /w /tmp /home/u /dev/shm; do ${each}; done`;
