@@ -178,6 +178,8 @@ const withProgress = <T>(
 function makeEventPrinter(work: LocalWork, host: LocalHost, onIdle: (run: Run) => void) {
   const said = new Set<string>();
   return (event: Event, run: Run): void => {
+    // It precedes `resumed` and the person's answer, so a blocked run is not idle yet.
+    if (event.kind === "formatRaised") return;
     const isWhole = run.started.parent === undefined;
     // The estimate was printed when the brief was elected.
     if (event.kind === "resumed" && isWhole) said.add(estimateLines(run)[0] ?? "");

@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { completion, saying } from "../adapters/models/questions.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import * as halves from "./halves.ts";
@@ -38,11 +39,39 @@ async function keptRun(prices = {}, limits = "") {
   const url = `http://127.0.0.1:${typeof address === "object" ? address?.port : 0}/v1`;
   const env = { OPENAI_BASE_URL: url, QUORUM_MODEL: "m", XDG_STATE_HOME: folder, ...prices };
   const args = ["run", "--repo", repo, "--issue", issue, "--keep", join(folder, "kept")];
-  return (more: readonly string[], ...replies: readonly string[]) => {
+  const run = (more: readonly string[], ...replies: readonly string[]) => {
     left = more.length === 0 ? [selfCheck, ...replies] : [...replies];
     return inProcess([...args, "--model", "openai", ...more], env);
   };
+  return Object.assign(run, { journal: join(folder, "kept/journal.db") });
 }
+
+/** Writes a journal again without its outcomes, as earlier releases wrote it. */
+async function lowerToFormat2(file: string): Promise<void> {
+  const newer = openJournal(file);
+  const runs = newer.all().map((id) => ({ id, events: [...newer.read(id)].flat() }));
+  newer.close();
+  rmSync(file);
+  const older = openJournal(file);
+  for (const { id, events } of runs) {
+    const kept = events.filter(({ kind }) => kind !== "decided");
+    older.append(
+      id,
+      0,
+      kept.map((one) => (one.kind === "started" ? { ...one, format: 2 } : one)),
+    );
+  }
+  await older.flush();
+  older.close();
+}
+
+it.skipIf(!isolates)(`takes --choose in a run of format 2${needsBubblewrap}`, async () => {
+  const run = await keptRun();
+  await run([], "kind: question\nquestion: Which way?\noption: Up\noption: Down", "approve: A");
+  await lowerToFormat2(run.journal);
+  const replies = ["kind: holds\nreply: It rounds down.", "as it is", "approve: A"];
+  expect(await run(["--choose", "B"], ...replies)).toMatchObject({ code: 0 });
+});
 
 it.skipIf(!isolates)(
   `repeats a question until --choose answers it${needsBubblewrap}`,
