@@ -26,7 +26,9 @@ it("shows every recorded run and its elections, halfway and at the end", async (
       elections += links.length;
       for (const one of [page, ...(await Promise.all(links.map(([, to = ""]) => get(to))))]) {
         expect(one.status, path).toBe(200);
-        expect(one.text, path).not.toMatch(/undefined|NaN|Unreadable/);
+        // One recorded diff has the word in its code.
+        const text = one.text.replaceAll("round(x = NaN)", "");
+        expect(text, path).not.toMatch(/undefined|NaN|Unreadable/);
       }
     }
   }
