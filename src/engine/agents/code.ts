@@ -12,7 +12,6 @@ import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
-import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
 import { plantedFault } from "../../core/verify/test-report.ts";
@@ -33,7 +32,6 @@ import { withSummary } from "../../features/summary/engine.ts";
 import { joinPatches, tryDuty } from "../../features/whole-program/engine/checks.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
-import { testsNearIn } from "../verification/verify-winner.ts";
 import {
   codeCharsFor,
   codeOf,
@@ -60,6 +58,7 @@ import {
   reportOf,
   tryTests,
 } from "./test-runs-in-tries.ts";
+import { testFilesFor } from "./tests-of-a-try.ts";
 import { trySuite } from "./tests.ts";
 
 type LaterCheck = (
@@ -245,22 +244,6 @@ async function tryExisting(
     return failTry(answer, problem, "If that is only because the new tests are missing");
   }
   return null;
-}
-
-/**
- * The existing test files that a try runs; null means all. All run once an attempt at the unit has
- * failed. Those that the author edits always run, because later runs see them only as edited.
- */
-async function testFilesFor(after: Tree, tests: Patch | undefined, context: SandboxedContext) {
-  const { run, index, tree, read, sandbox } = context;
-  const isLong = run.findings?.test.part !== undefined;
-  if (!isLong && run.units[index]?.evidence.length) return null;
-  const changed = changesBetween(tree, after).map(({ path }) => path);
-  const affected = await read(tree, (sources) => affectedTests(sources.index, after, changed));
-  if (isLong) return affected;
-  const near = await testsNearIn(run, { base: tree, tree: after }, affected, sandbox);
-  const edited = (tests?.edits ?? []).map(({ path }) => path).filter((path) => tree.has(path));
-  return near && [...near, ...edited];
 }
 
 /**
