@@ -83,7 +83,7 @@ brief:
     - why: quotes what the issue does not say
       change: [{ from: is aligned to the right, to: is aligned to the decimal point }]
 
-# Two ballots can err together and refuse a right result. The unit then needs its own `brief`.
+# A unit whose solutions all fail their tries needs its own `brief`.
 units:
   # Both test authors demand something that the issue does not.
   - unit: Give cells a key
@@ -247,10 +247,37 @@ units:
         const people = lib.makeTable(["id", "name"], [["1", "Ada"], ["", "Ben"]]);
         const visits = lib.makeTable(["day", "id"], [["mon", "1.0"], ["tue", ""]]);
         show(() => lib.join(people, visits, "id").rows);
+        show(() => lib.join(people, visits, "id", "right").rows);
     results:
       lib.join(people, visits, "id").rows: '[["1", "Ada", "mon"]]'
+    decisions:
+      - says: An unknown kind of join counts as "inner".
+        call: lib.join(people, visits, "id", "right").rows
+        or: It throws a RangeError.
+        quote: With `"left"` as the kind, a left row without a partner is kept
+        overruled: |
+          summary: `join` refuses a kind other than "inner" and "left".
+          @@ src/join.js
+          <<<<<<< old
+          lacks the column
+          =======
+          lacks the column, or the kind is unknown
+          >>>>>>> new
+          <<<<<<< old
+            const leftAt =
+          =======
+            if (kind !== "inner" && kind !== "left") throw new RangeError(`unknown kind of join: ${kind}`);
+            const leftAt =
+          >>>>>>> new
+          @@ test/join.test.js append
+          ```
 
-  # An existing test must change, and all agents misread "comes last" until a ballot tells them.
+          test("an unknown kind of join is refused", () => {
+            assert.throws(() => join(people, trips, "city", "right"), RangeError);
+          });
+          ```
+
+  # An existing test must change, and all agents misread "comes last"; the examiner corrects that.
   - unit: Group rows by their key
     brief:
       right:
@@ -296,7 +323,7 @@ units:
             >>>>>>> new
         - change: [{ from: 'Number(a.value === "") - Number(b.value === "")', to: "!a.value - !b.value" }]
       wrong:
-        - why: takes "comes last" to mean that groups are sorted
+        - why: sorted the groups, which must keep their order
           change: [{ from: 'Number(b.value === "")', to: 'Number(b.value === "") || a.value.localeCompare(b.value)' }]
     tests:
       right:
@@ -446,7 +473,7 @@ units:
             pads[at](cell, widths[at])
             >>>>>>> new
       wrong:
-        - why: throws where a cell is a number and not text
+        - why: threw where a cell is a number and not text
           change: [{ from: "String(row[at])", to: "row[at]" }]
     tests:
       right:
@@ -550,3 +577,8 @@ units:
     results:
       'lib.readTable(["n\n1\n2\n"], { limit: 1 })': '{ columns: ["n"], rows: [["1"]] }'
       'readTable(["n\n1\n"], { limit: 0 })': '{ columns: ["n"], rows: [] }'
+    decisions:
+      - says: A limit of 0 reads only the heading.
+        call: 'readTable(["n\n1\n"], { limit: 0 })'
+        or: It means no limit.
+        quote: should read at most `limit` rows after the heading

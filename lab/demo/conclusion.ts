@@ -3,6 +3,7 @@ import { flat } from "../../src/core/report/markdown.ts";
 import { outcomeText } from "../../src/core/report/terminal/ending.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
+import { examinedIn } from "../../src/features/decisions/report.ts";
 
 /** What the demo measured beside the run itself. */
 export interface Measured {
@@ -80,17 +81,22 @@ const unmerged = (run: Run): readonly string[] =>
 
 function summary(run: Run, { wrong, testsPassed, writes, creating, seconds, action }: Measured) {
   const pulls = run.units.flatMap((unit) => (unit.pull === null ? [] : [unit.pull]));
+  const units = run.amendments?.from ?? run.units.length;
+  const { faults, decisions } = examinedIn(run);
   return {
     // Scripts read this summary, in which a run in review is `done` and a blocked one `stuck`.
     run: isFinished(run) ? "done" : run.phase.kind === "blocked" ? "stuck" : run.phase.kind,
-    units: run.units.length,
-    merged: run.merged,
+    units,
+    merged: Math.min(run.merged, units),
     pullRequests: [...pulls, ...(run.final ? [run.final.pull] : [])].sort((a, b) => a - b),
     calls: run.spend.calls,
     samples: run.spend.samples,
     spoiled: run.spend.spoiled,
     elections: run.spend.elections,
     noAgreement: run.spend.noAgreement,
+    faultsCorrected: faults.length,
+    decisions: decisions.length,
+    overruled: decisions.filter(({ answer }) => answer !== undefined).length,
     writes,
     contentWrites: Math.ceil((creating / Math.max(1, run.units.length)) * 10) / 10,
     wrongMerged: wrong.length,

@@ -12,14 +12,18 @@ import { openInbox } from "../../src/adapters/sqlite/inbox.ts";
 import { workLocally, type LocalHost, type LocalWork } from "../../src/cli/local-run.ts";
 import { terminalLog } from "../../src/cli/terminal.ts";
 import { assert } from "../../src/core/kernel.ts";
+import type { Run } from "../../src/core/run/state.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import { startForge, type CiJob, type CiResult, type Forge } from "../forge/forge.ts";
 import { readFolder } from "./folder.ts";
+import { openOverruling } from "./overruling.ts";
 
 interface ForgeWork extends LocalWork {
   readonly name: string;
   /** Pushes the repository's content to `main`. Its settings must be valid. */
   fill(forge: Forge, repository: string): Promise<void>;
+  /** Whether the maintainer overrules the first decision of the final pull request. */
+  readonly overrules?: boolean;
   /** The minimum time between two writes. */
   readonly spacingMs: number;
 }
@@ -39,8 +43,10 @@ export async function workOnForge(work: ForgeWork) {
     await forge.admin.createRepository({ owner, name: work.name, defaultBranch: "main" });
     await work.fill(forge, repository);
     const { host, edge } = forgeHost(work, forge, repository);
+    const overrule = openOverruling(forge, repository, owner, (line) => work.say(line));
     work.say(`issue #1: “${work.issue.title}”, labelled quorum:auto`);
-    const result = await workLocally(work, host);
+    const acts = async (run: Run) => work.overrules === true && (await overrule(run));
+    const result = await workLocally({ ...work, acts }, host);
     const close = () => result.close().finally(() => forge.close());
     return { ...result, forge, repository, ...edge().figures(), close };
   } catch (error) {

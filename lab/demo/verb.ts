@@ -127,6 +127,7 @@ function play({ folder, chosen, opened, seed, stop, say, book }: Play): Promise<
     models: chosen.models,
     seed: `demo-${seed}`,
     test: null,
+    overrules: chosen.bundled,
     spacingMs,
   });
 }

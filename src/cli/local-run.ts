@@ -109,7 +109,7 @@ export async function workLocally(work: LocalWork, host: LocalHost): Promise<Loc
     },
     broken: ended.fail,
   });
-  const app = { ...opened, reviews };
+  const app = { ...opened, reviews, journal };
   const close = async (): Promise<void> => {
     await Promise.all([app.engine.stop(), host.close?.()]);
     journal.close();

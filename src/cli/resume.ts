@@ -5,8 +5,10 @@ import { join } from "node:path";
 import { z } from "zod";
 import { machineClock } from "../adapters/clock.ts";
 import { makeFolder } from "../adapters/make-folder.ts";
+import type { SqliteJournal } from "../adapters/sqlite/journal.ts";
 import type { Question } from "../core/brief/brief.ts";
-import { shortSha } from "../core/kernel.ts";
+import { answerProblem } from "../core/command/command.ts";
+import { digest, shortSha } from "../core/kernel.ts";
 import { questionText } from "../core/report/blocked.ts";
 import { blockingBudget } from "../core/report/budget.ts";
 import { headlineOf, statusLine } from "../core/report/headline.ts";
@@ -21,6 +23,8 @@ import { areChildrenIdle } from "../features/child-runs/report.ts";
 import { budgetOf } from "../features/child-runs/run/budget.ts";
 import { liveChildren } from "../features/child-runs/run/commands.ts";
 import type { OpenQuestion } from "../features/child-runs/run/event.ts";
+import { namesDecision } from "../features/decisions/model.ts";
+import { readOverruling } from "../features/decisions/run/overrule.ts";
 import { approvalProblem, packageNamesOf } from "../features/new-packages/report.ts";
 import {
   approvablePackages,
@@ -40,10 +44,11 @@ import { Refusal } from "./verb.ts";
 
 type LocalApp = Awaited<ReturnType<typeof openLocalEngine>> & {
   readonly reviews: ReturnType<typeof openReviews>;
+  readonly journal: Pick<SqliteJournal, "reopen">;
 };
 
 export interface Person {
-  /** Their answer to the question that a kept run has asked. */
+  /** Their answer to the question or the decisions of a kept run. */
   readonly choice?: string | null;
   /** The total that they want a kept run to have. */
   readonly budget?: BudgetAmount | null;
@@ -56,6 +61,8 @@ export interface Person {
   /** Asks them now whether they approve a new project, or a unit's change. */
   readonly approves?:
     ((text: string, name: string, review?: AwaitedReview) => Promise<boolean>) | null;
+  /** Lets them act on the idle run by other means, such as a comment. Returns whether they did. */
+  readonly acts?: (run: Run) => Promise<boolean>;
   say(line: string): void;
 }
 
@@ -101,6 +108,28 @@ async function answerQuestion(app: LocalApp, run: Run, reply: string): Promise<v
   const choice = { at: machineClock.now(), by: started.by, text: `${asked.id} ${text}` };
   const told = await app.runs.tell(started.run, { kind: "chosen", unit: null, ...choice });
   if (!told.ok) throw new Refusal(told.error);
+}
+
+/** @returns false where the text is not about decisions. Throws Refusal if it fits none. */
+async function overruleDecisions(app: LocalApp, run: Run, text: string): Promise<boolean> {
+  const [{ run: id, by }, at] = [run.started, machineClock.now()];
+  const key = `${at} ${digest(text)}`;
+  const event = { kind: "chosen", at, by, key, unit: null, text, reopens: true } as const;
+  const read = readOverruling(run, event);
+  if (read === null && isOver(run) && namesDecision(text) && run.decisions.length === 0) {
+    throw new Refusal("--choose was not used: the run has listed no decision. Leave it out.");
+  }
+  // The command with which a question was answered may be repeated after the run's end.
+  const isOldAnswer =
+    isOver(run) &&
+    run.decisions.some(({ answer }) => text.endsWith(answer) || /^(?:Q\S+ )?[a-z]$/iu.test(text));
+  if (read === null || isOldAnswer) return false;
+  const problem = answerProblem(text) ?? (read.ok ? null : read.error);
+  if (problem !== null) throw new Refusal(`--choose was not used: ${problem}.`);
+  app.journal.reopen(id);
+  const told = await app.runs.tell(id, event);
+  if (!told.ok) throw new Refusal(told.error);
+  return true;
 }
 
 /** @returns whether anything was decided. Throws Refusal for a name that is not waiting. */
@@ -221,12 +250,16 @@ export async function resumeLocalRun(
   if (unreadable !== null) throw new Refusal(unreadable);
   if (run === null) throw new Error("A bug in Quorum: the journal lost the run that it named");
   person.say(`resuming the run in ${folder}: ${statusLine(run)}`);
-  if (isOver(run)) return run;
-  const { choice = null, budget = null } = person;
+  const { choice: given = null, budget = null } = person;
+  // The same command resumes a run, so it may repeat the answers to its decisions.
+  const isRepeated = given !== null && run.commands?.at(-1)?.key.endsWith(digest(given));
+  const choice = isRepeated ? null : given;
+  const overrules = choice !== null && (await overruleDecisions(app, run, choice));
+  if (isOver(run) && !overrules) return run;
   const raises = budget !== null && budget.amount !== budgetOf(run)[budget.limit];
   if (raises) await raiseBudget(app, run, budget);
   engine.resume();
-  if (choice !== null) await answerQuestion(app, run, choice);
+  if (choice !== null && !overrules) await answerQuestion(app, run, choice);
   const decided =
     person.packages !== undefined && (await applyDecisions(app, run, person.packages));
   if (choice !== null || decided || !isIdle(run)) return null;
@@ -249,11 +282,12 @@ export function awaitIdle() {
     onIdle: (run: Run): void => next.resolve(run),
     fail: failed.reject,
     /** Resolves once the run is idle and nobody answers a question. */
-    async last(app: LocalApp, { ask, confirm, approves }: Person): Promise<Run> {
+    async last(app: LocalApp, { ask, confirm, approves, acts }: Person): Promise<Run> {
       for (;;) {
         const run = await Promise.race([failed.promise, next.promise]);
         if (
           app.reviews.renew(run) ||
+          (await acts?.(run)) ||
           (await Promise.race([failed.promise, askForApproval(app, run, approves)]))
         ) {
           next = Promise.withResolvers<Run>();

@@ -12,6 +12,7 @@ import {
 } from "../core/run/snapshot.ts";
 import { journalFormat, type Started } from "../core/run/started.ts";
 import { isOver, type Run } from "../core/run/state.ts";
+import { reopensRun } from "../features/decisions/run/overrule.ts";
 import { openPerformer } from "./actions/perform.ts";
 import type { Agents } from "./agents/agents.ts";
 import type { Engine, WakeScope } from "./interface.ts";
@@ -332,7 +333,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
 
   async function tell(id: RunId, event: Event): Promise<boolean> {
     const run = read(id);
-    const loaded = run === null || isOver(run) ? null : loadRun(id);
+    const loaded = run === null || (isOver(run) && !reopensRun(run, event)) ? null : loadRun(id);
     if (loaded === null) return false;
     loaded.noted.push(event);
     if (!drain(loaded)) throw notRecordedError();

@@ -7,7 +7,7 @@ import { commandRefusalOf } from "../core/report/command-replies.ts";
 import { statusReply } from "../core/report/status-comment.ts";
 import { explainRun } from "../core/report/why.ts";
 import { earlierOutcomeOf, isCommand } from "../core/run/commands.ts";
-import type { CommandEvent, Event } from "../core/run/event.ts";
+import type { CommandEvent, Event, EventOf } from "../core/run/event.ts";
 import { isVote, type RunId } from "../core/run/names.ts";
 import { routeAnswer } from "../core/run/question.ts";
 import { ownsGateOn, takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
@@ -27,6 +27,7 @@ import {
   unitCostsOf,
   type CostRecord,
 } from "../features/cost-estimate/run/past-runs.ts";
+import { readOverruling } from "../features/decisions/run/overrule.ts";
 import { applyIssueEdit } from "../features/plan-edits/run/rejections-and-edits.ts";
 
 interface RunsParts {
@@ -149,13 +150,18 @@ async function executeCommand(engine: Engine, run: Run, event: CommandEvent) {
     return await recordEvent(
       engine,
       run,
-      event.kind === "chosen" ? routeAnswer(run, event) : event,
+      event.kind === "chosen" ? routeChoice(run, event) : event,
     );
   }
   const { at, by, key } = event;
   if (key !== undefined)
     await recordEvent(engine, run, { kind: "commandRefused", at, by, key, reply });
   return no(reply);
+}
+
+function routeChoice(run: Run, event: EventOf<"chosen">): EventOf<"chosen"> {
+  const overruling = readOverruling(run, event);
+  return overruling?.ok ? overruling.value : routeAnswer(run, event);
 }
 
 /** Newest first. */

@@ -1,12 +1,17 @@
 // An answer book ready to be drawn from: right and wrong answers to each question, and their odds.
 import { createHash } from "node:crypto";
 import type { Unit } from "../../core/brief/brief.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
+import type { Prompt } from "../../core/prompts/prompt.ts";
+import type { WrittenDecision } from "./format.ts";
 import type { ImportLine, SymbolTarget } from "./format1-symbols.ts";
 
 export interface BookAnswer {
   readonly text: string;
   /** How often it is drawn among the answers of its side; any unit. */
   readonly weight: number;
+  /** What is wrong with a wrong one. */
+  readonly why?: string;
   /** Format 1: what goes with the text of a symbol. */
   readonly imports?: readonly ImportLine[];
 }
@@ -45,6 +50,7 @@ export interface UnitEntry {
   readonly scripts: readonly string[];
   /** The right result by the input of a row. */
   readonly results: ReadonlyMap<string, string>;
+  readonly decisions?: readonly WrittenDecision[];
 }
 
 export interface Book {
@@ -105,4 +111,23 @@ export function drawWeighted<T>(
     last = item;
   }
   return last;
+}
+
+/** @param told whether the agent has heard what failed. */
+export function pickAnswer(entry: BookEntry, told: boolean, chance: Chance, i = 0): BookAnswer {
+  const shares = told ? entry.retry : entry.odds;
+  const side = drawWeighted(["right", "wrong"] as const, (one) => shares[one], chance(`side ${i}`));
+  const answer = drawWeighted(
+    entry[side ?? "right"],
+    ({ weight }) => weight,
+    chance(`answer ${i}`),
+  );
+  return answer ?? entry.right[0] ?? { text: "", weight: 0 };
+}
+
+export interface BookQuestion {
+  readonly book: Book;
+  readonly prompt: Prompt;
+  readonly syntax: Syntax;
+  readonly chance: Chance;
 }

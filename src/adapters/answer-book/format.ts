@@ -58,6 +58,15 @@ const entry = z.strictObject({
     .default([]),
 });
 
+const decision = z.strictObject({
+  says: line,
+  call: line,
+  or: line,
+  quote: line.optional(),
+  /** The edits of code and tests that carry out `or`. */
+  overruled: text.optional(),
+});
+
 const unit = z.strictObject({
   unit: line,
   aliases: z.array(line).max(50).default([]),
@@ -67,6 +76,7 @@ const unit = z.strictObject({
   amend: entry.optional(),
   scripts: z.array(text).max(9).default([]),
   results: z.record(line, text).default({}),
+  decisions: z.array(decision).max(8).default([]),
 });
 
 export const format = z.strictObject({
@@ -82,12 +92,14 @@ export const format = z.strictObject({
 
 export type WrittenBook = z.output<typeof format>;
 export type WrittenEntry = z.output<typeof entry>;
+export type WrittenDecision = z.output<typeof decision>;
 export type WrittenAnswer = z.output<typeof answer>;
 
 /** Every key of both formats, for "did you mean". */
 export const knownKeys: readonly string[] = [
   "book about odds choice brief parts part units unit aliases code tests amend scripts results",
   "right wrong retry text change weight why from to all other none",
+  "decisions says call or quote overruled",
   "looking truncated overlong misformatted refusing",
   "requirements plan replans steps probes place imports add remove json visible",
 ].flatMap((keys) => keys.split(" "));

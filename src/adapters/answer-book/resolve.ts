@@ -33,6 +33,7 @@ export function resolveBook(written: WrittenBook, report: ReportProblem): Book {
       tests,
       amend: one.amend ? [entry(one.amend, "units", i, "amend")] : tests,
       scripts: one.scripts,
+      decisions: one.decisions,
       results: new Map(Object.entries(one.results)),
     };
   });
@@ -61,6 +62,7 @@ export function entryOf(
     entry[name].map((answer, i) => ({
       text: textOf(answer, base, kind, [...at, name, i], report),
       weight: answer.weight,
+      ...("why" in answer && typeof answer.why === "string" && { why: answer.why }),
     }));
   const [right, wrong] = [side("right"), side("wrong")];
   checkOdds(odds, right, wrong, at, report);

@@ -45,6 +45,8 @@ interface Head {
 }
 
 export interface SqliteJournal extends Journal {
+  /** Undoes `end`, so that a finished local run which works again is resumed after a crash. */
+  reopen(run: RunId): void;
   readonly archive: Archive;
   /** Commits, then lends the connection. What `work` leaves uncommitted by throwing is undone. */
   maintain<T>(work: (db: DatabaseSync) => T): T;
@@ -258,6 +260,10 @@ export function openJournal(file: string, diskOf = openDisk): SqliteJournal {
       conversations.removeAll(run);
       close.run(run);
       known.delete(run);
+    },
+    reopen(run) {
+      commit();
+      db.prepare("update run set over = 0 where id = ?").run(run);
     },
     maintain(work) {
       commit();

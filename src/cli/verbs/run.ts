@@ -98,7 +98,7 @@ export const verb = {
     choose: {
       type: "string",
       value: "ANSWER",
-      help: "with --keep: answers the run's question, by a letter or in your own words",
+      help: "with --keep: overrules decisions, as in '1b 4b', or answers a question",
     },
     timing: { type: "boolean", help: "at the end, show where the time went" },
   },
@@ -205,7 +205,9 @@ function optionsOf(
   const saved = keep === null ? null : readInputs(keep);
   const choice = textOf(values, "choose");
   if (choice !== null && saved === null) {
-    throw new Misuse("--choose answers the question of a kept run. Give its folder with --keep.");
+    throw new Misuse(
+      "--choose answers the question or the decisions of a kept run. Give its folder with --keep.",
+    );
   }
   const approve = namesIn(textOf(values, "approve") ?? "");
   const packages = { approve, reject: textOf(values, "reject") };

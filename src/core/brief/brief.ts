@@ -141,6 +141,8 @@ export interface Unit {
   readonly needs: readonly string[];
   /** Those of `needs` that it does not build on: they share a file, or a person set the order. */
   readonly follows?: readonly string[];
+  /** Quorum added it to a finished local run, for the answers to its decisions. */
+  readonly carriesAnswers?: true;
   /** Where it is expected to change code: `path`, `path#symbol` or `path 10-80`. Limits nothing. */
   readonly files: readonly string[];
   /** What else its authors are shown, in the same form. */

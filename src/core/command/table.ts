@@ -170,7 +170,7 @@ export const commands: readonly Command[] = [
     verb: "choose",
     usage: "choose <letter or your own words>",
     needs: "write",
-    help: "Answers Quorum's question. The answer can span several lines.",
+    help: "Overrules decisions, as in `1b 4b`, or answers a question. It can span several lines.",
     multiline: true,
     effect(args, sent) {
       // A letter alone on its line is the whole answer: replies by email have more below it.

@@ -1,56 +1,32 @@
-// The election of one unit. Code is drawn in batches of the fewest samples that could decide; each
-// batch is examined, the best version is repaired once, and classes of behaviour are counted.
+// The election of a unit's code: solve, examine and correct the best solution, then vote on that
+// patch until approvals are ahead by k since its last correction.
 import { contractQuestion } from "../../features/contracts/model/breaches.ts";
-import { flaggedField } from "../red-flags/flag.ts";
-import { isRefused, type RuledFinding } from "./ballot-verdicts.ts";
-import {
-  bestOf,
-  candidatesOf,
-  disqualifyingFindings,
-  dividingRows,
-  resultsIn,
-  type Candidate,
-} from "./classes-and-ties.ts";
+import { stopsWorking } from "../comparison/given-probe.ts";
 import {
   awaitTasks,
   blockElection,
-  observationOf,
+  examinedPatches,
   sampleAt,
   type BlockedElection,
-  type DrawnSample,
   type Election,
   type OpenElection,
-  type Patch,
+  type RoleTask,
   type Solution,
-  type Task,
+  type TaskOf,
 } from "./election.ts";
-import {
-  departuresOf,
-  emptyExamination,
-  examineSolutions,
-  suitesOf,
-  type Examination,
-  type Panels,
-} from "./examine.ts";
-import { regressionFlag, unmetFlag, type Count, type UnitOutcome, type Winner } from "./outcome.ts";
-import { findingLine, questionOn, resultsOn } from "./question.ts";
-import { blockIfEnvironmentBlamed, failuresMax } from "./samples.ts";
-import {
-  castVote,
-  emptyTally,
-  failedCheckFlag,
-  standingOfTally,
-  type ClassId,
-  type Standing,
-  type StopRule,
-  type TallyVote,
-} from "./stop-rule.ts";
-import { behaviourOf, noticedChoices, suiteFor } from "./winner.ts";
+import { claimLine, distinctClaims, type Vote } from "./examination.ts";
+import { emptyCount, type Count, type UnitOutcome, type Winner } from "./outcome.ts";
+import { collectAnswers } from "./samples.ts";
+import { drawSolutions, solverSamples, type Solved, type SolvingRules } from "./solutions.ts";
+import { solutionOf, winnerFrom, type Revised } from "./winner.ts";
 
-export interface ElectionRules extends Panels {
-  readonly rule: StopRule;
-  /** The stratum of a sample, and what its vote weighs. */
-  originOf(sample: DrawnSample): { readonly stratum: number; readonly weight: number };
+export interface ElectionRules extends SolvingRules {
+  /** Approvals that every patch needs, however small; 0 where the settings name no panel. */
+  readonly approvalsMin: number;
+  /** Whether a sandbox runs calls and tests. */
+  readonly observes: boolean;
+  /** A maintainer has overruled decisions, so nobody solves the unit again. */
+  readonly revises?: Revised;
 }
 
 export type ElectionOutcome =
@@ -61,301 +37,113 @@ export interface CountedElection {
   readonly count: Count;
 }
 
-/** A sample of code and the version that it stands for; none where it is spoiled. */
-interface Vote {
-  readonly sample: DrawnSample;
-  readonly candidate: Candidate | undefined;
-}
+/** How often objections go to a corrector. One that comes later is left to a person. */
+const correctionsMax = 3;
+/** Agents who are asked in turn for one examination, until an answer is usable. */
+const examinersMax = 2;
+const smallFixLinesMax = 40;
 
-/**
- * The one repair of an election: the key of the repaired version, and the result if it is usable.
- */
-interface Repair {
-  readonly of: string;
-  readonly patch: Patch | null;
-}
+type Examining = Extract<RoleTask, { readonly role: "examine" }>;
 
-/** One count of an election. Each entry of `votes` is a sample of code. */
-interface Recount {
-  readonly candidates: readonly Candidate[];
-  readonly votes: readonly Vote[];
-  readonly ruled: Examination["ruled"];
-}
-
-/**
- * What the election waits for, or what it has come to. Pure; the order of arrival is no input.
- * @param watch sees each count on the way, the latest last.
- */
-export function decideUnit(
-  election: Election,
-  rules: ElectionRules,
-  watch?: (count: Recount) => void,
-): ElectionOutcome {
-  const samples: DrawnSample[] = [];
-  let examined = emptyExamination;
-  let repair: Repair | null = null;
-  for (;;) {
-    const patches = samples.flatMap(({ answer }): Solution[] =>
-      answer.kind === "code" ? [answer] : [],
-    );
-    if (repair?.patch) patches.push(repair.patch);
-    const hopeless = blockIfEnvironmentBlamed(samples);
-    if (hopeless) return hopeless;
-    const objection = sharedObjection(samples);
-    if (objection !== null) return blockElection(objection, patches[0]?.diff);
-    const next = examineSolutions(election, patches, examined, rules);
-    if (next.kind !== "examined") return next;
-    examined = next;
-    const { ruled, scripts } = examined;
-    const candidates = candidatesOf(patches, ruled);
-    const votes = votesOf(samples, candidates, repair);
-    watch?.({ candidates, votes, ruled });
-    const now = tallyVotes(votes, rules);
-    const best = bestOf(candidates.filter((c) => now.kind !== "elected" || c.class === now.class));
-    if (best && best.refused.length > 0 && repair === null) {
-      const { patch: version, refused } = best;
-      const task: Task = { role: "repair", round: 0, n: 0, version, refused, scripts };
-      const answer = sampleAt(election, task)?.answer;
-      if (!answer) return awaitTasks([task]);
-      repair = { of: version.key, patch: answer.kind === "code" ? answer : null };
-      continue;
-    }
-    const viable = best?.class == null ? undefined : best;
-    const divided = viable && undecidedFor(viable, candidates);
-    const ask = (cause: string, one: RuledFinding) =>
-      askAboutFinding(cause, one, candidates, { best, scripts: allScripts(scripts, rules) });
-    if (divided) return ask("the ballots are divided", divided);
-    if (viable && now.kind === "elected") {
-      return electCandidate(election, viable, { ...now, cast: votes, candidates }, examined, rules);
-    }
-    // Once a version works, the failures of the first batch are not counted, so that later authors,
-    // who are told of them, get three chances of their own.
-    const common = commonCause(viable ? votes.slice(rules.rule.unanimous) : votes);
-    if (now.kind !== "open" || common.times >= failuresMax) {
-      return blockUndecided(votes, candidates, ruled, ask);
-    }
-    // Later authors learn of refused results, and of failed cases only in new code.
-    const refused = ruled.filter(
-      (one) => isRefused(one) && (rules.isNew === true || one.kind !== "case"),
-    );
-    const batch = Array.from({ length: now.short }, (_, i): Task => {
-      const seat = { role: "code", round: 0, n: samples.length + i } as const;
-      return { ...seat, refused, scripts, ...(rules.withTests && { withTests: true }) };
-    });
-    const missing = batch.filter((task) => !sampleAt(election, task));
-    if (missing.length > 0) return awaitTasks([...missing, ...suitesOf(election, rules).tasks]);
-    samples.push(...batch.flatMap((task) => sampleAt(election, task) ?? []));
+/** What the election waits for, or what it has come to. Pure; the order of arrival is no input. */
+export function decideUnit(election: Election, rules: ElectionRules): ElectionOutcome {
+  const solved: ReturnType<typeof drawSolutions> = rules.revises
+    ? { kind: "solved", versions: [solutionOf(rules.revises)], suites: [], isComplete: false }
+    : drawSolutions(election, rules);
+  if (solved.kind !== "solved") return solved;
+  const { versions, suites } = solved;
+  const purpose = rules.revises ? "revise" : "compare";
+  const withTests = rules.withTests || rules.testAuthors > 0 || versions.some((one) => one.suite);
+  const task: Examining = { role: "examine", purpose, versions, suites, objections: [], withTests };
+  const first = askExaminer(election, task, 0);
+  if (first.kind === "open") return first;
+  if (first.kind === "failed") {
+    const [patch] = versions;
+    if (rules.revises || !patch) return blockElection(`no agent made the change: ${first.cause}`);
+    return voteOn({ patch, corrector: null }, task, election, rules);
   }
+  return isSmallAndAgreed(first.patch, solved) && rules.approvalsMin === 0
+    ? { kind: "elected", won: winnerFrom(election, first.patch, null, rules) }
+    : voteOn(first, task, election, rules);
+}
+
+function askExaminer(election: Election, task: Examining, round: number) {
+  let cause = "";
+  for (let n = 0; n < examinersMax; n += 1) {
+    const sample = sampleAt(election, { ...task, round, n });
+    if (!sample) return awaitTasks([{ ...task, round, n }]);
+    const { answer: patch, model: corrector } = sample;
+    if (patch.kind === "code") return { kind: "examined", patch, corrector } as const;
+    if (patch.kind === "spoiled") cause = patch.cause;
+  }
+  return { kind: "failed", cause } as const;
+}
+
+/** Effort follows evidence: such a patch needs no vote. */
+function isSmallAndAgreed(patch: Solution, { versions, isComplete }: Solved): boolean {
+  if (!patch.examination || !isComplete || patch.lines > smallFixLinesMax) return false;
+  const { isCorrected, hasUnshownFault, comparison } = patch.examination;
+  const { changed, differences, departures } = comparison;
+  const areAlike = versions.length === 1 || (changed.length > 0 && differences === 0);
+  const foundNothing = !isCorrected && !hasUnshownFault && departures.length === 0;
+  // One agent alone never accepts a side effect, a new failure, or a rewritten test.
+  const needsSecondOpinion =
+    changed.some(({ kind, today, after }) => kind !== "asked" || stopsWorking(today, after)) ||
+    (patch.suite?.outdated ?? patch.outdated) !== undefined;
+  return areAlike && foundNothing && !needsSecondOpinion;
 }
 
 /**
- * What a person must decide before a version can win. If the ballots leave open whether a rival
- * rightly fails a test, the version must not win just because it passes that test.
+ * Each round asks as many fresh voters as could decide. Their objections go to a corrector. If that
+ * changes the patch, the count starts again; if not, they count against it.
  */
-function undecidedFor(best: Candidate, candidates: readonly Candidate[]): RuledFinding | undefined {
-  const rivals = candidates.filter((one) => one.class !== null);
-  const cases = rivals.flatMap(({ findings }) => findings.filter(({ kind }) => kind === "case"));
-  return [...best.findings, ...cases].find(({ verdict }) => verdict === "open");
-}
-
-/** A count as the journal keeps it. */
-function countOf(election: Election, { candidates, votes, ruled }: Recount): Count {
-  const hasRefusal = election.samples.some(
-    ({ answer }) => answer.kind === "review" && answer.marks.some(isRefused),
-  );
-  const rows = Map.groupBy(resultsIn(ruled), ({ row }) => row);
-  const differences = [
-    ...[...rows.values()].filter((row) => row.length > 1).flat(),
-    ...ruled.filter(({ kind }) => kind === "case"),
-  ];
-  return {
-    samples: votes.length,
-    leader: bestOf(candidates)?.patch.key ?? null,
-    versions: candidates.map((own) => ({
-      key: own.patch.key,
-      class: own.class,
-      votes: votes.filter(({ candidate }) => candidate?.class === own.class).length,
-      ...(own.refused[0] && { fault: findingLine(own.refused[0]) }),
-    })),
-    rulings: differences.map(({ id, verdict, objections, why }) => ({
-      finding: id,
-      verdict,
-      why: objections > 0 ? why : "",
-    })),
-    faults: hasRefusal ? ruled.filter(isRefused).map(findingLine) : [],
-  };
-}
-
-/** What the election waits for or has come to, with its latest count. */
-export function countUnit(election: Election, rules: ElectionRules) {
-  let latest: Recount = { candidates: [], votes: [], ruled: [] };
-  const outcome = decideUnit(election, rules, (count) => (latest = count));
-  return { outcome, count: countOf(election, latest) };
-}
-
-/** The election waits for a person's answer about a finding. */
-function askAboutFinding(
-  cause: string,
-  finding: RuledFinding,
-  candidates: readonly Candidate[],
-  { best, scripts }: { readonly best: Candidate | undefined; readonly scripts: readonly string[] },
-): BlockedElection {
-  const asked = blockElection(cause, best?.patch.diff, questionOn(finding, candidates, scripts));
-  if (finding.kind !== "result") return asked;
-  return { ...asked, among: { row: finding.row, results: resultsOn(finding, candidates).results } };
-}
-
-/** The scripts by their numbers in findings: the first is the set-up of the brief's examples. */
-const allScripts = (written: readonly string[], { examples }: ElectionRules): readonly string[] => [
-  examples?.[0]?.setup ?? "",
-  ...written,
-];
-
-/** What authors say against the brief, once two of them do. */
-function sharedObjection(samples: readonly DrawnSample[]): string | null {
-  const causes = samples.flatMap(({ answer }) =>
-    answer.kind === "spoiled" && answer.objects ? [answer.cause] : [],
-  );
-  return causes.length < 2 ? null : [...new Set(causes)].join("; ");
-}
-
-/** A repair is no independent answer: it takes the place of one author whose version is out. */
-function votesOf(
-  samples: readonly DrawnSample[],
-  candidates: readonly Candidate[],
-  repair: Repair | null,
-): readonly Vote[] {
-  const withKey = (key: string | undefined) => candidates.find(({ patch }) => patch.key === key);
-  const votes = samples.map((sample) => {
-    const { answer } = sample;
-    return { sample, candidate: answer.kind === "code" ? withKey(answer.key) : undefined };
-  });
-  const repaired = withKey(repair?.patch?.key);
-  const out = votes.find(({ candidate: c }) => c?.class === null && c.patch.key === repair?.of);
-  if (repaired?.class == null) return votes;
-  return votes.map((vote) => (vote === out ? { ...vote, candidate: repaired } : vote));
-}
-
-function tallyVotes(votes: readonly Vote[], { rule, originOf }: ElectionRules): Standing {
-  const tally = votes.reduce((sum, { sample, candidate }) => {
-    const { stratum, weight } = originOf(sample);
-    const flag = sample.answer.kind === "spoiled" ? sample.answer.flag : failedCheckFlag;
-    const ballot: TallyVote =
-      candidate?.class == null
-        ? { kind: "spoiled", flags: [flag] }
-        : { kind: "valid", class: candidate.class as ClassId };
-    return castVote(sum, sample.n, stratum, ballot, weight);
-  }, emptyTally);
-  return standingOfTally(tally, rule);
-}
-
-/**
- * The most frequent reason for which samples were spoiled or put out, and how often it occurred.
- */
-function commonCause(votes: readonly Vote[]): { readonly cause: string; readonly times: number } {
-  const causes = votes.flatMap(({ sample: { answer }, candidate }) => {
-    if (answer.kind === "spoiled") return [{ key: answer.cause, cause: answer.cause }];
-    const missed = disqualifyingFindings(candidate?.findings ?? []);
-    return missed.map((one) => {
-      const key = one.kind === "result" ? one.row : one.kind === "case" ? one.suite + one.name : "";
-      return { key, cause: findingLine(one) };
-    });
-  });
-  const groups = [...Map.groupBy(causes, ({ key }) => key).values()];
-  const [most = []] = groups.toSorted((a, b) => b.length - a.length);
-  return { cause: most[0]?.cause ?? "", times: most.length };
-}
-
-function blockUndecided(
-  votes: readonly Vote[],
-  candidates: readonly Candidate[],
-  ruled: Examination["ruled"],
-  ask: (cause: string, finding: RuledFinding) => BlockedElection,
-): BlockedElection {
-  const drafts = votes.map(({ sample: { answer } }) => ("draft" in answer ? answer.draft : null));
-  const best = bestOf(candidates);
-  const draft = best?.patch.diff ?? drafts.find((one) => one !== null);
-  const dividing = dividingRows(ruled)[0]?.[0];
-  if (dividing) return { ...ask("the agents are divided", dividing), draft: draft ?? null };
-  const { cause, times } = commonCause(votes);
-  if (times === 0)
-    return blockElection("the limits under `vote` leave too few votes to decide", draft);
-  const left = best?.refused.map(findingLine) ?? [];
-  const rest = left[0] && !left.includes(cause) ? `; in the best draft, ${left[0]}` : "";
-  const answers = votes.map(({ sample }) => sample.answer);
-  const asked = best?.class == null ? contractQuestion(answers, cause, best !== undefined) : null;
-  return blockElection(
-    `${times} of ${votes.length} answers failed because ${cause}${rest}`,
-    draft,
-    asked,
-  );
-}
-
-interface FinalCount extends Pick<Winner, "votes" | "runnerUp"> {
-  readonly cast: readonly Vote[];
-  readonly candidates: readonly Candidate[];
-}
-
-function electCandidate(
+function voteOn(
+  first: Pick<TaskOf<"vote">, "patch" | "corrector">,
+  examining: Examining,
   election: Election,
-  winner: Candidate,
-  count: FinalCount,
-  examined: Examination,
   rules: ElectionRules,
 ): ElectionOutcome {
-  const { observes, examples = [] } = rules;
-  const suite = suiteFor(election, winner, examined);
-  if (suite !== null && suite.kind !== "tests") return suite;
-  const { key, edits, diff, lines, flags, warned, docs, withheld } = winner.patch;
-  const { summary, choices: own, stated } = winner.patch;
-  const noticed = noticedChoices(winner, examined.ruled);
-  const choices = noticed.length > 0 ? [...noticed, ...(own ?? [])] : own;
-  const behaviour = behaviourOf(winner, examined.ruled, allScripts(examined.scripts, rules));
-  const models = (agreed: boolean): readonly number[] =>
-    count.cast.flatMap(({ sample, candidate }) =>
-      candidate && (candidate.class === winner.class) === agreed ? [sample.model] : [],
-    );
-  // Without a sandbox, CI is what runs the tests.
-  const isChecked = winner.patch.typesOnly ?? winner.patch.proves !== undefined;
-  const tested = isChecked || (suite !== null && (suite.red || !observes));
-  const departures = departuresOf(winner.findings, examples);
-  const unrepaired = winner.refused.map(({ verdict }) =>
-    verdict === "misses" ? unmetFlag : regressionFlag,
-  );
-  const unreached = observationOf(election, key)?.unreached;
-  // Some languages keep tests in the files of the code.
-  const outdated = suite?.outdated ?? winner.patch.outdated;
-  const won: Winner = {
-    ...behaviour,
-    departs: departures.length > 0,
-    ...(departures.length > 0 && { departures }),
-    ...(unreached && { unreached }),
-    ...(summary !== undefined && { summary }),
-    ...(choices && { choices }),
-    ...(stated && { stated }),
-    ...(outdated && { outdated }),
-    key,
-    code: edits,
-    diff,
-    tests: suite?.edits ?? [],
-    cases: suite?.cases ?? [],
-    ...(winner.patch.notes && { notes: { code: winner.patch.notes, tests: suite?.notes } }),
-    lines,
-    votes: count.votes,
-    runnerUp: count.runnerUp,
-    ...(withheld !== undefined && { withheld }),
-    samples: count.cast.length,
-    versions: count.candidates.length,
-    agreed: models(true),
-    disagreed: models(false),
-    repaired: count.cast.every(({ sample }) => sample.answer !== winner.patch),
-    read: !tested && (suite !== null || !behaviour.changed.some(({ kind }) => kind === "asked")),
-    flags: [...new Set([...flags, ...(suite?.flags ?? []), ...unrepaired])],
-    warned: [...new Set([...warned, ...(suite?.warned ?? [])])],
-    ...flaggedField(winner.patch.flagged, suite?.flagged),
-    ...(docs && { docs }),
+  let { patch, corrector } = first;
+  let votes: readonly Vote[] = [];
+  const lead = Math.max(rules.rule.lead, rules.approvalsMin);
+  const lacking = () => votes.reduce((sum, one) => sum + (one.objections[0] ? 1 : -1), lead);
+  for (let round = 0; votes.length + lacking() <= Math.max(rules.rule.capVotes, lead); round += 1) {
+    const voting = { role: "vote", patch, corrector } as const;
+    const { tasks, answers, cause } = collectAnswers(election, "vote", voting, round, lacking());
+    if (tasks.length > 0) return awaitTasks(tasks);
+    votes = [...votes, ...answers];
+    if (lacking() <= 0) {
+      return { kind: "elected", won: winnerFrom(election, patch, { votes, isWon: true }, rules) };
+    }
+    const objections = distinctClaims(answers.flatMap((one) => one.objections));
+    if (objections.length === 0) return blockElection(`too few usable votes: ${cause}`, patch.diff);
+    if (round >= correctionsMax) break;
+    const task = { purpose: "correct", versions: [patch], suites: [], objections } as const;
+    const next = askExaminer(election, { ...examining, ...task }, round + 1);
+    if (next.kind === "open") return next;
+    if (next.kind === "failed") break;
+    patch = next.patch;
+    if (patch.examination?.isCorrected) [votes, corrector] = [[], next.corrector];
+  }
+  // A wrong contract leaves only wrong code, which no corrector can help.
+  const answers = solverSamples(election).map(({ answer }) => answer);
+  const question = contractQuestion(answers, "", true);
+  if (question)
+    return blockElection("voters object to what meets a contract", patch.diff, question);
+  return { kind: "elected", won: winnerFrom(election, patch, { votes, isWon: false }, rules) };
+}
+
+/** What the election waits for or has come to, and how it stands as the journal keeps that. */
+export function countUnit(election: Election, rules: ElectionRules) {
+  const patches = examinedPatches(election);
+  const faults = patches.flatMap(({ examination }) => examination?.faults ?? []);
+  const count: Count = {
+    ...emptyCount,
+    samples: solverSamples(election).length,
+    leader: patches.at(-1)?.key ?? null,
+    faults: faults.map(({ call, before, ...rest }) =>
+      claimLine({ ...rest, call: call && { ...call, result: before } }),
+    ),
   };
-  const { generation, newCases } = winner.patch;
-  const asTests = newCases && { code: [], tests: edits, cases: newCases, read: false };
-  return { kind: "elected", won: { ...won, ...asTests, ...(generation && { generation }) } };
+  return { outcome: decideUnit(election, rules), count };
 }

@@ -9,6 +9,7 @@ import { digest } from "../kernel.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { Generation } from "../patch/workflow-and-generated-files.ts";
 import type { FlaggedLine } from "../red-flags/flag.ts";
+import type { Examination, Objection, Vote } from "./examination.ts";
 
 /** What a sample is asked for. */
 export type Role =
@@ -22,6 +23,11 @@ export type Role =
   | "tests"
   /** Write the unit's code, and its tests too unless others do. */
   | "code"
+  /** Hold the solutions against the issue and correct the best, also after a vote. */
+  | "examine"
+  /** Approve the patch, or object with a call. */
+  | "vote"
+  // The roles below serve `quorum vote`, the check of a whole program, and stored journals.
   /** Write a script that prints what the code does. */
   | "script"
   /** Judge results and failing test cases. */
@@ -83,6 +89,8 @@ export interface Suite extends Patch {
 /** Code, whose edits never include tests, and the usable tests that its author wrote with it. */
 export interface Solution extends Patch {
   readonly suite?: Suite;
+  /** Present in the answer of an examiner. */
+  readonly examination?: Examination;
 }
 
 export type DocPart = "changelog" | "comments" | "readme";
@@ -133,12 +141,13 @@ export type Answer =
         readonly fault: string;
       }[];
     }
-  /** From the roles `code` and `repair`. */
+  /** From the roles `code`, `examine` and `repair`. */
   | ({ readonly kind: "code"; readonly breaches?: readonly Breach[] } & Solution)
   /** From `tests` and `amend`. */
   | Suite
   | { readonly kind: "script"; readonly text: string }
   | { readonly kind: "review"; readonly marks: readonly Mark[] }
+  | Vote
   | SpoiledAnswer;
 
 /** A sample that does not count. */
@@ -249,7 +258,7 @@ export interface Leftover {
 export interface Election {
   readonly samples: readonly DrawnSample[];
   readonly observations: readonly Observation[];
-  /** Results that a person chose, by their row. No ballot can overrule them. */
+  /** Results that a person chose in answer to an earlier release, by their row. */
   readonly chosen?: Readonly<Record<string, string>>;
 }
 
@@ -267,6 +276,13 @@ export const sampleAt = (
   { role, round, n }: Seat,
 ): DrawnSample | undefined =>
   samples.find((one) => one.role === role && one.round === round && one.n === n);
+
+/** The patch after each examination and correction, the latest last. */
+export const examinedPatches = ({ samples }: Election): readonly Solution[] =>
+  samples
+    .filter(({ role }) => role === "examine")
+    .toSorted((a, b) => a.round - b.round)
+    .flatMap(({ answer }) => (answer.kind === "code" ? answer : []));
 
 /** The observation of a version by its key, or of `today`, once it has arrived. */
 export const observationOf = ({ observations }: Election, of: string): Observation | undefined =>
@@ -318,8 +334,21 @@ export type RoleTask =
   | { readonly role: "brief"; readonly faults: readonly string[] }
   | { readonly role: "approval"; readonly briefs: readonly Brief[] }
   | { readonly role: "tests" }
-  /** `withTests`: its author writes the unit's tests too. */
-  | ({ readonly role: "code"; readonly withTests?: true } & Lessons)
+  /** `withTests`: its author writes the unit's tests too. Only format 2 has lessons. */
+  | ({ readonly role: "code"; readonly withTests?: true } & Partial<Lessons>)
+  | {
+      readonly role: "examine";
+      /** `revise`: carry out what a maintainer chose. `correct`: look into the objections. */
+      readonly purpose: "compare" | "revise" | "correct";
+      readonly versions: readonly Solution[];
+      /** Tests by authors of their own that no version has. */
+      readonly suites: readonly Suite[];
+      readonly objections: readonly Objection[];
+      /** Whether the patch must have tests. Without, it may change none. */
+      readonly withTests: boolean;
+    }
+  /** `corrector`: the index of the model that examined the patch last. */
+  | { readonly role: "vote"; readonly patch: Solution; readonly corrector: number | null }
   /** `isAlone`: no other agent writes one, so it covers every angle. */
   | { readonly role: "script"; readonly versions: readonly Patch[]; readonly isAlone?: boolean }
   | {
@@ -536,3 +565,7 @@ function resultsOf(election: Election, versions: readonly Patch[], idOf: IdOf): 
     });
   });
 }
+
+/** Of patches with one key, the first. */
+export const distinctPatches = <P extends Patch>(patches: readonly P[]): readonly P[] =>
+  patches.filter(({ key }, i) => patches.findIndex((one) => one.key === key) === i);

@@ -4,6 +4,9 @@ import type { Round } from "../../features/whole-program/model/conformance-round
 import type { Brief } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { BlockedElection, DocsStatus, Mark, Patch } from "./election.ts";
+import type { ChangedRow, Claim, Decision, Departure, Fault } from "./examination.ts";
+
+export type { ChangedRow, Departure };
 
 export type BriefOutcome =
   /** `index`: its place among the usable proposals of its round. */
@@ -53,22 +56,6 @@ export const emptyCount: Count = {
   faults: [],
 };
 
-/** An input whose result the winner changes. */
-export interface ChangedRow {
-  readonly input: string;
-  readonly today: string;
-  readonly after: string;
-  /**
-   * `asked` by the issue; `also`: not asked for, and accepted by all ballots; `doubted`: accepted
-   * by most; `refused` by most, and the repair failed.
-   */
-  readonly kind: "asked" | "also" | "doubted" | "refused";
-  /** The objection, for `doubted` and `refused`. */
-  readonly why: string;
-  /** The statements of its script that the call relies on; absent where it needs none. */
-  readonly setup?: readonly string[];
-}
-
 /** A call on which versions differ and the ballots accept each: the issue leaves it open. */
 export interface OpenResult {
   readonly input: string;
@@ -103,12 +90,13 @@ export interface Winner
   readonly notes?: { readonly code: Patch["notes"]; readonly tests: Patch["notes"] };
   /** Changed lines of code. */
   readonly lines: number;
+  /** Approvals and objections since its last correction. */
   readonly votes: number;
   readonly runnerUp: number;
   /** Samples of code that were drawn, and how many texts were among them. */
   readonly samples: number;
   readonly versions: number;
-  /** By the index of their model: samples that voted for its class, and those that did not. */
+  /** By the index of their model: solutions that did as well as the one taken, and worse ones. */
   readonly agreed: readonly number[];
   readonly disagreed: readonly number[];
   readonly repaired: boolean;
@@ -126,18 +114,18 @@ export interface Winner
   readonly warned: readonly string[];
   readonly flagged?: NonNullable<Patch["flagged"]>;
   readonly docs?: DocsStatus;
+  /** Absent in the winners of earlier releases, whose votes are solutions that behaved alike. */
+  readonly examined?: {
+    /** False where no agent gave a usable examination. */
+    readonly isComplete: boolean;
+    /** False for a small fix on which all agreed. Its votes are then its solutions. */
+    readonly isVotedOn: boolean;
+    readonly faults: readonly Fault[];
+    readonly remote: readonly Claim[];
+    readonly decisions: readonly Decision[];
+    readonly probes: readonly string[];
+  };
 }
 
-/** The flags of a winner that could not be repaired: it breaks a call, or misses the issue. */
+/** The flags of a winner that did not win its vote: it breaks a call, or misses the issue. */
 export const [regressionFlag, unmetFlag] = ["regression", "unmet"] as const;
-
-/** An example of the brief for which a version gives another result. */
-export interface Departure {
-  readonly call: string;
-  readonly today: string;
-  readonly result: string;
-  /** Empty where the brief says that the result stays. */
-  readonly expected: string;
-  /** A ballot objected to the result. */
-  readonly isDoubted?: true;
-}

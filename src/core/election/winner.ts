@@ -1,144 +1,148 @@
-// What the winner of a unit changes for callers, and the tests that are merged with it.
-import { setupFor } from "../comparison/pasteable-calls.ts";
-import { notReached, unsteady } from "../comparison/script-output.ts";
-import { isRefused, type RuledFinding } from "./ballot-verdicts.ts";
-import { resultsIn, type Candidate } from "./classes-and-ties.ts";
+// The record of the patch with which an election ends: its edits, its votes, and what was found.
+import { flaggedField } from "../red-flags/flag.ts";
+import { examinedPatches, type Election, type Solution } from "./election.ts";
 import {
-  awaitTasks,
-  blockElection,
-  lintWarning,
-  observationOf,
-  type AnswerOf,
-  type BlockedElection,
-  type Election,
-  type OpenElection,
-  type ResultFinding,
-} from "./election.ts";
-import type { Examination } from "./examine.ts";
-import type { Behaviour, ChangedRow, OpenResult } from "./outcome.ts";
-import { findingLine } from "./question.ts";
-import { collectAnswers } from "./samples.ts";
+  claimLine,
+  distinctClaims,
+  isSameClaim,
+  type Claim,
+  type Objection,
+  type Vote,
+} from "./examination.ts";
+import { regressionFlag, unmetFlag, type Winner } from "./outcome.ts";
+import { solverSamples } from "./solutions.ts";
 
-/** What ballots noticed in a version, or between it and its rivals, that the issue leaves open. */
-export function noticedChoices(
-  { findings }: Candidate,
-  ruled: readonly RuledFinding[],
-): readonly string[] {
-  const noticed = ruled.filter((one) => one.kind === "case" || findings.includes(one));
-  const lineOf = (one: RuledFinding, why: string): string => {
-    if (one.kind === "version") return why;
-    if (one.kind === "result") return findingLine({ ...one, why });
-    const who = findings.includes(one) ? "another solution passes" : "another solution fails";
-    return `${who} the test "${one.name}", and this one does not: ${why}`;
-  };
-  return [...Map.groupBy(noticed, ({ choice }) => choice)].flatMap(([why, [first]]) =>
-    why && first ? lineOf(first, why) : [],
-  );
+/** The votes since the patch's last correction. */
+interface FinalVote {
+  readonly votes: readonly Vote[];
+  /** Otherwise the patch gets a flag, and passes no gate without a person. */
+  readonly isWon: boolean;
 }
 
-/**
- * What a version changes for callers.
- * @param ruled the findings on all versions.
- * @param scripts by the numbers in findings, so the first is the set-up of the brief's examples.
- */
-export function behaviourOf(
-  { findings }: Candidate,
-  ruled: readonly RuledFinding[],
-  scripts: readonly string[],
-): Behaviour {
-  const results = resultsIn(findings);
-  const changed = results.filter(({ result, today }) => result !== today);
-  const shown = new Set<RuledFinding>(changed);
-  const caught = ruled.filter((one) => isRefused(one) && !findings.includes(one));
-  const reasons = Map.groupBy(caught, (one) => one.why || one.id);
-  const callOf = ({ input, script }: ResultFinding) => {
-    const setup = setupFor(input, scripts[script] ?? "");
-    return { input, ...(setup.length > 0 && { setup }) };
-  };
-  const accepted = resultsIn(ruled).filter((one) => one.objections === 0 && !one.unread);
-  const open = results.flatMap((own): OpenResult[] => {
-    const others = accepted.filter((one) => one.row === own.row && isOtherChoice(one, own));
-    // Keeping today's result is no decision that a maintainer has to check.
-    if (others.length === 0 || own.objections > 0 || own.result === own.today) return [];
-    return [{ ...callOf(own), chosen: own.result, others: others.map(({ result }) => result) }];
-  });
-  return {
-    changed: changed.map((one) => {
-      const why = one.objections > 0 ? one.why : "";
-      return { ...callOf(one), today: one.today, after: one.result, kind: kindOf(one), why };
-    }),
-    unchanged: results.length - changed.length,
-    caught: [...reasons.values()].flatMap((same) => same.slice(0, 1)).map(findingLine),
-    objections: findings.filter((one) => one.objections > 0 && !shown.has(one)).map(findingLine),
-    ...(open.length > 0 && { open }),
-  };
+/** The winner that is changed; null where that is on the branch already. */
+export interface Revised {
+  readonly won: Winner | null;
 }
 
-/** Any two authors word an error differently, which is no choice that callers notice. */
-function isOtherChoice({ result }: ResultFinding, own: ResultFinding): boolean {
-  const gist = (text: string): string => /^throws [\w.]+|^panics/u.exec(text)?.[0] ?? text;
-  return ![unsteady, notReached].includes(result) && gist(result) !== gist(own.result);
-}
+const remoteMax = 10;
 
-function kindOf(one: RuledFinding): ChangedRow["kind"] {
-  if (isRefused(one)) return "refused";
-  if (one.objections > 0) return "doubted";
-  return one.verdict === "asked" ? "asked" : "also";
-}
-
-const keptMax = 6;
-
-/**
- * The tests that are merged with a winner; null where the unit has none. They are one author's, so
- * that they read as one piece, corrected to drop wrong cases and to add the inputs that some
- * version got wrong.
- */
-export function suiteFor(
+/** @param vote null where the patch needed none. */
+export function winnerFrom(
   election: Election,
-  winner: Candidate,
-  { suites, ruled, scripts }: Examination,
-): OpenElection | BlockedElection | AnswerOf<"tests"> | null {
-  const runs = observationOf(election, winner.patch.key)?.suites ?? [];
-  // Tests that were written with the code fit it best, so they win where they are as good.
-  const own = winner.patch.suite?.key;
-  // A winner that passes the existing tests gives no reason to rewrite them, whatever a rival says.
-  const ranked = suites
-    .filter(({ outdated }) => !outdated || winner.patch.outdated)
-    .map((suite) => ({
-      suite,
-      wrong: winner.findings.filter((one) => one.kind === "case" && one.suite === suite.key),
-      passed: runs.find((run) => run.suite === suite.key)?.passed ?? [],
-    }))
-    .toSorted(
-      (a, b) =>
-        Number(b.suite.red) - Number(a.suite.red) ||
-        a.wrong.length - b.wrong.length ||
-        a.suite.flags.length - b.suite.flags.length ||
-        Number(a.suite.warned.includes(lintWarning)) -
-          Number(b.suite.warned.includes(lintWarning)) ||
-        Number(b.suite.key === own) - Number(a.suite.key === own) ||
-        b.passed.length - a.passed.length,
-    );
-  // Tests that do not even load on the winner would have to be written anew.
-  const fitting = ranked.filter((one) => !one.wrong[0] || one.passed[0]);
-  const best = fitting[0] ?? ranked[0];
-  if (!best) return null;
-  const { wrong, passed } = best;
-  // Failing on today's code, cases may have had other names, or none.
-  const suite = { ...best.suite, cases: passed };
-  // The brief's own examples (script 0) are what the authors tested already.
-  const refused = resultsIn(ruled).filter((one) => isRefused(one) && one.script > 0);
-  const keep = resultsIn(winner.findings)
-    .filter((one) => !isRefused(one) && refused.some(({ row }) => row === one.row))
-    .filter(({ result }) => result !== unsteady && result !== notReached)
-    .slice(0, keptMax)
-    .map(({ input, result }) => ({ input, result }));
-  if (wrong.length === 0 && keep.length === 0) return suite;
-  const task = { role: "amend", suite, winner: winner.patch, wrong, keep, scripts } as const;
-  const corrected = collectAnswers(election, "tests", task, 0, 1);
-  if (corrected.tasks.length > 0) return awaitTasks(corrected.tasks);
-  const cause = `wrong test cases could not be taken out: ${corrected.cause}`;
-  const passing = [best, ...fitting].find((one) => one.wrong.length === 0);
-  const uncorrected = passing && { ...passing.suite, cases: passing.passed };
-  return corrected.answers[0] ?? uncorrected ?? blockElection(cause, winner.patch.diff);
+  patch: Solution,
+  vote: FinalVote | null,
+  { observes, revises }: { readonly observes: boolean; readonly revises?: Revised },
+): Winner {
+  const { key, edits, diff, lines, suite, docs, withheld, summary, stated, generation } = patch;
+  const {
+    changed = [],
+    unchanged = 0,
+    departures = [],
+    unreached = [],
+  } = patch.examination?.comparison ?? {};
+  const lost = vote?.isWon === false ? vote.votes.flatMap(({ objections }) => objections) : [];
+  const doubts = lost.map(({ isRegression }) => (isRegression ? regressionFlag : unmetFlag));
+  const isChecked = patch.typesOnly ?? patch.proves !== undefined;
+  // Without a sandbox, CI is what runs the tests.
+  const isShown = suite ? suite.red || !observes : changed.some(({ kind }) => kind === "asked");
+  // Some languages keep tests in the files of the code.
+  const outdated = suite?.outdated ?? patch.outdated;
+  return {
+    key,
+    code: edits,
+    diff,
+    lines,
+    tests: suite?.edits ?? [],
+    cases: suite?.cases ?? [],
+    changed,
+    unchanged,
+    departs: departures.length > 0,
+    read: !isChecked && !isShown,
+    flags: [...new Set([...patch.flags, ...(suite?.flags ?? []), ...doubts])],
+    warned: [...new Set([...patch.warned, ...(suite?.warned ?? [])])],
+    ...flaggedField(patch.flagged, suite?.flagged),
+    ...scoreOf(election, vote),
+    ...(revises && authorsOf(revises)),
+    ...reportOf(election, lost, vote !== null, revises?.won ?? null),
+    ...(departures.length > 0 && { departures }),
+    ...(unreached.length > 0 && { unreached }),
+    ...(summary !== undefined && { summary }),
+    ...(stated && { stated }),
+    ...(outdated && { outdated }),
+    ...(patch.notes && { notes: { code: patch.notes, tests: suite?.notes } }),
+    ...(withheld !== undefined && { withheld }),
+    ...(docs && { docs }),
+    ...(generation && { generation }),
+    ...(patch.newCases && { code: [], tests: edits, cases: patch.newCases, read: false }),
+  };
+}
+
+function scoreOf(election: Election, vote: FinalVote | null) {
+  const samples = solverSamples(election);
+  const solutions = samples.flatMap(({ answer, model }) =>
+    answer.kind === "code" ? { key: answer.key, model } : [],
+  );
+  const worse = examinedPatches(election)[0]?.examination?.comparison.worse ?? [];
+  const { agreed = [], disagreed = [] } = Object.groupBy(solutions, ({ key }) =>
+    worse.some((one) => one.key === key) ? "disagreed" : "agreed",
+  );
+  const runnerUp = vote?.votes.filter(({ objections }) => objections.length > 0).length ?? 0;
+  return {
+    votes: (vote?.votes ?? solutions).length - runnerUp,
+    runnerUp,
+    samples: samples.length,
+    versions: new Set(solutions.map(({ key }) => key)).size,
+    agreed: agreed.map(({ model }) => model),
+    disagreed: disagreed.map(({ model }) => model),
+    caught: [...new Set(worse.map(({ line }) => line))],
+  };
+}
+
+/** @param lost the objections over which the patch lost its vote. */
+function reportOf(
+  election: Election,
+  lost: readonly Objection[],
+  isVotedOn: boolean,
+  revised: Winner | null,
+) {
+  const all = examinedPatches(election).flatMap(({ examination }) => examination ?? []);
+  const { decisions = [], dismissed = [], probes = [] } = all.at(-1) ?? {};
+  const reports = [...(revised?.examined ? [revised.examined] : []), ...all];
+  const faults = distinctClaims(reports.flatMap((one) => one.faults).toReversed()).toReversed();
+  const noted = election.samples
+    .toSorted((a, b) => a.round - b.round || a.n - b.n)
+    .flatMap(({ answer }) => (answer.kind === "vote" ? answer.remote : []));
+  const without = (claims: readonly Claim[], shown: readonly Claim[]) =>
+    distinctClaims(claims).filter((one) => !shown.some((other) => isSameClaim(one, other)));
+  const listed = [...reports.flatMap((one) => one.remote), ...noted];
+  const remote = without(listed, [...faults, ...decisions, ...lost]).slice(0, remoteMax);
+  const outvoted = without(dismissed, [...decisions, ...remote]);
+  return {
+    repaired: all.some(({ isCorrected }) => isCorrected),
+    objections: distinctClaims([...lost, ...outvoted]).map(claimLine),
+    examined: { isComplete: all.length > 0, isVotedOn, faults, remote, decisions, probes },
+  };
+}
+
+function authorsOf({ won }: Revised) {
+  const { samples = 1, versions = 1, agreed = [], disagreed = [], caught = [] } = won ?? {};
+  return { samples, versions, agreed, disagreed, caught };
+}
+
+/** What a revision starts from. Its try works out everything else again. */
+export function solutionOf({ won }: Revised): Solution {
+  const empty = { key: "", edits: [], diff: "", lines: 0, flags: [], warned: [] };
+  if (!won) return empty;
+  const { key, code: edits, tests, cases, diff, lines, summary, outdated } = won;
+  const suite = { ...empty, kind: "tests", edits: tests, red: !won.read, cases } as const;
+  return {
+    ...empty,
+    key,
+    edits,
+    diff,
+    lines,
+    ...(tests.length > 0 && { suite }),
+    ...(summary !== undefined && { summary }),
+    ...(outdated && { outdated }),
+  };
 }

@@ -1,4 +1,5 @@
-// The questions for a unit's code and its tests, and for the repair or correction of either.
+// The questions for a unit's code and its tests, and for the repair of a candidate in a vote.
+import type { Unit } from "../brief/brief.ts";
 import type { Lessons, Refusal, TaskOf } from "../election/election.ts";
 import { moveForm } from "../patch/apply.ts";
 import { editForm } from "../patch/format.ts";
@@ -58,77 +59,59 @@ export function askCode(
     sections: [
       ...sections,
       ...(duties ? [duties.section] : []),
-      ["change", repairs ? task.version.diff : ""],
-      [repairs ? "refused" : "refused earlier, whatever the unit says", refusedText(task.refused)],
-      ["scripts that made these calls", scriptsBehind(task)],
+      ...(repairs ? repairSections(task) : []),
       ...sectionsOf(instructions),
     ],
   };
 }
 
-/** The question for a unit whose work is tests of code that stays as it is. */
-export function askOnlyTests(
-  sections: readonly Section[],
-  task: TaskOf<"code" | "repair">,
-  instructions: readonly Instruction[],
-): AgentQuestion {
-  const repairs = task.role === "repair";
-  const work = repairs ? prompts("repairOnlyTests") : prompts("writeOnlyTests");
-  return {
-    task: [work, prompts("onlyTestsRules"), ...rulesOf(instructions)].join(" "),
-    form: editForm,
-    sections: [
-      ...sections,
-      ["change", repairs ? task.version.diff : ""],
-      [repairs ? "refused" : "refused in earlier versions", refusedText(task.refused)],
-      ...sectionsOf(instructions),
-    ],
-  };
+const repairSections = (task: TaskOf<"repair">): readonly Section[] => [
+  ["change", task.version.diff],
+  ["refused", refusedText(task.refused)],
+  ["scripts that made these calls", scriptsBehind(task)],
+];
+
+/** What an examiner may do to tests, where that is not the usual. */
+export function testLimitsOf(
+  { duty, onlyTests }: Unit,
+  withTests: boolean,
+): readonly Instruction[] {
+  if (onlyTests) return [{ rule: prompts("onlyTestsRules") }];
+  if (duty?.kind === "refactoring") return [{ rule: prompts("refactoring") }];
+  return withTests ? [] : [{ rule: prompts("noTests") }];
 }
+
+/** The question for a unit whose work is tests of code that stays as it is. */
+export const askOnlyTests = (
+  sections: readonly Section[],
+  instructions: readonly Instruction[],
+): AgentQuestion => ({
+  task: [prompts("writeOnlyTests"), prompts("onlyTestsRules"), ...rulesOf(instructions)].join(" "),
+  form: editForm,
+  sections: [...sections, ...sectionsOf(instructions)],
+});
 
 interface TestTerms extends Pick<CodeTerms, "duties" | "request"> {
   readonly rules: readonly string[];
 }
 
-/**
- * The question for new tests, whose author never sees the code, or for correcting the best ones.
- */
+/** The question for new tests, whose author never sees the code. */
 export function askTests(
   sections: readonly Section[],
-  task: TaskOf<"tests" | "amend">,
   { duties, request, rules }: TestTerms,
 ): AgentQuestion {
-  const style = `${testStyle(duties)} Edit test files only.`;
-  const form = editForm + moveForm(request);
-  if (task.role === "tests") {
-    const write = duties ? [prompts("writeTestsWithSpec"), duties.rule] : [prompts("writeTests")];
-    return {
-      task: [...write, style, ...rules].join(" "),
-      form,
-      sections: duties ? [...sections, duties.section] : sections,
-    };
-  }
-  const { suite, wrong, keep, scripts } = task;
+  const write = duties ? [prompts("writeTestsWithSpec"), duties.rule] : [prompts("writeTests")];
   return {
-    task: [prompts("correctTests"), style, ...rules].join(" "),
-    form,
-    sections: [
-      ...sections,
-      ["tests written for the unit", suite.diff],
-      ["rejected", refusedText(wrong)],
-      [
-        "calls to keep",
-        keep.map(({ input, result }) => escapeInvisible(`${input} gives ${result}`)).join("\n"),
-      ],
-      ["scripts that made these calls", keep.length > 0 ? scriptsText(scripts) : ""],
-    ],
+    task: [...write, testStyle(duties), "Edit test files only.", ...rules].join(" "),
+    form: editForm + moveForm(request),
+    sections: duties ? [...sections, duties.section] : sections,
   };
 }
 
 const refusedMax = 12;
 
 /** Refused findings with their reasons, a few lines each. */
-export const refusedText = (refused: readonly Refusal[]): string =>
+const refusedText = (refused: readonly Refusal[]): string =>
   refused
     .slice(0, refusedMax)
     .map((one) => {

@@ -1,4 +1,4 @@
-# The questions for a unit's code and its tests, and for the repair or correction of either.
+# The questions for a unit's code and its tests, and for the repair of a candidate in a vote.
 
 # Code.
 
@@ -18,11 +18,13 @@ repairCode: >-
   reviewers win. Tests for those results are added afterwards.
 
 codeRules: >-
-  Make the smallest change that does this and alters nothing else for callers. What works today must
-  keep its result, also with unusual input and other options. That wins over what the unit says;
-  only a result that the issue itself asks for wins over that. Update comments and types that
-  describe what you change. Quorum runs the tests when you answer, so you need not run them first:
-  if a check fails, you get its output and can correct your edits.
+  Be thorough. Read the code that you change and its callers, and carry out every sentence, for all
+  real input and together with the features that exist. Remove a cause where it arises, and reuse
+  what the repository has. What works today must keep its result, also with unusual input and other
+  options. That wins over what the unit says; only a result that the issue itself asks for wins over
+  that. Update comments, types and documents that describe what you change. If you have a shell, run
+  the tests near your change and try its edge cases before you answer; leave the whole suite to
+  Quorum. If a check of your answer fails, you get its output and can correct your edits.
 
 noTests: >-
   Change no test, even if the issue asks for tests: others write them.
@@ -33,11 +35,9 @@ refactoring: >-
   its assertions, and you add none.
 
 withTests: >-
-  Write the unit's tests with it, in the same answer: a few cases for what must hold afterwards
-  (they fail today), and for what stays if no test covers it. They also run on other agents' code
-  for this unit, so use only the public interface that exists or that issue or unit name, and assert
-  nothing that they leave open. Correct or remove the existing tests that assert what the issue
-  calls wrong, and change no others.
+  Write the unit's tests with it, through the public interface: cases for each thing that must hold
+  afterwards (they fail today), and for what stays if no test covers it. Correct or remove the
+  existing tests that assert what the issue calls wrong, and change no others.
 
 # Tests that come with code, or are written before it.
 
@@ -53,13 +53,6 @@ writeTestsWithSpec: >-
   if no test covers it (they pass today). Assert nothing that issue, specification and unit leave
   open. Correct or remove the existing tests that the unit calls outdated, and change no others.
 
-correctTests: >-
-  The tests shown were written for the unit, and are already applied to the files that you see and
-  edit. Remove or correct each case listed as rejected, if any. Add a case for each call listed to
-  keep, if any: some version of the code got it wrong, and the result given was accepted. Assert
-  only what matters in it, and skip a call that a case already covers; with nothing to do, reply
-  `ANSWER as it is`.
-
 testStyle: >-
   They are merged, so they must read like their neighbours: same file, style and helpers, titles
   that differ, no requirement ids. Add new rows at the end of a table.
@@ -73,10 +66,6 @@ testStyleWithSpec: >-
 writeOnlyTests: >-
   You write the tests that one unit of work asks for, the way a maintainer of this repository would.
   The code stays as it is.
-
-repairOnlyTests: >-
-  The tests shown were written for the unit, and reviewers refuse them. They are already applied to
-  the files that you see and edit. Fix what was refused.
 
 onlyTestsRules: >-
   Change only tests and their data. Each new test must pass on today's code, and fail if the

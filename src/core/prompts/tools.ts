@@ -14,10 +14,16 @@ const tools = {
   shell: { parameter: "command", description: "Runs a bash command in the repository." },
   edit: { parameter: "edits", description: "Applies edits in the form that starts with @@." },
   try: { parameter: "recipe", description: "Installs and runs the tests by a recipe in YAML." },
+  probe: { parameter: "script", description: "Runs a script on every version and compares them." },
+  take: { parameter: "letter", description: "Switches your workspace to that version." },
   answer: { parameter: "answer", description: "Hands in your answer." },
 } as const;
 
 export type ToolName = keyof typeof tools;
+
+/** The tools that an assignment brings itself. */
+export const ownTools = ["try", "probe", "take"] as const;
+export type OwnTool = (typeof ownTools)[number];
 
 export const describeTools = (names: readonly ToolName[]): NonNullable<Prompt["tools"]> =>
   names.map((name) => {
@@ -33,8 +39,10 @@ export function toolsText(names: readonly ToolName[]): string {
   return [
     prompts("shell"),
     edits ? prompts("changesCount") : prompts("changesDiscarded"),
-    prompts("thrift"),
+    edits || names.includes("probe") ? prompts("fewReplies") : prompts("thrift"),
     edits ? prompts("writtenShellOrEdit") : prompts("writtenShell"),
+    ...(names.includes("probe") ? [prompts("probe")] : []),
+    ...(names.includes("take") ? [prompts("take")] : []),
   ].join(" ");
 }
 
@@ -42,7 +50,8 @@ export function toolsText(names: readonly ToolName[]): string {
 export type ToolUse =
   | HandedAnswer
   | { readonly kind: "shell"; readonly command: string }
-  | { readonly kind: "edit" | "try"; readonly text: string }
+  | { readonly kind: "edit"; readonly text: string }
+  | { readonly kind: OwnTool; readonly text: string }
   | { readonly kind: "requests"; readonly lines: readonly string[] }
   | { readonly kind: "invalid"; readonly problem: string };
 
@@ -86,6 +95,8 @@ function useOf(tool: ToolName, text: string): ToolUse {
         : { kind: "shell", command: text };
     case "edit":
     case "try":
+    case "probe":
+    case "take":
       return { kind: tool, text };
     case "answer": {
       const hasHead = /^\W*ANSWER\b/u.test(text);
@@ -101,7 +112,7 @@ function readWritten(reply: string, offered: readonly ToolName[]): readonly Tool
   const preamble: string[] = [];
   let closer: RegExp | null = null;
   for (const line of reply.split(/\r?\n/u)) {
-    const head = /^[#*` ]{0,8}(?:(SHELL|EDIT|TRY)[:*` ]*$|(ANSWER)\b)/u.exec(line);
+    const head = /^[#*` ]{0,8}(?:(SHELL|EDIT|TRY|PROBE|TAKE)[:*` ]*$|(ANSWER)\b)/u.exec(line);
     const tool = offered.find((one) => one === (head?.[1] ?? head?.[2])?.toLowerCase());
     const isInside = closer !== null || parts.at(-1)?.tool === "answer";
     if (tool && !isInside) parts.push({ tool, lines: tool === "answer" ? [line] : [] });

@@ -15,6 +15,18 @@ thrift: >-
   Every reply costs money: answer in the first if what is shown is enough, and otherwise do all that
   you can in one, with short output.
 
+fewReplies: >-
+  Every reply costs money, so do all that you can in one, with short output.
+
+probe: >-
+  probe runs a script of up to 60 rows on today's code, on every version and on your edits. It prints
+  each result once, and names versions only where they differ. A bash script with rows such as
+  `show 'a command'` works too. As text, write a line PROBE and the fenced script.
+
+take: >-
+  take puts another version into your workspace; do that before you edit. As text, write a line TAKE
+  and a line with its letter.
+
 writtenShell: >-
   Without tool calls, write a line SHELL and a fenced command.
 

@@ -8,7 +8,7 @@ import {
 } from "../../features/whole-program/run/closing-units.ts";
 import { callKey, callsNewCode, isCode } from "../comparison/pasteable-calls.ts";
 import { absentCodeResult } from "../comparison/script-output.ts";
-import { isWrongGuess } from "../election/examine.ts";
+import { isWrongGuess } from "../election/departures.ts";
 import type { Behaviour, ChangedRow, Departure, Winner } from "../election/outcome.ts";
 import type { Run } from "../run/state.ts";
 import { requirementsOf } from "../run/unit/terms.ts";
@@ -45,30 +45,38 @@ const headings = {
   caught: "Caught in other versions, and avoided in this one",
 } as const;
 
-/** Blocks of Markdown, at most 25,000 characters in all; none without an overview. */
+const titledBlocks = (title: string, blocks: readonly string[]): readonly string[] =>
+  blocks.length === 0 ? [] : [`**${title}**`, ...blocks];
+
+/** What a maintainer must not miss: objections, and changes that nobody asked for. */
+export function warningsMarkdown(view: Overview | null): readonly string[] {
+  if (view === null) return [];
+  const reason = { name: "why", of: (row: ChangedRow) => prose(objectionTo(row), 300) };
+  const first = [
+    ...tableBlocks(view.disputed, 8000, reason),
+    ...bulletBlocks(view.objections, 2000),
+  ];
+  return [
+    ...titledBlocks(`⚠️ ${headings.disputed}`, first),
+    ...titledBlocks(headings.also, tableBlocks(view.also, 2800)),
+    ...titledBlocks(headings.open, bulletBlocks(choiceLines(view), 1600)),
+  ];
+}
+
+/** The other rows, folded away. With the warnings, at most 25,000 characters. */
 export function changesMarkdown(view: Overview | null): readonly string[] {
   if (view === null) return [];
-  const { disputed, objections, asked, also, added, rest, caught } = view;
-  const reason = { name: "why", of: (row: ChangedRow) => prose(objectionTo(row), 300) };
+  const { asked, added, rest, caught } = view;
   const origin = {
     name: "asked for",
     of: (row: ChangedRow) =>
       row.kind === "asked" ? "yes" : isNewCodeRow(row) ? "left open" : "no",
   };
-  const titled = (title: string, blocks: readonly string[]): readonly string[] =>
-    blocks.length === 0 ? [] : [`**${title}**`, ...blocks];
-  const first = [...tableBlocks(disputed, 8000, reason), ...bulletBlocks(objections, 2000)];
   const setupBlock = (rows: readonly Pick<ChangedRow, "setup">[]): readonly string[] =>
     setupOf(rows) === "" ? [] : [`${setupHeading}:\n${fenced(setupOf(rows), setupCharsMax)}`];
-  return [
-    `### ${headings.all}`,
-    ...titled(`⚠️ ${headings.disputed}`, first),
-    ...(first.length > 0
-      ? titled(headings.asked, tableBlocks(asked, 2800))
-      : tableBlocks(asked, 2800)),
-    ...titled(headings.also, tableBlocks(also, 2800)),
-    ...titled(headings.added, tableBlocks(added, 1400)),
-    ...titled(headings.open, bulletBlocks(choiceLines(view), 1600)),
+  const blocks = [
+    ...tableBlocks(asked, 2800),
+    ...titledBlocks(headings.added, tableBlocks(added, 1400)),
     ...setupBlock(shownRows(view)),
     ...tableBlocks(rest, added.length > 0 ? 2400 : 3800, origin).map((body) =>
       folded(restSummary(rest), [body, ...setupBlock(rest)].join("\n\n")),
@@ -76,6 +84,7 @@ export function changesMarkdown(view: Overview | null): readonly string[] {
     ...bulletBlocks(caught, 1200).map((body) => folded(headings.caught, body)),
     ...view.notes.map((note) => neutral(note)),
   ];
+  return [folded(headings.all, blocks.join("\n\n"))];
 }
 
 const shownRows = ({ disputed, asked, also, added, open }: Overview) => [
@@ -389,11 +398,15 @@ const cellsOf = ({ input, today, after }: ChangedRow, width: number): readonly s
 const objectionTo = ({ kind, why }: ChangedRow): string =>
   `${kind === "refused" ? "Refused by most agents" : "Doubted by an agent"}${why && `: ${why}`}`;
 
-/** What the plan and the winners' authors decided without asking. */
+/** What plan and authors decided without asking. An examined winner lists its decisions instead. */
 function choicesOf(run: Run, units: readonly { won: Winner | null; j: number }[]) {
   const all = units.flatMap(({ won, j }) =>
     won
-      ? [...rewrittenTestsLine(won), ...(run.plan.units[j]?.choices ?? []), ...(won.choices ?? [])]
+      ? [
+          ...rewrittenTestsLine(won),
+          ...(won.examined ? [] : (run.plan.units[j]?.choices ?? [])),
+          ...(won.choices ?? []),
+        ]
       : [],
   );
   return [...new Set(all)];

@@ -136,7 +136,7 @@ export function decisionList(run: Run): readonly string[] {
       `- ${prose(question, 200)} ${neutral(by, 40)} chose: ${sentence(answer, 400)}`,
   );
   const shown = fitLines(lines, 2000);
-  const decided = lines.length === 0 ? [] : [["**Decisions**", ...shown].join("\n")];
+  const decided = lines.length === 0 ? [] : [["**Answered questions**", ...shown].join("\n")];
   return [...droppedList(run), ...decided];
 }
 

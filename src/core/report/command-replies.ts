@@ -1,6 +1,7 @@
 // Replies to commands that do not apply to the run's current state.
 import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import { applyContractEdit, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
+import { readOverruling } from "../../features/decisions/run/overrule.ts";
 import { awaitsWaiver } from "../../features/measurements/run/run-branch.ts";
 import { approvalProblem, unnamedPackages } from "../../features/new-packages/report.ts";
 import { rejectedPackageName } from "../../features/new-packages/run.ts";
@@ -42,7 +43,11 @@ export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
   }
   if (event.kind === "stopped" && event.closesPulls && !isOver(run)) return null;
   if (event.kind === "fixRequested") return fixProblem(run, event.pull);
-  if (event.kind === "chosen") return choiceProblem(run, event.text);
+  if (event.kind === "chosen") {
+    const overruling = readOverruling(run, event);
+    if (overruling === null) return choiceProblem(run, event.text);
+    return overruling.ok ? null : `Nothing was done: ${overruling.error}.`;
+  }
   if (event.kind === "rejected" && rejectedPackageName(run, event.because)) return null;
   if (event.kind === "approved" && event.head && !isOver(run)) return headProblem(run, event.head);
   if (event.kind === "approved" && awaitsProjectApproval(run)) {

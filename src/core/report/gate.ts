@@ -60,7 +60,7 @@ function verdictWords(run: Run, i: number): CheckText {
     ...advisoryList(run, i),
     ...unstartedNote(run),
     ...(won
-      ? [`Votes, winner–runner-up: ${scoreText(won)}.`, ...flagMeanings(won.flags, run.units[i])]
+      ? [`Votes, for–against: ${scoreText(won)}.`, ...flagMeanings(won.flags, run.units[i])]
       : []),
     "Comment `/quorum why` on the issue to see what the run is waiting for.",
   ];
@@ -110,14 +110,14 @@ function fixOf(condition: GateCondition): string {
 const lintMeaning = "- `lint`: The linter has complaints about this change that were not fixed.";
 
 const regressionMeaning =
-  `- \`${regressionFlag}\`: Most agents found that ` +
+  `- \`${regressionFlag}\`: A voter found that ` +
   "this change breaks something that works today, " +
-  "and the attempt to fix that failed. Merge it only if you accept what is listed " +
+  "and that was not corrected. Merge it only if you accept what is listed " +
   "under “Check these first”.";
 
 const unmetMeaning =
-  `- \`${unmetFlag}\`: Most agents found that a result is not what the issue asks for, and the ` +
-  "attempt to fix that failed. It is listed under “Check these first”.";
+  `- \`${unmetFlag}\`: A voter found that a result is not what the issue asks for, and that ` +
+  "was not corrected. It is listed under “Check these first”.";
 
 /** The flags that no rule of the table of red flags raises. */
 const otherMeanings = new Map<string, string>([

@@ -31,7 +31,7 @@ export function utcTimeText(instant: Instant): string {
 
 /** `3–1`: the winner's votes and the runner-up's. Conformance tests have no rivals. */
 export const scoreText = (won: Pick<Winner, "votes" | "runnerUp">): string =>
-  won.votes === 0 ? "unopposed" : `${won.votes}–${won.runnerUp}`;
+  won.votes + won.runnerUp === 0 ? "unopposed" : `${won.votes}–${won.runnerUp}`;
 
 /** `1 unit`, `3 units`. */
 export const many = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? "" : "s"}`;

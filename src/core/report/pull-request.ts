@@ -4,6 +4,7 @@ import { contractsMarkdown } from "../../features/contracts/report.ts";
 import { documentationLines, templateAbove } from "../../features/conventions/report.ts";
 import { conventionalTitleOf } from "../../features/conventions/run.ts";
 import { costMarkdown } from "../../features/cost-estimate/report.ts";
+import { examinedMarkdown } from "../../features/decisions/report.ts";
 import { omitsPartOfIssue } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { isDecidedByProver } from "../../features/proofs/run.ts";
 import { riskMarkdown } from "../../features/risk/report.ts";
@@ -21,7 +22,7 @@ import { verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
 import { completesRun } from "../run/unit/merge-order-and-drafts.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { shortCommandText } from "../verify/usable-test-command.ts";
-import { changesMarkdown, overviewOf } from "./behaviour-changes.ts";
+import { changesMarkdown, overviewOf, warningsMarkdown } from "./behaviour-changes.ts";
 import { decisionList, requirementLists, traceTable, unitLines } from "./brief.ts";
 import { usageText } from "./budget.ts";
 import { evidenceLines, partLines } from "./evidence.ts";
@@ -63,23 +64,29 @@ export function unitPull(run: Run, i: number): PullText {
     `**The gate**\n${conditionLine(run, i)}`,
     `**How to undo**\nRevert this pull request${run.single ? "" : ", and the units that need it"}.`,
   ];
-  const parts = [
-    opening,
-    ...featureLines(run, i),
-    ...changesMarkdown(overviewOf(run, run.single ? undefined : i)),
-    ...flagBlocks(run, i),
-    ...(unit.duty?.kind === "conformance" ? wholeMarkdown(run) : []),
-    ...decisionList(run),
-    ...(risk?.shown ?? []),
-    "### How it was checked",
+  const scope = run.single ? undefined : i;
+  const view = overviewOf(run, scope);
+  const checks = [
     [
       ...voteLines(run, i),
       ...evidenceLines(run),
       ...testLines(run, i),
       ...documentationLines(run, i),
     ].join("\n"),
-    ...contractsMarkdown(run, run.single ? undefined : i),
+    ...contractsMarkdown(run, scope),
     ...(run.single ? [costMarkdown(run)] : []),
+  ];
+  const parts = [
+    opening,
+    ...featureLines(run, i),
+    ...warningsMarkdown(view),
+    ...flagBlocks(run, i),
+    ...examinedMarkdown(run, scope),
+    ...(unit.duty?.kind === "conformance" ? wholeMarkdown(run) : []),
+    ...decisionList(run),
+    ...(risk?.shown ?? []),
+    ...changesMarkdown(view),
+    folded("How it was checked", checks.join("\n\n")),
     folded("Brief", brief.join("\n\n")),
     folded("Requirements, gate, how to undo", details.join("\n\n")),
     folded("Machine-readable summary", unitRecord(run, i)),
@@ -92,7 +99,7 @@ export function unitPull(run: Run, i: number): PullText {
     (`${prefix}${subject}` || `Issue ${issue.number}`);
   const shown = parts.filter((part) => part !== "");
   const top = isOwnBranch(run.branch.name) ? "" : templateAbove(run, shown, i);
-  const head = headingText(top, summaryMarkdown(run, run.single ? undefined : i));
+  const head = headingText(top, summaryMarkdown(run, scope));
   return { title, body: run.single ? withCoverage(run, shown, head) : head + shown.join("\n\n") };
 }
 
@@ -150,16 +157,19 @@ function voteLines(run: Run, i: number): readonly string[] {
   const { unit } = unitContext(run, i);
   if (isDecidedByProver(run.started, unit)) {
     const answers = many(won.samples, "answer");
-    return [`- The first proof that the prover and the ballots accepted won, of ${answers}.`];
+    return [`- The first proof that the prover and its reviewers accepted won, of ${answers}.`];
   }
-  const { unanimous, lead } = run.rule;
+  const [solutions, { examined }] = [many(won.samples, "solution"), won];
+  if (!examined) return [`- Elected ${scoreText(won)} from ${solutions}.`];
+  const work = won.repaired ? "and corrected the best" : "and found nothing to correct in the best";
+  const since = won.repaired ? " after the last correction" : "";
   return [
-    `- Elected ${scoreText(won)} from ${many(won.samples, "solution")} ` +
-      `(${many(won.versions, "distinct version")}). Versions that behave alike vote together; ` +
-      `winning takes ${unanimous} unanimous votes, or a lead of ${lead} after dissent.`,
-    ...(won.repaired
-      ? ["- The best version was fixed once after review, then checked again."]
-      : []),
+    examined.isComplete
+      ? `- An examiner held ${solutions} against the issue, ${work}.`
+      : `- No agent could examine the ${solutions}, so the first was put to the vote.`,
+    examined.isVotedOn
+      ? `- Fresh agents voted ${won.votes}–${won.runnerUp} on it${since}.`
+      : "- It is small and the solutions agree, so it needed no further vote.",
   ];
 }
 
@@ -283,19 +293,24 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       "to undo one unit, revert that unit's pull request.",
   ];
   const summary = draft ? [] : summaryMarkdown(run);
-  const parts = [
-    opening,
-    ...featureLines(run),
-    ...changesMarkdown(draft ? null : overviewOf(run)),
-    ...wholeMarkdown(run),
-    ...decisionList(run),
-    ...(risk?.shown ?? []),
-    "### How it was checked",
+  const view = draft ? null : overviewOf(run);
+  const checks = [
     ...evidenceLines(run),
     ...documentationLines(run),
     ...contractsMarkdown(run),
     reviewTable(run, 14_000),
     ...(draft ? [] : [costMarkdown(run)]),
+  ];
+  const parts = [
+    opening,
+    ...featureLines(run),
+    ...warningsMarkdown(view),
+    ...(draft ? [] : examinedMarkdown(run)),
+    ...wholeMarkdown(run),
+    ...decisionList(run),
+    ...(risk?.shown ?? []),
+    ...changesMarkdown(view),
+    folded("How it was checked", checks.join("\n\n")),
     folded("Brief", requirementLists(run, run.requirements, 10_000).join("\n\n")),
     folded("Requirements, usage, how to undo", details.join("\n\n")),
     folded("Machine-readable summary", finalRecord(run)),

@@ -298,6 +298,8 @@ export const sampleNames: Readonly<Record<Role, string>> = {
   approval: "ballot",
   tests: "test suite",
   code: "solution",
+  examine: "examination",
+  vote: "vote",
   script: "comparison script",
   review: "review",
   repair: "fix",

@@ -1,6 +1,11 @@
 // The best result of a unit so far, with the evidence that it has. Evidence decides what may merge.
 // It never decides whether a person gets the result.
-import type { Election, FailedTry, Solution } from "../election/election.ts";
+import {
+  examinedPatches,
+  type Election,
+  type FailedTry,
+  type Solution,
+} from "../election/election.ts";
 import { emptyCount, type Count } from "../election/outcome.ts";
 import { digest, type Sha } from "../kernel.ts";
 import type { EarlySolution } from "./event.ts";
@@ -49,6 +54,8 @@ export function bestEarlySolution(run: Run): BestResult | null {
 }
 
 function bestInElection(election: Election, onto: Sha, count: Count): BestResult | null {
+  const examined = examinedPatches(election).at(-1);
+  if (examined) return triedResult(examined, onto);
   const answers = ["code", "repair"]
     .flatMap((role) =>
       election.samples.filter((one) => one.role === role).sort((a, b) => a.n - b.n),

@@ -3,6 +3,7 @@
 import type { CheckResult } from "../../features/check/model.ts";
 import type { ChildEvent } from "../../features/child-runs/run/event.ts";
 import type { ContractEdit, ContractsChecked } from "../../features/contracts/model/event.ts";
+import type { DecisionAnswer } from "../../features/decisions/model.ts";
 import type { FinalPullEvent } from "../../features/final-pull-request/run/state.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
 import type { ManualCommitsRead } from "../../features/manual-commits/model.ts";
@@ -67,6 +68,11 @@ export type CommandEvent =
       readonly text: string;
       /** The issue of the descendant that asked; absent for the run's own question. */
       readonly issue?: number;
+      /** Where it was written or, with `answers`, the pull request whose decisions it overrules. */
+      readonly pull?: number;
+      readonly answers?: readonly DecisionAnswer[];
+      /** A local run is done once it is verified, and takes up its work again for the answers. */
+      readonly reopens?: true;
     })
   /** `pull`: where it was written; absent for the issue. */
   | (CommandOrigin & {

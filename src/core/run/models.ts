@@ -11,6 +11,8 @@ const settingOf: Record<Task["role"], keyof NonNullable<Config["roles"]>> = {
   brief: "brief",
   approval: "review",
   code: "code",
+  examine: "code",
+  vote: "review",
   repair: "code",
   tests: "tests",
   amend: "tests",
@@ -20,7 +22,9 @@ const settingOf: Record<Task["role"], keyof NonNullable<Config["roles"]>> = {
 
 /** The index of the model that the settings choose for a role; null where all models share it. */
 export function modelForRole({ config, models }: Started, role: Task["role"]): number | null {
-  const index = models.findIndex(({ name }) => name === config.roles?.[settingOf[role]]);
+  // A model that needs short prompts is too small to examine.
+  const setting = role === "examine" && config.shortPrompts ? "review" : settingOf[role];
+  const index = models.findIndex(({ name }) => name === config.roles?.[setting]);
   return index < 0 ? null : index;
 }
 

@@ -24,6 +24,8 @@ import { testTermsOf, type Run } from "../../core/run/state.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
+import { answerText } from "../../features/decisions/model.ts";
+import { answersIn } from "../../features/decisions/run/listed.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
@@ -47,6 +49,8 @@ export interface AgentContext extends Workplace {
   readonly syntax: Syntax;
   /** The agent may call existing tests outdated that the brief does not. */
   readonly mayNameOutdated?: boolean;
+  /** Existing test files that the agent says its change can affect. */
+  readonly namedTests?: readonly string[];
   /** Characters that the whole conversation may hold. */
   readonly room: number;
   /** Makes something of a tree's sources, in time slices so that other work can go on. */
@@ -57,7 +61,7 @@ export type UnitContext = AgentContext & { readonly index: number; readonly unit
 
 export type SandboxedContext = UnitContext & { readonly sandbox: RunSandbox };
 
-export interface AgentAssignment extends Omit<Dialogue<Answer>, "tryRecipe" | "mustAnswer"> {
+export interface AgentAssignment extends Omit<Dialogue<Answer>, "mustAnswer"> {
   /** With briefs, versions and findings in the order in which they are shown. */
   readonly task: Task;
   /** Adds what the whole conversation showed to the answer that stands. */
@@ -77,6 +81,7 @@ export const issueOf = (run: Run): string =>
         `Their decision: ${answer}`,
       ].join("\n"),
     ),
+    ...answersIn(run).map(answerText),
   ].join("\n\n");
 
 /** The issue and the texts that it refers to, which count as its words. */
@@ -103,7 +108,7 @@ export const projectSection = ({ started: { project } }: Run): Section => [
 ];
 
 /** Those who judge get no guides: they hold a change against the issue alone. */
-const guidedRoles: readonly Task["role"][] = ["brief", "code", "repair", "tests", "amend"];
+const guidedRoles: readonly Task["role"][] = ["brief", "code", "examine", "tests", "amend"];
 
 /** The repository's instructions for the unit's files, or for the project. */
 function guideSection({ role }: Task, { run, unit, tree, room }: AgentContext): Section {
@@ -138,10 +143,6 @@ export function unitWithoutMeans(context: UnitContext): string {
   const seen = isWhole && !isNewCode(unit) ? { ...unit, does: "" } : unit;
   return [unitWords({ ...context, unit: seen }), ...openPointsOf(unit)].join("\n");
 }
-
-/** That text with the unit's requirements. */
-export const goalsOf = (context: UnitContext): string =>
-  `${unitWithoutMeans(context)}\n${requirementsText(requirementsOf(context.run, context.index))}`;
 
 /**
  * What an author of code or tests is told of its unit. Authors who share a reading of the issue
@@ -180,7 +181,7 @@ export function unitSections(
   ];
 }
 
-/** What ballots refused in the unit's earlier elections, also under an earlier brief. */
+/** The faults that were found in the unit's earlier elections, also under an earlier brief. */
 export const faultsSection = ({ run, index }: AgentContext): Section => [
   "refused in earlier solutions, unless a maintainer has asked for it since",
   (index === null ? undefined : run.units[index]?.faults?.join("\n")) ?? "",

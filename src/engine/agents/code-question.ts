@@ -63,15 +63,15 @@ export async function withoutBrief(context: AgentContext): Promise<UnitContext> 
  * @param isEdited whether there are any.
  */
 export async function codeQuestion(
-  task: TaskOf<"code" | "repair">,
+  task: TaskOf<"code">,
   context: UnitContext,
   { tree, isEdited }: { readonly tree: Tree; readonly isEdited: boolean },
 ): Promise<AgentQuestion> {
   const { run, unit, index } = context;
-  const withTests = task.role === "code" && task.withTests === true;
+  const withTests = task.withTests === true;
   const state = run.units[index];
   const red = state?.ciLog ? (state.pushedWon?.diff ?? "") : "";
-  const { attempt, diff = "" } = (task.role === "code" && state?.missed) || {};
+  const { attempt, diff = "" } = state?.missed ?? {};
   const missed = attempt === state?.attempt ? diff : "";
   const sections: readonly Section[] = [
     ...unitSections(context),
@@ -150,11 +150,11 @@ const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") +
  * another's, so votes stay independent.
  */
 export function ownEarlySolution(
-  task: TaskOf<"code" | "repair">,
+  task: TaskOf<"code">,
   { run, unit, index }: UnitContext,
 ): readonly Instruction[] {
   // An amendment changes code that has replaced the early solution.
-  const isFirstWork = task.role === "code" && !unit.duty && !isAmendment(run, index);
+  const isFirstWork = !unit.duty && !isAmendment(run, index);
   const { diff = "" } = (isFirstWork && run.drafts?.[task.n]) || {};
   const concerns = (part: string): boolean =>
     unitsFor(pathInDiff(part), run.plan.units).some(({ id }) => id === unit.id);

@@ -1,16 +1,16 @@
-// The assignment of writing or repairing code, and of a unit whose work is only tests. A try runs
-// types, tests, refused inputs and contracts.
+// The assignment of writing code, and of a unit whose work is only tests. A try runs
+// types, tests and contracts.
 import { testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import { isDocument } from "../../core/context/documents.ts";
-import type { Lessons, Patch, TaskOf } from "../../core/election/election.ts";
+import type { Patch, TaskOf } from "../../core/election/election.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { diffOf } from "../../core/patch/diff.ts";
-import { askOnlyTests, refusedText } from "../../core/prompts/code.ts";
+import type { Edit } from "../../core/patch/edit.ts";
+import { askOnlyTests } from "../../core/prompts/code.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
@@ -18,12 +18,7 @@ import { plantedFault } from "../../core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/type-check.ts";
 import { contractTries } from "../../features/contracts/engine.ts";
 import { tryDocumentation } from "../../features/conventions/engine.ts";
-import {
-  asModuleAssignment,
-  comparableCells,
-  mayRebrief,
-  typesControl,
-} from "../../features/modules/engine.ts";
+import { asModuleAssignment, mayRebrief, typesControl } from "../../features/modules/engine.ts";
 import { missingExports } from "../../features/modules/model/interface.ts";
 import { tryProofs } from "../../features/proofs/engine.ts";
 import { onlyProves } from "../../features/proofs/run.ts";
@@ -48,7 +43,6 @@ import { codeQuestion, ownEarlySolution } from "./code-question.ts";
 import type { CheckedAnswer } from "./conversation.ts";
 import { outdatedOffer } from "./outdated-tests.ts";
 import { failTestRun, failTry, openPatching } from "./patching.ts";
-import { cellsOf, examplesScript, harnessOf } from "./scripts.ts";
 import {
   brokenRunText,
   checksSectionOf,
@@ -66,25 +60,42 @@ type LaterCheck = (
   context: UnitContext,
 ) => CheckedAnswer | Promise<CheckedAnswer>;
 
-/**
- * A repair starts from the version that it repairs.
- * @param shown what its author is told, where that is less than its answer is held to.
- */
+/** @param shown what its author is told, where that is less than its answer is held to. */
 export async function codeAssignment(
-  task: TaskOf<"code" | "repair">,
+  task: TaskOf<"code">,
   context: UnitContext,
   shown = context,
 ): Promise<AgentAssignment> {
   const { run, unit, index } = context;
   if (unit.onlyTests) return onlyTestsAssignment(task, context);
-  const withTests = task.role === "code" && task.withTests === true;
-  const reviewed = (["code", "tests"] as const)
+  const withTests = task.withTests === true;
+  const start = (["code", "tests"] as const)
     .slice(0, withTests ? 2 : 1)
     .flatMap((role) => reviewedEdits(context, role));
-  const start = task.role === "repair" ? task.version.edits : reviewed;
+  const tries = openTries(context, start, withTests || shown !== context);
+  const assignment = {
+    task,
+    asked: await codeQuestion(task, shown, { tree: tries.tree(), isEdited: start.length > 0 }),
+    ...(solvesWholeIssue(run, index) && { subject: issueOf(run) }),
+    effort: isLargeUnit(unit) || withTests ? 1 : 2 / 3,
+    ...tries,
+  };
+  return asModuleAssignment(withSummary(assignment, context), context);
+}
+
+/** The draft of a solver or an examiner, and the try of each answer that it hands in. */
+export function openTries(
+  context: UnitContext,
+  start: readonly Edit[],
+  withTests: boolean,
+): ReturnType<typeof openPatching> & Pick<AgentAssignment, "finish"> {
+  const { unit } = context;
+  if (unit.onlyTests) {
+    return openPatching(context, "tests", start, (patch) => tryOnToday(patch, context));
+  }
   const { check: tryContracts, finish, found } = contractTries(context);
   const refactors = unit.duty?.kind === "refactoring";
-  const writes = withTests || refactors || shown !== context ? "both" : "code";
+  const writes = withTests || refactors ? "both" : "code";
   const patches = openPatching(context, writes, start, async (own, added) => {
     const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
     // Once a check has spoiled the answer, the later ones return it as it is.
@@ -95,21 +106,11 @@ export async function codeAssignment(
       tryDocumentation,
       (checked) => trySuite(checked, tests, context),
     ];
-    let checked = await tryCode(patch, task, context, tests);
+    let checked = await tryCode(patch, context, tests);
     for (const check of checks) checked = await check(checked, context);
     return checked;
   });
-  const seen = { tree: patches.tree(), isEdited: start.length > 0 };
-  const assignment = {
-    task,
-    asked: await codeQuestion(task, shown, seen),
-    ...(task.role === "code" && solvesWholeIssue(run, index) && { subject: issueOf(run) }),
-    effort: isLargeUnit(unit) || withTests ? 1 : 2 / 3,
-    ...patches,
-    memory: { ...patches.memory, found },
-    finish,
-  };
-  return asModuleAssignment(withSummary(assignment, context), context);
+  return { ...patches, memory: { ...patches.memory, found }, finish };
 }
 
 /**
@@ -144,7 +145,6 @@ const failedTry = ({ diff }: Patch, cause: string) => ({
 
 async function tryCode(
   patch: Patch,
-  lessons: Lessons,
   context: UnitContext,
   tests: Patch | undefined,
 ): Promise<CheckedAnswer> {
@@ -167,11 +167,6 @@ async function tryCode(
   }
   const existing = await tryExisting(patch, after, { ...context, sandbox }, tests);
   if (existing) return existing;
-  const repeated = await findRepeatedRefusals(after, lessons, { ...context, sandbox });
-  if (repeated.length > 0) {
-    const problem = `Your code gives results that were refused:\n${refusedText(repeated)}`;
-    return failTry(answer, problem, "If that cannot be avoided");
-  }
   // A check whose errors the base has too may not be the one that the repository uses.
   if (errors.length > 0) return failTry(answer, typeProblem, "If today's code has the like");
   return { answer: { ...answer, ...(await markTypesOnly(patch, after, context)) } };
@@ -210,7 +205,7 @@ async function tryExisting(
       : failTry(answer, problem, "If that is only because tests use the old path or name");
   }
   if (tried.broken !== null && unit.outdated.length > 0) {
-    // The authors' rewritten tests decide when the version is observed.
+    // The authors' rewritten tests decide when the version is examined.
     const problem = `With your edits, ${brokenRunText(tried)}`;
     return tests ? { answer } : failTry(answer, problem, "If an outdated test alone is the cause");
   }
@@ -283,32 +278,13 @@ async function findTypeErrors(sandbox: RunSandbox, before: Tree, after: Tree, { 
   return { errors, areUsual: errors.every((line) => known.has(kindOf(line))) };
 }
 
-async function findRepeatedRefusals(
-  after: Tree,
-  { refused, scripts }: Lessons,
-  { sandbox, tree, unit, run, index }: SandboxedContext,
-) {
-  const results = refused.filter((one) => one.kind === "result");
-  const harness = results.length > 0 ? harnessOf(tree, unit) : null;
-  if (harness === null) return [];
-  const all = [examplesScript(harness, requirementsOf(run, index)), ...scripts];
-  const cells = comparableCells(await cellsOf({ tree, sandbox }, harness, after, all), run, unit);
-  return results.filter((one) =>
-    cells.some(
-      ({ script, input, call = input, result }) =>
-        script === one.script && call === one.input && result === one.result,
-    ),
-  );
-}
-
 /** For a unit whose work is tests. They are elected like code, and must pass on today's code. */
 async function onlyTestsAssignment(
-  task: TaskOf<"code" | "repair">,
+  task: TaskOf<"code">,
   context: UnitContext,
 ): Promise<AgentAssignment> {
   const { unit, run, read } = context;
-  const start = task.role === "repair" ? task.version.edits : reviewedEdits(context, "tests");
-  const patches = openPatching(context, "tests", start, (patch) => tryOnToday(patch, context));
+  const patches = openTries(context, reviewedEdits(context, "tests"), true);
   const [words, chars] = [unitWithRequirements(context), codeCharsFor(context, 10_000)];
   const shown = await read(
     patches.tree(),
@@ -325,7 +301,7 @@ async function onlyTestsAssignment(
     checksSectionOf(run),
     ...shown,
   ] as const;
-  const asked = askOnlyTests(sections, task, ownEarlySolution(task, context));
+  const asked = askOnlyTests(sections, ownEarlySolution(task, context));
   return withSummary({ task, asked, effort: 2 / 3, ...patches }, context);
 }
 

@@ -15,10 +15,12 @@ import {
 } from "../../core/prompts/question.ts";
 import {
   describeTools,
+  ownTools,
   readUses,
   spoilSample,
   type AnsweredSample,
   type HandedAnswer,
+  type OwnTool,
   type ToolName,
   type ToolUse,
 } from "../../core/prompts/tools.ts";
@@ -68,6 +70,11 @@ export const refuseMalformed = (problem: string, flag = "format"): CheckedAnswer
   malformed: true,
 });
 
+export interface ToolResult {
+  readonly text: string;
+  readonly hasFailed: boolean;
+}
+
 /** An assignment, whether or not it belongs to an election. */
 export interface Dialogue<Result = AnyResult> {
   readonly asked: AgentQuestion;
@@ -89,8 +96,8 @@ export interface Dialogue<Result = AnyResult> {
    */
   readonly memory?: Readonly<Record<string, object>>;
   check(reply: HandedAnswer): CheckedAnswer<Result> | Promise<CheckedAnswer<Result>>;
-  /** The tool `try`, which the agent gets in place of `edit`. */
-  tryRecipe?(text: string): Promise<{ readonly text: string; readonly hasFailed: boolean }>;
+  /** Further tools, for an agent that has a shell. `try` takes the place of `edit`. */
+  readonly tools?: Partial<Record<OwnTool, (text: string) => ToolResult | Promise<ToolResult>>>;
   /** Whether the next reply is the last, after so many with tools. */
   mustAnswer?(replies: number): boolean;
 }
@@ -212,7 +219,8 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
   const workspace = mayRun
     ? { name: terms.workspace, draft, sandbox, limitSeconds: commandLimitMs(limits) / 1000 }
     : null;
-  const own: ToolName[] = assignment.tryRecipe ? ["try"] : assignment.draft ? ["edit"] : [];
+  const own: ToolName[] = ownTools.filter((name) => assignment.tools?.[name]);
+  if (assignment.draft && !own.includes("try")) own.unshift("edit");
   const tools: ToolName[] = mayRun ? ["shell", ...own, "answer"] : [];
   // The guides have room of their own, so that neither they nor the code are cut for the other.
   const guides = context.guides ?? ["", ""];
@@ -432,7 +440,8 @@ async function useTool(use: ToolUse, talk: Conversation, charsMax: number) {
     const problem = draft.applyText(use.text);
     return { text: problem ?? "Applied.", hasFailed: problem !== null };
   }
-  if (use.kind === "try" && assignment.tryRecipe) return assignment.tryRecipe(use.text);
+  const own = "text" in use && assignment.tools?.[use.kind];
+  if (own) return own(use.text);
   if (use.kind === "requests") {
     context.onStep?.("reads");
     const files = workspace ? draft.tree() : (assignment.tree?.() ?? context.about.tree);

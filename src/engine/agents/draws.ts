@@ -3,7 +3,7 @@ import type { Task } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
 import type { Draw, Effort } from "../../core/prompts/prompt.ts";
 import { nonceOf, variantCount } from "../../core/prompts/question.ts";
-import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import { keyOf, type Action, type ActionOf } from "../../core/run/action.ts";
 import { modelForRole } from "../../core/run/models.ts";
 import { modelCountOf, modelOf, roundOf, variantOf } from "../../core/run/sample-origin.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -12,7 +12,7 @@ import { temperatureOf } from "./temperature-and-reasoning.ts";
 /** Strata that samples rotate through: models × prompt variants, at most 31. */
 export const strataOf = (models: number): number => Math.min(31, models * variantCount);
 
-/** Sorting sections and listing calls need little thought; a repair follows a failure. */
+/** Sorting sections and listing calls need little thought; finding faults needs most. */
 const efforts: Readonly<Record<Task["role"], Effort>> = {
   reading: "low",
   script: "low",
@@ -22,6 +22,8 @@ const efforts: Readonly<Record<Task["role"], Effort>> = {
   tests: "medium",
   amend: "medium",
   review: "medium",
+  vote: "medium",
+  examine: "high",
   repair: "high",
 };
 
@@ -53,7 +55,7 @@ export function drawFor(
   const key = keyOf(action);
   // One conversation at a server that is down fails the whole action, so in the end all share one.
   const mustShare = action.kind !== "sample" && failuresOf(run, key) >= 2 * failuresPerModel;
-  const own = modelForRole(started, role) ?? modelOf(started, mustShare ? 0 : n);
+  const own = modelForRole(started, role) ?? modelInTurn(run, action, mustShare ? 0 : n);
   const model = workingModel(run, key, own, names);
   const how = {
     model: names.indexOf(started.models[model]?.name ?? ""),
@@ -63,6 +65,15 @@ export function drawFor(
     effort: efforts[role],
   };
   return { how, model };
+}
+
+/** With several models, none votes on its own correction. */
+function modelInTurn({ started, modelsDown }: Run, action: Action, n: number): number {
+  const task = action.kind === "sample" ? action.task : null;
+  if (task?.role !== "vote" && task?.role !== "examine") return modelOf(started, n);
+  const avoided = task.role === "vote" ? task.corrector : modelForRole(started, "vote");
+  const others = [...started.models.keys()].filter((i) => i !== avoided && !modelsDown.includes(i));
+  return others[n % others.length] ?? modelOf(started, n);
 }
 
 const failuresOf = (run: Run, key: string): number => run.retries.get(key)?.model ?? 0;

@@ -39,13 +39,15 @@ import {
   type AgentContext,
   type UnitContext,
 } from "./assignment.ts";
-import { resultBallotAssignment, runOnVersion, scriptAssignment } from "./behaviour.ts";
 import { approvalAssignment, briefAssignment } from "./brief.ts";
 import { withoutBrief } from "./code-question.ts";
 import { codeAssignment, earlySolutionAssignment } from "./code.ts";
 import { inShrinkingRoom } from "./conversation.ts";
+import { examinerAssignment } from "./examiner.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
+import { runOnVersion } from "./scripts.ts";
 import { testsAssignment } from "./tests.ts";
+import { voterAssignment } from "./voter.ts";
 
 const prompts = openPrompts("src/engine/agents/microagents.yaml");
 
@@ -71,7 +73,7 @@ export function openAgents(
     observe: (action, place) =>
       isBranchVersion(action.observing.version?.key ?? "")
         ? observeBranch(action.observing, { ...place, read })
-        : runOnVersion(action, { ...place, syntax }),
+        : runOnVersion(action, place),
     async affected(base, tree) {
       const changed = changesBetween(base, tree).map(({ path }) => path);
       return affectedTests(await indexes.of(base), tree, changed);
@@ -137,17 +139,16 @@ function assignmentFor(
   assert(own !== null, `${task.role} is asked for without a unit`);
   switch (task.role) {
     case "code":
-    case "repair":
       return withOutdatedTests(task, own, (tried) => codeAssignment(task, tried)).then(
-        (assignment) => withShortPrompt(assignment, task, own),
+        (assignment) => withShortPrompt(assignment, own),
       );
     case "tests":
-    case "amend":
-      return withOutdatedTests(task, own, (tried) => testsAssignment(task, tried));
-    case "script":
-      return scriptAssignment(task, own);
-    case "review":
-      return resultBallotAssignment(task, own);
+      return testsAssignment(task, own);
+    case "examine":
+      return examinerAssignment(task, own);
+    default:
+      assert(task.role === "vote", `${task.role} is no role in the election of a unit's code`);
+      return voterAssignment(task, own);
   }
 }
 

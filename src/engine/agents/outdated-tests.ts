@@ -1,7 +1,7 @@
 // A solver may find an existing test outdated that the brief has not named. It says so in its
-// answer, and may then rewrite that test. Ballots judge the change, and a person is told of it.
+// answer, and may then rewrite that test. Voters judge the change, and a person is told of it.
 import type { Unit } from "../../core/brief/brief.ts";
-import type { Answer, Patch, Task } from "../../core/election/election.ts";
+import type { Answer, Patch } from "../../core/election/election.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
@@ -20,12 +20,6 @@ export const outdatedWith = (unit: Unit, { outdated = [] }: Pick<Patch, "outdate
   outdated: [...unit.outdated, ...outdated],
 });
 
-/** The patches that a repair or a correction of tests continues. */
-function continuedBy(task: Task): readonly Patch[] {
-  if (task.role === "repair") return [task.version];
-  return task.role === "amend" ? [task.suite, task.winner] : [];
-}
-
 /** No line is read after the first edit, because the text of a file may hold anything. */
 function readOutdated(body: string) {
   const end = /^\s*@@\s|$(?![^])/mu.exec(body)?.index ?? body.length;
@@ -38,22 +32,19 @@ function readOutdated(body: string) {
 
 function withNames(answer: Answer, outdated: readonly string[]): Answer {
   if (outdated.length === 0) return answer;
-  if (answer.kind === "tests") return { ...answer, outdated };
   if (answer.kind !== "code") return answer;
   return { ...answer, outdated, ...(answer.suite && { suite: { ...answer.suite, outdated } }) };
 }
 
 /** @param open makes the assignment, whose tries then count the named tests as outdated. */
 export async function withOutdatedTests(
-  task: Task,
+  { withTests, outdated: known = [] }: Pick<Patch, "outdated"> & { readonly withTests?: boolean },
   context: UnitContext,
   open: (context: UnitContext) => Promise<AgentAssignment>,
 ): Promise<AgentAssignment> {
   // An answer book names none, and relies on a new brief.
-  const mayName = Boolean(
-    context.run.started.solvesIndependently && task.role === "code" && task.withTests,
-  );
-  const named = { tests: continuedBy(task).flatMap((one) => one.outdated ?? []) };
+  const mayName = Boolean(context.run.started.solvesIndependently && withTests);
+  const named = { tests: known };
   if (!mayName && named.tests.length === 0) return open(context);
   const planned = context.unit.outdated;
   // The assignment's tries read this list, so it grows in place.

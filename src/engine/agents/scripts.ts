@@ -1,18 +1,18 @@
 // Scripts in the sandbox: those that agents write, and the one made of a brief's examples.
 import { pathsOf, type Requirement, type Unit } from "../../core/brief/brief.ts";
-import type { UnreachedLines } from "../../core/comparison/coverage.ts";
 import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
-import { compareTrees } from "../../core/comparison/undo-one-edit.ts";
-import type { Cell, Patch } from "../../core/election/election.ts";
+import { todayKey, type Cell, type Observation } from "../../core/election/election.ts";
+import { assert } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
-import type { Syntax } from "../../core/patch/syntax-port.ts";
-import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { requirementsOf } from "../../core/run/unit/terms.ts";
 import type { Tree } from "../../core/tree.ts";
-import { regeneratedIn } from "../../features/generated-files/model.ts";
+import { comparableCells } from "../../features/modules/engine.ts";
 import type { Harness } from "../../languages/scripts.ts";
-import { changesBetween } from "../tree/merge.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
-import { findUnreached, observeSteadily } from "./probes.ts";
+import type { Workplace } from "./agents.ts";
+import { observeSteadily } from "./probes.ts";
+import { runAuthorsTests } from "./tests.ts";
 
 /** The harness for the code that a unit changes; null where that is no code that can be called. */
 export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>
@@ -52,18 +52,22 @@ export async function cellsOf(
   return (await Promise.all(cells)).flat();
 }
 
-/** The lines that a version's author wrote and no script runs. */
-export async function unreachedBy(
-  { tree, sandbox, syntax }: Today & { readonly syntax: Syntax },
-  harness: Harness,
-  { edits, generation }: Pick<Patch, "edits" | "generation">,
-  scripts: readonly string[],
-): Promise<readonly UnreachedLines[]> {
-  const probes = scripts.filter(Boolean).map((script) => ({ harness, script }));
-  if (probes.length === 0) return [];
-  const version = treeAfterEdits(tree, edits);
-  const written = changesBetween(tree, version)
-    .map(({ path }) => path)
-    .filter((path) => !isTestPath(path, tree) && !regeneratedIn(generation).includes(path));
-  return findUnreached(probes, compareTrees(tree, version, written), sandbox, syntax);
+/** Runs the brief's examples and each author's tests on an answer that is to be counted. */
+export async function runOnVersion(
+  action: ActionOf<"observe">,
+  place: Workplace,
+): Promise<Observation> {
+  const [{ run, tree, sandbox }, { version, suites }] = [place, action.observing];
+  const unit = run.plan.units[action.unit];
+  assert(unit !== undefined && sandbox !== null, "only a planned unit is observed, in a sandbox");
+  const [code, harness] = [version?.edits ?? [], harnessOf(tree, unit)];
+  const scripts = harness ? [examplesScript(harness, requirementsOf(run, action.unit))] : [];
+  const shown = harness && cellsOf({ tree, sandbox }, harness, treeAfterEdits(tree, code), scripts);
+  const runs = suites.map((suite) => runAuthorsTests({ ...place, sandbox }, unit, code, suite));
+  const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
+  return {
+    of: version?.key ?? todayKey,
+    cells: comparableCells(cells ?? [], run, unit),
+    suites: tried,
+  };
 }

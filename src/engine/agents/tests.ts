@@ -1,9 +1,10 @@
-// The assignment of writing or correcting tests, and the try of those that come with a solution. A
+// The assignment of writing tests, and the try of those that come with a solution. A
 // try on today's code tells the cases that show new behaviour from those that pass already.
-import { pathsOf } from "../../core/brief/brief.ts";
+import { pathsOf, type Unit } from "../../core/brief/brief.ts";
 import { signaturesText, testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
-import type { Patch, Suite, TaskOf } from "../../core/election/election.ts";
+import type { Patch, Suite, SuiteRun, TaskOf } from "../../core/election/election.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
+import type { Edit } from "../../core/patch/edit.ts";
 import { askTests } from "../../core/prompts/code.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
@@ -20,9 +21,7 @@ import { missingCitationText, testDuties } from "../../features/specification/ru
 import {
   codeCharsFor,
   evidenceSections,
-  goalsOf,
   isLargeUnit,
-  unitForAuthors,
   unitSections,
   unitWithRequirements,
   type AgentAssignment,
@@ -30,12 +29,14 @@ import {
   type UnitContext,
 } from "./assignment.ts";
 import type { CheckedAnswer } from "./conversation.ts";
+import { outdatedWith } from "./outdated-tests.ts";
 import { failTestRun, failTry, openPatching } from "./patching.ts";
 import {
   brokenRunText,
   checksSectionOf,
   failuresIn,
   failuresText,
+  leavesIn,
   reportOf,
   tryTests,
   type TriedTests,
@@ -43,35 +44,30 @@ import {
 
 /** An author of tests sees today's signatures and never the new code. */
 export async function testsAssignment(
-  task: TaskOf<"tests" | "amend">,
+  task: TaskOf<"tests">,
   context: UnitContext,
 ): Promise<AgentAssignment> {
   const { unit, sandbox, run } = context;
-  const start = task.role === "amend" ? task.suite.edits : reviewedEdits(context, "tests");
+  const start = reviewedEdits(context, "tests");
   const patches = openPatching(context, "tests", start, async (patch) => {
     if (sandbox === null) return { answer: untriedSuite(patch) };
-    const running = { ...context, sandbox };
-    const amends = task.role === "amend";
-    const checked = await (amends
-      ? tryCorrectedTests(patch, task, running)
-      : tryNewTests(patch, running));
-    const owed = amends || checked.feedback ? null : missingCitationText(run, unit, patch);
+    const checked = await tryNewTests(patch, { ...context, sandbox });
+    const owed = checked.feedback ? null : missingCitationText(run, unit, patch);
     return owed ? failTry(checked.answer, owed, "If this unit cannot show them") : checked;
   });
-  const chars = task.role === "amend" ? codeCharsFor(context, 3000) : testChars(context);
+  const chars = testChars(context);
   const signed = await context.read(patches.tree(), (sources) =>
     signaturesText(unit.files, sources, chars / 4),
   );
   const asked = askTests(
     [
-      ...unitSections(context, task.role === "amend" ? goalsOf(context) : unitForAuthors(context)),
+      ...unitSections(context),
       importSection(context.run.plan),
       ...evidenceSections(context),
       checksSectionOf(run),
       ["today's interface", signed],
       ...(await testSections(context, patches.tree(), chars)),
     ],
-    task,
     {
       duties: testDuties(run, unit),
       request: `${unit.title} ${unit.does}`,
@@ -107,7 +103,7 @@ const untriedSuite = (patch: Patch): Suite => ({ kind: "tests", ...patch, red: f
 
 /**
  * Continues the try of code with its author's tests, which must pass on it and fail without it.
- * The code counts even if its tests cannot be used, and ballots judge a case that keeps failing.
+ * The code counts even if its tests cannot be used, and the examiner sees to a case that fails.
  */
 export async function trySuite(
   usual: CheckedAnswer,
@@ -236,22 +232,17 @@ async function filesRunText({ sandbox, tree }: SandboxedContext): Promise<string
   return files.length === 0 ? "" : `It runs these files: ${shortList(files)}.`;
 }
 
-async function tryCorrectedTests(
-  patch: Patch,
-  { winner }: TaskOf<"amend">,
-  context: SandboxedContext,
-): Promise<CheckedAnswer> {
-  const tried = await tryTests(context, context.unit, winner.edits, patch.edits);
-  const failures = failuresIn(tried);
-  if (failures.length > 0) {
-    const cause = `they fail on the elected code: ${shortList(failures.map(({ name }) => name))}`;
-    return failTestRun(
-      spoilSample("check", cause),
-      `These fail on the accepted code:\n${failuresText(failures)}`,
-    );
-  }
-  const today = await tryTests(context, context.unit, [], patch.edits);
-  return {
-    answer: { kind: "tests", ...patch, red: failuresIn(today).length > 0, cases: tried.fresh },
-  };
+/** One author's tests on any code. */
+export async function runAuthorsTests(
+  place: Parameters<typeof tryTests>[0],
+  unit: Unit,
+  code: readonly Edit[],
+  suite: Patch,
+): Promise<SuiteRun> {
+  const tried = await tryTests(place, outdatedWith(unit, suite), code, suite.edits);
+  const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
+  // The command's own verdict outweighs a report from which tests only seem to be missing.
+  const isGreen = tried.hasSucceeded && tried.failed.length === 0;
+  const failed = isGreen ? [] : failuresIn({ ...tried, failed: leavesIn(tried.failed) });
+  return { suite: suite.key, passed, failed };
 }

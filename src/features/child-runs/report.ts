@@ -15,6 +15,7 @@ import { actualSpend, allInterrupted, type SpendSum } from "../../core/run/spend
 import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { changedContracts } from "../contracts/run/edits.ts";
+import { listedDecisions } from "../decisions/run/listed.ts";
 import { hasManualCommits, manualCommits } from "../manual-commits/run.ts";
 import { replacedDesign, revisionsFor } from "../modules/run.ts";
 import { coverageOf } from "../specification/run.ts";
@@ -132,6 +133,7 @@ export function childView(run: Run): ChildView {
   const touched = branch.foreign.length > 0;
   const interrupted = allInterrupted(spend);
   const shortfall = shortfallOf(run);
+  const decisions = state === "done" ? listedDecisions(run) : [];
   return {
     standing: standings[state],
     because: flat(doing, 300),
@@ -142,6 +144,7 @@ export function childView(run: Run): ChildView {
     head: branch.head,
     ...(run.spec && state === "done" && { coverage: coverageOf(run) }),
     ...(state === "done" && { ...revisionsFor(run), ...replacedDesign(run) }),
+    ...(decisions.length > 0 && { decisions }),
     ...changedContracts(run),
     touched,
     ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),

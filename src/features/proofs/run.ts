@@ -32,7 +32,6 @@ export function proofRules({ started, rule }: Run, unit: Unit): Partial<Election
   return {
     testAuthors: 0,
     withTests: false,
-    scripts: 0,
     ...(isDecidedByProver(started, unit) && { rule: first }),
   };
 }

@@ -88,7 +88,7 @@ export function withRemarks(job: AgentAssignment, context: UnitContext): AgentAs
   const remarks = rounds.filter(isRoundOpen).flatMap((one) => one.remarks);
   const earlier = rounds.filter((one) => !isRoundOpen(one)).flatMap((one) => one.remarks);
   const { role } = job.task;
-  const answers = remarks.length > 0 && ["code", "repair", "tests", "amend"].includes(role);
+  const answers = remarks.length > 0 && ["code", "examine", "tests", "amend"].includes(role);
   const sections: readonly Section[] = [
     ["earlier review comments", remarksText(earlier, false)],
     ["the change that was reviewed", reviewedChange(context)],
@@ -117,14 +117,14 @@ function collectNotes(
 ): Pick<AgentAssignment, "check" | "memory"> {
   const noted = {
     notes: {} as Readonly<Record<string, string>>,
-    mayAsk: job.task.role === "code" || job.task.role === "repair",
+    mayAsk: job.task.role === "code",
   };
   const check: AgentAssignment["check"] = async (reply) => {
     noted.notes = { ...noted.notes, ...readNotes(reply.body, remarks) };
     const { notes, mayAsk } = noted;
     const checked = await job.check(reply);
     if (checked.answer.kind !== "code" && checked.answer.kind !== "tests") return checked;
-    const answer = { ...checked.answer, notes };
+    const answer = { ...checked.answer, notes: { ...checked.answer.notes, ...notes } };
     const missing = remarks.flatMap(({ key }, i) => (key in notes ? [] : `COMMENT ${i + 1}`));
     if (checked.feedback || missing.length === 0 || !mayAsk) return { ...checked, answer };
     noted.mayAsk = false;

@@ -1,6 +1,7 @@
 // What agents are told of reviewers' remarks, and the notes with which authors answer them.
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
+import type { DecisionAnswer } from "../decisions/model.ts";
 
 const prompts = openPrompts("src/features/review-comments/prompts.yaml");
 
@@ -23,6 +24,8 @@ export interface Remark {
   };
   /** Present for a command: the issue or pull request on which it was given. */
   readonly commandOn?: number;
+  /** Present for `/quorum choose`. */
+  readonly answers?: readonly DecisionAnswer[];
 }
 
 const noteMax = 600;

@@ -1,10 +1,8 @@
 // The assignment of writing code, for a small model: a short prompt, and the same checks as for any
 // other.
 import { parseRef } from "../../core/context/parts.ts";
-import type { TaskOf } from "../../core/election/election.ts";
 import { writeEdits } from "../../core/patch/format.ts";
 import { parsedAt } from "../../core/patch/syntax-port.ts";
-import { refusedText } from "../../core/prompts/code.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -21,7 +19,6 @@ import { codeIn, shortForm, shortOpening, shortWanted } from "./prompts.ts";
 /** Changes nothing unless `shortPrompts` is set and the unit rewrites declarations of one file. */
 export function withShortPrompt(
   assignment: AgentAssignment,
-  task: TaskOf<"code" | "repair">,
   context: UnitContext,
 ): AgentAssignment {
   const { run, unit, index, syntax } = context;
@@ -29,7 +26,7 @@ export function withShortPrompt(
   const target = targetOf(context, assignment.tree?.() ?? context.tree);
   if (target === null) return assignment;
   const musts = requirementsOf(run, index).filter(({ kind }) => kind === "must");
-  const failures = [refusedText(task.refused), ...evidenceSections(context).map(([, t]) => t)];
+  const failures = evidenceSections(context).map(([, text]) => text);
   const known = clipText(failures.filter((text) => text !== "").join("\n"), 1000);
   const question = {
     code: target.wanted.map(({ text }) => text).join("\n\n"),

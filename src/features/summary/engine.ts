@@ -1,23 +1,28 @@
 // Asks an author of code for a summary and its choices, and keeps them with the answer.
+import type { Patch } from "../../core/election/election.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import { openRounds } from "../review-comments/run/remarks.ts";
 import { features } from "../table.ts";
 import { accountOf, accountText, keepAccountRule, readAccount } from "./prompts.ts";
 
-/** A repair and an answer to a review start from the account of the change that they continue. */
+/** A correction and an answer to a review start from the account of their change. */
 export function withSummary(
   assignment: AgentAssignment,
   { run, index }: UnitContext,
+  corrected?: Patch,
 ): AgentAssignment {
-  const { task, asked } = assignment;
-  const before = task.role === "repair" ? task.version : openRounds(run, index)[0]?.before?.won;
+  const { asked } = assignment;
+  const before = corrected ?? openRounds(run, index)[0]?.before?.won;
   const account = { ...accountOf(before ?? {}) };
   const known = accountText(account);
   const fields = features.flatMap((feature) => feature.authorFields?.(run) ?? []);
   const names = fields.map(({ name }) => name);
   const form = [
     "First, for the pull request:",
-    ...fields.map(({ name, instruction }) => `${name}: ${instruction}`),
+    // An examiner lists decisions in place of choices.
+    ...fields
+      .filter(({ name }) => !corrected || name !== "choice")
+      .map(({ name, instruction }) => `${name}: ${instruction}`),
     ...(known === "" ? [] : [keepAccountRule]),
     asked.form,
   ].join("\n");
@@ -27,7 +32,7 @@ export function withSummary(
     asked: {
       ...asked,
       form,
-      sections: [...asked.sections, ["summary so far", known]],
+      sections: [...asked.sections, ["summary so far", corrected ? "" : known]],
     },
     async check(reply) {
       const read = readAccount(reply.body, names);

@@ -8,5 +8,4 @@ choice: >-
   is no such line
 
 keepAccount: >-
-  The summary so far stays unless you write a new one, and so do the choices; `choice: none` removes
-  them.
+  The summary so far stays unless you write a new one.

@@ -5,8 +5,8 @@ import { fitLines, flat, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
+import { isFollowUp } from "../decisions/run/listed.ts";
 import type { Feature } from "../feature.ts";
-import { isAmendment } from "../final-pull-request/run/begin.ts";
 import { summaryFields } from "./prompts.ts";
 
 /** Beyond so many units, only their titles can be read in half a minute. */
@@ -29,7 +29,7 @@ function summariesOf(run: Run, i?: number): readonly string[] {
     const state = run.units[j];
     const won = winnerOf(state);
     const hasResult = won !== null || (state?.phase.kind === "merged" && !state.skipped);
-    return (i === undefined ? hasResult && !isAmendment(run, j) : i === j) ? { unit, won } : [];
+    return (i === undefined ? hasResult && !isFollowUp(run, j) : i === j) ? { unit, won } : [];
   });
   return shown.map(({ unit, won }) =>
     shown.length > describedMax ? unit.title : summaryOf(unit, won),

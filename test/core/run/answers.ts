@@ -4,9 +4,11 @@ import type {
   Answer,
   AnswerOf,
   Patch,
+  Solution,
   SpoiledAnswer,
   Task,
 } from "../../../src/core/election/election.ts";
+import type { Examination, Vote } from "../../../src/core/election/examination.ts";
 import { parsePath } from "../../../src/core/tree.ts";
 import { parsePackage, type Package } from "../../../src/languages/packages.ts";
 
@@ -76,6 +78,33 @@ export const spoiled = (cause = "it is malformed", flag = "format"): SpoiledAnsw
   cause,
 });
 
+export const approves: Vote = { kind: "vote", objections: [], remote: [] };
+
+/** An examiner's answer with this version, in which it found nothing unless `more` says so. */
+export const examined = (version: Solution, more: Partial<Examination> = {}): AnswerOf<"code"> => ({
+  ...version,
+  kind: "code",
+  examination: {
+    taken: version.key,
+    isCorrected: false,
+    faults: [],
+    hasUnshownFault: false,
+    remote: [],
+    dismissed: [],
+    decisions: [],
+    probes: [],
+    comparison: {
+      changed: [],
+      unchanged: 0,
+      departures: [],
+      unreached: [],
+      differences: 0,
+      worse: [],
+    },
+    ...more,
+  },
+});
+
 /** What agents answer who all write the same and object to nothing. */
 export function agreeing(task: Task): Answer {
   switch (task.role) {
@@ -90,6 +119,10 @@ export function agreeing(task: Task): Answer {
     case "code":
     case "repair":
       return code("right");
+    case "examine":
+      return examined(task.versions[0] ?? code("right"));
+    case "vote":
+      return approves;
     case "tests":
     case "amend":
       return tests(`${task.role}${task.n}`);

@@ -1,6 +1,6 @@
 // The documentation that comes with code, in an agent's try in the real sandbox.
 import { describe, expect, it } from "vitest";
-import { bestOf, candidatesOf } from "../../../src/core/election/classes-and-ties.ts";
+import { bestOf, candidatesOf } from "../../../src/features/vote/model/classes-and-ties.ts";
 import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import {

@@ -1,7 +1,7 @@
 // One election as it stands: its answers, what tells them apart, its red flags and its cost.
 import { letterOf, type Brief } from "../../../core/brief/brief.ts";
-import { distinctPatches } from "../../../core/election/classes-and-ties.ts";
 import {
+  distinctPatches,
   emptyElection,
   findingsOf,
   observationOf,

@@ -195,7 +195,7 @@ async function addressRun(
   if (effect.event.kind === "approved") await rereadIssue(context, run, comment, true);
   // A request in a review thread is read with its review, which also tells its line.
   if (effect.event.kind === "fixRequested" && comment.thread !== undefined) return answerWith("");
-  const isOnPull = effect.event.kind === "fixRequested" && issue.isPull;
+  const isOnPull = ["fixRequested", "chosen"].includes(effect.event.kind) && issue.isPull;
   const where = isOnPull && { pull: issue.number };
   const event = { ...effect.event, ...where, writtenAt: Date.parse(comment.at) };
   const told = await context.runs.tell(run, event);

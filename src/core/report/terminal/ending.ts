@@ -2,6 +2,7 @@
 import { partsText } from "../../../features/child-runs/report.ts";
 import { branchOf } from "../../../features/child-runs/run/parent.ts";
 import { contractsText } from "../../../features/contracts/report.ts";
+import { examinedText, overruleHint } from "../../../features/decisions/report.ts";
 import { generatedText } from "../../../features/generated-files/report.ts";
 import { packageNamesOf } from "../../../features/new-packages/report.ts";
 import { awaitedPackages } from "../../../features/new-packages/run.ts";
@@ -60,6 +61,7 @@ export function endingText(run: Run, place: LocalRunPlace): string {
     `Quorum: ${statusLine(run)}\n${usageText(run.spend)}${interruptedCost(run.spend)}`,
     ...summaryText(run),
     ...callsText(run, changesFile(place.folder)),
+    ...examinedText(run),
     ...generatedText(run),
     ...contractsText(run),
     ...proofsText(run),
@@ -146,8 +148,8 @@ function approvalParagraphs(run: Run, place: LocalRunPlace): readonly string[] {
 }
 
 function nextSteps(run: Run, place: LocalRunPlace): readonly string[] {
-  if (run.phase.kind === "done") return [];
   const keep = keepFlag(place);
+  if (run.phase.kind === "done") return overruleHint(run, keep);
   const question = place.question ?? questionOf(run)?.question;
   if (question) {
     const letter = question.options.length > 0 ? " --choose A (or another letter), or" : "";

@@ -10,6 +10,8 @@ import type { RemarkEvent } from "../../../features/review-comments/run/remarks.
 import { isRemarkEvent } from "../../../features/review-comments/run/rounds.ts";
 import { isBranchVersion } from "../../../features/whole-program/model/conformance-round.ts";
 import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
+import type { Examination } from "../../election/examination.ts";
+import { regressionFlag, unmetFlag } from "../../election/outcome.ts";
 import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isCommand } from "../../run/commands.ts";
@@ -355,6 +357,13 @@ function redPart({ red, redCases, cases }: AnswerOf<"tests">): string {
   return `, ${some}red on today's code`;
 }
 
+function examinationSummary({ taken, isCorrected, faults, decisions }: Examination): string {
+  const edited = isCorrected ? "changed" : "left as it is";
+  const work = faults.length > 0 ? `${many(faults.length, "fault")} corrected` : edited;
+  const open = decisions.length > 0 ? `, ${many(decisions.length, "decision")}` : "";
+  return `${taken === "" ? "the patch" : versionName(taken)}, ${work}${open}`;
+}
+
 /** `14 changed lines`; may quote outside text. */
 export function answerSummary(answer: Answer): string {
   switch (answer.kind) {
@@ -369,6 +378,7 @@ export function answerSummary(answer: Answer): string {
       return `approves ${approved.length} of ${answer.briefs.length}`;
     }
     case "code": {
+      if (answer.examination) return examinationSummary(answer.examination);
       const code = `${versionName(answer.key)}, ${many(answer.lines, "changed line")}`;
       const { suite } = answer;
       if (!suite) return code;
@@ -377,6 +387,8 @@ export function answerSummary(answer: Answer): string {
     case "tests":
       if (answer.cases.length === 0) return answer.red ? "red on today's code" : "written";
       return `${many(answer.cases.length, "new test")}${redPart(answer)}`;
+    case "vote":
+      return answer.objections[0] ? `objects: ${answer.objections[0].says}` : "approves";
     case "script":
       return answer.text === "" ? "nothing to call" : "written";
     case "review": {
@@ -412,6 +424,8 @@ function unitOutcome(run: Run, i: number, attempt: number): string {
   }
   if (phase.kind !== "elected" || phase.won === null) return "";
   if (isConformance(run, i)) return "finished the check of the whole program";
+  const isLost = phase.won.flags.some((flag) => flag === regressionFlag || flag === unmetFlag);
+  if (isLost && phase.won.examined) return `did not win its vote (${scoreText(phase.won)})`;
   const { length } = phase.won.changed;
   return `elected ${scoreText(phase.won)}${length > 0 ? `, changes ${many(length, "call")}` : ""}`;
 }

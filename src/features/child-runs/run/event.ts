@@ -1,5 +1,6 @@
 // What a run and its child runs know of each other: facts in the journals of both.
 import type { Question, Requirement } from "../../../core/brief/brief.ts";
+import type { Decision } from "../../../core/election/examination.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import type { BudgetLimit, InterruptedCalls, SpendSum } from "../../../core/run/spend.ts";
@@ -74,6 +75,8 @@ export interface ChildView {
   readonly revised?: { readonly paths: readonly string[]; readonly interface: string };
   /** The design notes that it was given and has replaced, once it is done. */
   readonly design?: readonly DesignNote[];
+  /** What its issue left open, once it is done. */
+  readonly decisions?: readonly Decision[];
   /** Requirements that it was given, and whose contracts people changed or removed. */
   readonly contracts?: readonly Requirement[];
   /** Somebody else pushed to its run branch: a person must approve what is in it. */

@@ -12,6 +12,7 @@ import {
   withUnit,
   withUnitPlan,
 } from "../../../core/run/unit/plan.ts";
+import { winnerOf } from "../../../core/run/unit/state.ts";
 import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";
 import { isAmendment } from "./begin.ts";
 import type { BaseMerge, FinalProblem } from "./state.ts";
@@ -81,7 +82,17 @@ export function startAmendment(before: Run, feedback: AmendmentRequest): Run {
   return startReadyUnits(markStatusStale(extended));
 }
 
-function amendmentUnitOf(
+/** An answer to a decision may outdate any test that the pull request has added. */
+export function requestForAnswers({ units }: Run): AmendmentRequest {
+  const tests = units.flatMap((state) => winnerOf(state)?.tests ?? []);
+  return {
+    title: "Change the decisions that were overruled",
+    asks: "The change for the issue is made. Carry out the maintainer's answers, and nothing else.",
+    files: [...new Set(tests.map(({ path }) => path))],
+  };
+}
+
+export function amendmentUnitOf(
   { plan, units }: Run,
   { title, asks, files = [] }: AmendmentRequest,
 ): Unit {

@@ -1,12 +1,13 @@
 // What a requirement needs beyond tests: measurements, or acceptance by a person.
 import { measureLine, type Measure, type Requirement } from "../../../core/brief/brief.ts";
-import { isWrongGuess } from "../../../core/election/examine.ts";
+import { isWrongGuess } from "../../../core/election/departures.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/terms.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
+import { disputedDecisions } from "../../decisions/run/listed.ts";
 import {
   isAboutReadme,
   unverifiedLines,
@@ -89,6 +90,8 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
     ...(won && contradictsBrief(won, run)
       ? ["an example gives another result than the brief says"]
       : []),
+    ...(won?.examined?.isComplete === false ? ["no agent could examine the change"] : []),
+    ...disputedDecisions(run, i).map(({ says }) => `agents differ on a decision: ${says}`),
     ...(revised ? [`a new brief changes existing tests: ${outdated.join(", ")}`] : []),
     ...(won?.outdated ? [`its author changes existing tests: ${won.outdated.join(", ")}`] : []),
   ];

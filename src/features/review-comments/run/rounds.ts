@@ -9,12 +9,14 @@ import { markStatusStale, withUnit } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import {
   mayAmend,
+  requestForAnswers,
   startAmendment,
   withdrawAmendments,
 } from "../../final-pull-request/run/amendments.ts";
 import { isAmendment } from "../../final-pull-request/run/begin.ts";
 import { hasManualCommits } from "../../manual-commits/run.ts";
 import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";
+import { skipUnit } from "../../whole-program/run/rounds.ts";
 import type { Remark } from "../prompts.ts";
 import {
   isRoundOpen,
@@ -58,7 +60,13 @@ export function applyRemarkEvent(run: Run, event: RemarkEvent): Run {
   return queueRounds({ ...run, remarks: { ...known, seen, gathering } }, pull, event.remarks);
 }
 
-function queueRounds(run: Run, pull: number, given: readonly Remark[]): Run {
+/** @param begun names the attempt that answers them, where that has started already. */
+export function queueRounds(
+  run: Run,
+  pull: number,
+  given: readonly Remark[],
+  begun?: Pick<RemarkRound, "unit" | "before">,
+): Run {
   const known = run.remarks ?? noRemarks;
   const taken = new Set(known.rounds.flatMap(({ remarks }) => remarks.map(({ key }) => key)));
   const fresh = given.filter(({ key }) => !taken.has(key));
@@ -66,7 +74,7 @@ function queueRounds(run: Run, pull: number, given: readonly Remark[]): Run {
     { length: Math.ceil(fresh.length / remarksPerRound) },
     (_, i): RemarkRound => {
       const remarks = fresh.slice(i * remarksPerRound, (i + 1) * remarksPerRound);
-      return { pull, remarks, replied: 0 };
+      return { pull, remarks, replied: 0, ...begun };
     },
   );
   return markStatusStale({ ...run, remarks: { ...known, rounds: [...known.rounds, ...added] } });
@@ -197,6 +205,7 @@ function startOnFinal(run: Run, i: number, round: RemarkRound): Run {
     title: isCommand ? "Make the requested change" : "Address review comments",
     asks: "The change for the issue is made. Do what its reviewers ask, and nothing else.",
     files: [...new Set([...places, ...tests.slice(0, 6)])],
+    ...(round.remarks.every(({ answers }) => answers) && requestForAnswers(run)),
     ...(run.problem?.kind === "ci" && { ciLog: ciLogsOf(run.redChecks) }),
     byPerson: true,
   });
@@ -221,6 +230,7 @@ function settleRounds(run: Run, unit: number): Run {
   const after = updateRounds(run, isMeant, endRoundWith(outcome));
   if (outcome.kind !== "unchanged") return after;
   if (isAmendment(run, unit)) return withdrawAmendments(after, "no change was needed");
+  if (run.plan.units[unit]?.carriesAnswers) return skipUnit(after, unit, "no change was needed");
   // The commit stands, with all that was known about it.
   const { phase } = before;
   return withUnit(after, unit, (own) =>

@@ -217,16 +217,18 @@ function setupDialogue(work: Work, workspace: string): Dialogue<SolvedSetup> {
     draft,
     memory: { setup: memory },
     check,
-    async tryRecipe(text) {
-      const proposed = read(text);
-      if (!proposed.ok) return { text: proposed.error, hasFailed: true };
-      if (proposed.value.kind === "given up") return { text: "Use answer.", hasFailed: true };
-      if (memory.tries >= triesMax) return { text: "No try is left.", hasFailed: true };
-      memory.note = proposed.value.note;
-      await switchTo(proposed.value.proposal);
-      const { found, report } = await tryOnSample(proposed.value.proposal, work);
-      const left = `${Math.max(0, Math.round(work.leftMs() / 60_000))} min are left.`;
-      return { text: `${report}\n${left}`, hasFailed: found === null };
+    tools: {
+      async try(text) {
+        const proposed = read(text);
+        if (!proposed.ok) return { text: proposed.error, hasFailed: true };
+        if (proposed.value.kind === "given up") return { text: "Use answer.", hasFailed: true };
+        if (memory.tries >= triesMax) return { text: "No try is left.", hasFailed: true };
+        memory.note = proposed.value.note;
+        await switchTo(proposed.value.proposal);
+        const { found, report } = await tryOnSample(proposed.value.proposal, work);
+        const left = `${Math.max(0, Math.round(work.leftMs() / 60_000))} min are left.`;
+        return { text: `${report}\n${left}`, hasFailed: found === null };
+      },
     },
     mustAnswer: (replies) =>
       work.leftMs() <= 0 ||

@@ -1,4 +1,4 @@
-// The election of a run, on solutions that others wrote. Its record is kept in memory.
+// The election among solutions that others wrote. Its record is kept in memory.
 import { findProbeFailure, harnessOfProbe } from "../../../core/comparison/given-probe.ts";
 import { harnessOrShellFor } from "../../../core/comparison/harness.ts";
 import {
@@ -12,7 +12,7 @@ import {
   type ObservationTask,
   type Task,
 } from "../../../core/election/election.ts";
-import { emptyExamination, examineSolutions, type Panels } from "../../../core/election/examine.ts";
+import { emptyExamination, examineSolutions, type Panels } from "../model/judgment.ts";
 import { assert } from "../../../core/kernel.ts";
 import { observeSteadily, runProbe } from "../../../engine/agents/probes.ts";
 import { treeDigest } from "../../../engine/tree/digest.ts";
@@ -78,12 +78,9 @@ export function openElection(
     const solutions = versions.map((one) => evidence.solutionOf(one));
     const harness = harnessOf(versions, context);
     const panels: Panels = {
-      testAuthors: 0,
       withTests: evidence.shared.length > 0,
       scripts: (agent || givenProbe) && harness ? 1 : 0,
       ballots: context.settings.vote.ballots,
-      observes: true,
-      read: false,
       isJudgedByRule: isByRule && (before.rounds === 0 || agent === null),
       issue,
     };

@@ -1,7 +1,7 @@
 // What a vote offers on top of its best candidate: a repair if every candidate has a fault, and the
 // tests of the others. Both are tried like a candidate first.
-import { bestOf, candidatesOf, type Candidate } from "../../../core/election/classes-and-ties.ts";
-import type { Examination } from "../../../core/election/examine.ts";
+import { bestOf, candidatesOf, type Candidate } from "../model/classes-and-ties.ts";
+import type { Judgment } from "../model/judgment.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -16,7 +16,7 @@ import { askForRepair } from "./agents.ts";
 import type { openElection } from "./election.ts";
 import type { Evidence, SharedSuite } from "./evidence.ts";
 
-interface HeldElection extends Examination {
+interface HeldElection extends Judgment {
   readonly candidates: readonly Candidate[];
   /** A model has cast the ballots. */
   readonly isJudged: boolean;

@@ -2,7 +2,7 @@
 // offer that improves on it.
 import { issueText } from "../../../core/brief/issue.ts";
 import { probeDoesNotRun } from "../../../core/comparison/given-probe.ts";
-import { candidatesOf, resultsIn } from "../../../core/election/classes-and-ties.ts";
+import { candidatesOf, resultsIn } from "../model/classes-and-ties.ts";
 import { assert } from "../../../core/kernel.ts";
 import type { Path } from "../../../core/tree.ts";
 import type { CheckContext, CheckMeans } from "../../check/engine/context.ts";

@@ -1,12 +1,7 @@
 // The count of a vote. It ranks as an election does, but no further solutions can be drawn, so a
 // tie ends with a question.
 import type { RuledFinding } from "../../../core/election/ballot-verdicts.ts";
-import {
-  bestOf,
-  dividingRows,
-  resultsIn,
-  type Candidate,
-} from "../../../core/election/classes-and-ties.ts";
+import { bestOf, dividingRows, resultsIn, type Candidate } from "./classes-and-ties.ts";
 import type { Finding, Mark, ResultFinding } from "../../../core/election/election.ts";
 
 export interface Count {

@@ -1,16 +1,12 @@
 // From the count of a vote to its result: each candidate's standing, and the rows that explain it.
 import { setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import { isRefused, type RuledFinding } from "../../../core/election/ballot-verdicts.ts";
-import {
-  disqualifyingFindings,
-  resultsIn,
-  type Candidate,
-} from "../../../core/election/classes-and-ties.ts";
-import type { Examination } from "../../../core/election/examine.ts";
-import { findingLine, questionOn } from "../../../core/election/question.ts";
+import { disqualifyingFindings, resultsIn, type Candidate } from "./classes-and-ties.ts";
+import type { Judgment } from "./judgment.ts";
 import { assert } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import type { Count } from "./count.ts";
+import { findingLine, questionOn } from "./question.ts";
 import type { RankedCandidate, VoteResult, VoteRow } from "./result.ts";
 
 /** A candidate as it was given. Those with the same code share one `Candidate`. */
@@ -170,7 +166,7 @@ const unshown =
   "No test and no call shows that the best candidate changes anything. " +
   "A test that fails today would help, as would calls that reach the change (`--probe FILE`).";
 
-interface Counted extends Examination {
+interface Counted extends Judgment {
   readonly candidates: readonly Candidate[];
   readonly count: Count;
 }

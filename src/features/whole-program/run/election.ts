@@ -31,22 +31,15 @@ export function countDutyElection(
   run: Run,
   i: number,
   election: Election,
-  usual: ElectionRules,
+  rules: ElectionRules,
 ): CountedElection | null {
   const duty = dutyOf(run, run.plan.units[i]);
   if (!duty) return null;
   const early =
     duty.kind === "conformance" ? roundOf(run, election) : recheckFix(run, i, duty, election);
   if (early) return { outcome: early, count: emptyCount };
-  const keepsBehaviour = ["cleanup", "refactoring", "threshold"].includes(duty.kind);
-  const rules = { ...usual, examples: [], ...(!keepsBehaviour && { scripts: 0 }) };
   const { outcome, count } = countUnit(election, rules);
-  if (outcome.kind === "open") return { outcome, count };
-  if (outcome.kind === "blocked") {
-    // After a person's answer, such a unit is solved again.
-    const { among: _among, ...blocked } = outcome;
-    return { outcome: blocked, count };
-  }
+  if (outcome.kind !== "elected") return { outcome, count };
   // Every solution that counts has shown in its try that it fulfils the duty.
   const won = { ...outcome.won, read: duty.kind === "readme" && !runsScripts(run) };
   return {
@@ -81,7 +74,7 @@ function recheckFix(
   return isFixed ? { kind: "skipped", cause: "another unit fixed its failures" } : null;
 }
 
-/** No ballot can excuse a change of behaviour. The tests in its patch are verified with it. */
+/** No vote can excuse a change of behaviour. The tests in its patch are verified with it. */
 function acceptRefactoring(won: Winner): UnitOutcome {
   const [changed] = won.changed;
   if (changed)

@@ -1,6 +1,16 @@
 // Versions as votes: which of them behave alike, which are out, and which is the best of a class.
-import { isRefused, type RuledFinding, type Ruling } from "./ballot-verdicts.ts";
-import { lintWarning, type Patch, type ResultFinding, type Solution } from "./election.ts";
+import {
+  isRefused,
+  type RuledFinding,
+  type Ruling,
+} from "../../../core/election/ballot-verdicts.ts";
+import {
+  distinctPatches,
+  lintWarning,
+  type Patch,
+  type ResultFinding,
+  type Solution,
+} from "../../../core/election/election.ts";
 
 export interface Candidate {
   readonly patch: Solution;
@@ -93,10 +103,6 @@ export function candidatesOf(
     };
   });
 }
-
-/** Of patches with one key, the first. */
-export const distinctPatches = <P extends Patch>(patches: readonly P[]): readonly P[] =>
-  patches.filter(({ key }, i) => patches.findIndex((one) => one.key === key) === i);
 
 /** Behind every place that ballots give. */
 const unplaced = 1000;

@@ -1,30 +1,14 @@
 // The question that decides: made of the one finding on which ballots or versions are divided.
-import type { Question } from "../brief/brief.ts";
-import { setupFor } from "../comparison/pasteable-calls.ts";
-import { notReached, unsteady } from "../comparison/script-output.ts";
-import { clipAround, clipText } from "../text/clip.ts";
-import { isRefused, type RuledFinding } from "./ballot-verdicts.ts";
+import type { Question } from "../../../core/brief/brief.ts";
+import { setupFor } from "../../../core/comparison/pasteable-calls.ts";
+import { notReached, unsteady } from "../../../core/comparison/script-output.ts";
+import { isRefused, type RuledFinding } from "../../../core/election/ballot-verdicts.ts";
+import type { ResultFinding } from "../../../core/election/election.ts";
+import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { resultsIn, type Candidate } from "./classes-and-ties.ts";
-import type { ResultFinding } from "./election.ts";
-
-/** A finding in one line, such as "`f(0)` gives 1: the issue asks for an error". */
-export function findingLine(finding: RuledFinding): string {
-  const why = finding.why === "" ? "" : `: ${clipText(finding.why, 300)}`;
-  switch (finding.kind) {
-    case "result":
-      return (
-        `\`${finding.input}\` gives ` +
-        `\`${clipAround(finding.result, [finding.today], 160)}\`${why}`
-      );
-    case "case":
-      return `the new test "${finding.name}" fails${why}`;
-    case "version":
-      return `the ballots object to the change${why}`;
-  }
-}
 
 /** What each author's version gives in a row unless it was refused, and the results to choose. */
-export function resultsOn(finding: ResultFinding, candidates: readonly Candidate[]) {
+function resultsOn(finding: ResultFinding, candidates: readonly Candidate[]) {
   const given = candidates.flatMap(({ findings, authors }) =>
     resultsIn(findings)
       .filter((one) => one.row === finding.row && !isRefused(one))
@@ -67,4 +51,20 @@ export function questionOn(
     options,
     ...(setup.length > 0 && { setup }),
   };
+}
+
+/** A finding in one line, such as "`f(0)` gives 1: the issue asks for an error". */
+export function findingLine(finding: RuledFinding): string {
+  const why = finding.why === "" ? "" : `: ${clipText(finding.why, 300)}`;
+  switch (finding.kind) {
+    case "result":
+      return (
+        `\`${finding.input}\` gives ` +
+        `\`${clipAround(finding.result, [finding.today], 160)}\`${why}`
+      );
+    case "case":
+      return `the new test "${finding.name}" fails${why}`;
+    case "version":
+      return `the ballots object to the change${why}`;
+  }
 }

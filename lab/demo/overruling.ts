@@ -1,0 +1,30 @@
+// The demo's maintainer reads the decisions of the final pull request, and overrules the first.
+import type { Run } from "../../src/core/run/state.ts";
+import { examinedText } from "../../src/features/decisions/report.ts";
+import { listedDecisions } from "../../src/features/decisions/run/listed.ts";
+import {
+  finalStandingOf,
+  gateDue,
+} from "../../src/features/final-pull-request/run/gate-and-approvals.ts";
+import type { Forge } from "../forge/forge.ts";
+
+/** @returns a function that does so once, and says whether the run still works on it. */
+export function openOverruling(
+  { admin }: Forge,
+  repository: string,
+  login: string,
+  say: (line: string) => void,
+) {
+  let hasCommented = false;
+  return async (run: Run): Promise<boolean> => {
+    if (run.phase.kind !== "review" || !run.final) return false;
+    if (hasCommented)
+      return !run.commands || gateDue(run) !== null || finalStandingOf(run) === "waiting";
+    if (listedDecisions(run).length === 0) return false;
+    hasCommented = true;
+    say(`#${run.final.pull} says:\n\n${examinedText(run).join("\n\n")}\n`);
+    say("maintainer comments /quorum choose 1b");
+    await admin.comment(repository, login, run.final.pull, "/quorum choose 1b");
+    return true;
+  };
+}

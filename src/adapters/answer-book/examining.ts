@@ -1,0 +1,120 @@
+// The book as examiner and voter. It knows a right patch by its text, and shows a fault with the
+// unit's scripts and results, which Quorum runs like any agent's calls.
+import { letterOf } from "../../core/brief/brief.ts";
+import type { Patch, TaskOf } from "../../core/election/election.ts";
+import { assert, no, ok, type Result } from "../../core/kernel.ts";
+import type { Tree } from "../../core/tree.ts";
+import { combineEdits } from "../../features/generated-files/model.ts";
+import {
+  drawWeighted,
+  pickAnswer,
+  type BookEntry,
+  type BookQuestion,
+  type UnitEntry,
+} from "./book.ts";
+import { editsBetween, isRightPatch, treeAfter, withAnswer } from "./patches.ts";
+
+/** What the agent wrote: formatters and generators add their edits after that. */
+const writtenTree = (tree: Tree, patch: Patch | undefined): Tree | null =>
+  treeAfter(tree, patch?.edits.slice(0, patch.written) ?? []);
+
+function isRight({ prompt, syntax }: BookQuestion, entries: readonly BookEntry[], patch?: Patch) {
+  const { tree } = prompt.about;
+  return isRightPatch(entries, tree, writtenTree(tree, patch), syntax);
+}
+
+/** The book's words for what is wrong with a patch. */
+function faultOf(asking: BookQuestion, { code }: UnitEntry, patch: Patch): string {
+  const known = code.flatMap((entry, i) =>
+    entry.wrong.filter((answer) =>
+      isRight(asking, code.with(i, { ...entry, right: [answer] }), patch),
+    ),
+  );
+  return known[0]?.why
+    ? `The solution ${known[0].why}.`
+    : "A result is not what the issue asks for.";
+}
+
+/** The unit's scripts, until a reply has run them. One that fails is not sent again. */
+function probesOf({ prompt }: BookQuestion, scripts: readonly string[]): readonly string[] {
+  const hasRun = prompt.turns?.some(({ reply }) => reply.startsWith("PROBE"));
+  if (hasRun || !prompt.tools?.some(({ name }) => name === "probe")) return [];
+  return scripts.flatMap((script) => ["PROBE", "````", script.trimEnd(), "````"]);
+}
+
+/** Takes a right version if there is one, and otherwise corrects the first by the `retry` odds. */
+export function examinerReply(
+  asking: BookQuestion,
+  task: TaskOf<"examine">,
+  entry: UnitEntry,
+): Result<string, string> {
+  const { prompt, syntax, chance } = asking;
+  const { tree } = prompt.about;
+  const index = Math.max(
+    0,
+    task.versions.findIndex((one) => isRight(asking, entry.code, one)),
+  );
+  const taken = task.versions[index];
+  assert(taken !== undefined, "an examiner has no version");
+  const isFaulty = !isRight(asking, entry.code, taken);
+  const hasRightTests = [entry.tests, entry.amend].some((one) => isRight(asking, one, taken.suite));
+  const redoesTests = taken.suite !== undefined && (isFaulty || !hasRightTests);
+  const [code, tests] = [taken.edits, taken.suite?.edits ?? []];
+  const redone = [...(isFaulty ? entry.code : []), ...(redoesTests ? entry.amend : [])];
+  let after = treeAfter(tree, combineEdits(isFaulty ? [] : code, redoesTests ? [] : tests)) ?? tree;
+  for (const [i, one] of redone.entries()) {
+    const next = withAnswer(after, one, pickAnswer(one, true, chance, i), syntax);
+    if (!next.ok) return no(`has an answer that does not fit: ${next.error}`);
+    after = next.value;
+  }
+  const edits = editsBetween(treeAfter(tree, combineEdits(code, tests)) ?? tree, after);
+  const decisions = (entry.decisions ?? []).flatMap(({ says, call, or, quote = "" }) => [
+    `decision: ${says}`,
+    `call: ${call}`,
+    `or: ${or}`,
+    `quote: ${quote}`,
+  ]);
+  const lines = [
+    ...probesOf(asking, task.purpose === "compare" ? entry.scripts : []),
+    edits === "" ? "ANSWER as it is" : "ANSWER anew",
+    `take: ${letterOf(index)}`,
+    ...(isFaulty && task.purpose === "compare" ? [`fault: ${faultOf(asking, entry, taken)}`] : []),
+    ...decisions,
+    edits,
+  ];
+  return ok(lines.join("\n"));
+}
+
+/** Objects with every listed result, of which Quorum keeps those that the patch gets wrong. */
+export function voterReply(
+  asking: BookQuestion,
+  { patch }: TaskOf<"vote">,
+  entry: UnitEntry,
+): string {
+  const { book, prompt, chance } = asking;
+  const sides = ["right", "other", "none"] as const;
+  const side = drawWeighted(sides, (one) => book.choice[one], chance("ballot"));
+  if (side !== "none" && isRight(asking, entry.code, patch) !== (side === "other")) return approval;
+  const [, title = ""] = /^<issue \w+>\n(.*)/mu.exec(prompt.user) ?? [];
+  const fault = [`fault: ${faultOf(asking, entry, patch)}`, `quote: ${title}`];
+  const faults = [...entry.results].flatMap(([call, result]) => [
+    ...fault,
+    `call: ${call}`,
+    `should: ${result}`,
+  ]);
+  return [...probesOf(asking, entry.scripts), "ANSWER", ...(faults[0] ? faults : fault)].join("\n");
+}
+
+const approval = "ANSWER\napprove";
+
+/** The prepared edits for overruled decisions, or the vote on them; null in any other round. */
+export function revisionReply({ book, prompt }: BookQuestion): string | null {
+  const { task } = prompt.about;
+  const [, comments = ""] = /^<review comments \w+>\n([^]*)/mu.exec(prompt.user) ?? [];
+  const edits = book.units
+    .flatMap(({ decisions = [] }) => decisions)
+    .flatMap(({ or, overruled }) => (overruled && comments.includes(or) ? overruled : []));
+  if (edits.length === 0) return null;
+  if (task.role === "vote") return approval;
+  return task.role === "examine" ? ["ANSWER anew", ...edits].join("\n") : null;
+}

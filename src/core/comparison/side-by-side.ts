@@ -1,0 +1,42 @@
+// What one probe gave on several versions, for an agent: each result once, differences first.
+import { clipAround, clipText } from "../text/clip.ts";
+import { escapeInvisible } from "../text/sanitize.ts";
+import { absentCodeResult, isSlip, notReached, readRows } from "./script-output.ts";
+
+interface NamedRun extends ReturnType<typeof readRows> {
+  readonly name: string;
+}
+
+const [labelCharsMax, resultCharsMax, charsMax] = [140, 500, 16_000];
+
+/** @param today is named only where it has a result that the versions change. */
+export function sideBySideText(today: NamedRun, versions: readonly NamedRun[]): string {
+  const all = [today, ...versions];
+  const inputs = new Set(all.toReversed().flatMap(({ rows }) => rows.map(({ input }) => input)));
+  const rows = [...inputs].map((input) => {
+    const resultIn = (one: NamedRun) =>
+      one.rows.find((row) => row.input === input)?.result ?? notReached;
+    const isAbsent = isSlip(resultIn(today)) || absentCodeResult.test(resultIn(today));
+    const groups = Map.groupBy(isAbsent ? versions : all, resultIn);
+    const lines = [...groups].map(([result, same]) => {
+      const names = groups.size > 1 ? `${same.map(({ name }) => name).join(" ")}: ` : "";
+      return `  ${names}${clipAround(result, [...groups.keys()], resultCharsMax)}`;
+    });
+    const differs = new Set(versions.map(resultIn)).size > 1;
+    const kind = differs ? "differ" : isAbsent || groups.size > 1 ? "changed" : "kept";
+    return { kind, text: [clipText(input, labelCharsMax), ...lines].join("\n") };
+  });
+  const headings = {
+    differ: "# The versions differ",
+    changed: versions.length > 1 ? "# Alike in all versions, but not as today" : "# Not as today",
+    kept: "# As today",
+  };
+  const parts = Object.entries(headings).flatMap(([kind, heading]) => {
+    const own = rows.filter((row) => row.kind === kind).map(({ text }) => text);
+    return own.length > 0 ? [heading, ...own] : [];
+  });
+  const stops = all.flatMap(({ name, ended, noise }) =>
+    ended ? [] : `It stops early on ${name}:\n${noise.slice(-400).toWellFormed()}`,
+  );
+  return clipText(escapeInvisible([...stops, ...parts].join("\n")), charsMax);
+}

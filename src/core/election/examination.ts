@@ -1,0 +1,127 @@
+// What examiners and voters report, after Quorum has run their calls. Fields are stored, so they
+// are never renamed.
+import { clipText } from "../text/clip.ts";
+
+/** A call that Quorum has run. */
+export interface Call {
+  readonly input: string;
+  /** The statements that a reader needs before it. */
+  readonly setup: readonly string[];
+  /** Prints a row with this input, so that it can run again on a later version. */
+  readonly script: string;
+  readonly result: string;
+}
+
+/** One sentence about a patch, with the call that shows it. */
+export interface Claim {
+  readonly says: string;
+  /** Words that occur in the issue; empty without any. */
+  readonly quote: string;
+  /** Null only where nothing can be run. */
+  readonly call: Call | null;
+}
+
+/** A fault that a voter found. */
+export interface Objection extends Claim {
+  /** The result that the voter expects. */
+  readonly should: string;
+  /** Today's code gives that result, or at least does not fail like the patch. */
+  readonly isRegression: boolean;
+}
+
+/** A fault that is corrected. Its call has the result after the correction. */
+export interface Fault extends Claim {
+  readonly before: string;
+}
+
+/** A point that the issue leaves open. `says` is the reading that the patch takes. */
+export interface Decision extends Claim {
+  /** The other readings, which people choose by the letters from `b` on. */
+  readonly others: readonly string[];
+  /** The solutions gave different results, or a voter objected to this one. */
+  readonly isDisputed: boolean;
+  /** Its call has had another result since people saw it, so `says` may no longer hold. */
+  readonly isOutdated?: true;
+}
+
+export const decisionsMax = 8;
+
+/** What the probes and the brief's examples give on a patch, beside today's code and its rivals. */
+export interface Comparison {
+  readonly changed: readonly ChangedRow[];
+  readonly unchanged: number;
+  readonly departures: readonly Departure[];
+  /** The changed lines that no probe ran, as `path:3-5, 9` for each file. */
+  readonly unreached: readonly string[];
+  /** How many calls give another result in some rival. */
+  readonly differences: number;
+  /** Rivals that change a result which the patch keeps, or miss an example which it meets. */
+  readonly worse: readonly { readonly key: string; readonly line: string }[];
+}
+
+/** One agent's work on a patch: the first examination, or a later correction. */
+export interface Examination {
+  /** The key of the version that it started from. */
+  readonly taken: string;
+  /** It changed that version's code or tests. */
+  readonly isCorrected: boolean;
+  readonly faults: readonly Fault[];
+  /** It claimed a fault whose call showed no correction. */
+  readonly hasUnshownFault: boolean;
+  /** Faults that no real caller would meet. They are listed, and not corrected. */
+  readonly remote: readonly Claim[];
+  /** The objections so far whose calls still give the same result. */
+  readonly dismissed: readonly Objection[];
+  /** All so far, the most doubtful first. */
+  readonly decisions: readonly Decision[];
+  readonly probes: readonly string[];
+  readonly comparison: Comparison;
+}
+
+/** A vote approves the patch unless it has an objection. */
+export interface Vote {
+  readonly kind: "vote";
+  readonly objections: readonly Objection[];
+  readonly remote: readonly Claim[];
+}
+
+/** A claim in one line, such as "Zero is dropped: `f(0)` gives `[]`". */
+export function claimLine({ says, call }: Claim): string {
+  if (call === null) return says;
+  const [input, result] = [clipText(call.input, 160), clipText(call.result, 120)];
+  return `${says.replace(/\.$/u, "")}: \`${input}\` gives \`${result}\``;
+}
+
+/** Whether two claims are about the same call or, without one, say the same. */
+export const isSameClaim = (a: Claim, b: Claim): boolean =>
+  (a.call?.input ?? a.says) === (b.call?.input ?? b.says);
+
+export const distinctClaims = <C extends Claim>(claims: readonly C[]): readonly C[] =>
+  claims.filter((one, i) => claims.findIndex((other) => isSameClaim(one, other)) === i);
+
+/** An input whose result the winner changes. */
+export interface ChangedRow {
+  readonly input: string;
+  readonly today: string;
+  readonly after: string;
+  /**
+   * `asked` by the issue, or `also` changed and accepted. Only earlier releases recorded `doubted`
+   * and `refused`, for a result that some or most ballots objected to.
+   */
+  readonly kind: "asked" | "also" | "doubted" | "refused";
+  /** The objection, for `doubted` and `refused`. */
+  readonly why: string;
+  /** The statements of its script that the call relies on; absent where it needs none. */
+  readonly setup?: readonly string[];
+}
+
+/** An example of the brief for which a version gives another result. */
+export interface Departure {
+  readonly call: string;
+  readonly today: string;
+  readonly result: string;
+  /** Empty where the brief says that the result stays. */
+  readonly expected: string;
+  /** A ballot objected to the result. */
+  readonly isDoubted?: true;
+}

@@ -1,0 +1,128 @@
+// The questions for examiners and voters, and how the claims in their answers are read.
+import type { Harness } from "../../languages/scripts.ts";
+import type { TaskOf } from "../election/election.ts";
+import { decisionsMax, type Objection } from "../election/examination.ts";
+import { editForm } from "../patch/format.ts";
+import { clipText } from "../text/clip.ts";
+import { openPrompts } from "../text/templates.ts";
+import type { Instruction } from "./code.ts";
+import type { AgentQuestion, Section } from "./question.ts";
+
+const prompts = openPrompts("src/core/prompts/examine.yaml");
+
+export const examinationTexts = {
+  unprobed: prompts("unprobed"),
+  unpinned: prompts("unpinned"),
+  newFailures: (rows: readonly string[]) => prompts("newFailures", { rows: rows.join("\n") }),
+  nextExamination: prompts("nextExamination"),
+  nextVote: prompts("nextVote"),
+};
+
+const claimRules = (harness: Harness | null): string =>
+  `${prompts("claims")} ${harness ? prompts("calls") : prompts("noCalls")}`;
+
+const setupOf = (harness: Harness | null) => ({
+  setupExample: harness?.setupExample.split("\n").at(-1) ?? "",
+});
+
+/** @param harness null where nothing can be called. */
+export function askExamination(
+  sections: readonly Section[],
+  { purpose, versions, objections }: TaskOf<"examine">,
+  harness: Harness | null,
+  instructions: readonly Instruction[],
+): AgentQuestion {
+  const tasks = {
+    compare: [prompts("compare"), prompts("decisions", { decisionsMax })],
+    correct: [prompts("correct")],
+    revise: [prompts("revise")],
+  };
+  const form = [
+    ...(versions.length > 1 ? [prompts("takeLine")] : []),
+    prompts("examinerForm", setupOf(harness)),
+    claimRules(harness),
+    editForm,
+  ];
+  return {
+    task: [...tasks[purpose], prompts("terms"), ...instructions.map(({ rule }) => rule)].join("\n"),
+    form: form.join("\n"),
+    sections: [
+      ...sections,
+      ...instructions.flatMap(({ section }) => (section ? [section] : [])),
+      ["how to write a probe", harness?.instructions ?? ""],
+      ["objections", objections.map(objectionText).join("\n\n")],
+    ],
+  };
+}
+
+const objectionText = ({ says, call, should, quote }: Objection): string =>
+  [
+    says,
+    ...(call?.setup ?? []).map((line) => `setup: ${line}`),
+    ...(call ? [`call: ${call.input}`, `gives: ${call.result}`] : []),
+    ...(should ? [`should: ${should}`] : []),
+    ...(quote ? [`quote: ${quote}`] : []),
+  ].join("\n");
+
+export const askVote = (
+  sections: readonly Section[],
+  { n }: TaskOf<"vote">,
+  harness: Harness | null,
+): AgentQuestion => ({
+  task: `${prompts("vote")}\n${prompts("terms")}`,
+  angle: n % 2 === 0 ? prompts("angleIssue") : prompts("angleCallers"),
+  form: `${prompts("voterForm", setupOf(harness))}\n${claimRules(harness)}`,
+  sections: [...sections, ["how to write a probe", harness?.instructions ?? ""]],
+});
+
+/** A claim as an agent wrote it. What it left out is empty. */
+export interface WrittenClaim {
+  readonly kind: "fault" | "remote" | "decision" | "also";
+  says: string;
+  call: string;
+  should: string;
+  quote: string;
+  readonly others: string[];
+}
+
+export interface WrittenClaims {
+  readonly setup: readonly string[];
+  readonly claims: readonly WrittenClaim[];
+}
+
+const names = "take|setup|fault|remote|decision|also|call|should|quote|or";
+const field = new RegExp(String.raw`^[-* ]{0,4}(${names})(?: \d\d?)?(?::\*\*|\*\*:|:) ?(.*)`, "iu");
+const [claimsMax, sentenceCharsMax, callCharsMax, othersMax] = [40, 400, 2000, 3];
+
+const withoutTicks = (text: string): string => text.trim().replace(/^`([^`]*)`$/u, "$1");
+
+/** Takes these lines out of an answer. None is read after the first edit, which may hold any. */
+export function readClaims(body: string) {
+  const end = /^[ \t]*@@\s/mu.exec(body)?.index ?? body.length;
+  const [setup, others, claims]: [string[], string[], WrittenClaim[]] = [[], [], []];
+  let take: string | null = null;
+  for (const line of body.slice(0, end).split("\n")) {
+    const [, label, text = ""] = field.exec(line) ?? [];
+    const [name, last] = [label?.toLowerCase(), claims.at(-1)];
+    const says = clipText(text.trim(), sentenceCharsMax);
+    const code = withoutTicks(text).slice(0, callCharsMax);
+    others.push(name === undefined ? line : "");
+    if (name === "take") take = code;
+    else if (name === "setup") setup.push(text.startsWith("`") ? code : text.trimEnd());
+    else if (name === "fault" || name === "remote" || name === "decision" || name === "also") {
+      const call = name === "also" ? code : "";
+      claims.push({ kind: name, says, call, should: "", quote: "", others: [] });
+    } else if (last && (name === "call" || name === "should")) last[name] ||= code;
+    else if (last && name === "quote") last.quote ||= says.replace(/^["“](.*)["”]$/u, "$1");
+    else if (last && name === "or" && says && last.others.length < othersMax)
+      last.others.push(says);
+  }
+  return {
+    take,
+    // Agents repeat an import for each claim, which most languages refuse.
+    setup: setup.filter((one, i) => !/^\w/u.test(one) || setup.indexOf(one) === i),
+    claims: claims.filter(({ says }) => !/^(?:none\.?|-)?$/iu.test(says)).slice(0, claimsMax),
+    kinds: claims.map(({ kind }) => kind),
+    rest: others.join("\n") + body.slice(end),
+  };
+}

@@ -1,0 +1,128 @@
+# The questions for the examiner, who corrects a patch, and for those who vote on it.
+
+compare: >-
+  You are the examiner. Independent agents have solved the issue, or the part of it that the unit
+  names. Their versions pass the existing tests, yet each probably has faults of its own, and they
+  may share some. Make the best one into the patch that a demanding maintainer would merge.
+
+  1. Go through the issue sentence by sentence, and read how each version carries it out. Note where
+  they differ, what all of them missed, and which existing features, options and entry points meet
+  the new code.
+
+  2. Settle your suspicions with probes: many calls at once, with input as real users have it. Also
+  try what works today near the changed lines. Judge by the issue's words and the repository's
+  habits, never by how many versions agree.
+
+  3. Take the best version. Correct each fault at its cause, also with code from the others, and add
+  a test for it that reads like its neighbours. Remove what nobody asked for. Leave sound code alone.
+
+  4. List the decisions.
+
+correct: >-
+  You are the examiner. Voters object to the patch, which is applied in your workspace, and Quorum
+  has run their calls. Hold each objection against the issue. If it is a fault, correct its cause
+  wherever that occurs, and add a test that reads like its neighbours. You need not list it again.
+  If it is remote, or a decision, list it as that with the same call, and leave the code. If it is
+  mistaken, leave the code. Any edit needs a new vote, so make none for style.
+
+revise: >-
+  You are the examiner. The patch is applied in your workspace, and a maintainer has answered its
+  decisions. Each answer wins over the issue, even where the issue says otherwise. Carry it out as a
+  rule, for all inputs of its kind and everywhere that the old reading shows, documents included.
+  Pin each answer in a test, and correct the tests that pinned the old reading. Change nothing else,
+  and list no new decision.
+
+vote: >-
+  You are a voter. The patch shown is applied in your workspace, and its tests pass, so do not run
+  them. Would you merge it for the issue, or the part of it that the unit names? Read it against the
+  issue, and settle your suspicions with a probe of many calls. Object only to a fault that you have
+  seen in a result. Style, missing tests and the work of other units are no faults.
+
+# Follows every task.
+terms: >-
+  A fault is a call whose result contradicts a sentence of the issue, breaks what works today, or
+  crashes on real input. It is remote if no real user would meet it within a year: list it, but add
+  no code for it. A flaw that today's code has too, and that the issue does not name, is no fault.
+  Neither is a point on which the issue allows two readings. What a maintainer decided wins over the
+  issue.
+
+decisions: >-
+  A decision is a point on which the issue allows two results that callers could tell apart, and on
+  which its author may well have meant the other. Versions mostly share one reading, so find them by
+  reading: a sentence with two meanings; two sentences that meet in one call; values, types, texts,
+  order, errors and defaults that are left open; places where the repository's own code or data
+  suggests another answer. Build the most likely reading. List at most {{decisionsMax}}, first those
+  that the author would most likely overrule in everyday use. A small, clear issue has none.
+
+# Voters take these in turn.
+angleIssue: >-
+  Begin with the issue's sentences, one by one, and with calls in which two of them meet.
+
+angleCallers: >-
+  Begin with the code around the patch: existing features, options and entry points together with
+  the new code, repeated use, and real input that is untidy.
+
+examinerForm: |-
+  Then what you found, if anything, in lines like these:
+  setup: {{setupExample}}
+  fault: Fractions of an hour were cut off.
+  call: parse("1.5h")
+  quote: a number followed by a unit
+  remote: More than 308 digits give Infinity.
+  call: parse("9".repeat(309) + "s")
+  decision: `1m` means one minute.
+  call: parse("1m")
+  or: one month
+  quote: the usual units
+  also: parse(" 5s")
+  fault: one that you corrected in the version that you took. or: a line for each other reading.
+  also: a call whose result changes although the issue does not ask for that, and that you accept.
+  Quorum runs the tests when you answer, and each call before and after your correction.
+
+voterForm: |-
+  approve
+  or, for each fault:
+  setup: {{setupExample}}
+  fault: Fractions of an hour are cut off.
+  call: parse("1.5h")
+  should: 5400000
+  quote: a number followed by a unit
+  Either may be followed by:
+  remote: More than 308 digits give Infinity.
+  call: parse("9".repeat(309) + "s")
+  Quorum runs each call, and drops a claim that does not reproduce.
+
+claims: >-
+  A maintainer who has read neither code nor versions must understand each sentence: make it plain
+  and short, and about one point. quote: the issue's exact words, if it has any on the point.
+
+calls: >-
+  call: one line with literal arguments and a short result that shows just this point. It is the
+  label of a row of your probes, or else an expression after the setup lines, which all calls share.
+  A call or setup line that starts with `$ ` is a shell command, as for a command line or a document.
+
+noCalls: >-
+  Nothing can be called here, so leave out the lines setup and call.
+
+takeLine: >-
+  Your workspace starts as version A. To hand in another as it is, or with the edits in your answer,
+  begin with a line such as `take: B`.
+
+# What an agent is told when Quorum cannot confirm its answer.
+unprobed: >-
+  No probe has run, so nothing compares the patch with today's code.
+
+unpinned: >-
+  The tests also pass without your change of the code. Add a test for each fault or answer.
+
+newFailures: |-
+  These calls return today, and fail with your patch. Correct that, unless the issue asks for it:
+  {{rows}}
+
+nextExamination: >-
+  Your edits stay. Answer again, with further edits if needed. Lines of one kind, such as all
+  decisions, replace your earlier ones of that kind; the others stay. `ANSWER as it is` drops only
+  what could not be confirmed.
+
+nextVote: >-
+  Send your whole vote again, with calls that show the faults, or approve.

@@ -1,0 +1,152 @@
+// The comparison of an examined patch with today's code and with its rivals, on the brief's
+// examples, the examiner's probes and the calls of its claims.
+import type { Example } from "../../core/brief/brief.ts";
+import { unreachedText } from "../../core/comparison/coverage.ts";
+import { callKey, setupFor } from "../../core/comparison/pasteable-calls.ts";
+import {
+  isSlip,
+  isWorkingResult,
+  notReached,
+  unsteady,
+} from "../../core/comparison/script-output.ts";
+import { compareTrees } from "../../core/comparison/undo-one-edit.ts";
+import { departuresOf, isAsStated } from "../../core/election/departures.ts";
+import type { Solution, TaskOf } from "../../core/election/election.ts";
+import type { ChangedRow, Claim, Comparison } from "../../core/election/examination.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
+import type { Edit } from "../../core/patch/edit.ts";
+import type { WrittenClaim } from "../../core/prompts/examine.ts";
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { requirementsOf } from "../../core/run/unit/terms.ts";
+import { clipAround, clipText } from "../../core/text/clip.ts";
+import { answersIn } from "../../features/decisions/run/listed.ts";
+import { regeneratedIn } from "../../features/generated-files/model.ts";
+import { comparableCells } from "../../features/modules/engine.ts";
+import { changesBetween } from "../tree/merge.ts";
+import type { UnitContext } from "./assignment.ts";
+import type { Prober } from "./prober.ts";
+import { findUnreached } from "./probes.ts";
+import { examplesScript } from "./scripts.ts";
+
+interface Comparing extends UnitContext {
+  readonly task: TaskOf<"examine">;
+  readonly prober: Prober;
+  readonly taken: Solution;
+  readonly probes: readonly string[];
+  readonly claims: readonly (Claim & Pick<WrittenClaim, "kind">)[];
+}
+
+interface Row extends Pick<ChangedRow, "input" | "today" | "after"> {
+  readonly script: string;
+  /** What each of the versions gives; empty where there is only one. */
+  readonly given: readonly string[];
+}
+
+/** Of calls that fail today, as all calls of new code do. Every other change is kept. */
+const newRowsMax = 20;
+
+export async function comparePatch(patch: Solution, comparing: Comparing): Promise<Comparison> {
+  const { run, index, unit, prober, probes, claims, taken } = comparing;
+  const requirements = requirementsOf(run, index);
+  // What a maintainer has chosen since wins over the brief.
+  const examples =
+    unit.duty || answersIn(run).length > 0
+      ? []
+      : requirements.flatMap(({ example }) => example ?? []);
+  const ofBrief = prober.harness ? examplesScript(prober.harness, requirements) : "";
+  const ofClaims = claims.flatMap(({ call }) => call?.script ?? []);
+  const scripts = [...new Set([ofBrief, ...ofClaims, ...probes])].filter(
+    (one) => one !== "" && prober.harness,
+  );
+  const [all, unreached] = await Promise.all([
+    Promise.all(scripts.map((script) => rowsOf(script, patch, comparing))),
+    unreachedBy(scripts, patch, comparing),
+  ]);
+  const alike = Map.groupBy(all.flat(), (one) => `${callKey(one.input)} ${one.today} ${one.after}`);
+  const rows = [...alike.values()].flatMap((same) => same.slice(0, 1));
+  const changed = rows.filter(({ today, after }) => today !== after);
+  const fresh = changed.filter((one) => !isWorkingResult(one.today) && !isSlip(one.after));
+  const unasked = [
+    ...claims.flatMap(({ kind, call }) =>
+      kind !== "fault" && kind !== "decision" && call ? call : [],
+    ),
+    ...(taken.examination?.comparison.changed ?? []).filter(({ kind }) => kind === "also"),
+  ];
+  const shown = changed.filter(
+    (one) => isWorkingResult(one.today) || fresh.slice(0, newRowsMax).includes(one),
+  );
+  return {
+    changed: shown.map(({ input, today, after, script }) => {
+      const setup = setupFor(input, script);
+      const kind = unasked.some((one) => callKey(one.input) === callKey(input)) ? "also" : "asked";
+      return { input, today, after, kind, why: "", ...(setup.length > 0 && { setup }) };
+    }),
+    unchanged: rows.filter(({ today, after }) => today === after && !isSlip(after)).length,
+    departures: departuresOf(
+      rows.filter(({ script }) => script === ofBrief),
+      examples,
+    ),
+    unreached,
+    differences: rows.filter(({ given }) => new Set(given).size > 1).length,
+    worse: findWorseRivals(rows, examples, comparing),
+  };
+}
+
+/** A result that differs between two runs is left out, unless it is steady on today's code. */
+async function rowsOf(script: string, patch: Solution, comparing: Comparing): Promise<Row[]> {
+  const { prober, tree, task, run, unit } = comparing;
+  async function resultsOn(edits: readonly Edit[], isSteady: boolean) {
+    const results = await prober.resultsOf(script, treeAfterEdits(tree, edits), isSteady);
+    const cells = [...results].map(([input, result]) => ({ script: 1, input, result }));
+    return new Map(comparableCells(cells, run, unit).map((one) => [one.input, one.result]));
+  }
+  const versions = task.versions.length > 1 ? task.versions : [];
+  const [before, now, ...others] = await Promise.all([
+    resultsOn([], true),
+    resultsOn(patch.edits, true),
+    ...versions.map(({ edits }) => resultsOn(edits, false)),
+  ]);
+  return [...new Set([...now.keys(), ...before.keys()])].flatMap((input) => {
+    const [today, after] = [before.get(input) ?? notReached, now.get(input) ?? notReached];
+    if (after === unsteady && !isWorkingResult(today)) return [];
+    return {
+      script,
+      input,
+      today,
+      after,
+      given: others.map((one) => one.get(input) ?? notReached),
+    };
+  });
+}
+
+function findWorseRivals(
+  rows: readonly Row[],
+  examples: readonly Example[],
+  { task, taken }: Comparing,
+) {
+  const isSettled = ({ input, today, after, given }: Row): boolean =>
+    given[task.versions.indexOf(taken)] === after &&
+    ((isWorkingResult(today) && today === after) ||
+      examples.some(({ call, expected }) => call === input && isAsStated(after, expected)));
+  return task.versions.flatMap(({ key }, i) => {
+    const row = rows.find((one) => isSettled(one) && one.given[i] !== one.after);
+    if (!row) return [];
+    const [wrong, right] = [row.given[i] ?? "", row.after];
+    const [got, wanted] = [clipAround(wrong, [right], 120), clipAround(right, [wrong], 120)];
+    return { key, line: `\`${clipText(row.input, 200)}\` gives \`${got}\`, not \`${wanted}\`` };
+  });
+}
+
+/** The lines that the patch's authors wrote and no script runs. */
+async function unreachedBy(scripts: readonly string[], patch: Solution, comparing: Comparing) {
+  const { tree, sandbox, syntax, prober } = comparing;
+  if (scripts.length === 0 || sandbox === null) return [];
+  const version = treeAfterEdits(tree, patch.edits);
+  const written = changesBetween(tree, version)
+    .map(({ path }) => path)
+    .filter((path) => !isTestPath(path, tree) && !regeneratedIn(patch.generation).includes(path));
+  const change = compareTrees(tree, version, written);
+  return (await findUnreached(scripts.map(prober.probeOf), change, sandbox, syntax)).map(
+    unreachedText,
+  );
+}

@@ -1,0 +1,166 @@
+// The probes of an examiner or a voter: the tool that runs one on every version, and the runs of
+// the calls that its answer names. Each runs in a fresh sandbox, never in the agent's workspace.
+import { pathsOf } from "../../core/brief/brief.ts";
+import { isQuoted } from "../../core/brief/issue.ts";
+import {
+  findProbeFailure,
+  harnessOfProbe,
+  probeDoesNotRun,
+} from "../../core/comparison/given-probe.ts";
+import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
+import { callKey, setupFor } from "../../core/comparison/pasteable-calls.ts";
+import {
+  isSlip,
+  notReached,
+  unsteady,
+  wholeCallOf,
+  type ScriptRow,
+} from "../../core/comparison/script-output.ts";
+import { sideBySideText } from "../../core/comparison/side-by-side.ts";
+import type { Patch } from "../../core/election/election.ts";
+import type { Call, Claim } from "../../core/election/examination.ts";
+import { assert } from "../../core/kernel.ts";
+import type { WrittenClaim, WrittenClaims } from "../../core/prompts/examine.ts";
+import { fencedIn } from "../../core/prompts/tools.ts";
+import { clipText } from "../../core/text/clip.ts";
+import { resolvePath, type Tree } from "../../core/tree.ts";
+import { isProofUnit } from "../../features/proofs/run.ts";
+import type { UnitContext } from "./assignment.ts";
+import type { ToolResult } from "./conversation.ts";
+import { observeSteadily, runProbe } from "./probes.ts";
+
+/** A call, and the script that has a row for it. */
+type Located = Omit<Call, "result">;
+
+interface NamedTree {
+  readonly name: string;
+  readonly tree: Tree;
+}
+
+export type Prober = ReturnType<typeof openProber>;
+
+const scriptCharsMax = 20_000;
+
+/** @param versions their paths choose the language of probes. */
+export function openProber(context: UnitContext, versions: readonly Patch[]) {
+  const { sandbox, tree: today, unit, run } = context;
+  const planned = pathsOf({ ...unit, tests: [] }).flatMap((one) => resolvePath(today, one) ?? []);
+  const paths = [...planned, ...versions.flatMap(({ edits }) => edits.map(({ path }) => path))];
+  const isCallable = sandbox !== null && !unit.onlyTests && !isProofUnit(run.started, unit);
+  const harness = isCallable ? harnessOrShellFor(today, paths) : null;
+  const memory = { probes: [] as { script: string; inputs: readonly string[] }[] };
+  const probeOf = (script: string) => ({
+    script,
+    harness: harnessOfProbe({ extension: "", script }, today, paths),
+  });
+  function sideOf(tree: Tree) {
+    assert(sandbox !== null, "a call is run without a sandbox");
+    return { tree, sandbox };
+  }
+  /** By input. With `isSteady`, a result counts only if a second run gives it too. */
+  async function resultsOf(script: string, tree: Tree, isSteady = true) {
+    const rows = isSteady
+      ? await observeSteadily(probeOf(script), sideOf(tree), sideOf(today))
+      : (await runProbe(probeOf(script), sideOf(tree))).rows;
+    return new Map(rows.map((row) => [inputOf(row), row.result ?? unsteady]));
+  }
+  return {
+    /** Null where nothing can be called. */
+    harness,
+    memory,
+    probeOf,
+    resultsOf,
+    async probe(text: string, trees: readonly NamedTree[]): Promise<ToolResult> {
+      const script = (text.trimStart().startsWith("```") && fencedIn(text)) || text;
+      if (script.length > scriptCharsMax) {
+        return { text: `A probe has at most ${scriptCharsMax} characters.`, hasFailed: true };
+      }
+      context.onStep?.("runs a probe on every version");
+      const probe = probeOf(script);
+      const runOn = async ({ name, tree }: NamedTree) => ({
+        name,
+        ...(await runProbe(probe, sideOf(tree))),
+      });
+      const [base, ...runs] = await Promise.all([
+        runOn({ name: "today", tree: today }),
+        ...trees.map(runOn),
+      ]);
+      const failure = findProbeFailure([base, ...runs], probe.harness);
+      if (failure) return { text: `${probeDoesNotRun}\n${failure.error}`, hasFailed: true };
+      const inputs = new Set([base, ...runs].flatMap(({ rows }) => rows.map(inputOf)));
+      memory.probes.push({ script, inputs: [...inputs] });
+      return { text: sideBySideText(base, runs), hasFailed: false };
+    },
+    async run(call: Located, tree: Tree, isSteady = true): Promise<Call> {
+      const results = await resultsOf(call.script, tree, isSteady);
+      return { ...call, result: results.get(call.input) ?? notReached };
+    },
+  };
+}
+
+/** A long label is shortened, and its row then has the whole call. */
+const inputOf = ({ input, call }: Pick<ScriptRow, "input" | "call">): string =>
+  (call && wholeCallOf({ input, call, result: "" })) || input;
+
+/**
+ * Finds each claim's call in the agent's probes or among known calls. The others become one script
+ * in the unit's language, and one in bash.
+ */
+export function locateCalls(
+  { harness, memory }: Prober,
+  { setup, claims }: WrittenClaims,
+  known: readonly Claim[] = [],
+): (claim: WrittenClaim) => Located | null {
+  const isCommand = (line: string): boolean => harness === shellHarness || line.startsWith("$ ");
+  const bare = (line: string): string => line.replace(/^\$ /u, "");
+  const rows = [
+    ...known.flatMap(({ call }) => call ?? []),
+    ...memory.probes.flatMap(({ script, inputs }) => inputs.map((input) => ({ script, input }))),
+  ];
+  const rowOf = (call: string) =>
+    rows.findLast(({ input }) => input === bare(call)) ??
+    rows.findLast(({ input }) => !isCommand(call) && callKey(input) === callKey(call));
+  const own = [...new Set(claims.map(({ call }) => call))].filter((one) => one && !rowOf(one));
+  return ({ call }) => {
+    if (harness === null || call === "") return null;
+    const alike = (lines: readonly string[]) =>
+      lines.filter((line) => isCommand(line) === isCommand(call)).map(bare);
+    const language = isCommand(call) ? shellHarness : harness;
+    const { input, script } = rowOf(call) ?? {
+      input: bare(call),
+      script: language.scriptOf(alike(setup).join("\n"), alike(own)),
+    };
+    return { input, script, setup: setupFor(input, script) };
+  };
+}
+
+/** Whether a call came to a result of the code, and not of a mistake in the call. */
+export const hasResult = ({ result }: Call): boolean =>
+  result !== notReached && result !== unsteady && !isSlip(result);
+
+/** Why a claim cannot be shown, for its author. */
+export const unconfirmedText = ({ says, call }: Claim): string =>
+  call
+    ? `${says}\n  ${call.input} gives ${clipText(call.result, 400)}`
+    : `${says}\n  It has no call.`;
+
+/** A written claim with its call's result on a tree. A quote must be the issue's. */
+export async function runClaim(
+  { says, quote }: WrittenClaim,
+  call: Located | null,
+  {
+    prober,
+    tree,
+    demands,
+  }: { readonly prober: Prober; readonly tree: Tree; readonly demands: string },
+): Promise<Claim> {
+  return {
+    says,
+    quote: isQuoted(quote, demands) ? quote : "",
+    call: call && (await prober.run(call, tree)),
+  };
+}
+
+/** Where calls can run, a claim needs one that does. */
+export const isShown = ({ call }: Claim, { harness }: Prober): boolean =>
+  call ? hasResult(call) : harness === null;

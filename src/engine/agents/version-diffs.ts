@@ -1,0 +1,56 @@
+// How an agent is shown several versions of one change.
+import { letterOf } from "../../core/brief/brief.ts";
+import {
+  isBuildOutput,
+  isBundle,
+  leftOutText,
+  numberedDiff,
+} from "../../core/comparison/readable-diff.ts";
+import type { Patch } from "../../core/election/election.ts";
+import { movesIn, movesText, treeAfterEdits, withMoves } from "../../core/patch/apply.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { clipText } from "../../core/text/clip.ts";
+import { withChanges, type Change, type Tree } from "../../core/tree.ts";
+import { regeneratedIn } from "../../features/generated-files/model.ts";
+import { changesBetween } from "../tree/merge.ts";
+
+/** Room for twice the lines that a unit is planned to have. */
+const diffCharsMax = 120_000;
+
+/** What a version's author wrote, and the generated files that a reader is spared. */
+function readableParts({ edits, generation }: Patch, base: Tree) {
+  const after = treeAfterEdits(base, edits);
+  const moves = movesIn(edits, base, after);
+  const before = withMoves(base, moves);
+  const all = changesBetween(before, after);
+  const made = regeneratedIn(generation);
+  // Readers judge rewritten snapshots, and the generator's output where that is the whole change.
+  const isOnlyMade = all.every(({ path }) => made.includes(path));
+  const isSpared = (one: Change): boolean =>
+    isOnlyMade ? isBundle(base, one) : made.includes(one.path) || isBuildOutput(base, one);
+  const shown = all.filter((one) => isTestPath(one.path, base) || !isSpared(one));
+  const spared = all.flatMap((one) => (shown.includes(one) ? [] : one.path));
+  const diff = movesText(moves) + numberedDiff(before, shown);
+  return { tree: withChanges(before, shown), diff, spared };
+}
+
+/**
+ * Every version under its letter. Solutions of one unit are often nearly equal, so one is shown as
+ * what it changes in an earlier one wherever that is shorter than its own diff.
+ */
+export function versionSections(versions: readonly Patch[], base: Tree): readonly Section[] {
+  const whole: { readonly letter: string; readonly tree: Tree }[] = [];
+  return versions.map((version, i): Section => {
+    const [letter, { tree, diff, spared }] = [letterOf(i), readableParts(version, base)];
+    const textOf = (shown: string) => clipText(shown, diffCharsMax) + leftOutText(spared);
+    const [nearest] = whole
+      .map((one) => ({ ...one, diff: numberedDiff(one.tree, changesBetween(one.tree, tree)) }))
+      .toSorted((a, b) => a.diff.length - b.diff.length);
+    if (nearest && nearest.diff !== "" && nearest.diff.length < diff.length) {
+      return [`version ${letter}, as a diff from version ${nearest.letter}`, textOf(nearest.diff)];
+    }
+    whole.push({ letter, tree });
+    return [`version ${letter}`, textOf(diff)];
+  });
+}

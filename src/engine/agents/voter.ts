@@ -1,0 +1,129 @@
+// The assignment of a voter: approve the patch, or object with a call. An objection counts only if
+// Quorum can reproduce it.
+import { stopsWorking } from "../../core/comparison/given-probe.ts";
+import { isSlip, isWorkingResult, notReached } from "../../core/comparison/script-output.ts";
+import { isAsStated } from "../../core/election/departures.ts";
+import type { Solution, TaskOf } from "../../core/election/election.ts";
+import type { ChangedRow, Claim, Objection } from "../../core/election/examination.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
+import {
+  askVote,
+  examinationTexts,
+  readClaims,
+  type WrittenClaims,
+} from "../../core/prompts/examine.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
+import { clipText } from "../../core/text/clip.ts";
+import type { Tree } from "../../core/tree.ts";
+import { combineEdits } from "../../features/generated-files/model.ts";
+import { searchesItself, type AgentAssignment, type UnitContext } from "./assignment.ts";
+import { refuseMalformed } from "./conversation.ts";
+import { changedRowText, demandsText, judgedSections, testFilesText } from "./judged-unit.ts";
+import {
+  hasResult,
+  isShown,
+  locateCalls,
+  openProber,
+  runClaim,
+  unconfirmedText,
+  type Prober,
+} from "./prober.ts";
+
+const [rowsShownMax, testsCharsMax] = [15, 20_000];
+
+export function voterAssignment(task: TaskOf<"vote">, context: UnitContext): AgentAssignment {
+  const { patch } = task;
+  const prober = openProber(context, [patch]);
+  const code = treeAfterEdits(context.tree, patch.edits);
+  const whole = treeAfterEdits(context.tree, combineEdits(patch.edits, patch.suite?.edits ?? []));
+  const sections = [...judgedSections(context, [patch]), ...factsAbout(patch, context)];
+  const told = { isTold: false };
+  const probe = (text: string) => prober.probe(text, [{ name: "patch", tree: code }]);
+  return {
+    task,
+    asked: askVote(sections, task, prober.harness),
+    effort: 1 / 2,
+    tree: () => whole,
+    memory: { probes: prober.memory, told },
+    ...(prober.harness && { tools: { probe } }),
+    async check({ body, mode }) {
+      const written = readClaims(body);
+      const objects = written.claims.some(({ kind }) => kind === "fault");
+      const isApproval = /^\W{0,4}(?:I )?approved?\b/imu.test(written.rest);
+      // After an objection, "as it is" insists on it.
+      if (!objects && !isApproval && (mode !== "as it is" || told.isTold)) {
+        return refuseMalformed("The reply has neither a line `approve` nor a line `fault:`.");
+      }
+      const { vote, problems } = await confirmVote(written, { ...context, prober, code, ...told });
+      if (!objects || vote.objections.length > 0) return { answer: vote };
+      const answer = spoilSample("check", "its objection did not reproduce");
+      if (told.isTold) return { answer };
+      told.isTold = true;
+      return {
+        answer,
+        feedback: { problem: problems.join("\n"), next: examinationTexts.nextVote },
+      };
+    },
+  };
+}
+
+/** What Quorum has measured. A voter hears no earlier agent's opinion. */
+function factsAbout(patch: Solution, context: UnitContext): readonly Section[] {
+  const { suite, examination, outdated = suite?.outdated ?? [] } = patch;
+  const { changed = [], unreached = [] } = examination?.comparison ?? {};
+  const riskOf = ({ today, after, kind }: ChangedRow): number =>
+    2 * Number(stopsWorking(today, after)) + Number(kind !== "asked");
+  const rows = changed
+    .filter(({ today }) => isWorkingResult(today))
+    .toSorted((a, b) => riskOf(b) - riskOf(a))
+    .slice(0, rowsShownMax);
+  const { diff = "" } = suite ?? {};
+  const showsTests = /^-(?!--)/mu.test(diff) || !searchesItself(context);
+  return [
+    ["its tests", showsTests ? clipText(diff, testsCharsMax) : testFilesText(patch)],
+    ["existing tests that it calls outdated; only the issue can make them so", outdated.join("\n")],
+    ["calls that work today and now give something else", rows.map(changedRowText).join("\n")],
+    ["changed lines that no probe has run", clipText(unreached.join("\n"), 1000)],
+  ];
+}
+
+interface Voting extends UnitContext {
+  readonly prober: Prober;
+  readonly code: Tree;
+  /** The voter has seen what its calls give. */
+  readonly isTold: boolean;
+}
+
+async function confirmVote(written: WrittenClaims, voting: Voting) {
+  const { prober, code, tree: base } = voting;
+  const [locate, demands] = [locateCalls(prober, written), demandsText(voting)];
+  const [objections, remote, problems]: [Objection[], Claim[], string[]] = [[], [], []];
+  for (const one of written.claims) {
+    const claim = await runClaim(one, locate(one), { prober, tree: code, demands });
+    if (one.kind === "remote" && isShown(claim, prober)) remote.push(claim);
+    if (one.kind !== "fault") continue;
+    const [{ call }, { should }] = [claim, one];
+    const today = call ? (await prober.run(call, base)).result : notReached;
+    const changes = call !== null && isWorkingResult(today) && today !== call.result;
+    const isRegression = changes && (isAsStated(today, should) || claim.quote === "");
+    const objection = { ...claim, should, isRegression };
+    const problem = whyUnreproduced(objection, today, voting);
+    if (problem === null) objections.push(objection);
+    else problems.push(`${unconfirmedText(claim)}\n  ${problem}`);
+  }
+  return { vote: { kind: "vote", objections, remote } as const, problems };
+}
+
+/** Null for a call that breaks what works today, newly crashes, or is held against a quote. */
+function whyUnreproduced(objection: Objection, today: string, { prober, isTold }: Voting) {
+  const { call, should, quote, isRegression } = objection;
+  if (call === null) return prober.harness ? "An objection needs one." : null;
+  if (should !== "" && isAsStated(call.result, should)) return "That is what you expect.";
+  if (isRegression) return null;
+  // A name that the issue demands may really be missing.
+  const isInsisted = isTold && isSlip(call.result) && quote !== "";
+  if (!hasResult(call) && !isInsisted) return "The call or its setup may be wrong.";
+  const crashes = !isWorkingResult(call.result) && call.result !== today;
+  return crashes || quote !== "" ? null : "It breaks nothing, and quotes no words of the issue.";
+}

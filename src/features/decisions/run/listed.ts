@@ -1,0 +1,83 @@
+// The decisions that a pull request lists. People answer by number, so a decision keeps its place.
+import { decisionsMax, type Decision } from "../../../core/election/examination.ts";
+import type { Revised } from "../../../core/election/winner.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { winnerOf, type UnitState } from "../../../core/run/unit/state.ts";
+import { isAmendment } from "../../final-pull-request/run/begin.ts";
+import { openRounds, type RemarkRound } from "../../review-comments/run/remarks.ts";
+
+export interface ListedDecision extends Decision {
+  /** The latest answer that was carried out, and who gave it. */
+  readonly answer?: string;
+  readonly by?: string;
+}
+
+const answersOf = (rounds: readonly RemarkRound[]) =>
+  rounds.flatMap(({ remarks }) =>
+    remarks.flatMap(({ by, answers = [] }) => answers.map((one) => ({ ...one, by }))),
+  );
+
+/** The answers on which work has begun, oldest first. */
+export const answersIn = ({ remarks }: Run) =>
+  answersOf(
+    (remarks?.rounds ?? []).filter(
+      ({ unit, outcome }) => unit !== undefined && outcome?.kind !== "declined",
+    ),
+  );
+
+/** Those of them that are in the code. */
+const answersCarriedOut = ({ remarks }: Run) =>
+  answersOf((remarks?.rounds ?? []).filter(({ outcome }) => outcome?.kind === "pushed"));
+
+/** Present while all that unit `i` has to do is to carry out answers. */
+export function overruledPatch(run: Run, i: number): Revised | null {
+  const rounds = openRounds(run, i);
+  const areAnswers = rounds.every(({ remarks }) => remarks.every(({ answers }) => answers));
+  return rounds[0] && areAnswers ? { won: rounds[0].before?.won ?? null } : null;
+}
+
+/** Whether unit `i` changes the finished work of the others. */
+export const isFollowUp = (run: Run, i: number): boolean =>
+  isAmendment(run, i) || run.plan.units[i]?.carriesAnswers === true;
+
+/** While a unit is elected again, its pull request still shows the last winner. */
+function decisionsOfUnit(state: UnitState | undefined): readonly Decision[] {
+  const won = state?.pushedWon ?? winnerOf(state);
+  return won?.examined?.decisions ?? state?.child?.view?.decisions ?? [];
+}
+
+/** Each unit's most doubtful decision comes before any unit's second. */
+function decisionsOfRun(run: Run): readonly Decision[] {
+  const ranked = run.units
+    .filter((_, i) => !isFollowUp(run, i))
+    .flatMap((state) => decisionsOfUnit(state).map((decision, rank) => ({ decision, rank })))
+    .toSorted(
+      (a, b) => a.rank - b.rank || Number(b.decision.isDisputed) - Number(a.decision.isDisputed),
+    );
+  const later = run.units.filter(({ phase }, i) => isFollowUp(run, i) && phase.kind === "merged");
+  const all = [...ranked.map(({ decision }) => decision), ...later.flatMap(decisionsOfUnit)];
+  // A map keeps the first place of a key, and its last value.
+  return [...new Map(all.map((one) => [one.says, one])).values()].slice(0, decisionsMax);
+}
+
+/** Of the pull request of unit `i`, or of the whole run. */
+export function listedDecisions(run: Run, i?: number): readonly ListedDecision[] {
+  const answers = answersCarriedOut(run);
+  return (i === undefined ? decisionsOfRun(run) : decisionsOfUnit(run.units[i])).map((one) => {
+    const given = answers.findLast(({ decision }) => decision === one.says);
+    return given ? { ...one, answer: given.answer, by: given.by } : one;
+  });
+}
+
+/** The decisions that people have seen of the work which unit `i` now changes. */
+export const decisionsBefore = (run: Run, i: number): readonly Decision[] =>
+  isFollowUp(run, i)
+    ? decisionsOfRun(run)
+    : (openRounds(run, i)[0]?.before?.won?.examined?.decisions ?? []);
+
+/** Quorum does not merge these into the base branch by itself. */
+export function disputedDecisions(run: Run, i: number): readonly Decision[] {
+  const { config, parent } = run.started;
+  if (config.merge.into !== "base" || parent || isFollowUp(run, i)) return [];
+  return listedDecisions(run, i).filter(({ isDisputed, answer }) => isDisputed && !answer);
+}
