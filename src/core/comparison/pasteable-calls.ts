@@ -114,17 +114,6 @@ export function wholeSetupFor(label: string, script: string): readonly string[] 
     .filter((text) => own.includes(text) || (isImport.test(text) && isUsed(text)));
 }
 
-const helpers = [
-  /^(?:async )?(?:function|def|func|fn)\b/u,
-  /^[^=]*= *(?:async |move )?(?:(?:\([^)]*\)|[\w$]+) *=>|function\b|lambda\b|func\(|\||->)/u,
-] as const;
-
-/** Whether a row shows the repository's own call: code that uses no function of the script. */
-export const isDirectCall = (label: string, script: string): boolean =>
-  // A command looks like words, and its set-up always includes what it runs.
-  isShellScript(script) ||
-  (isCode(label) && !setupFor(label, script).some((text) => helpers.some((one) => one.test(text))));
-
 /** The same for labels that differ only in spacing, quotes, or the number of a repeat. */
 export const callKey = (label: string): string =>
   label

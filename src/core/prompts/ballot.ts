@@ -1,9 +1,8 @@
 // The ballot on what versions do: it judges numbered results, failing cases and whole versions.
-import { newCodeBallotForm } from "../../features/modules/prompts.ts";
 import { letterOf } from "../brief/brief.ts";
 import { readFields } from "../brief/fields.ts";
 import { callKey } from "../comparison/pasteable-calls.ts";
-import { absentCodeResult, isWorkingResult } from "../comparison/script-output.ts";
+import { isWorkingResult } from "../comparison/script-output.ts";
 import type { Finding, Mark, Solution, TaskOf } from "../election/election.ts";
 import { no, ok, type Result } from "../kernel.ts";
 import { clipAround, clipText } from "../text/clip.ts";
@@ -40,22 +39,15 @@ export function markRepeats(marks: readonly Mark[], all: readonly Finding[]): re
 
 /**
  * @param sections end with the versions.
- * @param given with its findings in numbered order.
- * @param isNew whether all of the code is new, so that its absence today says nothing.
+ * @param ballot with its findings in numbered order.
  * @param newOptions by the id of a finding, the option of its call that the change introduces.
  */
 export function askResultBallot(
   sections: readonly Section[],
-  given: TaskOf<"review">,
-  isNew = false,
+  ballot: TaskOf<"review">,
   newOptions: NewOptions = new Map(),
 ): AgentQuestion {
-  const findings = given.findings.map((one) =>
-    isNew && one.kind === "result" && absentCodeResult.test(one.today)
-      ? { ...one, today: "" }
-      : one,
-  );
-  const ballot = { ...given, findings };
+  const { findings } = ballot;
   const shownSuites = ballot.suites.filter(
     ({ key, outdated }) =>
       outdated ?? findings.some((one) => one.kind === "case" && one.suite === key),
@@ -77,22 +69,22 @@ export function askResultBallot(
   };
   // Places from different rounds could not be compared.
   const hasRivals =
-    given.round === 0 && findings.filter(({ kind }) => kind === "version").length > 1;
+    ballot.round === 0 && findings.filter(({ kind }) => kind === "version").length > 1;
   return {
     task: prompts("task"),
-    form: isNew ? newCodeBallotForm : prompts("form") + (hasRivals ? `\n${prompts("order")}` : ""),
+    form: prompts("form") + (hasRivals ? `\n${prompts("order")}` : ""),
     sections: [
       ...sections,
       ["refused earlier, whatever the unit says", ballot.refusals?.join("\n") ?? ""],
-      ["what their authors say that they chose", choicesText(given.versions)],
+      ["what their authors say that they chose", choicesText(ballot.versions)],
       [
         "existing tests that authors rewrite",
         outdated.length > 0 ? prompts("outdated", { names: outdated.join("\n") }) : "",
       ],
-      ...shownSuites.map(({ key, diff }): Section => [suiteName(key, given.versions), diff]),
+      ...shownSuites.map(({ key, diff }): Section => [suiteName(key, ballot.versions), diff]),
       [
         "what the calls rely on",
-        hasCalls ? scriptsText(withoutRepeatedImports(given.scripts)) : "",
+        hasCalls ? scriptsText(withoutRepeatedImports(ballot.scripts)) : "",
       ],
       ["findings", listFindings(true)],
       ["unchanged", listFindings(false)],

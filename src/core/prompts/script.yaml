@@ -7,9 +7,6 @@ task: >-
   branch of the changed lines, and what else passes through them. Use the public interface, short
   results, and nothing random or dependent on the clock.
 
-examplesRun: >-
-  Do not repeat the unit's examples, which are run anyway.
-
 examplesWanted: >-
   Begin with the issue's own examples, and the forms of them that it implies.
 
@@ -22,7 +19,7 @@ rowsRule: >-
   Each row is one call that a reader can paste: literal arguments, no helper function of yours, no
   loop, and no label in words.
 
-# What each author concentrates on. Both follow "Your part:" or "Cover".
+# What the author concentrates on. Both follow "Cover".
 
 anglePaths: >-
   each demand of the issue at its limits, and every other path through the changed lines, also from
@@ -41,15 +38,3 @@ built: >-
 unbuilt: >-
   No build runs before the script. Built files are missing or lack the change, so start from the
   source.
-
-# What an author is told whose script works on only some versions.
-
-sharedScript: >-
-  If the script relies on a name or file that the issue does not prescribe, send it again, whole and
-  without that. If the version is at fault, answer `none`.
-
-# What an author is told whose script leaves changed lines unreached.
-
-widerScript: >-
-  Send the whole script again, with as many more rows as run these lines. If no caller can reach
-  them, answer `none`.

@@ -39,9 +39,3 @@ export const objectionIn = (body: string): string | null =>
   /^@@ /mu.test(body) ? null : (/^[`*]*wrong interface:[* ]*(\S[^]*)/imu.exec(body)?.[1] ?? null);
 
 export const testsRule = prompts("testsRule", { callable: prompts("callable") });
-
-export const scriptTask = prompts("scriptTask", { callable: prompts("callable") });
-
-export const scriptAngles = [prompts("angleValid"), prompts("angleInvalid")] as const;
-
-export const newCodeBallotForm = prompts("ballotForm");

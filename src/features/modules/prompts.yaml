@@ -88,7 +88,7 @@ approvalRule: >-
   have to write the same table or helper, or if no unit does a demanded job. Another division into
   modules is no fault, nor is a detail that authors can read in the issue or its specification.
 
-# The authors of code, tests and scripts.
+# The authors of code and tests.
 
 codeRule: >-
   Export exactly the "interface to provide", if one is shown. Follow the style of the existing
@@ -104,46 +104,3 @@ callable: >-
 
 testsRule: >-
   {{callable}} Assert no wording of errors unless it is prescribed.
-
-scriptTask: >-
-  Each version shown implements the same new code. Write one script that reveals where one is wrong,
-  or where they differ. It runs on each version; others judge the results. Read the code closely,
-  and choose up to 20 inputs whose result is prescribed. {{callable}} Keep results short, and let
-  errors be thrown: only their class is compared. Use nothing random.
-
-angleValid: >-
-  valid input, with each demand at its limits and demands combined.
-
-angleInvalid: >-
-  input that is almost valid, and empty, extreme or unusual values.
-
-# The ballot on results.
-
-ballotForm: >-
-  asked: 1-4 6
-
-  fine: 7 - the test expects a wording that nothing prescribes
-
-  misses: 5 - an empty list must give 0
-
-
-  The code is new. Judge by the issue, its specification if any, and the interface. Errors are shown
-  by their class.
-
-  asked: a right result. Results that differ only in what is not prescribed are all right.
-
-  fine: nothing prescribes the result, the interface rules the input out, or another unit checks it.
-
-  misses: something else is prescribed, however rare the input.
-
-  breaks: it was right in today's code and is wrong now.
-
-  open: only if demands contradict each other; the work then stops for a person.
-
-  A failing test is misses if the test is right, and fine (with a reason) if it is wrong or demands
-  what is not prescribed. A version as a whole is fine, unless it has a fault that no other finding
-  shows; style is no fault.
-
-  Every number under "findings" needs a verdict; name those under "unchanged" only to object. Give a
-  reason after misses, breaks and open, for a reader who sees no numbers and no letters. Use as many
-  lines as you need.

@@ -58,7 +58,7 @@ export function askForScript(
   ];
   const latest = { text: "", scripts: 0 };
   return converseInCheck<Answer>(onBase(context), agent, "probe", {
-    asked: askScript(sections, task, harness.instructions, "unbriefed"),
+    asked: askScript(sections, task, harness.instructions),
     memory: { latest },
     async check({ body }) {
       const text = fencedIn(body);
@@ -100,7 +100,7 @@ export function askForBallot(
   context: CheckContext,
   agent: CheckAgent,
 ): Promise<Answer> {
-  const terms = { base: context.base.tree, issue: context.description, setup: "", isNew: false };
+  const terms = { base: context.base.tree, issue: context.description };
   const ballot = openResultBallot(task, issueSections(context), terms);
   return converseInCheck<Answer>(onBase(context), agent, task, ballot);
 }

@@ -17,10 +17,6 @@ import { refuseMalformed, type CheckedAnswer } from "../../../engine/agents/conv
 interface BallotTerms {
   readonly base: Tree;
   readonly issue: string;
-  /** What the examples of a brief rely on. */
-  readonly setup: string;
-  /** All of the code is new. */
-  readonly isNew: boolean;
 }
 
 /**
@@ -32,23 +28,22 @@ export function openResultBallot(
   sections: readonly Section[],
   terms: BallotTerms,
 ) {
-  const { base, setup, isNew } = terms;
+  const { base } = terms;
   const versions = given.n % 2 === 0 ? given.versions : given.versions.toReversed();
   const task = { ...given, versions, findings: numberFindings(given.findings) };
-  const shown = { ...task, scripts: [setup, ...task.scripts] };
+  const shown = { ...task, scripts: ["", ...task.scripts] };
   const newOptions = newOptionsIn(shown, terms);
   const told = { isToldOfRivals: false };
   const all = [...sections, ...versionSections(versions, base)];
   return {
     task,
-    asked: askResultBallot(all, shown, isNew, newOptions),
+    asked: askResultBallot(all, shown, newOptions),
     memory: { told },
     check({ body }: HandedAnswer): CheckedAnswer<Answer> {
       const marks = readResultBallot(body, task.findings, newOptions);
       if (!marks.ok) return refuseMalformed(marks.error);
       const answer = { kind: "review", marks: markRepeats(marks.value, given.findings) } as const;
-      // In new code, accepted results never divide the vote.
-      const feedback = !isNew && !told.isToldOfRivals && objectToRivals(marks.value, task.findings);
+      const feedback = !told.isToldOfRivals && objectToRivals(marks.value, task.findings);
       if (!feedback) return { answer };
       told.isToldOfRivals = true;
       return { answer, feedback };
