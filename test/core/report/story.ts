@@ -1,13 +1,16 @@
 // A small run told in events, so that the words are tested on states that the fold really makes.
 import type { Plan, Requirement } from "../../../src/core/brief/brief.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
-import { findingsOf, type Mark, type Patch } from "../../../src/core/election/election.ts";
+import { blockElection, type Patch } from "../../../src/core/election/election.ts";
+import type { ChangedRow, Examination } from "../../../src/core/election/examination.ts";
+import { emptyCount } from "../../../src/core/election/outcome.ts";
 import { sha, type Sha } from "../../../src/core/kernel.ts";
 import { inputsDigest } from "../../../src/core/report/status-comment.ts";
 import type { Event, EventOf } from "../../../src/core/run/event.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { journalFormat, type Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import { compared } from "../run/answers.ts";
 import * as facts from "../run/facts.ts";
 
 export const start = 1_700_000_000_000;
@@ -83,34 +86,26 @@ export function told(events: readonly Event[]): Run {
 
 const at = start;
 
-/** A call, its result today and afterwards, and what the ballot says of it. */
-export type Row = readonly [string, string, string, Mark["verdict"], why?: string];
+/** A call, its result today and afterwards, and whether the issue asks for that. */
+export type Row = readonly [string, string, string, ChangedRow["kind"]];
 
 const keyRows: readonly Row[] = [
   ["keyOf(1)", "throws TypeError", '"n:1"', "asked"],
-  ["compare(1, 2)", "-1", "-1", "fine"],
+  ["compare(1, 2)", "-1", "-1", "also"],
 ];
 
 /** An election in which two agents write the same version, which gives these results. */
-export function judged(unit: number, rows = keyRows, more: Partial<Patch> = {}): readonly Event[] {
-  const poll = { unit, attempt: 1 };
-  const version = facts.code("a", more);
-  const observations = ["today", version.key].map((of, i) => {
-    const cells = rows.map(([input, today, after]) => ({
-      script: 1,
-      input,
-      result: i ? after : today,
-    }));
-    return { of, cells, suites: [] };
-  });
-  const marks = findingsOf({ samples: [], observations }, [version], false).map(({ id }, i) => {
-    return { finding: id, verdict: rows[i]?.[3] ?? "fine", why: rows[i]?.[4] ?? "" };
-  });
-  return [
-    ...[0, 1].map((n) => facts.answered(poll, "code", n, version)),
-    ...observations.map((observation): Event => ({ kind: "observed", at, ...poll, observation })),
-    facts.answered(poll, "review", 0, { kind: "review", marks }),
-  ];
+export function judged(
+  unit: number,
+  rows = keyRows,
+  more: Partial<Patch> = {},
+  found: Partial<Examination> = {},
+): readonly Event[] {
+  const changed = rows.flatMap(([input, today, after, kind]) =>
+    today === after ? [] : { input, today, after, kind, why: "" },
+  );
+  const comparison = compared({ changed, unchanged: rows.length - changed.length });
+  return facts.elect(unit, 1, { ...facts.patch("a"), ...more }, { comparison, ...found });
 }
 
 /** Every answer of u1 fails the same test. */
@@ -169,10 +164,20 @@ export const asking: readonly Event[] = [
   }),
 ];
 
-/** u1 asks what a call should give. */
+/** u1 asks what a call should give, as an earlier release recorded it. */
 export const divided: readonly Event[] = [
   ...planned,
-  ...judged(0, [["keyOf(null)", '" "', '"  "', "open", "the issue does not say"]]),
+  {
+    kind: "decided",
+    at,
+    unit: 0,
+    attempt: 1,
+    count: emptyCount,
+    outcome: blockElection("the ballots are divided", "+a", {
+      text: "What should `keyOf(null)` give?",
+      options: ['`"  "`', '`" "` (as today)'],
+    }),
+  },
 ];
 
 /** The winner of u1 is pushed and waits for CI. */
@@ -197,8 +202,8 @@ export const passed: readonly Event[] = [
 
 const second = judged(1, [
   ["join(a, b).length", "3", "2", "asked"],
-  ["join(a, null)", "throws TypeError", "[]", "fine"],
-  ["join([], [])", "[]", "[]", "fine"],
+  ["join(a, null)", "throws TypeError", "[]", "also"],
+  ["join([], [])", "[]", "[]", "also"],
 ]);
 
 /** u1 merged, u2 has its first answer. */

@@ -8,7 +8,15 @@ import type {
   SpoiledAnswer,
   Task,
 } from "../../../src/core/election/election.ts";
-import type { Examination, Vote } from "../../../src/core/election/examination.ts";
+import type {
+  Claim,
+  Comparison,
+  Decision,
+  Examination,
+  Fault,
+  Objection,
+  Vote,
+} from "../../../src/core/election/examination.ts";
 import { parsePath } from "../../../src/core/tree.ts";
 import { parsePackage, type Package } from "../../../src/languages/packages.ts";
 
@@ -80,6 +88,39 @@ export const spoiled = (cause = "it is malformed", flag = "format"): SpoiledAnsw
 
 export const approves: Vote = { kind: "vote", objections: [], remote: [] };
 
+export const claim = (says: string, input = "f(0)", result = "0"): Claim => ({
+  says,
+  quote: "",
+  call: { input, setup: [], script: `show(${input})`, result },
+});
+
+export const fault = (...about: Parameters<typeof claim>): Fault => ({
+  ...claim(...about),
+  before: "throws TypeError",
+});
+
+export const decision = (says: string, more: Partial<Decision> = {}): Decision => ({
+  ...claim(says),
+  others: [`Not: ${says}`],
+  isDisputed: false,
+  ...more,
+});
+
+export const objects = (says: string, more: Partial<Objection> = {}): Vote => ({
+  ...approves,
+  objections: [{ ...claim(says), should: "1", isRegression: false, ...more }],
+});
+
+export const compared = (more: Partial<Comparison> = {}): Comparison => ({
+  changed: [],
+  unchanged: 0,
+  departures: [],
+  unreached: [],
+  differences: 0,
+  worse: [],
+  ...more,
+});
+
 /** An examiner's answer with this version, in which it found nothing unless `more` says so. */
 export const examined = (version: Solution, more: Partial<Examination> = {}): AnswerOf<"code"> => ({
   ...version,
@@ -93,14 +134,7 @@ export const examined = (version: Solution, more: Partial<Examination> = {}): An
     dismissed: [],
     decisions: [],
     probes: [],
-    comparison: {
-      changed: [],
-      unchanged: 0,
-      departures: [],
-      unreached: [],
-      differences: 0,
-      worse: [],
-    },
+    comparison: compared(),
     ...more,
   },
 });

@@ -1,13 +1,8 @@
 // Small runs told in events, for the tests of the fold and of what it asks for.
 import type { Brief, Plan, Requirement } from "../../../src/core/brief/brief.ts";
 import { defaultConfig, type Config } from "../../../src/core/config/settings.ts";
-import {
-  findingsOf,
-  todayKey,
-  type Answer,
-  type Patch,
-  type Role,
-} from "../../../src/core/election/election.ts";
+import type { Answer, Patch, Role } from "../../../src/core/election/election.ts";
+import type { Examination } from "../../../src/core/election/examination.ts";
 import { sha, type Instant, type Sha } from "../../../src/core/kernel.ts";
 import type { Action } from "../../../src/core/run/action.ts";
 import type { ElectionRef, Event, EventOf } from "../../../src/core/run/event.ts";
@@ -17,7 +12,7 @@ import { allDueActions } from "../../../src/core/run/next.ts";
 import { journalFormat, type Started } from "../../../src/core/run/started.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import type { UnitState } from "../../../src/core/run/unit/state.ts";
-import { agreeing, briefOf, code, spoiled } from "./answers.ts";
+import { agreeing, approves, briefOf, code, compared, examined, spoiled } from "./answers.ts";
 
 export {
   briefOf,
@@ -177,24 +172,22 @@ export const votes = (
 ): readonly Event[] =>
   keys.map((key, n) => answered({ unit, attempt }, "code", n, key === "-" ? spoiled() : code(key)));
 
-/** The whole election of a unit without tests; an example shows its change, so nobody must read. */
-export function elect(unit: number, attempt = 1, more: Partial<Patch> = {}): readonly Event[] {
+/** The whole election of a unit without tests: two solutions, an examination, two approvals. */
+export function elect(
+  unit: number,
+  attempt = 1,
+  more: Partial<Patch> = {},
+  found: Partial<Examination> = {},
+): readonly Event[] {
   const poll = { unit, attempt };
   const version = code("right", more);
-  const observations = [todayKey, version.key].map((of) => {
-    return { of, cells: [{ script: 0, input: "f()", result: of }], suites: [] };
-  });
-  const findings = findingsOf({ samples: [], observations }, [version], false);
-  const marks = findings.map(({ id }) => ({ finding: id, verdict: "asked", why: "" }) as const);
+  // A call shows the change, so the winner does not count as only read.
+  const row = { input: "f()", today: "today", after: version.key, kind: "asked", why: "" } as const;
+  const comparison = compared({ changed: [row] });
   return [
     ...[0, 1].map((n) => answered(poll, "code", n, version)),
-    ...observations.map((observation): Event => ({
-      kind: "observed",
-      at: 0,
-      ...poll,
-      observation,
-    })),
-    answered(poll, "review", 0, { kind: "review", marks }),
+    answered(poll, "examine", 0, examined(version, { comparison, ...found })),
+    ...[0, 1].map((n) => answered(poll, "vote", n, approves)),
   ];
 }
 
