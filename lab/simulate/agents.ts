@@ -1,15 +1,17 @@
 // Agents whose work is one word a file. The model's word says whether a sample errs on its own;
 // the problem says which errors all samples share.
 import type { Unit } from "../../src/core/brief/brief.ts";
-import type { Answer, Patch, Suite, TaskOf } from "../../src/core/election/election.ts";
-import { assert } from "../../src/core/kernel.ts";
+import type { Answer, Suite, TaskOf } from "../../src/core/election/election.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
 import { keyOf, type ActionOf } from "../../src/core/run/action.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { parsePath, textAt, type Tree } from "../../src/core/tree.ts";
+import { usesSandbox } from "../../src/core/run/unit/terms.ts";
+import { textAt, type Tree } from "../../src/core/tree.ts";
 import type { Agents, CallModel, Workplace } from "../../src/engine/agents/agents.ts";
+import { decisionsBefore } from "../../src/features/decisions/run/listed.ts";
 import { isRight, markOn, observation } from "./behaviour.ts";
 import { approvalOf, briefFor, newBriefFor } from "./briefs.ts";
+import { approval, examine, patchOf, voteOn, withAnswers } from "./examining.ts";
 import type { Problem, Trouble } from "./plans.ts";
 import { random } from "./random.ts";
 
@@ -71,16 +73,11 @@ async function converse(action: Sampling, place: Workplace, call: CallModel, cal
   return replies.at(-1) ?? "";
 }
 
-/** A new brief ends every trouble, and a person's decision ends an ambiguity. */
+/** A new brief ends every trouble. */
 function troubleOf({ troubles }: Problem, run: Run, i: number | null): Trouble | null {
   const unit = unitOf(run, i);
   if (unit === null || i === null || run.units[i]?.rebriefed) return null;
-  const trouble = troubles?.[unit.title] ?? null;
-  const decided = run.requirements.some(
-    ({ id, quote }) =>
-      unit.requirements.includes(id) && run.decisions.some((one) => one.answer === quote),
-  );
-  return trouble === "ambiguous" && decided ? null : trouble;
+  return troubles?.[unit.title] ?? null;
 }
 
 const failedTry: Answer = { kind: "spoiled", flag: "check", cause: "an existing test fails" };
@@ -96,8 +93,7 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
   const trouble = troubleOf(problem, run, i);
   const published = run.single && run.units[0]?.branch !== null;
   const isWrong = errs || trouble === "wrong tests";
-  const misreads = trouble === "misreading" && !("refused" in task && task.refused.length > 0);
-  const suite = testsOf(unit, misreads ? "misread" : isWrong ? "wrong" : word);
+  const suite = testsOf(unit, trouble === "misreading" ? "misread" : isWrong ? "wrong" : word);
   switch (task.role) {
     case "brief":
       return { kind: "brief", brief: newBriefFor(unit, published, errs) };
@@ -108,17 +104,29 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
       return suite;
     case "amend":
       return errs ? failedTry : testsOf(unit, "amended");
-    case "code":
-    case "repair": {
-      // Some shared regressions resist their repair, so that a person has to decide on them.
-      const resists = trouble === "regression" && task.role === "repair" && word === "reworded";
-      if (trouble === "too hard" || resists) return failedTry;
+    case "code": {
+      if (trouble === "too hard") return failedTry;
       const patch = patchOf(unit.files, errs ? word : (sharedText(trouble, task) ?? word));
       const flags = trouble === "too large" ? ["large"] : [];
       // Some authors forget their tests, so that a separate author has to be asked.
-      const brings = task.role === "code" && task.withTests && word !== "reworded";
-      return { kind: "code", ...patch, flags, ...(brings && { suite }) };
+      const brings = task.withTests && word !== "reworded";
+      return { kind: "code", ...withAnswers(patch, run, false), flags, ...(brings && { suite }) };
     }
+    case "examine": {
+      // Some shared regressions resist correction, so that voters or a person have to stop them.
+      const resists = trouble === "regression" && word === "reworded";
+      const patch = examine(task, {
+        // Reading alone finds no error: without a sandbox, that is left to CI.
+        overlooks: errs || resists || !usesSandbox(run),
+        isAmbiguous: trouble === "ambiguous",
+        known: i === null ? [] : decisionsBefore(run, i),
+      });
+      return { ...withAnswers(patch, run, task.purpose === "revise"), kind: "code" };
+    }
+    case "vote":
+      return usesSandbox(run) ? voteOn(task.patch, errs) : approval;
+    case "repair":
+      return { kind: "code", ...patchOf(unit.files, word) };
     case "script":
       return { kind: "script", text: `script ${task.n}` };
     case "review": {
@@ -128,10 +136,9 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
   }
 }
 
-function sharedText(trouble: Trouble | null, task: TaskOf<"code" | "repair">): string | null {
+function sharedText(trouble: Trouble | null, task: TaskOf<"code">): string | null {
   if (trouble === "red in CI") return "unportable";
   if (trouble === "ambiguous") return task.n % 2 === 1 ? "otherwise" : null;
-  if (task.refused.length > 0) return null;
   return trouble === "misreading" ? "misread" : trouble === "regression" ? trouble : null;
 }
 
@@ -141,12 +148,3 @@ const testsOf = ({ tests }: Unit, word: string): Suite => ({
   cases: tests,
   ...patchOf(tests, word),
 });
-
-function patchOf(files: readonly string[], text: string): Patch {
-  const edits = files.map((file): Edit => {
-    const path = parsePath(file);
-    assert(path !== null, "a simulated path is a path");
-    return { kind: "create", path, text };
-  });
-  return { key: text, edits, diff: `+${text}`, lines: edits.length, flags: [], warned: [] };
-}

@@ -7,9 +7,11 @@ import type { Entry, Tree } from "../../src/core/tree.ts";
 import { isRight } from "./behaviour.ts";
 import { firstOnly } from "./briefs.ts";
 import { withoutDrafts } from "./delivery.ts";
+import { chosenWord } from "./examining.ts";
 import type { Hub } from "./hub.ts";
 import { asksForNumber, unmet } from "./measures.ts";
 import type { Life, Scene } from "./outside.ts";
+import { lostAnswers, overruledIn } from "./overruling.ts";
 import { briefedPlan } from "./reviewer.ts";
 import { childrenIn, violations } from "./violations.ts";
 
@@ -48,6 +50,7 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
       ...(finished ? incomplete(github, asked, final ?? new Map()) : []),
       ...life.runs().flatMap((one) => misrecorded(one, life.events(one))),
       ...life.runs().flatMap((one) => purchases.miscounted(one.started.run, life.events(one))),
+      ...(run && final ? lostAnswers(run, final) : []),
       ...purchases.excesses(),
       ...scene.undelivered,
     ],
@@ -61,7 +64,8 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
   };
 }
 
-const isAcceptable = (text: unknown): boolean => isRight(text) || text === "otherwise";
+const isAcceptable = (text: unknown): boolean =>
+  isRight(text) || text === "otherwise" || text === chosenWord;
 
 const textsOf = ({ files }: Unit, tree: ReadonlyMap<string, Entry>) =>
   files.map((path) => tree.get(path)?.content);
@@ -108,6 +112,8 @@ function pathsTaken(run: Run, asked: Plan): readonly string[] {
     "single unit": run.single,
     "early solution": run.drafts !== undefined,
     decision: run.decisions.length > 0,
+    overruled: overruledIn(run).length > 0,
+    objection: winners.some(({ runnerUp }) => runnerUp > 0),
     "new brief": states.some(({ rebriefed }) => rebriefed),
     split: briefedPlan(run).units.length > asked.units.length,
     repair: winners.some(({ repaired }) => repaired),

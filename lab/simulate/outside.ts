@@ -13,6 +13,7 @@ import { passesCi } from "./craft.ts";
 import { undelivered } from "./delivery.ts";
 import { standsAt, type Hub } from "./hub.ts";
 import { letsPass, type Bars } from "./measures.ts";
+import { overrulingOf } from "./overruling.ts";
 import type { Problem } from "./plans.ts";
 import type { Purchases } from "./purchases.ts";
 import type { Random } from "./random.ts";
@@ -115,6 +116,12 @@ export function disturb(scene: Scene, life: Life): void {
     () => 3 * minute,
     () => review(life.on(7).slice(0, 1)) && life.wake(),
   );
+  const answers = chance.fork("answers");
+  if (answers.chance(0.7))
+    every(
+      () => answers.between(10_000, 2 * minute),
+      () => overrule(life, scene, answers),
+    );
   const stops = chance.fork("stops");
   if (scene.problem.inner || stops.chance(0.3))
     every(
@@ -203,6 +210,17 @@ function choose(run: Run, life: Life, scene: Scene, chance: Random): void {
   if (!chance.chance(0.4)) return;
   scene.count("choice doubled");
   time.at(time.now() + chance.between(0, 5 * minute), tell);
+}
+
+/** A person who overrules the first decision of a pull request. The comment may arrive twice. */
+function overrule(life: Life, { time, count }: Scene, chance: Random): void {
+  const run = life.run();
+  const event = run && overrulingOf(run, time.now());
+  if (!run || !event) return;
+  const tell = (): void => void life.engine()?.tell(run.started.run, { ...event, at: time.now() });
+  count("person overruled");
+  tell();
+  if (chance.chance(0.4)) time.at(time.now() + chance.between(0, 5 * minute), tell);
 }
 
 /** Adds a file, and fixes what fails on the branch: agents do not change it afterwards. */

@@ -6,13 +6,13 @@ import type { Random } from "./random.ts";
 export const troubles = [
   /** All authors assert the same wrong thing. */
   "wrong tests",
-  /** Code and tests agree on what the issue does not say, until a result is refused. */
+  /** Code and tests agree on what the issue does not say. */
   "misreading",
   /** All code breaks an input that no test has. */
   "regression",
   /** One output differs from run to run. */
   "unsteady",
-  /** Agents and ballots are divided until a person decides. */
+  /** Solutions differ on a point that the issue leaves open, and the examiner lists it. */
   "ambiguous",
   /** The last three last until the unit has a new brief. */
   "too hard",
