@@ -117,7 +117,7 @@ describe("the documentation", () => {
       const extensions = grammarOf(name).extensions.map((one) => `\`.${one}\``);
       return `| ${name} | ${extensions.join(" ")} | ${supportOf(name).harness ? "native" : "shell"} |`;
     });
-    const head = ["| language | files | comparison scripts |", "|---|---|---|"];
+    const head = ["| language | files | probes |", "|---|---|---|"];
     expect(table("languages", testRunners)).toBe([...head, ...rows].join("\n"));
   });
 

@@ -123,31 +123,33 @@ const retired = {
 
 const vote = z
   .strictObject({
-    /** k_u: unanimous votes that decide. */
+    /** Usable solutions for the examiner. With short prompts, they must behave alike. */
     unanimous: optional(1, 50),
-    /** k_d: the lead that decides once there was any dissent. */
+    /** By how many approvals a patch must be ahead since its last correction. */
     lead: optional(1, 100),
+    /** Bounds the votes on one patch, and the usable solutions. */
     votesMax: optional(1, 500),
     /** All samples of a unit's code, spoiled ones included. */
     samplesMax: optional(1, 1000),
     proposals: count(1, 20, 1),
     /**
-     * The panel for briefs and for results; more than half of it decides. Null: one ballot, and a
-     * panel of three where something is contested.
+     * The panel for briefs; more than half of it decides, and every patch needs that lead. Null:
+     * one ballot, a panel of three where something is contested, and no vote on a small fix.
      */
     ballots: z.number().int().min(1).max(15).nullable().default(null),
     /** Agents who write only tests; 0 = each solution brings its own. */
     testAuthors: count(0, 9, 0),
+    /** Above 0, an examiner that ran no probe is reminded. */
     scripts: count(0, 9, 1),
-    /** Strata that a winner needs votes from; 1 switches the demand off. */
+    /** Strata that the solutions must come from; 1 switches the demand off. */
     strataMin: count(1, 8, 2),
-    /** Valid votes, all different, that end an election; below 2 no number does. */
+    /** With short prompts: solutions, all different, that end solving; below 2 no number does. */
     scatterMax: count(0, 50, 6),
-    /** Samples from which on an election ends when most carry a spoiling red flag; 0 = never. */
+    /** Samples from which on solving ends when most carry a spoiling red flag; 0 = never. */
     discardsFrom: count(0, 100, 8),
     /** Whether a unit that fails gets one new brief before a person is asked. */
     replan: z.boolean().default(true),
-    /** Whether answers that failed their try or were refused count as dissent. */
+    /** Whether a failed try raises the solutions needed from `unanimous` to `lead`. */
     failuresDissent: z.boolean().default(false),
     ...retired.vote,
   })
