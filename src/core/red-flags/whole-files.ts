@@ -355,7 +355,7 @@ export const large: RedFlag = {
   minimum: "off",
   rule:
     "an answer changes more than 800 lines; with limits.patchLinesMax, more than that, " +
-    "and then the default is person, as it is for a diff too long for ballots",
+    "and then the default is person, as it is for a diff too long for voters",
   explain: "The change turned out larger than a unit is planned to be.",
   raised({ path, before, changes, moves, patchLinesMax: max, isCut }) {
     const isWritten = (one: Change) => !isCommittedOutput(before, one.path);

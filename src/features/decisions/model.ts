@@ -16,7 +16,7 @@ export interface DecisionAnswer {
 /** `a` is the reading that the patch took. */
 export const optionLetter = (index: number): string => letterOf(index).toLowerCase();
 
-const pick = /^[`*#(]{0,3}(\d\d?)[.:)=-]? ?\(?([a-z])[`*).]{0,3}(?=$|[\s,;])/iu;
+const pick = /^[`*#(]{0,3}(\d\d?)[.:)=-]? ?\(?([a-z])[`*).!:]{0,3}(?=$|[\s,;])/iu;
 const numberedWords = /^[`*#]{0,3}(\d\d?)(?:[:)]|\.(?!\d)| -)[`*]{0,2} *(\S.*)/u;
 const separator = /^(?:[\s,;&+]|and\b|[-*] )*/iu;
 
@@ -30,16 +30,21 @@ interface Item {
   readonly words: string;
 }
 
+/** True of `1b please` and `1: b, because`, but not of `2: a list` or `1m is a month`. */
+function isOptionBeforeWords({ 0: head, 2: letter = "", input }: RegExpExecArray): boolean {
+  const isSetOff =
+    /\d[a-z]|[.)!]$/iu.test(head) ||
+    /^\s*(?:[,;(]|[-–—] |(?:please|because|thanks)\b)/iu.test(input.slice(head.length));
+  return isSetOff && /[a-d]/iu.test(letter);
+}
+
 /** Letters may share a line. Own words run to its end, or to a semicolon before the next number. */
 function itemsIn(line: string): readonly Item[] {
   const text = line.replace(separator, "").trim();
   if (text === "") return [];
   const [picked, worded] = [pick.exec(text), numberedWords.exec(text)];
   const rest = picked ? itemsIn(text.slice(picked[0].length)) : [];
-  // In `2: a list` and `1m is a month`, no letter is an option.
-  const isProse =
-    rest[0]?.number === null && (worded !== null || !/^[a-d]$/iu.test(picked?.[2] ?? ""));
-  if (picked && !isProse) {
+  if (picked && (rest[0]?.number !== null || isOptionBeforeWords(picked))) {
     return [
       { number: Number(picked[1]), letter: picked[2]?.toLowerCase() ?? "", words: "" },
       ...rest,
@@ -57,7 +62,8 @@ export function readAnswers(
   decisions: readonly (Decision & { readonly answer?: string })[],
 ): Result<readonly DecisionAnswer[], string> {
   // A reply by email has the earlier comment and a signature below it.
-  const [own = ""] = reply.split(/^(?:>|-- ?$|On .* wrote:$)/mu, 1);
+  const [above = ""] = reply.split(/^(?:-- ?|On .* wrote:)$/mu, 1);
+  const own = above.replace(/^>.*$/gmu, "");
   const isBareLetter = /^\(?[a-z][.)]?$/iu.test(own.trim());
   if (isBareLetter && decisions.length > 1) return no("a letter needs its number, as in `1b`");
   const lines = (isBareLetter ? `1${own.trim()}` : own).split(/\n|;(?= ?\d\d?(?:[a-d]\b|:))/u);

@@ -94,8 +94,8 @@ export function examinedIn(run: Run, i?: number) {
   const decisions = listedDecisions(run, i);
   const faults = all.flatMap((one) => one.faults);
   const remote = all.flatMap((one) => one.remote);
-  const calls = [...decisions, ...faults].flatMap(({ call }) => call ?? []);
-  const setup = clipText([...new Set(calls.flatMap((one) => one.setup))].join("\n"), 3000);
+  const calls = [...decisions, ...faults, ...remote].flatMap(({ call }) => call ?? []);
+  const setup = clipText(visible([...new Set(calls.flatMap((one) => one.setup))].join("\n")), 3000);
   return { decisions, faults, remote, setup };
 }
 
@@ -159,7 +159,7 @@ export function examinedText(run: Run): readonly string[] {
         4500,
       ),
     ),
-    ...titled("These calls rely on", setup === "" ? [] : visible(setup).split("\n")),
+    ...titled("These calls rely on", setup === "" ? [] : setup.split("\n")),
     ...titled(
       "Remote faults, not corrected",
       fitLines(

@@ -95,7 +95,10 @@ export function markUnitMerged(
   event: Pick<EventOf<"merged">, "head" | "commit">,
 ): UnitState {
   if (state.phase.kind !== "elected") return state;
-  const { won, proof, measured } = state.phase;
+  const { proof, measured, push } = state.phase;
+  // A merge that overtook a new attempt has the winner that was pushed before.
+  const isOvertaken = push === null && state.phase.won?.examined && state.branch === event.head;
+  const won = (isOvertaken && state.pushedWon) || state.phase.won;
   const { head, commit } = event;
   const { pushedWon: _merged, deferred: _over, ahead: _begun, ...rest } = state;
   return { ...rest, phase: { kind: "merged", won, proof, measured, head, commit } };

@@ -25,10 +25,6 @@ export const answersIn = ({ remarks }: Run) =>
     ),
   );
 
-/** Those of them that are in the code. */
-const answersCarriedOut = ({ remarks }: Run) =>
-  answersOf((remarks?.rounds ?? []).filter(({ outcome }) => outcome?.kind === "pushed"));
-
 /** Present while all that unit `i` has to do is to carry out answers. */
 export function overruledPatch(run: Run, i: number): Revised | null {
   const rounds = openRounds(run, i);
@@ -60,9 +56,20 @@ function decisionsOfRun(run: Run): readonly Decision[] {
   return [...new Map(all.map((one) => [one.says, one])).values()].slice(0, decisionsMax);
 }
 
-/** Of the pull request of unit `i`, or of the whole run. */
-export function listedDecisions(run: Run, i?: number): readonly ListedDecision[] {
-  const answers = answersCarriedOut(run);
+/**
+ * Of the pull request of unit `i`, or of the whole run.
+ * @param withPending also with the answers that are not in the code yet.
+ */
+export function listedDecisions(
+  run: Run,
+  i?: number,
+  withPending = false,
+): readonly ListedDecision[] {
+  const answers = answersOf(
+    (run.remarks?.rounds ?? []).filter(({ outcome }) =>
+      outcome ? outcome.kind === "pushed" : withPending,
+    ),
+  );
   return (i === undefined ? decisionsOfRun(run) : decisionsOfUnit(run.units[i])).map((one) => {
     const given = answers.findLast(({ decision }) => decision === one.says);
     return given ? { ...one, answer: given.answer, by: given.by } : one;

@@ -3,8 +3,8 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { allQuestions } from "../../../core/run/question.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
-import { unitAtStart } from "../../../core/run/unit/attempts.ts";
-import { startReadyUnits, withUnitPlan } from "../../../core/run/unit/plan.ts";
+import { retryUnit, unitAtStart } from "../../../core/run/unit/attempts.ts";
+import { startReadyUnits, withUnit, withUnitPlan } from "../../../core/run/unit/plan.ts";
 import { electedPhase } from "../../../core/run/unit/state.ts";
 import { amendmentUnitOf, requestForAnswers } from "../../final-pull-request/run/amendments.ts";
 import { fixablePulls, queueRounds } from "../../review-comments/run/rounds.ts";
@@ -17,14 +17,19 @@ type Choice = EventOf<"chosen">;
 export const reopensRun = (run: Run, event: Event): boolean =>
   event.kind === "chosen" && event.reopens === true && run.phase.kind === "done";
 
+/** The unit of a local run that could not carry out earlier answers, and takes other words. */
+const blockedAnswersIn = ({ active, plan, units }: Run): number | undefined =>
+  active.find((i) => plan.units[i]?.carriesAnswers && units[i]?.phase.kind === "blocked");
+
 /** The open pull requests that have decisions, or only the one on which the command stands. */
 function pullsFor(run: Run, event: Choice) {
-  const pulls = reopensRun(run, event) ? [run.final?.pull ?? 0] : fixablePulls(run);
+  const isLocal = reopensRun(run, event) || blockedAnswersIn(run) !== undefined;
+  const pulls = isLocal ? [run.final?.pull ?? 0] : fixablePulls(run);
   return pulls
     .filter((pull) => pull === (event.pull ?? pull))
     .map((pull) => {
       const unit = run.single ? undefined : run.active.find((i) => run.units[i]?.pull === pull);
-      return { pull, decisions: listedDecisions(run, unit) };
+      return { pull, decisions: listedDecisions(run, unit, true) };
     })
     .filter(({ decisions }) => decisions.length > 0);
 }
@@ -37,7 +42,7 @@ export function readOverruling(run: Run, event: Choice): Result<Choice, string> 
   const [first, ...others] = pullsFor(run, event);
   const isNumbered = namesDecision(event.text);
   if (allQuestions(run).length > 0 && (!first || !isNumbered)) return null;
-  if (!first) return isNumbered && !isOver(run) ? no(whyNoDecisions(run)) : null;
+  if (!first) return isNumbered && !isOver(run) ? no(whyNoDecisions(run, event)) : null;
   if (others.length > 0) {
     const listed = [first, ...others].map(({ pull }) => `#${pull}`).join(" or ");
     return no(`write the command on the pull request that lists the decision, ${listed}`);
@@ -46,10 +51,11 @@ export function readOverruling(run: Run, event: Choice): Result<Choice, string> 
   return answers.ok ? ok({ ...event, pull: first.pull, answers: answers.value }) : answers;
 }
 
-function whyNoDecisions(run: Run): string {
+function whyNoDecisions(run: Run, { reopens }: Choice): string {
   if (run.phase.kind === "stopped") return "the run is stopped. `/quorum retry` resumes it";
-  return listedDecisions(run).length === 0
-    ? "the run has listed no decision"
+  if (listedDecisions(run).length === 0) return "the run has listed no decision";
+  return reopens
+    ? "decisions can be overruled once the run is done"
     : "no open pull request lists decisions here. The final one gathers them, with its own numbers";
 }
 
@@ -58,6 +64,13 @@ export function applyOverruling(run: Run, event: Choice): Run {
   const text = answers.map(answerText).join("\n");
   const commandOn = pull || run.started.issue.number;
   const remark = { key: `choose ${key}`, by: by.login, text, commandOn, answers };
+  const [blocked, before] = [blockedAnswersIn(run), { won: null, phase: null }];
+  if (blocked !== undefined) {
+    return queueRounds(withUnit(run, blocked, retryUnit), pull, [remark], {
+      unit: blocked,
+      before,
+    });
+  }
   if (!reopensRun(run, event)) return queueRounds(run, pull, [remark]);
   const working: Run = { ...run, phase: { kind: "units" } };
   if (run.single) return queueRounds(reopenOnlyUnit(working), pull, [remark]);
@@ -68,7 +81,7 @@ export function applyOverruling(run: Run, event: Choice): Run {
   const begun = startReadyUnits(withUnitPlan(working, plan, [...run.units, state]));
   return queueRounds(begun, pull, [remark], {
     unit: run.units.length,
-    before: { won: null, phase: null },
+    before,
   });
 }
 

@@ -248,6 +248,9 @@ function outcomeOf({ phase, skipped }: UnitState, before: Winner | null): RoundO
   const { code, tests } = phase.won.notes ?? {};
   const isOfTests = paths.length > 0 && !phase.won.code.some(({ path }) => paths.includes(path));
   const notes = isOfTests ? { ...code, ...tests } : { ...tests, ...code };
+  if (phase.kind === "merged" && phase.won === before) {
+    return declinedOutcome("it was merged first. Ask again on the final pull request");
+  }
   if (paths.length === 0) return { kind: "unchanged", notes };
   const head = phase.kind === "merged" ? phase.head : phase.push?.head;
   return head === undefined ? null : { kind: "pushed", head, paths, notes };
