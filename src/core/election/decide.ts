@@ -12,12 +12,14 @@ import {
   type OpenElection,
   type RoleTask,
   type Solution,
+  type SpoiledAnswer,
   type TaskOf,
 } from "./election.ts";
 import { claimLine, distinctClaims, type Vote } from "./examination.ts";
 import { emptyCount, type Count, type UnitOutcome, type Winner } from "./outcome.ts";
 import { collectAnswers } from "./samples.ts";
 import { drawSolutions, solverSamples, type Solved, type SolvingRules } from "./solutions.ts";
+import { failedCheckFlag } from "./stop-rule.ts";
 import { solutionOf, winnerFrom, type Revised } from "./winner.ts";
 
 export interface ElectionRules extends SolvingRules {
@@ -60,6 +62,9 @@ export function decideUnit(election: Election, rules: ElectionRules): ElectionOu
   if (first.kind === "failed") {
     const [patch] = versions;
     if (rules.revises || !patch) return blockElection(`no agent made the change: ${first.cause}`);
+    // An examiner who failed a try has seen a fault. One who failed the form says nothing.
+    if (first.hasFailedTry)
+      return blockElection(`no agent could correct the best solution: ${first.cause}`, patch.diff);
     return voteOn({ patch, corrector: null }, task, election, rules);
   }
   return isSmallAndAgreed(first.patch, solved) && rules.approvalsMin === 0
@@ -68,15 +73,17 @@ export function decideUnit(election: Election, rules: ElectionRules): ElectionOu
 }
 
 function askExaminer(election: Election, task: Examining, round: number) {
-  let cause = "";
+  const spoiled: SpoiledAnswer[] = [];
   for (let n = 0; n < examinersMax; n += 1) {
     const sample = sampleAt(election, { ...task, round, n });
     if (!sample) return awaitTasks([{ ...task, round, n }]);
     const { answer: patch, model: corrector } = sample;
     if (patch.kind === "code") return { kind: "examined", patch, corrector } as const;
-    if (patch.kind === "spoiled") cause = patch.cause;
+    if (patch.kind === "spoiled") spoiled.push(patch);
   }
-  return { kind: "failed", cause } as const;
+  const tried = spoiled.findLast(({ flag }) => flag === failedCheckFlag);
+  const { cause = "" } = tried ?? spoiled.at(-1) ?? {};
+  return { kind: "failed", cause, hasFailedTry: tried !== undefined } as const;
 }
 
 /** Effort follows evidence: such a patch needs no vote. */

@@ -116,11 +116,14 @@ function reportOf(
     distinctClaims(claims).filter((one) => !shown.some((other) => isSameClaim(one, other)));
   const listed = [...reports.flatMap((one) => one.remote), ...noted];
   const remote = without(listed, [...faults, ...decisions, ...lost]).slice(0, remoteMax);
+  const isComplete = election.samples.some(
+    ({ role, round, answer }) => role === "examine" && round === 0 && answer.kind === "code",
+  );
   const outvoted = without(dismissed, [...decisions, ...remote]);
   return {
     repaired: all.some(({ isCorrected }) => isCorrected),
     objections: distinctClaims([...lost, ...outvoted]).map(claimLine),
-    examined: { isComplete: all.length > 0, isVotedOn, faults, remote, decisions, probes },
+    examined: { isComplete, isVotedOn, faults, remote, decisions, probes },
   };
 }
 

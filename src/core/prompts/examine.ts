@@ -21,9 +21,7 @@ export const examinationTexts = {
 const claimRules = (harness: Harness | null): string =>
   `${prompts("claims")} ${harness ? prompts("calls") : prompts("noCalls")}`;
 
-const setupOf = (harness: Harness | null) => ({
-  setupExample: harness?.setupExample.split("\n").at(-1) ?? "",
-});
+const setupOf = (harness: Harness | null): string => harness?.setupExample.split("\n").at(-1) ?? "";
 
 /** @param harness null where nothing can be called. */
 export function askExamination(
@@ -39,7 +37,7 @@ export function askExamination(
   };
   const form = [
     ...(versions.length > 1 ? [prompts("takeLine")] : []),
-    prompts("examinerForm", setupOf(harness)),
+    prompts("examinerForm", { setupExample: setupOf(harness) }),
     claimRules(harness),
     editForm,
   ];
@@ -71,7 +69,7 @@ export const askVote = (
 ): AgentQuestion => ({
   task: `${prompts("vote")}\n${prompts("terms")}`,
   angle: n % 2 === 0 ? prompts("angleIssue") : prompts("angleCallers"),
-  form: `${prompts("voterForm", setupOf(harness))}\n${claimRules(harness)}`,
+  form: [prompts("voterForm", { setupExample: setupOf(harness) }), claimRules(harness)].join("\n"),
   sections: [...sections, ["how to write a probe", harness?.instructions ?? ""]],
 });
 

@@ -58,7 +58,7 @@ export function nonceOf(seed: string, key: string): string {
 const essentialSection =
   /^(?:issue|notes|review comments|.* to split.*|unit|interface to provide|brief \w+)$/u;
 /** The names of the sections that a ballot judges, and therefore has to see whole. */
-const judgedSection = /^(?:version .*|objections|new tests|findings|unchanged)$/u;
+const judgedSection = /^(?:version .*|objections|(?:new|its) tests|findings|unchanged)$/u;
 const isKept = (name: string): boolean => essentialSection.test(name) || judgedSection.test(name);
 
 /** The question with its longest other sections cut, visibly, to fit so many characters. */

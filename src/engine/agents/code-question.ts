@@ -46,7 +46,8 @@ const likelyFilesMax = 3;
 
 const overviewOf = (context: AgentContext, tree: Tree) =>
   context.read(tree, (sources) =>
-    repositoryOverview(sources, issueWithMaterial(context.run), codeCharsFor(context, 20_000), {
+    repositoryOverview(sources, issueWithMaterial(context.run), codeCharsFor(context, 24_000), {
+      hasShell: searchesItself(context),
       folder: context.run.started.project?.path,
     }),
   );

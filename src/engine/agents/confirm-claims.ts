@@ -91,10 +91,11 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   const isSound = (one: RunClaim): boolean =>
     isShown(one, prober) && (one.kind !== "decision" || one.others.length > 0);
   const of = (kind: RunClaim["kind"]) => claims.filter((one) => one.kind === kind);
+  const ofDecisions = knownDecisions(examining).flatMap(({ call }) => call?.script ?? []);
   const own = prober.memory.probes.map(({ script }) => script);
   const earlier =
     taken.examination ?? overruledPatch(examining.run, examining.index)?.won?.examined;
-  const probes = [...new Set([...(earlier?.probes ?? []), ...own])].slice(0, probesMax);
+  const probes = [...new Set([...(earlier?.probes ?? ofDecisions), ...own])].slice(0, probesMax);
   const [{ faults, unshown, dismissed }, decisions, comparison] = await Promise.all([
     confirmFaults(of("fault"), confirming),
     confirmDecisions(of("decision").filter(isSound), confirming),

@@ -30,6 +30,9 @@ import {
   type Prober,
 } from "./prober.ts";
 
+/** Not `approve: no`. */
+const approval =
+  /^\W{0,4}(?:I )?approved?\b(?![* ]*[:?][* ]*(?:no|none|false)\b(?! fault| obj))/imu;
 const [rowsShownMax, testsCharsMax] = [15, 20_000];
 
 export function voterAssignment(task: TaskOf<"vote">, context: UnitContext): AgentAssignment {
@@ -50,7 +53,7 @@ export function voterAssignment(task: TaskOf<"vote">, context: UnitContext): Age
     async check({ body, mode }) {
       const written = readClaims(body);
       const objects = written.claims.some(({ kind }) => kind === "fault");
-      const isApproval = /^\W{0,4}(?:I )?approved?\b/imu.test(written.rest);
+      const isApproval = approval.test(written.rest);
       // After an objection, "as it is" insists on it.
       if (!objects && !isApproval && (mode !== "as it is" || told.isTold)) {
         return refuseMalformed("The reply has neither a line `approve` nor a line `fault:`.");
