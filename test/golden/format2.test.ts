@@ -45,10 +45,24 @@ describe("under rules that have changed since", () => {
     expect(winnerOf(stateOf(fold(events, raised), 0))).toEqual(won);
   });
 
-  it("an open election gets the second ballot that today's rules ask for", () => {
+  it("an open election hands its solutions to an examiner", () => {
     const run = fold(events.slice(0, -1), raised, events.slice(-1));
-    const due = dueActionsIn(run, 0).map(({ key }) => key);
-    expect(due).toEqual(["sample/0/1/review.0/1"]);
+    const written = events.flatMap((one) =>
+      one.kind === "answered" && one.sample.answer.kind === "code" ? one.sample.answer.key : [],
+    );
+    const versions = [...new Set(written)].map((key) => ({ key }));
+    expect(dueActionsIn(run, 0)).toMatchObject([
+      { key: "sample/0/1/examine.0/0", action: { task: { versions } } },
+    ]);
+  });
+
+  it("an open election hands its repair to the examiner too", () => {
+    const repaired = eventsOf("repaired");
+    const at = repaired.findIndex((one) => one.kind === "answered" && one.sample.role === "repair");
+    const versions = [{ key: "regression" }, { key: "right" }];
+    expect(dueActionsIn(fold(repaired.slice(0, at + 1), raised), 0)).toMatchObject([
+      { action: { task: { role: "examine", versions } } },
+    ]);
   });
 });
 

@@ -8,13 +8,9 @@ import { readings } from "./readings.ts";
 const usual = await readings();
 
 it.each([
-  [
-    "the worst version wins",
-    "election/classes-and-ties.ts",
-    "toSorted((a, b) => a.rank",
-    "toSorted((b, a) => a.rank",
-  ],
-  ["a winner needs a further vote", "election/stop-rule.ts", "lacking <= 0", "lacking <= -1"],
+  ["no objection is corrected", "election/decide.ts", "round >= correctionsMax", "round >= 0"],
+  ["a winner needs a further approval", "election/decide.ts", "lacking() <= 0", "lacking() <= -1"],
+  ["a further solution is needed", "election/stop-rule.ts", "lacking <= 0", "lacking <= -1"],
   [
     "a brief needs a further approval",
     "election/briefs.ts",
@@ -22,7 +18,7 @@ it.each([
     "approvals > needed",
   ],
   ["the settings ask for a further vote", "run/begin.ts", "vote.unanimous,", "vote.unanimous + 1,"],
-  ["an answer drops the script", "election/election.ts", '"tests", "script"]', '"tests"]'],
+  ["an answer drops the solutions", "election/election.ts", '["code", "tests",', '["tests",'],
 ])("replays every stored journal as before if %s", async (_, file, text, replacement) => {
   const changes = JSON.stringify([[`src/core/${file}`, text, replacement]]);
   const program = join(import.meta.dirname, "other-rules.ts");

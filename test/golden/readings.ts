@@ -32,17 +32,20 @@ async function readingOf(name: string) {
 }
 
 /** What today's rules make of each election that a journal of format 3 records as decided. */
-function recounts(): readonly string[] {
+function recounts(name: string): readonly string[] {
   let run: Run | null = null;
-  return eventsOf("outcomes-recorded").flatMap((event) => {
+  return eventsOf(name).flatMap((event) => {
     const due = run && event.kind === "decided" ? allDueActions(run) : null;
     run = evolve(run, event);
-    return due ? digest(JSON.stringify(due.filter(({ action }) => action.kind === "decide"))) : [];
+    return due ? digest(JSON.stringify(due)) : [];
   });
 }
 
 export async function readings() {
   const all = [...names(), ...names("format1").map((name) => `format1/${name}`)];
   const stored = await Promise.all(all.map(async (name) => [name, await readingOf(name)] as const));
-  return { stored: Object.fromEntries(stored), recounts: recounts() };
+  return {
+    stored: Object.fromEntries(stored),
+    recounts: ["outcomes-recorded", "overruled"].flatMap(recounts),
+  };
 }

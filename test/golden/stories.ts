@@ -5,7 +5,6 @@ import { noRules } from "../../src/core/gate/branch-rules.ts";
 import { no } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
-import { currentRules } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { awaitedPackages } from "../../src/features/new-packages/run.ts";
 import { treeOf } from "../core/patch/trees.ts";
@@ -26,6 +25,7 @@ import { contracts } from "./contracts.ts";
 import { followed } from "./followed.ts";
 import { eventsOf } from "./golden.ts";
 import { mended } from "./mended.ts";
+import { overruled } from "./overruled.ts";
 import * as planning from "./planning.ts";
 import * as ports from "./ports.ts";
 import { proofs } from "./proofs.ts";
@@ -67,11 +67,11 @@ const isBlocked = (run: Run): boolean =>
   run.phase.kind === "blocked" || blockedUnits(run).length > 0;
 
 /** The run asks a question, and a maintainer chooses the first option. */
-async function decided(play: Play, unit: number | null, isAsked = isBlocked): Promise<Stage> {
+async function decided(play: Play): Promise<Stage> {
   const one = stage(play);
-  await until(one, isAsked);
+  await until(one, isBlocked);
   const said = { at: one.time.now(), by: maintainer, key: "comment 1", text: "a" };
-  void one.engine().tell(one.started.run, { kind: "chosen", unit, ...said });
+  void one.engine().tell(one.started.run, { kind: "chosen", unit: null, ...said });
   await one.play();
   return one;
 }
@@ -170,9 +170,7 @@ export const stories: Readonly<Record<string, Story>> = {
     return one;
   },
   "no-change": () => played({ plan: { units: [] } }),
-  "chosen-for-run": () => decided({ plan: { units: [unit("u1")] }, unclear: true }, null),
-  "chosen-among-solutions": () =>
-    decided({ troubles: { "Unit u1": "ambiguous" }, config: voting({ scripts: 1 }) }, 0),
+  "chosen-for-run": () => decided({ plan: { units: [unit("u1")] }, unclear: true }),
   repaired: () => played({ troubles: { "Unit u1": "regression" }, config: voting({ scripts: 1 }) }),
   "new-brief": () =>
     played({ troubles: { "Unit u1": "too hard" }, config: voting({ replan: true }) }),
@@ -242,29 +240,8 @@ export const stories: Readonly<Record<string, Story>> = {
     });
     return one.play(minute - 1000).then(() => one);
   },
-  "draft-replaced": () =>
-    decided(
-      {
-        plan: planOf(unit("u1")),
-        troubles: { "Unit u1": "ambiguous" },
-        config: { vote: defaultConfig.vote },
-        terms: { keepsResults: true },
-      },
-      0,
-      (run) => run.delivery?.standing === "open",
-    ),
   "accepts-guesses": () =>
     played({ config: { vote: defaultConfig.vote }, terms: { acceptsGuesses: true } }),
-  "outcomes-recorded": () =>
-    decided(
-      {
-        plan: planOf(unit("u1"), unit("u2"), unit("u3")),
-        troubles: { "Unit u1": "ambiguous", "Unit u2": "regression", "Unit u3": "too hard" },
-        config: { vote: defaultConfig.vote },
-        terms: currentRules,
-      },
-      0,
-    ),
   async "format-raised"() {
     const events = eventsOf("judges-by-issue");
     const one = await takenUp([
@@ -399,6 +376,7 @@ export const stories: Readonly<Record<string, Story>> = {
     played({ terms: { conventions: { coAuthor: "ann <1+ann@example.org>", docs: true } } }),
   notes: () => played({ terms: { notes: ["`.github/quorum.YML` is not read."] } }),
   followed,
+  overruled,
   "pull-checked": () =>
     played({
       terms: { check: { head: stage().started.base.head, branch: "feature", isCommanded: true } },

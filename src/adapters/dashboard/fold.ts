@@ -4,7 +4,7 @@ import { setImmediate } from "node:timers/promises";
 import { LRUCache } from "lru-cache";
 import { emptyElection, recordElectionEntry, type Election } from "../../core/election/election.ts";
 import type { Instant } from "../../core/kernel.ts";
-import { scoreText } from "../../core/report/numbers.ts";
+import { lostVoteText, scoreText } from "../../core/report/numbers.ts";
 import type { ElectionResult } from "../../core/run/event.ts";
 import { evolve, outcomeIn } from "../../core/run/evolve.ts";
 import type { StoredEvent } from "../../core/run/format1/event.ts";
@@ -148,8 +148,6 @@ export interface Poll {
   /** Kept only for the election that somebody looks at. */
   election?: Election;
   decided?: ElectionResult;
-  /** The run after its latest entry, for an election that was abandoned without an outcome. */
-  lastOpenIn?: Run;
 }
 
 export type Polls = Map<string, Poll>;
@@ -174,7 +172,7 @@ interface Step {
 }
 
 /** Enters one event. @param focus the election whose samples and observations are kept. */
-function notePoll(polls: Polls, { before, event, after, used }: Step, focus: string): void {
+function notePoll(polls: Polls, { before, event, used }: Step, focus: string): void {
   if (event.kind !== "called" && event.kind !== "answered" && event.kind !== "observed") return;
   const index = event.unit;
   const state = index === null ? undefined : before.units[index];
@@ -197,7 +195,6 @@ function notePoll(polls: Polls, { before, event, after, used }: Step, focus: str
   // After a person's choice, an election begins with the solutions of the one that asked.
   const open = isPollOpen(before, poll) ? electionPhaseOf(state)?.election : undefined;
   poll.election = recordElectionEntry(open ?? poll.election ?? emptyElection, entry);
-  if (isPollOpen(after, poll)) poll.lastOpenIn = after;
 }
 
 function pollOf(polls: Polls, unit: string | null, attempt: number, of: Poll["of"]): Poll {
@@ -229,6 +226,8 @@ function resultOf({ unit, outcome, of }: ElectionResult, run: Run): Poll["result
   const phase = unit === null ? run.phase : run.units[unit]?.phase;
   if (phase?.kind === "blocked" && !("paused" in phase)) return lost(phase.cause);
   if (outcome.kind !== "elected") return { isElected: true, words: "finished" };
+  const defeat = "won" in outcome ? lostVoteText(outcome.won) : null;
+  if (defeat !== null) return lost(`the patch ${defeat}`);
   return {
     isElected: true,
     words: "won" in outcome ? `elected ${scoreText(outcome.won)}` : "elected",

@@ -394,7 +394,7 @@ const cellsOf = ({ input, today, after }: ChangedRow, width: number): readonly s
   clipAround(after, [today], width),
 ];
 
-/** The ballots' objection to a disputed row; holds a model's words. */
+/** The objection that an earlier release stored with a row; holds a model's words. */
 const objectionTo = ({ kind, why }: ChangedRow): string =>
   `${kind === "refused" ? "Refused by most agents" : "Doubted by an agent"}${why && `: ${why}`}`;
 

@@ -1,5 +1,5 @@
 // Formats money, durations, times of day and votes.
-import type { Winner } from "../election/outcome.ts";
+import { regressionFlag, unmetFlag, type Winner } from "../election/outcome.ts";
 import type { Instant } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
 
@@ -29,9 +29,15 @@ export function utcTimeText(instant: Instant): string {
   return `${two(h)}:${two(m)}:${two(s)} UTC`;
 }
 
-/** `3–1`: the winner's votes and the runner-up's. Conformance tests have no rivals. */
+/** `3–1`: the votes for the winner and against it. Nobody votes on conformance tests. */
 export const scoreText = (won: Pick<Winner, "votes" | "runnerUp">): string =>
   won.votes + won.runnerUp === 0 ? "unopposed" : `${won.votes}–${won.runnerUp}`;
+
+/** Null unless the patch is only the best result of an election whose vote it lost. */
+export function lostVoteText(won: Winner): string | null {
+  const isLost = won.flags.some((flag) => flag === regressionFlag || flag === unmetFlag);
+  return isLost && won.examined ? `did not win its vote (${scoreText(won)})` : null;
+}
 
 /** `1 unit`, `3 units`. */
 export const many = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? "" : "s"}`;

@@ -98,9 +98,11 @@ export function unitPull(run: Run, i: number): PullText {
     conventionalTitleOf(run, subject || unit.id, i, run.single ? "" : ` (${plain(unit.id, 12)})`) ??
     (`${prefix}${subject}` || `Issue ${issue.number}`);
   const shown = parts.filter((part) => part !== "");
-  const top = isOwnBranch(run.branch.name) ? "" : templateAbove(run, shown, i);
-  const head = headingText(top, summaryMarkdown(run, scope));
-  return { title, body: run.single ? withCoverage(run, shown, head) : head + shown.join("\n\n") };
+  const summary = summaryMarkdown(run, scope);
+  const top = isOwnBranch(run.branch.name) ? "" : templateAbove(run, [...shown, ...summary], i);
+  const head = headingText(top, summary);
+  const kept = fitBlocks(shown, head);
+  return { title, body: run.single ? withCoverage(run, kept, head) : head + kept.join("\n\n") };
 }
 
 const featureLines = (run: Run, unit?: number): readonly string[] =>
@@ -161,7 +163,7 @@ function voteLines(run: Run, i: number): readonly string[] {
   }
   const [solutions, { examined }] = [many(won.samples, "solution"), won];
   if (!examined) return [`- Elected ${scoreText(won)} from ${solutions}.`];
-  const work = won.repaired ? "and corrected the best" : "and found nothing to correct in the best";
+  const work = won.repaired ? "and the best was corrected" : "and left the best as it was";
   const since = won.repaired ? " after the last correction" : "";
   return [
     examined.isComplete
@@ -316,15 +318,34 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     folded("Machine-readable summary", finalRecord(run)),
   ];
   const subject = plain(issue.title, 120) || `Issue ${issue.number}`;
+  const head = headingText(templateAbove(run, [...parts, ...summary]), summary);
   return {
     title: conventionalTitleOf(run, subject) ?? subject,
-    body: withCoverage(run, parts, headingText(templateAbove(run, parts), summary)),
+    body: withCoverage(run, fitBlocks(parts, head), head),
   };
 }
 
-/** The body, with as much of the coverage table after its opening as 60,000 characters allow. */
+const bodyCharsMax = 60_000;
+
+/** The blocks that fit below `top`. Earlier ones matter more, and none is cut in the middle. */
+function fitBlocks(blocks: readonly string[], top: string): readonly string[] {
+  // The reserve holds the note below, and the totals of a specification.
+  let room = bodyCharsMax - 1000 - top.length;
+  const kept: string[] = [];
+  for (const block of blocks) {
+    if (block.length > room) continue;
+    kept.push(block);
+    room -= block.length + 2;
+  }
+  const left = blocks.length - kept.length;
+  return left === 0
+    ? kept
+    : [...kept, `GitHub's limit on length leaves out ${many(left, "section")}.`];
+}
+
+/** The body, with as much of the coverage table after its opening as fits. */
 function withCoverage(run: Run, parts: readonly string[], top: string): string {
-  const room = 60_000 - top.length - parts.join("\n\n").length;
+  const room = bodyCharsMax - top.length - parts.join("\n\n").length;
   return top + parts.toSpliced(1, 0, ...coverageMarkdown(run, room)).join("\n\n");
 }
 

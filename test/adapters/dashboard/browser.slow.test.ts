@@ -166,6 +166,13 @@ describe.skipIf(!hasChromium)(`in a browser${needsChromium}`, () => {
     add(journal, asking, { issue: 8, title: hostile, name: hostile }).play(33);
     const shape = z.object({ overflow: z.number(), contrast: z.number(), isDark: z.boolean() });
     const ofRun = ["", "/brief-1", "/u1-1"].map((one) => path + one);
+    const examined = add(journal, poisoned("overruled"), {
+      issue: 9,
+      title: hostile,
+      name: hostile,
+    });
+    examined.play();
+    ofRun.push(`${examined.path}/u1-1`);
     for (const target of ["", "/waiting", "/outcomes", "/spending", "/health", ...ofRun]) {
       await go(target);
       expect(await page.locator("main").textContent(), target).toContain(hostile);

@@ -35,11 +35,11 @@ it("shows every recorded run and its elections, halfway and at the end", async (
   expect(elections).toBeGreaterThan(runs.length);
 });
 
-it("follows an election from its first answer to its winner", async () => {
+it("follows an election of an earlier release from its first answer to its winner", async () => {
   const { journal, get, pass } = stage();
   const { play, path } = add(journal, "repaired");
   const at = async (version: number) => (play(version), pass(), (await get(`${path}/u1-1`)).text);
-  expect(await at(17)).toMatch(/Open Waiting for 1 solution\..* A Version \w+ Not counted yet/);
+  expect(await at(17)).toMatch(/Open Waiting for 1 solution\..* A Version \w+ Written by 1 agent/);
   expect(await at(34)).toMatch(/What tells them apart .* say\(null\) Today nothing/);
   const end = await at(40);
   expect(end).toContain("Elected 2–0");

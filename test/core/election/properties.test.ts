@@ -1,18 +1,15 @@
 // What holds of every election of a unit, whatever agents answer and whenever it arrives.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { unsteady } from "../../../src/core/comparison/script-output.ts";
 import { decideUnit } from "../../../src/core/election/decide.ts";
 import { recordElectionEntry } from "../../../src/core/election/election.ts";
-import { spoiled } from "../run/facts.ts";
+import { objects, spoiled } from "../run/answers.ts";
 import { play, rules, type World } from "./world.ts";
-
-const verdicts = ["asked", "fine", "misses", "breaks", "open"] as const;
 
 const version = fc
   .tuple(
-    fc.constantFrom("new", "new", "new", "other", "wrong", "?", "-a"),
-    fc.constantFrom("old", "old", "x", "crash", "crash", "unclear", "?"),
+    fc.constantFrom("new", "new", "new", "other", "wrong", "-a"),
+    fc.constantFrom("old", "old", "x", "crash", "crash"),
     fc.nat(1),
   )
   .map(([first, second, text]) => `${first} ${second}#${text}`);
@@ -22,26 +19,28 @@ const honest = fc.record({
   repair: version,
 });
 
-/** With ballots that err, failing cases, spoiled samples in every role, and other panels. */
+/** With voters who err, failing cases, spoiled samples in every role, and other panels. */
 const unruly = fc
   .tuple(
     honest,
     fc.func(fc.nat(30)),
     fc.record({
-      ballots: fc.integer({ min: 1, max: 5 }),
+      approvalsMin: fc.nat(3),
       testAuthors: fc.nat(3),
-      scripts: fc.nat(2),
+      withTests: fc.boolean(),
       observes: fc.boolean(),
-      read: fc.boolean(),
-      isJudgedByRule: fc.boolean(),
+      countsAnswers: fc.boolean(),
     }),
   )
   .map(([world, die, panels]): World => ({
     ...world,
     rules: panels,
-    judge: ({ id }, n) => verdicts[die(id, n)],
-    fails: (key, suite) => (die(key, suite) < 5 ? "no" : undefined),
-    answer: ({ role, round, n }) => (die(role, round, n) < 6 ? spoiled(`slip ${n}`) : undefined),
+    fails: (key) => die(key) < 5,
+    answer({ role, round, n }) {
+      const cast = die(role, round, n);
+      if (cast < 6) return spoiled(`slip ${n}`);
+      return role === "vote" && cast < 12 ? objects(`doubt ${n}`) : undefined;
+    },
   }));
 
 const order = fc.array(fc.nat(9), { minLength: 1 });
@@ -68,7 +67,7 @@ describe("every election", () => {
       fc.property(unruly, order, (world, picks) => {
         const { end, asked } = play(world, picks);
         expect(asked("code").length).toBeLessThanOrEqual(rules.rule.samplesMax);
-        expect(asked("repair").length).toBeLessThanOrEqual(1);
+        expect(asked("examine").length).toBeLessThanOrEqual(8);
         if (end.kind === "elected") expect(end.won.samples).toBe(asked("code").length);
         else expect(end.cause).toMatch(/\w$/u);
       }),
@@ -76,48 +75,38 @@ describe("every election", () => {
     );
   });
 
-  it("counts no spoiled sample, and keeps to its margins", () => {
+  it("is won only by a lead among the usable votes since the last correction", () => {
     fc.assert(
       fc.property(unruly, (world) => {
         const { end, election } = play(world);
         if (end.kind !== "elected") return;
-        const valid = election.samples.filter(
-          (one) => one.role === "code" && one.answer.kind === "code",
+        const answers = election.samples.map(({ answer }) => answer);
+        const last = answers.findLastIndex(
+          (one) => one.kind === "code" && one.examination?.isCorrected,
         );
-        const { votes, runnerUp, agreed } = end.won;
-        expect(votes + runnerUp).toBeLessThanOrEqual(valid.length);
-        expect(votes - runnerUp).toBeGreaterThanOrEqual(runnerUp === 0 ? 3 : 5);
-        expect(agreed).toHaveLength(votes);
+        const { votes, runnerUp, flags, examined } = end.won;
+        if (last < 0 && !examined?.isVotedOn) return;
+        const cast = answers.slice(last + 1).filter((one) => one.kind === "vote");
+        const against = cast.filter(({ objections }) => objections.length > 0).length;
+        expect([votes, runnerUp]).toEqual([cast.length - against, against]);
+        const lead = Math.max(rules.rule.lead, world.rules?.approvalsMin ?? 0);
+        expect(flags.length === 0).toBe(votes - runnerUp >= lead);
       }),
       often,
     );
   });
 
-  it("elects nothing that misses or is open, and flags an unrepaired regression", () => {
+  it("flags exactly the faults that stay, after a corrector has tried", () => {
     fc.assert(
       fc.property(honest, (world) => {
         const { end, asked } = play(world);
         if (end.kind !== "elected") return;
         const { key, flags } = end.won;
-        expect(key).not.toMatch(/wrong|unclear/u);
+        expect(flags.includes("unmet")).toBe(key.includes("wrong"));
         expect(flags.includes("regression")).toBe(key.includes("crash"));
-        if (key.includes("crash")) expect(asked("repair")).toHaveLength(1);
+        if (flags.length > 0) expect(asked("examine").at(-1)?.purpose).toBe("correct");
       }),
       often,
     );
-  });
-});
-
-describe("a version whose result differs between runs", () => {
-  it("does not win on the votes of those that give what the issue asks for", () => {
-    const code = ["new x", "new y", "? x"];
-    const ruled = (verdict: "misses" | "fine") =>
-      play({
-        code,
-        judge: (one) => (one.kind === "result" && one.result === unsteady ? verdict : undefined),
-      }).end;
-    expect(ruled("misses")).toMatchObject({ won: { key: "new x" } });
-    expect(ruled("fine")).toMatchObject({ won: { key: "new x" } });
-    expect(play({ code, today: "throws" }).end).toMatchObject({ won: { key: "new x" } });
   });
 });

@@ -1,6 +1,5 @@
 // Plays an election to its end, with agents and versions whose behaviour a test states.
-import { fullVote } from "../../../lab/panels.ts";
-import type { Config } from "../../../src/core/config/settings.ts";
+import { defaultConfig, type Config } from "../../../src/core/config/settings.ts";
 import {
   decideUnit,
   type ElectionOutcome,
@@ -11,33 +10,32 @@ import {
   recordElectionEntry,
   todayKey,
   type Answer,
-  type Finding,
-  type Mark,
   type Observation,
   type ObservationTask,
   type Task,
+  type TaskOf,
 } from "../../../src/core/election/election.ts";
+import type { Examination, Vote } from "../../../src/core/election/examination.ts";
 import type { Winner } from "../../../src/core/election/outcome.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { electionRulesOf } from "../../../src/core/run/unit/count.ts";
-import { agreeing } from "../run/answers.ts";
+import { agreeing, approves, claim, compared, examined, tests } from "../run/answers.ts";
 import { code, opened, planOf, sandboxed, spoiled, unit } from "../run/facts.ts";
 
 /**
  * A version is its results for `f(0)`, `f(1)`, …, such as `new old`; today all are `old`.
- * `?` is an unsteady result, `#2` at the end makes another text, and `-cause` is a spoiled sample.
+ * The issue asks for `new` or `other`, and voters object to `wrong` and `crash`.
+ * `#2` at the end makes another text, and `-cause` is a spoiled sample.
  */
 export interface World {
   /** By sample number, round and round. */
   readonly code: readonly string[];
+  /** What a corrector makes of the patch. The first examiner takes the first version as it is. */
   readonly repair?: string;
-  readonly today?: string;
-  /** The script that makes the calls; 0 holds the brief's examples. */
-  readonly script?: number;
-  /** Where a ballot says other than `usual`. */
-  readonly judge?: (finding: Finding, ballot: number) => Mark["verdict"] | undefined;
-  /** The error with which a version fails one case of an author's tests. */
-  readonly fails?: (version: string, suite: string) => string | undefined;
+  /** What every examination reports besides. */
+  readonly found?: Partial<Examination>;
+  /** Whether a version fails the tests of their own authors. */
+  readonly fails?: (version: string) => boolean;
   readonly answer?: (task: Task) => Answer | undefined;
   readonly rules?: Partial<ElectionRules>;
 }
@@ -45,57 +43,76 @@ export interface World {
 const plan = planOf({ ...unit("u1"), tests: ["test/a.test.js"] });
 export const rulesUnder = (config: Partial<Config>): ElectionRules =>
   electionRulesOf(
-    opened(plan, { ...sandboxed, strata: 4, config: { ...sandboxed.config, ...config } }),
+    opened(plan, {
+      ...sandboxed,
+      strata: 4,
+      config: { ...sandboxed.config, vote: defaultConfig.vote, ...config },
+    }),
     0,
   );
-/** Every panel is asked in full, unless a world has other rules. */
-export const rules = rulesUnder({ vote: fullVote });
+export const rules = rulesUnder({});
 
-const usual: Readonly<Record<string, Mark["verdict"]>> = {
-  new: "asked",
-  other: "asked",
-  wrong: "misses",
-  crash: "breaks",
-  unclear: "open",
-};
+export const spoiling = (role: Task["role"]) => (task: Task) =>
+  task.role === role ? spoiled("no form") : undefined;
 
-function answerTo(task: Task, world: World): Answer {
-  const written = (text = "-") =>
-    text.startsWith("-") ? spoiled(text.slice(1), "check") : code(text);
-  if (task.role === "code") return written(world.code[task.n % world.code.length]);
-  if (task.role === "repair") return written(world.repair);
-  if (task.role !== "review") return agreeing(task);
-  const marks = task.findings.map((one): Mark => {
-    const plain = one.kind === "result" ? usual[one.result] : undefined;
-    const verdict = world.judge?.(one, task.n) ?? plain ?? "fine";
-    return { finding: one.id, verdict, why: `it ${verdict}` };
+const resultsOf = (key: string): readonly string[] => key.replace(/#.*/u, "").split(" ");
+const written = (text = "-") =>
+  text.startsWith("-") ? spoiled(text.slice(1), "check") : code(text);
+
+function examine({ purpose, versions, objections }: TaskOf<"examine">, world: World): Answer {
+  const [taken] = versions;
+  assert(taken !== undefined, "an examiner has a version");
+  const repair = purpose === "compare" || !world.repair ? null : written(world.repair);
+  if (repair?.kind === "spoiled") return repair;
+  const patch = { ...taken, ...repair };
+  const results = resultsOf(patch.key);
+  const changed = results.flatMap((after, i) => {
+    const kind = ["new", "other"].includes(after) ? "asked" : "also";
+    return after === "old"
+      ? []
+      : ({ input: `f(${i})`, today: "old", after, kind, why: "" } as const);
   });
-  return { kind: "review", marks };
+  const differences = versions.filter(({ key }) => resultsOf(key).join() !== results.join()).length;
+  const faults = objections.map((one) => ({ ...one, before: one.call?.result ?? "" }));
+  return examined(patch, {
+    ...(patch.key === taken.key ? { dismissed: objections } : { isCorrected: true, faults }),
+    taken: taken.key,
+    comparison: compared({ changed, differences }),
+    ...world.found,
+  });
 }
 
-function observe({ version, suites }: ObservationTask, world: World): Observation {
-  const { fails, script = 1 } = world;
+function voteOn(key: string): Vote {
+  const objections = resultsOf(key).flatMap((result, i) => {
+    if (result !== "wrong" && result !== "crash") return [];
+    const said = claim(`It gives ${result}.`, `f(${i})`, result);
+    return { ...said, should: "new", isRegression: result === "crash" };
+  });
+  return { ...approves, objections };
+}
+
+function answerTo(task: Task, world: World): Answer {
+  if (task.role === "examine") return examine(task, world);
+  if (task.role === "vote") return voteOn(task.patch.key);
+  if (task.role !== "code") return agreeing(task);
+  const answer = written(world.code[task.n % world.code.length]);
+  return answer.kind === "code" && task.withTests
+    ? { ...answer, suite: tests(`suite ${task.n}`) }
+    : answer;
+}
+
+function observe({ version, suites }: ObservationTask, { fails }: World): Observation {
   const of = version?.key ?? todayKey;
-  const results = (version?.key ?? world.today)?.replace(/#.*/u, "").split(" ") ?? [];
-  const cells = [0, 1, 2].map((i) => {
-    const result = results[i] ?? "old";
-    return { script, input: `f(${i})`, result: result === "?" ? null : result };
-  });
-  const runs = suites.map(({ key }) => {
-    const error = fails?.(of, key);
-    return {
-      suite: key,
-      passed: [`${key} works`],
-      failed: error ? [{ name: "a case", error }] : [],
-    };
-  });
-  return { of, cells, suites: runs };
+  const cells = resultsOf(of).map((result, i) => ({ script: 0, input: `f(${i})`, result }));
+  const failed = fails?.(of) ? [{ name: "a case", error: "1 is not 2" }] : [];
+  return { of, cells, suites: suites.map(({ key }) => ({ suite: key, passed: [], failed })) };
 }
 
 /** Throws where an open election has nothing new to do. @param order picks what arrives next. */
 export function play(world: World, order: readonly number[] = [0]) {
   const tasks: Task[] = [];
-  const asked = (role: Task["role"]) => tasks.filter((task) => task.role === role);
+  const asked = <R extends Task["role"]>(role: R) =>
+    tasks.filter((task): task is TaskOf<R> => task.role === role);
   for (let election = emptyElection, step = 0; ; step += 1) {
     const end: ElectionOutcome = decideUnit(election, { ...rules, ...world.rules });
     if (end.kind !== "open") return { end, election, tasks, asked };
@@ -106,7 +123,7 @@ export function play(world: World, order: readonly number[] = [0]) {
       const { role, round, n } = one;
       const answer = world.answer?.(one) ?? answerTo(one, world);
       tasks.push(one);
-      election = recordElectionEntry(election, { role, round, n, model: 0, answer });
+      election = recordElectionEntry(election, { role, round, n, model: round % 2, answer });
     } else election = recordElectionEntry(election, observe(one, world));
   }
 }
@@ -116,3 +133,8 @@ export function winner(world: World): Winner {
   assert(end.kind === "elected", JSON.stringify(end));
   return end.won;
 }
+
+export const rolesIn = (world: World): string =>
+  play(world)
+    .tasks.map(({ role }) => role)
+    .join(" ");

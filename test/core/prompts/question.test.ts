@@ -78,7 +78,7 @@ describe("the example in a form", () => {
 
   it("holds every kind of edit", () => {
     const terms = { duties: null, request: "", rules: [] };
-    const edits = readEdits(askTests([], { role: "tests", round: 0, n: 0 }, terms).form);
+    const edits = readEdits(askTests([], terms).form);
     expect(edits.ok && new Set(edits.value.map(({ kind }) => kind)).size).toBe(5);
   });
 });

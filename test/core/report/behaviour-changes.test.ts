@@ -6,12 +6,14 @@ import {
   changesMarkdown,
   changesText,
   overviewOf,
+  warningsMarkdown,
 } from "../../../src/core/report/behaviour-changes.ts";
 import { gateCheck } from "../../../src/core/report/gate.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
 import { summaryText } from "../../../src/features/summary/report.ts";
+import { decision, fault } from "../run/answers.ts";
 import * as story from "./story.ts";
 
 /** A run whose units are elected with these winners. */
@@ -31,7 +33,8 @@ const row = (
   kind: ChangedRow["kind"] = "asked",
   why = "",
 ): ChangedRow => ({ input, today, after, kind, why });
-const markdown = (run: Run): string => changesMarkdown(overviewOf(run)).join("\n\n");
+const markdown = (run: Run): string =>
+  [...warningsMarkdown(overviewOf(run)), ...changesMarkdown(overviewOf(run))].join("\n\n");
 const text = (run: Run): string => changesText(overviewOf(run), "all.txt").join("\n\n");
 
 const mixed = won({
@@ -48,11 +51,9 @@ const mixed = won({
   flags: ["regression"],
 });
 
-it("shows objections first, then six varied rows, and folds the rest", () => {
+it("shows objections and side effects, and folds the other rows, varied ones first", () => {
   expect(markdown(mixed)).toMatchInlineSnapshot(`
-    "### What changes for callers
-
-    **⚠️ Check these first**
+    "**⚠️ Check these first**
 
     | call | today | after | why |
     |---|---|---|---|
@@ -61,7 +62,13 @@ it("shows objections first, then six varied rows, and folds the rest", () => {
 
     - The new test "keeps digits" fails.
 
-    **As the issue asks**
+    **Also changes (not asked for, judged acceptable)**
+
+    | call | today | after |
+    |---|---|---|
+    | \`round(-0)\` | \`0\` | \`-0\` |
+
+    <details><summary>What changes for callers</summary>
 
     | call | today | after |
     |---|---|---|
@@ -70,12 +77,6 @@ it("shows objections first, then six varied rows, and folds the rest", () => {
     | \`round(-3.5)\` | \`-3\` | \`-4\` |
     | \`round(-4.5)\` | \`-4\` | \`-5\` |
     | \`price(-0.005)\` | \`"$0.00"\` | \`"-$0.01"\` |
-
-    **Also changes (not asked for, judged acceptable)**
-
-    | call | today | after |
-    |---|---|---|
-    | \`round(-0)\` | \`0\` | \`-0\` |
 
     <details><summary>1 more changed call</summary>
 
@@ -91,7 +92,9 @@ it("shows objections first, then six varied rows, and folds the rest", () => {
 
     </details>
 
-    21 other calls that were tried give the same as today."
+    21 other calls that were tried give the same as today.
+
+    </details>"
   `);
 });
 
@@ -133,8 +136,8 @@ it("explains the flag of a regression in the pull request and at the gate", () =
 
 it("folds no refused row away", () => {
   const changed = Array.from({ length: 30 }, (_, n) => row(`f(${n})`, "1", "2", "refused", "no"));
-  expect(markdown(won({ changed })).match(/Refused/g)).toHaveLength(30);
-  expect(markdown(won({ changed }))).not.toContain("<details>");
+  const [open] = markdown(won({ changed })).split("<details>");
+  expect(open?.match(/Refused/g)).toHaveLength(30);
 });
 
 it("shows where long results differ", () => {
@@ -179,6 +182,31 @@ it("fits a pull request however many calls change", () => {
   expect(finalPull(run).body.length).toBeLessThan(60_000);
 });
 
+it("leaves out whole sections of a body that is too long, and keeps what leads it", () => {
+  const lines = Array.from({ length: 60 }, (_, n) => `${n} ${"word ".repeat(60)}`);
+  // Each invisible character is shown as eight.
+  const setup = ["\u200B".repeat(700)];
+  const changed = (["asked", "also", "refused"] as const).flatMap((kind) =>
+    lines.map((line) => ({ ...row(`${kind}("${line}")`, line, `${line}!`, kind, line), setup })),
+  );
+  const faults = lines.map((line) => fault(line, line));
+  const decisions = lines.slice(0, 8).map((line) => decision(line, { others: [line, line] }));
+  const examined = {
+    isComplete: true,
+    isVotedOn: true,
+    faults,
+    remote: faults,
+    decisions,
+    probes: [],
+  };
+  const elected = won({ changed, objections: lines, caught: lines, examined });
+  const requirements = lines.flatMap((says) => story.requirements.map((one) => ({ ...one, says })));
+  const { body } = finalPull({ ...elected, requirements });
+  expect(body.length).toBeLessThan(60_000);
+  expect(body).toMatch(/Fixes #7[^]*Check these first[^]*\*\*8\. [^]*Faults found[^]*leaves out/u);
+  expect(body.split("<details>").length).toBe(body.split("</details>").length);
+});
+
 it("keeps the spaces of a result that was caught", () => {
   const run = won({ changed: [row("f()", "1", "2")], caught: ['`f()` gives `"a  b"`'] });
   expect(markdown(run)).toContain('`"a  b"`');
@@ -210,7 +238,7 @@ it("shows the lines that calls need, once, and only for the calls in view", () =
     ...row(`put(${n})`, "1", "2"),
     setup: ["const put = (n) => f(n);", ...(n === 6 ? ["const late = 6;"] : [])],
   }));
-  const [shown, foldedAway] = markdown(won({ changed: rows })).split("<details>");
+  const [, shown, foldedAway] = markdown(won({ changed: rows })).split("<details>");
   expect(shown).toContain("The calls rely on:\n```\nconst put = (n) => f(n);\n```");
   expect(foldedAway).toContain("const late = 6;");
   expect(text(won({ changed: rows }))).toContain("rely on:\n  const put = (n) => f(n);\n\n");
@@ -259,7 +287,7 @@ it("opens with its author's summary, which stays text", () => {
 });
 
 it.each([{ repaired: true }, { caught: ["`f()` gives 1"] }])(
-  "does not repeat the unit's text once ballots may have overruled it: %j",
+  "does not repeat the unit's text once an examiner may have overruled it: %j",
   (winner) => {
     const { body } = unitPull(won(winner), 0);
     expect(body).toMatch(/^Add keyOf\.\n/u);
@@ -270,7 +298,7 @@ it.each([{ repaired: true }, { caught: ["`f()` gives 1"] }])(
 it("shows whole calls before rows that are labelled in words", () => {
   const long = `f("${"a".repeat(280)}")`;
   const inputs = ["a case in words", long, ...[1, 2, 3, 4, 5].map((n) => `f(${n})`)];
-  const [shown] = markdown(won({ changed: inputs.map((one) => row(one, "1", "2")) })).split(
+  const [, shown] = markdown(won({ changed: inputs.map((one) => row(one, "1", "2")) })).split(
     "<details>",
   );
   expect(shown).toContain(long);

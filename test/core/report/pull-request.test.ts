@@ -20,7 +20,7 @@ describe("a unit's pull request", () => {
 
       Part of #7. Add keyOf: unit u1 of 2. It has no dependencies. Needed by u2.
 
-      ### What changes for callers
+      <details><summary>What changes for callers</summary>
 
       | call | today | after |
       |---|---|---|
@@ -28,10 +28,15 @@ describe("a unit's pull request", () => {
 
       1 other call that was tried gives the same as today.
 
-      ### How it was checked
+      </details>
 
-      - Elected 2–0 from 2 solutions (1 distinct version). Versions that behave alike vote together; winning takes 2 unanimous votes, or a lead of 2 after dissent.
+      <details><summary>How it was checked</summary>
+
+      - An examiner held 2 solutions against the issue, and left the best as it was.
+      - Fresh agents voted 2–0 on it.
       - Evidence: CI only. Nothing was run in a sandbox.
+
+      </details>
 
       <details><summary>Brief</summary>
 
@@ -100,7 +105,7 @@ describe("a unit's pull request", () => {
     const { title, body } = unitPull(story.told([...story.single, ...story.judged(0)]), 0);
     expect(title).toBe("Add keyOf");
     expect(body).toMatch(
-      /^Export .*\n\nFixes #7\. .*does not merge this pull request into `main`.*\n\n### What/,
+      /^Export .*\n\nFixes #7\. .*does not merge this pull request into `main`.*\n\n/,
     );
   });
 
@@ -153,24 +158,26 @@ describe("the final pull request", () => {
 
       Fixes #7. Every unit was elected, verified and merged by the gate; this brings them to main and is ready for your review.
 
-      ### What changes for callers
-
-      | call | today | after |
-      |---|---|---|
-      | \`keyOf(1)\` | \`throws TypeError\` | \`"n:1"\` |
-      | \`join(a, b).length\` | \`3\` | \`2\` |
-
       **Also changes (not asked for, judged acceptable)**
 
       | call | today | after |
       |---|---|---|
       | \`join(a, null)\` | \`throws TypeError\` | \`[]\` |
 
-      2 other calls that were tried give the same as today.
-
       **Look closely:** results change that the issue does not ask about; some of it was not run in the sandbox.
 
-      ### How it was checked
+      <details><summary>What changes for callers</summary>
+
+      | call | today | after |
+      |---|---|---|
+      | \`keyOf(1)\` | \`throws TypeError\` | \`"n:1"\` |
+      | \`join(a, b).length\` | \`3\` | \`2\` |
+
+      2 other calls that were tried give the same as today.
+
+      </details>
+
+      <details><summary>How it was checked</summary>
 
       - Evidence: CI only. Nothing was run in a sandbox.
 
@@ -182,6 +189,8 @@ describe("the final pull request", () => {
       | u2 | Join tables by key | u1 | merged | 2–0 | green | #13 |
 
       **Cost:** $0.04 for 1,800 tokens. The estimate was: usually $1.82, at most $4.48 in nine of ten runs.
+
+      </details>
 
       <details><summary>Brief</summary>
 
@@ -227,7 +236,7 @@ describe("the final pull request", () => {
        "run": "42/7-k3fa",
        "merged": 2,
        "units": 2,
-       "samples": 8,
+       "samples": 12,
        "elections": 3,
        "noAgreement": 0,
        "inputs": "INPUTS"
@@ -293,7 +302,7 @@ describe("the gate's check", () => {
       - ⏳ CI on the exact head: no check named test yet
       - ✅ no changes requested
 
-      Votes, winner–runner-up: 2–0.
+      Votes, for–against: 2–0.
 
       Comment \`/quorum why\` on the issue to see what the run is waiting for."
     `);

@@ -141,7 +141,7 @@ describe("the status comment", () => {
       <details><summary>Usage and run details</summary>
 
       - 1 model call · 1,800 input tokens · 0 full test runs
-      - samples: 6; spoiled: none
+      - samples: 8; spoiled: none
       - elections: 2, without agreement: 0
       - votes needed: 2 unanimous, or a lead of 2 after dissent
       - spent: $0.04 for 1800 tokens

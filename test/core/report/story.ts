@@ -169,13 +169,14 @@ export const divided: readonly Event[] = [
   ...planned,
   {
     kind: "decided",
+    of: "code",
     at,
     unit: 0,
     attempt: 1,
     count: emptyCount,
     outcome: blockElection("the ballots are divided", "+a", {
-      text: "What should `keyOf(null)` give?",
-      options: ['`"  "`', '`" "` (as today)'],
+      text: "What should `keyOf(null)` give? One ballot says: the issue does not say",
+      options: ['"  " (2 of 2 agents)', '" " (as today; 0 of 2 agents)'],
     }),
   },
 ];

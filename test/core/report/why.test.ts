@@ -59,7 +59,7 @@ describe("an explanation", () => {
 
   it("of a divided unit shows the question and the next command", () => {
     expect(why(story.divided)).toMatchInlineSnapshot(`
-      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 9 s
+      "**Quorum:** needs a person · 0 of 2 units merged · $0.04 of $5.00 · 5 s
 
       The work is waiting for you.
 

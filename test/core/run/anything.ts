@@ -3,7 +3,17 @@ import * as fc from "fast-check";
 import type { Brief } from "../../../src/core/brief/brief.ts";
 import type { Event, EventOf } from "../../../src/core/run/event.ts";
 import { roundContract } from "../../features/contracts/facts.ts";
-import { briefed, briefOf, commit, elect, failing, maintainer, planOf, unit } from "./facts.ts";
+import {
+  briefed,
+  briefOf,
+  commit,
+  elect,
+  electByBallot,
+  failing,
+  maintainer,
+  planOf,
+  unit,
+} from "./facts.ts";
 
 const at = fc.integer({ min: 0, max: 10_000_000 });
 const confirmAt = fc.option(at, { nil: undefined });
@@ -36,6 +46,7 @@ const sampled = fc
   .chain(([i, nth, proposed, key]) =>
     fc.constantFrom(
       ...elect(i, nth, { key, flags: key === "c" ? ["large"] : [] }),
+      ...electByBallot(i, nth, { key }).slice(2),
       ...failing(i, nth),
       ...briefed(proposed, { attempt: nth }),
       ...briefed(proposed, { unit: i, attempt: nth }),
@@ -231,6 +242,9 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     unit: fc.option(place),
     key: name,
     text: name,
+    pull: fc.option(n, { nil: undefined }),
+    answers: fc.constantFrom(undefined, [{ decision: null, answer: "Round up." }]),
+    reopens: fc.constant(undefined),
   }),
   record("commandRefused", { at, by, key: name, reply: name }),
   record("specLoaded", { at, spec: fc.constant(null) }),

@@ -10,6 +10,7 @@ import {
   childPart,
   commit,
   elect,
+  electByBallot,
   failing,
   fold,
   line,
@@ -171,10 +172,10 @@ describe("a unit's new brief", () => {
 
   it("was asked for a winner that is too large in early journals of format 2", () => {
     const large = { flags: ["large"] };
-    const run = plus(opened(two, { ...replan, format: 2 }), elect(0, 1, large));
+    const run = plus(opened(two, { ...replan, format: 2 }), electByBallot(0, 1, large));
     expect([stateOf(run, 0).phase.kind, run.spend.noAgreement]).toEqual(["briefing", 0]);
     expect(stateOf(plus(run, unusable), 0).phase).toMatchObject({ won: large });
-    const twice = plus(run, briefed(two, { unit: 0 }), elect(0, 2, large));
+    const twice = plus(run, briefed(two, { unit: 0 }), electByBallot(0, 2, large));
     expect(stateOf(twice, 0).phase).toMatchObject({ won: large });
   });
 

@@ -13,6 +13,7 @@ import {
   childPart,
   commit,
   elect,
+  electByBallot,
   failing,
   fold,
   line,
@@ -219,7 +220,8 @@ describe("outside errors", () => {
   const a = commit("a");
   const settled: readonly (readonly [Event | readonly Event[], readonly string[]])[] = [
     [elect(1), ["sample/1/1/code.0/0", "sample/1/1/code.0/1"]],
-    [elect(1), ["observe/1/1/today", "observe/1/1/right"]],
+    [elect(1), ["sample/1/1/examine.0/0", "sample/1/1/vote.0/1"]],
+    [electByBallot(1), ["observe/1/1/today", "observe/1/1/right"]],
     [briefed(plan), ["sample/run/1/brief.0/0", "sample/run/1/approval.0/0"]],
     [verified(1, "inconclusive"), [`verify/1/1/${line}`]],
     [{ kind: "rehearsed", at: 0, because: null, tests: 3 }, ["rehearse"]],

@@ -1,7 +1,13 @@
 // Small runs told in events, for the tests of the fold and of what it asks for.
 import type { Brief, Plan, Requirement } from "../../../src/core/brief/brief.ts";
 import { defaultConfig, type Config } from "../../../src/core/config/settings.ts";
-import type { Answer, Patch, Role } from "../../../src/core/election/election.ts";
+import {
+  findingsOf,
+  todayKey,
+  type Answer,
+  type Patch,
+  type Role,
+} from "../../../src/core/election/election.ts";
 import type { Examination } from "../../../src/core/election/examination.ts";
 import { sha, type Instant, type Sha } from "../../../src/core/kernel.ts";
 import type { Action } from "../../../src/core/run/action.ts";
@@ -188,6 +194,31 @@ export function elect(
     ...[0, 1].map((n) => answered(poll, "code", n, version)),
     answered(poll, "examine", 0, examined(version, { comparison, ...found })),
     ...[0, 1].map((n) => answered(poll, "vote", n, approves)),
+  ];
+}
+
+/** The same in a journal of format 2, where a ballot judges what the versions gave. */
+export function electByBallot(
+  unit: number,
+  attempt = 1,
+  more: Partial<Patch> = {},
+): readonly Event[] {
+  const poll = { unit, attempt };
+  const version = code("right", more);
+  const observations = [todayKey, version.key].map((of) => {
+    return { of, cells: [{ script: 0, input: "f()", result: of }], suites: [] };
+  });
+  const findings = findingsOf({ samples: [], observations }, [version], false);
+  const marks = findings.map(({ id }) => ({ finding: id, verdict: "asked", why: "" }) as const);
+  return [
+    ...[0, 1].map((n) => answered(poll, "code", n, version)),
+    ...observations.map((observation): Event => ({
+      kind: "observed",
+      at: 0,
+      ...poll,
+      observation,
+    })),
+    answered(poll, "review", 0, { kind: "review", marks }),
   ];
 }
 

@@ -67,18 +67,18 @@ describe("a run whose models weigh differently", () => {
     return { ...event, sample: { ...event.sample, model } };
   };
 
-  it("elects by weight, frozen when it started, and shows counts", () => {
+  it("draws solutions by weight, frozen when it started, and shows counts", () => {
     const run = opened(planOf(unit("u1")), two);
     const open = plus(run, vote(1, 1), elect(0));
     expect(stateOf(open, 0).phase.kind).toBe("voting");
     const won = plus(open, vote(2, 0));
-    expect(stateOf(won, 0).phase).toMatchObject({ kind: "elected", won: { votes: 3 } });
+    expect(stateOf(won, 0).phase).toMatchObject({ kind: "elected", won: { samples: 3 } });
   });
 
   it("weighs a vote as the model's that answered", () => {
     const run = opened(planOf(unit("u1")), two);
     const stoodIn = plus(run, vote(1, 0), elect(0));
-    expect(stateOf(stoodIn, 0).phase).toMatchObject({ kind: "elected", won: { votes: 2 } });
+    expect(stateOf(stoodIn, 0).phase).toMatchObject({ kind: "elected", won: { samples: 2 } });
   });
 
   it("leaves a model out that a person must see to, and stops when none is left", () => {

@@ -1,8 +1,9 @@
-// One election as it stands: its answers, what tells them apart, its red flags and its cost.
+// One election as it stands: its solutions, examinations and votes, its red flags and its cost.
 import { letterOf, type Brief } from "../../../core/brief/brief.ts";
 import {
   distinctPatches,
   emptyElection,
+  examinedPatches,
   findingsOf,
   observationOf,
   type DrawnSample,
@@ -11,6 +12,7 @@ import {
   type Mark,
   type Patch,
 } from "../../../core/election/election.ts";
+import type { Claim } from "../../../core/election/examination.ts";
 import { emptyCount, type Count } from "../../../core/election/outcome.ts";
 import { majorityOf, panelOf } from "../../../core/election/samples.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
@@ -18,9 +20,10 @@ import { capitalize, many } from "../../../core/report/numbers.ts";
 import { answerSummary } from "../../../core/report/terminal/live.ts";
 import { briefPending, sampleNames, unitPending } from "../../../core/report/waits.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { countElection, electionRulesOf } from "../../../core/run/unit/count.ts";
+import { electionRulesOf } from "../../../core/run/unit/count.ts";
 import { clipAround } from "../../../core/text/clip.ts";
 import { redact } from "../../../engine/secrets.ts";
+import { optionLetter } from "../../../features/decisions/model.ts";
 import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
 import { isPollOpen, type Poll } from "../fold.ts";
 import type { Page } from "../frame.ts";
@@ -59,8 +62,6 @@ export function electionPage(subject: RunSubject, poll: Poll): Page {
     : result
       ? pill("warn", "No winner")
       : pill(isLive ? "busy" : "plain", isLive ? "Open" : "Abandoned");
-  const { unanimous, lead } = index < 0 ? run.rule : electionRulesOf(run, index).rule;
-  const { ballots } = run.started.config.vote;
   const { items, pager } = paginate(election.samples, context.query, 100);
   const samples = items.map((one) => sampleRow(subject, one));
   const title = poll.unit === null ? "The brief" : (run.plan.units[index]?.title ?? poll.unit);
@@ -75,16 +76,23 @@ ${facts(issueLink(context, summary), `${name}, attempt ${poll.attempt}`)}</div>`
     heading,
     figures(
       ["Samples", poll.samples, `${poll.spoiled} spoiled`],
-      poll.of === "brief"
-        ? ["To win", ...approvalsNeeded(ballots)]
-        : ["To win", many(unanimous, "vote"), `or a lead of ${lead} after dissent`],
+      ["To win", ...marginText(run, index, poll)],
       ...usageFigures(poll.usage),
     ),
-    poll.of === "brief" ? proposalsSection(poll) : versionSections(run, index, poll),
+    poll.of === "brief" ? proposalsSection(poll) : codeSections(run, index, poll),
     section("flags", "Red flags", list(flagRows(election), "No red flag was raised.")),
     section("samples", "Samples", [list(samples, "None has arrived yet."), pager]),
   ];
   return { tab: "Runs", title: `Election ${poll.id} · ${summary.title}`, body };
+}
+
+function marginText(run: Run, index: number, poll: Poll): [string, string] {
+  if (poll.of === "brief") return approvalsNeeded(run.started.config.vote.ballots);
+  const rules = index < 0 ? null : electionRulesOf(run, index);
+  const { unanimous, lead } = rules?.rule ?? run.rule;
+  return isByBallots(poll)
+    ? [many(unanimous, "vote"), `or a lead of ${lead} after dissent`]
+    : [`A lead of ${Math.max(lead, rules?.approvalsMin ?? 0)}`, "since the last correction"];
 }
 
 function approvalsNeeded(ballots: number | null): [string, string] {
@@ -187,7 +195,127 @@ function briefText(brief: Brief): HtmlValue {
   return [brief.requirements.slice(0, 100).map(requirementText), units.slice(0, 100)];
 }
 
-// The versions of code in an election, with their votes, and the results in which they differ.
+// The solutions of a unit, each examination of them, and the votes on the examined patch.
+
+/** Nothing for the check of a whole program, in which no versions compete. */
+function codeSections(run: Run, index: number, poll: Poll): HtmlValue {
+  if (dutyOf(run, run.plan.units[index])) return null;
+  if (isByBallots(poll)) return versionSections(poll);
+  const { election = emptyElection, decided } = poll;
+  const samples = election.samples.toSorted((a, b) => a.round - b.round || a.n - b.n);
+  const none = decided ? "There were none." : "None has arrived yet.";
+  const isRevision =
+    samples.length > 0 && samples.every(({ role }) => role === "examine" || role === "vote");
+  const unsolved = isRevision
+    ? "None was needed: one agent carries out a maintainer's answers."
+    : none;
+  const unvoted =
+    decided?.outcome.kind === "elected"
+      ? "A small fix on which the solutions agree needs none."
+      : none;
+  const notes = [
+    "An agent holds the solutions against the issue, and corrects the best.",
+    "Fresh agents approve the patch, or object with a call.",
+  ];
+  return [
+    section("answers", "Solutions", list(solutionRows({ ...election, samples }), unsolved)),
+    section("examinations", "Examinations", list(samples.flatMap(examinationRow), none), notes[0]),
+    section("votes", "Votes", list(voteRows(samples), unvoted), notes[1]),
+  ];
+}
+
+function solutionRows(election: Election): readonly Html[] {
+  const solutions = election.samples.flatMap(({ role, answer }) =>
+    answer.kind === "code" && role !== "examine" ? answer : [],
+  );
+  const { taken, comparison } = examinedPatches(election)[0]?.examination ?? {};
+  return distinctPatches(solutions).map(({ key, lines, summary, suite, diff: text }, i) => {
+    const authors = solutions.filter((one) => one.key === key).length;
+    const worse = comparison?.worse.find((one) => one.key === key);
+    const tone = key === taken ? "good" : worse ? "bad" : "busy";
+    return markup`<li id="version-${key}"><div class="spread">
+<h3 class="beside">${mark(tone, letterOf(i))}Version ${key.slice(-7)}</h3>
+${key === taken && pill("good", "Taken")}</div>
+${facts(`Written by ${many(authors, "agent")}`, suite?.cases[0] && many(suite.cases.length, "new test"))}
+${summary && markup`<p>${prose(summary)}</p>`}
+${worse && markup`<p><b class="bad">Worse:</b> ${prose(worse.line)}</p>`}
+${details(`diff-${key}`, many(lines, "changed line"), diff(text))}</li>`;
+  });
+}
+
+/** @param other another result of the claim's call, and the words before it. */
+function claimText(
+  label: string,
+  { says, call, quote }: Claim,
+  other?: readonly [string, string],
+): Html {
+  const results = [call?.result ?? "", other?.[1] ?? ""].map(redact);
+  const [own, second] = results.map((text) => code(clipAround(text, results, 240), 400));
+  const contrast = other?.[1] && markup`; ${other[0]} ${second}`;
+  return markup`<p><b>${label}:</b> ${prose(says)}
+${call ? markup`${code(call.input, 400)} gives ${own}${contrast}.` : "(Read, not run.)"}
+${quote && markup`The issue says “${prose(quote, 300)}”.`}</p>
+${call?.setup[0] && block(call.setup.join("\n"), 2000)}`;
+}
+
+function examinationRow({ answer, round }: DrawnSample): readonly Html[] {
+  if (answer.kind !== "code" || !answer.examination) return [];
+  const { isCorrected, faults, dismissed, remote, decisions, comparison } = answer.examination;
+  const id = `examination-${round}`;
+  const claims = [
+    faults.map((one) => claimText("Corrected fault", one, ["before,", one.before])),
+    dismissed.map((one) => claimText("Dismissed objection", one)),
+    remote.map((one) => claimText("Remote fault", one)),
+    decisions.map((one) => [
+      claimText(
+        one.isOutdated
+          ? "Decision, changed since"
+          : one.isDisputed
+            ? "Disputed decision"
+            : "Decision",
+        one,
+      ),
+      facts(...one.others.map((text, n) => prose(`${optionLetter(n + 1)}: ${text}`))),
+    ]),
+  ];
+  const row = markup`<li id="${id}"><div class="spread">
+<h3>${round === 0 ? "First examination" : `After the objections of round ${round}`}</h3>
+${isCorrected ? pill("good", "Changed") : pill("plain", "Left as it is")}</div>
+${facts(
+  `Version ${answer.key.slice(-7)}`,
+  `${many(comparison.changed.length + comparison.unchanged, "call")} compared with today's code`,
+  comparison.differences > 0 && `The solutions differ in ${comparison.differences}`,
+)}
+${claims}
+${isCorrected && details(`${id}-diff`, many(answer.lines, "changed line"), diff(answer.diff))}</li>`;
+  return [row];
+}
+
+/** @param samples in the order of their rounds. */
+function voteRows(samples: readonly DrawnSample[]): readonly Html[] {
+  const corrected = samples.findLast(
+    ({ answer }) => answer.kind === "code" && answer.examination?.isCorrected,
+  );
+  return samples.flatMap((sample) => {
+    const { answer, round, n } = sample;
+    if (answer.kind !== "vote") return [];
+    const verdict = answer.objections[0] ? pill("bad", "Objects") : pill("good", "Approves");
+    return markup`<li id="vote-${round}-${n}"><div class="spread">
+<h3>${capitalize(seatName(sample))}</h3>${verdict}</div>
+${round < (corrected?.round ?? 0) && facts("No longer counts: the patch was corrected since")}
+${answer.objections.map((one) => claimText("Objection", one, ["expected", one.should]))}
+${answer.remote.map((one) => claimText("Remote fault", one))}</li>`;
+  });
+}
+
+// Elections of earlier releases, in which ballots judged results and solutions were the votes.
+
+/** One that was open at the upgrade goes on under today's rules, and gets an examination. */
+function isByBallots({ election = emptyElection, decided }: Poll): boolean {
+  const roles = new Set(election.samples.map(({ role }) => role));
+  const isCounted = decided?.of === "code" && decided.count.versions.length > 0;
+  return !roles.has("examine") && (isCounted || roles.has("script") || roles.has("review"));
+}
 
 interface Standing {
   readonly count: Count;
@@ -206,11 +334,9 @@ const verdicts: Readonly<Record<Mark["verdict"], Html>> = {
   open: pill("warn", "Divided"),
 };
 
-/** Nothing for the check of a whole program, in which no versions compete. */
-function versionSections(run: Run, index: number, poll: Poll): HtmlValue {
-  if (dutyOf(run, run.plan.units[index])) return null;
+function versionSections(poll: Poll): HtmlValue {
   const { election = emptyElection } = poll;
-  const standing = standingOf(run, index, poll);
+  const standing = standingOf(poll);
   const versions = standing.versions.map((patch) => versionRow(election, standing, patch));
   const rows = differenceRows(election, standing);
   const none =
@@ -226,14 +352,13 @@ function versionSections(run: Run, index: number, poll: Poll): HtmlValue {
   ];
 }
 
-/** A decided election is shown as it was recorded. Only one without an outcome is counted. */
-function standingOf(run: Run, index: number, poll: Poll): Standing {
+/** The count as it was recorded. An election without an outcome has none. */
+function standingOf(poll: Poll): Standing {
   const { election = emptyElection, decided } = poll;
   const ended = decided?.of === "code" ? decided : null;
-  const counted = ended ?? countElection(poll.lastOpenIn ?? run, index);
   const patches = election.samples.flatMap(({ answer }) => (answer.kind === "code" ? answer : []));
   const winner = ended?.outcome.kind === "elected" ? ended.outcome.won.key : null;
-  return { count: counted?.count ?? emptyCount, versions: distinctPatches(patches), winner };
+  return { count: ended?.count ?? emptyCount, versions: distinctPatches(patches), winner };
 }
 
 function versionMark({ versions, count, winner }: Standing, key: string): Html {
@@ -253,7 +378,7 @@ function versionRow(election: Election, standing: Standing, patch: Patch): Html 
     .filter((one) => one !== own && one.class === own?.class)
     .map((one) => letterOf(versions.findIndex((other) => other.key === one.key)));
   const status = !own
-    ? pill("plain", "Not counted yet")
+    ? pill("plain", "Not counted")
     : own.class === null
       ? pill("bad", "Out")
       : key === winner && pill("good", "Elected");
@@ -283,7 +408,7 @@ function differenceRows(election: Election, standing: Standing): readonly Html[]
     const ruling = rulings.get(finding.id);
     const isDismissed = finding.kind === "case" && /^(?:asked|fine)$/.test(ruling?.verdict ?? "");
     const why = ruling?.why ? prose(capitalize(ruling.why), 400) : null;
-    const verdict = ruling ? verdicts[ruling.verdict] : pill("plain", "Not judged yet");
+    const verdict = ruling ? verdicts[ruling.verdict] : pill("plain", "Not judged");
     return markup`<div class="result">
 <span class="wrap">${finding.versions.map((key) => versionMark(standing, key))}</span>
 <span>${shown}<small>${why}</small></span>

@@ -188,7 +188,7 @@ export function limitRows(tree: Tree, { counts, test }: BaseTestFindings): reado
   const cannot = [
     languages.length === 0 && "check the syntax of changes, or run them outside the tests",
     unscripted.length > 0 &&
-      `compare ${unscripted.join(" or ")} solutions by calling them; tests and ballots decide`,
+      `compare ${unscripted.join(" or ")} solutions by calling them; tests and votes decide`,
     counts.passed === 0 && "find regressions with existing tests, because there are none",
   ].flatMap((text) => (text === false ? [] : { name: "cannot", text }));
   return [...cannot, ...(weaker ? [{ name: "evidence", text: weaker }] : [])];

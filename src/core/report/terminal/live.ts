@@ -11,7 +11,6 @@ import { isRemarkEvent } from "../../../features/review-comments/run/rounds.ts";
 import { isBranchVersion } from "../../../features/whole-program/model/conformance-round.ts";
 import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
 import type { Examination } from "../../election/examination.ts";
-import { regressionFlag, unmetFlag } from "../../election/outcome.ts";
 import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isCommand } from "../../run/commands.ts";
@@ -23,7 +22,7 @@ import { resultText } from "../../verify/usable-test-command.ts";
 import { budgetText } from "../budget.ts";
 import { headlineOf } from "../headline.ts";
 import { flat } from "../markdown.ts";
-import { dollars, many, scoreText } from "../numbers.ts";
+import { dollars, lostVoteText, many, scoreText } from "../numbers.ts";
 import { replacedModelsText } from "../run-conditions.ts";
 import { sampleNames } from "../waits.ts";
 
@@ -424,8 +423,8 @@ function unitOutcome(run: Run, i: number, attempt: number): string {
   }
   if (phase.kind !== "elected" || phase.won === null) return "";
   if (isConformance(run, i)) return "finished the check of the whole program";
-  const isLost = phase.won.flags.some((flag) => flag === regressionFlag || flag === unmetFlag);
-  if (isLost && phase.won.examined) return `did not win its vote (${scoreText(phase.won)})`;
+  const defeat = lostVoteText(phase.won);
+  if (defeat !== null) return defeat;
   const { length } = phase.won.changed;
   return `elected ${scoreText(phase.won)}${length > 0 ? `, changes ${many(length, "call")}` : ""}`;
 }

@@ -219,7 +219,7 @@ describe("the end of a run at the terminal", () => {
 
   it("asks the question that decides, and offers no retry", () => {
     expect(told(story.divided)).toMatchInlineSnapshot(`
-      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 9 s
+      "Quorum: needs a person · 0 of 2 units merged · $0.04 of $5.00 · 5 s
       1 model call · 1,800 input tokens · 0 full test runs
 
       u1 “Add keyOf” is blocked: the ballots are divided.

@@ -15,9 +15,9 @@ it("tells a run from the trigger to the final pull request", () => {
     branch quorum/7-k3fa is at aaaaaaaaaaaa
     u1 solution 1: version a, 1 changed line
     u1 solution 2: version a, 1 changed line
-    u1 ran today's code: 2 calls
-    u1 ran version a: 2 calls
-    u1 review 1: no objection
+    u1 examination 1: version a, left as it is
+    u1 vote 1: approves
+    u1 vote 2: approves
     u1 elected 2–0, changes 1 call
     u1 pushed bbbbbbbbbbbb onto aaaaaaaaaaaa
     u1 pull request #12 opened
@@ -26,9 +26,9 @@ it("tells a run from the trigger to the final pull request", () => {
     u1 merged as cccccccccccc (1 of 2)
     u2 solution 1: version a, 1 changed line
     u2 solution 2: version a, 1 changed line
-    u2 ran today's code: 3 calls
-    u2 ran version a: 3 calls
-    u2 review 1: no objection
+    u2 examination 1: version a, left as it is
+    u2 vote 1: approves
+    u2 vote 2: approves
     u2 elected 2–0, changes 2 calls
     u2 pushed dddddddddddd onto cccccccccccc
     u2 pull request #13 opened

@@ -1,9 +1,10 @@
-// A vote in the explorer. Each text behaves differently and ballots accept all, so that only the
-// count keeps a wrong one out. Observations and ballots change nothing outside: they come with it.
+// A solution in the explorer. The examiner corrects nothing and voters approve all, so that only a
+// second solution keeps a wrong one out. Neither changes anything outside: they come with it.
 import { keyOf, type ActionOf } from "../../../../src/core/run/action.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { allDueActions } from "../../../../src/core/run/next.ts";
 import type { Run } from "../../../../src/core/run/state.ts";
+import { approves, compared, examined } from "../answers.ts";
 import { answered, code, plus } from "../facts.ts";
 import { held, numberOf, type Held } from "./shared.ts";
 
@@ -19,17 +20,17 @@ export function voted(run: Run, action: ActionOf<"sample">, text: string): Held 
 
 function eventsOf(run: Run, { unit, attempt, task }: ActionOf<"sample">, text: string): Event[] {
   const poll = { unit: unit ?? 0, attempt };
-  const observed = ["right", "wrong"].map((of): Event => {
-    const observation = { of, cells: [{ script: 1, input: "f()", result: of }], suites: [] };
-    return { kind: "observed", at: 0, ...poll, observation };
+  const solved = answered(poll, "code", task.n, code(text));
+  const judged = allDueActions(plus(run, solved)).flatMap(({ action }): Event[] => {
+    if (action.kind !== "sample" || action.task.role !== "examine") return [];
+    const after = action.task.versions.some(({ key }) => key === "right") ? "right" : "wrong";
+    const comparison = compared({
+      changed: [{ input: "f()", today: "", after, kind: "asked", why: "" }],
+    });
+    return [
+      answered(poll, "examine", 0, examined(code(after), { comparison })),
+      ...Array.from({ length: run.rule.lead }, (_, n) => answered(poll, "vote", n, approves)),
+    ];
   });
-  const events = [...observed, answered(poll, "code", task.n, code(text))];
-  const ballots = allDueActions(plus(run, events)).flatMap(({ action }): Event[] => {
-    if (action.kind !== "sample" || action.task.role !== "review") return [];
-    const { findings, round } = action.task;
-    const marks = findings.map(({ id }) => ({ finding: id, verdict: "asked", why: "" }) as const);
-    const event = answered(poll, "review", 0, { kind: "review", marks });
-    return [{ ...event, sample: { ...event.sample, round } }];
-  });
-  return [...events, ...ballots];
+  return [solved, ...judged];
 }

@@ -38,7 +38,7 @@ describe("a unit's election", () => {
   it("keeps the winner, and counts what it took", () => {
     const run = plus(opened(one), votes(0, ["-", "right", "right"]), elect(0).slice(2));
     expect(stateOf(run, 0).phase).toMatchObject({ won: { key: "right", votes: 2, samples: 3 } });
-    expect(run.spend).toMatchObject({ elections: 2, samples: 6, spoiled: { format: 1 } });
+    expect(run.spend).toMatchObject({ elections: 2, samples: 8, spoiled: { format: 1 } });
   });
 
   it("ignores samples of another attempt, and those after it ended", () => {
