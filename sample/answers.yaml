@@ -582,3 +582,24 @@ units:
         call: 'readTable(["n\n1\n"], { limit: 0 })'
         or: It means no limit.
         quote: should read at most `limit` rows after the heading
+        overruled: |
+          summary: For `readTable`, a limit of 0 means no limit.
+          @@ src/read.js
+          <<<<<<< old
+          is the most rows to read
+          =======
+          is the most rows to read, or 0 for all
+          >>>>>>> new
+          <<<<<<< old
+              records.push(record);
+          =======
+              records.push(record);
+              if (limit === 0) continue;
+          >>>>>>> new
+          @@ test/read.test.js append
+          ```
+
+          test("a limit of 0 reads every row", async () => {
+            assert.deepEqual((await readTable(["n\n1\n2\n"], { limit: 0 })).rows, [["1"], ["2"]]);
+          });
+          ```

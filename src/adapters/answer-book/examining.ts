@@ -1,9 +1,8 @@
 // The book as examiner and voter. It knows a right patch by its text, and shows a fault with the
 // unit's scripts and results, which Quorum runs like any agent's calls.
 import { letterOf } from "../../core/brief/brief.ts";
-import type { Patch, TaskOf } from "../../core/election/election.ts";
+import type { Patch, Solution, TaskOf } from "../../core/election/election.ts";
 import { assert, no, ok, type Result } from "../../core/kernel.ts";
-import type { Tree } from "../../core/tree.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import {
   drawWeighted,
@@ -15,12 +14,11 @@ import {
 import { editsBetween, isRightPatch, treeAfter, withAnswer } from "./patches.ts";
 
 /** What the agent wrote: formatters and generators add their edits after that. */
-const writtenTree = (tree: Tree, patch: Patch | undefined): Tree | null =>
-  treeAfter(tree, patch?.edits.slice(0, patch.written) ?? []);
+const writtenEdits = (patch: Patch | undefined) => patch?.edits.slice(0, patch.written) ?? [];
 
 function isRight({ prompt, syntax }: BookQuestion, entries: readonly BookEntry[], patch?: Patch) {
   const { tree } = prompt.about;
-  return isRightPatch(entries, tree, writtenTree(tree, patch), syntax);
+  return isRightPatch(entries, tree, treeAfter(tree, writtenEdits(patch)), syntax);
 }
 
 /** The book's words for what is wrong with a patch. */
@@ -42,32 +40,45 @@ function probesOf({ prompt }: BookQuestion, scripts: readonly string[]): readonl
   return scripts.flatMap((script) => ["PROBE", "````", script.trimEnd(), "````"]);
 }
 
-/** Takes a right version if there is one, and otherwise corrects the first by the `retry` odds. */
-export function examinerReply(
+/**
+ * Replaces wrong code and wrong tests by the `retry` odds. The edits also take back what formatters
+ * and generators added, which run again, so that the book knows the corrected patch by its text.
+ */
+function correctionOf(
   asking: BookQuestion,
-  task: TaskOf<"examine">,
+  taken: Solution,
   entry: UnitEntry,
 ): Result<string, string> {
   const { prompt, syntax, chance } = asking;
-  const { tree } = prompt.about;
-  const index = Math.max(
-    0,
-    task.versions.findIndex((one) => isRight(asking, entry.code, one)),
-  );
-  const taken = task.versions[index];
-  assert(taken !== undefined, "an examiner has no version");
-  const isFaulty = !isRight(asking, entry.code, taken);
-  const hasRightTests = [entry.tests, entry.amend].some((one) => isRight(asking, one, taken.suite));
-  const redoesTests = taken.suite !== undefined && (isFaulty || !hasRightTests);
-  const [code, tests] = [taken.edits, taken.suite?.edits ?? []];
-  const redone = [...(isFaulty ? entry.code : []), ...(redoesTests ? entry.amend : [])];
-  let after = treeAfter(tree, combineEdits(isFaulty ? [] : code, redoesTests ? [] : tests)) ?? tree;
+  const [{ tree }, { suite }] = [prompt.about, taken];
+  const keepsCode = isRight(asking, entry.code, taken);
+  const keepsTests =
+    !suite || (keepsCode && [entry.tests, entry.amend].some((one) => isRight(asking, one, suite)));
+  if (keepsCode && keepsTests) return ok("");
+  const redone = [...(keepsCode ? [] : entry.code), ...(keepsTests ? [] : entry.amend)];
+  let after = treeAfter(tree, keepsCode ? writtenEdits(taken) : []) ?? tree;
   for (const [i, one] of redone.entries()) {
     const next = withAnswer(after, one, pickAnswer(one, true, chance, i), syntax);
     if (!next.ok) return no(`has an answer that does not fit: ${next.error}`);
     after = next.value;
   }
-  const edits = editsBetween(treeAfter(tree, combineEdits(code, tests)) ?? tree, after);
+  const before = treeAfter(tree, combineEdits(taken.edits, suite?.edits ?? []));
+  return ok(editsBetween(before ?? tree, after));
+}
+
+/** Takes a right version if there is one, and otherwise corrects the first. */
+export function examinerReply(
+  asking: BookQuestion,
+  task: TaskOf<"examine">,
+  entry: UnitEntry,
+): Result<string, string> {
+  const right = task.versions.findIndex((one) => isRight(asking, entry.code, one));
+  const [index, isFaulty] = [Math.max(0, right), right < 0];
+  const taken = task.versions[index];
+  assert(taken !== undefined, "an examiner has no version");
+  const correction = correctionOf(asking, taken, entry);
+  if (!correction.ok) return correction;
+  const edits = correction.value;
   const decisions = (entry.decisions ?? []).flatMap(({ says, call, or, quote = "" }) => [
     `decision: ${says}`,
     `call: ${call}`,
@@ -108,13 +119,14 @@ export function voterReply(
 const approval = "ANSWER\napprove";
 
 /** The prepared edits for overruled decisions, or the vote on them; null in any other round. */
-export function revisionReply({ book, prompt }: BookQuestion): string | null {
+export function revisionReply({ book, prompt }: BookQuestion): Result<string, string> | null {
   const { task } = prompt.about;
-  const [, comments = ""] = /^<review comments \w+>\n([^]*)/mu.exec(prompt.user) ?? [];
+  const comments = /^<review comments (\w+)>\n([^]*?)^<\/\1>/mu.exec(prompt.user)?.[2] ?? "";
   const edits = book.units
     .flatMap(({ decisions = [] }) => decisions)
     .flatMap(({ or, overruled }) => (overruled && comments.includes(or) ? overruled : []));
-  if (edits.length === 0) return null;
-  if (task.role === "vote") return approval;
-  return task.role === "examine" ? ["ANSWER anew", ...edits].join("\n") : null;
+  if (task.role === "vote" && edits.length > 0) return ok(approval);
+  if (task.role !== "examine" || task.purpose !== "revise") return null;
+  if (edits.length === 0) return no("has no `overruled` edits for that answer");
+  return ok(["ANSWER anew", ...edits].join("\n"));
 }

@@ -24,6 +24,9 @@ type Reply = Result<{ readonly text: string; readonly odds: Odds }, string>;
 const reply = (body: string, odds: Odds, mode = ""): Reply =>
   ok({ text: `ANSWER${mode && ` ${mode}`}\n${body}`, odds });
 
+const withOdds = (text: Result<string, string>, { odds }: Book): Reply =>
+  text.ok ? ok({ text: text.value, odds }) : text;
+
 /** The reply to a prompt, by what it is about and by the agent's own earlier replies. */
 export function replyTo(asking: BookQuestion): Reply {
   const { book, prompt } = asking;
@@ -33,7 +36,7 @@ export function replyTo(asking: BookQuestion): Reply {
   if (task.role === "probe" || task.role === "triage") return no("has no entry for a check");
   if (task.role === "brief" || task.role === "approval") return briefReply(asking);
   const revision = revisionReply(asking);
-  if (revision !== null) return ok({ text: revision, odds: book.odds });
+  if (revision !== null) return withOdds(revision, book);
   const entry = unit && entryFor(book, unit);
   if (!unit || !entry) return no(`has no entry for the unit "${unit?.title}"`);
   if (entry.missing) return no(`has no entry for ${entry.missing}`);
@@ -42,10 +45,8 @@ export function replyTo(asking: BookQuestion): Reply {
       return patchReply(asking, entry.tests);
     case "code":
       return patchReply(asking, task.withTests ? [...entry.code, ...entry.tests] : entry.code);
-    case "examine": {
-      const text = examinerReply(asking, task, entry);
-      return text.ok ? ok({ text: text.value, odds: book.odds }) : text;
-    }
+    case "examine":
+      return withOdds(examinerReply(asking, task, entry), book);
     case "vote":
       return ok({ text: voterReply(asking, task, entry), odds: book.odds });
     default:

@@ -2,18 +2,19 @@
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { openBook } from "../../../src/adapters/answer-book/model.ts";
+import { treeAfter } from "../../../src/adapters/answer-book/patches.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
-import type { Finding, Patch, RoleTask } from "../../../src/core/election/election.ts";
+import type { Patch, RoleTask, Solution } from "../../../src/core/election/election.ts";
 import type { Result } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
-import { readResultBallot } from "../../../src/core/prompts/ballot.ts";
 import { readApproval } from "../../../src/core/prompts/brief.ts";
+import { readClaims } from "../../../src/core/prompts/examine.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import { readReply } from "../../../src/core/prompts/tools.ts";
 import { withContract } from "../../../src/features/contracts/model/brief.ts";
 import { treeOf } from "../sandbox/job.ts";
 import { syntax } from "./prompts.ts";
-import { bookOf, documented } from "./stage.ts";
+import { bookOf, documented, textIn } from "./stage.ts";
 
 function value<T>(result: Result<T, string>): T {
   if (!result.ok) throw new Error(result.error);
@@ -33,14 +34,14 @@ const [right = "", other = "", wrong = ""] = (entry?.code ?? [])
   .flatMap((one) => [...one.right, ...one.wrong])
   .map(({ text }) => text);
 const tree = treeOf({ "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n" });
-const code: RoleTask = { role: "code", refused: [], scripts: [] };
+const code: RoleTask = { role: "code" };
 const seeds = Array.from({ length: 400 }, (_, i) => i);
 
-function asker(task: RoleTask, more = {}, turns: Prompt["turns"] = [], seed = 1) {
+function asker(task: RoleTask, more = {}, asked: Partial<Prompt> = {}, seed = 1) {
   const model = openBook({ book: bookOf({ ...written, ...more }), seed, syntax });
   const unit = task.role !== "approval" && brief.kind === "change" ? brief.units[0] : null;
   const about = { task: { ...task, round: 0, n: 0 }, unit: unit ?? null, part: null, tree };
-  const prompt = { about, system: "s", user: "u", turns, outputTokensMax: 500 };
+  const prompt = { about, system: "s", user: "u", outputTokensMax: 500, ...asked };
   return async (n: number) => {
     const sample = await model.sample(prompt, { model: 0, variant: 0, temperature: 0, seed: n });
     if (sample.kind === "faltered") throw new Error(sample.because);
@@ -57,33 +58,13 @@ it("a ballot knows a right brief whatever its try noted about contracts", async 
   expect(text).toContain("approve: A");
 });
 
-describe("the scripts of a unit", () => {
-  const imported = 'import { round } from "./src/round.js";';
-  const scripts = [1, 2].map((n) => `${imported}\nshow(() => round(${n}));\n`);
-  const more = { units: [{ ...written.units[0], scripts }] };
-  const linesOf = async (isAlone: boolean, turns: Prompt["turns"] = []) => {
-    const { text } = await asker({ role: "script", versions: [], isAlone }, more, turns)(0);
-    return text.split("\n").filter((line) => line.includes("round"));
-  };
-  const first = [imported, "show(() => round(1));"];
-
-  it("are handed in as one by a single author, with a shared import once", async () => {
-    expect(await linesOf(true)).toEqual([...first, "show(() => round(2));"]);
-  });
-
-  it("stay apart among several authors, and once they have failed as one", async () => {
-    expect(await linesOf(false)).toEqual(first);
-    expect(await linesOf(true, [{ reply: "ANSWER\nboth", feedback: "It fails." }])).toEqual(first);
-  });
-});
-
 describe("replies", () => {
   const mixed = { odds: { ...never, right: 4, wrong: 1 } };
 
   it("depend on the seeds and not on the order of calls", async () => {
     const backwards = await Promise.all(seeds.toReversed().map(asker(code, mixed)));
     expect(await many(code, mixed)).toEqual(backwards.toReversed());
-    expect(await many(code, mixed, [], 2)).not.toEqual(backwards.toReversed());
+    expect(await many(code, mixed, {}, 2)).not.toEqual(backwards.toReversed());
   });
 
   it("follow the odds, with right texts drawn evenly", async () => {
@@ -129,7 +110,8 @@ describe("replies", () => {
     ["as it is", right],
     ["anew", wrong],
   ])("after a failed try say: %s", async (mode, tried) => {
-    const sample = await asker(code, {}, [{ reply: `ANSWER\n${tried}`, feedback: "" }])(0);
+    const turns = [{ reply: `ANSWER\n${tried}`, feedback: "" }];
+    const sample = await asker(code, {}, { turns })(0);
     expect(readReply(sample, 500)).toMatchObject({ mode });
   });
 
@@ -159,52 +141,76 @@ describe("ballots", () => {
     expect(share("approve: B C")).toBeCloseTo(0.6, 1);
     expect(share("approve: none")).toBeCloseTo(0.1, 1);
   });
+});
 
-  it("judge results, cases and versions by what the book calls right", async () => {
-    const patch = (key: string, text = ""): Patch => ({
-      key,
-      edits: value(readEdits(text)),
-      diff: "",
-      lines: 1,
-      flags: [],
-      warned: [],
-    });
-    const of = (version: string) => ({ id: "", versions: [version], required: true });
-    const row = (version: string, input: string, today: string, result: string): Finding => ({
-      ...of(version),
-      kind: "result",
-      row: input,
-      script: 1,
-      input,
-      today,
-      result,
-    });
-    const failing = (suite: string): Finding => ({
-      ...of("bad"),
-      kind: "case",
-      suite,
-      name: "",
-      error: "",
-    });
-    const table: [Finding, string | undefined][] = [
-      [row("bad", "round(-2.5)", "-2", "-3"), "asked"],
-      [row("bad", "round(-2.5)", "-2", "-2"), "misses"],
-      [row("bad", "round(2.5)", "3", "2"), "breaks"],
-      [row("good", "round(0.5)", "1", "1"), "fine"],
-      [row("bad", "round(0.5)", "1", "0"), "breaks"],
-      [row("bad", "round(1.5)", "2", "1"), "fine"],
-      [failing("right"), "misses"],
-      [failing("wrong"), "fine"],
-      [{ ...of("good"), kind: "version" }, "fine"],
-      [{ ...of("bad"), kind: "version" }, "misses"],
-      [{ ...of("bad"), kind: "version", required: false }, undefined],
-    ];
-    const findings = table.map(([one], i) => ({ ...one, id: `${i}` }));
-    const versions = [patch("bad", wrong), patch("good", other)];
-    const suites = [patch("right", entry?.tests[0]?.right[0]?.text), patch("wrong")];
-    const { text } = await asker({ role: "review", versions, suites, scripts: [], findings })(0);
-    const marks = value(readResultBallot(text, findings));
-    const verdicts = findings.map(({ id }) => marks.find((one) => one.finding === id)?.verdict);
-    expect(verdicts).toEqual(table.map(([, verdict]) => verdict));
+function patchOf(text: string): Patch {
+  return { key: text, edits: value(readEdits(text)), diff: "", lines: 1, flags: [], warned: [] };
+}
+
+const voting = (patch: Solution): RoleTask => ({ role: "vote", patch, corrector: null });
+const examining = (...versions: Solution[]) =>
+  ({
+    role: "examine",
+    purpose: "compare",
+    versions,
+    suites: [],
+    objections: [],
+    withTests: true,
+  }) as const;
+
+describe("the examiner", () => {
+  it("takes a right version wherever it stands, and lists the decisions", async () => {
+    const { text } = await asker(examining(patchOf(wrong), patchOf(other)))(0);
+    expect(text).toMatch(/^ANSWER as it is\ntake: B\n/u);
+    expect(readClaims(text).claims).toMatchObject([{ kind: "decision", others: ["It gives 0."] }]);
+  });
+
+  it("corrects a wrong version, and names its fault", async () => {
+    const { text } = await asker(examining(patchOf(wrong)))(0);
+    expect(text).toContain("fault: The solution rounded positive halves down.");
+    expect(textIn(treeAfter(tree, wrong + text), "src/round.js")).toContain("Math.abs(x)");
+  });
+
+  it.each([
+    ["code", wrong],
+    ["tests alone", right],
+  ])("corrects %s on top of formatted and generated edits, and voters approve", async (_, own) => {
+    const added =
+      "@@ src/round.js\n<<<<<<< old\nround(x) {\n=======\nround (x) {\n>>>>>>> new\n" +
+      "@@ round.min.js new\n```\nround\n```\n";
+    const tests = patchOf("@@ test/round.test.js new\n```\nwrong\n```");
+    const suite = { ...tests, kind: "tests", red: true, cases: [] } as const;
+    const { text } = await asker(examining({ ...patchOf(own + added), written: 1, suite }))(0);
+    const whole = patchOf(own + added + text);
+    const edits = whole.edits.filter(({ path }) => !path.startsWith("test/"));
+    expect(text).toContain("negative halves are rounded down");
+    expect((await asker(voting({ ...whole, edits }))(0)).text).toBe("ANSWER\napprove");
+  });
+
+  it("carries out only an answer whose edits are prepared", async () => {
+    const task = { ...examining(patchOf(right)), purpose: "revise" } as const;
+    const told = (answer: string) =>
+      asker(task, {}, { user: `<review comments n>\n${answer}\n</n>\nIt gives 0.` })(0);
+    const { text } = await told("It gives 0.");
+    expect(text).toContain("x > -0.5");
+    expect(await told("It throws.")).toMatchObject({ kind: "refused" });
+  });
+});
+
+describe("voters", () => {
+  it("object to a wrong patch with every listed result", async () => {
+    const { text } = await asker(voting(patchOf(wrong)))(0);
+    expect(readClaims(text).claims).toMatchObject([
+      { kind: "fault", should: "-3" },
+      { kind: "fault", should: "3" },
+    ]);
+  });
+
+  it.each([
+    [0.6, right],
+    [0.3, wrong],
+  ])("err as often as the odds say (%f approve)", async (share, own) => {
+    const all = await many(voting(patchOf(own)), { choice: { right: 6, other: 3, none: 1 } });
+    expect(all.filter(({ text }) => text.endsWith("approve")).length / 400).toBeCloseTo(share, 1);
   });
 });

@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { heldBackFailures, wrongUnits } from "../../../lab/demo/heldback.ts";
 import { openBook } from "../../../src/adapters/answer-book/model.ts";
 import { differingPaths, treeAfter } from "../../../src/adapters/answer-book/patches.ts";
+import { listedDecisions } from "../../../src/features/decisions/run/listed.ts";
 import { top } from "../../tidy/source.ts";
 import { syntax } from "./prompts.ts";
 import { bookOf, command, plain, play, read, sample, textIn, unchecked } from "./stage.ts";
@@ -17,6 +18,16 @@ describe("the sample's answers", () => {
     const tree = treeAfter(sample.tree, edits) ?? sample.tree;
     expect([...(await heldBackFailures(tree, plain))]).toEqual([]);
     expect(await plain.run({ tree, command, limitMs: 60_000 })).toMatchObject({ code: 0 });
+  });
+
+  it.each([0, -1])("that overrule the decisions fit the right ones (text %i)", async (n) => {
+    const edits = book.units.flatMap(({ code, amend, decisions = [] }) => [
+      ...[...code, ...amend].map(({ right }) => right.at(n)?.text),
+      ...decisions.map(({ overruled }) => overruled),
+    ]);
+    const tree = treeAfter(sample.tree, edits.join("\n")) ?? sample.tree;
+    const output = expect.stringMatching(/unknown kind of join[^]*limit of 0 reads every row/u);
+    expect(await plain.run({ tree, command, limitMs: 60_000 })).toMatchObject({ code: 0, output });
   });
 
   it("that are wrong fail held-back tests", async () => {
@@ -61,7 +72,7 @@ describe("a run on the sample", () => {
     expect(run.spend.calls).toBeLessThanOrEqual(80);
     expect([...(await heldBackFailures(line ?? sample.tree, plain))]).toEqual([]);
     const roles = new Set(prompts.map(({ about }) => about.task.role));
-    expect([...roles].sort().join(" ")).toBe("amend approval brief code repair review script");
+    expect([...roles].sort().join(" ")).toBe("approval brief code examine vote");
   });
 
   it("corrects the wrong case that every agent writes", () => {
@@ -76,18 +87,25 @@ describe("a run on the sample", () => {
     expect(tests).not.toContain("every spelling is its own group");
   });
 
-  it("refuses the misreading that all agents share", () => {
-    expect(won(2)?.caught.join()).toContain('["Oslo", "Rome", ""]');
+  it("corrects the misreading that all agents share", () => {
+    expect(won(2)?.examined?.faults).toMatchObject([{ before: '["Oslo", "Rome", ""]' }]);
   });
 
   it("ignores the result that differs from run to run", () => {
     expect(won(3)).toMatchObject({ changed: [{ after: "throws Error: disk full" }], unchanged: 0 });
   });
 
-  it("repairs the regression that all agents share, and keeps it as a test", () => {
+  it("corrects the regression that all agents share, and keeps it as a test", () => {
     expect(won(4)).toMatchObject({ repaired: true, flags: [] });
-    expect(won(4)?.caught.join()).toContain("throws TypeError");
+    expect(won(4)?.examined?.faults[0]?.before).toContain("throws TypeError");
     expect(textIn(ended.line, "test/render.test.js")).toContain("[[7]]");
+  });
+
+  it("lists two decisions, with the results of their calls", () => {
+    expect(listedDecisions(ended.run).map(({ call }) => call?.result)).toEqual([
+      '[["1", "Ada", "mon"]]',
+      '{ columns: ["n"], rows: [] }',
+    ]);
   });
 
   it("shows no agent a held-back test", () => {
@@ -115,9 +133,9 @@ describe("a run on the sample", () => {
   });
 });
 
-it("every unit recovers with a new brief after ballots refuse right code", async () => {
-  const voting = (right: number) =>
-    openBook({ book: { ...book, choice: { right, other: 0, none: 1 - right } }, seed: 1, syntax });
+it("every unit recovers with a new brief after all its solvers fail", async () => {
+  const knowing = (units: typeof book.units) =>
+    openBook({ book: { ...book, units }, seed: 1, syntax });
   const rebriefed = new Set<string | undefined>();
   const { run } = await play(book, {
     ...sample,
@@ -127,8 +145,8 @@ it("every unit recovers with a new brief after ballots refuse right code", async
       sample(prompt, draw) {
         const { task, unit } = prompt.about;
         if (task.role === "brief") rebriefed.add(unit?.id);
-        const errs = task.role === "review" && !rebriefed.has(unit?.id);
-        return voting(errs ? 0 : 1).sample(prompt, draw);
+        const fails = task.role === "code" && !rebriefed.has(unit?.id);
+        return knowing(fails ? [] : book.units).sample(prompt, draw);
       },
     },
   });

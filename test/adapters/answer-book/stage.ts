@@ -46,7 +46,7 @@ export const config = {
 };
 
 const green: Sandbox = { run: async () => ({ kind: "finished", code: 0, output: "", ms: 1 }) };
-/** Nothing is run and CI is always green: ballots alone decide. */
+/** Nothing is run and CI is always green: agents alone decide. */
 export const unchecked = { tests: green, checked: false };
 
 export async function play(
