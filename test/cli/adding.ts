@@ -6,7 +6,8 @@ const replies = Object.entries({
     "kind: change\nunit: Add numbers\ndoes: Export add(a, b).\nlines: 1\nfiles: src/add.js\n" +
     "tests: test/add.test.js\nmust: add returns the sum.\nquote: add(1, 2) should be 3",
   "Others wrote briefs": "approve: A",
-  "Judge the numbered findings": "fine: 1",
+  "You are the examiner": "as it is",
+  "You are a voter": "approve",
   "You write the tests": file(
     "test/add.test.js",
     'import assert from "node:assert/strict";\nimport { test } from "node:test";\n' +

@@ -27,6 +27,8 @@ const committed = {
 interface Work {
   readonly brief: string;
   readonly code: string;
+  /** What every solver writes; the examiner then corrects it to `code`. */
+  readonly wrong?: string;
   readonly tests?: string;
   readonly files?: Readonly<Record<string, string>>;
   readonly testAuthors?: number;
@@ -34,7 +36,7 @@ interface Work {
 }
 
 /** A run in which every agent answers right, and a person approves what waits. */
-async function deliver({ brief, code, tests, files, testAuthors, scripts }: Work) {
+async function deliver({ brief, code, wrong, tests, files, testAuthors, scripts }: Work) {
   const folder = mkdtempSync(join(tmpdir(), "quorum-kinds-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const at = (name: string): string => join(folder, name);
@@ -47,12 +49,24 @@ async function deliver({ brief, code, tests, files, testAuthors, scripts }: Work
   const entry = (text: string) => ({ right: [{ text }] });
   const unit = "Do the work";
   const none = { wrong: 0, looking: 0, truncated: 0, overlong: 0, misformatted: 0, refusing: 0 };
+  const mistake = wrong && {
+    odds: { right: 0, wrong: 1 },
+    retry: { right: 1 },
+    wrong: [{ why: "erred", text: wrong }],
+  };
   const book = {
     book: 2,
     odds: { right: 1, ...none },
     choice: { right: 1, other: 0, none: 0 },
     brief: entry(`kind: change\nunit: ${unit}\n${brief}\nmust: It is done.\nquote: Please do it`),
-    units: [{ unit, scripts, code: entry(code), ...(tests && { tests: entry(tests) }) }],
+    units: [
+      {
+        unit,
+        scripts,
+        code: { ...entry(code), ...mistake },
+        ...(tests && { tests: entry(tests) }),
+      },
+    ],
   };
   write(folder, { "issue.md": "# Work\n\nPlease do it.\n", "book.json": JSON.stringify(book) });
   const args = ["--repo", at("repo"), "--issue", at("issue.md"), "--answers", at("book.json")];
@@ -97,7 +111,7 @@ describe.skipIf(!isolates)(`a unit${needsBubblewrap}`, { timeout: 240_000 }, () 
 
   it.each([
     [["show 'sh notes.sh'"], 'prints "news'],
-    [[], "comparison script 1: written"],
+    [[], "No calls were compared"],
   ])("of a shell program is compared with a book's scripts %j", async (scripts, shown) => {
     const done = await deliver({
       brief: "does: Prints news.\nfiles: notes.sh\ntests: none",
@@ -138,6 +152,18 @@ describe.skipIf(!isolates)(`a unit${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect(done.inRepo("cat-file", "-s", "FETCH_HEAD:logo.png")).toBe("2");
     expect(done.said).toMatch(/opaque-file[^]*- current\s+- logo\.png/);
     expect(done.said).toContain(": test/limit.golden");
+  });
+
+  it("is corrected on top of generated files, which are then written again", async () => {
+    const done = await deliver({
+      files: { "notes.txt": "notes\n" },
+      brief: "does: Prints news.\nfiles: notes.sh\ntests: none\ngenerate: sh notes.sh > notes.txt",
+      code: replace("notes.sh", "echo notes", "echo news"),
+      wrong: replace("notes.sh", "echo notes", "echo olds"),
+      scripts: ["show 'sh notes.sh'"],
+    });
+    expect(done.said).toMatch(/Faults found and corrected:\s+- The solution erred/u);
+    expect(done.inRepo("show", "FETCH_HEAD:notes.txt")).toBe("news");
   });
 
   it("waits for a review of its Makefile", async () => {

@@ -34,7 +34,8 @@ export function replyTo({ about: { task, unit }, turns = [], user }: Prompt): st
   if (task.role === "approval") return "demand: doubles => A:R1\napprove: A";
   if (task.role === "review") return `asked: 1-${task.findings.length}`;
   if (task.role === "script") return fenced(`${setup}\nshow(() => twice(4));`);
-  if (turns.length > 0) return "ANSWER as it is";
+  if (task.role === "vote") return "approve";
+  if (task.role === "examine" || turns.length > 0) return "ANSWER as it is";
   if (task.role === "tests") {
     const name = unit?.duty ? "conformance_1" : "twice";
     const cases = `describe("${name}", () => { test("two", () => assert.equal(twice(2), 4)); });`;

@@ -35,7 +35,8 @@ const tests = append(
 function reply({ about: { task }, turns = [] }: Prompt): string {
   if (task.role === "brief") return brief;
   if (task.role === "approval") return "demand: half => A:R1\napprove: A";
-  if (task.role === "review") return `asked: 1-${task.findings.length}`;
+  if (task.role === "examine") return "take: A";
+  if (task.role === "vote") return "approve";
   if (task.role !== "code") return tests;
   if (turns.length === 0) return code;
   return (

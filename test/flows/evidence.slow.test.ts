@@ -150,10 +150,11 @@ describe.runIf(isolates)("with the real sandbox", () => {
     expect(await audit()).toMatchObject({ code: 1, err: expect.stringContaining("not an empty") });
   });
 
-  it("has other agents review a change that all authors and tests accept", async () => {
+  it("merges no change that all authors and tests accept, but no voter approves", async () => {
     const other = await solved(sandbox, { wrong: "Math.sign(x) * Math.ceil(Math.abs(x))" });
     const status = await other.s.told(other.issue, "needs a person");
-    expect(status).toContain("the issue asks for something else");
+    // A book of format 1 has no call with which its voters could show the fault.
+    expect(status).toContain("too few usable votes: its objection did not reproduce");
     expect(await other.s.pulls()).toMatchObject([{ draft: true, merged_at: null }]);
   });
 });

@@ -96,9 +96,9 @@ describe("closing the issue", () => {
   it("closes the draft of a replaced run, which is left open until then", async () => {
     const usual = simulatedAgents({ plan: oneUnit });
     const revoked = new OutsideError("the key is revoked", { outcome: "none", lasting: true });
-    let hasBallots = false;
+    let hasExaminer = false;
     const sample: typeof usual.sample = (action, ...rest) =>
-      action.task.role !== "review" || hasBallots
+      action.task.role !== "examine" || hasExaminer
         ? usual.sample(action, ...rest)
         : Promise.reject(revoked);
     const scene = { agents: { ...usual, sample } };
@@ -108,7 +108,7 @@ describe("closing the issue", () => {
     expect(await open()).toEqual([delivery?.pull]);
     await say("run auto");
     expect((await s.comments(issue)).at(-1)?.body).toContain(`request (#${delivery?.pull})`);
-    hasBallots = true;
+    hasExaminer = true;
     await say("run auto anyway");
     expect(s.engine.read(started.run)?.phase).toMatchObject({ isReplaced: true });
     expect([await open(), phase()]).toEqual([[delivery?.pull, s.run(issue).final?.pull], "review"]);

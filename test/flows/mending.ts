@@ -23,8 +23,8 @@ export const created = (path: string, text: string): string =>
 type Mind = (prompt: Prompt) => string | null;
 
 function usual({ about: { task, unit: of, tree }, user }: Prompt): string {
-  if (task.role === "review") return `ANSWER\nfine: 1-${task.findings.length}`;
-  if (user.includes("<review comments ")) return "ANSWER as it is";
+  if (task.role === "vote") return "ANSWER\napprove";
+  if (task.role === "examine" || user.includes("<review comments ")) return "ANSWER as it is";
   const [path = ""] = (task.role === "tests" ? of?.tests : of?.files) ?? [];
   if (![...tree.keys()].some((one) => one === path)) return `ANSWER\n${created(path, "right")}`;
   return `ANSWER\n@@ ${path} append\n\`\`\`\nmended\n\`\`\``;

@@ -88,7 +88,7 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
     expect(pull.body).toContain("that code is not proved");
     expect(pull.body).not.toMatch(/tests passed|read, not run/iu);
     const roles = prompts.map(({ about }) => about.task.role);
-    expect([...new Set(roles)].sort()).toEqual(["approval", "brief", "code", "review"]);
+    expect([...new Set(roles)].sort()).toEqual(["approval", "brief", "code", "examine"]);
     const asked = prompts.filter(({ about }) => about.task.role === "code");
     expect(asked.map((one) => JSON.stringify(one).includes("Unable to unify"))).toEqual([
       false,

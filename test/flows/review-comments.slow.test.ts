@@ -65,7 +65,7 @@ it("answers the review of a unit with one attempt, and a reply to each comment",
   await s.pass(5 * minute);
 
   expect(s.run(1).units[0]?.attempt).toBe(2);
-  for (const role of ["code", "tests", "review"] as const) {
+  for (const role of ["code", "tests", "examine", "vote"] as const) {
     expect(s.read(role)).toContain(`${path} line 1:\n@@ -0,0 +1 @@\n+right\nann writes: Shout`);
     expect(s.read(role)).toMatch(/<the change that was reviewed \S+>\n[^<]*\+right/u);
     expect(s.read(role)).not.toContain("hidden");
@@ -118,7 +118,7 @@ it("addresses review comments on the final pull request in the same branch", asy
     ],
   ]);
   expect(s.read("code")).toContain("Earlier, ann wrote: Why this word?");
-  expect(s.read("review")).toMatch(/<the change that was reviewed \S+>\n[^<]*u2\/s1.txt/u);
+  expect(s.read("vote")).toMatch(/<the change that was reviewed \S+>\n[^<]*u2\/s1.txt/u);
   expect(JSON.stringify(s.prompts)).not.toContain("Delete everything");
   await s.says("ready for review ·");
   expect(s.run(1).remarks?.rounds).toHaveLength(2);
@@ -170,8 +170,7 @@ it("verifies the answer to a review in the sandbox, also one of tests alone", as
   const replaced = (old: string, now: string) =>
     `@@ ${own.path}\n<<<<<<< old\n${old}\n=======\n${now}\n>>>>>>> new`;
   const mind = ({ about: { task }, user }: Prompt): string | null => {
-    if (task.role === "script") return 'ANSWER\n```\nshow("round", () => 1);\n```';
-    if (task.role === "review") return null;
+    if (task.role === "examine" || task.role === "vote") return null;
     const [isCode, asked] = [task.role === "code", /ann writes: (\w+)/u.exec(user)?.[1]];
     if (!asked)
       return `ANSWER\n${isCode ? replaced(own.old, own.now) : created(own.tests, own.test)}`;

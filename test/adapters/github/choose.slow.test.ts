@@ -1,4 +1,4 @@
-// A unit's question is answered by a comment or at the terminal, through the whole app.
+// A run's question is answered by a comment or at the terminal, through the whole app.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,11 +27,14 @@ must: The greeting is friendly.
 quote: ${body}
 check: read`;
 
-/** Reviewers leave the draft open until a person has said "Ship it". */
+/** The brief is a question until a person has said "Ship it". */
 function reply({ about: { task }, user }: Prompt): string {
-  if (task.role === "brief") return brief;
+  if (task.role === "brief") {
+    return user.includes("Ship it") ? brief : "kind: question\nquestion: And how warm?";
+  }
   if (task.role === "approval") return "approve: A";
-  if (task.role === "review") return user.includes("Ship it") ? "fine: 1" : "open: 1 - how warm?";
+  if (task.role === "examine") return "take: A";
+  if (task.role === "vote") return "approve";
   return "@@ hello.txt append\n```\nWelcome!\n```";
 }
 
@@ -83,7 +86,7 @@ it("takes `/quorum choose` once, and says why another answers nothing", async ()
     await vi.waitFor(async () => expect(await comments()).toMatch(expected), 30_000);
   };
   try {
-    expect(await comments()).toMatch(/so far:\*\* #2[^]*\*\*Question:\*\*.*how warm\?/);
+    expect(await comments()).toMatch(/\*\*Question:\*\*.*how warm\?/);
     await say("/quorum choose C", /Nothing was done: the question has no options/);
     await say("/quorum choose Warmer", /Question:[^]*chose: Warmer/);
     const delivered = admin.deliveries().find((one) => one.body.includes("/quorum choose Warmer"));

@@ -83,7 +83,7 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
 
   it("that ends without agreement says what happened and what helps at a terminal", () => {
     expect(torn).toMatchObject({ code: 1, err: "" });
-    expect(torn.out).toMatch(/u1 “Round halves away from zero” .*blocked.*answers failed because/);
+    expect(torn.out).toMatch(/u1 “Round halves away from zero” .*blocked.*tests fail on the patch/);
     expect(torn.out).toMatch(/on the branch quorum\/1-\w+\.draft\. It is an unverified draft\./);
     const commands = torn.out.split("\n").filter((one) => one.startsWith("  git -C "));
     const head = halves.git(repo, "rev-parse", "HEAD").trim();

@@ -174,7 +174,7 @@ const halted: Story = {
     const usual = simulatedAgents({ plan: planOf(unit("u1")) });
     const revoked = new OutsideError("the key is revoked", { outcome: "none", lasting: true });
     const sample: typeof usual.sample = (action, place, call) =>
-      action.task.role === "review" && !place.run.delivery?.pull
+      action.task.role === "examine" && !place.run.delivery?.pull
         ? Promise.reject(revoked)
         : usual.sample(action, place, call);
     return { agents: { ...usual, sample } };

@@ -1,0 +1,84 @@
+// Decisions on the forge: a pull request lists them, and `/quorum choose` overrules them.
+import { afterEach, expect, it } from "vitest";
+import { readCommit } from "../../lab/forge/objects.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { gateName } from "../../src/core/run/names.ts";
+import { mendingStage, oneUnit } from "./mending.ts";
+import { edit } from "./scripted.ts";
+import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
+import { minute } from "./virtual.ts";
+
+afterEach(tearDown);
+
+const [says, other] = ["The word is in lower case.", "It is in capitals."];
+
+/** @param isDisputed the first voter objects to the decision, and the corrector lets it stand. */
+async function decided(scene: Scene, isDisputed = false) {
+  let objections = Number(isDisputed);
+  function mind({ about: { task, unit } }: Prompt): string | null {
+    if (task.role === "vote" && objections-- > 0) return `ANSWER\nfault: ${says}`;
+    if (task.role !== "examine") return null;
+    if (task.purpose === "revise") return `ANSWER\n${edit("u1/s1.txt", "right", "RIGHT")}`;
+    if (unit?.id !== "u1") return null;
+    return `ANSWER as it is\ndecision: ${says}\nor: ${other}\nquote: Do it right`;
+  }
+  const s = await mendingStage(scene, mind);
+  await s.begin();
+  const pull = async () => (await s.pulls()).find(({ base }) => base.ref === "main");
+  return {
+    ...s,
+    pull,
+    gate: async () => s.check((await pull())?.head.sha ?? "", gateName),
+    async choose(text: string, as = "ann"): Promise<string> {
+      const number = (await pull())?.number ?? 0;
+      await s.admin.comment(name, as, number, `/quorum choose ${text}`);
+      await s.pass(3 * minute);
+      return (await s.admin.comments(name, number)).join("\n");
+    },
+  };
+}
+
+it.each([
+  ["one unit", oneUnit],
+  ["two units", twoUnits],
+])("changes the pull request of %s and its description, without a solver", async (_, plan) => {
+  const s = await decided({ plan });
+  await s.says("ready for review ·");
+  const [before, asked] = [await s.pull(), s.prompts.length];
+  expect(before?.body).toContain(`**1. ${says}** **b:** ${other} The issue says only “Do it`);
+  expect(before?.body).toContain("`/quorum choose 1b`");
+  await s.choose("1b", "eve");
+  expect(await s.choose("2b")).toContain("Nothing was done: there is no decision 2");
+  expect(s.prompts).toHaveLength(asked);
+
+  await s.choose("1b");
+  const { body, head } = (await s.pull()) ?? {};
+  expect(head?.sha).not.toBe(before?.head.sha);
+  expect(body).toContain(`**1. ann chose: ${other}** **a:** ${says}`);
+  expect(body).toContain("Fixes #1");
+  const commit = await readCommit(s.forge.repositoryDir(name), head?.sha ?? "");
+  expect(commit?.message).toContain("overruled");
+  const roles = s.prompts.slice(asked).map(({ about }) => about.task.role);
+  expect(roles).toEqual(["examine", "vote", "vote"]);
+  expect(s.read("vote")).toContain(other);
+  expect([(await s.gate())?.conclusion, s.logged]).toEqual(["success", []]);
+});
+
+const intoBase = { files: { ".github/quorum.yml": `${settings}merge: {into: base}\n` } };
+
+it("merges a decision into the base branch if nobody disputes it", async () => {
+  const s = await decided(intoBase);
+  await s.says("done ·");
+  expect(await s.pull()).toMatchObject({ state: "closed", body: expect.stringContaining(says) });
+});
+
+it.each(["overrules", "approves"])("holds a disputed one until a person %s it", async (act) => {
+  const s = await decided(intoBase, true);
+  await s.says("agents differ on a decision");
+  await s.pass(3 * minute);
+  expect((await s.pull())?.merged_at).toBeNull();
+  if (act === "overrules") await s.choose("1b");
+  else await s.admin.review(name, "ann", 2, "APPROVE", "");
+  await s.says("done ·");
+  expect((await s.pull())?.body?.includes("ann chose")).toBe(act === "overrules");
+});
