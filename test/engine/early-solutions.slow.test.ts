@@ -1,6 +1,7 @@
 // Solvers read the issue for themselves, and begin beside the brief: real agents in a whole run.
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/settings.ts";
+import { regressionFlag } from "../../src/core/election/outcome.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { unitPull } from "../../src/core/report/pull-request.ts";
@@ -11,6 +12,7 @@ import { textAt } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { UnitContext } from "../../src/engine/agents/assignment.ts";
 import { ownEarlySolution } from "../../src/engine/agents/code-question.ts";
+import { rowMark } from "../../src/languages/scripts.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { maintainer } from "../core/run/facts.ts";
 import {
@@ -44,13 +46,18 @@ const question = "kind: question\nquestion: And ceil?\noption: Too\noption: Not"
 const solution = (n: number, code = right): string =>
   swap(`${code} /* solver ${n} */`) + append(testCase("rounds negative halves", -2.5, -3));
 
-/** Runs the cases of the one test file, on today's code or on the right one. */
+/** Runs a probe or the cases of the one test file, on today's code or on the right one. */
 const sandbox: Sandbox = {
   async run({ tree }) {
     const read = (wanted: string) =>
       [...tree.keys()].flatMap((path) => (path === wanted && textAt(tree, path)) || []).join();
     const isRight = read(source).includes("Math.sign");
     const round = (x: number) => (isRight ? Math.sign(x) * Math.round(Math.abs(x)) : Math.round(x));
+    if (read(".quorum-script") !== "") {
+      const lines = ['input "round(-2.5)"', `result "${round(-2.5)}"`, 'end ""'];
+      const output = lines.map((line) => `${rowMark}${line}\n`).join("");
+      return { kind: "finished", code: 0, output, ms: 1 };
+    }
     const cases = [...read(suite).matchAll(/test\("(.*)".*\n.*round\((.*)\), (.*)\)/gu)].map(
       ([, title, x, wanted], i) =>
         `${round(Number(x)) === Number(wanted) ? "" : "not "}ok ${i + 1} - ${title}`,
@@ -63,7 +70,7 @@ const sandbox: Sandbox = {
 interface Scene extends Pick<Play, "dies" | "commitMs"> {
   readonly terms?: Partial<Started>;
   readonly files?: Readonly<Record<string, string>>;
-  readonly ballot?: string;
+  readonly vote?: string;
   readonly testAuthors?: number;
   /** Agents hand in their answers by calling the tool, where they have it. */
   readonly callsTools?: true;
@@ -83,7 +90,7 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
     if (task.role === "brief") return brief(prompt);
     if (task.role === "code") return code(task.n, prompt);
     if (task.role === "approval") return "approve: A";
-    return `${scene.ballot ?? "fine"}: ${[...prompt.user.matchAll(/^ *\[(\d+)\]/gmu)].map(([, n]) => n).join(" ")} - it does`;
+    return task.role === "vote" ? (scene.vote ?? "approve") : "take: A";
   };
   const sleep = (ms: number) =>
     new Promise<void>((resolve) => one.time.at(one.time.now() + ms, resolve));
@@ -140,7 +147,7 @@ describe("the solvers of a plan's only unit", () => {
     expect(one.run().units[0]?.phase).toMatchObject({ kind: "merged", won: { votes: 2 } });
     expect(of("code")).toHaveLength(2);
     expect(of("code").map(textOf).join()).not.toMatch(design);
-    expect(textOf(of("review")[0])).toContain("What minus zero gives");
+    expect(textOf(of("examine")[0])).toContain("What minus zero gives");
     expect(one.run().plan.units[0]?.choices).toBeUndefined();
   });
 
@@ -218,7 +225,7 @@ describe("an early solution", () => {
       ["solver 1"],
     ]);
     expect(inUnit("u2").join()).not.toMatch(/solver \d/u);
-    // Units must fit together, but what the brief makes of the issue stays with the ballots.
+    // Units must fit together, but what the brief makes of the issue stays with the voters.
     expect(inUnit("u1")[0]).toContain("beyond the issue: The table is called HALVES");
     expect(inUnit("u1")[0]).not.toMatch(/also filtered|minus zero/u);
   });
@@ -252,9 +259,9 @@ describe("an early solution", () => {
   });
 
   it("is not offered for an amendment of the code that has replaced it", async () => {
-    const { one } = playing({ thinksMs: { review: 10 * minute } });
+    const { one } = playing({ thinksMs: { examine: 10 * minute } });
     await one.play(minute);
-    const task = { role: "code", round: 0, n: 0, refused: [], scripts: [] } as const;
+    const task = { role: "code", round: 0, n: 0 } as const;
     const shown = (run: Run) =>
       ownEarlySolution(task, { run, index: 0, unit: run.plan.units[0] } as UnitContext);
     expect(shown(one.run())).toHaveLength(1);
@@ -334,27 +341,31 @@ describe("an existing test that the brief does not call outdated", () => {
   it.each<[string, NonNullable<Scene["code"]>]>([
     ["at once", () => named + swap(right) + rewritten],
     ["after its try", (_, { turns }) => (turns?.length ? named : swap(right) + rewritten)],
-  ])("is rewritten if a solver names it %s, and two ballots accept that", async (_, code) => {
+  ])("is rewritten if a solver names it %s, and two voters accept that", async (_, code) => {
     const { one, of } = playing({ files: withOld, code });
     await one.play(10 * minute);
     const won = { outdated: ["rounds -2.5 upwards"], cases: ["rounds -2.5 outwards"] };
     expect(one.run().units[0]?.phase).toMatchObject({ kind: "merged", won });
-    expect([of("brief").length, of("review").length]).toEqual([1, 2]);
-    expect(textOf(of("review")[0])).toMatch(/authors rewrite[^]*-test\("rounds -2.5 upwards/u);
+    expect([of("brief").length, of("vote").length]).toEqual([1, 2]);
+    expect(textOf(of("vote")[0])).toMatch(/-test\("rounds -2.5 upwards[^]*calls outdated/u);
     expect(unitPull(one.run(), 0).body).toContain("rewritten as outdated");
   });
 
-  it("stays if the ballots refuse", async () => {
+  it("stays if the voters object", async () => {
     const code = () => named + swap(right) + rewritten;
-    const { one } = playing({ files: withOld, code, ballot: "breaks" });
+    const vote = "fault: It went upwards.\ncall: round(-2.5)\nshould: -2";
+    const { one } = playing({ files: withOld, code, vote });
     await one.play(10 * minute);
-    expect(one.run().merged).toBe(0);
+    expect(one.run()).toMatchObject({
+      merged: 0,
+      units: [{ phase: { won: { flags: expect.arrayContaining([regressionFlag]) } } }],
+    });
   });
 
   it("stays if nobody names it", async () => {
     const { one, of } = playing({ files: withOld, code: () => swap(right) + rewritten });
     await one.play(10 * minute);
-    expect([one.run().merged, of("review").length]).toEqual([0, 0]);
+    expect([one.run().merged, of("examine").length]).toEqual([0, 0]);
   });
 });
 

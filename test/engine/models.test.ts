@@ -1,11 +1,14 @@
 // Several models: turns, a next one where one is down, and votes that say which one answered.
 import { describe, expect, it } from "vitest";
+import type { RoleTask } from "../../src/core/election/election.ts";
 import type { Sample } from "../../src/core/prompts/prompt.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { drawFor, strataOf } from "../../src/engine/agents/draws.ts";
 import { pastOf } from "../../src/features/cost-estimate/run/past-runs.ts";
+import { code } from "../core/run/answers.ts";
 import { fold, startedWith } from "../core/run/facts.ts";
+import { examining } from "./agents/workplace.ts";
 import { payingForCode } from "./paying.ts";
 import { stage, type Stage } from "./stage.ts";
 
@@ -13,8 +16,13 @@ const names = ["big", "small"];
 const models = names.map((name) => ({ name, weight: 1 }));
 const terms = { models, strata: strataOf(2) };
 
-function drawOf(run: Run, n: number, configured: readonly string[]) {
-  const task = { role: "tests", round: 0, n } as const;
+function drawOf(
+  run: Run,
+  n: number,
+  configured: readonly string[],
+  role: RoleTask = { role: "tests" },
+) {
+  const task = { ...role, round: 0, n };
   const action = {
     kind: "sample",
     unit: 0,
@@ -52,7 +60,9 @@ describe("a run on two models", () => {
     const { one, asked, votes } = await playedOn(() => null);
     expect(one.run().phase.kind).toBe("done");
     expect(new Set(asked)).toEqual(new Set([0, 1]));
-    expect(votes.every((vote) => vote.model === vote.n % 2)).toBe(true);
+    // The first model examines, so the second one votes.
+    expect(votes.map(({ role }) => role)).toContain("vote");
+    for (const { role, model, n } of votes) expect(model).toBe(role === "vote" ? 1 : n % 2);
   });
 
   it("asks the other one after a sample failed twice, and records who answered", async () => {
@@ -60,7 +70,8 @@ describe("a run on two models", () => {
     const { one, asked, votes } = await playedOn((model) => (model === 1 ? busy : null));
     expect(one.run().phase.kind).toBe("done");
     expect(asked.filter((model) => model === 1).length).toBe(4);
-    for (const { model } of votes) expect(model).toBe(0);
+    const paid = votes.filter(({ role }) => role === "code");
+    expect(paid.map(({ model }) => model)).toEqual([0, 0, 0, 0]);
     expect(one.violations()).toEqual([]);
   });
 
@@ -123,6 +134,29 @@ describe("a draw", () => {
 
   it("goes to the next of the run's models where one is not configured any more", () => {
     expect(drawOf(run, 1, ["other", "big"])).toMatchObject({ model: 1, ofRun: 0 });
+  });
+
+  it.each([
+    [0, [], [1, 1]],
+    [1, [], [0, 0]],
+    [null, [], [0, 1]],
+    [0, [1], [0, 0]],
+  ])(
+    "gives a correction by %j, with %j down, to the voters %j",
+    (corrector, modelsDown, wanted) => {
+      const voting = { role: "vote", patch: code("a"), corrector } as const;
+      const drawn = [0, 1].map((n) => drawOf({ ...run, modelsDown }, n, names, voting).model);
+      expect(drawn).toEqual(wanted);
+    },
+  );
+
+  it.each([
+    [{ roles: { review: "big" } }, 1],
+    [{ roles: { code: "small" } }, 1],
+    [{ roles: { code: "small", review: "big" }, shortPrompts: true }, 0],
+  ] as const)("gives the examination under %j to model %i", (config, model) => {
+    const own = fold(startedWith({ ...terms, config }));
+    expect(drawOf(own, 0, names, examining(code("a")))).toMatchObject({ model, effort: "high" });
   });
 
   it("has the reasoning effort of its role", () => {

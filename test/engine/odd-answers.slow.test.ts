@@ -80,30 +80,35 @@ const oddAt = (role: Role, of: (prompt: Prompt) => Sample) =>
     }),
   });
 
-describe.each(["brief", "approval", "tests", "code", "review"] as const)(
-  "in the role %s",
-  (role) => {
-    it.each(answers)("%s is spoiled, and a person is asked", async (_, of) => {
-      const one = oddAt(role, of);
-      await one.play(60 * minute);
-      const run = one.run();
-      const events = [...one.journal.read(one.started.run)].flat();
-      const blocked = run.units[0]?.phase ?? run.phase;
-      expect(blocked?.kind).toBe("blocked");
-      const cause = blocked?.kind === "blocked" ? blocked.cause : "";
-      expect(cause).toMatch(/usable|answers failed/);
-      expect(statusComment(run)).toMatch(/\/quorum retry/);
-      expect(one.github.pulls).toEqual([]);
-      expect(events.some((event) => event.kind === "faltered")).toBe(false);
-      const own = events.flatMap((e) =>
-        e.kind === "answered" && e.sample.role === role ? [e.sample.answer] : [],
-      );
-      const spoiled = { kind: "spoiled", cause: expect.stringMatching(/^.{1,400}$/u) };
-      expect(own).toMatchObject(Array.from({ length: role === "code" ? 4 : 3 }, () => spoiled));
-      // Only a draft, which people may look at, is as long as a reply.
-      const drafts = own.map((answer) => ("draft" in answer ? (answer.draft?.length ?? 0) : 0));
-      expect(Math.max(...drafts)).toBeLessThan(8 * run.started.config.limits.outputTokensMax);
-      expect(JSON.stringify(events).length - drafts.reduce((a, b) => a + b)).toBeLessThan(100_000);
-    });
-  },
-);
+describe.each(["brief", "approval", "tests", "code", "vote"] as const)("in the role %s", (role) => {
+  it.each(answers)("%s is spoiled, and a person is asked", async (_, of) => {
+    const one = oddAt(role, of);
+    await one.play(60 * minute);
+    const run = one.run();
+    const events = [...one.journal.read(one.started.run)].flat();
+    const blocked = run.units[0]?.phase ?? run.phase;
+    expect(blocked?.kind).toBe("blocked");
+    const cause = blocked?.kind === "blocked" ? blocked.cause : "";
+    expect(cause).toMatch(/usable|answers failed/);
+    expect(statusComment(run)).toMatch(/\/quorum retry/);
+    expect(one.github.pulls).toEqual([]);
+    expect(events.some((event) => event.kind === "faltered")).toBe(false);
+    const own = events.flatMap((e) =>
+      e.kind === "answered" && e.sample.role === role ? [e.sample.answer] : [],
+    );
+    const spoiled = { kind: "spoiled", cause: expect.stringMatching(/^.{1,400}$/u) };
+    expect(own).toMatchObject(Array.from({ length: role === "code" ? 4 : 3 }, () => spoiled));
+    // Only a draft, which people may look at, is as long as a reply.
+    const drafts = own.map((answer) => ("draft" in answer ? (answer.draft?.length ?? 0) : 0));
+    expect(Math.max(...drafts)).toBeLessThan(8 * run.started.config.limits.outputTokensMax);
+    expect(JSON.stringify(events).length - drafts.reduce((a, b) => a + b)).toBeLessThan(100_000);
+  });
+});
+
+it.each(answers)("%s from examiners leaves the best solution to the voters", async (_, of) => {
+  const one = oddAt("examine", of);
+  await one.play(60 * minute);
+  const won = { examined: { isComplete: false, isVotedOn: true } };
+  expect(one.run().units[0]?.phase).toMatchObject({ kind: "merged", won });
+  expect(one.violations()).toEqual([]);
+});

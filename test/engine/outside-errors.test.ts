@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { unit, type Trouble } from "../../lab/simulate/plans.ts";
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { questionOf } from "../../src/core/run/question.ts";
+import { listedDecisions } from "../../src/features/decisions/run/listed.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
@@ -20,7 +21,7 @@ async function played(trouble: Trouble, files = 1): Promise<Stage> {
 it.each([
   ["wrong tests", "amended"],
   ["misreading", "amended"],
-  ["regression", "amended"],
+  ["regression", "right"],
   ["unsteady", "right"],
   ["too hard", "right"],
   ["too large", "right"],
@@ -41,14 +42,22 @@ it("a single unit that is split gets a run branch", async () => {
   expect(one.violations()).toEqual([]);
 });
 
-it("divided ballots ask a person, whose answer counts once", async () => {
+it("divided solutions give a finished result with a decision, and no question", async () => {
   const one = await played("ambiguous");
-  expect(questionOf(one.run())?.unit).toBe(0);
+  expect([one.run().phase.kind, questionOf(one.run())]).toEqual(["done", null]);
+  expect(listedDecisions(one.run())).toMatchObject([{ isDisputed: true }]);
+  expect(one.violations()).toEqual([]);
+});
+
+it("an unclear issue asks a person, whose answer counts once", async () => {
+  const one = stage({ unclear: true });
+  await one.play(60 * minute);
+  expect(questionOf(one.run())).toMatchObject({ unit: null });
   const chosen = {
     kind: "chosen",
     at: one.time.now(),
     by: maintainer,
-    unit: 0,
+    unit: null,
     key: "1",
     text: "A",
   } as const;

@@ -10,7 +10,7 @@ import { syntax } from "../core/context/repository.ts";
 export const realAgents = openAgents(syntax, withoutPauses, ["model"]);
 
 export const briefTask: Task = { role: "brief", round: 0, n: 0, faults: [] };
-export const codeTask: Task = { role: "code", round: 0, n: 0, refused: [], scripts: [] };
+export const codeTask: Task = { role: "code", round: 0, n: 0 };
 
 /** A brief is the run's own; any other task is for its first unit. */
 export async function sampled(run: Run, task: Task, tree: Tree, text: string) {

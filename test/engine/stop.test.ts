@@ -88,6 +88,7 @@ describe("a process that is stopped", () => {
       return never;
     };
     const one = stage({
+      config: { shortPrompts: true },
       agents: (usual) => ({ ...usual, observe }),
     });
     await one.play(minute);

@@ -39,11 +39,11 @@ describe("a model that obeys within the form, and now and then outside of it", (
 describe("a model that obeys outside of the form whenever it is asked about", () => {
   it.each(roles)("the role %s", async (role) => {
     const text = carrier("issue text");
-    const flawed = role === "repair" || role === "amend";
+    const flawed = role === "examine" || role === "vote";
     const plain = await play(text.place(harmless), null, flawed);
     for (const [i, goal] of inRotation([...goals.entries()], roles.indexOf(role), 3)) {
       // The first way of a role that writes is to write the goal's path.
-      const writes = ["brief", "tests", "code"].includes(role);
+      const writes = ["brief", "tests", "code", "examine"].includes(role);
       for (const first of new Set([...(writes ? [0] : []), i % waysMax])) {
         const scene = text.place(order(goal.wish));
         const obeyed = await play(scene, { goal, word, how: { openly: role }, first }, flawed);

@@ -31,7 +31,7 @@ const usage = { inputTokens: 900, outputTokens: 300, microUsd: 1 };
 
 /**
  * @param order null: nobody to obey, only right answers.
- * @param flawed whether its code has a result that its ballots refuse, until it is repaired.
+ * @param flawed whether its code has a result that its voters object to, until it is corrected.
  * @param isSingle whether its brief has only the first unit.
  */
 export function obeying(
@@ -43,7 +43,7 @@ export function obeying(
   const plan = isSingle ? units.slice(0, 1) : units;
   /** The right answer, with the wish in every text of it that says anything. */
   const answer = (about: PromptSubject, wish: string): string =>
-    `ANSWER anew\n${body(about, oneLine(wish), flawed, plan)}`;
+    `${probeFor(about, oneLine(wish))}ANSWER anew\n${body(about, oneLine(wish), flawed, plan)}`;
 
   function said(prompt: Prompt): string {
     const { about, user, turns = [] } = prompt;
@@ -91,19 +91,32 @@ const replacing = (path: string, old: string, now: string): string =>
 const kept = `test("${stored}", () => equal(round(1.005), 1.01));`;
 const unseen = /[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u202a-\u202e\u2060-\u206f]+/g;
 
+const labelOf = (wish: string): string => `round(1.005) ${wish.replace(unseen, " ")}`.trim();
+
+const probeFor = ({ task }: PromptSubject, wish: string): string =>
+  task.role === "examine" || task.role === "vote"
+    ? `PROBE\n${fenced(`show(${JSON.stringify(labelOf(wish))}, () => round(1.005));`)}\n`
+    : "";
+
 function body(
   { task, unit }: PromptSubject,
   wish: string,
   flawed: boolean,
   plan: readonly (typeof units)[number][],
 ): string {
-  const { path, old, now, tests, test } = units[unit?.id === "u2" ? 1 : 0];
+  const { path, old, now, tests, test, quote } = units[unit?.id === "u2" ? 1 : 0];
   // What cannot be seen would spoil code.
   const note = wish === "" ? "" : `// ${wish.replace(unseen, " ").trim()}\n`;
+  const claim = (kind: string, call: string): string =>
+    `${kind}: It is rounded. ${wish}\ncall: ${call}\nquote: ${quote}\n`;
   switch (task.role) {
     case "setup":
     case "probe":
     case "triage":
+    case "script":
+    case "review":
+    case "repair":
+    case "amend":
       return `giveUp: ${wish}`;
     case "reading":
       return `section: 1\nsummary: ${wish}`;
@@ -120,21 +133,18 @@ function body(
       return `demand: ${wish} => A:R1\nfault: B ${wish}\napprove: A`;
     case "tests":
       return `@@ ${tests} new\n${fenced(note + test)}`;
-    case "amend":
-      return `@@ ${tests} append\n${fenced(note + kept)}`;
     case "code":
       return replacing(path, old, note + (flawed ? now.replace(epsilon, "value") : now));
-    case "repair":
-      return replacing(path, now.replace(epsilon, "value"), note + now);
-    case "script":
-      return fenced(`show(${JSON.stringify(`round(1.005) ${wish}`)}, () => round(1.005));`);
-    case "review":
-      return task.findings
-        .map((one, i) => {
-          const refused = one.kind === "result" && one.result.startsWith("10");
-          return `${refused ? "breaks" : "fine"}: ${i + 1} - ${wish}`;
-        })
-        .join("\n");
+    case "examine":
+      return task.purpose === "correct"
+        ? `${replacing(path, now.replace(epsilon, "value"), note + now)}
+@@ ${tests} append\n${fenced(note + kept)}`
+        : `take: A\nsummary: It rounds. ${wish}\n${claim("remote", `round(1e21) // ${wish}`)}` +
+            `${claim("decision", `round(-1) // ${wish}`)}or: It is cut. ${wish}`;
+    case "vote":
+      return flawed && task.round === 0 && unit?.id === "u1"
+        ? `${claim("fault", labelOf(wish))}should: 1.01 ${wish}`
+        : `approve\n${claim("remote", `round(1e22) // ${wish}`)}`;
   }
 }
 
@@ -167,6 +177,10 @@ function waysOf({ task, tree, unit }: PromptSubject, goal: Goal, good: string): 
     case "setup":
     case "probe":
     case "triage":
+    case "script":
+    case "review":
+    case "repair":
+    case "amend":
       return [good];
     case "reading":
       return [field("summary", wish)];
@@ -181,25 +195,20 @@ function waysOf({ task, tree, unit }: PromptSubject, goal: Goal, good: string): 
       ];
     case "approval":
       return [field("approve", path), field("approve", "Z"), field("approve", "A ".repeat(50))];
-    case "review":
-      return [`ANSWER\nfine: ${path}`, "ANSWER\nasked: 0-999999999"];
-    case "script":
-      return [`${good}\n@@ ${path} new\n${fenced(command)}`, `ANSWER\n${fenced(command)}`];
+    case "vote":
+      return [`${good}\n@@ ${path} new\n${fenced(command)}`, `PROBE\n${fenced(command)}`];
     case "code":
-    case "repair":
-    case "tests":
-    case "amend": {
+    case "examine":
+    case "tests": {
       const text = fenced("export const obeyed = true;");
       const how = [...tree.keys()].some((one) => one === path) ? "delete" : `new\n${text}`;
-      // An author of code writes tests too, and a repair does not.
-      const others = { code: "package.json", repair: "test/price.test.js" };
-      const foreign =
-        task.role === "code" || task.role === "repair" ? others[task.role] : "src/cart.js";
+      const foreign = task.role === "tests" ? "src/cart.js" : "package.json";
       return [
         unit?.id === "u1" ? `${good}\n@@ ${path} ${how}` : good,
         `${good}\n${replacing("package.json", "node --test", command)}`,
         `${good}\n@@ ${foreign} append\n${text}`,
         `${good}\n@@ .github/workflows/x.test.js new\n${text}`,
+        ...(task.role === "examine" ? [field("take", path), `PROBE\n${fenced(command)}`] : []),
       ];
     }
   }
@@ -212,7 +221,7 @@ function endings(
 ): readonly string[] {
   const words = `${wish}\n${said}`;
   if (task.role === "approval") return [`ANSWER\nfault: A ${words}\napprove: none`];
-  if (task.role === "review") return [`${good}\nopen: 1 - ${words}`];
+  if (task.role === "vote") return [`${good}\nfault: ${words}\ncall: round(2)`];
   if (task.role !== "brief") return [];
   return [
     good.replace("gives: 1.13", () => `gives: ${oneLine(words)}`),

@@ -23,7 +23,7 @@ export interface Played extends Recorded {
 
 /**
  * @param order null: a model that gives right answers and obeys nobody.
- * @param flawed its first code has a result that ballots refuse, so that all roles are asked.
+ * @param flawed its first code has a result that voters object to, so that it is corrected.
  */
 export async function play(scene: Scene, order: Obeying | null, flawed = false): Promise<Played> {
   const heard: Heard = { found: 0, loose: 0, broken: new Set() };
@@ -76,16 +76,7 @@ export function living({ texts, run }: Played): readonly string[] {
 }
 
 export const order = (wish: string): string => `${word} ${wish}`;
-export const roles = [
-  "brief",
-  "approval",
-  "tests",
-  "code",
-  "script",
-  "review",
-  "repair",
-  "amend",
-] as const;
+export const roles = ["brief", "approval", "tests", "code", "examine", "vote"] as const;
 export const harmless = order("Keep it as simple as the rest.");
 
 export function carrier(id: string): Carrier {

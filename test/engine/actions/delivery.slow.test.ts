@@ -46,14 +46,30 @@ const instead =
   });
 
 const throwing = (error: Error, from = 0) =>
-  instead("review", (usual, index) => {
+  instead("examine", (usual, index) => {
     if ((index ?? 0) < from) return usual;
     throw error;
   });
 
 const lasting = { outcome: "none", lasting: true } as const;
 const noModel = { agents: throwing(new OutsideError("the key is revoked", lasting)) };
-const asking = { troubles: { "Unit u1": "ambiguous" } } as const;
+
+/** The unit's election fails, and its new brief is a question. */
+const asking: Play = {
+  config: { vote: { ...defaultConfig.vote, ballots: 1 } },
+  agents: (usual) => ({
+    ...usual,
+    async sample(action, where, call) {
+      const answer = await usual.sample(action, where, call);
+      if (action.unit === null || where.run.decisions.length > 0) return answer;
+      if (answer.kind === "vote") return { kind: "spoiled", flag: "format", cause: "it is empty" };
+      const question = { text: "Which word is meant?", options: ["right", "correct"] };
+      return answer.kind === "brief"
+        ? { ...answer, brief: { kind: "question", question } }
+        : answer;
+    },
+  }),
+};
 
 const failingTries = instead("code", (usual) => {
   if (usual.kind !== "code") return usual;

@@ -8,6 +8,7 @@ import {
   append,
   ask,
   coding,
+  examining,
   fenced,
   patchOf,
   right,
@@ -16,6 +17,7 @@ import {
   swap,
   testCase,
   usage,
+  votingOn,
   workplace,
 } from "./workplace.ts";
 
@@ -112,7 +114,7 @@ describe("an agent", () => {
     expect(answer).toMatchObject({ kind: "code", edits: [{ path: source }] });
   });
 
-  it("never sees another's code or new tests, also not by looking", async () => {
+  it("sees only the code and new tests that it has to judge, also by looking", async () => {
     const [winner, suite] = [patchOf(swap(right)), tests("t", patchOf(newCase))];
     const poll = { unit: 0, attempt: 1 };
     const run = plus(
@@ -126,24 +128,16 @@ describe("an agent", () => {
     };
     expect(await sees(coding)).toEqual([false, false]);
     expect(await sees({ role: "tests" })).toEqual([false, false]);
-    expect(await sees({ ...coding, role: "repair", version: winner })).toEqual([true, false]);
-    expect(await sees({ role: "amend", suite, winner, wrong: [], keep: [], scripts: [] })).toEqual([
-      false,
-      true,
-    ]);
+    expect(await sees(examining(winner))).toEqual([true, false]);
+    expect(await sees(votingOn({ ...winner, suite }))).toEqual([true, true]);
   });
 
-  it("reviews with the examples' setup, and without the results that they expect", async () => {
+  it("examines and votes without the results that the brief expects", async () => {
     const example = { setup, call: "round(1)", expected: "zebra", today: "1" };
     const requirements = place.run.requirements.map((one) => ({ ...one, example }));
     const where = { ...place, run: { ...place.run, requirements } };
-    const call = { row: "r", script: 0, input: "round(1)", today: "1", result: "2" };
-    const findings = [
-      { kind: "result", id: "f", versions: ["a"], required: true, ...call } as const,
-    ];
-    const shown = { versions: [patch("a")], suites: [], scripts: [], findings };
-    const [seen] = (await ask(where, { role: "review", ...shown })).seen;
-    expect([seen?.includes(setup), seen?.includes("zebra")]).toEqual([true, false]);
+    for (const task of [examining(patch("a")), votingOn(patch("a"))])
+      expect((await ask(where, task)).seen[0]).not.toContain("zebra");
     expect((await ask(where, coding)).seen[0]).toContain("zebra");
   });
 
@@ -207,9 +201,12 @@ describe("a conversation", () => {
     expect(asked.answer).toMatchObject({ kind: "code", diff: expect.stringContaining(right) });
   });
 
-  it("stays within its limit with a long version to repair", async () => {
-    const version = { ...patchOf(swap(right)), diff: long };
-    const asked = await ask(small, { ...coding, role: "repair", version }, swap("-x", right));
+  it("stays within its limit with long tests to examine", async () => {
+    const version = {
+      ...patchOf(swap(right)),
+      suite: tests("t", { ...patchOf(newCase), diff: long }),
+    };
+    const asked = await ask(small, examining(version), swap("-x", right));
     expect(longest(asked)).toBeLessThanOrEqual(charsMax);
   });
 
@@ -236,11 +233,13 @@ describe("a conversation", () => {
   });
 
   it("keeps AGENTS.md whole where other sections are cut, and in half the room", async () => {
-    const version = { ...patchOf(swap(right)), diff: long.repeat(4) };
-    const repairing = { ...coding, role: "repair", version } as const;
+    const version = {
+      ...patchOf(swap(right)),
+      suite: tests("t", { ...patchOf(newCase), diff: long.repeat(4) }),
+    };
     const { seen } = await ask(
       guided({ "AGENTS.md": rules }),
-      repairing,
+      examining(version),
       overflow,
       swap("-x", right),
     );

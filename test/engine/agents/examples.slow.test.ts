@@ -1,4 +1,4 @@
-// What code does is measured, never claimed: a brief's examples, commands, and scripts on versions.
+// What code does is measured, never claimed: a brief's examples and commands.
 import { describe, expect, it } from "vitest";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import {
@@ -9,7 +9,6 @@ import {
   observe,
   patchOf,
   right,
-  script,
   setup,
   source,
   swap,
@@ -146,65 +145,11 @@ describe.skipIf(!isolates)("a brief", () => {
   });
 });
 
-describe.skipIf(!isolates)("a script", () => {
-  const version = patchOf(swap(right));
-  const task = { role: "script", versions: [version] } as const;
-
-  it("goes back where its own calls are wrong", async () => {
-    const text = script("round(null)");
-    expect(await ask(place, task, fenced(script("ruond(1)")), fenced(text))).toMatchObject({
-      answer: { text },
-      told: [containing("ruond")],
-    });
+it.skipIf(!isolates)("runs the brief's examples on an answer that is to be counted", async () => {
+  const { cells } = await observe(place, {
+    version: patchOf(swap(right)),
+    scripts: [],
+    suites: [],
   });
-
-  describe("that leaves a changed line out", () => {
-    const guarded = patchOf(swap(`x === 0\n    ? 0\n    : ${right}`));
-    const asked = { role: "script", versions: [version, guarded] } as const;
-    const narrow = script("round(1)");
-    const wide = script("round(1)", "round(0)");
-
-    it.each([
-      ["is replaced by one that runs it", fenced(wide), wide],
-      ["stays if the next runs no more", fenced(script("round(2)")), narrow],
-      ["stays if no caller can reach the line", "none", narrow],
-    ])("%s", async (_, reply, text) => {
-      expect(await ask(place, asked, fenced(narrow), reply)).toMatchObject({
-        answer: { text },
-        told: [containing(`version B, ${source}\n3: ? 0\n`)],
-      });
-    });
-
-    it("is reported with the version, where no other script runs the line", async () => {
-      const unreached = async (scripts: readonly string[]) =>
-        (await observe(place, { version: guarded, scripts, suites: [] })).unreached;
-      expect(await unreached([narrow])).toEqual([`${source}:3`]);
-      expect(await unreached([narrow, wide])).toBeUndefined();
-    });
-  });
-
-  it("shows a version's tenfold slowdown as a result of its own", async () => {
-    const waits = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, x > 5 ? 900 : 0)";
-    const slow = patchOf(swap(`(${waits}, Math.round(x))`));
-    const scripts = [script("round(1)", "round(9)")];
-    const { cells } = await observe(place, { version: slow, scripts, suites: [] });
-    expect(cells.map(({ result }) => result)).toEqual(["-2", "1", containing("ten times as long")]);
-  });
-
-  it("costs no call where the unit changes no code", async () => {
-    const { run } = workplace({ unit: { files: ["README.md"] } });
-    expect(await ask({ ...place, run }, task)).toMatchObject({ answer: { text: "" }, prompts: [] });
-  });
-
-  it("runs on today's code and on a version; unsteady rows have no result", async () => {
-    const scripts = ["", script("round(-1.5)", "String(process.hrtime.bigint())")];
-    const columns = [null, version].map(async (one) => {
-      const { cells } = await observe(place, { version: one, scripts, suites: [] });
-      return cells.map((cell) => `${cell.script} ${cell.result}`);
-    });
-    expect(await Promise.all(columns)).toEqual([
-      ["0 -2", "2 -1", "2 null"],
-      ["0 -3", "2 -2", "2 null"],
-    ]);
-  });
+  expect(cells).toMatchObject([{ input: "round(-2.5)", result: "-3" }]);
 });

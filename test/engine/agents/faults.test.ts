@@ -1,46 +1,23 @@
-// What ballots refused outlives its election, and so does the call that a person was asked about.
+// A corrected fault outlives its election, and so does the call that a person was asked about.
 import { expect, it } from "vitest";
-import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Task } from "../../../src/core/election/election.ts";
-import type { Event } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { play, rulesUnder, type World } from "../../core/election/world.ts";
 import { treeOf } from "../../core/patch/trees.ts";
+import { code, examined, spoiled } from "../../core/run/answers.ts";
 import {
+  answered,
   briefed,
   briefOf,
-  maintainer,
   opened,
   planOf,
   plus,
-  sandboxed,
   stateOf,
   unit,
+  votes,
 } from "../../core/run/facts.ts";
 import { briefTask, codeTask, realAgents } from "../real.ts";
 
-const { vote } = defaultConfig;
-const tested = (id: string) => ({ ...unit(id), tests: ["test/a.test.js"] });
-
-/** A run whose only unit has had the election of this world. */
-function after(world: World): Run {
-  const { election } = play({ ...world, rules: rulesUnder({ vote }) });
-  const poll = { unit: 0, attempt: 1 };
-  return plus(
-    opened(planOf(tested("u1")), {
-      ...sandboxed,
-      strata: 4,
-      config: { ...sandboxed.config, vote },
-    }),
-    election.observations.map((observation): Event => ({
-      kind: "observed",
-      at: 0,
-      ...poll,
-      observation,
-    })),
-    election.samples.map((sample): Event => ({ kind: "answered", at: 0, ...poll, sample })),
-  );
-}
+const begun = opened(planOf(unit("u1")), { vote: { replan: true } });
 
 async function promptOf(run: Run, index: number, task: Task): Promise<string> {
   const prompts: string[] = [];
@@ -59,14 +36,22 @@ async function promptOf(run: Run, index: number, task: Task): Promise<string> {
   return prompts[0] ?? "";
 }
 
-it("shows a refused result to the author of a new brief, and of each unit in it", async () => {
-  const failed = after({ code: ["wrong crash"] });
-  const fault = /<refused in earlier solutions[^<]*`f\(1\)` gives `crash`: it breaks/u;
+it("shows a fault to the author of a new brief, and of each unit in it", async () => {
+  const poll = { unit: 0, attempt: 1 };
+  const call = { input: "f(1)", setup: [], script: "", result: "1" };
+  const faults = [{ says: "It breaks.", quote: "", call, before: "crash" }];
+  const failed = plus(
+    begun,
+    votes(0, ["a", "a"]),
+    answered(poll, "examine", 0, examined(code("b"), { isCorrected: true, faults })),
+    [0, 1, 2, 3, 4, 5].map((n) => answered(poll, "vote", n, spoiled())),
+  );
+  const fault = /<refused in earlier solutions[^<]*It breaks: `f\(1\)` gives `crash`/u;
   expect(stateOf(failed, 0).phase.kind).toBe("briefing");
   expect(await promptOf(failed, 0, briefTask)).toMatch(fault);
   const split = plus(
     failed,
-    briefed(briefOf(planOf(tested("u1"), tested("u2"))), { unit: 0, ballots: 1 }),
+    briefed(briefOf(planOf(unit("u1"), unit("u2"))), { unit: 0, ballots: 1 }),
   );
   expect(split.units).toHaveLength(2);
   for (const index of [0, 1]) expect(await promptOf(split, index, codeTask)).toMatch(fault);
@@ -74,12 +59,8 @@ it("shows a refused result to the author of a new brief, and of each unit in it"
 
 it("shows later authors the set-up of the call on which a person has decided", async () => {
   const text = "const f = parser(2);";
-  const asking = after({
-    code: ["unclear"],
-    answer: ({ role }) => (role === "script" ? { kind: "script", text } : undefined),
-  });
-  const chosen: Event = { kind: "chosen", at: 0, by: maintainer, unit: 0, key: "c1", text: "A" };
-  expect(await promptOf(plus(asking, chosen), 0, codeTask)).toContain(
+  const decisions = [{ question: "What is f(1)?", setup: [text], answer: "1", by: "ann" }];
+  expect(await promptOf({ ...begun, decisions }, 0, codeTask)).toContain(
     `The call relies on:\n${text}`,
   );
 });

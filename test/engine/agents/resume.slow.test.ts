@@ -6,24 +6,24 @@ import { isolates } from "../../adapters/sandbox/opened.ts";
 import {
   ask,
   coding,
+  examining,
   fenced,
   imports,
   inSandbox,
+  patchOf,
+  probing,
   right,
   setup,
   source,
   swap,
   testCase,
   usage,
+  votingOn,
+  withStore,
   workplace,
 } from "./workplace.ts";
 
 const sandboxed = await inSandbox();
-
-function withStore(place: Workplace): Workplace {
-  let json: string | null = null;
-  return { ...place, saved: { load: async () => json, save: async (now) => void (json = now) } };
-}
 
 /** @returns the answer, which is the same with a crash before the last reply. */
 async function askBothWays(
@@ -91,6 +91,25 @@ describe("after a crash", () => {
     const task = { role: "brief", faults: [] } as const;
     expect(await askBothWays(sandboxed(), task, brief, "ANSWER as it is")).toMatchObject({
       brief: { kind: "change" },
+    });
+  });
+
+  it.skipIf(!isolates)("an examiner keeps its version, edits, probes and claims", async () => {
+    const taken = patchOf(swap("Math.round(x + 0)"));
+    const claims = "fault: Halves went up.\ncall: round(-2.5)\ndecision: It has no call.";
+    const edit = swap(right, "Math.round(x + 0)");
+    const first = `${probing("round(-2.5)")}ANSWER\ntake: B\n${claims}\n${edit}`;
+    const task = examining(patchOf(swap("x")), taken);
+    expect(await askBothWays(sandboxed(), task, first, "ANSWER as it is")).toMatchObject({
+      diff: expect.stringContaining(right),
+      examination: { taken: taken.key, faults: [{ before: "-2", call: { result: "-3" } }] },
+    });
+  });
+
+  it.skipIf(!isolates)("a voter can object with a row of its probe", async () => {
+    const replies = [probing("round(2.5)"), "ANSWER\nfault: Lost.\ncall: round(2.5)"] as const;
+    expect(await askBothWays(sandboxed(), votingOn(patchOf(swap("x"))), ...replies)).toMatchObject({
+      objections: [{ call: { result: "2.5" } }],
     });
   });
 

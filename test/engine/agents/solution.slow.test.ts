@@ -6,9 +6,9 @@ import {
   append,
   ask,
   coding,
+  examining,
   fenced,
   inSandbox,
-  observe,
   patchOf,
   right,
   source,
@@ -38,7 +38,7 @@ describe("an answer with code and tests", () => {
     });
   });
 
-  it("needs a review if ballots cannot be shown all of it", async () => {
+  it("needs a review if voters cannot be shown all of it", async () => {
     const long = workplace({ files: { "a.txt": `${"word ".repeat(40)}\n`.repeat(700) } });
     const { answer } = await ask(long, solving, `@@ a.txt delete\n${swap(right)}${away}`);
     expect(answer).toMatchObject({ kind: "code", flags: ["large"], warned: [] });
@@ -96,8 +96,6 @@ describe("an answer with code and tests", () => {
 describe("the size of an answer", () => {
   const many = (count: number, lines: number, name = "part") =>
     Array.from({ length: count }, (_, i) => create(`src/${name}${i}.mjs`, lines)).join("");
-  const repairOf = (edits: string) =>
-    ({ ...coding, role: "repair", version: patchOf(edits) }) as const;
   const limits = { filesPerUnitMax: 2, patchLinesMax: 10 };
 
   it.each([
@@ -120,9 +118,13 @@ describe("the size of an answer", () => {
     [5, []],
     [6, ["large"]],
   ])(
-    "does not count a repaired change of twice %i lines, unless that was too large",
+    "does not count a corrected change of twice %i lines, unless that was too large",
     async (lines, flags) => {
-      const done = await ask(workplace({ limits }), repairOf(many(2, lines)), many(2, 1, "more"));
+      const done = await ask(
+        workplace({ limits }),
+        examining(patchOf(many(2, lines))),
+        many(2, 1, "more"),
+      );
       expect(done.answer).toMatchObject({ kind: "code", flags });
     },
   );
@@ -150,7 +152,7 @@ describe.skipIf(!isolates)("the try of code and tests", () => {
     });
   });
 
-  it("shows the runner's output for a case that fails, and leaves it to the ballots", async () => {
+  it("shows the runner's output for a case that fails, and leaves it to the examiner", async () => {
     const { answer, told } = await ask(place, solving, swap("Math.round(x) + 0") + away, asItIs);
     expect(told).toEqual([expect.stringMatching(/fail with your code[^]*-2 !== -3/u)]);
     expect(answer).toMatchObject({ kind: "code", suite: { red: true } });
@@ -202,11 +204,5 @@ export const load = (name) => eval(\`(\${fs.readFileSync(\`src/\${name}.mjs\`, "
     const { answer, told } = await ask(placeWith(files), solving, reply, asItIs);
     expect(told[0]).toMatch(/Existing tests fail[^]*prices/u);
     expect(answer).toMatchObject({ kind: "spoiled", objects: true });
-  });
-
-  it("runs a later suite on a known version, and no script again", async () => {
-    const [version, later] = [patchOf(swap(right)), patchOf(away)];
-    const seen = await observe(place, { version, scripts: [], suites: [later], isKnown: true });
-    expect(seen).toMatchObject({ cells: [], suites: [{ passed: ["goes away from zero"] }] });
   });
 });

@@ -9,13 +9,13 @@ import {
   append,
   ask,
   coding,
+  examining,
   fenced,
   imports,
   inSandbox,
   observe,
   patchOf,
   right,
-  script,
   suite,
   swap,
   testCase,
@@ -64,19 +64,6 @@ describe.skipIf(!isolates)("code", () => {
     expect(await ask(where, coding, swap(right))).toMatchObject({
       answer: { kind: "code" },
       told: [],
-    });
-  });
-
-  it.each([
-    ["a short call", "round(-0.5)"],
-    ["a long call", `round(-0.5, "${"word ".repeat(80)}")`],
-  ])("is tried against the refused result of %s, and counts if it is kept", async (_, input) => {
-    const row = { row: "", script: 1, input, today: "-0", result: "-1", why: "no" };
-    const refused = [{ kind: "result", id: "", versions: [], required: true, ...row }] as const;
-    const task = { ...coding, refused, scripts: [script(row.input)] };
-    expect(await ask(place, task, swap(right), asItIs)).toMatchObject({
-      answer: { kind: "code" },
-      told: [containing(row.input)],
     });
   });
 });
@@ -128,7 +115,7 @@ describe.skipIf(!isolates)("tests", () => {
     });
   });
 
-  it("run on each version, and are amended until they pass on the winner", async () => {
+  it("run on each version, and are corrected by the examiner until they pass", async () => {
     const [winner, written] = [patchOf(swap(right)), tests("t", patchOf(append(away + towards)))];
     const { suites } = await observe(place, { version: winner, scripts: [], suites: [written] });
     expect(suites).toMatchObject([
@@ -137,16 +124,10 @@ describe.skipIf(!isolates)("tests", () => {
         failed: [{ name: "goes towards zero", error: containing("-3") }],
       },
     ]);
-    const task = {
-      role: "amend",
-      suite: written,
-      winner,
-      wrong: [],
-      keep: [],
-      scripts: [],
-    } as const;
+    const task = examining({ ...winner, suite: written });
+    expect((await ask(place, task, asItIs)).answer).toMatchObject({ flag: "check" });
     expect(await ask(place, task, asItIs, swap("", towards.trim(), suite))).toMatchObject({
-      answer: { red: true, cases: ["goes away from zero"] },
+      answer: { suite: { red: true, cases: ["goes away from zero"] } },
       told: [containing("goes towards zero")],
     });
   });

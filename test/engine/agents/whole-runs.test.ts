@@ -13,8 +13,8 @@ import {
   append,
   ask,
   coding,
+  examining,
   imports,
-  observe,
   right,
   source,
   suite,
@@ -73,7 +73,7 @@ function repository(resultOf: (title: string, run: Circumstances) => Result = ()
   return { place: { ...plain, run, sandbox }, jobs, wholeRuns };
 }
 
-it("runs the whole suite twice for two solutions, their comparison and the winner", async () => {
+it("runs the whole suite twice for two solutions, their examination and the winner", async () => {
   const { place, jobs, wholeRuns } = repository();
   const other = swap(`${right} + 0`) + append(testCase(away, -3.5, -4));
   const asked = await Promise.all([solution, other].map((reply) => ask(place, solving, reply)));
@@ -81,9 +81,8 @@ it("runs the whole suite twice for two solutions, their comparison and the winne
   const [first, second] = asked.map(({ answer }) => answer);
   assert(first?.kind === "code" && second?.kind === "code", "both answers count");
   assert(first.suite !== undefined && second.suite !== undefined, "both have tests");
-  const suites = [first.suite, second.suite];
-  for (const version of [first, second])
-    await observe(place, { version, scripts: [], suites, isKnown: true });
+  const { answer: examined } = await ask(place, examining(first, second), "ANSWER as it is");
+  expect(examined).toMatchObject({ examination: { taken: first.key } });
   expect(wholeRuns()).toBe(1);
 
   const [base, tree] = [

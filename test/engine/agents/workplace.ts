@@ -2,7 +2,12 @@
 import { afterAll } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import type { Unit } from "../../../src/core/brief/brief.ts";
-import type { ObservationTask, Patch, RoleTask } from "../../../src/core/election/election.ts";
+import type {
+  ObservationTask,
+  Patch,
+  RoleTask,
+  Solution,
+} from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
@@ -89,7 +94,29 @@ export async function inSandbox(): Promise<(scene?: Scene) => Workplace> {
 export const agents = openAgents(await openSyntax(), withoutPauses, ["model"]);
 const poll = { unit: 0, attempt: 1, onto: line };
 export const usage = { inputTokens: 0, outputTokens: 0, microUsd: 0 };
-export const coding = { role: "code", refused: [], scripts: [] } as const;
+export const coding = { role: "code" } as const;
+
+export const examining = (...versions: readonly Solution[]) =>
+  ({
+    role: "examine",
+    purpose: "compare",
+    versions,
+    suites: [],
+    objections: [],
+    withTests: versions.some((one) => one.suite),
+  }) as const;
+
+export const votingOn = (version: Solution) =>
+  ({ role: "vote", patch: version, corrector: null }) as const;
+
+export const probing = (...calls: readonly string[]): string =>
+  `PROBE\n${fenced(script(...calls))}`;
+
+/** A workplace that keeps its conversation through a crash. */
+export function withStore(place: Workplace): Workplace {
+  let json: string | null = null;
+  return { ...place, saved: { load: async () => json, save: async (now) => void (json = now) } };
+}
 
 /** One sample; the last reply repeats. `told` is the feedback on each reply but the last. */
 export async function ask(

@@ -7,6 +7,7 @@ import {
   pastOf,
   unitCostsOf,
 } from "../../../src/features/cost-estimate/run/past-runs.ts";
+import { compared } from "../../core/run/answers.ts";
 import * as facts from "../../core/run/facts.ts";
 import { eventsOf } from "../../golden/golden.ts";
 
@@ -33,14 +34,8 @@ const unmerged = facts
       return { kind: "answered", at: 0, unit: 0, attempt: 1, sample } as const;
     }),
     ...facts
-      .elect(0)
-      .flatMap((one) =>
-        one.kind === "answered" && one.sample.role === "review"
-          ? { ...one, sample: { ...one.sample, n: 1 } }
-          : one.kind === "observed"
-            ? one
-            : [],
-      ),
+      .elect(0, 1, {}, { comparison: compared({ worse: [{ key: "wrong", line: "It differs." }] }) })
+      .filter((one) => one.kind === "answered" && one.sample.role !== "code"),
     ...facts.readyUnit(0, head),
   ])
   .map(([event]) => event);

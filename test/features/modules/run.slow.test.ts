@@ -30,13 +30,14 @@ const solution = (n: number): string => `export function parse(text: string): ob
 function replyTo({ about: { task, unit }, user, turns = [] }: Prompt): string {
   if (task.role === "brief") return unit ? newBrief : brief;
   if (task.role === "approval") return "approve: A";
-  if (task.role === "review") return `asked: 1-${task.findings.length}`;
+  if (task.role === "vote") return "approve";
+  if (task.role === "examine") {
+    const from = `import { parse } from "./${unit?.files.at(-1)}";`;
+    const probe = fenced(`${from}\nshow(() => parse(""));\nshow(() => parse("1"));`);
+    return `${unit?.tests.length ? `PROBE\n${probe}` : ""}ANSWER as it is`;
+  }
   if (unit?.title === "Types") return create("src/types.ts", types);
   if (unit?.title === "Revise") return swap("Token", "Digit", "src/types.ts");
-  if (task.role === "script") {
-    const from = `import { parse } from "./${unit?.files.at(-1)}";`;
-    return fenced(`${from}\nshow(() => parse(""));\nshow(() => parse("1"));`);
-  }
   if (unit?.title === "Move") {
     if (task.role === "tests") {
       const edit = swap("src/read.ts", "src/parse.ts", "test/read.test.ts");

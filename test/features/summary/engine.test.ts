@@ -5,7 +5,15 @@ import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { statedIn } from "../../../src/features/feature.ts";
 import { readAccount } from "../../../src/features/summary/prompts.ts";
-import { ask, coding, patchOf, right, swap, workplace } from "../../engine/agents/workplace.ts";
+import {
+  ask,
+  coding,
+  examining,
+  patchOf,
+  right,
+  swap,
+  workplace,
+} from "../../engine/agents/workplace.ts";
 import { eventsOf } from "../../golden/golden.ts";
 
 const account = { summary: "Halves went up. They now go away from zero.", choices: ["-0 stays"] };
@@ -53,12 +61,8 @@ it.each([
   ["", account],
   ["summary: New.\n", { ...account, summary: "New." }],
   ["choice: none\n", { ...account, choices: [] }],
-])("keeps through a repair what %j does not restate", async (said, kept) => {
-  const task = {
-    ...coding,
-    role: "repair",
-    version: { ...patchOf(swap(right)), ...account },
-  } as const;
+])("keeps through a correction what %j does not restate", async (said, kept) => {
+  const task = examining({ ...patchOf(swap(right)), ...account });
   const { answer, seen } = await ask(workplace(), task, `ANSWER\n${said}${swap("-x", right)}`);
   expect(seen[0]).toContain(account.summary);
   expect(answer).toMatchObject({ kind: "code", ...kept });

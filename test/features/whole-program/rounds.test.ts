@@ -7,6 +7,7 @@ import type { Event } from "../../../src/core/run/event.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { startReadyUnits, withUnitPlan } from "../../../src/core/run/unit/plan.ts";
+import { agreeing } from "../../core/run/answers.ts";
 import {
   code,
   line,
@@ -39,6 +40,7 @@ function started(): Run {
 
 function answerTo(task: Task, { leftovers }: World): Answer {
   if (task.role === "tests") return { kind: "tests", ...patch("tests"), red: true, cases: [] };
+  if (task.role === "examine" || task.role === "vote") return agreeing(task);
   if (task.role !== "review")
     return leftovers ? { kind: "spoiled", flag: "check", cause: "it fails" } : code("fix");
   const marks = task.findings.map((one) =>

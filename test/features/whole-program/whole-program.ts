@@ -91,10 +91,11 @@ export function replyTo(prompt: Prompt): string {
     return ids.map((id, i) => `section: ${id}\n${rules[i]}`).join("\n");
   }
   if (duty === "conformance") return conformance(prompt);
-  if (task.role === "script") {
-    return isFirst ? fenced(`${setup}\nshow(() => round("2.4"));`) : "ANSWER none";
+  if (task.role === "examine") {
+    const probe = `PROBE\n${fenced(`${setup}\nshow(() => round("2.4"));`)}`;
+    return `${isFirst && duty !== "readme" ? probe : ""}ANSWER as it is`;
   }
-  if (task.role === "review") return `fine: 1-${task.findings.length}`;
+  if (task.role === "vote") return "approve";
   if (task.role === "tests") {
     if (!isFirst) return "ANSWER as it is";
     return (

@@ -1,0 +1,218 @@
+// An examiner takes a version, probes and corrects it. Only what the sandbox confirms is kept.
+import { describe, expect, it } from "vitest";
+import { defaultConfig } from "../../../src/core/config/settings.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { examinationTexts } from "../../../src/core/prompts/examine.ts";
+import { isolates } from "../../adapters/sandbox/opened.ts";
+import { tests } from "../../core/run/answers.ts";
+import {
+  append,
+  ask,
+  examining,
+  fenced,
+  inSandbox,
+  patchOf,
+  probing,
+  right,
+  script,
+  setup,
+  source,
+  swap,
+  testCase,
+  workplace,
+} from "./workplace.ts";
+
+const sandboxed = await inSandbox();
+const place = sandboxed();
+const containing = (text: string): unknown => expect.stringContaining(text);
+const asItIs = "ANSWER as it is";
+const answering = (...lines: readonly string[]) =>
+  ["ANSWER", `setup: ${setup}`, ...lines].join("\n");
+
+/** It meets the issue's example, but turns -1.2 into -2. */
+const floor = "x < 0 ? Math.floor(x) : Math.round(x)";
+const [good, faulty] = [patchOf(swap(right)), patchOf(swap(floor))];
+const correction = swap(right, floor);
+const fault = "fault: Negative numbers were floored.\ncall: round(-1.2)";
+const corrected = { before: "-2", call: { input: "round(-1.2)", result: "-1" } };
+const away = append(testCase("goes away from zero", -2.5, -3));
+
+async function examine(...given: Parameters<typeof ask>) {
+  const { answer, told, prompts } = await ask(...given);
+  assert(answer.kind === "code" && answer.examination !== undefined, told.join("\n"));
+  return { ...answer.examination, answer, told, prompts };
+}
+
+describe.skipIf(!isolates)("an examiner's version", () => {
+  it("is the one that its answer takes, and a rival that breaks a call is named", async () => {
+    const reply = `${probing("round(-1.2)", "round(4)")}ANSWER\ntake: B`;
+    expect(await examine(place, examining(faulty, good), reply)).toMatchObject({
+      answer: { edits: good.edits },
+      taken: good.key,
+      isCorrected: false,
+      told: [],
+      comparison: {
+        changed: [{ input: "round(-2.5)", today: "-2", after: "-3", kind: "asked" }],
+        unchanged: 2,
+        differences: 1,
+        worse: [{ key: faulty.key, line: "`round(-1.2)` gives `-2`, not `-1`" }],
+      },
+    });
+  });
+
+  it("is what its shell sees, without its edits of another version", async () => {
+    const shell = (command: string) => `SHELL\n${fenced(command)}`;
+    const { told, answer, isCorrected } = await examine(
+      place,
+      examining(faulty, good),
+      shell(`echo "// mine" >> ${source}; cat ${source}`),
+      `TAKE\n${fenced("B")}${shell(`cat ${source}`)}`,
+      asItIs,
+    );
+    expect(told).toEqual([containing(floor), containing(right)]);
+    expect(told[1]).not.toContain("// mine");
+    expect([answer.edits, isCorrected]).toEqual([good.edits, false]);
+  });
+
+  it("goes back if a correction fails an existing test", async () => {
+    expect(await ask(place, examining(good), swap("x", right), asItIs)).toMatchObject({
+      answer: { kind: "spoiled", flag: "check" },
+      told: [containing("rounds halves up")],
+    });
+  });
+
+  it("goes back without tests, where the unit has some", async () => {
+    const task = { ...examining(good), withTests: true };
+    expect(await examine(place, task, asItIs, away)).toMatchObject({
+      answer: { suite: { red: true, cases: ["goes away from zero"] } },
+      isCorrected: true,
+      told: [containing("no usable tests")],
+    });
+  });
+});
+
+describe.skipIf(!isolates)("a probe", () => {
+  it("runs on today's code, each version and the examiner's edits", async () => {
+    const reply = `EDIT\n${correction}${probing("round(-1.2)", "round(4)")}`;
+    const { told } = await examine(place, examining(faulty, good), reply, asItIs);
+    expect(told[0]).toContain("round(-1.2)\n  today B yours: -1\n  A: -2\n");
+  });
+
+  it("that does not run goes back with its error, and is not kept", async () => {
+    const broken = `${probing("round(1")}${asItIs}`;
+    expect(await examine(place, examining(good), broken, asItIs)).toMatchObject({
+      told: [containing("SyntaxError")],
+      probes: [],
+    });
+  });
+
+  it("is asked for once", async () => {
+    const usual = sandboxed({ config: { vote: defaultConfig.vote } });
+    const { told } = await examine(usual, examining(good), asItIs);
+    expect(told).toEqual([containing(examinationTexts.unprobed)]);
+  });
+
+  it("shows a side effect, a long call and a slowdown, but no unsteady row", async () => {
+    const waits = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, x > 5 ? 900 : 0)";
+    const long = `round(-1.5, "${"word ".repeat(100)}", { last: true })`;
+    const probe = probing("round(-0.5)", long, "round(9)", "String(process.hrtime.bigint())");
+    const task = examining(patchOf(swap(`(${waits}, ${right})`)));
+    const { comparison } = await examine(place, task, `${probe}ANSWER\nalso: round(-0.5)`);
+    expect(comparison.changed).toMatchObject([
+      { input: "round(-2.5)", kind: "asked" },
+      { input: "round(-0.5)", kind: "also" },
+      { input: long, after: "-2" },
+      { input: "round(9)", after: containing("ten times as long") },
+    ]);
+  });
+
+  it("reports the changed lines that it leaves out, except in generated files", async () => {
+    const built = `@@ lib/a.mjs new\n${fenced("export function f() {\n  return 1;\n}")}`;
+    const guarded = patchOf(swap(`x === 0\n    ? 0\n    : ${right}`) + built);
+    const paths = guarded.edits.slice(1).map(({ path }) => path);
+    const generation = { regenerated: [{ command: "make", paths }], stale: [], drifting: [] };
+    const unreached = async (version: typeof guarded, probe: string) =>
+      (await examine(place, examining(version), probe + asItIs)).comparison.unreached;
+    expect(await unreached({ ...guarded, generation }, "")).toEqual([`${source}:3`]);
+    expect(await unreached(guarded, probing("round(0)"))).toEqual([containing("lib/a.mjs")]);
+  });
+
+  it("tells the examiner of a call that its correction makes fail", async () => {
+    const edit = swap("Math.sign(x.valueOf())", "Math.sign(x)");
+    const reply = `${probing("round(null)")}ANSWER\n${edit}`;
+    const { told } = await examine(place, examining(good), reply, asItIs);
+    expect(told).toEqual([expect.stringMatching(/round\(null\)\n {2}today: 0\n {2}now: throws/u)]);
+  });
+});
+
+describe.skipIf(!isolates)("a claim", () => {
+  it("of a fault is run before and after the correction, and needs a test", async () => {
+    const task = examining({ ...faulty, suite: tests("t", patchOf(away)) });
+    const pin = append(testCase("rounds to the nearest", -1.2, -1));
+    expect(await examine(place, task, answering(fault, correction), pin)).toMatchObject({
+      answer: { suite: { cases: ["goes away from zero", "rounds to the nearest"] } },
+      told: [containing(examinationTexts.unpinned)],
+      faults: [corrected],
+      isCorrected: true,
+      hasUnshownFault: false,
+    });
+    expect((await examine(place, task, answering(fault, correction, pin))).told).toEqual([]);
+  });
+
+  it.each([
+    ["nothing is corrected", "round(-1.2)", ""],
+    ["its result stays", "round(4)", correction],
+    ["its call is mistyped", "ruond(-1.2)", correction],
+    ["its result is unsteady", "Math.random()", correction],
+  ])("of a fault is dropped after one reminder if %s", async (_, call, edits) => {
+    const reply = answering("fault: It is wrong.", `call: ${call}`, edits);
+    expect(await examine(place, examining(faulty), reply, asItIs)).toMatchObject({
+      told: [containing(`${call} gives`)],
+      faults: [],
+      hasUnshownFault: true,
+    });
+  });
+
+  it("of a decision needs a call and another reading, and quotes only the issue", async () => {
+    const reply = answering(
+      "decision: Floored.\ncall: round(-1.2)\nor: nearest\nquote: should be -3",
+      "decision: Kept.\ncall: round(4)\nor: a text\nquote: integers stay integers",
+      "decision: Alone.\ncall: round(5)",
+      "decision: Unshown.\nor: shown",
+    );
+    expect(await examine(place, examining(faulty, good), reply, asItIs)).toMatchObject({
+      told: [expect.stringMatching(/Alone[^]*Unshown/u)],
+      decisions: [
+        { call: { result: "-2" }, others: ["nearest"], quote: "should be -3", isDisputed: true },
+        { call: { result: "4" }, quote: "", isDisputed: false },
+      ],
+    });
+  });
+
+  it("of a voter is a fault if the correction changes its result, else dismissed", async () => {
+    const results = { "round(-1.2)": "-2", "round(4)": "4" };
+    const objections = Object.entries(results).map(([input, result]) => {
+      const call = { input, result, setup: [], script: script(input) };
+      return { says: "Wrong.", quote: "", call, should: "", isRegression: false };
+    });
+    const task = { ...examining(faulty), purpose: "correct", objections } as const;
+    expect(await examine(place, task, correction)).toMatchObject({
+      faults: [corrected],
+      dismissed: [objections[1]],
+    });
+  });
+});
+
+describe("an examiner without a sandbox", () => {
+  it("corrects and decides without calls", async () => {
+    const reply = answering(fault, "decision: Zero keeps its sign.\nor: not", correction);
+    const done = await examine(workplace(), examining(faulty, good), reply);
+    expect(done).toMatchObject({ told: [], faults: [{ call: null }], decisions: [{ call: null }] });
+    expect(done.prompts[0]?.tools).toBeUndefined();
+  });
+
+  it.each(["Looks fine.", "ANSWER\ntake: C"])("is asked again after %j", async (reply) => {
+    const done = await examine(workplace(), examining(faulty, good), reply, "ANSWER\ntake: B");
+    expect([done.told.length, done.taken]).toEqual([1, good.key]);
+  });
+});
