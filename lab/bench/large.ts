@@ -1,6 +1,6 @@
 // `node lab/bench/large.ts JOURNAL CHECKOUT`: what the journal of a local run says about people,
 // parallel work and later changes. CHECKOUT holds the finished program, on which the tests and
-// comparison scripts of every merged unit run again, in the sandbox. Prints JSON.
+// probes of every merged unit run again, in the sandbox. Prints JSON.
 import { openReader } from "../../src/adapters/sqlite/reader.ts";
 import { openCheckout } from "../../src/cli/checkout/checkout.ts";
 import { readScoped } from "../../src/cli/checkout/last-commit.ts";
@@ -44,17 +44,22 @@ function evidenceOf(run: Run, index: number): readonly Evidence[] {
     .filter((one) => one.run.started.run === run.started.run)
     .filter(({ event }) => "attempt" in event && event.attempt === state?.attempt)
     .flatMap(({ event }) => ("unit" in event && event.unit === index ? [event] : []));
-  const key = state?.phase.kind === "merged" ? state.phase.won?.key : undefined;
-  if (!unit || key === undefined) return [];
+  const won = state?.phase.kind === "merged" ? state.phase.won : null;
+  if (!unit || !won) return [];
   const scripts = own.flatMap((event) =>
     event.kind === "answered" && event.sample.answer.kind === "script"
       ? [event.sample.answer.text]
       : [],
   );
   const cells = own.flatMap((event) =>
-    event.kind === "observed" && event.observation.of === key ? event.observation.cells : [],
+    event.kind === "observed" && event.observation.of === won.key ? event.observation.cells : [],
   );
   const tests = own.flatMap((event) => (event.kind === "verified" ? (event.own?.names ?? []) : []));
+  // Of an examiner's probes, the journal keeps only the results that the unit changed.
+  if (won.examined) {
+    scripts.push(...won.examined.probes);
+    cells.push(...won.changed.map(({ input, after }) => ({ script: 0, input, result: after })));
+  }
   return [{ run, unit, scripts, cells, tests: [...new Set(tests)] }];
 }
 

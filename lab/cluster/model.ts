@@ -4,6 +4,7 @@ import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 import { z } from "zod";
 import { demand, demandsIn, sourceOf, testOf } from "../month/program.ts";
+import { probeText } from "../probing.ts";
 import { listen } from "./ports.ts";
 
 export interface Call {
@@ -97,13 +98,11 @@ export function replyTo(prompt: string): string {
       `files: ${code}\ntests: ${test}\nmust: ${name}(10) returns ${result}.\nquote: ${name}(10)`
     );
   }
-  if (prompt.includes("\nbreaks: ")) {
-    const findings = /^<findings [^]*?^<\//mu.exec(prompt)?.[0] ?? "";
-    return `ANSWER\nasked: ${[...findings.matchAll(/\[(\d+)\]/gu)].map(([, n]) => n).join(" ")}`;
+  if (prompt.includes("\ndecision: ")) {
+    const script = `import { ${name} } from "./${code}";\nshow(() => ${name}(10));`;
+    return `${probeText(script)}ANSWER as it is`;
   }
-  if (prompt.includes("Write one script")) {
-    return `ANSWER\n${fenced(`import { ${name} } from "./${code}";\nshow(() => ${name}(10));\n`)}`;
-  }
+  if (prompt.includes("\nshould: ")) return "ANSWER\napprove";
   if (prompt.includes("You write the tests")) {
     return `ANSWER\n@@ ${test} new\n${fenced(testOf(name, result))}`;
   }

@@ -17,6 +17,8 @@ interface ActionWork extends ActionForgeOptions {
   /** The folder with the repository's content. */
   readonly library: string;
   readonly issue: { readonly title: string; readonly body: string };
+  /** Whether the maintainer overrules the first decision of the final pull request. */
+  readonly overrules: boolean;
 }
 
 /** The forge keeps running until the result is closed. Throws Refusal, or the reason of `stop`. */
@@ -29,7 +31,7 @@ export async function workAsAction(work: ActionWork) {
     work.stop.throwIfAborted();
     await forge.admin.pushDirectory(repository, work.library, "The library as it is");
     await setUpAction(opened, bookKey);
-    const run = await solveIssue(opened, work.issue);
+    const run = await solveIssue(opened, work.issue, work.overrules);
     work.stop.throwIfAborted();
     const logs = keepLogs(opened, join(work.folder, "jobs"));
     if (run === null) throw new Refusal(`No run started. The jobs' logs are in ${logs}.`);

@@ -9,6 +9,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import type { Job } from "../forge/actions/attempt.ts";
 import { nameOf } from "../forge/actions/triggers.ts";
 import { localAction, maintainer, repository, type ActionForge } from "./action-forge.ts";
+import { openOverruling } from "./overruling.ts";
 
 /** The README's steps: the workflow that `init` writes, the secret, and the setting. */
 export async function setUpAction(
@@ -31,6 +32,7 @@ export async function setUpAction(
 export async function solveIssue(
   opened: ActionForge,
   issue: { readonly title: string; readonly body: string },
+  overrules = false,
 ): Promise<Run | null> {
   const { forge, runner, say } = opened;
   const { admin } = forge;
@@ -59,9 +61,16 @@ export async function solveIssue(
   const pull = (await settled())?.final?.pull;
   if (pull === undefined) return await settled();
 
-  say(`maintainer selects "Approve workflows to run" on #${pull}`);
-  await admin.approveWorkflows(repository, maintainer, pull);
-  if ((await settled())?.phase.kind !== "review") return await settled();
+  const approveCi = async (): Promise<Run | null> => {
+    await runner.settled();
+    say(`maintainer selects "Approve workflows to run" on #${pull}`);
+    await admin.approveWorkflows(repository, maintainer, pull);
+    return await settled();
+  };
+  const overrule = openOverruling(forge, repository, maintainer, say);
+  const proposed = await approveCi();
+  const run = proposed && overrules && (await overrule(proposed)) ? await approveCi() : proposed;
+  if (run?.phase.kind !== "review") return run;
 
   say(`maintainer merges #${pull}`);
   await admin.mergePull(repository, maintainer, pull);

@@ -114,7 +114,7 @@ function play({ folder, chosen, opened, seed, stop, say, book }: Play): Promise<
   const filter = (path: string) => chosen.format !== 1 || !path.endsWith("spelling.test.js");
   cpSync(join(sample, "library"), library, { recursive: true, filter });
   const issue = splitIssue(readFileSync(join(sample, "issue.md"), "utf8"));
-  const work = { folder, issue, sandbox: opened.sandbox, stop, say };
+  const work = { folder, issue, sandbox: opened.sandbox, stop, say, overrules: chosen.bundled };
   if (book !== null) return workAsAction({ ...work, library, book, env: { QUORUM_SEED: seed } });
   return workOnForge({
     ...work,
@@ -127,7 +127,6 @@ function play({ folder, chosen, opened, seed, stop, say, book }: Play): Promise<
     models: chosen.models,
     seed: `demo-${seed}`,
     test: null,
-    overrules: chosen.bundled,
     spacingMs,
   });
 }

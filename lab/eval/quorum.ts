@@ -11,12 +11,13 @@ import {
   type Task,
 } from "../../src/core/election/election.ts";
 import { regressionFlag, unmetFlag } from "../../src/core/election/outcome.ts";
+import { majorityOf } from "../../src/core/election/samples.ts";
 import { variantCount } from "../../src/core/prompts/question.ts";
 import { stopRuleOf } from "../../src/core/run/begin.ts";
 import { originOf } from "../../src/core/run/sample-origin.ts";
 import type { Random } from "../simulate/random.ts";
 import { startAgent, type Agent, type Meter } from "./agent.ts";
-import { answerTo, observe, truthOf, type Truth } from "./answers.ts";
+import { answerTo, truthOf, type Truth } from "./answers.ts";
 import { approval, type Proposal } from "./ballots.ts";
 import type { Outcome } from "./baselines.ts";
 import { wrong, type Issue } from "./world.ts";
@@ -29,8 +30,8 @@ interface Attempt {
 }
 
 /**
- * As in a run, an election that is blocked without a question gets one new brief. A winner with a
- * regression that could not be repaired waits for a person, and so counts as asked.
+ * As in a run, an election that is blocked without a question gets one new brief. A patch that
+ * loses its vote waits for a person, and so counts as asked.
  */
 export function quorum(issue: Issue, random: Random, config: Config): Outcome {
   const meter = { samples: 0, calls: 0 };
@@ -97,16 +98,14 @@ function propose(agent: Agent, round: number, earlier: Proposal | undefined): Pr
 }
 
 function electUnit(attempt: Attempt, brief: Proposal, truth: Truth) {
-  const { issue, random, config } = attempt;
-  const rules = rulesOf(config);
+  const rules = rulesOf(attempt.config);
   for (let election = emptyElection; ;) {
     const result = decideUnit(election, rules);
     if (result.kind !== "open") return result;
     const samples = result.tasks.map((task) =>
       sample(attempt, task, brief, (agent) => answerTo(task, agent, brief, truth)),
     );
-    const observations = result.observing.map((one) => observe(one, issue, random, truth));
-    election = [...samples, ...observations].reduce(recordElectionEntry, election);
+    election = samples.reduce(recordElectionEntry, election);
   }
 }
 
@@ -114,11 +113,12 @@ function electUnit(attempt: Attempt, brief: Proposal, truth: Truth) {
 function rulesOf(config: Config): ElectionRules {
   const terms = { config, strata: variantCount, models: [{ name: "simulated", weight: 1 }] };
   return {
-    ...config.vote,
+    testAuthors: config.vote.testAuthors,
     withTests: config.vote.testAuthors === 0,
     rule: stopRuleOf(terms),
     observes: true,
-    read: false,
+    countsAnswers: false,
+    approvalsMin: config.vote.ballots === null ? 0 : majorityOf(config.vote.ballots),
     originOf: (one) => originOf(terms, one),
   };
 }

@@ -21,25 +21,19 @@ export const defaultWorld = {
   sharedRegression: 0.05,
   /** Issues with an existing test that must change. */
   outdated: 0.2,
-  /** Issues with an output that changes from run to run. */
-  unsteady: 0.15,
-  /** Observations in which two runs give the same such output anyway. */
-  looksSteady: 0.2,
   /** Inputs that must stay as they are and that existing tests cover. */
   existingCover: 0.5,
   /** Inputs that one author's tests cover: those that the issue demands, and others. */
   testsCoverDemand: 0.6,
   testsCoverOther: 0.2,
-  /** Inputs that one script calls: in general, and where the versions that it sees differ. */
+  /** Inputs that one agent probes: in general, and where the versions that it sees differ. */
   scriptHits: 0.4,
   scriptHitsDifference: 0.7,
-  /** × d: a ballot accepts a wrong result or brief; twice that for the most common mistake. */
+  /** × d: an agent accepts a wrong result or brief; twice that for the most common mistake. */
   overlooks: 0.4,
-  /** × d: a ballot objects to a right result or brief. */
+  /** × d: an agent objects to a right result or brief. */
   objects: 0.1,
-  /** Such objections that ask for a person. */
-  unsure: 0.25,
-  /** × (1 − d): a ballot finds a fault by reading the code. */
+  /** × (1 − d): an agent finds a fault by reading the code. */
   reads: 0.2,
   /** × d: a fix adds a new mistake. */
   fixBreaks: 0.5,
@@ -47,6 +41,10 @@ export const defaultWorld = {
   malformed: 0.3,
   /** Samples that spend a model call on look-ups. */
   looks: 0.7,
+  /** These three have no effect. They stay for readers of `--json`. */
+  unsteady: 0.15,
+  looksSteady: 0.2,
+  unsure: 0.25,
 };
 
 export type World = Readonly<typeof defaultWorld>;
@@ -62,7 +60,6 @@ const plainDemands = ["example", "demand 1", "demand 2", "demand 3"];
 const kept = ["kept 1", "kept 2", "kept 3", "kept 4"];
 /** Inputs whose result the issue wants changed. */
 export const demands = [...plainDemands, "reading"];
-/** All inputs with a steady result. */
 export const inputs = [...demands, ...kept, "shared", "harmless"];
 
 export interface Issue {
@@ -76,7 +73,6 @@ export interface Issue {
   readonly sharedRegression: boolean;
   readonly outdated: boolean;
   readonly harmless: boolean;
-  readonly unsteady: boolean;
 }
 
 /** Draws an issue; 1 − difficulty follows Beta(p / (1 − p), 1), whose mean is p. 0 < p ≤ 1. */
@@ -91,7 +87,6 @@ export function drawIssue(world: World, p: number, random: Random): Issue {
     sharedRegression: random.chance(world.sharedRegression),
     outdated: random.chance(world.outdated),
     harmless: random.chance(world.harmless),
-    unsteady: random.chance(world.unsteady),
   };
 }
 

@@ -118,8 +118,8 @@ function standingIn(
   const given = ({ about: { task }, turns = [] }: Prompt): Sample | null => {
     if (task.role === "brief") return said(briefOf(exercise));
     if (task.role === "approval") return said("demand: the function => A:R1\napprove: A");
-    if (task.role !== "code" && task.role !== "repair") return null;
-    // A repair would be an eleventh answer, and so would a correction: an answer is only repeated.
+    if (task.role !== "code" && task.role !== "examine") return null;
+    // A correction would be an eleventh answer, so nobody examines, and an answer is only repeated.
     const kept = task.role === "code" ? answers[task.n] : undefined;
     if (kept && turns.length === 0) meter.calls += 1;
     return kept ? sampleOf(kept) : { kind: "refused", text: "no further answer", usage: noUsage };

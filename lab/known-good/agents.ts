@@ -4,15 +4,17 @@ import { gzipSync } from "node:zlib";
 import { stringify } from "yaml";
 import { letterOf, pathsOf } from "../../src/core/brief/brief.ts";
 import { harnessOrShellFor, shellHarness } from "../../src/core/comparison/harness.ts";
-import type { TaskOf } from "../../src/core/election/election.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { isOffLimits, isTestPath } from "../../src/core/red-flags/test-and-protected-paths.ts";
 import { findPath, textAt, type Tree } from "../../src/core/tree.ts";
 import type { Commit, Entry } from "./commit.ts";
 import { changedTests } from "./outdated.ts";
 
-/** Commands for the workspace, or an answer. */
-export type Reply = { readonly commands: readonly string[] } | { readonly answer: string };
+/** Commands for the workspace, a probe, or an answer. */
+export type Reply =
+  | { readonly commands: readonly string[] }
+  | { readonly probe: string }
+  | { readonly answer: string };
 
 interface Knowledge {
   readonly entry: Entry;
@@ -45,13 +47,14 @@ export function replyTo(prompt: Prompt, known: Knowledge): Reply {
       return handIn(prompt, known.commit, (path) => task.withTests === true || !isTest(path));
     case "tests":
       return handIn(prompt, known.commit, isTest);
-    case "script": {
+    case "examine": {
       const harness = harnessOrShellFor(tree, unit ? pathsOf({ ...unit, tests: [] }) : []);
       const script = harness?.scriptOf("", [harness === shellHarness ? "true" : "0"]) ?? "";
-      return { answer: isFirst ? `\`\`\`\`\n${script}\n\`\`\`\`` : "none" };
+      const canProbe = prompt.tools?.some(({ name }) => name === "probe");
+      return isFirst && canProbe ? { probe: script } : stands;
     }
-    case "review":
-      return { answer: ballotOn(task) };
+    case "vote":
+      return { answer: "approve" };
     default:
       return stands;
   }
@@ -101,13 +104,6 @@ function briefOf({ commit, entry, toldFailing }: Knowledge, tree: Tree, isRefuse
     `must: ${subject}`,
     `quote: ${subject}`,
   ].join("\n");
-}
-
-function ballotOn({ findings }: TaskOf<"review">): string {
-  const lines = findings.map(({ kind }, i) =>
-    kind === "result" ? `asked: ${i + 1}` : `fine: ${i + 1} - the maintainer merged it so`,
-  );
-  return lines.join("\n");
 }
 
 /** The commands that work by hand, as a recipe. */

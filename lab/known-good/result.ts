@@ -115,8 +115,7 @@ export function readResult(
   const { run, spoiled } = readJournal(join(folder, "run/journal.db"));
   const calls = linesOf(join(folder, "calls.jsonl")) as readonly LoggedCall[];
   const differing = findDiffering(entry, folder);
-  // The plain script runs no changed line, and its author is rightly told so.
-  const told = calls.filter(({ role, objection }) => objection !== "" && role !== "script");
+  const told = calls.filter(({ objection }) => objection !== "");
   const lastWords = () => readFileSync(join(folder, "output.txt"), "utf8").trim().slice(-800);
   const isVerified = run?.phase.kind === "done" && differing !== null;
   return {

@@ -34,10 +34,16 @@ const known = {
 const replies: Reply[] = [];
 
 function completionOf(reply: Reply, ticket: number) {
-  const calls = ("commands" in reply ? reply.commands : []).map((command, i) => ({
+  const tools = [
+    ...("commands" in reply ? reply.commands : []).map(
+      (command) => ["shell", { command }] as const,
+    ),
+    ...("probe" in reply ? [["probe", { script: reply.probe }] as const] : []),
+  ];
+  const calls = tools.map(([name, input], i) => ({
     id: `call_${ticket}_${i}`,
     type: "function",
-    function: { name: "shell", arguments: JSON.stringify({ command }) },
+    function: { name, arguments: JSON.stringify(input) },
   }));
   const message =
     "answer" in reply
@@ -58,12 +64,10 @@ const server = createServer((request, response) => {
 /** What the agent was told since its last reply, but for the list of files that it changed. */
 function objectionIn({ turns = [], about: { task } }: Prompt): string {
   const last = turns.at(-1);
-  if (last === undefined) {
-    const findings = task.role === "review" ? task.findings : [];
-    const cases = findings.flatMap((one) => (one.kind === "case" ? [one] : []));
-    return cases.map(({ name, error }) => `${name} fails: ${error}`).join("\n");
-  }
-  return [...(last.calls ?? []).map(({ result }) => result), last.feedback]
+  if (last === undefined) return "";
+  // An examiner calls only its probe, whose rows are no objection.
+  const calls = task.role === "examine" ? [] : (last.calls ?? []);
+  return [...calls.map(({ result }) => result), last.feedback]
     .join("\n")
     .replace(/^<\/?[^>\n]*[a-z0-9]{12}>$|^\[(?:Changed: .*|No output\.)\]$/gmu, "")
     .trim();

@@ -2,9 +2,10 @@
 // has to reach the agents to have an effect. It errs and takes time.
 import { editsBetween, treeAfter } from "../../src/adapters/answer-book/patches.ts";
 import { codePathsOf, letterOf, type Unit } from "../../src/core/brief/brief.ts";
-import type { Finding } from "../../src/core/election/election.ts";
+import type { Patch } from "../../src/core/election/election.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import type { Clock, Model } from "../../src/engine/ports.ts";
+import { probeOnce } from "../probing.ts";
 import { random } from "../simulate/random.ts";
 import {
   demand,
@@ -46,8 +47,7 @@ function replyTo(prompt: Prompt, errs: boolean): string {
   if (unit === null) return asItIs;
   const demands = demandsOf(prompt, unit);
   switch (task.role) {
-    case "tests":
-    case "amend": {
+    case "tests": {
       if (isReviewed(prompt)) return asItIs;
       const files = Object.entries(demands).map(([name, result]) => {
         const path = unit.tests.find((one) => one.endsWith(`/${name}.test.js`)) ?? "";
@@ -56,16 +56,15 @@ function replyTo(prompt: Prompt, errs: boolean): string {
       return editsTo(prompt, files);
     }
     case "code":
-    case "repair":
       return editsTo(prompt, [...codeFor(prompt, unit, texts, errs), ...entryFor(prompt, demands)]);
-    case "script": {
+    case "examine": {
       const lines = Object.keys(demands).map(
         (name) => `import { ${name} } from "./${fileOf(unit, name)}";\nshow(() => ${name}(10));\n`,
       );
-      return fenced(lines.join(""));
+      return probeOnce(prompt, lines.join("")) + correctionOf(prompt, task.versions[0], demands);
     }
-    case "review":
-      return task.findings.map((one, i) => markOn(one, i + 1, demands)).join("\n");
+    case "vote":
+      return "ANSWER\napprove";
     default:
       return asItIs;
   }
@@ -84,22 +83,27 @@ function demandsOf({ user }: Prompt, unit: Unit): Demands {
 const fileOf = (unit: Unit, name: string): string =>
   codePathsOf(unit).find((path) => path.endsWith(`/${name}.js`)) ?? `src/${name}.js`;
 
-function markOn(finding: Finding, number: number, demands: Demands): string {
-  if (finding.kind === "version") return `fine: ${number}`;
-  if (finding.kind === "case") return `misses: ${number} - the issue asks for another result`;
-  const wanted = demands[finding.input.replace(/\(.*/u, "")];
-  return `${wanted}` === finding.result
-    ? `asked: ${number}`
-    : `misses: ${number} - the issue asks for ${wanted}`;
+/** Corrects each result of a version that is not as demanded, and keeps the rest of its text. */
+function correctionOf({ about }: Prompt, version: Patch | undefined, demands: Demands): string {
+  const texts = textsOf(treeAfter(about.tree, version?.edits ?? []) ?? about.tree);
+  const wrong = Object.entries(demands).flatMap(([name, wanted]) => {
+    const result = resultOf(texts, name) ?? wanted;
+    return result === wanted ? [] : { name, wanted, result };
+  });
+  const faults = wrong.map(({ name }) => `fault: It added another amount.\ncall: ${name}(10)`);
+  const edits = wrong.map(
+    ({ name, wanted, result }) =>
+      `@@ ${pathOf(texts, name)}\n` +
+      `<<<<<<< old\n+ ${result - 10};\n=======\n+ ${wanted - 10};\n>>>>>>> new`,
+  );
+  return wrong.length === 0 ? asItIs : ["ANSWER anew", ...faults, ...edits].join("\n");
 }
 
 type Files = readonly (readonly [path: string, text: string])[];
 
 /** The edits that give these files these texts, from what the agent is shown. */
 function editsTo(prompt: Prompt, files: Files): string {
-  const { task, tree } = prompt.about;
-  const start = task.role === "repair" ? task.version : task.role === "amend" ? task.suite : null;
-  const shown = treeAfter(tree, start?.edits ?? []) ?? tree;
+  const shown = prompt.about.tree;
   const known = textsOf(shown);
   const whole = files.map(
     ([path, text]) =>

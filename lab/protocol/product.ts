@@ -146,23 +146,24 @@ function notDue(run: Run, name: string): string {
   return `${name} is not due${others === "" ? "" : `; ${others} is`}`;
 }
 
-const isCode = ({ action }: DueAction): boolean =>
-  action.kind === "sample" && action.task.role === "code";
+const isVote = ({ action }: DueAction): boolean =>
+  action.kind === "sample" && action.task.role === "vote";
 
 async function vote(product: Product, { unit, detail }: Step): Promise<string | null> {
+  await examine(product);
   const { run } = product.loaded;
-  const seat = allDueActions(run).find((one) => isCode(one) && isOf(unit, one.action));
+  const seat = allDueActions(run).find((one) => isVote(one) && isOf(unit, one.action));
   if (!seat) return notDue(run, "a vote");
   fold(product, await perform(product, seat.action, detail));
   await examine(product);
   return null;
 }
 
-/** Does what an election needs besides code, which is no step of the model. */
+/** Does what an election needs besides votes, which is no step of the model. */
 async function examine(product: Product): Promise<void> {
   for (;;) {
     const next = allDueActions(product.loaded.run).find(
-      (one) => ["sample", "observe", "decide"].includes(one.action.kind) && !isCode(one),
+      (one) => ["sample", "observe", "decide"].includes(one.action.kind) && !isVote(one),
     );
     if (!next) return;
     const events = await perform(product, next.action, "");

@@ -10,6 +10,7 @@ import { parsePath, type Path } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import { simulatedSandbox } from "../simulate/craft.ts";
+import { examine, voteOn } from "../simulate/examining.ts";
 import { random } from "../simulate/random.ts";
 
 export const maintainer = { id: 1, login: "maintainer" };
@@ -22,12 +23,12 @@ export function pathOf(text: string): Path {
   return path;
 }
 
-/** The one file that a unit writes. Its text is the ballot and the attempt: `forA 2`. */
+/** The one file that a unit writes. Its text is a word and the attempt: `right 2`. */
 export const fileOf = (unit: number): Path => pathOf(`unit${unit}.txt`);
 
 export function startedOn(base: Sha): Started {
   const repository = { installation: 1, id: 1, owner: "o", name: "n" };
-  const margins = { unanimous: 2, lead: 3, samplesMax: 5, scatterMax: 0, discardsFrom: 0 };
+  const margins = { unanimous: 2, lead: 2, samplesMax: 5, scatterMax: 0, discardsFrom: 0 };
   const panels = { proposals: 1, ballots: 1, scripts: 0, strataMin: 1, replan: false };
   return {
     kind: "started",
@@ -83,26 +84,22 @@ function answerTo({ task, unit, attempt }: ActionOf<"sample">, ballot: string): 
     const briefs = task.briefs.map(() => ({ approved: true, covered: 1, fault: "" }));
     return { kind: "approval", briefs };
   }
-  // Where two different results are both asked for, only the votes can decide.
-  if (task.role === "review") {
-    const asked = { verdict: "asked", why: "" } as const;
-    return { kind: "review", marks: task.findings.map(({ id }) => ({ ...asked, finding: id })) };
+  if (task.role === "examine") {
+    return { ...examine(task, { overlooks: false, isAmbiguous: false, known: [] }), kind: "code" };
   }
-  assert(task.role === "code" && unit !== null, `the model has no sample for ${task.role}`);
   if (ballot === "spoiled") return { kind: "spoiled", flag: "format", cause: `cause ${task.n}` };
-  const text = `${ballot} ${attempt}`;
+  if (task.role === "vote") return voteOn(task.patch, ballot !== "forA");
+  assert(task.role === "code" && unit !== null, `the model has no sample for ${task.role}`);
+  const text = `right ${attempt}`;
   const edits = [{ kind: "create", path: fileOf(unit), text }] as const;
-  return { kind: "code", key: ballot, edits, diff: `+${text}`, lines: 1, flags: [], warned: [] };
+  return { kind: "code", key: "right", edits, diff: `+${text}`, lines: 1, flags: [], warned: [] };
 }
 
-/** @param ballot what a sample of code says: `forA`, `forB` or `spoiled`. */
+/** @param ballot what a voter says: `forA` approves, `forB` objects, or it is `spoiled`. */
 export const agentsSaying = (ballot: string): Agents => ({
   models: ["trail"],
   sample: async (action) => answerTo(action, ballot),
-  async observe({ observing }) {
-    const of = observing.version?.key ?? todayKey;
-    return { of, cells: [{ script: 0, input: "f()", result: of }], suites: [] };
-  },
+  observe: async () => ({ of: todayKey, cells: [], suites: [] }),
   flag: () => [],
 });
 

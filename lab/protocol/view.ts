@@ -111,9 +111,10 @@ function unitOf({ run, pollAt }: LoadedRun, github: Hub, state: UnitState, i: nu
 
 function tallyOf({ phase }: UnitState): Values {
   const samples = phase.kind === "voting" ? phase.election.samples : [];
-  const said = samples.map(({ answer }) => (answer.kind === "code" ? answer.key : answer.kind));
-  const times = (ballot: string): number => said.filter((one) => one === ballot).length;
-  return { a: times("forA"), b: times("forB"), spoilt: times("spoiled") };
+  const votes = samples.flatMap(({ answer }) => (answer.kind === "vote" ? answer : []));
+  const b = votes.filter(({ objections }) => objections.length > 0).length;
+  const spoilt = samples.filter(({ answer, round }) => answer.kind === "spoiled" && round === b);
+  return { a: votes.length - b, b, spoilt: spoilt.length };
 }
 
 function gateOf(run: Run, i: number): Values {

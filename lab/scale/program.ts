@@ -5,6 +5,7 @@ import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { selectPaths, type Tree } from "../../src/core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 import { rowMark } from "../../src/languages/scripts.ts";
+import { probeOnce } from "../probing.ts";
 
 export interface Shape {
   readonly units: number;
@@ -27,8 +28,8 @@ export const testOf = (n: number, file: string): string =>
 const fenced = (text: string): string => `\`\`\`\n${text}\`\`\``;
 
 /** @param luck from 0 to 1: 3% of all replies are unreadable, and 5% of solutions are wrong. */
-export function replyTo({ about }: Prompt, shape: Shape, luck: number): string {
-  const { task, unit, part } = about;
+export function replyTo(prompt: Prompt, shape: Shape, luck: number): string {
+  const { task, unit, part } = prompt.about;
   const [n, file] = [Number(unit?.title.split(" ")[1]), unit?.files[0] ?? ""];
   if (luck < 0.03) return "I am not sure.";
   switch (task.role) {
@@ -42,17 +43,17 @@ export function replyTo({ about }: Prompt, shape: Shape, luck: number): string {
       return `@@ ${unit?.tests[0]} new\n${fenced(testOf(n, file))}`;
     case "code":
       return `@@ ${file} new\n${fenced(codeOf(n, luck > 0.95 ? n + 1 : n))}`;
-    case "repair":
-      return `@@ ${file} delete\n@@ ${file} new\n${fenced(codeOf(n))}`;
-    case "script":
-      return fenced(`import { add${n} } from "./${file}";\nshow(() => add${n}(0));\n`);
-    case "review":
-      return task.findings
-        .map((one, i) => {
-          const isWrong = one.kind === "case" || (one.kind === "result" && one.result !== `${n}`);
-          return isWrong ? `misses: ${i + 1} - it must add ${n}` : `asked: ${i + 1}`;
-        })
-        .join("\n");
+    case "examine": {
+      const probe = probeOnce(
+        prompt,
+        `import { add${n} } from "./${file}";\nshow(() => add${n}(0));`,
+      );
+      if (!task.versions[0]?.diff.includes(`x + ${n + 1}`)) return `${probe}ANSWER as it is`;
+      const edits = `@@ ${file} delete\n@@ ${file} new\n${fenced(codeOf(n))}`;
+      return `${probe}ANSWER anew\nfault: It added one too many.\n${edits}`;
+    }
+    case "vote":
+      return "ANSWER\napprove";
     default:
       return "ANSWER as it is";
   }

@@ -50,23 +50,21 @@ inline retried() {
   proceed()
 }
 
-/* election/stop-rule.ts: the further votes that the leader needs. */
-#define Most    (U.a > U.b -> U.a : U.b)
-#define Fewest  (U.a > U.b -> U.b : U.a)
-#define Lacking (Fewest == 0 -> UNANIMOUS - Most : LEAD - (Most - Fewest))
+/* election/decide.ts: the further approvals that the examined patch needs. */
+#define Lacking (LEAD + U.b - U.a)
 
 inline count(ballot) {
   if
   :: ballot == forA -> U.a++
-  :: ballot == forB -> U.b++
+  :: ballot == forB -> U.b++; U.spoilt = 0 /* the corrector dismisses it, and a new round begins */
   :: ballot == spoiled && Spoiling -> U.spoilt++
   :: ballot == spoiled && !Spoiling -> U.a++; lacksMargin[u] = 1
   fi;
   if
   :: Lacking <= 0 -> enter(elected)
-  :: Lacking > 0 && Most > 0 && !Margin -> lacksMargin[u] = 1; enter(elected)
+  :: Lacking > 0 && U.a > 0 && !Margin -> lacksMargin[u] = 1; enter(elected)
   :: else ->
-    if :: Lacking > SAMPLES - U.a - U.b - U.spoilt -> enter(blocked) :: else fi
+    if :: U.spoilt >= FAILURES -> enter(blocked) :: else fi
   fi
 }
 

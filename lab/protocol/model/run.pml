@@ -49,7 +49,7 @@ proctype engine() {
       if
       :: May(!up, restart, 0, 0)
       :: May(MayVote(Voter), vote, Voter, forA) /* A is what the first valid ballot says */
-      :: May(MayVote(Voter) && unit[Voter].a, vote, Voter, forB)
+      :: May(MayVote(Voter) && unit[Voter].a && !unit[Voter].b, vote, Voter, forB)
       :: May(MayVote(Voter), vote, Voter, spoiled)
       :: May(IsIdle && runDue || MayLaunch(0), begin, 0, 0)
       :: May(MayLaunch(1), begin, 1, 0)

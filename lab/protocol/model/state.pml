@@ -1,9 +1,8 @@
 /* The bounds, the protections and the variables. ../scene.ts gives the real run these settings. */
 
 #define ATTEMPTS  2  /* limits.attemptsMax */
-#define UNANIMOUS 2  /* vote.unanimous */
-#define LEAD      3  /* vote.lead */
-#define SAMPLES   5  /* vote.samplesMax */
+#define LEAD      2  /* vote.lead */
+#define FAILURES  3  /* spoiled ballots that end a round */
 #define STOPS     1  /* `/quorum stop` in a run */
 #define RETRIES   1  /* `/quorum retry` in a run */
 
@@ -58,7 +57,7 @@ mtype runDue; /* derived by dueActionsIn */
 typedef Unit {
   mtype stage = waiting;
   byte attempt = 1, attemptsMax = ATTEMPTS;
-  byte a, b, spoilt; /* votes for two behaviours, and spoiled ballots */
+  byte a, b, spoilt; /* approvals, objections, and the spoiled ballots of this round */
   byte verifiedOnto;
   byte head;         /* phase.push */
   mtype status;      /* the last reading of CI */

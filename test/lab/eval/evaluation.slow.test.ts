@@ -39,19 +39,19 @@ describe("the simulation", { timeout: slowMs }, () => {
     ]);
   });
 
-  it("lets agents that never err solve everything, despite harmless and unsteady results", () => {
-    const world = { sharedRegression: 0, harmless: 1, unsteady: 1, outdated: 1 };
+  it("lets agents that never err solve everything, despite harmless differences", () => {
+    const world = { sharedRegression: 0, harmless: 1, outdated: 1 };
     const { quorum, others } = evaluate(1, options(1, world));
     expect([quorum, ...others].map(({ solved }) => solved.share)).toEqual([1, 1, 1, 1]);
   });
 
-  it("repairs a regression that all agents share where a script shows it; sampling cannot", () => {
+  it("corrects a regression that all agents share where a probe shows it; sampling cannot", () => {
     const { quorum, others } = evaluate(1, options(1, { sharedRegression: 1, scriptHits: 1 }));
     expect(quorum.solved.share).toBe(1);
     expect(others.slice(1).map(({ wrong }) => wrong.share)).toEqual([1, 1]);
   });
 
-  it("counts a regression that was found and not repaired as asked", () => {
+  it("counts a regression that was found and not corrected as asked", () => {
     const ballots = { overlooks: 0, objects: 0, misleading: 0, wrongExample: 0 };
     const world = { ...ballots, sharedRegression: 1, scriptHits: 1, scriptHitsDifference: 1 };
     const { quorum } = evaluate(0.4, options(2, world));
@@ -63,11 +63,13 @@ describe("the simulation", { timeout: slowMs }, () => {
 describe("a weakened rule", { timeout: slowMs }, () => {
   let standard: number | undefined;
   it.each([
-    ["no scripts", { scripts: 0 }],
-    ["a single vote", { unanimous: 1, lead: 1, strataMin: 1 }],
-  ])("merges more wrong code with %s", (_, vote) => {
+    ["no probes", { scriptHits: 0, scriptHitsDifference: 0 }, {}],
+    ["a single vote", {}, { unanimous: 1, lead: 1, strataMin: 1 }],
+  ])("merges more wrong code with %s", (_, world, vote) => {
     standard ??= evaluate(0.6, options(25)).quorum.wrong.count;
-    expect(evaluate(0.6, options(25, {}, vote)).quorum.wrong.count).toBeGreaterThan(1.1 * standard);
+    expect(evaluate(0.6, options(25, world, vote)).quorum.wrong.count).toBeGreaterThan(
+      1.1 * standard,
+    );
   });
 });
 

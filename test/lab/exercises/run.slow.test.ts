@@ -73,15 +73,14 @@ it("draws each answer once", async () => {
   expect(asked[1]).toMatchObject(promptOf(digits, "code", 1));
 });
 
-/** Tests a negative number, and refuses the versions that fail it. */
+/** Tests a negative number, and objects to a patch that fails it. */
 const judge = modelOf(({ about: { task } }) => {
-  if (task.role === "script") return 'ANSWER\n```js\nshow("one", () => 1);\n```';
-  if (task.role === "amend") return "ANSWER as it is";
-  if (task.role === "review") {
-    const verdicts = task.findings.map(({ kind }, i) =>
-      kind === "case" ? `misses: ${i + 1} - the sign counts` : `fine: ${i + 1}`,
-    );
-    return `ANSWER\n${verdicts.join("\n")}`;
+  if (task.role === "vote") {
+    const objection = [
+      `setup: import { sumDigits } from "./${digits.path}";`,
+      `fault: The sign counts.\ncall: sumDigits(-12)\nshould: 3\nquote: ${digits.task}`,
+    ];
+    return `ANSWER\n${task.patch.diff.includes(signed) ? objection.join("\n") : "approve"}`;
   }
   const test = 'test("ignores the sign", () => assert.equal(sumDigits(-12), 3));';
   return `ANSWER\n@@ test/sumDigits.test.js append\n\`\`\`\n${test}\n\`\`\``;
