@@ -27,7 +27,7 @@ export const commands: Play = {
     ...usual,
     async sample(action, place, call) {
       const answer = await usual.sample(action, place, call);
-      if (answer.kind !== "code") return answer;
+      if (answer.kind !== "code" || action.task.role !== "code") return answer;
       if (action.unit === 1) {
         return { ...answer, edits: [{ kind: "create", path: testFile, text: "" }], newCases: [] };
       }

@@ -4,7 +4,7 @@ import { setImmediate } from "node:timers/promises";
 import { LRUCache } from "lru-cache";
 import { emptyElection, recordElectionEntry, type Election } from "../../core/election/election.ts";
 import type { Instant } from "../../core/kernel.ts";
-import { lostVoteText, scoreText } from "../../core/report/numbers.ts";
+import { electedText, lostVoteText } from "../../core/report/numbers.ts";
 import type { ElectionResult } from "../../core/run/event.ts";
 import { evolve, outcomeIn } from "../../core/run/evolve.ts";
 import type { StoredEvent } from "../../core/run/format1/event.ts";
@@ -230,7 +230,7 @@ function resultOf({ unit, outcome, of }: ElectionResult, run: Run): Poll["result
   if (defeat !== null) return lost(`the patch ${defeat}`);
   return {
     isElected: true,
-    words: "won" in outcome ? `elected ${scoreText(outcome.won)}` : "elected",
+    words: "won" in outcome ? electedText(outcome.won) : "elected",
   };
 }
 

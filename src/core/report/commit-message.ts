@@ -1,5 +1,7 @@
 // The message of a unit's commit: what it does, which requirements it serves, and its trailers.
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
+import { overruledPatch } from "../../features/decisions/run/listed.ts";
+import { requestForAnswers } from "../../features/final-pull-request/run/amendments.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { assert } from "../kernel.ts";
@@ -41,6 +43,7 @@ function laterSubject(run: Run, i: number): string | null {
   const { phase, pushedWon, evidence, ciEvidence } = run.units[i] ?? {};
   const won = phase?.kind === "elected" ? phase.won : null;
   if (!won || !pushedWon || won.diff === pushedWon.diff || isAmendment(run, i)) return null;
+  if (overruledPatch(run, i)) return requestForAnswers(run).title;
   if (openRounds(run, i).length > 0) return "Address review comments";
   return ciEvidence?.includes(evidence?.at(-1) ?? "") ? "Fix the failing checks" : null;
 }

@@ -30,8 +30,13 @@ export function utcTimeText(instant: Instant): string {
 }
 
 /** `3–1`: the votes for the winner and against it. Nobody votes on conformance tests. */
-export const scoreText = (won: Pick<Winner, "votes" | "runnerUp">): string =>
-  won.votes + won.runnerUp === 0 ? "unopposed" : `${won.votes}–${won.runnerUp}`;
+export function scoreText({ votes, runnerUp, examined }: Winner): string {
+  if (examined?.isVotedOn === false) return "not needed";
+  return votes + runnerUp === 0 ? "unopposed" : `${votes}–${runnerUp}`;
+}
+
+export const electedText = (won: Winner): string =>
+  `elected ${won.examined?.isVotedOn === false ? "without a vote" : scoreText(won)}`;
 
 /** Null unless the patch is only the best result of an election whose vote it lost. */
 export function lostVoteText(won: Winner): string | null {

@@ -156,6 +156,13 @@ describe("unusable answers", () => {
     });
   });
 
+  it("of examiners who fail their tries leave only a draft", () => {
+    const answer: World["answer"] = ({ role }) =>
+      role === "examine" ? spoiled("a test fails", "check") : undefined;
+    const cause = "no agent could correct the best solution: a test fails";
+    expect(play({ code: ["new"], answer }).end).toMatchObject({ cause, draft: "+new" });
+  });
+
   it("of voters approve nothing", () => {
     const { end } = play({ code: ["new side"], answer: spoiling("vote") });
     expect(end).toMatchObject({ cause: "too few usable votes: no form", draft: "+new side" });

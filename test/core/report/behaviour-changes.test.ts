@@ -201,7 +201,9 @@ it("leaves out whole sections of a body that is too long, and keeps what leads i
   };
   const elected = won({ changed, objections: lines, caught: lines, examined });
   const requirements = lines.flatMap((says) => story.requirements.map((one) => ({ ...one, says })));
-  const { body } = finalPull({ ...elected, requirements });
+  const planned = lines.flatMap((title) => elected.plan.units.map((one) => ({ ...one, title })));
+  const units = planned.flatMap((_, i) => elected.units[Math.min(i, 1)] ?? []);
+  const { body } = finalPull({ ...elected, requirements, units, plan: { units: planned } });
   expect(body.length).toBeLessThan(60_000);
   expect(body).toMatch(/Fixes #7[^]*Check these first[^]*\*\*8\. [^]*Faults found[^]*leaves out/u);
   expect(body.split("<details>").length).toBe(body.split("</details>").length);

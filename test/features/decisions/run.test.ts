@@ -1,7 +1,9 @@
 // Decisions keep their numbers, and can be overruled wherever a pull request lists them.
 import { describe, expect, it } from "vitest";
 import { commandRefusalOf } from "../../../src/core/report/command-replies.ts";
+import { commitMessage } from "../../../src/core/report/commit-message.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import { countElection } from "../../../src/core/run/unit/count.ts";
 import { disputedDecisions, listedDecisions } from "../../../src/features/decisions/run/listed.ts";
 import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
 import * as story from "../../core/report/story.ts";
@@ -17,6 +19,7 @@ import {
   passed,
   planOf,
   plus,
+  pulled,
   spoiled,
   stateOf,
   unit,
@@ -67,7 +70,7 @@ describe("an answer", () => {
   it("holds the gate until the new commit is green", () => {
     const passes = (run: Run) =>
       next(run, 0).some((one) => one.kind === "postGate" && one.conclusion === "success");
-    const revised = plus(working, revision(working, 0));
+    const revised = plus(working, revision(working, 0), pulled(0));
     const green = plus(revised, looked(0, commit("f"), "green"));
     expect([single(), working, revised, green].map(passes)).toEqual([true, false, false, true]);
   });
@@ -81,6 +84,11 @@ describe("an answer", () => {
     expect(readingsIn(plus(run, revision(run, 0)))).toEqual(readings);
   });
 
+  it("gets a commit that says what it is for", () => {
+    const elected = plus(working, revision(working, 0).slice(0, -1));
+    expect(commitMessage(elected, 0)).toMatch(/^Change the decisions that were overruled\n/u);
+  });
+
   it("that is delivered twice starts one round", () => {
     const read = readOverruling(single(), choice("1b"));
     expect(read?.ok && plus(working, read.value)).toBe(working);
@@ -91,10 +99,10 @@ describe("an answer", () => {
     const blocked = plus(working, failures);
     expect(stateOf(blocked, 0).phase.kind).toBe("blocked");
     expect(readingsIn(blocked)).toEqual([minute.says, even.says]);
-    expect(tasksIn(plus(blocked, { kind: "retried", at: 0, by: maintainer }))).toMatchObject(
-      revising,
-    );
-    expect(tasksIn(choose(blocked, "1: thirty days"))).toMatchObject(revising);
+    const retried = plus(blocked, { kind: "retried", at: 0, by: maintainer });
+    for (const run of [retried, choose(blocked, "1: thirty days")]) {
+      expect(countElection(run, 0)?.outcome).toMatchObject({ tasks: revising });
+    }
   });
 
   const sideBySide = propose(propose(opened(two), 0, { decisions: [minute] }), 1, {

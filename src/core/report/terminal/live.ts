@@ -22,7 +22,7 @@ import { resultText } from "../../verify/usable-test-command.ts";
 import { budgetText } from "../budget.ts";
 import { headlineOf } from "../headline.ts";
 import { flat } from "../markdown.ts";
-import { dollars, lostVoteText, many, scoreText } from "../numbers.ts";
+import { dollars, electedText, lostVoteText, many } from "../numbers.ts";
 import { replacedModelsText } from "../run-conditions.ts";
 import { sampleNames } from "../waits.ts";
 
@@ -426,7 +426,7 @@ function unitOutcome(run: Run, i: number, attempt: number): string {
   const defeat = lostVoteText(phase.won);
   if (defeat !== null) return defeat;
   const { length } = phase.won.changed;
-  return `elected ${scoreText(phase.won)}${length > 0 ? `, changes ${many(length, "call")}` : ""}`;
+  return `${electedText(phase.won)}${length > 0 ? `, changes ${many(length, "call")}` : ""}`;
 }
 
 // What a run is doing right now, between its events.

@@ -55,7 +55,9 @@ it("does not call a patch elected that lost its vote", async () => {
 });
 
 it("says why a small fix has no votes", async () => {
-  expect((await pageOf({ code: ["new"] })).text).toMatch(/Written by 2 agents.* needs none/);
+  expect((await pageOf({ code: ["new"] })).text).toMatch(
+    /Elected without a vote.* Written by 2 agents.* needs none/,
+  );
 });
 
 it("shows the revision after a maintainer's answer", async () => {
