@@ -49,7 +49,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "deaf to a missed bar",
-    seed: 32,
+    seed: 16,
     shows: /^the final pull request misses its bar, and nobody let it pass$/,
     follows: nothing,
   },
@@ -73,7 +73,7 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "push by force",
-    seed: 30,
+    seed: 12,
     shows: /^a person's commit on quorum\/\S+ was overwritten$/,
     follows: /^a person's .* was dropped$/,
   },
