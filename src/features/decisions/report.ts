@@ -68,6 +68,7 @@ function decisionText(decision: ListedDecision, i: number, style: Style): string
     style.bold(`${i + 1}. ${stands ? sentenceIn(style, says) : since}`),
     ...callText(decision, style),
     ...options,
+    ...(stands && decision.isDisputed ? ["Agents differed on this."] : []),
     ...(quote && stands
       ? [`The issue says only “${style.prose(quote.replace(/\.$/u, ""), 240)}”.`]
       : []),

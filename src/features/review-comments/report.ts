@@ -14,7 +14,8 @@ export function remarkReply(remark: Remark, outcome: RoundOutcome): string | nul
   // The status comment shows the effect of a command.
   if (remark.commandOn !== undefined && ["pushed", "blocked"].includes(outcome.kind)) return null;
   const note = outcome.notes[remark.key];
-  const quote = `> ${neutral(remark.by, 40)}: ${neutral(remark.text, 160)}`;
+  const said = remark.answers?.map(({ answer }) => answer).join(" ") ?? remark.text;
+  const quote = `> ${neutral(remark.by, 40)}: ${neutral(said, 160)}`;
   const parts = [
     !remark.thread && quote,
     note && sentence(note, 600),
