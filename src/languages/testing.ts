@@ -33,6 +33,8 @@ export interface Testing {
   readonly readable?: (line: string) => string;
   /** A line of output that explains no failure: a passed test, or a runner's own stack frame. */
   readonly noise?: RegExp;
+  /** The same for several lines, such as a report for machines. It has the flag `g`. */
+  readonly noiseBlock?: RegExp;
 }
 
 /** How GitHub's workflows set up and test the language. */

@@ -109,8 +109,10 @@ const noise = [
   ...supportedLanguages.flatMap((one) => one.testing.noise ?? []),
 ];
 
+const noiseBlocks = supportedLanguages.flatMap((one) => one.testing.noiseBlock ?? []);
+
 const withoutNoise = (text: string): string =>
-  readableLines(text)
+  readableLines(noiseBlocks.reduce((rest, block) => rest.replace(block, ""), text))
     .filter((line) => !noise.some((pattern) => pattern.test(line)))
     .join("\n");
 

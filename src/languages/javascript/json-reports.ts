@@ -62,14 +62,24 @@ const jestShape = z.object({
 });
 
 /** Vitest writes jest's format with the keys in another order. */
-const firstKeys = { jest: '{"numFailedTestSuites":', vitest: '{"numTotalTestSuites":' };
+const firstKeys = { jest: '"numFailedTestSuites":', vitest: '"numTotalTestSuites":' };
 
-/** Each report is one line. */
-export const jestDocuments = (lines: readonly string[], runner: keyof typeof firstKeys) =>
+/** Each report is one line, except that Vitest indents it before version 1. */
+export function jestDocuments(lines: readonly string[], runner: keyof typeof firstKeys) {
+  const start = `{${firstKeys[runner]}`;
+  const compact = lines
+    .filter((line) => line.includes(start))
+    .map((line) => line.slice(line.indexOf(start), line.lastIndexOf("}") + 1));
+  return [...compact, ...indentedReports(lines, `{\n  ${firstKeys[runner]}`)].map(jestDocument);
+}
+
+/** Only the last brace of an indented report starts a line. */
+const indentedReports = (lines: readonly string[], start: string): readonly string[] =>
   lines
-    .filter((line) => line.includes(firstKeys[runner]))
-    .map((line) => line.slice(line.indexOf(firstKeys[runner]), line.lastIndexOf("}") + 1))
-    .map(jestDocument);
+    .join("\n")
+    .split(start)
+    .slice(1)
+    .map((text) => start + text.slice(0, text.indexOf("\n}") + 2));
 
 function jestDocument(text: string): Document {
   const report = parseJson(jestShape, text);
@@ -116,13 +126,8 @@ const mochaLists = [
 ] as const;
 const mochaStart = '{\n  "stats": {\n    "suites":';
 
-/** Each report is indented, so only its last brace starts a line. */
 export const mochaDocuments = (lines: readonly string[]): readonly Document[] =>
-  lines
-    .join("\n")
-    .split(mochaStart)
-    .slice(1)
-    .map((text) => mochaDocument(mochaStart + text.slice(0, text.indexOf("\n}") + 2)));
+  indentedReports(lines, mochaStart).map(mochaDocument);
 
 function mochaDocument(text: string): Document {
   const report = parseJson(mochaShape, text);

@@ -116,6 +116,7 @@ export const testing: Testing = {
   fileNames: [/^tests?\.[cm]?[jt]sx?$/i],
   ambiguousNames: /^[^.]*\.[cm]?[jt]sx?$/,
   noise: /^\s*at .*(?:node:|node_modules)|\{"num\w+TestSuites":|^JSON report written/u,
+  noiseBlock: /^\{\n {2}"numTotalTestSuites":[^]*?(?:^\}|(?![^]))/gmu,
 };
 
 function withFailingTest(text: string): string | null {

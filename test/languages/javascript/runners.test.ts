@@ -62,6 +62,16 @@ it.each(["vitest-json", "jest-json", "mocha-json"])("%s is incomplete if cut or 
   expect(readReport(miscounted).complete).toBe(false);
 });
 
+it("reads the indented report of Vitest before version 1, and keeps it from agents", () => {
+  const compact = output("vitest-json");
+  const indented = compact.replace(/\{"numTotalTestSuites".*/u, (line) =>
+    JSON.stringify(JSON.parse(line), null, 2),
+  );
+  expect(readReport(indented.replace(/^.*↓.*$/gmu, ""))).toEqual(readReport(compact));
+  expect(readReport(indented.slice(0, -20)).complete).toBe(false);
+  expect(tailOf(indented)).toBe(tailOf(compact));
+});
+
 it("counts a file that does not load as a failed test, and keeps JSON from agents", () => {
   const text = output("vitest-unloaded");
   const [failure] = failuresOf(readFailures(readReport(text), text), "b.test.mjs");
