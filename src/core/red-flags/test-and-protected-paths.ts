@@ -5,18 +5,11 @@ import { patternsOf, supportedLanguages } from "../../languages/table.ts";
 import { memoizeByText } from "../kernel.ts";
 import { parseStoredPath, selectPaths, textAt, type Tree } from "../tree.ts";
 
-const testFolders = new Set([
-  "__mocks__",
-  "__snapshots__",
-  "__tests__",
-  "cypress",
-  "e2e",
-  "spec",
-  "specs",
-  "test",
-  "testdata",
-  "tests",
-]);
+const testFolders: readonly RegExp[] = [
+  /^_{0,2}tests?_{0,2}$/i,
+  /^(?:unit|integration|functional|acceptance|e2e)[_-]?tests$/i,
+  /^(?:__(?:mocks|snapshots|specs?)__|cypress|e2e|specs?|testdata)$/i,
+];
 
 const testNames: readonly RegExp[] = [
   /[._-](?:test|tests|spec|specs|e2e|cy|test-d|bench)\.[a-z]+$/i,
@@ -67,7 +60,7 @@ function isTestIn(path: string, tree?: Tree): boolean {
   const name = parts.pop() ?? "";
   if (tree && isCoqSpecification(path, tree)) return false;
   const inFolder = parts.some((part, n) => {
-    if (!testFolders.has(part.toLowerCase())) return false;
+    if (!testFolders.some((shape) => shape.test(part))) return false;
     return !tree || !/^specs?$/i.test(part) || holdsTests(tree, parts.slice(0, n + 1).join("/"));
   });
   if (inFolder) return true;

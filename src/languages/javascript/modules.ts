@@ -140,7 +140,7 @@ export const isCode = (path: string): boolean =>
   /(?<!\.d)\.[cm]?[jt]sx?$/u.test(path) && !/^\.quorum-|node_modules\//u.test(path);
 
 const isTest = (path: string): boolean =>
-  /(?:^|\/)(?:tests?|specs?|__tests?__)\/|(?:^|[/._-])(?:tests?|spec)\.\w+$/u.test(path);
+  /(?:^|\/)(?:_{0,2}tests?_{0,2}|specs?)\/|(?:^|[/._-])(?:tests?|spec)\.\w+$/u.test(path);
 
 const sourceEndings = [".js", ".ts", ".tsx", ".mjs", ".mts", ".cjs", ".cts", ".jsx"];
 const buildFolder =
