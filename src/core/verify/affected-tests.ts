@@ -350,23 +350,26 @@ interface TimedSuite {
 
 /** Tests that take this long are worth running in every try. */
 const tryMs = 5000;
-const tryShareMin = 1 / 5;
+const [tryShareMin, tryShareMax] = [1 / 5, 1 / 2];
+/** A part of a quick suite with so few files would take as long as all of it. */
+const undividedFilesMax = 4;
 
 /**
- * The existing test files to run between the whole suite on the base and that on the winner. Of a
- * quick suite, those are all that the change affects. In many libraries every test imports all of
- * the code, so of a slower suite they are the nearest fifth.
+ * The existing test files to run between the whole suite on the base and that on the winner. In
+ * many libraries every test imports all of the code, so they are only the nearest of those that the
+ * change affects: up to half of a quick suite, and a fifth of a slow one.
  * @param affected by imports; null where any may be.
  * @returns null for the whole suite; none where no test is near.
  */
 export function testsNear(
   change: ChangedTree,
   affected: readonly string[] | null,
-  { baseMs = 0, folder, names = [] }: TimedSuite,
+  { baseMs, folder, names = [] }: TimedSuite,
 ): readonly string[] | null {
-  if (baseMs <= tryMs) return affected;
+  if (baseMs === undefined) return affected;
   const { tree } = change;
   const all = suiteFilesIn(tree, folder);
+  if (baseMs <= tryMs && all.length <= undividedFilesMax) return affected;
   if (all.length === 0) return null;
   const reached = affected && new Set(affected);
   const ranked = rankByNearness(change, all, affected)
@@ -381,7 +384,7 @@ export function testsNear(
       charsIn(tree, [path]),
       (allChars * (byFile.get(path)?.length ?? 0)) / (names.length || 1),
     );
-  const charsMax = Math.max(tryShareMin, tryMs / baseMs) * allChars;
+  const charsMax = Math.min(tryShareMax, Math.max(tryShareMin, tryMs / baseMs)) * allChars;
   return firstThatFit(ranked, [], { all, tree, charsMax }, sizeOf);
 }
 

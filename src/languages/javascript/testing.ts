@@ -102,7 +102,7 @@ export const testing: Testing = {
   importsIn,
   standalonePaths: /[._](?:test|spec)\.[cm]?[jt]sx?$/,
   isStandalone: (path, text) =>
-    /\.[cm]?[jt]s$/u.test(path) &&
+    /\.[cm]?[jt]sx?$/u.test(path) &&
     (/^(?:describe|it|test)(?:\.\w+)*\(/mu.test(text) ||
       (importsRunner.test(text) && !exportsSomething.test(text))),
   namesStartWithFile: true,

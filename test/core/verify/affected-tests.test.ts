@@ -135,8 +135,10 @@ describe("the tests near a change", () => {
     return testsNear({ base, tree, changed: [pathOf(path)] }, affected, { baseMs, names });
   }
 
-  it("are all affected ones of a quick suite", () => {
-    expect([near(900, null), near(900, Object.keys(files))]).toEqual([null, Object.keys(files)]);
+  it("are the affected ones of a quick suite, up to half of it", () => {
+    const few = ["tests/test_1.py", "tests/test_2.py", "tests/test_3.py"];
+    expect([near(900, few), near(900, null)]).toEqual([few, ["tests/test_z.py"]]);
+    expect(near(900, Object.keys(files))).toHaveLength(5);
   });
 
   it("leave out a short file that generates most of the cases", () => {
@@ -150,4 +152,12 @@ describe("the tests near a change", () => {
     expect(near(60_000, null)).toEqual(["tests/test_z.py"]);
     expect(near(60_000, null, "NOTES.md")).toEqual([]);
   });
+});
+
+it("can leave out tests with JSX that are not named like tests", () => {
+  const tree = treeOf({
+    "test/box.tsx": 'test("a", f);',
+    "test/render.tsx": "export const a = 1;",
+  });
+  expect(caseFilesIn(tree)).toEqual(["test/box.tsx"]);
 });

@@ -5,9 +5,13 @@ import { assert } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import type { SandboxedContext } from "../../../src/engine/agents/assignment.ts";
+import { testFilesFor } from "../../../src/engine/agents/tests-of-a-try.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
+import { repository as sourcesOf, syntax } from "../../core/context/repository.ts";
 import { pathAt } from "../../core/patch/trees.ts";
+import { unit } from "../../core/run/facts.ts";
 import {
   agents,
   append,
@@ -15,6 +19,7 @@ import {
   coding,
   examining,
   imports,
+  patchOf,
   right,
   source,
   suite,
@@ -37,7 +42,10 @@ interface Circumstances extends SandboxJob {
 type Result = boolean | null | "crash";
 
 /** A suite of 20 seconds, with a slow file that imports nothing and others that import all. */
-function repository(resultOf: (title: string, run: Circumstances) => Result = () => true) {
+function repository(
+  resultOf: (title: string, run: Circumstances) => Result = () => true,
+  baseMs = 20_000,
+) {
   const jobs: Circumstances[] = [];
   async function runTests(job: SandboxJob) {
     const isFixed = textAt(job.tree, pathAt(source))?.includes("Math.sign") === true;
@@ -64,7 +72,7 @@ function repository(resultOf: (title: string, run: Circumstances) => Result = ()
   ]);
   const files = { ...Object.fromEntries(others), [slow]: 'test("waits", wait);\n' };
   const plain = workplace({ files });
-  const time = { baseMs: 20_000, limitMs: 600_000 };
+  const time = { baseMs, limitMs: 600_000 };
   const test = { command: "node --test", source: "", build: null, time };
   const counts = { passed: 11, failed: 0, skipped: 0 };
   const run = { ...plain.run, findings: { test, counts, red: [], lines: [], warnings: [] } };
@@ -174,4 +182,38 @@ it("runs the tests anew for `ANSWER again`, but not the whole suite on the base"
   const { answer, told } = await ask(place, solving, solution, "ANSWER again");
   expect(told).toEqual([expect.stringMatching(/Your new tests fail[^]*`ANSWER again`/u)]);
   expect([answer.kind, failuresLeft, wholeRuns()]).toEqual(["code", -1, 1]);
+});
+
+it("runs only a part of a quick suite for a change that imports cannot trace", async () => {
+  const { place, wholeRuns } = repository(() => true, 900);
+  const data = "@@ src/modes.json new\n```\n[]\n```\n";
+  const { answer } = await ask(place, solving, solution + data, "ANSWER as it is");
+  expect([answer.kind, wholeRuns()]).toEqual(["code", 1]);
+});
+
+function filesOfTry(tests: readonly string[], namedTests: readonly string[], state = {}) {
+  const { place } = repository();
+  const context: SandboxedContext = {
+    ...place,
+    run: { ...place.run, units: place.run.units.map((one) => ({ ...one, ...state })) },
+    index: 0,
+    unit: { ...unit("u1"), tests },
+    syntax,
+    room: 0,
+    read: async (_, make) => make(sourcesOf({})),
+  };
+  const after = treeAfterEdits(place.tree, patchOf(swap(right)).edits);
+  return testFilesFor(after, undefined, { ...context, namedTests });
+}
+
+it("adds the existing test files that the brief or the author names", async () => {
+  const near = (await filesOfTry([], [])) ?? [];
+  expect(await filesOfTry([slow], [])).toEqual([...near, slow]);
+  expect(await filesOfTry([], [`./${slow}::waits`, source, "none"])).toEqual([...near, slow]);
+});
+
+it("runs all tests in a later attempt only if tries have missed a failure", async () => {
+  const evidence = ["no solution won"];
+  expect(await filesOfTry([], [], { evidence })).toContain(suite);
+  expect(await filesOfTry([], [], { evidence, missed: { diff: "", attempt: 2 } })).toBeNull();
 });
