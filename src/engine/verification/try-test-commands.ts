@@ -6,6 +6,7 @@ import { withJunitFiles } from "../../core/test-output/junit.ts";
 import { withChanges } from "../../core/tree.ts";
 import {
   charsIn,
+  deletionsToNarrow,
   partWith,
   samplePart,
   suiteFilesIn,
@@ -272,6 +273,7 @@ async function tryInOrder(candidates: readonly TestCommand[], search: Search) {
     );
     if (isVerbose ? isSettled : !isWorthTrying(test, trials, search.settings)) continue;
     if (test.isSecondary && hasMainSuite(trials, search)) continue;
+    if (await staysRedWithBuild(trials.at(-1), test, search)) break;
     const trial = await tryCandidate(test, search);
     if ("kind" in trial) return trial;
     trials.push(trial);
@@ -283,6 +285,21 @@ async function tryInOrder(candidates: readonly TestCommand[], search: Search) {
     queue.splice(i + 1, 0, ...verbose);
   }
   return trials;
+}
+
+/** The files of a suite's red tests are enough to show that a build does not cure them. */
+async function staysRedWithBuild(last: Trial | undefined, next: TestCommand, search: Search) {
+  if (!last || !hasPassingTests(last) || !next.build || next.command !== last.test.command)
+    return false;
+  const [job, red] = [jobOf(next, search), namesWith(last.report, "failed")];
+  const deletions = deletionsToNarrow({ base: job.tree, tree: job.tree }, [], red, job.command);
+  if (deletions.length === 0) return false;
+  const part = { ...job, tree: withChanges(job.tree, deletions) };
+  const outcome = await (search.sandbox.probe?.(part) ?? search.sandbox.run(part));
+  if (outcome.kind !== "finished") return false;
+  const { complete, tests } = trialOf(next, outcome).report;
+  const isAsBefore = [...tests].every(([name, status]) => last.report.tests.get(name) === status);
+  return complete && isAsBefore && red.every((name) => tests.has(name));
 }
 
 /** Where no whole suite names its tests: most or a part of one, an exit code, or else the build. */

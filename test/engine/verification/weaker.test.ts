@@ -241,3 +241,24 @@ describe("the part for a change", () => {
     expect(filesFor(files, "b/cart.go", 1)).toEqual(["b/x_test.go", "b/y_test.go"]);
   });
 });
+
+it.each([
+  [false, 1],
+  [true, 2],
+])("repeats the suite with a build only if that cures a red test: %s", async (cures, runs) => {
+  const files = {
+    ...scripts({ test: "node --test", build: "tsc" }),
+    "test/a.test.js": 'test("adds", f);',
+    "test/b.test.js": 'test("reads", f);',
+  };
+  const isWhole = ({ tree }: SandboxJob) => tree.has(pathAt("test/a.test.js"));
+  const { test, jobs } = await inspected(files, (job) => {
+    const isCured = cures && Boolean(job.setup);
+    const rest = isWhole(job) ? "ok 2 - adds\n1..2" : "1..1";
+    return ended(
+      `TAP version 13\n${isCured ? "" : "not "}ok 1 - reads\n${rest}\n`,
+      isCured ? 0 : 1,
+    );
+  });
+  expect([Boolean(test?.build), jobs.filter(isWhole).length]).toEqual([cures, runs]);
+});
