@@ -1,6 +1,7 @@
 // The build that tests need although their script does not run it.
-import { textAt, type Tree } from "../../core/tree.ts";
+import { textAt, type Path, type Tree } from "../../core/tree.ts";
 import { entriesOf, field, hasFile, shellWord, stringsOf } from "../manifests.ts";
+import { moduleName } from "../testing.ts";
 import type { FoundCommand } from "../tooling.ts";
 import {
   localHeaders,
@@ -131,14 +132,18 @@ const importedName = /\b(?:from |require\(|import\()["']([^"'\n]{1,200})["']/gu;
 /**
  * Whether tests import build output: by its path, by their package's entry point, or through
  * another workspace. Without the build, they would fail or test a committed, older one.
+ * @param test where given, only the tests that this command runs count.
  */
-export function needsBuild(tree: Tree, { root, members }: Workspace): boolean {
+export function needsBuild(tree: Tree, workspace: Workspace, test?: FoundCommand): boolean {
+  const { root, members } = workspace;
   const paths = [...tree.keys()];
   const folders = new Set(paths.flatMap((path) => path.split("/").slice(0, -1)));
   const isOutput = (path: string): boolean => {
     const name = /^(?:\.\.?\/)*(dist|distribution|build|lib|out|cjs|esm)(?:\/|$)/u.exec(path)?.[1];
     return name !== undefined && (name === "dist" || !folders.has(name));
   };
+  // A test that is overlooked fails where output is missing, but passes on committed output.
+  const hasOutput = paths.some((path) => /(?:^|\/)dist\/[^.]/u.test(path) && !testFile.test(path));
   const built = [root, ...members].filter((one) => entryPoints(one).some(isOutput));
   const hasAliases = paths.some(
     (path) => runnerSettings.test(path) && aliases.test(textAt(tree, path) ?? ""),
@@ -148,15 +153,55 @@ export function needsBuild(tree: Tree, { root, members }: Workspace): boolean {
     if (/^\.\.[./]*$/u.test(name)) return built.length > 0;
     return name.startsWith(".") ? isOutput(name) : names.has(name);
   };
+  const tests = paths
+    .filter((path) => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path))
+    .filter((path) => !/perf|bench|fixture|example|test-d/u.test(path));
   return (
     hasFile(tree, "binding.gyp") ||
     members.some((one) => one.scripts.has("test") && one.dependencies.some(isBuilt)) ||
-    paths
-      .filter((path) => /\.[cm]?[jt]sx?$/u.test(path) && testFile.test(path))
-      .filter((path) => !/perf|bench|fixture|example|test-d/u.test(path))
-      .flatMap((path) => [...(textAt(tree, path) ?? "").matchAll(importedName)])
-      .some(([, name = ""]) => isBuilt(name))
+    (hasOutput || !test ? tests : loadedBy(test, tests, tree, workspace)).some((path) =>
+      importsOf(tree, path).some(isBuilt),
+    )
   );
+}
+
+const importsOf = (tree: Tree, path: Path): readonly string[] =>
+  Array.from((textAt(tree, path) ?? "").matchAll(importedName), ([, name = ""]) => name);
+
+/** The test files that a command names, with their helpers; all, unless each runner names some. */
+function loadedBy(
+  { command, shown = command }: FoundCommand,
+  tests: readonly Path[],
+  tree: Tree,
+  workspace: Workspace,
+): readonly Path[] {
+  if (workspace.members.length > 0 || /\bcd /u.test(command)) return tests;
+  const filesAt = (word: string): readonly Path[] => {
+    const start = word.replace(/^--[\w-]+=|["']/gu, "").replace(/^\.\/|[*?{[(].*$/gu, "");
+    return tests.filter((path) => path.startsWith(start));
+  };
+  const loaded = new Set<Path>();
+  for (const { kind, written } of stepsOf(shown, workspace)) {
+    if (kind === "check") continue;
+    const words = written.split(" ");
+    // A path after an option may be its value, such as a folder to exclude.
+    const targets = words.filter(
+      (word, i) => word.includes("/") && /^[^-]/u.test(words[i - 1] ?? ""),
+    );
+    const namesTests = targets.some((word) => word[0] !== "-" && filesAt(word).length > 0);
+    if (kind !== "runner" || !namesTests) return tests;
+    for (const path of words.flatMap(filesAt)) loaded.add(path);
+  }
+  const helpers = Map.groupBy(
+    tests.filter((path) => !/\.(?:test|spec)\.\w+$/u.test(path)),
+    (path) => moduleName(path),
+  );
+  // A set's iterator also visits what is added meanwhile.
+  for (const path of loaded) {
+    for (const name of importsOf(tree, path))
+      for (const helper of helpers.get(moduleName(name)) ?? []) loaded.add(helper);
+  }
+  return [...loaded];
 }
 
 function entryPoints({ manifest }: WorkspacePackage): readonly string[] {

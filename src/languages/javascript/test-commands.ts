@@ -50,12 +50,13 @@ export function testCandidates(
   const hinted = hints.flatMap(({ command, source }) => parts("hint", command, source));
   const build = buildOf(tree, workspace, manager);
   const needed = build && neededBuildOf(tree, workspace, manager);
-  const builds =
-    build !== null && needsBuild(tree, workspace)
+  const isOutputTested = build !== null && needsBuild(tree, workspace);
+  const buildsFor = (test: FoundCommand) =>
+    isOutputTested && needsBuild(tree, workspace, test)
       ? [needed?.build ?? build, build, null]
       : [null, build];
   const all = [...own, ...others.slice(0, 2), ...hinted.slice(0, 2)].flatMap((one) =>
-    one.build === null ? builds.map((step) => ({ ...one, build: step })) : [one],
+    one.build === null ? buildsFor(one).map((step) => ({ ...one, build: step })) : [one],
   );
   const keys = all.map((one) => `${one.build?.command}\n${one.command}`);
   const distinct = all.filter((_, i) => keys.indexOf(keys[i] ?? "") === i);
@@ -64,11 +65,15 @@ export function testCandidates(
     const beside = scriptBeside(
       tree,
       one,
-      builds.includes(one.build) ? one.build : null,
+      [build, needed?.build].includes(one.build) ? one.build : null,
       workspace,
       manager,
     );
-    const rest = build && needed?.build === one.build && { whole: build, steps: needed.others };
+    // What these tests do without is still built once, for the winner.
+    const isLeftOut = isOutputTested && one.build === null && buildsFor(one)[0] === null;
+    const rest = isLeftOut
+      ? { whole: build, steps: [] }
+      : build && needed?.build === one.build && { whole: build, steps: needed.others };
     const script = rest ? { whole: null, steps: [], ...beside, builds: rest } : beside;
     return {
       ...placed(one),

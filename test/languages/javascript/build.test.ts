@@ -42,3 +42,31 @@ it("keeps a build script that does more than build each workspace", () => {
   expect(buildsOf({}, { build: "npm run build -ws" })[0]).toBe("npm run build in p/util, p/lib");
   expect(buildsOf({}, { build: "node make.js && npm run build -ws" })[0]).toBe("npm run build");
 });
+
+function firstCandidateOf(test: string, files: Readonly<Record<string, string>>) {
+  const tree = treeOf({
+    "package.json": JSON.stringify({ scripts: { test, build: "gulp" } }),
+    "test/unit/a.test.js": 'import a from "../../src/a.js"; require("../help")',
+    "test/bundle/a.test.js": 'import a from "../../lib/a.js"',
+    ...files,
+  });
+  return testCandidates(tree, [])[0];
+}
+
+it.each([
+  ["mocha test/unit && eslint .", {}, false],
+  ["mocha './test/unit/**/*.js'", {}, false],
+  ["mocha", {}, true],
+  ["mocha test/unit test/bundle", {}, true],
+  ["mocha --ignore test/unit", {}, true],
+  ["mocha test/unit", { "test/help.js": 'require("../lib/a.js")' }, true],
+  ["mocha test/unit", { "dist/a.js": "" }, true],
+])("builds only for the tests that `%s` loads, beside %j", (test, files, isBuilt) => {
+  expect(firstCandidateOf(test, files)?.build !== null).toBe(isBuilt);
+});
+
+it("checks the winner with a build that only other tests need", () => {
+  expect(firstCandidateOf("mocha test/unit", {})?.script?.builds?.whole.command).toBe(
+    "npm run build",
+  );
+});
