@@ -139,6 +139,14 @@ export function workspaceContract(sandboxOf: () => Sandbox, isPossible = true, o
     expect((await agent.run("cat version")).output).toBe("edited\n");
   });
 
+  check("does not report a file that a command rewrites just as setup did", async (start) => {
+    const setup = "echo built > AUTHORS";
+    const agent = start({ AUTHORS: "old\n" }, { setup });
+    expect((await agent.run(setup)).changes).toEqual({});
+    expect((await agent.run("echo own > AUTHORS")).changes).toEqual({ AUTHORS: file("own\n") });
+    expect((await agent.run(setup)).changes).toEqual({ AUTHORS: file("old\n") });
+  });
+
   check("runs the command after a setup that fails or hangs, and says so", async (start) => {
     const failed = await start({}, { setup: "echo broken; exit 9" }).run("echo ran");
     expect(failed).toMatchObject({

@@ -180,6 +180,7 @@ export async function runCommand(
     endingOf(outcome, limitSeconds),
     isNew && hasRun ? "The workspace was made again: your edits stay, ignored files are gone." : "",
     listNote("Changed", changes, ({ path, entry }) => (entry ? path : `${path} (deleted)`)),
+    buildCall.test(command) && changes.some(({ path }) => draft.first.has(path)) ? buildAdvice : "",
     listNote("Undone", undone, (cause) => cause),
     listNote("Not kept", leftOut, ({ path, cause }) => `${path} (${cause})`),
   ].flatMap((note) => (note === "" ? [] : `[${note}]`));
@@ -189,6 +190,10 @@ export async function runCommand(
   const hasFailed = outcome.kind === "limit" || outcome.code !== 0;
   return { text: text || "[No output.]", hasFailed };
 }
+
+/** The sandbox knows what the tests' build rewrites, but nothing about another build. */
+const buildCall = /\b(?:p?npm|yarn|bun|make) (?:run )?build\b/u;
+const buildAdvice = "Restore with `git checkout` what the build rewrote regardless of your edits.";
 
 function endingOf(outcome: Exclude<SandboxOutcome, { kind: "unavailable" }>, seconds: number) {
   if (outcome.kind === "finished") return outcome.code === 0 ? "" : `Exit code ${outcome.code}.`;

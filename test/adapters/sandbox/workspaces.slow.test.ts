@@ -26,6 +26,15 @@ describe.skipIf(!isolates)(`a workspace${needsBubblewrap}`, { timeout: 180_000 }
   });
   afterAll(() => sandbox.close());
 
+  it("shows the agent's edits in git, and not what setup rewrites", async () => {
+    const files = { AUTHORS: "old\n", a: "old\n" };
+    const project = { ...projectWith(treeOf(files)), id: "a/rewritten" };
+    const setup = "echo built | tee AUTHORS >> a";
+    const workspace = { name: "rewritten", start: treeOf(files) };
+    const agent = agentIn(sandbox, { ...files, a: "edit\n" }, { project, workspace, setup });
+    expect((await agent.run("git status -s -uno")).output).toBe(" M a\n");
+  });
+
   it("has a git whose HEAD is the tree before the agent's first edit", async () => {
     const project = projectWith(treeOf({ a: "base\n", b: "b\n", gone: "" }));
     const files = { a: "start\n", b: "b\n", added: "needle\n" };

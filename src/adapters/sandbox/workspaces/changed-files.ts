@@ -53,6 +53,13 @@ export interface WorkspaceFiles {
   readonly held: Map<string, Entry | null>;
   /** Each file that is not ignored, as it was last seen. */
   readonly stamps: Map<string, string>;
+  /** The tree's files that `setup` rewrote. Its version stands for the original from then on. */
+  readonly rewritten: Map<string, Rewrite>;
+}
+
+interface Rewrite {
+  readonly original: Entry;
+  readonly built: Entry;
 }
 
 const busyMaxMs = 20;
@@ -299,12 +306,30 @@ const causes = {
 
 type LeftOut = FilesAfter["leftOut"][number];
 
+/** Remembers what `setup` made of these files, so that running it again changes nothing. */
+export async function recordRewritten(
+  { root, held, rewritten }: WorkspaceFiles,
+  touched: readonly TouchedFile[],
+): Promise<void> {
+  const pace = startPacing();
+  let bytesLeft = totalMaxMb * mebibyte;
+  for (const { path, found } of touched) {
+    await pace();
+    const original = held.get(path);
+    if (!original || !found) continue;
+    const built = readEntry(join(root, path), found, null, bytesLeft);
+    if (typeof built === "string" || hasSameBytes(built, original)) continue;
+    rewritten.set(path, { original, built });
+    bytesLeft -= found.size;
+  }
+}
+
 /**
  * What is left out is reported once. A new file then stays in the folder like an ignored one, and a
  * file of the tree is restored by the next sync.
  */
 export async function readChanges(
-  { root, held }: WorkspaceFiles,
+  { root, held, rewritten }: WorkspaceFiles,
   tree: Tree,
   touched: readonly TouchedFile[],
 ): Promise<Omit<FilesAfter, "isNew">> {
@@ -326,7 +351,8 @@ export async function readChanges(
     const isInSubmodule = submodules.some((folder) => `${name}/`.startsWith(folder));
     // The sandbox itself added this file to the tree.
     if (path !== null && old === undefined && held.has(name) && !isInSubmodule) continue;
-    const seen = found && readEntry(join(root, name), found, held.get(name), bytesLeft);
+    const read = found && readEntry(join(root, name), found, held.get(name), bytesLeft);
+    const seen = withoutRewrite(read, rewritten.get(name));
     if (typeof seen === "object" && seen !== null && hasSameBytes(seen, held.get(name))) continue;
     if (isInSubmodule) leaveOut(name, causes.submodule);
     else if (path === null || (!old && resolvePath(tree, name) !== name))
@@ -361,6 +387,11 @@ export async function readChanges(
     changes: [...changes.values()].sort(byPath),
     leftOut: shortenLeftOut(leftOut.sort(byPath)),
   };
+}
+
+function withoutRewrite(read: ReturnType<typeof readEntry> | null, rewrite: Rewrite | undefined) {
+  if (!rewrite || typeof read === "string" || !hasSameBytes(rewrite.built, read)) return read;
+  return { mode: rewrite.original.mode, content: toBytes(rewrite.original.content) };
 }
 
 const sizeOf = ({ found }: TouchedFile): number => found?.size ?? 0;

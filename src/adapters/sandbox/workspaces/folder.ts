@@ -5,6 +5,8 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Tree } from "../../../core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
+import { changesBetween } from "../../../engine/tree/merge.ts";
+import { shellWord } from "../../../languages/manifests.ts";
 import { insideGit } from "../bubblewrap.ts";
 import { bytesIn, entriesIn, revealFolders } from "../folders.ts";
 import type { HostUser, KeptFolders, Provision } from "../provision.ts";
@@ -14,6 +16,7 @@ import {
   hasSameBytes,
   litterPatterns,
   readChanges,
+  recordRewritten,
   restoreAccess,
   scanFiles,
   syncFiles,
@@ -68,7 +71,13 @@ export function makeWorkspaceFolder(site: WorkspaceSite): WorkspaceFolder {
     mkdirSync(join(top, name), { mode: 0o700 });
     if (site.owner) lchownSync(join(top, name), site.owner.uid, site.owner.gid);
   }
-  const files = { root: join(top, "tree"), owner: site.owner, held: new Map(), stamps: new Map() };
+  const files = {
+    root: join(top, "tree"),
+    owner: site.owner,
+    held: new Map(),
+    stamps: new Map(),
+    rewritten: new Map(),
+  };
   const state = { layers: "none", bytes: 0, bytesMax: 0, isUsable: true, isNew: true } as const;
   return { top, files, built: new Set(), ...state };
 }
@@ -196,11 +205,22 @@ async function runSetup(visit: Visit): Promise<string> {
   folder.bytesMax = folder.bytes + shareBytes(site);
   if (!job.setup) return "";
   // It runs as in a test job, so not in the agents' shell.
-  const { workspace: _, ...plain } = job;
+  const { workspace, ...plain } = job;
   const outcome = await runWatched(visit, { ...plain, command: job.setup });
   const tracked = foldersOf(folder.files.held.keys());
-  for (const { path } of await scan(visit)) {
+  const touched = await scan(visit);
+  for (const { path } of touched) {
     if (!folder.files.held.has(path)) folder.built.add(topmostNew(path, tracked));
+  }
+  // A generator's folder has no name, and everything that its command writes is reported.
+  if (workspace?.name) {
+    const edits = changesBetween(workspace.start ?? job.tree, job.tree);
+    const edited = new Set<string>(edits.map(({ path }) => path));
+    await recordRewritten(
+      folder.files,
+      touched.filter(({ path }) => !edited.has(path)),
+    );
+    await commitRewritten(visit);
   }
   if (outcome.kind === "finished" && outcome.code === 0) return "";
   const how =
@@ -209,6 +229,16 @@ async function runSetup(visit: Visit): Promise<string> {
       : `failed with exit code ${outcome.code}`;
   const end = outcome.output.slice(-setupOutputCharsMax).trimEnd();
   return `[The setup command ${how}. Its output ends with:]\n${end}\n[Your command's output:]\n`;
+}
+
+/** Keeps the work of `setup` out of the agent's `git diff`. If git fails, that only shows more. */
+async function commitRewritten(visit: Visit): Promise<void> {
+  const paths = [...visit.folder.files.rewritten.keys()].map(shellWord).join(" ");
+  const script = `git update-index -- ${paths} &&
+    git -c core.hooksPath=/dev/null commit --quiet --message 'Build output'`;
+  if (paths === "" || refuseCommand(script)) return;
+  const outcome = await launch(visit, script, "none");
+  if (outcome.kind === "unavailable") throw new Unavailable(outcome);
 }
 
 /** Many systems lack `python`. Scripts do not inherit a function, so they run as in a test job. */
