@@ -26,4 +26,4 @@ longSuite: >-
 
 setAside: >-
   These test files hang or crash on today's code and are never run, so put no tests there:
-  {{files}}.
+  {{files}}. Your shell has them only in Git's history.

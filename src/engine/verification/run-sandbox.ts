@@ -189,9 +189,17 @@ export function openRunSandboxes(
       },
       async shell(name, tree, text, start) {
         if (sandbox === null) throw noSandboxError();
-        const workspace = { name, start, mayLackEdits: true };
-        const job = { ...(await shared(tree)), command: text, workspace };
-        return runJob(sandbox, { ...job, limitMs: commandMs });
+        // The test command must work in a workspace as it does in a test job.
+        const workspace = {
+          name,
+          start: start && withoutSetAside(start, test),
+          mayLackEdits: true,
+        };
+        const job = { ...(await shared(withoutSetAside(tree, test))), command: text, workspace };
+        return leaveOutSetAside(
+          await runJob(sandbox, { ...job, limitMs: commandMs }),
+          test?.setAside,
+        );
       },
       release: async (workspace) => sandbox?.release?.(workspace),
       async generate({ isBase, time = 1, ...job }) {
@@ -212,6 +220,17 @@ export function openRunSandboxes(
       },
     };
   };
+}
+
+/** A workspace lacks these files, so a command that appends to one would replace all its tests. */
+function leaveOutSetAside(outcome: SandboxOutcome, setAside?: readonly string[]): SandboxOutcome {
+  if (!setAside || outcome.kind === "unavailable" || !outcome.files) return outcome;
+  const { changes = [], refused = [] } = Object.groupBy(outcome.files.changes, ({ path }) =>
+    setAside.includes(path) ? "refused" : "changes",
+  );
+  const cause = "it is set aside, and never run";
+  const leftOut = [...outcome.files.leftOut, ...refused.map(({ path }) => ({ path, cause }))];
+  return { ...outcome, files: { ...outcome.files, changes, leftOut } };
 }
 
 /** Where the whole suite is too long, its sample stands in for it. */

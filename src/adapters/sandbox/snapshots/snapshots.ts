@@ -249,7 +249,11 @@ function startWorkspace(request: Request, snapshot: Snapshot): [SandboxJob, Prov
   const { job, base, changes } = request;
   const { isWhole, rewritten, folder } = snapshot;
   const { start = job.tree, mayLackEdits } = job.workspace ?? {};
-  const unbuilt = mayLackEdits && changes.length > 0 ? changesBetween(base, start) : changes;
+  // Test files that are set aside call for a new build only if it would have output of them.
+  const affectsBuild = ({ path, entry }: Change): boolean =>
+    entry !== null || snapshot.emitsTests || !isTestPath(path, base);
+  const unbuilt =
+    mayLackEdits && changes.length > 0 ? changesBetween(base, start).filter(affectsBuild) : changes;
   const paths = rewritten
     .filter((path) => !changes.some((one) => one.path === path))
     .map((path) => shellWord(`./${path}`))
