@@ -28,6 +28,7 @@ import { isAuxiliary } from "./vendored-files.ts";
 import { openView, takeFitting, type ExcerptView } from "./view.ts";
 
 const filesMax = 10;
+const wholeFilesMax = 4;
 const symbolsMax = 8;
 /** With less room, a symbol that is not among the two likeliest is shown whole or not at all. */
 const excerptCharsMin = 2400;
@@ -41,15 +42,15 @@ const outsideWeight = 0.1;
 /**
  * @param words the issue, its title on the first line.
  * @param folder of a project: files elsewhere count less, unless the issue names them.
- * @param onlyNamed shows only symbols that the issue names, or that use a name from it; outlines
- * remain.
+ * @param hasShell the agent reads files itself, and would read again one of which it got fragments.
+ * It is shown the likeliest files whole where they fit, and otherwise only outlines.
  * @returns at most `charsMax` of text, and up to 10 source files, the likeliest first.
  */
 export function repositoryOverview(
   sources: Sources,
   words: string,
   charsMax: number,
-  { folder = "", onlyNamed = false } = {},
+  { folder = "", hasShell = false } = {},
 ): { readonly text: string; readonly paths: readonly string[] } {
   const query = withoutFillerWords(`${words.split("\n", 1).join("")}\n${words}`);
   const weight = (path: string) =>
@@ -64,8 +65,15 @@ export function repositoryOverview(
   const paths = ordered.map(({ path }) => path);
   const map = mapOf(sources, paths, charsMax * 0.08);
   const view = openView(charsMax - map.length - 1);
-  const outlined = new Set(symbols.length > 0 ? symbols.map(({ file }) => file) : ordered);
-  for (const file of [...outlined].slice(0, 4)) {
+  const documents = namedDocuments(sources, words);
+  const meant = hasShell ? [...filesMeant(files, symbols, words), ...documents] : [];
+  // A tenth of the room is kept for outlines and the names of tests.
+  const whole = meant.filter((file) => view.add(file, [file], view.room() - charsMax * 0.1));
+  const outlined = new Set([
+    ...meant,
+    ...(symbols.length > 0 ? symbols.map(({ file }) => file) : ordered),
+  ]);
+  for (const file of [...outlined].filter((one) => !whole.includes(one)).slice(0, 4)) {
     view.note(outlineOf(file, query, (charsMax * 0.14) / Math.min(4, outlined.size + 1)));
   }
   const others = files.filter(
@@ -79,22 +87,29 @@ export function repositoryOverview(
   for (const file of likelyTests(sources, scores, symbols)) {
     view.note(testNames(file, query, charsMax * 0.035));
   }
-  for (const file of namedDocuments(sources, words)) {
-    addRelevant(view, file, file, query, view.room() / 4);
-  }
-  if (onlyNamed) {
-    addBodies(
-      view,
-      symbols.filter(({ isNamed }) => isNamed),
-      query,
-    );
-  } else {
+  if (!hasShell) {
+    for (const file of documents) addRelevant(view, file, file, query, view.room() / 4);
     addCalled(view, addBodies(view, symbols, query), sources, charsMax * 0.12);
     for (const file of symbols.length === 0 ? ordered.slice(0, 2) : []) {
       addRelevant(view, file, file, query, view.room() / 2);
     }
   }
   return { text: [map, view.text()].filter(Boolean).join("\n"), paths };
+}
+
+/** The files that the issue names, the clear favourite, and those with a symbol that it names. */
+function filesMeant(
+  files: readonly ScoredFile[],
+  symbols: readonly LikelySymbol[],
+  words: string,
+): readonly SourceFile[] {
+  const said = words.match(/[\w./-]{0,200}\w/g) ?? [];
+  const named = files.filter(({ file }) =>
+    said.some((word) => `/${file.path}`.endsWith(`/${word}`) || word.endsWith(`/${file.path}`)),
+  );
+  const favourite = files.slice(0, 1).filter(({ score }) => score > 2 * (files[1]?.score ?? 0));
+  const all = [...named, ...favourite, ...symbols.filter(({ isNamed }) => isNamed)];
+  return [...new Set(all.map(({ file }) => file))].slice(0, wholeFilesMax);
 }
 
 type Scores = ReadonlyMap<string, number>;

@@ -89,10 +89,15 @@ export async function briefAssignment(
   const bounds = { ...boundsOf(context), ...moduleBounds(context) };
   const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : bounds.issue;
   const { text, paths } = await read(tree, (sources) =>
-    repositoryOverview(sources, words, codeCharsFor(context, 10_000), {
-      folder: context.run.started.project?.path,
-      onlyNamed: searchesItself(context),
-    }),
+    repositoryOverview(
+      sources,
+      words,
+      codeCharsFor(context, searchesItself(context) ? 24_000 : 10_000),
+      {
+        folder: context.run.started.project?.path,
+        hasShell: searchesItself(context),
+      },
+    ),
   );
   const harness = sandbox && harnessFor(tree, paths);
   const contracts = bounds.given.length === 0 && offersContracts(bounds.issue, paths, context);

@@ -12,14 +12,22 @@ it("shows the named symbol, its outline and its tests, but no benchmark", () => 
   expect(text).not.toMatch(/bench|step1/);
 });
 
-it("leaves guessed code out for an agent that can search", () => {
-  const [named, guessed] = [
-    "`total` is wrong",
-    "The cart's sum is wrong: the total is too low",
-  ].map((issue) => repositoryOverview(shop, `Bug\n${issue}`, 10_000, { onlyNamed: true }).text);
-  expect(named).toContain(total);
-  expect(guessed).toContain("Outline of src/cart.js");
-  expect(guessed).not.toContain(total);
+it.each(["`total` is wrong", "See cart.js"])(
+  "shows a shell's user the whole file for: %s",
+  (issue) => {
+    const cart = `import "./tax.js";\n${rows(250, (i) => `const rate${i} = ${i};`)}${total}`;
+    const sources = repository({ "src/cart.js": cart, "src/tax.js": "export const vat = 2;\n" });
+    const [wide, narrow] = [10_000, 4000].map(
+      (chars) => repositoryOverview(sources, `Bug\n${issue}`, chars, { hasShell: true }).text,
+    );
+    expect(wide).toContain(cart.trim());
+    expect(wide).not.toMatch(/vat = 2|Outline of src\/cart/);
+    expect(narrow).toContain("Outline of src/cart.js");
+    expect(narrow).not.toContain("--- ");
+  },
+);
+
+it("shows guessed code to an agent without a shell", () => {
   expect(repositoryOverview(shop, "Bug\nthe total is too low", 10_000).text).toContain(total);
 });
 
@@ -31,7 +39,7 @@ it("shows the code that uses an option of the issue, though a longer function is
       "function address(url, options) {\n  url.search = options.queryPairs;\n}\n",
   });
   const issue = "queryPairs drops the query\n`client.create()` with `queryPairs` loses it.";
-  const { text } = repositoryOverview(sources, issue, 6000, { onlyNamed: true });
+  const { text } = repositoryOverview(sources, issue, 6000);
   expect(text).toContain("url.search = options.queryPairs;");
 });
 
