@@ -1,6 +1,7 @@
 // The assignments of proposing a brief and of approving briefs: for a run, a part, or a unit that
 // failed. A proposed brief is tried on today's code.
 import { isSlip } from "../../core/comparison/script-output.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
 import { briefMistakes, type BriefBounds } from "../../core/brief/checks-before-ballot.ts";
 import {
@@ -50,6 +51,8 @@ import { outlineSections, specScopeOf } from "../../features/specification/run.t
 import { wholeNote } from "../../features/whole-program/prompts.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { isInFolder } from "../../languages/manifests.ts";
+import type { Harness } from "../../languages/scripts.ts";
+import { languageOf } from "../../languages/table.ts";
 import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
 import {
@@ -325,8 +328,8 @@ type ChangeBrief = Extract<Brief, { readonly kind: "change" }>;
  * @returns the brief with today's result in each example and without those that did not run, and
  * what its author should look at again.
  */
-async function tryBrief(brief: ChangeBrief, place: Workplace) {
-  const { tree, sandbox } = place;
+async function tryBrief(brief: ChangeBrief, place: AgentContext) {
+  const { tree, sandbox, syntax } = place;
   const doubts = [
     ...(await doubtOutdatedTests(brief, place)),
     ...(await doubtGenerators(brief.units, place)),
@@ -339,12 +342,14 @@ async function tryBrief(brief: ChangeBrief, place: Workplace) {
     if (sandbox === null || harness === null || script === "") continue;
     const { rows, noise } = await runProbe({ harness, script }, { tree, sandbox });
     if (rows.length < own.length) doubts.push(`Not all examples ran:\n${noise}`);
-    own.forEach(({ id, kind }, i) => {
+    own.forEach(({ id, kind, example }, i) => {
       const row = rows[i];
       if (!row) return;
       const unrun = kind === "stays" ? isSlip(row.result) : staysMissing(row.result, unit, tree);
-      // Only its author can tell a mistyped call from code that throws this error.
-      const unparsed = /^throws SyntaxError|^does not compile: syntax/u.test(row.result);
+      const unparsed =
+        row.result.startsWith("does not compile: syntax") ||
+        (row.result.startsWith("throws SyntaxError") &&
+          !isWellFormed(example?.call ?? "", harness, unit, syntax));
       if (unrun || unparsed) doubts.push(`${row.input} gives ${row.result}`);
       if (!unrun) results.set(id, clipText(row.result, 600));
     });
@@ -367,6 +372,14 @@ async function tryBrief(brief: ChangeBrief, place: Workplace) {
     doubts.push(prompts("holdsAlready"));
   }
   return { brief: { ...brief, requirements }, doubts };
+}
+
+/** Tells a mistyped call from one of a parser, which throws the same error for its input. */
+function isWellFormed(call: string, harness: Harness, unit: Unit, syntax: Syntax): boolean {
+  const language = pathsOf(unit)
+    .map(languageOf)
+    .find((one) => one === harness.language.toLowerCase());
+  return language ? syntax.parse(language, call)?.errors.length === 0 : false;
 }
 
 /** Whether a result lacks a name or a module that the unit neither mentions nor creates. */

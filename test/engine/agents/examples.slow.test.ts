@@ -104,6 +104,14 @@ describe.skipIf(!isolates)("a brief", () => {
     expect(told).toEqual([containing("SyntaxError")]);
   });
 
+  it("keeps a call for which a parser throws its own SyntaxError", async () => {
+    const text = brief.replace("round(-2.5)", 'round(JSON.parse("{"))');
+    expect(await ask(place, briefing, text)).toMatchObject({
+      answer: { brief: { requirements: [{ example: { today: containing("SyntaxError") } }, {}] } },
+      told: [],
+    });
+  });
+
   it("keeps the example of a module that it creates", async () => {
     const text = brief.replaceAll(source, "src/new.mjs").replace(/stays:[^]*/u, "");
     const requirements = [{ example: { today: containing("new.mjs") } }];
