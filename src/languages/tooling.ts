@@ -115,7 +115,7 @@ export interface TestScript {
   readonly whole: FoundCommand | null;
   /** Its commands other than test runners and their build. */
   readonly steps: readonly FoundCommand[];
-  /** Where tests need less than the whole build: that build, and one for each workspace left out. */
+  /** If tests need less than the whole build: that build, and one for each workspace left out. */
   readonly builds?: {
     readonly whole: FoundCommand;
     readonly steps: readonly (FoundCommand & { readonly folder: string })[];
