@@ -1,5 +1,5 @@
 // Formats money, durations, times of day and votes.
-import { regressionFlag, unmetFlag, type Winner } from "../election/outcome.ts";
+import type { Winner } from "../election/outcome.ts";
 import type { Instant } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
 
@@ -37,12 +37,6 @@ export function scoreText({ votes, runnerUp, examined }: Winner): string {
 
 export const electedText = (won: Winner): string =>
   `elected ${won.examined?.isVotedOn === false ? "without a vote" : scoreText(won)}`;
-
-/** Null unless the patch is only the best result of an election whose vote it lost. */
-export function lostVoteText(won: Winner): string | null {
-  const isLost = won.flags.some((flag) => flag === regressionFlag || flag === unmetFlag);
-  return isLost && won.examined ? `did not win its vote (${scoreText(won)})` : null;
-}
 
 /** `1 unit`, `3 units`. */
 export const many = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? "" : "s"}`;

@@ -232,11 +232,12 @@ function solutionRows(election: Election): readonly Html[] {
   return distinctPatches(solutions).map(({ key, lines, summary, suite, diff: text }, i) => {
     const authors = solutions.filter((one) => one.key === key).length;
     const worse = comparison?.worse.find((one) => one.key === key);
+    const tests = suite?.cases[0] && many(suite.cases.length, "new test");
     const tone = key === taken ? "good" : worse ? "bad" : "busy";
     return markup`<li id="version-${key}"><div class="spread">
 <h3 class="beside">${mark(tone, letterOf(i))}Version ${key.slice(-7)}</h3>
 ${key === taken && pill("good", "Taken")}</div>
-${facts(`Written by ${many(authors, "agent")}`, suite?.cases[0] && many(suite.cases.length, "new test"))}
+${facts(`Written by ${many(authors, "agent")}`, tests)}
 ${summary && markup`<p>${prose(summary)}</p>`}
 ${worse && markup`<p><b class="bad">Worse:</b> ${prose(worse.line)}</p>`}
 ${details(`diff-${key}`, many(lines, "changed line"), diff(text))}</li>`;
@@ -287,7 +288,8 @@ ${facts(
   comparison.differences > 0 && `The solutions differ in ${comparison.differences}`,
 )}
 ${claims}
-${isCorrected && details(`${id}-diff`, many(answer.lines, "changed line"), diff(answer.diff))}</li>`;
+${isCorrected && details(`${id}-diff`, many(answer.lines, "changed line"), diff(answer.diff))}
+</li>`;
   return [row];
 }
 

@@ -11,6 +11,7 @@ import { isRemarkEvent } from "../../../features/review-comments/run/rounds.ts";
 import { isBranchVersion } from "../../../features/whole-program/model/conformance-round.ts";
 import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
 import type { Examination } from "../../election/examination.ts";
+import { regressionFlag, unmetFlag, type Winner } from "../../election/outcome.ts";
 import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isCommand } from "../../run/commands.ts";
@@ -22,7 +23,7 @@ import { resultText } from "../../verify/usable-test-command.ts";
 import { budgetText } from "../budget.ts";
 import { headlineOf } from "../headline.ts";
 import { flat } from "../markdown.ts";
-import { dollars, electedText, lostVoteText, many } from "../numbers.ts";
+import { dollars, electedText, many, scoreText } from "../numbers.ts";
 import { replacedModelsText } from "../run-conditions.ts";
 import { sampleNames } from "../waits.ts";
 
@@ -354,6 +355,12 @@ function redPart({ red, redCases, cases }: AnswerOf<"tests">): string {
   if (redCases === 0) return "; a changed test is red on today's code";
   const some = redCases === cases.length ? "" : `${redCases ?? "some"} of them `;
   return `, ${some}red on today's code`;
+}
+
+/** Null unless the patch is only the best result of an election whose vote it lost. */
+export function lostVoteText(won: Winner): string | null {
+  const isLost = won.flags.some((flag) => flag === regressionFlag || flag === unmetFlag);
+  return isLost && won.examined ? `did not win its vote (${scoreText(won)})` : null;
 }
 
 function examinationSummary({ taken, isCorrected, faults, decisions }: Examination): string {
