@@ -4,7 +4,6 @@ import {
   callKey,
   callsNewCode,
   isCode,
-  isDirectCall,
   openNewOptions,
   setupFor,
   wholeSetupFor,
@@ -74,32 +73,19 @@ it.each([
       'people.add("Ada");',
       "function groups(column) {\n  return groupBy(people, column);\n}",
     ],
-    false,
   ],
-  ['groupBy([], "people").groups', javascript, [], true],
+  ['groupBy([], "people").groups', javascript, []],
   [
     "an empty table",
     javascript,
     ["const unused = 1;", 'show("an empty table", () => {\n  return groupBy([], unused);\n});'],
-    false,
   ],
-  ["people in a loop", javascript, [], false],
-  [
-    "put(1)",
-    python,
-    ["def put(*rows):\n    table = [list(rows)]\n\n    return tabulate(table)"],
-    false,
-  ],
-  ["tabulate(rows)", python, ["rows = [1, 2]"], true],
-  [
-    'put("a")',
-    go,
-    ["out := p.New()", "put := func(s string) string {\n\treturn out.Put(s)\n}"],
-    false,
-  ],
-])("finds what %s needs, and whether it is a direct call", (label, script, setup, isDirect) => {
+  ["people in a loop", javascript, []],
+  ["put(1)", python, ["def put(*rows):\n    table = [list(rows)]\n\n    return tabulate(table)"]],
+  ["tabulate(rows)", python, ["rows = [1, 2]"]],
+  ['put("a")', go, ["out := p.New()", "put := func(s string) string {\n\treturn out.Put(s)\n}"]],
+])("finds what %s needs", (label, script, setup) => {
   expect(setupFor(label, script)).toEqual(setup);
-  expect(isDirectCall(label, script)).toBe(isDirect);
 });
 
 it("takes spellings of one call for the same, and spaces in a string for a difference", () => {
@@ -143,7 +129,6 @@ it.each([
   ["curl localhost:8000 #2", ["node a.js &", "curl localhost:8000", "curl -d a localhost:8000"]],
 ])("gives what repeats the shell row %s", (label, setup) => {
   expect(setupFor(label, shell)).toEqual(["cat >in <<'END'\nit's\nEND", ...setup]);
-  expect(isDirectCall(label, shell)).toBe(true);
 });
 
 it("gives a row that runs by itself the imports that it uses, and no others", () => {
@@ -172,9 +157,4 @@ it.each([
   const description = "Add `wordMatch` and `--every-word`, keep `limit`; `planned` comes later.";
   const diff = ' use(planned);\n+use(limit, wordMatch, total, "--every-word"); // planned';
   expect(openNewOptions(base, description, diff)(call)).toBe(option);
-});
-
-it("takes a Go row of several statements for a call that can be pasted", () => {
-  const row = "func() any { m := p.New(); m.Put(1); return m }";
-  expect(isDirectCall(`${row}()`, `show(${row})`)).toBe(true);
 });
