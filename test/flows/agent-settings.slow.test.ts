@@ -47,9 +47,10 @@ it("each role is served by the model that the settings name for it", async () =>
     "approval large",
     "brief large",
     "code small",
-    "review large",
+    "examine small",
     "tests large",
     "tests small",
+    "vote large",
   ]);
   expect(status).toContain("Ignored `roles.tests`: this run's models are `small`, `large`.");
 });
@@ -60,8 +61,9 @@ it("another model answers when the model of a role is down", async () => {
     "approval small",
     "brief small",
     "code small",
-    "review small",
+    "examine small",
     "tests small",
+    "vote small",
   ]);
 });
 

@@ -76,7 +76,8 @@ it.each(["overrules", "approves"])("holds a disputed one until a person %s it", 
   const s = await decided(intoBase, true);
   await s.says("agents differ on a decision");
   await s.pass(3 * minute);
-  expect((await s.pull())?.merged_at).toBeNull();
+  const body = expect.stringContaining("Agents differed on this.");
+  expect(await s.pull()).toMatchObject({ merged_at: null, body });
   if (act === "overrules") await s.choose("1b");
   else await s.admin.review(name, "ann", 2, "APPROVE", "");
   await s.says("done ·");

@@ -79,7 +79,7 @@ it.skipIf(!isolates)(
     expect(await s.files(pull?.head.sha ?? "")).toContain(`changelog.d/${issue}.feature.md`);
     for (const text of [
       "- [x] Tests added\n- [x] Changelog updated\n- [ ] Benchmarked",
-      "from 2 solutions (1 distinct version)",
+      "An examiner held 2 solutions against the issue",
       "- Documentation: changelog entry, doc comments, README.",
       "- 1 example in the documentation ran.",
     ])

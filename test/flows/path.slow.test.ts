@@ -44,7 +44,7 @@ describe("an issue labelled quorum:auto", () => {
       expect(pull.merged_at).not.toBeNull();
       expect(pull.body).toContain(`Part of #${issue}.`);
       expect(pull.body).not.toMatch(/\b(fix|close|resolve)[sd]?\b.{0,3}#/i);
-      expect(pull.body).toContain("Elected 2–0 from 2 solutions");
+      expect(pull.body).toContain("Fresh agents voted 2–0 on it");
       expect(await s.check(pull.head.sha, "quorum/gate")).toMatchObject({
         conclusion: "success",
         app: { slug: "quorum" },

@@ -35,7 +35,9 @@ it("gives the failing job's log to a new attempt, and says why there is one", as
   await s.begin();
   await s.finished();
   const told = s.prompts.filter(({ user }) => user.includes("<log of the failed CI jobs "));
-  expect(new Set(told.map(({ about }) => about.task.role))).toEqual(new Set(["code", "tests"]));
+  expect(new Set(told.map(({ about }) => about.task.role))).toEqual(
+    new Set(["code", "tests", "examine"]),
+  );
   const { user = "", system } = told.find(({ about }) => about.task.role === "code") ?? {};
   expect(user).toContain("\nnot ok 2 - rounds half up\n  want 3, with ghp_[redacted]\n");
   expect(user).toMatch(/<the change that CI ran on \S+>\n[^<]*\+right/u);
