@@ -67,7 +67,8 @@ async function played(code: (prompt: Prompt) => string) {
         if (role === "approval") return usual.sample(action, place, call);
         return agents.sample(action, place, async (prompt) => {
           const tests = append(testCase("goes away from zero", -2.5, -3));
-          const text = role === "code" ? code(prompt) : role === "tests" ? tests : "fine: 1";
+          const others: Record<string, string> = { tests, examine: "take: A", vote: "approve" };
+          const text = others[role] ?? code(prompt);
           return { kind: "answered", text: `ANSWER\n${text}`, finish: "stop", usage };
         });
       },

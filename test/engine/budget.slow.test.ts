@@ -105,8 +105,11 @@ describe("many calls at once", () => {
   it("share what was set aside: one flush for a block of them, and each waits for it", async () => {
     // Elections stay open, so that no flush is for a push.
     const [, books] = await played(5_000_000, planWith(100), (usual) => ({
-      ...payingForCode(usual),
-      observe: () => new Promise(() => {}),
+      ...usual,
+      sample: (action, ...rest) =>
+        action.task.role === "examine"
+          ? new Promise(() => {})
+          : payingForCode(usual).sample(action, ...rest),
     }));
     expect(books).toMatchObject({ asked: 200, uncovered: 0 });
     expect(books.flushes).toBeLessThan(20);

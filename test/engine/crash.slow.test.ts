@@ -111,7 +111,8 @@ describe("a run with much trouble", () => {
         "approval 1",
         "CI red",
         "merge unknown",
-        "amend 0",
+        "examine 1",
+        "vote 1",
         "verification failed",
       ]),
     );

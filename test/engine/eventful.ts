@@ -1,5 +1,6 @@
 // A run in which much goes wrong that is nobody's bug: a spoiled and a wrong answer, a refused
-// brief, a unit that fails once it is rebuilt, red CI, a merge that nobody answers.
+// brief, a fault that only voters find, a unit that fails once it is rebuilt, red CI, a merge that
+// nobody answers.
 import { unit } from "../../lab/simulate/plans.ts";
 import { OutsideError, type Model, type Repository } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
@@ -30,7 +31,8 @@ const said: Readonly<Record<string, string>> = {
   "run/1/brief.1/0": "spoiled",
   "0/1/code.0/0": "spoiled",
   "0/1/tests.0/0": "wrong",
-  "1/1/code.0/1": "wrong",
+  "1/1/code.0/0": "wrong",
+  "1/1/examine.0/0": "wrong",
 };
 
 const words = (place: string): string | null =>

@@ -97,7 +97,9 @@ describe.each(["brief", "approval", "tests", "code", "vote"] as const)("in the r
       e.kind === "answered" && e.sample.role === role ? [e.sample.answer] : [],
     );
     const spoiled = { kind: "spoiled", cause: expect.stringMatching(/^.{1,400}$/u) };
-    expect(own).toMatchObject(Array.from({ length: role === "code" ? 4 : 3 }, () => spoiled));
+    expect(own).toMatchObject(
+      Array.from({ length: role === "code" || role === "vote" ? 4 : 3 }, () => spoiled),
+    );
     // Only a draft, which people may look at, is as long as a reply.
     const drafts = own.map((answer) => ("draft" in answer ? (answer.draft?.length ?? 0) : 0));
     expect(Math.max(...drafts)).toBeLessThan(8 * run.started.config.limits.outputTokensMax);
@@ -105,10 +107,11 @@ describe.each(["brief", "approval", "tests", "code", "vote"] as const)("in the r
   });
 });
 
-it.each(answers)("%s from examiners leaves the best solution to the voters", async (_, of) => {
+it.each(answers)("%s from examiners leaves a solution to voters and a person", async (_, of) => {
   const one = oddAt("examine", of);
   await one.play(60 * minute);
   const won = { examined: { isComplete: false, isVotedOn: true } };
-  expect(one.run().units[0]?.phase).toMatchObject({ kind: "merged", won });
-  expect(one.violations()).toEqual([]);
+  expect(one.run().units[0]?.phase).toMatchObject({ kind: "elected", won });
+  expect(statusComment(one.run())).toContain("no agent could examine the change");
+  expect(one.github.passed.size).toBe(0);
 });

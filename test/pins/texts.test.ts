@@ -18,6 +18,7 @@ const runs = [
   "measured",
   "new-package",
   "no-money",
+  "overruled",
   "person-pushed",
   "proofs",
   "reviewed",

@@ -49,6 +49,7 @@ async function played(replies: Readonly<Record<"brief" | "code", readonly string
   const all: Readonly<Record<string, readonly string[]>> = {
     ...replies,
     approval: ["approve: A"],
+    examine: ["take: A"],
     tests: [append(testCase("goes away from zero", -2.5, -3))],
   };
   const one = stage({
@@ -65,7 +66,7 @@ async function played(replies: Readonly<Record<"brief" | "code", readonly string
       sample: (action, place) =>
         agents.sample(action, place, async (prompt) => {
           prompts.push(prompt);
-          const own = all[action.task.role] ?? ["fine: 1"];
+          const own = all[action.task.role] ?? ["approve"];
           const text = `ANSWER anew\n${own[prompt.turns?.length ?? 0] ?? own.at(-1)}`;
           return { kind: "answered", text, finish: "stop", usage };
         }),

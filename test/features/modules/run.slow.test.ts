@@ -112,7 +112,8 @@ it.skipIf(!isolates)(
     expect(files["src/parse.ts"]).toBeUndefined();
 
     const of = (id: string) => prompts.filter(({ about }) => about.unit?.id === id);
-    expect([of("u1").length, of("u4").length]).toEqual([5, 10]);
+    // Three solvers, an examiner and five voters; then also two authors of tests and a second try.
+    expect([of("u1").length, of("u4").length]).toEqual([9, 12]);
     expect(of("u4").flatMap(({ turns }) => turns?.[0]?.feedback ?? [])).toEqual([
       expect.stringContaining("not exported: src/parse.ts#parse"),
     ]);
