@@ -173,9 +173,10 @@ async function openCorrection(
     const check: AgentAssignment["check"] = async (reply) => {
       const read = readEdits(reply.body, tries.tree());
       if (!read.ok || read.value.length > 0) return tries.check(reply);
-      // A solution has passed its try already.
+      // A solution has passed its try already, and its breaches of contracts are counted.
       const isTried = tries.draft.edits().length === 0 && purpose !== "revise";
-      if (isTried && reply.mode !== "again") return { answer: { ...version, kind: "code" } };
+      if (isTried && reply.mode !== "again")
+        return { answer: { ...version, kind: "code", breaches: [] } };
       const checked = await tries.check(reply);
       return checked.malformed ? tries.check({ ...reply, mode: "as it is" }) : checked;
     };

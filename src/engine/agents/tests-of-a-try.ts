@@ -7,15 +7,16 @@ import { changesBetween } from "../tree/merge.ts";
 import { testsNearIn } from "../verification/verify-winner.ts";
 import type { SandboxedContext } from "./assignment.ts";
 
-/** With the test files that the author's answer names, as it wrote them. */
-type TryContext = SandboxedContext & { readonly namedTests?: readonly string[] };
-
 /**
  * The existing test files that a try runs: those near the change and those that agents name; null
  * means all. All run once a winner has failed a test that its tries left out. Those that the author
  * edits always run, because later runs see them only as edited.
  */
-export async function testFilesFor(after: Tree, tests: Patch | undefined, context: TryContext) {
+export async function testFilesFor(
+  after: Tree,
+  tests: Patch | undefined,
+  context: SandboxedContext,
+) {
   const { run, index, tree, read, sandbox } = context;
   const isLong = run.findings?.test.part !== undefined;
   if (!isLong && run.units[index]?.missed) return null;
@@ -29,7 +30,7 @@ export async function testFilesFor(after: Tree, tests: Patch | undefined, contex
 }
 
 /** A name may start at the project's folder, and may go on with a case, as in `a.py::test_b`. */
-function namedTestFiles({ run, unit, tree, namedTests = [] }: TryContext): readonly string[] {
+function namedTestFiles({ run, unit, tree, namedTests = [] }: SandboxedContext): readonly string[] {
   const folder = run.started.project?.path ?? "";
   const names = new Set(
     [...unit.tests, ...namedTests].map((name) => name.replace(/^\.\/|(?:[#:]| > ).*$/gu, "")),
