@@ -17,6 +17,7 @@ import {
   script,
   setup,
   source,
+  suite,
   swap,
   testCase,
   workplace,
@@ -77,6 +78,18 @@ describe.skipIf(!isolates)("an examiner's version", () => {
   it("goes back if a correction fails an existing test", async () => {
     expect(await ask(place, examining(good), swap("x", right), asItIs)).toMatchObject({
       answer: { kind: "spoiled", flag: "check" },
+      told: [containing("rounds halves up")],
+    });
+  });
+
+  it("goes back if its tests drop an existing one", async () => {
+    const skipping = patchOf(swap("test.skip(", "test(", suite) + away);
+    const task = examining({
+      ...good,
+      suite: tests("t", { ...skipping, flags: ["test-weakened"] }),
+    });
+    expect(await ask(place, task, asItIs, swap("test(", "test.skip(", suite))).toMatchObject({
+      answer: { suite: { flags: [] } },
       told: [containing("rounds halves up")],
     });
   });
