@@ -102,7 +102,8 @@ calls: >-
   A call or setup line that starts with `$ ` is a shell command, as for a command line or a document.
 
 noCalls: >-
-  Nothing can be called here, so leave out the lines setup and call.
+  No probe can run here, and the tests may not have run. So judge by reading, name the input in your
+  sentence, and leave out the lines setup and call.
 
 takeLine: >-
   Your workspace starts as version A. To hand in another as it is, or with the edits in your answer,
