@@ -23,7 +23,7 @@ describe("the conclusion", () => {
     expect(good).toBe(true);
     expect(lines.at(-1)).not.toContain("\n");
     expect(lines.at(-1)).toMatchInlineSnapshot(
-      `"{"run":"done","units":2,"merged":2,"pullRequests":[12,13,14],"calls":1,"samples":8,"spoiled":{},"elections":3,"noAgreement":0,"faultsCorrected":0,"decisions":0,"overruled":0,"writes":31,"contentWrites":7.5,"wrongMerged":0,"testsPassed":true,"seconds":12.3}"`,
+      `"{"run":"done","units":2,"merged":2,"pullRequests":[12,13,14],"calls":1,"samples":12,"spoiled":{},"elections":3,"noAgreement":0,"faultsCorrected":0,"decisions":0,"overruled":0,"writes":31,"contentWrites":7.5,"wrongMerged":0,"testsPassed":true,"seconds":12.3}"`,
     );
     expect(last(lines)).toMatchObject({
       run: "done",

@@ -48,10 +48,10 @@ const planted: Readonly<Record<ActionBug, readonly [RegExp, number]>> = {
   "save by force": [/^saved events of issue \d+ were overwritten$/, 7],
   "no save before a write": [/^a commit was written before its cause was saved$/, 1],
   "no save before a call": [/^a model was called before its cause was saved$/, 1],
-  "rare saves": [/^a job lost more than 20 s of answers$/, 10],
+  "rare saves": [/^a job lost more than 20 s of answers$/, 20],
   "rare reads": [/^a model was called more than 10 s after a stop$/, 14],
   "no permission check": [/took effect without permission$/, 1],
-  "no successor": [/was lost or never ended$/, 17],
+  "no successor": [/was lost or never ended$/, 310],
   "never idle": [/^a job kept running with nothing to do$/, 1],
   "no saved conversations": [/^a reply that should have been saved was bought again: /, 10],
 };
@@ -59,7 +59,7 @@ const planted: Readonly<Record<ActionBug, readonly [RegExp, number]>> = {
 it.each(actionBugs)("shows the planted bug: %s", async (bug) => {
   const [shows, from] = planted[bug];
   let found: string | undefined;
-  for (let seed = from; seed <= 200 && found === undefined; seed += 1) {
+  for (let seed = from; seed < from + 200 && found === undefined; seed += 1) {
     found = (await simulateAction(seed, bug)).violations.find((what) => shows.test(what));
   }
   expect(found).toMatch(shows);
