@@ -242,7 +242,8 @@ export async function runAuthorsTests(
   const tried = await tryTests(place, outdatedWith(unit, suite), code, suite.edits);
   const passed = tried.fresh.filter((name) => !tried.failed.some((one) => one.name === name));
   // The command's own verdict outweighs a report from which tests only seem to be missing.
-  const isGreen = tried.hasSucceeded && tried.failed.length === 0;
+  const isGreen =
+    tried.hasSucceeded && tried.failed.length === 0 && !suite.flags.includes("test-weakened");
   const failed = isGreen ? [] : failuresIn({ ...tried, failed: leavesIn(tried.failed) });
   return { suite: suite.key, passed, failed };
 }
