@@ -3,28 +3,30 @@ import { expect, it } from "vitest";
 import { wantedCommand } from "../../../lab/simulate/action/people.ts";
 import { simulatedAgents } from "../../../lab/simulate/agents.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
-import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { choiceProblem } from "../../../src/core/report/command-replies.ts";
 import { allQuestions, routeAnswer } from "../../../src/core/run/question.ts";
 import { maintainer, planOf } from "../../core/run/facts.ts";
 import { minute, stage } from "../../engine/stage.ts";
 import { childPart } from "../../features/child-runs/parted.ts";
 
-it("names the question that they answer while a run and its part both ask", async () => {
-  const part = simulatedAgents({ plan: planOf(unit("u1", [], 1, "inner")), unclear: true });
+it("names the question that they answer while two parts both ask", async () => {
+  const partIn = (folder: string) =>
+    simulatedAgents({ plan: planOf(unit("u1", [], 1, folder)), unclear: true });
   const one = stage({
-    plan: planOf(unit("u1"), childPart("u2")),
-    config: { vote: { ...defaultConfig.vote, replan: false } },
-    troubles: { "Unit u1": "ambiguous" },
+    plan: planOf(
+      ...["u1", "u2"].map((id) => ({ ...childPart(id), files: [id], tests: [`test/${id}`] })),
+    ),
     agents: (usual) => ({
       ...usual,
-      sample: (action, place, call) =>
-        (place.run.started.parent ? part : usual).sample(action, place, call),
+      sample(action, place, call) {
+        const { parent, issue } = place.run.started;
+        return (parent ? partIn(`part${issue.number}`) : usual).sample(action, place, call);
+      },
     }),
   });
   await one.play(10 * minute);
   expect(allQuestions(one.run())).toHaveLength(2);
-  for (const expected of ["choose Q7-u1 A", "choose A"]) {
+  for (const expected of [`choose ${allQuestions(one.run())[0]?.id} A`, "choose A"]) {
     const family = one.journal.all().flatMap((id) => one.engine().read(id) ?? []);
     expect(wantedCommand(one.run(), family)).toBe(expected);
     const text = expected.replace("choose ", "");
