@@ -150,7 +150,7 @@ describe.runIf(isolates)("with the real sandbox", () => {
     expect(await audit()).toMatchObject({ code: 1, err: expect.stringContaining("not an empty") });
   });
 
-  it("merges no change that all authors and tests accept, but no voter approves", async () => {
+  it("has other agents review a change that all authors and tests accept", async () => {
     const other = await solved(sandbox, { wrong: "Math.sign(x) * Math.ceil(Math.abs(x))" });
     const status = await other.s.told(other.issue, "needs a person");
     // A book of format 1 has no call with which its voters could show the fault.

@@ -65,7 +65,8 @@ const interrupted: Story = {
       isLost = false;
       return { kind: "lost" } as const;
     };
-    const plan = planOf(unit("u1"), unit("u2"), childPart("u3", ["u1", "u2"]));
+    // Otherwise u2 may be elected first, and u1 would wait behind the CI that is held.
+    const plan = planOf(unit("u1"), unit("u2", ["u1"]), childPart("u3", ["u1", "u2"]));
     const child = planOf(...inner.units.slice(0, 1));
     return { plan, inner: child, faults: { delivery }, wrap: doubling, autoSuites: "on" };
   },
