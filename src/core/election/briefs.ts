@@ -16,10 +16,12 @@ const rounds = 2;
  * A brief needs more than half of the panel, or the first ballot where that may decide alone; among
  * those wins the one that covers most demands, then the first proposed. Where none has it, the
  * faults go into one more round. One ballot may err, so it never refuses a brief alone.
+ * @param isAside solvers and examiner work from the issue itself, unless the brief splits it.
  */
 export function decideBrief(
   election: Election,
   vote: { readonly proposals: number; readonly ballots: number | null },
+  isAside = false,
 ): OpenElection | BriefOutcome {
   const panel = panelOf(vote.ballots);
   const majority = majorityOf(panel);
@@ -36,6 +38,11 @@ export function decideBrief(
     const briefs = proposed.answers.map(({ brief }) => brief);
     if (briefs.length === 0)
       return blockElection(`no agent wrote a usable brief: ${proposed.cause}`);
+    const [only] =
+      isAside && round === 0 && vote.proposals === 1 && vote.ballots === null ? briefs : [];
+    const hasBallot = election.samples.some(({ role }) => role === "approval");
+    if (only && decidesNothing(only) && !hasBallot)
+      return { kind: "elected", brief: only, round, index: 0 };
     const ballots = pollPanel(election, { role: "approval", briefs }, round, {
       // An issue that was misread once is not left to one ballot.
       ballots: round === 0 ? vote.ballots : panel,
@@ -59,6 +66,18 @@ export function decideBrief(
   const fault = faults[0] ?? "the ballots named no fault";
   const text = `What should hold after the change? The last brief was refused because: ${fault}`;
   return blockElection("no brief was approved in two rounds", null, { text, options: [] });
+}
+
+/** One ordinary unit, with no permission or bar of its own, leaves a ballot nothing to guard. */
+function decidesNothing(brief: Brief): boolean {
+  const [unit, second] = brief.kind === "change" ? brief.units : [];
+  if (brief.kind !== "change" || !unit || second) return false;
+  const { tests, outdated, child, onlyTests, generate, packages, mechanical } = unit;
+  const hasBar = brief.requirements.some(({ contract, measure }) => contract ?? measure);
+  const isSpecial = [child, onlyTests, generate, packages?.[0], mechanical, outdated[0]].some(
+    Boolean,
+  );
+  return tests.length > 0 && !isSpecial && !hasBar;
 }
 
 function faultsNamed(ballots: readonly AnswerOf<"approval">[]): readonly string[] {

@@ -91,6 +91,8 @@ unitsBesideEarlySolutions: >-
   what exceeds {{linesMax}} lines of code, into as few units as possible: repeat from `unit:`, with
   `after: 1` where one needs unit 1. They find the code themselves, so search only if you cannot
   name the main file or write an example.
+  Keep a brief of one unit short: group its demands into at most five requirements, with three
+  calls in all.
 
 partsRule: >-
   Beyond {{unitsMax}} units, write `part:` for `unit:`; it is split later.

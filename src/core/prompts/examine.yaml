@@ -97,8 +97,9 @@ claims: >-
   and short, and about one point. quote: the issue's exact words, if it has any on the point.
 
 calls: >-
-  call: one line with literal arguments and a short result that shows just this point. It is the
-  label of a row of your probes, or else an expression after the setup lines, which all calls share.
+  call: one line with literal arguments and a short result that shows just this point. Its reader
+  sees no setup, so use the repository's own names, and a helper only if its name says what it does.
+  It is the label of a row of your probes, or an expression after the setup lines, which all share.
   A call or setup line that starts with `$ ` is a shell command, as for a command line or a document.
 
 noCalls: >-

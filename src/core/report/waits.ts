@@ -11,14 +11,13 @@ import {
 import { excuseAsk } from "../../features/red-ci/report.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { isChild } from "../brief/brief.ts";
-import { decideBrief } from "../election/briefs.ts";
 import type { Election, OpenElection, Role } from "../election/election.ts";
 import { conditionNames, needsPerson, type GateCondition } from "../gate/gate.ts";
 import { shortSha, unreachable } from "../kernel.ts";
 import { dueActionsIn } from "../run/next.ts";
 import { questionOf } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
-import { countElection } from "../run/unit/count.ts";
+import { countBrief, countElection } from "../run/unit/count.ts";
 import { deferralOf } from "../run/unit/deferred-merge.ts";
 import { verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
 import { nextToMerge, unitHoldingPushes } from "../run/unit/merge-order-and-drafts.ts";
@@ -316,7 +315,7 @@ function pendingText({ tasks, observing }: OpenElection): string {
 
 /** `2 ballots`: what the election of a brief waits for. */
 export function briefPending(run: Run, election: Election): string {
-  const result = decideBrief(election, run.started.config.vote);
+  const result = countBrief(run, election);
   return result.kind === "open" ? pendingText(result) : "the count";
 }
 

@@ -7,7 +7,6 @@ import { fixedBaseActions, rerunActions } from "../../features/red-ci/run.ts";
 import { remarkActions } from "../../features/review-comments/run/rounds.ts";
 import { riskActions } from "../../features/risk/run.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
-import { decideBrief } from "../election/briefs.ts";
 import type { Sha } from "../kernel.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
@@ -17,6 +16,7 @@ import { heldUntil } from "./failed-action-retries.ts";
 import { actionsBeforeUpgrade } from "./format1/read.ts";
 import { nextPollAt, publishAt } from "./poll-and-status-intervals.ts";
 import type { Run } from "./state.ts";
+import { countBrief } from "./unit/count.ts";
 import { ciRouteOf } from "./unit/terms.ts";
 import { briefActions, haltedGateActions, unitActions } from "./unit/next.ts";
 
@@ -73,7 +73,7 @@ function runActions(run: Run): TimedAction[] {
 function briefingActions(run: Run, mayAsk: boolean): TimedAction[] {
   const { attempt, election } = run.briefing;
   const ref = { unit: null, attempt };
-  const outcome = decideBrief(election, run.started.config.vote);
+  const outcome = countBrief(run, election);
   if (outcome.kind !== "open") return [[{ kind: "decide", ...ref, of: "brief", outcome }, 0]];
   if (!mayAsk) return [];
   if (run.spec?.unread?.length) return readingActions(run);

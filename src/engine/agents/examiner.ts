@@ -17,6 +17,7 @@ import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
@@ -119,7 +120,9 @@ export async function examinerAssignment(
 const formLine = /^[-* ]{0,4}(?:summary\b|COMMENT \d|@@ )/imu;
 
 async function questionFor(task: TaskOf<"examine">, context: UnitContext, { harness }: Prober) {
-  const { run, unit } = context;
+  const { run, unit, room } = context;
+  // In a small window, it reads the rest of a version in its workspace.
+  const diffCharsMax = Math.floor(room / 2 / task.versions.length);
   const about = task.versions.flatMap((version, i): Section[] => {
     const { suite, flags, docs } = version;
     const lines = [
@@ -140,7 +143,10 @@ async function questionFor(task: TaskOf<"examine">, context: UnitContext, { harn
     ];
   });
   const sections: readonly Section[] = [
-    ...judgedSections(context, task.versions),
+    ...judgedSections(context, task.versions).map(([name, text]): Section => [
+      name,
+      name.startsWith("version ") ? clipText(text, diffCharsMax) : text,
+    ]),
     ...about,
     ["tests by other authors", task.suites.map(({ diff }) => diff).join("\n")],
     [

@@ -126,11 +126,12 @@ export function locateCalls(
     const alike = (lines: readonly string[]) =>
       lines.filter((line) => isCommand(line) === isCommand(call)).map(bare);
     const language = isCommand(call) ? shellHarness : harness;
-    const { input, script } = rowOf(call) ?? {
-      input: bare(call),
-      script: language.scriptOf(alike(setup).join("\n"), alike(own)),
-    };
-    return { input, script, setup: setupFor(input, script) };
+    const row = rowOf(call);
+    if (row)
+      return { input: row.input, script: row.script, setup: setupFor(row.input, row.script) };
+    const lines = alike(setup).join("\n");
+    const script = language.scriptOf(lines, alike(own));
+    return { input: bare(call), script, setup: lines === "" ? [] : [lines] };
   };
 }
 

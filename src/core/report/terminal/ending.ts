@@ -60,8 +60,8 @@ export function endingText(run: Run, place: LocalRunPlace): string {
   const parts = [
     `Quorum: ${statusLine(run)}\n${usageText(run.spend)}${interruptedCost(run.spend)}`,
     ...summaryText(run),
-    ...callsText(run, changesFile(place.folder)),
     ...examinedText(run),
+    ...callsText(run, changesFile(place.folder)),
     ...generatedText(run),
     ...contractsText(run),
     ...proofsText(run),
@@ -112,6 +112,11 @@ const pushedUnits = ({ active, units }: Run): readonly number[] =>
 /** A new program has no callers yet, so its calls are shown only where something is disputed. */
 function callsText(run: Run, file: string): readonly string[] {
   const view = overviewOf(run);
+  // Decisions and faults bring calls of their own, which more rows would push off the screen.
+  if (view && examinedText(run).length > 0) {
+    const rest = [...view.asked, ...view.added, ...view.rest];
+    return changesText({ ...view, asked: [], added: [], rest }, file);
+  }
   if (!view || !run.withoutCode || !run.whole) return changesText(view, file);
   const isDisputed = view.disputed.length + view.objections.length > 0;
   return isDisputed ? changesText(view, file) : view.notes.map(visible);

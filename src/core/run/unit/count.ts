@@ -3,9 +3,11 @@
 import { overruledPatch } from "../../../features/decisions/run/listed.ts";
 import { proofRules } from "../../../features/proofs/run.ts";
 import { countDutyElection } from "../../../features/whole-program/run/election.ts";
+import { decideBrief } from "../../election/briefs.ts";
 import { countUnit, type CountedElection, type ElectionRules } from "../../election/decide.ts";
 import { emptyElection, type Election } from "../../election/election.ts";
 import { majorityOf } from "../../election/samples.ts";
+import { writesEarlySolutions } from "../early-solutions.ts";
 import { originOf } from "../sample-origin.ts";
 import type { Run } from "../state.ts";
 import { testWriters, unitContext, usesSandbox } from "./terms.ts";
@@ -46,3 +48,11 @@ export function countElection(run: Run, i: number): CountedElection | null {
   if (election !== emptyElection) counts.set(election, counted);
   return counted;
 }
+
+/** What the election of the run's brief, or of a unit's new one, waits for or has come to. */
+export const countBrief = (run: Run, election: Election) =>
+  decideBrief(
+    election,
+    run.started.config.vote,
+    run.units.length === 0 && writesEarlySolutions(run),
+  );

@@ -4,7 +4,6 @@ import { hasUncheckedContract } from "../../../features/contracts/run/record.ts"
 import { isAmendment } from "../../../features/final-pull-request/run/begin.ts";
 import { isUnprepared, mayPrepare } from "../../../features/new-packages/run.ts";
 import { hasProvers } from "../../../features/proofs/run.ts";
-import { decideBrief } from "../../election/briefs.ts";
 import type { Election } from "../../election/election.ts";
 import { needsPerson } from "../../gate/gate.ts";
 import type { Instant, Sha } from "../../kernel.ts";
@@ -13,7 +12,7 @@ import { awaitsEarlySolution } from "../early-solutions.ts";
 import type { ElectionRef, ElectionResult } from "../event.ts";
 import { nextPollAt } from "../poll-and-status-intervals.ts";
 import { isOver, type Run } from "../state.ts";
-import { countElection } from "./count.ts";
+import { countBrief, countElection } from "./count.ts";
 import { deferralOf, mustDequeue, recheckAt } from "./deferred-merge.ts";
 import { usesSandbox } from "./terms.ts";
 import { conclusionOf, isUnitUnmeasured, verdictOf } from "./gate-and-weak-evidence.ts";
@@ -62,7 +61,7 @@ function resultOfUnit(run: Run, unit: number): ElectionResult | null {
     const { outcome, count } = counted;
     return outcome.kind === "open" ? null : { ...ref, of: "code", outcome, count };
   }
-  const outcome = decideBrief(phase.election, run.started.config.vote);
+  const outcome = countBrief(run, phase.election);
   return outcome.kind === "open" ? null : { ...ref, of: "brief", outcome };
 }
 
@@ -77,7 +76,7 @@ export function briefActions(
   election: Election,
   ref: ElectionRef & { readonly onto: Sha },
 ): TimedAction[] {
-  const result = decideBrief(election, run.started.config.vote);
+  const result = countBrief(run, election);
   if (result.kind !== "open") return [];
   return result.tasks.map((task) => [{ kind: "sample", ...ref, task }, 0]);
 }

@@ -66,8 +66,8 @@ export function listedDecisions(
   withPending = false,
 ): readonly ListedDecision[] {
   const answers = answersOf(
-    (run.remarks?.rounds ?? []).filter(({ outcome }) =>
-      outcome ? outcome.kind === "pushed" : withPending,
+    (run.remarks?.rounds ?? []).filter(
+      ({ outcome }) => outcome?.kind === "pushed" || (withPending && outcome?.kind !== "declined"),
     ),
   );
   return (i === undefined ? decisionsOfRun(run) : decisionsOfUnit(run.units[i])).map((one) => {
