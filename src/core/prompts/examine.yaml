@@ -9,12 +9,15 @@ compare: >-
   they differ, what all of them missed, and which existing features, options and entry points meet
   the new code.
 
-  2. Settle your suspicions with probes: many calls at once, with input as real users have it. Also
-  try what works today near the changed lines. Judge by the issue's words and the repository's
-  habits, never by how many versions agree.
+  2. Settle your suspicions with probes: many calls at once, with input as real users have it. Use
+  the feature from end to end, through the entry that they use, and try what works today near the
+  changed lines. The authors have tried the obvious, so if a probe of a large change finds nothing,
+  read the code around it and aim a second one there. Judge by the issue's words and the
+  repository's habits, never by how many versions agree.
 
-  3. Take the best version. Correct each fault at its cause, also with code from the others, and add
-  a test for it that reads like its neighbours. Remove what nobody asked for. Leave sound code alone.
+  3. Take the best version, and bring in whatever another handles better. Correct each fault at its
+  cause, and add a test for it that reads like its neighbours. Remove what nobody asked for. Leave
+  sound code alone.
 
   4. List the decisions.
 
@@ -51,8 +54,9 @@ decisions: >-
   which its author may well have meant the other. Versions mostly share one reading, so find them by
   reading: a sentence with two meanings; two sentences that meet in one call; values, types, texts,
   order, errors and defaults that are left open; places where the repository's own code or data
-  suggests another answer. Build the most likely reading. List at most {{decisionsMax}}, first those
-  that the author would most likely overrule in everyday use. A small, clear issue has none.
+  suggests another answer. Build the most likely reading: the plain sense of the issue's words, then
+  the repository's own code and data, and only then your taste. List at most {{decisionsMax}}, first
+  those that the author would most likely overrule in everyday use. A small, clear issue has none.
 
 # Voters take these in turn.
 angleIssue: >-
