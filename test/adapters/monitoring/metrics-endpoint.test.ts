@@ -29,7 +29,7 @@ async function played(play: Play) {
 
 describe("a run", () => {
   it("is counted as its journal tells it", async () => {
-    const odds = { wrong: 0, hidden: 0, spoiled: 0.2, faltered: 0.1 };
+    const odds = { wrong: 0, hidden: 0, spoiled: 0.1, faltered: 0.1 };
     const { s, text, events } = await played({ odds });
     const { spend, merged } = s.run();
     const count = (kind: Event["kind"]) => events.filter((one) => one.kind === kind).length;
@@ -50,7 +50,7 @@ describe("a run", () => {
   });
 
   it("is counted once, however many processes work on it", async () => {
-    const { s, text, processes } = await played({ dies: (n) => (n % 60 ? null : "before") });
+    const { s, text, processes } = await played({ dies: (n) => (n % 64 ? null : "before") });
     expect(processes.length).toBeGreaterThan(2);
     expect(sumOf(text, "quorum_runs_started_total")).toBe(1);
     expect(sumOf(text, "quorum_run_transitions_total", { phase: "briefing" })).toBe(1);
@@ -59,8 +59,8 @@ describe("a run", () => {
 
   it("shows elections without agreement, and the units that they block", async () => {
     const { s, text } = await played({
-      troubles: { "Unit u1": "ambiguous" },
-      config: { vote: defaultConfig.vote },
+      troubles: { "Unit u1": "too hard" },
+      config: { vote: { ...defaultConfig.vote, replan: false } },
     });
     expect(sumOf(text, "quorum_elections_total", { outcome: "no_agreement" })).toBe(1);
     const gauges = await scraped(makeMetrics(), { runs: () => [takeSnapshot(s.run())] });
@@ -72,7 +72,7 @@ describe("a run", () => {
     let failures = 1;
     const full = new OutsideError("the disk is full", { outcome: "none" });
     const { text } = await played({
-      agents: (agents) => ({ ...agents, observe: () => Promise.reject(new Error("a bug")) }),
+      agents: (agents) => ({ ...agents, sample: () => Promise.reject(new Error("a bug")) }),
       journal: (journal) => ({
         ...journal,
         flush: () => ((failures -= 1) === 0 ? Promise.reject(full) : journal.flush()),

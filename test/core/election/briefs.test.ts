@@ -11,6 +11,7 @@ import {
   type Task,
 } from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
+import { briefOf, planOf, unit } from "../run/answers.ts";
 import { spoiled } from "../run/facts.ts";
 
 /** A ballot names each brief that it approves, once for each demand covered; "-" is spoiled. */
@@ -109,5 +110,28 @@ describe("the election of a brief", () => {
         expect(play(rounds, vote, pick).end).toEqual(play(rounds, vote).end);
       }),
     );
+  });
+});
+
+describe("a brief beside solvers who read the issue", () => {
+  const plain = { ...unit("u1"), tests: ["test/a.test.js"] };
+  it.each([
+    ["needs no ballot for one ordinary unit", [plain], null, true, "elected"],
+    ["needs one if authors follow it", [plain], null, false, "open"],
+    ["needs one if the settings name a panel", [plain], 3, true, "open"],
+    ["needs one to split the work", [plain, { ...plain, id: "u2" }], null, true, "open"],
+    ["needs one to go without tests", [unit("u1")], null, true, "open"],
+    ["needs one to outdate a test", [{ ...plain, outdated: ["a"] }], null, true, "open"],
+    ["needs one to run a generator", [{ ...plain, generate: "make" }], null, true, "open"],
+  ] as const)("%s", (_, units, ballots, isAside, kind) => {
+    const answer = { kind: "brief", brief: briefOf(planOf(...units)) } as const;
+    const election = recordElectionEntry(emptyElection, {
+      role: "brief",
+      round: 0,
+      n: 0,
+      model: 0,
+      answer,
+    });
+    expect(decideBrief(election, { proposals: 1, ballots }, isAside).kind).toBe(kind);
   });
 });
