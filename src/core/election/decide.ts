@@ -39,7 +39,7 @@ export interface CountedElection {
   readonly count: Count;
 }
 
-/** How often objections go to a corrector. One that comes later is left to a person. */
+/** The rounds whose objections go to a corrector. One that comes later is left to a person. */
 const correctionsMax = 3;
 /** Agents who are asked in turn for one examination, until an answer is usable. */
 const examinersMax = 2;
@@ -123,7 +123,8 @@ function voteOn(
       return { kind: "elected", won: winnerFrom(election, patch, { votes, isWon: true }, rules) };
     }
     const objections = distinctClaims(answers.flatMap((one) => one.objections));
-    if (objections.length === 0) return blockElection(`too few usable votes: ${cause}`, patch.diff);
+    if (answers.length === 0) return blockElection(`too few usable votes: ${cause}`, patch.diff);
+    if (objections.length === 0) continue;
     if (round >= correctionsMax) break;
     const task = { purpose: "correct", versions: [patch], suites: [], objections } as const;
     const next = askExaminer(election, { ...examining, ...task }, round + 1);

@@ -117,7 +117,7 @@ export async function examinerAssignment(
   };
 }
 
-const formLine = /^[-* ]{0,4}(?:summary\b|COMMENT \d|@@ )/imu;
+const formLine = /^[-* ]{0,4}(?:summary\b|setup:|outdated:|COMMENT \d|@@ )/imu;
 
 async function questionFor(task: TaskOf<"examine">, context: UnitContext, { harness }: Prober) {
   const { run, unit, room } = context;

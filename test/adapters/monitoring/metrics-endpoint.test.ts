@@ -29,7 +29,7 @@ async function played(play: Play) {
 
 describe("a run", () => {
   it("is counted as its journal tells it", async () => {
-    const odds = { wrong: 0, hidden: 0, spoiled: 0.1, faltered: 0.1 };
+    const odds = { wrong: 0, hidden: 0, spoiled: 0.2, faltered: 0.1 };
     const { s, text, events } = await played({ odds });
     const { spend, merged } = s.run();
     const count = (kind: Event["kind"]) => events.filter((one) => one.kind === kind).length;
@@ -50,7 +50,11 @@ describe("a run", () => {
   });
 
   it("is counted once, however many processes work on it", async () => {
-    const { s, text, processes } = await played({ dies: (n) => (n % 64 ? null : "before") });
+    // An event that a crash loses happens again, so these are made durable at once.
+    const { s, text, processes } = await played({
+      dies: (n) => (n % 60 ? null : "before"),
+      commitMs: 0,
+    });
     expect(processes.length).toBeGreaterThan(2);
     expect(sumOf(text, "quorum_runs_started_total")).toBe(1);
     expect(sumOf(text, "quorum_run_transitions_total", { phase: "briefing" })).toBe(1);

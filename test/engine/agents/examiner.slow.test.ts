@@ -229,3 +229,14 @@ describe("an examiner without a sandbox", () => {
     expect([done.told.length, done.taken]).toEqual([1, good.key]);
   });
 });
+
+it.skipIf(!isolates)(
+  "keeps an examiner's decisions when it corrects only their setup",
+  async () => {
+    const decision = "decision: Zero keeps its sign.\ncall: round(-0.2)\nor: It is 0.";
+    const first = `${probing("round(4)")}ANSWER\n${decision}`;
+    const { decisions, told } = await examine(place, examining(good), first, answering());
+    expect(told).toEqual([containing("ReferenceError")]);
+    expect(decisions).toMatchObject([{ call: { input: "round(-0.2)", setup: [setup] } }]);
+  },
+);
