@@ -121,6 +121,7 @@ async function overruleDecisions(app: LocalApp, run: Run, text: string): Promise
   }
   // The command with which a question was answered may be repeated after the run's end.
   const isOldAnswer =
+    !namesDecision(text) &&
     isOver(run) &&
     run.decisions.some(({ answer }) => text.endsWith(answer) || /^(?:Q\S+ )?[a-z]$/iu.test(text));
   if (read === null || isOldAnswer) return false;

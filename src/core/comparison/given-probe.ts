@@ -76,7 +76,8 @@ export function findProbeFailure(
   return { error: redactShapes(lines.filter(Boolean).join("\n")), example: instructions };
 }
 
-const succeeds = (result: string): boolean =>
+/** Whether a call returned, or a command exited with 0. */
+export const succeeds = (result: string): boolean =>
   isWorkingResult(result) && !result.startsWith("exits with code ");
 
 /** Whether a call that returned no longer does, or a command that succeeded now fails. */

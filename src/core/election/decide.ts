@@ -89,7 +89,7 @@ function askExaminer(election: Election, task: Examining, round: number) {
 /** Effort follows evidence: such a patch needs no vote. */
 function isSmallAndAgreed(patch: Solution, { versions, isComplete }: Solved): boolean {
   if (!patch.examination || !isComplete || patch.lines > smallFixLinesMax) return false;
-  const { isCorrected, hasUnshownFault, comparison } = patch.examination;
+  const { isCorrected, hasUnshownFault, isUncompared, comparison } = patch.examination;
   const { changed, differences, departures } = comparison;
   const areAlike = versions.length === 1 || (changed.length > 0 && differences === 0);
   const foundNothing = !isCorrected && !hasUnshownFault && departures.length === 0;
@@ -97,7 +97,7 @@ function isSmallAndAgreed(patch: Solution, { versions, isComplete }: Solved): bo
   const needsSecondOpinion =
     changed.some(({ kind, today, after }) => kind !== "asked" || stopsWorking(today, after)) ||
     (patch.suite?.outdated ?? patch.outdated) !== undefined;
-  return areAlike && foundNothing && !needsSecondOpinion;
+  return areAlike && !isUncompared && foundNothing && !needsSecondOpinion;
 }
 
 /**

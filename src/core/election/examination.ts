@@ -68,6 +68,8 @@ export interface Examination {
   readonly faults: readonly Fault[];
   /** It claimed a fault whose call showed no correction. */
   readonly hasUnshownFault: boolean;
+  /** Calls could have run, and none did. */
+  readonly isUncompared?: true;
   /** Faults that no real caller would meet. They are listed, and not corrected. */
   readonly remote: readonly Claim[];
   /** The objections so far whose calls still give the same result. */

@@ -4,7 +4,7 @@ import type { Round } from "../../features/whole-program/model/conformance-round
 import type { Brief } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { BlockedElection, DocsStatus, Mark, Patch } from "./election.ts";
-import type { ChangedRow, Claim, Decision, Departure, Fault } from "./examination.ts";
+import type { ChangedRow, Claim, Decision, Departure, Fault, Objection } from "./examination.ts";
 
 export type { ChangedRow, Departure };
 
@@ -124,6 +124,8 @@ export interface Winner
     readonly remote: readonly Claim[];
     readonly decisions: readonly Decision[];
     readonly probes: readonly string[];
+    /** The objections that were not corrected. A revision runs them again. */
+    readonly dismissed?: readonly Objection[];
   };
 }
 

@@ -40,7 +40,7 @@ export function winnerFrom(
     departures = [],
     unreached = [],
   } = patch.examination?.comparison ?? {};
-  const lost = vote?.isWon === false ? vote.votes.flatMap(({ objections }) => objections) : [];
+  const lost = standingObjections(patch, vote, revises?.won ?? null);
   const doubts = lost.map(({ isRegression }) => (isRegression ? regressionFlag : unmetFlag));
   const isChecked = patch.typesOnly ?? patch.proves !== undefined;
   // Without a sandbox, CI is what runs the tests.
@@ -75,6 +75,15 @@ export function winnerFrom(
     ...(generation && { generation }),
     ...(patch.newCases && { code: [], tests: edits, cases: patch.newCases, read: false }),
   };
+}
+
+/** Those over which the patch lost a vote. An answer to a decision does not wipe them out. */
+function standingObjections(patch: Solution, vote: FinalVote | null, revised: Winner | null) {
+  const hadLost = revised?.flags.some((flag) => flag === regressionFlag || flag === unmetFlag);
+  return [
+    ...(vote?.isWon === false ? vote.votes.flatMap(({ objections }) => objections) : []),
+    ...((hadLost && patch.examination?.dismissed) || []),
+  ];
 }
 
 function scoreOf(election: Election, vote: FinalVote | null) {
@@ -114,8 +123,14 @@ function reportOf(
     .flatMap(({ answer }) => (answer.kind === "vote" ? answer.remote : []));
   const without = (claims: readonly Claim[], shown: readonly Claim[]) =>
     distinctClaims(claims).filter((one) => !shown.some((other) => isSameClaim(one, other)));
+  // No corrector may fold a regression away as remote.
+  const regressions = dismissed.filter(({ isRegression }) => isRegression);
+  const open = distinctClaims([...lost, ...dismissed]);
   const listed = [...reports.flatMap((one) => one.remote), ...noted];
-  const remote = without(listed, [...faults, ...decisions, ...lost]).slice(0, remoteMax);
+  const remote = without(listed, [...faults, ...decisions, ...lost, ...regressions]).slice(
+    0,
+    remoteMax,
+  );
   const isComplete = election.samples.some(
     ({ role, round, answer }) => role === "examine" && round === 0 && answer.kind === "code",
   );
@@ -123,7 +138,15 @@ function reportOf(
   return {
     repaired: all.some(({ isCorrected }) => isCorrected),
     objections: distinctClaims([...lost, ...outvoted]).map(claimLine),
-    examined: { isComplete, isVotedOn, faults, remote, decisions, probes },
+    examined: {
+      isComplete,
+      isVotedOn,
+      faults,
+      remote,
+      decisions,
+      probes,
+      ...(open[0] && { dismissed: open }),
+    },
   };
 }
 

@@ -89,8 +89,13 @@ export interface WrittenClaims {
 }
 
 const names = "take|setup|fault|remote|decision|also|call|should|quote|or";
-const field = new RegExp(String.raw`^[-* ]{0,4}(${names})(?: \d\d?)?(?::\*\*|\*\*:|:) ?(.*)`, "iu");
+const field = new RegExp(
+  String.raw`^[-*# ]{0,6}(?:\d\d?[.)] \**)?(${names})(?: \d\d?)?(?::\*\*|\*\*:|:) ?(.*)`,
+  "iu",
+);
 const [claimsMax, sentenceCharsMax, callCharsMax, othersMax] = [40, 400, 2000, 3];
+
+const declaration = /^(?:import|use|const|let|var) .*[^({[,]$/u;
 
 const withoutTicks = (text: string): string => text.trim().replace(/^`([^`]*)`$/u, "$1");
 
@@ -118,7 +123,7 @@ export function readClaims(body: string) {
   return {
     take,
     // Agents repeat an import for each claim, which most languages refuse.
-    setup: setup.filter((one, i) => !/^\w/u.test(one) || setup.indexOf(one) === i),
+    setup: setup.filter((one, i) => !declaration.test(one) || setup.indexOf(one) === i),
     claims: claims.filter(({ says }) => !/^(?:none\.?|-)?$/iu.test(says)).slice(0, claimsMax),
     kinds: claims.map(({ kind }) => kind),
     rest: others.join("\n") + body.slice(end),

@@ -26,7 +26,8 @@ correct: >-
   has run their calls. Hold each objection against the issue. If it is a fault, correct its cause
   wherever that occurs, and add a test that reads like its neighbours. You need not list it again.
   If it is remote, or a decision, list it as that with the same call, and leave the code. If it is
-  mistaken, leave the code. Any edit needs a new vote, so make none for style.
+  mistaken, leave the code. Any edit needs a new vote, so make none for style. State a listed
+  decision again only if you change its result.
 
 revise: >-
   You are the examiner. The patch is applied in your workspace, and a maintainer has answered its

@@ -26,6 +26,7 @@ import {
 import type { Tree } from "../../core/tree.ts";
 import { decisionsBefore, overruledPatch } from "../../features/decisions/run/listed.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
+import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { searchesItself, type UnitContext } from "./assignment.ts";
 import { comparePatch } from "./compare-patch.ts";
@@ -68,17 +69,8 @@ export const knownDecisions = ({
 
 /** @returns the examination, and what its author should hear about the rest of its answer. */
 export async function confirmClaims(patch: Solution, written: WrittenClaims, examining: Examining) {
-  const { task, prober, taken, tree } = examining;
-  const treeOf = (edits: readonly Edit[]) =>
-    applyEdits(tree, edits).ok ? treeAfterEdits(tree, edits) : tree;
-  const wholeOf = ({ edits, suite }: Solution) => treeOf(combineEdits(edits, suite?.edits ?? []));
-  const isCorrected = changesBetween(wholeOf(taken), wholeOf(patch)).length > 0;
-  const confirming = {
-    ...examining,
-    before: treeOf(taken.edits),
-    after: treeOf(patch.edits),
-    isCorrected,
-  };
+  const { task, prober, taken } = examining;
+  const confirming = withTrees(patch, examining);
   const locate = locateCalls(prober, written, task.objections);
   const terms = { prober, tree: confirming.after, demands: demandsText(examining) };
   const claims = await Promise.all(
@@ -92,46 +84,63 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     isShown(one, prober) && (one.kind !== "decision" || one.others.length > 0);
   const of = (kind: RunClaim["kind"]) => claims.filter((one) => one.kind === kind);
   const ofDecisions = knownDecisions(examining).flatMap(({ call }) => call?.script ?? []);
-  const own = prober.memory.probes.map(({ script }) => script);
-  const earlier =
-    taken.examination ?? overruledPatch(examining.run, examining.index)?.won?.examined;
-  const probes = [...new Set([...(earlier?.probes ?? ofDecisions), ...own])].slice(0, probesMax);
-  const [{ faults, unshown, dismissed }, decisions, comparison] = await Promise.all([
-    confirmFaults(of("fault"), confirming),
-    confirmDecisions(of("decision").filter(isSound), confirming),
-    comparePatch(patch, { ...examining, probes, claims }),
+  const own = prober.memory.probes.map(({ script }) => script).slice(-2 * probesMax);
+  const probes = [...new Set([...(earlierOf(examining)?.probes ?? ofDecisions), ...own])];
+  const { faults, unshown, dismissed } = await confirmFaults(of("fault"), confirming);
+  // The next voters see what the calls of objections give now.
+  const objected = [
+    ...faults.map((one) => ({ ...one, kind: "fault" }) as const),
+    ...dismissed.map((one) => ({ ...one, kind: "also" }) as const),
+  ];
+  const [decisions, comparison] = await Promise.all([
+    confirmDecisions(of("decision").filter(isSound), dismissed, confirming),
+    comparePatch(patch, { ...examining, probes, claims: [...claims, ...objected] }),
   ]);
+  const hasRows = comparison.changed.length + comparison.unchanged > 0;
   const examination: Examination = {
     taken: taken.key,
-    isCorrected,
+    isCorrected: confirming.isCorrected,
     faults,
     hasUnshownFault: unshown.length > 0,
     remote: of("remote").filter(isSound).map(bareClaim),
     dismissed,
-    decisions: decisions.map((one) =>
-      dismissed.some((other) => isSameClaim(one, other)) ? { ...one, isDisputed: true } : one,
-    ),
-    probes,
+    decisions,
+    probes: probes.slice(0, probesMax),
+    ...(!hasRows && mustProbe(patch, confirming) && { isUncompared: true }),
     comparison,
   };
-  const list = (heading: string, some: readonly Claim[]) =>
-    some.length > 0 ? [heading, ...some.map(unconfirmedText)] : [];
   const problems = [
-    ...list("No steady result of these faults changes with your edits:", unshown),
-    ...list(
+    ...listClaims("No steady result of these faults changes with your edits:", unshown),
+    ...listClaims(
       "These decisions lack a call that runs, or a line `or:`:",
       of("decision").filter((one) => !isSound(one)),
     ),
-    ...(await findOmissions(patch, examination, confirming)),
+    ...(await findOmissions(patch, { ...examination, probes }, confirming)),
   ];
   return { examination, problems };
 }
+
+function withTrees(patch: Solution, examining: Examining): Confirming {
+  const { taken, tree } = examining;
+  const treeOf = (edits: readonly Edit[]) =>
+    applyEdits(tree, edits).ok ? treeAfterEdits(tree, edits) : tree;
+  const wholeOf = ({ edits, suite }: Solution) => treeOf(combineEdits(edits, suite?.edits ?? []));
+  const isCorrected = changesBetween(wholeOf(taken), wholeOf(patch)).length > 0;
+  return { ...examining, before: treeOf(taken.edits), after: treeOf(patch.edits), isCorrected };
+}
+
+/** What the last examination of this patch left, also where that was in an earlier election. */
+const earlierOf = ({ taken, run, index }: Examining) =>
+  taken.examination ?? overruledPatch(run, index)?.won?.examined;
+
+const listClaims = (heading: string, some: readonly Claim[]): readonly string[] =>
+  some.length > 0 ? [heading, ...some.map(unconfirmedText)] : [];
 
 const bareClaim = ({ says, quote, call }: Claim): Claim => ({ says, quote, call });
 
 /** A fault is corrected if its call gives another result than before. So is an objection. */
 async function confirmFaults(claimed: readonly Claim[], confirming: Confirming) {
-  const { task, prober, taken, before, after, isCorrected } = confirming;
+  const { task, prober, before, after, isCorrected } = confirming;
   const [faults, unshown, dismissed]: [Fault[], Claim[], Objection[]] = [[], [], []];
   async function asCorrected(claim: Claim): Promise<Fault | null> {
     if (!isCorrected || !isShown(claim, prober)) return null;
@@ -144,16 +153,22 @@ async function confirmFaults(claimed: readonly Claim[], confirming: Confirming) 
     if (fault) faults.push(fault);
     else unshown.push(claim);
   }
-  const earlier = taken.examination?.dismissed ?? [];
+  const earlier = earlierOf(confirming)?.dismissed ?? [];
   for (const objection of distinctClaims([...task.objections, ...earlier])) {
     const call = objection.call && (await prober.run(objection.call, after));
     // Without a call, only the corrector can say which objections it has met.
-    const fault = call && (await asCorrected({ ...objection, call }));
+    const fault =
+      call && !isNewFailure(objection, call) && (await asCorrected({ ...objection, call }));
     if (fault) faults.push(fault);
-    else if (call || !isCorrected || earlier.includes(objection)) dismissed.push(objection);
+    else if (call || !isCorrected || earlier.includes(objection))
+      dismissed.push({ ...objection, call });
   }
   return { faults: distinctClaims(faults), unshown, dismissed };
 }
+
+/** A crash corrects nothing, unless the voter has asked for an error. */
+const isNewFailure = ({ call, should }: Objection, now: Call): boolean =>
+  stopsWorking(call?.result ?? "", now.result) && !/throw|raise|panic|err|exit|fail/iu.test(should);
 
 /** The only fault needs no call of its own, if a row of a probe shows the correction. */
 async function findCorrectedRow({ prober, before, after }: Confirming): Promise<Call | null> {
@@ -161,18 +176,26 @@ async function findCorrectedRow({ prober, before, after }: Confirming): Promise<
     const was = await prober.resultsOf(script, before, false);
     for (const [input, result] of await prober.resultsOf(script, after)) {
       const call = { input, result, script, setup: setupFor(input, script) };
-      if (hasResult(call) && result !== was.get(input)) return call;
+      if (hasResult(call) && result !== was.get(input) && !result.startsWith("throws TypeError"))
+        return call;
     }
   }
   return null;
 }
 
-/** Known decisions keep their places, and their calls run again. */
-async function confirmDecisions(claimed: readonly RunClaim[], confirming: Confirming) {
+/**
+ * The calls of known decisions run again. Those that people have seen keep their places. Until
+ * then, a corrector's come first, and one whose result it has changed needs a new sentence.
+ */
+async function confirmDecisions(
+  claimed: readonly RunClaim[],
+  objections: readonly Objection[],
+  confirming: Confirming,
+) {
   const { task, prober, after, tree, sandbox } = confirming;
   const known = knownDecisions(confirming).map(async (one): Promise<Decision> => {
     const call = one.call && sandbox && (await prober.run(one.call, after));
-    const isOutdated = task.round === 0 && call !== null && call.result !== one.call?.result;
+    const isOutdated = call !== null && call.result !== one.call?.result;
     return { ...one, call, ...(isOutdated && { isOutdated }) };
   });
   const rivals = task.versions.length > 1 ? task.versions : [];
@@ -185,22 +208,24 @@ async function confirmDecisions(claimed: readonly RunClaim[], confirming: Confir
     return { ...bareClaim(one), others, isDisputed: new Set(results).size > 1 };
   });
   const [old, added] = await Promise.all([Promise.all(known), Promise.all(fresh)]);
-  const isNew = (one: Decision) =>
-    !old.some((other) => other.says === one.says || isSameClaim(one, other));
-  return [...old, ...added.filter(isNew)].slice(0, decisionsMax);
+  const without = (some: readonly Decision[], others: readonly Decision[]) =>
+    some.filter((one) => !others.some((it) => it.says === one.says || isSameClaim(one, it)));
+  const all =
+    decisionsBefore(confirming.run, confirming.index).length > 0
+      ? [...old, ...without(added, old)]
+      : [...added, ...without(old, added).filter(({ isOutdated }) => !isOutdated)];
+  const disputed = [...objections, ...old.filter(({ isDisputed }) => isDisputed)];
+  return all
+    .slice(0, decisionsMax)
+    .map((one) =>
+      disputed.some((it) => isSameClaim(one, it)) ? { ...one, isDisputed: true } : one,
+    );
 }
 
 /** A missing probe, a missing test, and failures that the examiner has not seen. */
 async function findOmissions(patch: Solution, examination: Examination, confirming: Confirming) {
-  const { task, prober, run, unit } = confirming;
+  const { prober } = confirming;
   const { probes, comparison } = examination;
-  const mustProbe =
-    task.purpose === "compare" &&
-    prober.harness !== null &&
-    searchesItself(confirming) &&
-    run.started.config.vote.scripts > 0 &&
-    !patch.typesOnly &&
-    unit.duty?.kind !== "readme";
   const failing = comparison.changed.filter(({ today, after }) => stopsWorking(today, after));
   const seen = await Promise.all(
     probes.map((one) => prober.resultsOf(one, confirming.before, false)),
@@ -211,8 +236,12 @@ async function findOmissions(patch: Solution, examination: Examination, confirmi
       !examination.faults.some(({ call }) => call?.input === input),
   );
   return [
-    ...(mustProbe && probes.length === 0 ? [examinationTexts.unprobed] : []),
+    ...(mustProbe(patch, confirming) && probes.length === 0 ? [examinationTexts.unprobed] : []),
     ...(unseen.length > 0 ? [examinationTexts.newFailures(unseen.map(changedRowText))] : []),
+    ...listClaims(
+      "These were overruled, but their calls give the same:",
+      unmetAnswers(examination, confirming),
+    ),
     ...((await lacksTest(patch, examination, confirming)) ? [examinationTexts.unpinned] : []),
   ];
 }
@@ -231,4 +260,26 @@ async function lacksTest({ suite }: Solution, { faults }: Examination, confirmin
     suite,
   );
   return failed.length === 0;
+}
+
+function mustProbe(patch: Solution, confirming: Confirming): boolean {
+  const { task, prober, run, unit } = confirming;
+  return (
+    task.purpose === "compare" &&
+    prober.harness !== null &&
+    searchesItself(confirming) &&
+    run.started.config.vote.scripts > 0 &&
+    !patch.typesOnly &&
+    unit.duty?.kind !== "readme"
+  );
+}
+
+function unmetAnswers({ decisions }: Examination, { run, index }: Confirming): readonly Decision[] {
+  const answers = openRounds(run, index).flatMap(({ remarks }) =>
+    remarks.flatMap((one) => one.answers ?? []),
+  );
+  return decisions.filter(({ says, call, isOutdated }) => {
+    const { answer = says } = answers.findLast(({ decision }) => decision === says) ?? {};
+    return answer !== says && call !== null && !isOutdated;
+  });
 }

@@ -137,7 +137,10 @@ export function locateCalls(
 
 /** Whether a call came to a result of the code, and not of a mistake in the call. */
 export const hasResult = ({ result }: Call): boolean =>
-  result !== notReached && result !== unsteady && !isSlip(result);
+  result !== notReached &&
+  result !== unsteady &&
+  !isSlip(result) &&
+  !/^exits with code 2\b.*bash: .*syntax error/u.test(result);
 
 /** Why a claim cannot be shown, for its author. */
 export const unconfirmedText = ({ says, call }: Claim): string =>

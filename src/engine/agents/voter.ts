@@ -1,6 +1,7 @@
 // The assignment of a voter: approve the patch, or object with a call. An objection counts only if
 // Quorum can reproduce it.
-import { stopsWorking } from "../../core/comparison/given-probe.ts";
+import { stopsWorking, succeeds } from "../../core/comparison/given-probe.ts";
+import { callKey } from "../../core/comparison/pasteable-calls.ts";
 import { isSlip, isWorkingResult, notReached } from "../../core/comparison/script-output.ts";
 import { isAsStated } from "../../core/election/departures.ts";
 import type { Solution, TaskOf } from "../../core/election/election.ts";
@@ -108,7 +109,7 @@ async function confirmVote(written: WrittenClaims, voting: Voting) {
     if (one.kind !== "fault") continue;
     const [{ call }, { should }] = [claim, one];
     const today = call ? (await prober.run(call, base)).result : notReached;
-    const changes = call !== null && isWorkingResult(today) && today !== call.result;
+    const changes = call !== null && succeeds(today) && today !== call.result;
     const isRegression = changes && (isAsStated(today, should) || claim.quote === "");
     const objection = { ...claim, should, isRegression };
     const problem = whyUnreproduced(objection, today, voting);
@@ -118,15 +119,19 @@ async function confirmVote(written: WrittenClaims, voting: Voting) {
   return { vote: { kind: "vote", objections, remote } as const, problems };
 }
 
+/** Types and nesting count, unlike in the brief's examples. An error may lack its message. */
+const isExpected = (result: string, should: string): boolean =>
+  callKey(result) === callKey(should) || (should.startsWith("throws") && result.startsWith(should));
+
 /** Null for a call that breaks what works today, newly crashes, or is held against a quote. */
 function whyUnreproduced(objection: Objection, today: string, { prober, isTold }: Voting) {
   const { call, should, quote, isRegression } = objection;
   if (call === null) return prober.harness ? "An objection needs one." : null;
-  if (should !== "" && isAsStated(call.result, should)) return "That is what you expect.";
+  if (should !== "" && isExpected(call.result, should)) return "That is what you expect.";
   if (isRegression) return null;
   // A name that the issue demands may really be missing.
   const isInsisted = isTold && isSlip(call.result) && quote !== "";
   if (!hasResult(call) && !isInsisted) return "The call or its setup may be wrong.";
-  const crashes = !isWorkingResult(call.result) && call.result !== today;
+  const crashes = !succeeds(call.result) && call.result !== today;
   return crashes || quote !== "" ? null : "It breaks nothing, and quotes no words of the issue.";
 }

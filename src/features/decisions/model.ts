@@ -38,7 +38,7 @@ function isOptionBeforeWords({ 0: head, 2: letter = "", input }: RegExpExecArray
   return isSetOff && /[a-d]/iu.test(letter);
 }
 
-/** Letters may share a line. Own words run to its end, or to a semicolon before the next number. */
+/** Letters may share a line. Own words run to its end, or to the next number after a semicolon. */
 function itemsIn(line: string): readonly Item[] {
   const text = line.replace(separator, "").trim();
   if (text === "") return [];
@@ -66,7 +66,9 @@ export function readAnswers(
   const own = above.replace(/^>.*$/gmu, "");
   const isBareLetter = /^\(?[a-z][.)]?$/iu.test(own.trim());
   if (isBareLetter && decisions.length > 1) return no("a letter needs its number, as in `1b`");
-  const lines = (isBareLetter ? `1${own.trim()}` : own).split(/\n|;(?= ?\d\d?(?:[a-d]\b|:))/u);
+  const lines = (isBareLetter ? `1${own.trim()}` : own).split(
+    /\n|;(?= ?\d\d?(?:[a-d]\b|:))|,(?= \d[a-d](?:$|[,;]| \d))/mu,
+  );
   const items = lines.flatMap(itemsIn);
   const answers: DecisionAnswer[] = [];
   for (const [i, { number, letter, words }] of items.entries()) {

@@ -67,6 +67,7 @@ function decisionText(decision: ListedDecision, i: number, style: Style): string
   return [
     style.bold(`${i + 1}. ${stands ? sentenceIn(style, says) : since}`),
     ...callText(decision, style),
+    ...(!stands && !isOutdated && decision.call ? ["That call gave the same before."] : []),
     ...options,
     ...(stands && decision.isDisputed ? ["Agents differed on this."] : []),
     ...(quote && stands
