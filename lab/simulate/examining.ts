@@ -44,7 +44,7 @@ const faultIn = (patch: Patch) => ({
 export const chosenWord = "chosen";
 
 /** Every agent hears a maintainer's answers, also in a later attempt. */
-export function withAnswers<P extends Patch>(patch: P, run: Run, isRevision: boolean): P {
+export function withAnswers(patch: Solution, run: Run, isRevision: boolean): Solution {
   const own = pathsIn(patch);
   const files = answersIn(run)
     .flatMap(({ call }) => call ?? [])
@@ -53,7 +53,14 @@ export function withAnswers<P extends Patch>(patch: P, run: Run, isRevision: boo
   const chosen = patchOf([...new Set(files)], chosenWord);
   const kept = patch.edits.filter(({ path }) => !files.includes(path));
   const key = showsFault(patch) ? patch.key : chosen.key;
-  return { ...patch, key, diff: chosen.diff, edits: [...kept, ...chosen.edits] };
+  const changed = { ...patch, key, diff: chosen.diff, edits: [...kept, ...chosen.edits] };
+  if (!patch.examination) return changed;
+  const decisions = patch.examination.decisions.map((one): Decision =>
+    one.call && files.includes(one.call.input)
+      ? { ...one, call: { ...one.call, result: chosenWord }, isOutdated: true }
+      : one,
+  );
+  return { ...changed, examination: { ...patch.examination, decisions } };
 }
 
 interface Examiner {

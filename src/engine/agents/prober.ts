@@ -135,12 +135,13 @@ export function locateCalls(
   };
 }
 
+/** The harness removes the file and line with which bash begins these messages. */
+const bashSyntaxError =
+  /^exits with code 2, prints "(?:syntax error(?: near|:) unexpected|unexpected EOF while)/u;
+
 /** Whether a call came to a result of the code, and not of a mistake in the call. */
 export const hasResult = ({ result }: Call): boolean =>
-  result !== notReached &&
-  result !== unsteady &&
-  !isSlip(result) &&
-  !/^exits with code 2\b.*bash: .*syntax error/u.test(result);
+  result !== notReached && result !== unsteady && !isSlip(result) && !bashSyntaxError.test(result);
 
 /** Why a claim cannot be shown, for its author. */
 export const unconfirmedText = ({ says, call }: Claim): string =>

@@ -50,6 +50,7 @@ describe("a small fix", () => {
     ],
     ["it contradicts an example", { found: { comparison: compared({ departures: [departure] }) } }],
     ["the examiner corrected it", { found: { isCorrected: true } }],
+    ["no row was compared", { found: { isUncompared: true } }],
     ["a claimed fault did not show", { found: { hasUnshownFault: true } }],
     ["its code rewrites a test", writing({ outdated })],
     ["its suite rewrites a test", writing({ suite: tests("own", { outdated }) })],
@@ -112,6 +113,14 @@ describe("an objection", () => {
     });
   });
 
+  it("to a regression is still shown if the corrector calls it remote", () => {
+    const dismissed = objects("Odd.", { isRegression: true }).objections;
+    expect(winner({ ...doubted, found: { dismissed, remote: [claim("Rare.")] } })).toMatchObject({
+      objections: ["Odd: `f(0)` gives `0`"],
+      examined: { remote: [] },
+    });
+  });
+
   it("that becomes a decision is shown only as that", () => {
     const decisions = [decision("Zero stays.")];
     expect(winner({ ...doubted, found: { decisions } })).toMatchObject({
@@ -161,6 +170,12 @@ describe("unusable answers", () => {
       role === "examine" ? spoiled("a test fails", "check") : undefined;
     const cause = "no agent could correct the best solution: a test fails";
     expect(play({ code: ["new"], answer }).end).toMatchObject({ cause, draft: "+new" });
+  });
+
+  it("of voters beside a usable one do not end the election", () => {
+    const answer: World["answer"] = ({ role, round, n }) =>
+      role === "vote" && round === 0 && n > 0 ? spoiled() : undefined;
+    expect(winner({ code: ["new side"], answer })).toMatchObject({ votes: 2, flags: [] });
   });
 
   it("of voters approve nothing", () => {
@@ -235,6 +250,15 @@ describe("the revision of a winner", () => {
       tests: won.tests,
       examined: { faults: [{ before: "crash" }] },
     });
+  });
+
+  it("keeps the flag of a lost vote while its objection stands", () => {
+    const lost = winner({ code: ["new crash"], repair: "new crash" });
+    const world = { code: [], rules: { revises: { won: lost } }, repair: "other" };
+    const found = { dismissed: lost.examined?.dismissed ?? [] };
+    expect(winner({ ...world, found })).toMatchObject({ votes: 2, flags: ["regression"] });
+    expect(winner(world).flags).toEqual([]);
+    expect(winner({ ...world, ...revising, found }).flags).toEqual([]);
   });
 
   it("that nobody makes does not elect the old patch again", () => {

@@ -4,12 +4,14 @@ import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { examinationTexts } from "../../../src/core/prompts/examine.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
-import { tests } from "../../core/run/answers.ts";
+import { decision, examined, tests } from "../../core/run/answers.ts";
+import { choose, single } from "../../features/decisions/facts.ts";
 import {
   append,
   ask,
   examining,
   fenced,
+  imports,
   inSandbox,
   patchOf,
   probing,
@@ -20,6 +22,7 @@ import {
   suite,
   swap,
   testCase,
+  votingOn,
   workplace,
 } from "./workplace.ts";
 
@@ -37,6 +40,16 @@ const correction = swap(right, floor);
 const fault = "fault: Negative numbers were floored.\ncall: round(-1.2)";
 const corrected = { before: "-2", call: { input: "round(-1.2)", result: "-1" } };
 const away = append(testCase("goes away from zero", -2.5, -3));
+
+const callOf = (input: string, result: string) => ({
+  input,
+  result,
+  setup: [],
+  script: script(input),
+});
+const floored = { says: "Floored.", quote: "", call: callOf("round(-1.2)", "-2") };
+const regression = { ...floored, should: "-1", isRegression: true };
+const correcting = { ...examining(faulty), purpose: "correct", objections: [regression] } as const;
 
 async function examine(...given: Parameters<typeof ask>) {
   const { answer, told, prompts } = await ask(...given);
@@ -82,6 +95,24 @@ describe.skipIf(!isolates)("an examiner's version", () => {
     });
   });
 
+  it("is tried with the test files that a line `affects:` names", async () => {
+    const far = "test/far.test.mjs";
+    // No import leads from this file to the source.
+    const text =
+      imports.replace(/import \{ round.*/u, 'import fs from "node:fs";') +
+      `test("is far", () => assert(!fs.readFileSync("${source}").includes("floor")));\n`;
+    const { run, ...rest } = sandboxed({ files: { [far]: text } });
+    const wide = {
+      ...rest,
+      run: { ...run, started: { ...run.started, solvesIndependently: true } },
+    } as const;
+    const task = { ...examining(good), withTests: true };
+    const toldAfter = async (line: string) =>
+      (await ask(wide, task, `ANSWER\n${line}\n${swap(floor, right)}${away}`, asItIs)).told;
+    expect(await toldAfter("")).toEqual([]);
+    expect(await toldAfter(`affects: ${far}`)).toEqual([containing("is far")]);
+  });
+
   it("goes back if its tests drop an existing one", async () => {
     const skipping = patchOf(swap("test.skip(", "test(", suite) + away);
     const task = examining({
@@ -123,6 +154,20 @@ describe.skipIf(!isolates)("a probe", () => {
     const usual = sandboxed({ config: { vote: defaultConfig.vote } });
     const { told } = await examine(usual, examining(good), asItIs);
     expect(told).toEqual([containing(examinationTexts.unprobed)]);
+  });
+
+  it("is missed where no row was compared", async () => {
+    const bare = sandboxed({ config: { vote: defaultConfig.vote }, unit: { requirements: [] } });
+    const after = async (reply: string) =>
+      (await examine(bare, examining(good), reply)).isUncompared;
+    expect(await after(asItIs)).toBe(true);
+    expect(await after(probing("round(4)") + asItIs)).toBeUndefined();
+  });
+
+  it("is compared even as the fourth", async () => {
+    const probes = [4, 4.1, 4.2, -1.2].map((x) => probing(`round(${x})`));
+    const { comparison } = await examine(place, examining(faulty), ...probes, asItIs);
+    expect(comparison.changed.map(({ input }) => input)).toContain("round(-1.2)");
   });
 
   it("shows a side effect, a long call and a slowdown, but no unsteady row", async () => {
@@ -205,13 +250,64 @@ describe.skipIf(!isolates)("a claim", () => {
   it("of a voter is a fault if the correction changes its result, else dismissed", async () => {
     const results = { "round(-1.2)": "-2", "round(4)": "4" };
     const objections = Object.entries(results).map(([input, result]) => {
-      const call = { input, result, setup: [], script: script(input) };
+      const call = callOf(input, result);
       return { says: "Wrong.", quote: "", call, should: "", isRegression: false };
     });
     const task = { ...examining(faulty), purpose: "correct", objections } as const;
     expect(await examine(place, task, correction)).toMatchObject({
       faults: [corrected],
       dismissed: [objections[1]],
+    });
+  });
+});
+
+describe.skipIf(!isolates)("a corrector", () => {
+  it("meets an objection with a new crash only if that asks for an error", async () => {
+    const crash = swap("x.floor.it", "Math.floor(x)");
+    expect(await examine(place, correcting, crash, asItIs)).toMatchObject({
+      faults: [],
+      dismissed: [{ call: { result: containing("throws TypeError") } }],
+    });
+    const asking = { ...correcting, objections: [{ ...regression, should: "throws" }] };
+    expect((await examine(place, asking, crash, asItIs)).faults).toHaveLength(1);
+  });
+
+  it("cannot keep a dismissed regression from the next voters", async () => {
+    const { answer } = await examine(place, correcting, asItIs);
+    const { seen } = await ask(place, votingOn(answer), "ANSWER\napprove");
+    expect(seen[0]).toContain("round(-1.2)\n  today: -1\n  now: -2");
+  });
+
+  it("lists its own decisions first, and none whose result it has changed", async () => {
+    const decisions = [
+      decision("Floored.", floored),
+      decision("Kept.", { call: callOf("round(4)", "4") }),
+    ];
+    const task = { ...correcting, versions: [examined(faulty, { decisions })] };
+    const reply = answering("decision: Nearest.\ncall: round(-1.3)\nor: floored", correction);
+    const done = await examine(place, task, reply);
+    expect(done.decisions.map(({ says }) => says)).toEqual(["Nearest.", "Kept."]);
+  });
+});
+
+describe.skipIf(!isolates)("a reviser", () => {
+  const found = { decisions: [decision("Floored.", floored)], dismissed: [regression] };
+  const { remarks } = choose(single(found), "1b");
+  assert(remarks !== undefined, "the answer is recorded");
+  const overruled = { ...place, run: { ...place.run, remarks } };
+  const task = { ...examining(faulty), purpose: "revise" } as const;
+
+  it("is told of an answer that it has not carried out, and keeps old objections", async () => {
+    expect(await examine(overruled, task, swap("0 > x", "x < 0"), asItIs)).toMatchObject({
+      told: [expect.stringMatching(/overruled[^]*round\(-1.2\) gives -2/u)],
+      dismissed: [regression],
+    });
+  });
+
+  it("outdates the decision whose answer it carries out", async () => {
+    expect(await examine(overruled, task, correction)).toMatchObject({
+      told: [],
+      decisions: [{ call: { result: "-1" }, isOutdated: true }],
     });
   });
 });
@@ -233,8 +329,8 @@ describe("an examiner without a sandbox", () => {
 it.skipIf(!isolates)(
   "keeps an examiner's decisions when it corrects only their setup",
   async () => {
-    const decision = "decision: Zero keeps its sign.\ncall: round(-0.2)\nor: It is 0.";
-    const first = `${probing("round(4)")}ANSWER\n${decision}`;
+    const claim = "decision: Zero keeps its sign.\ncall: round(-0.2)\nor: It is 0.";
+    const first = `${probing("round(4)")}ANSWER\n${claim}`;
     const { decisions, told } = await examine(place, examining(good), first, answering());
     expect(told).toEqual([containing("ReferenceError")]);
     expect(decisions).toMatchObject([{ call: { input: "round(-0.2)", setup: [setup] } }]);

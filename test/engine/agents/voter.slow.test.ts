@@ -33,6 +33,9 @@ describe.skipIf(!isolates)("a voter", () => {
   it.each([
     ["breaks what works today", "call: round(-1.7)\nshould: -2", "-1", true],
     ["contradicts the issue", `call: round(-2.5)\nshould: -3\n${quote}`, "-2", false],
+    ["gives another type", `call: round(4)\nshould: "4"\n${quote}`, "4", false],
+    ["gives another nesting", `call: [round(4)]\nshould: [[4]]\n${quote}`, "4", false],
+    ["makes a command fail anew", `call: $ grep ceil ${source} && (exit 3)`, "code 3", false],
     ["is a command", `call: $ grep -o 'Math.[a-z]*' ${source}`, "Math.ceil", true],
   ])("objects with a call that %s", async (_, lines, result, isRegression) => {
     expect(await ask(place, task, objecting(lines))).toMatchObject({
@@ -46,12 +49,24 @@ describe.skipIf(!isolates)("a voter", () => {
     [`call: round(-1.7)\nshould: -1\n${quote}`, "what you expect"],
     ["call: round(-2.5)\nshould: -3\nquote: halves go outwards", "quotes no words"],
     ["call: ruond(-2.5)\nshould: -3", "may be wrong"],
+    [`call: $ round(-2.5)\nshould: -3\n${quote}`, "may be wrong"],
+    [`call: $ echo 'open\nshould: -3\n${quote}`, "may be wrong"],
     [`call: Math.random()\nshould: -3\n${quote}`, "may be wrong"],
   ])("is told once that %j shows nothing, and is spoiled if it insists", async (lines, why) => {
     expect(await ask(place, task, objecting(lines))).toMatchObject({
       told: [expect.stringContaining(why)],
       answer: { kind: "spoiled", flag: "check" },
     });
+  });
+
+  it("repeats the statements of its setup, but not an import", async () => {
+    const lines = [setup, "let n = 0;", "n += 1;", "n += 1;"].map((one) => `setup: ${one}\n`);
+    const { answer } = await ask(
+      place,
+      task,
+      objecting(`${lines.join("")}call: round(n)\n${quote}`),
+    );
+    expect(answer).toMatchObject({ objections: [{ call: { result: "2" } }] });
   });
 
   it("approves after a dropped objection only by saying so", async () => {
@@ -72,6 +87,7 @@ describe.skipIf(!isolates)("a voter", () => {
 it.each([
   ["ANSWER\napprove", approves],
   [objecting("call: round(1)"), { objections: [{ says: "It is wrong.", call: null }] }],
+  ["ANSWER\n1. fault: It is wrong.", { objections: [{ says: "It is wrong." }] }],
   ["ANSWER\nI do not approve.", { flag: "format" }],
   ["ANSWER\napprove: no", { flag: "format" }],
 ])("reads the vote %j without a sandbox", async (reply, answer) => {

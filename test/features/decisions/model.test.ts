@@ -41,6 +41,7 @@ it.each([
   ["1: I want an error", ["minute=I want an error"]],
   ["1b 2: away from 0", ["minute=month", "even=away from 0"]],
   ["1: throw; say why; 2b", ["minute=throw; say why", "even=up"]],
+  ["1: round up, 2b", ["minute=round up", "even=up"]],
   ["1b because cron does", ["minute=month", "=because cron does"]],
   ["1: b, because cron does", ["minute=month", "=because cron does"]],
   ["1m is a month", ["=1m is a month"]],

@@ -51,6 +51,13 @@ it("shows an answer in its decision's place, with the new result and the way bac
   expect(overruleHint(after, "").join()).toContain("--choose 2b");
 });
 
+it("says that an answer has not changed its call's result", () => {
+  const run = choose(single(), "1b");
+  expect(examinedMarkdown(plus(run, revision(run, 0))).join()).toContain(
+    "gives `60000`. That call gave the same before.",
+  );
+});
+
 it("does not state a reading whose call has changed since", () => {
   const run = single({ decisions: [{ ...minute, isOutdated: true }] });
   expect(examinedMarkdown(run).at(-1)).toMatch(/^\*\*1\. Changed since\..*\*\*a:.*\*\*b:/u);
