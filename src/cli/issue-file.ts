@@ -14,6 +14,7 @@ import { gitUrl } from "../adapters/github/repository/git-protocol.ts";
 import { isLocal } from "../adapters/http.ts";
 import { issueRefusal, specificationHint } from "../core/brief/issue.ts";
 import { no, ok } from "../core/kernel.ts";
+import { clipText } from "../core/text/clip.ts";
 import type { Bytes, LocalSources, Sources } from "../engine/ports.ts";
 import { registerSecrets } from "../engine/secrets.ts";
 import { isHash } from "../features/linked-material/engine.ts";
@@ -24,13 +25,20 @@ import { githubSite, remoteOf } from "./init/remote.ts";
 import { decodeTypedText } from "./typed-text.ts";
 import { Misuse, Refusal, textOf, type OptionValues } from "./verb.ts";
 
+const titleCharsMax = 100;
+
 const issueBytesMax = 64 * 1024;
 
 /** Any line ends become LF; the body's first line keeps its indentation, which may mark code. */
 export function splitIssue(text: string): { readonly title: string; readonly body: string } {
   const [first = "", ...rest] = text.replace(/\r\n?/g, "\n").trimStart().split("\n");
   const body = rest.join("\n").replace(/^\s*\n/, "");
-  return { title: first.replace(/^#+(?:\s+|$)/, "").trim(), body: body.trimEnd() };
+  const title = first.replace(/^#+(?:\s+|$)/, "").trim();
+  // A request that was pasted as one paragraph has no title of its own.
+  const isParagraph = body.trim() === "" && title.length > titleCharsMax;
+  return isParagraph
+    ? { title: clipText(title, titleCharsMax), body: title }
+    : { title, body: body.trimEnd() };
 }
 
 /** The issue that `--issue` names. Throws Refusal. */

@@ -42,3 +42,8 @@ it.each(["utf8", "utf16le"] as const)("reads a log with NULs in %s", (encoding) 
 it("keeps a number sign that marks no heading", () => {
   expect(splitIssue("#include fails\nText").title).toBe("#include fails");
 });
+
+it("takes a single paragraph as the text, and its beginning as the title", () => {
+  const body = "Round halves away from zero. ".repeat(8).trim();
+  expect(splitIssue(`${body}\n`)).toEqual({ title: `${body.slice(0, 99)}…`, body });
+});

@@ -168,7 +168,8 @@ async function confirmFaults(claimed: readonly Claim[], confirming: Confirming) 
 
 /** A crash corrects nothing, unless the voter has asked for an error. */
 const isNewFailure = ({ call, should }: Objection, now: Call): boolean =>
-  stopsWorking(call?.result ?? "", now.result) && !/throw|raise|panic|err|exit|fail/iu.test(should);
+  stopsWorking(call?.result ?? "", now.result) &&
+  !/^(?:an? )?(?:throw|raise|panic|\w*error|exit|fail)/iu.test(should);
 
 /** The only fault needs no call of its own, if a row of a probe shows the correction. */
 async function findCorrectedRow({ prober, before, after }: Confirming): Promise<Call | null> {
