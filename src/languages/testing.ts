@@ -18,6 +18,16 @@ export interface Testing {
   readonly isStandalone?: (path: string, text: string) => boolean;
   /** Test files that may share helpers, and so are left out only with all that use them. */
   readonly compiledTests?: { readonly paths: RegExp; readonly sharesFolder: boolean };
+  /** Leaves single cases out of a test file that has to stay. */
+  readonly cases?: {
+    /** Those of a file that nothing in the test files of its folder depends on. */
+    readonly separableIn: (text: string, folder: readonly string[]) => readonly string[];
+    /** The names that a file declares for the files beside it. */
+    readonly helpersIn: (text: string) => readonly string[];
+    readonly disable: (text: string, names: readonly string[]) => string;
+    /** Those that took longer than the limit, by a run's output. */
+    readonly slowIn: (output: string, limitMs: number) => readonly string[];
+  };
   /** The module names that a text imports. Absent where code is also loaded without an import. */
   readonly importsIn?: (text: string) => readonly string[];
   /** Its runners put the file's path before the name of a test. */

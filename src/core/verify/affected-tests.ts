@@ -170,8 +170,12 @@ const withoutAnyCaseFile = memoizeWeakly((base: Tree): Tree =>
   ),
 );
 
+/** What a run leaves out: a file, or some cases of a file that stays. */
+export type Omission = Change | { readonly path: Path; readonly cases: readonly string[] };
+
 /** What deletions mean for a base: the case files that stay, and the other files that go. */
-const splitDeletions = memoizeWeakly((deletions: readonly Change[]) => {
+const splitDeletions = memoizeWeakly((omissions: readonly Omission[]) => {
+  const deletions = omissions.filter((one) => "entry" in one);
   const deleted = new Set(deletions.map(({ path }) => path));
   return memoizeWeakly((base: Tree) => {
     const cases = caseFilesIn(base);
@@ -188,13 +192,92 @@ const splitDeletions = memoizeWeakly((deletions: readonly Change[]) => {
  * The tree after deletions such as those of `deletionsToNarrow`. They are most of the suite, so the
  * result is made from a tree without any case file, which all changes to one commit share.
  */
-export function withoutCases(tree: Tree, deletions: readonly Change[]): Tree {
+export function withoutCases(tree: Tree, deletions: readonly Omission[]): Tree {
   const { base, changes } = layersOf(tree);
   const { deleted, kept, others } = splitDeletions(deletions)(base);
   const changed = [...changes.keys()].filter((path) => !deleted.has(path));
   const restored = [...kept, ...changed].map((path) => ({ path, entry: tree.get(path) ?? null }));
-  return withChanges(withoutAnyCaseFile(base), [...restored, ...others]);
+  const rest = withChanges(withoutAnyCaseFile(base), [...restored, ...others]);
+  const byFile = Map.groupBy(
+    deletions.filter((one) => "cases" in one),
+    ({ path }) => path,
+  );
+  const disabled = [...byFile].flatMap(([path, omissions]) => {
+    const [entry, support] = [rest.get(path), supportAt(path)?.testing.cases];
+    if (!support || typeof entry?.content !== "string") return [];
+    const names = omissions.flatMap(({ cases }) => cases);
+    return { path, entry: { ...entry, content: support.disable(entry.content, names) } };
+  });
+  return disabled.length === 0 ? rest : withChanges(rest, disabled);
 }
+
+/** The cases that can be left out singly, by file. The files are all those of their folders. */
+function separableCasesIn(tree: Tree, files: readonly Path[]) {
+  const supported = files.filter((path) => supportAt(path)?.testing.cases);
+  return [...groupsOf(supported).byFolder.values()].flatMap((paths) => {
+    const texts = paths.map((path) => textAt(tree, path) ?? "");
+    return paths.map((path, i) => ({
+      path,
+      cases: supportAt(path)?.testing.cases?.separableIn(texts[i] ?? "", texts) ?? [],
+    }));
+  });
+}
+
+const omitCases = (
+  files: ReturnType<typeof separableCasesIn>,
+  isOmitted: (name: string) => boolean,
+): readonly Omission[] =>
+  files
+    .map(({ path, cases }) => ({ path, cases: cases.filter(isOmitted) }))
+    .filter(({ cases }) => cases.length > 0);
+
+/** The cases of files that stay only for their helpers, except those that a text names. */
+function casesBeside(
+  wanted: readonly Path[],
+  staying: readonly Path[],
+  tree: Tree,
+  named: readonly string[],
+): readonly Omission[] {
+  const { own = [], others = [] } = Object.groupBy(separableCasesIn(tree, staying), ({ path }) =>
+    wanted.includes(path) ? "own" : "others",
+  );
+  // A wanted file without cases of its own serves those of the files beside it.
+  const served = own.filter(({ cases }) => cases.length === 0).map(({ path }) => folderOf(path));
+  const helpers = new Set(
+    own.flatMap(
+      ({ path }) => supportAt(path)?.testing.cases?.helpersIn(textAt(tree, path) ?? "") ?? [],
+    ),
+  );
+  const usesWanted = (path: Path): boolean =>
+    (textAt(tree, path)?.match(/\w+/gu) ?? []).some((word) => helpers.has(word));
+  return omitCases(
+    others.filter(({ path }) => !served.includes(folderOf(path)) && !usesWanted(path)),
+    (name) => !named.some((text) => text.includes(name)),
+  );
+}
+
+const slowCaseMs = 30_000;
+
+/** The cases that were slow in a run with this output, except those that hold a named test. */
+export function slowCases(
+  tree: Tree,
+  output: string,
+  named: readonly string[],
+): readonly Omission[] {
+  const slow = supportedLanguages
+    .flatMap(({ testing }) => testing.cases?.slowIn(output, slowCaseMs) ?? [])
+    .filter((name) => !named.some((text) => text.includes(name)));
+  if (slow.length === 0) return [];
+  return omitCases(separableCasesIn(tree, suiteFilesIn(tree)), (name) => slow.includes(name));
+}
+
+/** The tests of a package often list its `testdata` folder, and name no file in it. */
+const ownersOf = (fixture: string, files: readonly Path[]): readonly Path[] =>
+  files.filter(
+    (path) =>
+      supportAt(path)?.testing.compiledTests?.sharesFolder &&
+      fixture.startsWith(`${path.slice(0, path.lastIndexOf("/") + 1)}testdata/`),
+  );
 
 /** Looking for more tests than these costs more than it can save. */
 const namedMax = 500;
@@ -210,7 +293,7 @@ export function deletionsToNarrow(
   wanted: readonly string[],
   testNames: readonly string[],
   command: string,
-): readonly Change[] {
+): readonly Omission[] {
   if (testNames.length > namedMax) return [];
   const files = suiteFilesIn(tree);
   const [isWanted, isInSuite] = [new Set(wanted), new Set<string>(files)];
@@ -221,7 +304,8 @@ export function deletionsToNarrow(
     .filter((path) => !isCaseFile(path) && !isInSuite.has(path))
     .flatMap((path) => {
       const byName = containing(path.slice(path.lastIndexOf("/") + 1));
-      return byName.length > 0 ? byName : containing(moduleName(path));
+      const naming = byName.length > 0 ? byName : containing(moduleName(path));
+      return [...naming, ...ownersOf(path, files)];
     });
   // Any part of a name may be computed, so the one that the fewest files have is believed.
   const holding = testNames.map((name) =>
@@ -231,7 +315,8 @@ export function deletionsToNarrow(
   );
   const kept = [...files.filter((path) => isWanted.has(path)), ...reading, ...holding.flat()];
   if (kept.length === 0 || holding.some(({ length }) => length === 0)) return [];
-  return partWith(kept, files, tree, command).deletions;
+  const part = partWith(kept, files, tree, command);
+  return [...part.deletions, ...casesBeside(kept, part.files, tree, [...testNames, command])];
 }
 
 /** Its file, groups and title, without parameters. */
@@ -385,7 +470,9 @@ export function testsNear(
       (allChars * (byFile.get(path)?.length ?? 0)) / (names.length || 1),
     );
   const charsMax = Math.min(tryShareMax, Math.max(tryShareMin, tryMs / baseMs)) * allChars;
-  return firstThatFit(ranked, [], { all, tree, charsMax }, sizeOf);
+  // A file whose cases can be left out costs nothing where it stays only for its helpers.
+  const inseparable = all.filter((path) => !supportAt(path)?.testing.cases);
+  return firstThatFit(ranked, [], { all: inseparable, tree, charsMax }, sizeOf);
 }
 
 /** All test files that may reach a change: those that it edits, and then the nearest first. */

@@ -7,7 +7,7 @@ import type { Section } from "../../core/prompts/question.ts";
 import { checksSection } from "../../core/prompts/weak-evidence.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
 import type { Path, Tree } from "../../core/tree.ts";
-import { suiteFilesIn, withoutCases } from "../../core/verify/affected-tests.ts";
+import { slowCases, suiteFilesIn, withoutCases } from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import {
   baselineOf,
@@ -25,6 +25,7 @@ import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import { causeIn, isAborted, namesWith } from "../../core/verify/usable-test-command.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { pathIn } from "../../languages/manifests.ts";
+import { supportAt } from "../../languages/table.ts";
 import { repeatAlone, repeatsOfTry } from "../verification/flaky-test-reruns.ts";
 import { machineFault } from "../verification/machine-faults.ts";
 import {
@@ -114,7 +115,8 @@ export async function tryTests(
   const whole = testsOn(sandbox, tree);
   const isWhole = wanted.length === 0 || near !== null;
   const trying = { run, base: tree, changed, outdated, code, tests, whole, isPartial: !isWhole };
-  const deletions = isWhole ? [] : narrowingOf(run, withTests)(wanted, outdated);
+  const slow = isWhole || onlyTests ? [] : await slowCasesToOmit(trying, required);
+  const deletions = isWhole ? [] : [...narrowingOf(run, withTests)(wanted, outdated), ...slow];
   const part = testsWithout(whole, deletions);
   const [onBase, first] = await Promise.all([
     workingBase(trying, sandbox),
@@ -133,9 +135,30 @@ export async function tryTests(
     const isRefusal =
       tried.failed.length > 0 &&
       (onlyTests === true || (await needsOtherFiles(part, tree, before, onBase)));
-    if (tried.hitLimit || !(isRefusal || isSurprise(tried, trying, mustPass))) return tried;
+    // A case that was left out may be the one that reads the author's fixtures.
+    const isShown =
+      tried.broken !== null || tried.failed.length > 0 || (mustPass && tried.fresh.length > 0);
+    const mayBeHidden = tests.length > 0 && !isShown && slow.length > 0;
+    const isInDoubt = isRefusal || mayBeHidden || isSurprise(tried, trying, mustPass);
+    if (tried.hitLimit || !isInDoubt) return tried;
   }
   return compareRuns(trying, whole, onBase, await runToEnd(whole, changed));
+}
+
+/**
+ * The slow cases that a try leaves to the winner's whole suite. There are none where the author
+ * edits existing tests or fixtures, because that run sees them only as edited.
+ */
+async function slowCasesToOmit(trying: Trying, required: readonly Path[]) {
+  const { run, base, tests, outdated, whole } = trying;
+  const editsExisting = [...required, ...tests.map(({ path }) => path)].some((one) =>
+    base.has(one),
+  );
+  const needsAll =
+    run.whole || run.findings?.test.byExitCode || run.units.some((one) => one.missed);
+  if (editsExisting || needsAll) return [];
+  if (!suiteFilesIn(base).some((path) => supportAt(path)?.testing.cases)) return [];
+  return slowCases(base, requireRan(await whole(base, 1)).output, outdated);
 }
 
 /** Whether existing tests fail in a part, even with no job beside it, and not in the whole. */

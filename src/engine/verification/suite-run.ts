@@ -1,7 +1,7 @@
 // One run of the tests in a verification, and the candidate and verdict that its steps share.
 import type { EventOf } from "../../core/run/event.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
-import { withoutCases } from "../../core/verify/affected-tests.ts";
+import { withoutCases, type Omission } from "../../core/verify/affected-tests.ts";
 import type { Baseline } from "../../core/verify/flaky-and-outdated-tests.ts";
 import type { ReportWithCode } from "../../core/verify/forged-reports.ts";
 import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
@@ -28,7 +28,7 @@ export interface Candidate {
   /** The existing test files that its tries ran; absent if they ran all. */
   readonly near?: readonly string[] | undefined;
   /** The deletions that leave these test files, and those that hold these tests. */
-  readonly narrow?: (paths: readonly string[], names: readonly string[]) => readonly Change[];
+  readonly narrow?: (paths: readonly string[], names: readonly string[]) => readonly Omission[];
 }
 
 export type TestVerdict = Pick<EventOf<"verified">, "verdict" | "because" | "tests">;
@@ -49,7 +49,7 @@ export type RunTests = (tree: Tree, time: number, scope?: TestScope) => Promise<
 /** The same tests without some of their files; null where none is deleted. */
 export const testsWithout = (
   tests: RunTests,
-  deletions: readonly Change[] = [],
+  deletions: readonly Omission[] = [],
 ): RunTests | null =>
   deletions.length === 0
     ? null

@@ -10,6 +10,7 @@ import {
   partWith,
   samplePart,
   suiteFilesIn,
+  withoutCases,
   withoutSetAside,
 } from "../../core/verify/affected-tests.ts";
 import {
@@ -294,7 +295,7 @@ async function staysRedWithBuild(last: Trial | undefined, next: TestCommand, sea
   const [job, red] = [jobOf(next, search), namesWith(last.report, "failed")];
   const deletions = deletionsToNarrow({ base: job.tree, tree: job.tree }, [], red, job.command);
   if (deletions.length === 0) return false;
-  const part = { ...job, tree: withChanges(job.tree, deletions) };
+  const part = { ...job, tree: withoutCases(job.tree, deletions) };
   const outcome = await (search.sandbox.probe?.(part) ?? search.sandbox.run(part));
   if (outcome.kind !== "finished") return false;
   const { complete, tests } = trialOf(next, outcome).report;

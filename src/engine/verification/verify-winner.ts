@@ -4,13 +4,15 @@ import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { endsWithTestName, type TestReport } from "../../core/test-output/reader.ts";
-import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
+import { withChanges, type Path, type Tree } from "../../core/tree.ts";
 import {
   deletionsToNarrow,
   partFor,
   partRunOf,
+  slowCases,
   testsNear,
   withoutCases,
+  type Omission,
   type SuitePart,
 } from "../../core/verify/affected-tests.ts";
 import {
@@ -98,10 +100,13 @@ export async function judgeCandidate(candidate: Candidate, given: RunTests): Pro
   if (named === 0 && after.ran.complete) return judgeWithoutTests(candidate, tree, runs);
   if (result.kind !== "passed") return missed(explainRefusal(result, baseline, after));
   const { fresh } = casesOf(baseline, after.ran);
-  const own = testsWithout(tests, narrow?.(elected.paths, []));
+  const slow = after.ran.runner === exitCodeRunner ? [] : slowCases(tree, before.output, fresh);
+  const narrowTo = (paths: readonly string[]) =>
+    narrow && paths.length > 0 ? [...narrow(paths, []), ...slow] : [];
+  const own = testsWithout(tests, narrowTo(elected.paths));
   const repeats = repeatNewTests({ ...candidate, tree }, fresh, tests, own);
   const controlled = mayPrintReport(base, tree) ? [] : [...elected.paths, ...(near ?? [])];
-  const control = runControl(base, tree, runs, tests, narrow?.(controlled, []) ?? []);
+  const control = runControl(base, tree, runs, tests, narrowTo(controlled));
   const script = candidate.script && findBrokenStep(candidate.script, base, tree);
   // They run side by side. All end before one decides, so that no job outlives the verification.
   await Promise.allSettled([repeats, control, script]);
@@ -233,7 +238,7 @@ async function runControl(
   tree: Tree,
   runs: ComparedRuns,
   tests: RunTests,
-  deletions: readonly Change[],
+  deletions: readonly Omission[],
 ): Promise<TestVerdict> {
   const { before, after, baseline } = runs;
   const size = [...after.ran.tests.values()].filter((status) => status !== "skipped").length;
@@ -256,7 +261,7 @@ async function runControl(
   return testVerdict("failed", because, size);
 }
 
-async function isControlledWithout(deletions: readonly Change[], tree: Tree, tests: RunTests) {
+async function isControlledWithout(deletions: readonly Omission[], tree: Tree, tests: RunTests) {
   const control = deletions.length === 0 ? null : controlTree(withoutCases(tree, deletions));
   const outcome = control && (await runSuite(tests, control, 1, "part"));
   return outcome?.kind === "ran" && namesWith(outcome.ran, "failed").some(isControlTest);
