@@ -45,10 +45,11 @@ vote: >-
 # Follows every task.
 terms: >-
   A fault is a call whose result contradicts a sentence of the issue, breaks what works today, or
-  crashes on real input. It is remote if no real user would meet it within a year: list it, but add
-  no code for it. A flaw that today's code has too, and that the issue does not name, is no fault.
-  Neither is a point on which the issue allows two readings. What a maintainer decided wins over the
-  issue.
+  crashes on real input. So is new code that ignores an existing setting which should govern it, or
+  that fails its purpose because it reuses a flawed helper. A fault is remote if no real user would
+  meet it within a year: list it, but add no code for it. A flaw that shows today in just the same
+  way, and that the issue does not name, is no fault. Neither is a point on which the issue allows
+  two readings. What a maintainer decided wins over the issue.
 
 decisions: >-
   A decision is a point on which the issue allows two results that callers could tell apart, and on
@@ -61,11 +62,13 @@ decisions: >-
 
 # Voters take these in turn.
 angleIssue: >-
-  Begin with the issue's sentences, one by one, and with calls in which two of them meet.
+  Begin with the issue's sentences, one by one, and with calls in which two of them meet. Use input
+  of real size too, such as the repository's own files.
 
 angleCallers: >-
-  Begin with the code around the patch: existing features, options and entry points together with
-  the new code, repeated use, and real input that is untidy.
+  Begin outside the diff: read the helpers that the new code calls, and list the existing options
+  and entry points. Try the new code with each, repeatedly, and when what it relies on is slow or
+  fails.
 
 examinerForm: |-
   Then what you found, if anything, in lines like these:
