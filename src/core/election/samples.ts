@@ -16,7 +16,7 @@ import {
 /** Samples that fail before no more are drawn for the same question. */
 export const failuresMax = 3;
 
-interface CollectedAnswers<K extends Answer["kind"]> {
+export interface CollectedAnswers<K extends Answer["kind"]> {
   readonly answers: readonly AnswerOf<K>[];
   /** What is still to arrive; while there is any, `answers` decides nothing. */
   readonly tasks: readonly Task[];

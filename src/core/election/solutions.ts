@@ -15,7 +15,12 @@ import {
   type Suite,
   type Task,
 } from "./election.ts";
-import { blockIfEnvironmentBlamed, collectAnswers, failuresMax } from "./samples.ts";
+import {
+  blockIfEnvironmentBlamed,
+  collectAnswers,
+  failuresMax,
+  type CollectedAnswers,
+} from "./samples.ts";
 import {
   castVote,
   emptyTally,
@@ -60,7 +65,7 @@ export const solverSamples = ({ samples }: Election): readonly DrawnSample[] =>
 const solutionsIn = (samples: readonly DrawnSample[]): readonly Solution[] =>
   samples.flatMap(({ answer }) => (answer.kind === "code" ? answer : []));
 
-const testsBy = (election: Election, authors: number) =>
+const testsBy = (election: Election, authors: number): CollectedAnswers<"tests"> =>
   collectAnswers(election, "tests", { role: "tests" }, 0, authors);
 
 export function drawSolutions(
