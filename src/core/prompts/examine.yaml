@@ -15,9 +15,9 @@ compare: >-
   read the code around it and aim a second one there. Judge by the issue's words and the
   repository's habits, never by how many versions agree.
 
-  3. Take the best version, and bring in whatever another handles better. Correct each fault at its
-  cause, and add a test for it that reads like its neighbours. Remove what nobody asked for. Leave
-  sound code alone.
+  3. Take the best version. You now answer for it. Bring in whatever another handles better, error
+  messages included. Correct each fault at its cause, and add a test for it that reads like its
+  neighbours. Remove what nobody asked for.
 
   4. List the decisions.
 
@@ -47,18 +47,20 @@ terms: >-
   A fault is a call whose result contradicts a sentence of the issue, breaks what works today, or
   crashes on real input. So is new code that ignores an existing setting which should govern it, or
   that fails its purpose because it reuses a flawed helper. A fault is remote if no real user would
-  meet it within a year: list it, but add no code for it. A flaw that shows today in just the same
-  way, and that the issue does not name, is no fault. Neither is a point on which the issue allows
-  two readings. What a maintainer decided wins over the issue.
+  meet it within a year: it is listed, unless the first examiner can correct it in a line or two. A
+  flaw that shows today in just the same way, and that the issue does not name, is no fault. Neither
+  is a point on which the issue allows two readings. What a maintainer decided wins over the issue.
 
 decisions: >-
   A decision is a point on which the issue allows two results that callers could tell apart, and on
-  which its author may well have meant the other. Versions mostly share one reading, so find them by
-  reading: a sentence with two meanings; two sentences that meet in one call; values, types, texts,
-  order, errors and defaults that are left open; places where the repository's own code or data
-  suggests another answer. Build the most likely reading: the plain sense of the issue's words, then
-  the repository's own code and data, and only then your taste. List at most {{decisionsMax}}, first
-  those that the author would most likely overrule in everyday use. A small, clear issue has none.
+  which its author may well have meant the other. A result that no user could want, such as lost
+  work, is a fault even where the issue is silent. Versions mostly share one reading, so find them
+  by reading: a sentence with two meanings; two sentences that meet in one call; values, types,
+  texts, order, errors and defaults that are left open; places where the repository's own code or
+  data suggests another answer. Build the most likely reading: the plain sense of the issue's words,
+  then the repository's own code and data, and only then your taste. List at most {{decisionsMax}},
+  first those that the author would most likely overrule in everyday use. A small, clear issue has
+  none.
 
 # Voters take these in turn.
 angleIssue: >-
@@ -80,7 +82,7 @@ examinerForm: |-
   call: parse("9".repeat(309) + "s")
   decision: `1m` means one minute.
   call: parse("1m")
-  or: one month
+  or: It means one month, so the call gives 2592000000.
   quote: the usual units
   also: parse(" 5s")
   fault: one that you corrected in the version that you took. or: a line for each other reading.
