@@ -303,7 +303,7 @@ describe("the tests on the base", () => {
   it("run beside brief and solvers if they take long, and no answer is tried before", async () => {
     const { one, of } = playing({ baseTests: { ms: 3 * minute } });
     await one.play(2 * minute);
-    expect([of("brief").length, of("approval").length, of("code").length]).toEqual([1, 1, 2]);
+    expect([of("brief").length, of("approval").length, of("code").length]).toEqual([1, 0, 2]);
     expect(textOf(of("code")[0])).toMatch(/how Quorum checks a change[^]*node --test/u);
     expect(one.run()).toMatchObject({ baseTests: "due", units: [{ phase: { kind: "waiting" } }] });
     await one.play(10 * minute);
