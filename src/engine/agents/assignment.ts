@@ -208,6 +208,15 @@ export const searchesItself = ({ sandbox, run: { started } }: AgentContext): boo
 export const codeCharsFor = ({ room, run, unit }: AgentContext, wanted: number): number =>
   Math.min(wanted, Math.floor(Math.max(room / 4, room * 0.72 - unitSpecText(run, unit).length)));
 
+/**
+ * Characters for the overview of a repository. With a shell, a short issue gets a short one: for a
+ * small fix, it would otherwise cost more than all the work.
+ */
+export function overviewChars(context: AgentContext, withoutShell: number): number {
+  const byIssue = Math.min(24_000, Math.max(8000, 8 * issueOf(context.run).length));
+  return codeCharsFor(context, searchesItself(context) ? byIssue : withoutShell);
+}
+
 /** What an agent that writes no code is shown first: the code that changes, without documents. */
 export function refsToRead({ files }: Pick<Unit, "files">): Pick<Unit, "files" | "context"> {
   const code = files.filter((ref) => !isDocument(parseRef(ref)?.path ?? ""));

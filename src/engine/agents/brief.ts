@@ -62,6 +62,7 @@ import {
   issueOf,
   issueSections,
   issueWithMaterial,
+  overviewChars,
   projectSection,
   recipeSection,
   refsToRead,
@@ -92,15 +93,10 @@ export async function briefAssignment(
   const bounds = { ...boundsOf(context), ...moduleBounds(context) };
   const words = unit ? `${unitText(unit)} ${unit.files.join(" ")}` : bounds.issue;
   const { text, paths } = await read(tree, (sources) =>
-    repositoryOverview(
-      sources,
-      words,
-      codeCharsFor(context, searchesItself(context) ? 24_000 : 10_000),
-      {
-        folder: context.run.started.project?.path,
-        hasShell: searchesItself(context),
-      },
-    ),
+    repositoryOverview(sources, words, overviewChars(context, 10_000), {
+      folder: context.run.started.project?.path,
+      hasShell: searchesItself(context),
+    }),
   );
   const harness = sandbox && harnessFor(tree, paths);
   const contracts = bounds.given.length === 0 && offersContracts(bounds.issue, paths, context);

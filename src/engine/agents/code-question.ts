@@ -28,6 +28,7 @@ import {
   isLargeUnit,
   issueOf,
   issueWithMaterial,
+  overviewChars,
   searchesItself,
   unitSections,
   unitWithRequirements,
@@ -46,7 +47,7 @@ const likelyFilesMax = 3;
 
 const overviewOf = (context: AgentContext, tree: Tree) =>
   context.read(tree, (sources) =>
-    repositoryOverview(sources, issueWithMaterial(context.run), codeCharsFor(context, 24_000), {
+    repositoryOverview(sources, issueWithMaterial(context.run), overviewChars(context, 20_000), {
       hasShell: searchesItself(context),
       folder: context.run.started.project?.path,
     }),
