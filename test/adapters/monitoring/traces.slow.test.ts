@@ -42,8 +42,10 @@ async function traced(play: Play, env: Variables = {}) {
 const failsLast: Play = {
   agents: (agents) => ({
     ...agents,
-    observe: (action, place) =>
-      action.unit === 1 ? Promise.reject(new Error("its text")) : agents.observe(action, place),
+    sample: (action, place, call) =>
+      action.unit === 1
+        ? Promise.reject(new Error("its text"))
+        : agents.sample(action, place, call),
   }),
 };
 
