@@ -31,9 +31,9 @@ const faults = [
 ];
 
 it("meets every kind of fault and breaks no promise", async () => {
-  // Seed 151 is the first in which a person pushes.
+  // Seed 151 is the first in which a person pushes. In 196, a cancelled job is short of time.
   const seeds = Array.from({ length: 200 }, (_, i) => i + 1).filter(
-    (seed) => isFull || seed <= 25 || seed === 151,
+    (seed) => isFull || seed <= 25 || seed === 151 || seed === 196,
   );
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);

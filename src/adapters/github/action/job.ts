@@ -109,7 +109,8 @@ export async function runJob(parts: JobParts): Promise<JobEnding> {
     job.end();
     // A cancelled job has 7.5 s, and the engine may use 5 of them. `lost` reports failures.
     const early = lease.flush().catch(() => undefined);
-    const stopped = job.engine.stop().then(() => sayIfPaused(parts, job));
+    const releaseAt = parts.clock.now() + 5500;
+    const stopped = job.engine.stop().then(() => sayIfPaused(parts, job, releaseAt));
     await Promise.all([early, stopped.catch(() => undefined)]);
     job.close?.();
     await lease.release().catch(() => undefined);
@@ -127,10 +128,11 @@ export async function runJob(parts: JobParts): Promise<JobEnding> {
 }
 
 /** As far as the time of a cancelled job allows. */
-async function sayIfPaused({ cancelled, clock, times }: JobParts, job: Job): Promise<void> {
-  if (!cancelled.aborted) return;
+async function sayIfPaused({ cancelled, clock, times }: JobParts, job: Job, until: number) {
+  const leftMs = Math.min(3 * times.idleMs, until - clock.now());
+  if (!cancelled.aborted || leftMs <= 0) return;
   const said = sayPaused(job.engine, job.github.repository, clock).catch(() => undefined);
-  await Promise.race([said, wait(clock, 3 * times.idleMs)]);
+  await Promise.race([said, wait(clock, leftMs)]);
 }
 
 /**
