@@ -13,7 +13,7 @@ compare: >-
   the feature from end to end, through the entry that they use, and try what works today near the
   changed lines. The authors have tried the obvious, so if a probe of a large change finds nothing,
   read the code around it and aim a second one there. Judge by the issue's words and the
-  repository's habits, never by how many versions agree.
+  repository's habits, never by how many versions agree. Run at least one probe.
 
   3. Take the best version. You now answer for it. Bring in whatever another handles better, error
   messages included. Correct each fault at its cause, and add a test for it that reads like its
@@ -100,7 +100,8 @@ voterForm: |-
   Either may be followed by:
   remote: More than 308 digits give Infinity.
   call: parse("9".repeat(309) + "s")
-  Quorum runs each call, and drops a claim that does not reproduce.
+  Quorum runs each call, and drops a claim that does not reproduce. A fault that is no regression
+  and no crash needs a quote: for an ignored setting, the words that ask for the new feature.
 
 claims: >-
   A maintainer who has read neither code nor versions must understand each sentence: make it plain
