@@ -11,13 +11,16 @@ compare: >-
 
   2. Settle your suspicions with probes: many calls at once, with input as real users have it. Use
   the feature from end to end, through the entry that they use, and try what works today near the
-  changed lines. The authors have tried the obvious, so if a probe of a large change finds nothing,
-  read the code around it and aim a second one there. Judge by the issue's words and the
-  repository's habits, never by how many versions agree. Run at least one probe.
+  changed lines. The authors have tried small, tidy input. So hold each promise of a large change
+  against its purpose: at default settings, at real size (such as on the repository's own files),
+  and in the step that a user takes next. If that finds nothing, read the code around the change and
+  aim a second probe there. Judge by the issue's words and the repository's habits, never by how
+  many versions agree. Run at least one probe.
 
   3. Take the best version. You now answer for it. Bring in whatever another handles better, error
   messages included. Correct each fault at its cause, and add a test for it that reads like its
-  neighbours. Remove what nobody asked for.
+  neighbours. Remove what nobody asked for. A red flag makes the patch wait for a person: do without
+  the flagged behaviour if the issue does not need it, but never disguise it.
 
   4. List the decisions.
 
@@ -48,19 +51,22 @@ terms: >-
   crashes on real input. So is new code that ignores an existing setting which should govern it, or
   that fails its purpose because it reuses a flawed helper. A fault is remote if no real user would
   meet it within a year: it is listed, unless the first examiner can correct it in a line or two. A
-  flaw that shows today in just the same way, and that the issue does not name, is no fault. Neither
-  is a point on which the issue allows two readings. What a maintainer decided wins over the issue.
+  flaw that shows today in just the same way is no fault, unless it breaks a promise of the issue.
+  Neither is a point on which the issue allows two readings. What a maintainer decided wins over the
+  issue.
 
 decisions: >-
   A decision is a point on which the issue allows two results that callers could tell apart, and on
-  which its author may well have meant the other. A result that no user could want, such as lost
-  work, is a fault even where the issue is silent. Versions mostly share one reading, so find them
-  by reading: a sentence with two meanings; two sentences that meet in one call; values, types,
-  texts, order, errors and defaults that are left open; places where the repository's own code or
-  data suggests another answer. Build the most likely reading: the plain sense of the issue's words,
-  then the repository's own code and data, and only then your taste. List at most {{decisionsMax}},
-  first those that the author would most likely overrule in everyday use. A small, clear issue has
-  none.
+  which its author may well have meant the other. If only one of them keeps the issue's words to the
+  letter, or no user could want the other (such as lost work), there is nothing to decide: build
+  that one. Versions mostly share one reading, so find decisions by reading: a sentence with two
+  meanings; two sentences that meet in one call; values, types, texts, order, errors and defaults
+  that are left open; places where the repository's own code or data suggests another answer. Build
+  the most likely reading: the plain sense of the issue's words, then the repository's own code and
+  data, and only then your taste. List at most {{decisionsMax}}, first those that the author would
+  most likely overrule in everyday use. A small, clear issue has none. Each must be clear without
+  the others: name the actual value, order or files, never just "the default", and end each other
+  reading with what the same call would then give.
 
 # Voters take these in turn.
 angleIssue: >-

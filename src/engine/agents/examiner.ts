@@ -124,11 +124,14 @@ async function questionFor(task: TaskOf<"examine">, context: UnitContext, { harn
   // In a small window, it reads the rest of a version in its workspace.
   const diffCharsMax = Math.floor(room / 2 / task.versions.length);
   const about = task.versions.flatMap((version, i): Section[] => {
-    const { suite, flags, docs } = version;
+    const { suite, flags, flagged = [], docs } = version;
     const lines = [
       accountText(version),
       suite && `tests: ${testFilesText(version)}`,
       flags.length > 0 && `red flags that a person would have to approve: ${flags.join(", ")}`,
+      ...flagged.flatMap(({ id, path, text }) =>
+        flags.includes(id) ? `  ${id} in ${path}: ${text}` : [],
+      ),
       version.warned.includes(lintWarning) && "The linter has complaints.",
       ...(docs?.lacks ?? []).map((part) => `lacks documentation: ${part}`),
       ...(docs?.wrong ?? []),
