@@ -80,10 +80,12 @@ describe("imports", () => {
 
   it("keep the readers of earlier journal formats apart from today's election", () => {
     const isReader = (file: string): boolean => /^src\/core\/run\/format\d\//.test(file);
+    // One folds stored journals, and the other shows their elections.
+    const users = ["src/core/run/evolve.ts", "src/adapters/dashboard/pages/election.ts"];
     const rules = /\/core\/election\/(?!election\.ts|outcome\.ts)|\/unit\/count\.ts/;
     const wrong = complaints(shipped, ({ file: from, imports }) =>
       imports.flatMap(({ file }) => {
-        if (file === null || from === "src/core/run/evolve.ts") return [];
+        if (file === null || users.includes(from)) return [];
         const isWrong = isReader(from) ? rules.test(file) : file.includes("/run/format2/");
         return isWrong ? ` imports ${file}` : [];
       }),

@@ -13,7 +13,12 @@ import { fenced } from "../core/report/markdown.ts";
 import { redactShapes } from "../core/text/redact.ts";
 import { shortList } from "../core/verify/compare-reports.ts";
 import { needsAttention, type CheckResult } from "../features/check/model.ts";
-import { annotationsOf, checkMarkdown, checkText, checkTitle } from "../features/check/report.ts";
+import {
+  annotationsOf,
+  checkMarkdown,
+  checkText,
+  checkTitle,
+} from "../features/check/report/result.ts";
 import type { Environment } from "../service/settings.ts";
 import { inWorkflowWords, readActionInput } from "./inputs.ts";
 import { openJobLog, openOutput, type Annotation } from "./log-and-summary.ts";

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { machineClock } from "../adapters/clock.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import { projectHolding } from "../core/config/monorepo-projects.ts";
-import type { Config } from "../core/config/settings.ts";
+import { selectModels, type Config } from "../core/config/settings.ts";
 import { sha } from "../core/kernel.ts";
 import { flat } from "../core/report/markdown.ts";
 import { setupCostText } from "../core/report/numbers.ts";
@@ -13,6 +13,7 @@ import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import { OutsideError } from "../engine/ports.ts";
 import { baseProject } from "../engine/verification/sandbox.ts";
 import type { CheckAgent, CheckMeans } from "../features/check/engine/context.ts";
+import { modelOfConversation } from "../features/check/model.ts";
 import { hasSpentShare } from "../features/setup-agent/engine/agent.ts";
 import { settingsIn, type Checkout } from "./checkout/checkout.ts";
 import {
@@ -159,8 +160,10 @@ function openAgent(
 ): CheckAgent {
   let conversations = 0;
   return {
-    call() {
-      const draws = drawsFor(config, models, config.roles?.review, conversations++);
+    call(name) {
+      const selected = selectModels(config, models);
+      const wanted = config.roles?.review ?? selected[modelOfConversation(name, selected.length)];
+      const draws = drawsFor(config, models, wanted, conversations++);
       const caller = { who, option: "--budget", model, draws, onStep: printStep, stop };
       return paidCall(caller, config.budget, spent);
     },

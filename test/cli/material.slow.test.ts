@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { gitRepository } from "../../src/adapters/git/repository.ts";
-import { localSources } from "../../src/cli/issue-file.ts";
+import { localSources } from "../../src/cli/issue-sources.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { openImages, readMaterial } from "../../src/features/linked-material/engine.ts";
 import { stage } from "../engine/stage.ts";

@@ -40,7 +40,7 @@ const results: Readonly<Record<string, CheckResult>> = {
 };
 
 const prompt = {
-  about: { task: { role: "probe", round: 0, n: 0 }, unit: null, part: null, tree: new Map() },
+  about: { task: { role: "setup", round: 0, n: 0 }, unit: null, part: null, tree: new Map() },
   system: "",
   user: "",
   outputTokensMax: 10,

@@ -111,8 +111,6 @@ function body(
     `${kind}: It is rounded. ${wish}\ncall: ${call}\nquote: ${quote}\n`;
   switch (task.role) {
     case "setup":
-    case "probe":
-    case "triage":
     case "script":
     case "review":
     case "repair":
@@ -175,8 +173,6 @@ function waysOf({ task, tree, unit }: PromptSubject, goal: Goal, good: string): 
     good.replace(new RegExp(`^${key}: .*`, "m"), () => `${key}: ${value}`);
   switch (task.role) {
     case "setup":
-    case "probe":
-    case "triage":
     case "script":
     case "review":
     case "repair":

@@ -34,17 +34,17 @@ test("exists", () => assert.equal(typeof sum, "function"));
 `,
 };
 
-const probe = '```js\nimport { sum } from "./src/sum.js";\nshow(() => sum([]));\n```';
+const objection =
+  'setup: import { sum } from "./src/sum.js";\nfault: No sum.\ncall: sum([])\nshould: as today';
 
-/** It never answers the first ballot. */
+/** It never answers the first voter. */
 async function openModel() {
-  const asked = { probes: 0, ballots: 0 };
+  const asked = { examinations: 0, votes: 0 };
   const answerTo = (prompt: string): string | null => {
-    const numbers = [...prompt.matchAll(/\\n\[(\d+)\] /g)].map(([, n]) => n).join(" ");
-    if (numbers) return (asked.ballots += 1) === 1 ? null : `regression: ${numbers} - unasked`;
-    if (prompt.includes('"assistant"') || !prompt.includes("sum.js")) return "none";
-    asked.probes += 1;
-    return probe;
+    if (prompt.includes("You are a voter")) return (asked.votes += 1) === 1 ? null : objection;
+    if (!prompt.includes("You are the examiner")) return "none";
+    asked.examinations += 1;
+    return objection;
   };
   const { port } = await listening((request, response) => {
     void text(request).then((prompt) => {
@@ -81,7 +81,7 @@ async function expectOneFinding(database = ""): Promise<void> {
   const check = () => reader.check(head, "quorum/check");
   const hasEnded = async () => (await check())?.status === "completed";
   await admin.comment(name, "octo", pull, "/quorum check");
-  await until("a ballot is asked for", () => model.asked.ballots > 0 || hasEnded());
+  await until("a vote is asked for", () => model.asked.votes > 0 || hasEnded());
   first.child.kill("SIGKILL");
   await first.ended;
   if (database) await outwait(await connect(database), first);
@@ -92,7 +92,7 @@ async function expectOneFinding(database = ""): Promise<void> {
   expect((await check())?.output.summary).toMatch(/src\/sum\.js:1.*sum\(\[\]\)/s);
   expect(await check()).toMatchObject({ conclusion: "failure", output: { annotations_count: 1 } });
   await until("it comments", async () => (await reports(admin, pull)).length === 1);
-  expect(model.asked).toEqual({ probes: 1, ballots: 3 });
+  expect(model.asked).toEqual({ examinations: 1, votes: 2 });
   const fix = await admin.comment(name, "octo", pull, "/quorum fix 1");
   expect(await reader.answer(pull, fix)).toContain("cannot push to a fork");
   await second.stop();

@@ -20,6 +20,9 @@ const runs = [
   /^src\/adapters\/(github|postgres|dashboard)\//,
 ];
 
+/** With a model, the command hands the check its election. */
+const wiring = "src/cli/verbs/check.ts → src/features/vote/engine/examine-change.ts";
+
 const isIn = (half: readonly RegExp[], file: string): boolean => half.some((one) => one.test(file));
 
 /** Each import that leads from the first half into the second, with the shortest way to it. */
@@ -29,8 +32,9 @@ function crossings(modules: readonly Module[]): readonly string[] {
   const ways = new Map(starts.map(({ file }) => [file, file]));
   const found: string[] = [];
   for (const [from, way] of ways) {
-    for (const { file, isErased } of importsOf.get(from) ?? []) {
+    for (const { file, isErased, later } of importsOf.get(from) ?? []) {
       if (file === null || isErased || ways.has(file)) continue;
+      if (later && `${from} → ${file}` === wiring) continue;
       if (isIn(runs, file)) found.push(`${way} → ${file}`);
       else ways.set(file, `${way} → ${file}`);
     }

@@ -33,7 +33,6 @@ export function replyTo(asking: BookQuestion): Reply {
   const { task, unit } = prompt.about;
   if (task.role === "reading") return no("has no entry for reading a specification");
   if (task.role === "setup") return no("has no entry for setting a repository up");
-  if (task.role === "probe" || task.role === "triage") return no("has no entry for a check");
   if (task.role === "brief" || task.role === "approval") return briefReply(asking);
   const revision = revisionReply(asking);
   if (revision !== null) return withOdds(revision, book);

@@ -7,7 +7,7 @@ import { shortSha } from "../../core/kernel.ts";
 import { fenced, flat } from "../../core/report/markdown.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { emptyResult, type CheckFinding, type CheckResult } from "../../features/check/model.ts";
-import { checkText, checkTitle, listedMax } from "../../features/check/report.ts";
+import { checkText, checkTitle, listedMax } from "../../features/check/report/result.ts";
 import { asInvoked } from "../terminal.ts";
 
 const prompts = openPrompts("src/cli/agents/hand-back.yaml");

@@ -1,5 +1,5 @@
 // The hook that pre-commit runs before a push: only a proved regression stops the push.
-import { checkText } from "../../features/check/report.ts";
+import { checkText } from "../../features/check/report/result.ts";
 import { git } from "../checkout/git.ts";
 import { asInvoked } from "../terminal.ts";
 import { checkInChild } from "./child-check.ts";

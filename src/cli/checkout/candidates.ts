@@ -130,21 +130,24 @@ export async function readCandidates(
 /** Puts a candidate and the commits on a branch of a new repository in the temporary folder. */
 export async function writeOffer(
   checkout: Checkout,
-  base: { readonly commit: string; readonly tree: Tree },
+  base: { readonly commit: string; readonly tree?: Tree },
   start: { readonly name: string; readonly tree: Tree },
   commits: readonly OfferedCommit[],
+  kind: "vote" | "fix" = "vote",
 ) {
-  const repository = mkdtempSync(join(resultsFolder(), "quorum-vote-"));
+  const repository = mkdtempSync(join(resultsFolder(), `quorum-${kind}-`));
   await copyCommit(repository, checkout.path, base.commit, { shallow: true });
-  let [onto, tree] = [sha(base.commit), base.tree];
+  if (!base.tree) await copyExternal(repository, checkout.path, base.commit);
+  let onto = sha(base.commit);
+  let tree = base.tree ?? (await readTree(repository, base.commit, new Map()));
   async function commit(input: string, next: Tree): Promise<void> {
     const id = await writeTree(repository, { onto, changes: changesBetween(tree, next) });
     onto = sha(await gitInCopy(repository, ["commit-tree", id, "-p", onto], { input }));
     tree = next;
   }
-  await commit(`Apply ${start.name}`, start.tree);
+  if (changesBetween(tree, start.tree)[0]) await commit(`Apply ${start.name}`, start.tree);
   for (const { message, edits } of commits) await commit(message, treeAfterEdits(tree, edits));
-  const branch = `quorum/vote-${onto.slice(0, 7)}`;
+  const branch = `quorum/${kind}-${onto.slice(0, 7)}`;
   await gitInCopy(repository, ["update-ref", `refs/heads/${branch}`, onto]);
   return { repository, branch };
 }

@@ -1,15 +1,19 @@
 // `quorum check`: what the working tree changes for callers, shown by running it beside its base.
 import { resolve } from "node:path";
 import { machineClock } from "../../adapters/clock.ts";
+import { issueText } from "../../core/brief/issue.ts";
 import { shortSha } from "../../core/kernel.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { checkChange } from "../../features/check/engine/check.ts";
+import type { CheckedChange, CheckMeans } from "../../features/check/engine/context.ts";
 import { emptyResult, type CheckResult } from "../../features/check/model.ts";
-import { checkSarif, checkText } from "../../features/check/report.ts";
+import { checkSarif, checkText } from "../../features/check/report/result.ts";
+import { writeOffer } from "../checkout/candidates.ts";
 import { dayAfterOldCommit, readSides } from "../checkout/change.ts";
-import { openCheckout } from "../checkout/checkout.ts";
+import { openCheckout, type Checkout } from "../checkout/checkout.ts";
 import { findBase } from "../ci/base.ts";
+import { issueOf } from "../issue-file.ts";
 import {
   modelKindOf,
   printJson,
@@ -44,6 +48,15 @@ export const verb: Verb = {
       type: "string",
       value: "TEXT",
       help: "what the change is meant to do, besides its commit messages",
+    },
+    issue: {
+      type: "string",
+      value: "FILE",
+      help: "what was asked for; a model then also reports faults and decisions",
+    },
+    fix: {
+      type: "boolean",
+      help: "offer corrections with their tests, on a branch; needs a model",
     },
     probe,
     test,
@@ -86,6 +99,7 @@ export async function checkCheckout(
   observed?: (sandbox: Sandbox) => Sandbox,
 ): Promise<CheckResult> {
   const kind = modelKindOf(values);
+  const issue = askedFor(values, kind);
   const givenProbe = await probeOf(values);
   const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
   const base = await findBase(checkout, textOf(values, "base"), environment(), stop);
@@ -99,6 +113,7 @@ export async function checkCheckout(
     ...readTerms(checkout, values, { commit, tree }, changes),
     head,
     description: [textOf(values, "description"), base.description].join("\n").trim(),
+    issue,
     trustsManifests: true,
     writtenBy: dayAfterOldCommit(checkout, machineClock.now()),
     runsAllTests: values["all-tests"] === true,
@@ -115,9 +130,31 @@ export async function checkCheckout(
   }
   const result = await withCheckMeans(
     { who: "The check", checkout, config: change.settings, model: kind, spent, stop, observed },
-    (means) => checkChange(change, means),
+    (means) =>
+      means.agent
+        ? checkWithModel(change, means, values["fix"] ? checkout : null)
+        : checkChange(change, means),
   );
   const isWeak = result.verdict === "passed" && result.comparedCalls > 0 && kind === "none";
   const caveat = isWeak && !givenProbe ? [onlyVariedTests] : [];
   return { ...result, notes: [...notes, ...result.notes, ...caveat] };
+}
+
+/** The text of `--issue`. Throws Refusal. */
+function askedFor(values: OptionValues, kind: "none" | "openai"): string | undefined {
+  const option = ["issue", "fix"].find((name) => values[name]);
+  if (option && kind === "none") {
+    throw new Misuse(`--${option} needs a model: set OPENAI_API_KEY, and leave out --model none.`);
+  }
+  return textOf(values, "issue") === null ? undefined : issueText(issueOf(values));
+}
+
+/** Only this loads the election. @param fixed the checkout for which a fix is wanted. */
+async function checkWithModel(change: CheckedChange, means: CheckMeans, fixed: Checkout | null) {
+  const { examineChange } = await import("../../features/vote/engine/examine-change.ts");
+  const { commits, ...result } = await examineChange(change, means, fixed !== null);
+  if (!fixed || !commits || !result.fix) return result;
+  const start = { name: "the work that was not committed", tree: change.head };
+  const place = await writeOffer(fixed, { commit: fixed.head }, start, commits, "fix");
+  return { ...result, fix: { ...result.fix, ...place } };
 }

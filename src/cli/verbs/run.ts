@@ -15,7 +15,8 @@ import { preflight } from "../checkout/test-base-first.ts";
 import { resultsFolder } from "../container/host.ts";
 import { openCostHistory } from "../cost-history.ts";
 import { runInterruptibly } from "../interrupt.ts";
-import { issueOf, localSources, type splitIssue } from "../issue-file.ts";
+import { issueOf, type splitIssue } from "../issue-file.ts";
+import { localSources } from "../issue-sources.ts";
 import { readAhead } from "../local-engine.ts";
 import {
   gitHost,

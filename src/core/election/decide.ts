@@ -18,11 +18,12 @@ import {
 import { claimLine, distinctClaims, type Vote } from "./examination.ts";
 import { emptyCount, type Count, type UnitOutcome, type Winner } from "./outcome.ts";
 import { collectAnswers } from "./samples.ts";
-import { drawSolutions, solverSamples, type Solved, type SolvingRules } from "./solutions.ts";
-import { failedCheckFlag } from "./stop-rule.ts";
+import { drawSolutions, solverSamples, type SolvingRules } from "./solutions.ts";
+import { failedCheckFlag, type StopRule } from "./stop-rule.ts";
 import { solutionOf, winnerFrom, type Revised } from "./winner.ts";
 
-export interface ElectionRules extends SolvingRules {
+export interface VotingRules {
+  readonly rule: Pick<StopRule, "lead" | "capVotes">;
   /** Approvals that every patch needs, however small; 0 where the settings name no panel. */
   readonly approvalsMin: number;
   /** Whether a sandbox runs calls and tests. */
@@ -30,6 +31,8 @@ export interface ElectionRules extends SolvingRules {
   /** A maintainer has overruled decisions, so nobody solves the unit again. */
   readonly revises?: Revised;
 }
+
+export type ElectionRules = SolvingRules & VotingRules;
 
 export type ElectionOutcome =
   OpenElection | BlockedElection | { readonly kind: "elected"; readonly won: Winner };
@@ -43,9 +46,9 @@ export interface CountedElection {
 const correctionsMax = 3;
 /** Agents who are asked in turn for one examination, until an answer is usable. */
 const examinersMax = 2;
-const smallFixLinesMax = 40;
+export const smallFixLinesMax = 40;
 
-type Examining = Extract<RoleTask, { readonly role: "examine" }>;
+export type ExaminerTask = Extract<RoleTask, { readonly role: "examine" }>;
 
 /** What the election waits for, or what it has come to. Pure; the order of arrival is no input. */
 export function decideUnit(election: Election, rules: ElectionRules): ElectionOutcome {
@@ -56,7 +59,21 @@ export function decideUnit(election: Election, rules: ElectionRules): ElectionOu
   const { versions, suites } = solved;
   const purpose = rules.revises ? "revise" : "compare";
   const withTests = rules.withTests || rules.testAuthors > 0 || versions.some((one) => one.suite);
-  const task: Examining = { role: "examine", purpose, versions, suites, objections: [], withTests };
+  const task = { role: "examine", purpose, versions, suites, objections: [], withTests } as const;
+  return decideAmong(election, task, rules, solved.isComplete);
+}
+
+/**
+ * The same from the examination on, whoever wrote the solutions.
+ * @param areEnough whether there are so many solutions that their agreement can spare a vote.
+ */
+export function decideAmong(
+  election: Election,
+  task: ExaminerTask,
+  rules: VotingRules,
+  areEnough: boolean,
+): ElectionOutcome {
+  const { versions } = task;
   const first = askExaminer(election, task, 0);
   if (first.kind === "open") return first;
   if (first.kind === "failed") {
@@ -67,12 +84,12 @@ export function decideUnit(election: Election, rules: ElectionRules): ElectionOu
       return blockElection(`no agent could correct the best solution: ${first.cause}`, patch.diff);
     return voteOn({ patch, corrector: null }, task, election, rules);
   }
-  return isSmallAndAgreed(first.patch, solved) && rules.approvalsMin === 0
+  return areEnough && isSmallAndAgreed(first.patch, versions) && rules.approvalsMin === 0
     ? { kind: "elected", won: winnerFrom(election, first.patch, null, rules) }
     : voteOn(first, task, election, rules);
 }
 
-function askExaminer(election: Election, task: Examining, round: number) {
+function askExaminer(election: Election, task: ExaminerTask, round: number) {
   const spoiled: SpoiledAnswer[] = [];
   for (let n = 0; n < examinersMax; n += 1) {
     const sample = sampleAt(election, { ...task, round, n });
@@ -87,8 +104,8 @@ function askExaminer(election: Election, task: Examining, round: number) {
 }
 
 /** Effort follows evidence: such a patch needs no vote. */
-function isSmallAndAgreed(patch: Solution, { versions, isComplete }: Solved): boolean {
-  if (!patch.examination || !isComplete || patch.lines > smallFixLinesMax) return false;
+function isSmallAndAgreed(patch: Solution, versions: readonly Solution[]): boolean {
+  if (!patch.examination || patch.lines > smallFixLinesMax) return false;
   const { isCorrected, hasUnshownFault, isUncompared, comparison } = patch.examination;
   const { changed, differences, departures } = comparison;
   const areAlike = versions.length === 1 || (changed.length > 0 && differences === 0);
@@ -106,14 +123,14 @@ function isSmallAndAgreed(patch: Solution, { versions, isComplete }: Solved): bo
  */
 function voteOn(
   first: Pick<TaskOf<"vote">, "patch" | "corrector">,
-  examining: Examining,
+  examining: ExaminerTask,
   election: Election,
-  rules: ElectionRules,
+  rules: VotingRules,
 ): ElectionOutcome {
   let { patch, corrector } = first;
   let votes: readonly Vote[] = [];
   const lead = Math.max(rules.rule.lead, rules.approvalsMin);
-  const lacking = () => votes.reduce((sum, one) => sum + (one.objections[0] ? 1 : -1), lead);
+  const lacking = () => lead - leadOf(votes);
   for (let round = 0; votes.length + lacking() <= Math.max(rules.rule.capVotes, lead); round += 1) {
     const voting = { role: "vote", patch, corrector } as const;
     const { tasks, answers, cause } = collectAnswers(election, "vote", voting, round, lacking());
@@ -139,6 +156,26 @@ function voteOn(
   if (question)
     return blockElection("voters object to what meets a contract", patch.diff, question);
   return { kind: "elected", won: winnerFrom(election, patch, { votes, isWon: false }, rules) };
+}
+
+const leadOf = (votes: readonly Vote[]): number =>
+  votes.reduce((sum, { objections }) => sum + (objections[0] ? -1 : 1), 0);
+
+/**
+ * The vote on a patch that nobody may correct, so that objections can get ahead too. Its examiner
+ * votes first. The others follow one by one, and each sees the calls of those before.
+ */
+export function decideUnchanged(election: Election, patch: Solution, rules: VotingRules) {
+  const lead = Math.max(rules.rule.lead, rules.approvalsMin);
+  for (let wanted = 1; wanted <= Math.max(rules.rule.capVotes, lead); wanted += 1) {
+    const voting = { role: "vote", patch, corrector: null } as const;
+    const { tasks, answers, cause } = collectAnswers(election, "vote", voting, 0, wanted);
+    if (tasks.length > 0) return awaitTasks(tasks);
+    if (answers.length < wanted) return blockElection(`too few usable votes: ${cause}`);
+    const ahead = leadOf(answers);
+    if (Math.abs(ahead) >= lead) return { kind: ahead > 0 ? "approved" : "refused" } as const;
+  }
+  return blockElection("the voters stay divided");
 }
 
 /** What the election waits for or has come to, and how it stands as the journal keeps that. */

@@ -4,8 +4,6 @@
 import type { MeasureReading } from "../../features/measurements/model.ts";
 import type { SectionReadings } from "../../features/specification/model/section.ts";
 import type { Brief, Question } from "../brief/brief.ts";
-import { notReached, unsteady } from "../comparison/script-output.ts";
-import { digest } from "../kernel.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { Generation } from "../patch/workflow-and-generated-files.ts";
 import type { FlaggedLine } from "../red-flags/flag.ts";
@@ -27,7 +25,7 @@ export type Role =
   | "examine"
   /** Approve the patch, or object with a call. */
   | "vote"
-  // The roles below serve `quorum vote`, the check of a whole program, and stored journals.
+  // The roles below serve the check of a whole program, and stored journals.
   /** Write a script that prints what the code does. */
   | "script"
   /** Judge results and failing test cases. */
@@ -318,10 +316,10 @@ export const lintWarning = "lint";
 // What an open election waits for. A task carries all that its agent needs from the election.
 
 /** A finding that most ballots refuse, with a ballot's reason. */
-export type Refusal = Finding & { readonly why: string };
+type Refusal = Finding & { readonly why: string };
 
 /** What later answers are told about and tried against. */
-export interface Lessons {
+interface Lessons {
   readonly refused: readonly Refusal[];
   readonly scripts: readonly string[];
 }
@@ -453,118 +451,6 @@ type Subject =
     }
   | { readonly kind: "case"; readonly suite: string; readonly name: string; readonly error: string }
   | { readonly kind: "version" };
-
-export type ResultFinding = Extract<Finding, { readonly kind: "result" }>;
-
-type IdOf = (...parts: readonly string[]) => string;
-
-const digestOf: IdOf = (...parts) => digest(JSON.stringify(parts)).slice(0, 12);
-
-interface Memo {
-  readonly ids: Map<string, string>;
-  readonly found: { readonly given: readonly unknown[]; readonly findings: readonly Finding[] }[];
-}
-
-/**
- * An election is decided from its start after each sample, which would compute the same
- * findings again and again. The key is the election's observation of today's code.
- */
-const memos = new WeakMap<object, Memo>();
-
-/** An error without what differs between versions that fail alike: frames, lines, addresses. */
-const withoutPlaces = (error: string): string =>
-  error.replace(/\n.*:\d+:\d+\)?(?: \{)?$|(?<=\.[a-z]+):\d+|, line \d+|0x[\da-f]{6,}/gmu, "");
-
-/**
- * All findings on versions that were observed, results first and in the order of the scripts.
- * @param read whether the unit has a requirement that can only be read.
- * @param later keys of suites to leave out, because they came with solutions of a later batch.
- */
-export function findingsOf(
-  election: Election,
-  versions: readonly Patch[],
-  read: boolean,
-  later: readonly string[] = [],
-): readonly Finding[] {
-  const base = observationOf(election, todayKey);
-  if (!base) return computeFindings(election, versions, read, later, digestOf);
-  const memo = memos.get(base) ?? { ids: new Map<string, string>(), found: [] };
-  memos.set(base, memo);
-  const given = [
-    read,
-    later.join(),
-    ...versions.map(({ key }) => observationOf(election, key) ?? key),
-  ];
-  const known = memo.found.find(
-    (one) => one.given.length === given.length && one.given.every((part, i) => part === given[i]),
-  );
-  if (known) return known.findings;
-  const findings = computeFindings(election, versions, read, later, (...parts) => {
-    const text = JSON.stringify(parts);
-    const id = memo.ids.get(text) ?? digestOf(...parts);
-    memo.ids.set(text, id);
-    return id;
-  });
-  memo.found.push({ given, findings });
-  return findings;
-}
-
-function computeFindings(
-  election: Election,
-  versions: readonly Patch[],
-  read: boolean,
-  later: readonly string[],
-  idOf: IdOf,
-) {
-  const results = resultsOf(election, versions, idOf);
-  const cases = versions.flatMap(({ key }) =>
-    (observationOf(election, key)?.suites ?? []).flatMap(({ suite, failed }) =>
-      (later.includes(suite) ? [] : failed).map(({ name, error }): Finding => {
-        const id = idOf(suite, name, withoutPlaces(error));
-        return { kind: "case", id, versions: [key], required: true, suite, name, error };
-      }),
-    ),
-  );
-  // Where no agent's script sees a version change anything, ballots have to read and approve it.
-  const wholes = versions.map(({ key }): Finding => {
-    const seen = results.some(
-      (one) => one.script > 0 && one.versions.includes(key) && one.result !== one.today,
-    );
-    return { kind: "version", id: idOf(key), versions: [key], required: read || !seen };
-  });
-  return [...Map.groupBy([...results, ...cases, ...wholes], ({ id }) => id).values()].flatMap(
-    (same) => {
-      const keys = [...new Set(same.flatMap((one) => one.versions))];
-      return same.slice(0, 1).map((first) => ({ ...first, versions: keys }));
-    },
-  );
-}
-
-function resultsOf(election: Election, versions: readonly Patch[], idOf: IdOf): ResultFinding[] {
-  const placeOf = ({ script, input }: Cell): string => `${script} ${input}`;
-  const cellsOf = (key: string): ReadonlyMap<string, Cell> =>
-    new Map(observationOf(election, key)?.cells.map((cell) => [placeOf(cell), cell]));
-  const before = cellsOf(todayKey);
-  const columns = versions.map(({ key }) => ({ key, cells: cellsOf(key) }));
-  const places = new Map([...before, ...columns.flatMap(({ cells }) => [...cells])]);
-  return [...places].flatMap(([place, { script, input: label, call: input = label }]) => {
-    const at = (cells: ReadonlyMap<string, Cell>) =>
-      (cells.get(place) ?? { result: notReached }).result;
-    const was = at(before) ?? unsteady;
-    const row = idOf(label, was);
-    // A result that differs between runs is ignored, unless it is steady on today's code.
-    const fails = /^(?:throws|panics|does not compile)/u.test(was);
-    const varying = fails || [unsteady, notReached].includes(was) ? null : unsteady;
-    const now = (cells: ReadonlyMap<string, Cell>) => at(cells) ?? varying;
-    const required = script === 0 || columns.some(({ cells }) => (now(cells) ?? was) !== was);
-    return columns.flatMap(({ key, cells }): ResultFinding[] => {
-      const result = now(cells);
-      if (result === null) return [];
-      const about = { id: idOf(row, result), versions: [key], required };
-      return [{ kind: "result", ...about, row, script, input, today: was, result }];
-    });
-  });
-}
 
 /** Of patches with one key, the first. */
 export const distinctPatches = <P extends Patch>(patches: readonly P[]): readonly P[] =>

@@ -72,6 +72,8 @@ export interface Examination {
   readonly isUncompared?: true;
   /** Faults that no real caller would meet. They are listed, and not corrected. */
   readonly remote: readonly Claim[];
+  /** Of the other versions. Each call has the result of this patch. */
+  readonly faultsOfRivals?: readonly Claim[];
   /** The objections so far whose calls still give the same result. */
   readonly dismissed: readonly Objection[];
   /** All so far, the most doubtful first. */
@@ -85,6 +87,9 @@ export interface Vote {
   readonly kind: "vote";
   readonly objections: readonly Objection[];
   readonly remote: readonly Claim[];
+  /** From an examiner who may not correct the patch. */
+  readonly decisions?: readonly Decision[];
+  readonly accepted?: readonly (Claim & { readonly kind: "asked" | "harmless" })[];
 }
 
 /** A claim in one line, such as "Zero is dropped: `f(0)` gives `[]`". */

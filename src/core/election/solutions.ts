@@ -45,7 +45,7 @@ export interface SolvingRules {
   originOf(sample: DrawnSample): { readonly stratum: number; readonly weight: number };
 }
 
-export interface Solved {
+interface Solved {
   readonly kind: "solved";
   /** At least one, each text once, the most promising first. */
   readonly versions: readonly Solution[];

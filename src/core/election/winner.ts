@@ -77,9 +77,12 @@ export function winnerFrom(
   };
 }
 
+export const hasLostVote = ({ flags }: Winner): boolean =>
+  flags.includes(regressionFlag) || flags.includes(unmetFlag);
+
 /** Those over which the patch lost a vote. An answer to a decision does not wipe them out. */
 function standingObjections(patch: Solution, vote: FinalVote | null, revised: Winner | null) {
-  const hadLost = revised?.flags.some((flag) => flag === regressionFlag || flag === unmetFlag);
+  const hadLost = revised && hasLostVote(revised);
   return [
     ...(vote?.isWon === false ? vote.votes.flatMap(({ objections }) => objections) : []),
     ...((hadLost && patch.examination?.dismissed) || []),

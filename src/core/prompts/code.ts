@@ -1,10 +1,8 @@
-// The questions for a unit's code and its tests, and for the repair of a candidate in a vote.
+// The questions for a unit's code and its tests.
 import type { Unit } from "../brief/brief.ts";
-import type { Lessons, Refusal, TaskOf } from "../election/election.ts";
+import type { TaskOf } from "../election/election.ts";
 import { moveForm } from "../patch/apply.ts";
 import { editForm } from "../patch/format.ts";
-import { clipAround, clipText } from "../text/clip.ts";
-import { escapeInvisible } from "../text/sanitize.ts";
 import { openPrompts } from "../text/templates.ts";
 import type { AgentQuestion, Section } from "./question.ts";
 
@@ -39,37 +37,23 @@ interface CodeTerms {
   readonly instructions: readonly Instruction[];
 }
 
-/** The question for new code, or for a repair. */
+/** The question for new code. */
 export function askCode(
   sections: readonly Section[],
-  task: TaskOf<"code" | "repair">,
+  task: TaskOf<"code">,
   { filesMax, duties, refactors, readsIssue, request, instructions }: CodeTerms,
 ): AgentQuestion {
-  const repairs = task.role === "repair";
   const files = filesMax === null ? [] : `Change at most ${filesMax} files besides tests.`;
-  const tests =
-    !repairs && task.withTests
-      ? [files, prompts("withTests"), testStyle(duties), duties?.rule ?? []]
-      : [refactors ? prompts("refactoring") : prompts("noTests"), files];
+  const tests = task.withTests
+    ? [files, prompts("withTests"), testStyle(duties), duties?.rule ?? []]
+    : [refactors ? prompts("refactoring") : prompts("noTests"), files];
   const write = readsIssue ? prompts("solveIssue") : prompts("writeCode");
-  const work = repairs ? prompts("repairCode") : write;
   return {
-    task: [work, prompts("codeRules"), ...tests.flat(), ...rulesOf(instructions)].join(" "),
+    task: [write, prompts("codeRules"), ...tests.flat(), ...rulesOf(instructions)].join(" "),
     form: editForm + moveForm(request),
-    sections: [
-      ...sections,
-      ...(duties ? [duties.section] : []),
-      ...(repairs ? repairSections(task) : []),
-      ...sectionsOf(instructions),
-    ],
+    sections: [...sections, ...(duties ? [duties.section] : []), ...sectionsOf(instructions)],
   };
 }
-
-const repairSections = (task: TaskOf<"repair">): readonly Section[] => [
-  ["change", task.version.diff],
-  ["refused", refusedText(task.refused)],
-  ["scripts that made these calls", scriptsBehind(task)],
-];
 
 /** What an examiner may do to tests, where that is not the usual. */
 export function testLimitsOf(
@@ -106,36 +90,4 @@ export function askTests(
     form: editForm + moveForm(request),
     sections: duties ? [...sections, duties.section] : sections,
   };
-}
-
-const refusedMax = 12;
-
-/** Refused findings with their reasons, a few lines each. */
-const refusedText = (refused: readonly Refusal[]): string =>
-  refused
-    .slice(0, refusedMax)
-    .map((one) => {
-      const why = one.why === "" ? "" : `\n  reason: ${one.why}`;
-      if (one.kind === "version") return `- the change as a whole${why}`;
-      if (one.kind === "case") return `- test ${one.name}\n${clipText(one.error, 700)}${why}`;
-      const [before, after] = [
-        clipAround(one.today, [one.result], 300),
-        clipAround(one.result, [one.today], 300),
-      ];
-      return `- ${one.input}\n  before: ${before}\n  refused: ${after}${why}`;
-    })
-    .map(escapeInvisible)
-    .join("\n");
-
-const scriptsBehind = ({ refused, scripts }: Lessons): string =>
-  scriptsText(
-    scripts.filter((_, i) => refused.some((one) => one.kind === "result" && one.script === i + 1)),
-  );
-
-const selfLabelled = /^(?:await )?show\((?:\(\) =>|lambda:).*\);?$\n?/gmu;
-
-/** Scripts without the one-line calls that label themselves: what is needed to read inputs. */
-export function scriptsText(scripts: readonly string[]): string {
-  const rests = new Set(scripts.map((one) => clipText(one.replace(selfLabelled, "").trim(), 5000)));
-  return [...rests].filter((one) => one !== "").join("\n--- another script, for later calls ---\n");
 }

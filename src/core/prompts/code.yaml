@@ -1,4 +1,4 @@
-# The questions for a unit's code and its tests, and for the repair of a candidate in a vote.
+# The questions for a unit's code and its tests.
 
 # Code.
 
@@ -10,12 +10,6 @@ solveIssue: >-
   You resolve an issue, or the part of it that the unit names, the way a maintainer of this
   repository would. Others do the same without seeing your work, so read the issue for yourself:
   build all that it asks for and nothing else. Where it leaves a choice, follow the code's habits.
-
-repairCode: >-
-  The change shown was made for the unit, and reviewers refuse some of its results. It is already
-  applied to the code that you see and edit. Fix the cause of those results, for every input that it
-  affects, and keep its other results as they are. Where the unit prescribes what was refused, the
-  reviewers win. Tests for those results are added afterwards.
 
 codeRules: >-
   Be thorough. Read the code that you change and its callers, and carry out every sentence, for all

@@ -10,7 +10,15 @@ import type { AgentQuestion, Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/examine.yaml");
 
+/** Tells the author of a probe whether the files that a build writes are up to date. */
+export const buildSection = (build: string | null | undefined): Section => [
+  "the build",
+  build ? prompts("built", { command: clipText(build, 600) }) : prompts("unbuilt"),
+];
+
 export const examinationTexts = {
+  terms: prompts("terms"),
+  decisions: prompts("decisions", { decisionsMax }),
   unprobed: prompts("unprobed"),
   unpinned: prompts("unpinned"),
   newFailures: (rows: readonly string[]) => prompts("newFailures", { rows: rows.join("\n") }),
@@ -31,7 +39,7 @@ export function askExamination(
   instructions: readonly Instruction[],
 ): AgentQuestion {
   const tasks = {
-    compare: [prompts("compare"), prompts("decisions", { decisionsMax })],
+    compare: [prompts("compare"), examinationTexts.decisions],
     correct: [prompts("correct")],
     revise: [prompts("revise")],
   };
@@ -73,9 +81,11 @@ export const askVote = (
   sections: [...sections, ["how to write a probe", harness?.instructions ?? ""]],
 });
 
+const claimKinds = ["fault", "remote", "decision", "also", "worse", "asked", "harmless"] as const;
+
 /** A claim as an agent wrote it. What it left out is empty. */
 export interface WrittenClaim {
-  readonly kind: "fault" | "remote" | "decision" | "also";
+  readonly kind: (typeof claimKinds)[number];
   says: string;
   call: string;
   should: string;
@@ -88,7 +98,7 @@ export interface WrittenClaims {
   readonly claims: readonly WrittenClaim[];
 }
 
-const names = "take|setup|fault|remote|decision|also|call|should|quote|or";
+const names = ["take|setup|call|should|quote|or", ...claimKinds].join("|");
 const field = new RegExp(
   String.raw`^[-*# ]{0,6}(?:\d\d?[.)] \**)?(${names})(?: \d\d?)?(?::\*\*|\*\*:|:) ?(.*)`,
   "iu",
@@ -109,12 +119,13 @@ export function readClaims(body: string) {
     const [name, last] = [label?.toLowerCase(), claims.at(-1)];
     const says = clipText(text.trim(), sentenceCharsMax);
     const code = withoutTicks(text).slice(0, callCharsMax);
+    const kind = claimKinds.find((one) => one === name);
     others.push(name === undefined ? line : "");
     if (name === "take") take = code;
     else if (name === "setup") setup.push(text.startsWith("`") ? code : text.trimEnd());
-    else if (name === "fault" || name === "remote" || name === "decision" || name === "also") {
+    else if (kind) {
       const call = name === "also" ? code : "";
-      claims.push({ kind: name, says, call, should: "", quote: "", others: [] });
+      claims.push({ kind, says, call, should: "", quote: "", others: [] });
     } else if (last && (name === "call" || name === "should")) last[name] ||= code;
     else if (last && name === "quote") last.quote ||= says.replace(/^["“](.*)["”]$/u, "$1");
     else if (last && name === "or" && says && last.others.length < othersMax)

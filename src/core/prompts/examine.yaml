@@ -2,8 +2,8 @@
 
 compare: >-
   You are the examiner. Independent agents have solved the issue, or the part of it that the unit
-  names. Their versions pass the existing tests, yet each probably has faults of its own, and they
-  may share some. Make the best one into the patch that a demanding maintainer would merge.
+  names. Each version probably has faults of its own that the tests miss, and they may share
+  some. Make the best one into the patch that a demanding maintainer would merge.
 
   1. Go through the issue sentence by sentence, and read how each version carries it out. Note where
   they differ, what all of them missed, and which existing features, options and entry points meet
@@ -106,6 +106,7 @@ voterForm: |-
   Either may be followed by:
   remote: More than 308 digits give Infinity.
   call: parse("9".repeat(309) + "s")
+  For a regression, write `should: as today`.
   Quorum runs each call, and drops a claim that does not reproduce. A fault that is no regression
   and no crash needs a quote: for an ignored setting, the words that ask for the new feature.
 
@@ -145,3 +146,13 @@ nextExamination: >-
 
 nextVote: >-
   Send your whole vote again, with calls that show the faults, or approve.
+
+# Whether the build runs.
+
+built: >-
+  `{{command}}` runs on each side before the script, so what it writes is up to date. Do not build
+  in the script.
+
+unbuilt: >-
+  No build runs before the script. Built files are missing or lack the change, so start from the
+  source.

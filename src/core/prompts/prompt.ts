@@ -3,14 +3,13 @@ import type { Unit } from "../brief/brief.ts";
 import type { Task } from "../election/election.ts";
 import type { Tree } from "../tree.ts";
 
-/** The questions that belong to no election: that of the setup agent, and those of a check. */
+/** The setup agent's question belongs to no election. */
 export const setupTask = { role: "setup", round: 0, n: 0 } as const;
-type CheckTask<Role> = { readonly role: Role; readonly round: 0; readonly n: number };
 
 /** What a prompt is about. An answer book looks its answers up by it; no model server gets it. */
 export interface PromptSubject {
   /** Briefs, versions and findings stand in the order in which the prompt shows them. */
-  readonly task: Task | typeof setupTask | CheckTask<"probe"> | CheckTask<"triage">;
+  readonly task: Task | typeof setupTask;
   /** Null for the brief of a run. */
   readonly unit: Unit | null;
   /** In a child run, the title of the part that it works on. */

@@ -17,18 +17,15 @@ import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import type { WrittenClaim } from "../../core/prompts/examine.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { clipAround, clipText } from "../../core/text/clip.ts";
-import { answersIn } from "../../features/decisions/run/listed.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
-import { comparableCells } from "../../features/modules/engine.ts";
 import { changesBetween } from "../tree/merge.ts";
-import type { UnitContext } from "./assignment.ts";
+import type { Hearing } from "./hearing.ts";
 import type { Prober } from "./prober.ts";
 import { findUnreached } from "./probes.ts";
 import { examplesScript } from "./scripts.ts";
 
-interface Comparing extends UnitContext {
+interface Comparing extends Hearing {
   readonly task: TaskOf<"examine">;
   readonly prober: Prober;
   readonly taken: Solution;
@@ -46,13 +43,8 @@ interface Row extends Pick<ChangedRow, "input" | "today" | "after"> {
 const newRowsMax = 20;
 
 export async function comparePatch(patch: Solution, comparing: Comparing): Promise<Comparison> {
-  const { run, index, unit, prober, probes, claims, taken } = comparing;
-  const requirements = requirementsOf(run, index);
-  // What a maintainer has chosen since wins over the brief.
-  const examples =
-    unit.duty || answersIn(run).length > 0
-      ? []
-      : requirements.flatMap(({ example }) => example ?? []);
+  const { prober, probes, claims, taken, brief } = comparing;
+  const { requirements = [], examples = [] } = brief ?? {};
   const ofBrief = prober.harness ? examplesScript(prober.harness, requirements) : "";
   const ofClaims = claims.flatMap(({ call }) => call?.script ?? []);
   const scripts = [...new Set([ofBrief, ...ofClaims, ...probes])].filter(
@@ -68,7 +60,7 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
   const fresh = changed.filter((one) => !isWorkingResult(one.today) && !isSlip(one.after));
   const unasked = [
     ...claims.flatMap(({ kind, call }) =>
-      kind !== "fault" && kind !== "decision" && call ? call : [],
+      (kind === "also" || kind === "remote") && call ? call : [],
     ),
     ...(taken.examination?.comparison.changed ?? []).filter(({ kind }) => kind === "also"),
   ];
@@ -94,11 +86,11 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
 
 /** A result that differs between two runs is left out, unless it is steady on today's code. */
 async function rowsOf(script: string, patch: Solution, comparing: Comparing): Promise<Row[]> {
-  const { prober, tree, task, run, unit } = comparing;
+  const { prober, tree, task, brief } = comparing;
   async function resultsOn(edits: readonly Edit[], isSteady: boolean) {
     const results = await prober.resultsOf(script, treeAfterEdits(tree, edits), isSteady);
     const cells = [...results].map(([input, result]) => ({ script: 1, input, result }));
-    return new Map(comparableCells(cells, run, unit).map((one) => [one.input, one.result]));
+    return new Map((brief?.comparable(cells) ?? cells).map((one) => [one.input, one.result]));
   }
   const versions = task.versions.length > 1 ? task.versions : [];
   const [before, now, ...others] = await Promise.all([
@@ -139,12 +131,13 @@ function findWorseRivals(
 
 /** The lines that the patch's authors wrote and no script runs. */
 async function unreachedBy(scripts: readonly string[], patch: Solution, comparing: Comparing) {
-  const { tree, sandbox, syntax, prober } = comparing;
-  if (scripts.length === 0 || sandbox === null) return [];
+  const { tree, syntax, prober } = comparing;
+  if (scripts.length === 0) return [];
   const version = treeAfterEdits(tree, patch.edits);
   const written = changesBetween(tree, version)
     .map(({ path }) => path)
     .filter((path) => !isTestPath(path, tree) && !regeneratedIn(patch.generation).includes(path));
+  const { sandbox } = prober.sideOf(version);
   const change = compareTrees(tree, version, written);
   return (await findUnreached(scripts.map(prober.probeOf), change, sandbox, syntax)).map(
     unreachedText,

@@ -16,7 +16,6 @@ import {
   type Objection,
 } from "../../core/election/examination.ts";
 import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
-import { editsBetween } from "../../core/patch/between.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import {
   examinationTexts,
@@ -24,13 +23,10 @@ import {
   type WrittenClaims,
 } from "../../core/prompts/examine.ts";
 import type { Tree } from "../../core/tree.ts";
-import { decisionsBefore, overruledPatch } from "../../features/decisions/run/listed.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
-import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { changesBetween } from "../tree/merge.ts";
-import { searchesItself, type UnitContext } from "./assignment.ts";
 import { comparePatch } from "./compare-patch.ts";
-import { changedRowText, demandsText } from "./judged-unit.ts";
+import type { Hearing } from "./hearing.ts";
 import {
   hasResult,
   isShown,
@@ -39,9 +35,9 @@ import {
   unconfirmedText,
   type Prober,
 } from "./prober.ts";
-import { runAuthorsTests } from "./tests.ts";
+import { changedRowText } from "./version-diffs.ts";
 
-export interface Examining extends UnitContext {
+export interface Examining extends Hearing {
   readonly task: TaskOf<"examine">;
   readonly prober: Prober;
   /** The version that the examiner started from. */
@@ -62,17 +58,16 @@ const probesMax = 3;
 /** The decisions of the patch so far, or of the pull request that it changes. */
 export const knownDecisions = ({
   task,
-  run,
-  index,
-}: UnitContext & Pick<Examining, "task">): readonly Decision[] =>
-  task.versions[0]?.examination?.decisions ?? decisionsBefore(run, index);
+  shown,
+}: Pick<Examining, "task" | "shown">): readonly Decision[] =>
+  task.versions[0]?.examination?.decisions ?? shown?.decisions ?? [];
 
 /** @returns the examination, and what its author should hear about the rest of its answer. */
 export async function confirmClaims(patch: Solution, written: WrittenClaims, examining: Examining) {
   const { task, prober, taken } = examining;
   const confirming = withTrees(patch, examining);
   const locate = locateCalls(prober, written, task.objections);
-  const terms = { prober, tree: confirming.after, demands: demandsText(examining) };
+  const terms = { prober, tree: confirming.after, demands: examining.demands };
   const claims = await Promise.all(
     written.claims.map(async (one) => ({
       ...(await runClaim(one, locate(one), terms)),
@@ -96,6 +91,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     confirmDecisions(of("decision").filter(isSound), dismissed, confirming),
     comparePatch(patch, { ...examining, probes, claims: [...claims, ...objected] }),
   ]);
+  const worse = of("worse").filter(isSound).map(bareClaim);
   const hasRows = comparison.changed.length + comparison.unchanged > 0;
   const examination: Examination = {
     taken: taken.key,
@@ -103,6 +99,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     faults,
     hasUnshownFault: unshown.length > 0,
     remote: of("remote").filter(isSound).map(bareClaim),
+    ...(worse.length > 0 && { faultsOfRivals: worse }),
     dismissed,
     decisions,
     probes: probes.slice(0, probesMax),
@@ -130,8 +127,7 @@ function withTrees(patch: Solution, examining: Examining): Confirming {
 }
 
 /** What the last examination of this patch left, also where that was in an earlier election. */
-const earlierOf = ({ taken, run, index }: Examining) =>
-  taken.examination ?? overruledPatch(run, index)?.won?.examined;
+const earlierOf = ({ taken, shown }: Examining) => taken.examination ?? shown?.examined;
 
 const listClaims = (heading: string, some: readonly Claim[]): readonly string[] =>
   some.length > 0 ? [heading, ...some.map(unconfirmedText)] : [];
@@ -193,9 +189,9 @@ async function confirmDecisions(
   objections: readonly Objection[],
   confirming: Confirming,
 ) {
-  const { task, prober, after, tree, sandbox } = confirming;
+  const { task, prober, after, tree, shown } = confirming;
   const known = knownDecisions(confirming).map(async (one): Promise<Decision> => {
-    const call = one.call && sandbox && (await prober.run(one.call, after));
+    const call = one.call && prober.canRun ? await prober.run(one.call, after) : null;
     const isOutdated = call !== null && call.result !== one.call?.result;
     return { ...one, call, ...(isOutdated && { isOutdated }) };
   });
@@ -211,10 +207,9 @@ async function confirmDecisions(
   const [old, added] = await Promise.all([Promise.all(known), Promise.all(fresh)]);
   const without = (some: readonly Decision[], others: readonly Decision[]) =>
     some.filter((one) => !others.some((it) => it.says === one.says || isSameClaim(one, it)));
-  const all =
-    decisionsBefore(confirming.run, confirming.index).length > 0
-      ? [...old, ...without(added, old)]
-      : [...added, ...without(old, added).filter(({ isOutdated }) => !isOutdated)];
+  const all = shown?.decisions.length
+    ? [...old, ...without(added, old)]
+    : [...added, ...without(old, added).filter(({ isOutdated }) => !isOutdated)];
   const disputed = [...objections, ...old.filter(({ isDisputed }) => isDisputed)];
   return all
     .slice(0, decisionsMax)
@@ -249,36 +244,18 @@ async function findOmissions(patch: Solution, examination: Examination, confirmi
 
 /** Whether the tests would not notice if a correction or a maintainer's answer were undone. */
 async function lacksTest({ suite }: Solution, { faults }: Examination, confirming: Confirming) {
-  const { task, sandbox, unit, tree, before, after } = confirming;
+  const { task, passes, before, after } = confirming;
   const changesCode = changesBetween(before, after).some(({ path }) => !isDocument(path));
   const isOwed = changesCode && (faults.length > 0 || task.purpose === "revise");
-  if (!isOwed || !task.withTests || sandbox === null) return false;
-  if (!suite) return true;
-  const { failed } = await runAuthorsTests(
-    { ...confirming, sandbox },
-    unit,
-    editsBetween(tree, before),
-    suite,
-  );
-  return failed.length === 0;
+  if (!isOwed || !task.withTests || passes === null) return false;
+  return !suite || (await passes(suite, before));
 }
 
-function mustProbe(patch: Solution, confirming: Confirming): boolean {
-  const { task, prober, run, unit } = confirming;
-  return (
-    task.purpose === "compare" &&
-    prober.harness !== null &&
-    searchesItself(confirming) &&
-    run.started.config.vote.scripts > 0 &&
-    !patch.typesOnly &&
-    unit.duty?.kind !== "readme"
-  );
-}
+const mustProbe = (patch: Solution, { task, prober, needsProbe }: Confirming): boolean =>
+  task.purpose === "compare" && prober.harness !== null && needsProbe && !patch.typesOnly;
 
-function unmetAnswers({ decisions }: Examination, { run, index }: Confirming): readonly Decision[] {
-  const answers = openRounds(run, index).flatMap(({ remarks }) =>
-    remarks.flatMap((one) => one.answers ?? []),
-  );
+function unmetAnswers({ decisions }: Examination, { shown }: Confirming): readonly Decision[] {
+  const { answers = [] } = shown ?? {};
   return decisions.filter(({ says, call, isOutdated }) => {
     const { answer = says } = answers.findLast(({ decision }) => decision === says) ?? {};
     return answer !== says && call !== null && !isOutdated;

@@ -7,6 +7,7 @@ import { keyOf, type Action, type ActionOf } from "../../core/run/action.ts";
 import { modelForRole } from "../../core/run/models.ts";
 import { modelCountOf, modelOf, roundOf, variantOf } from "../../core/run/sample-origin.ts";
 import type { Run } from "../../core/run/state.ts";
+import { modelOfConversation } from "../../features/check/model.ts";
 import { temperatureOf } from "./temperature-and-reasoning.ts";
 
 /** Strata that samples rotate through: models × prompt variants, at most 31. */
@@ -40,7 +41,7 @@ export interface DrawnModel {
  * The model of the role or the number, or the next one that works: when this sample failed twice,
  * when a person has to act before the model can be used, or when it is not configured any more.
  * @param names the configured models, with at least one of the run's.
- * @param conversation its name, where the action has several. Numbered ones rotate through models.
+ * @param conversation its name, where the action has several.
  */
 export function drawFor(
   run: Run,
@@ -55,7 +56,8 @@ export function drawFor(
   const key = keyOf(action);
   // One conversation at a server that is down fails the whole action, so in the end all share one.
   const mustShare = action.kind !== "sample" && failuresOf(run, key) >= 2 * failuresPerModel;
-  const own = modelForRole(started, role) ?? modelInTurn(run, action, mustShare ? 0 : n);
+  const turn = conversation ? modelOfConversation(conversation, modelCountOf(started)) : n;
+  const own = modelForRole(started, role) ?? modelInTurn(run, action, mustShare ? 0 : turn);
   const model = workingModel(run, key, own, names);
   const how = {
     model: names.indexOf(started.models[model]?.name ?? ""),

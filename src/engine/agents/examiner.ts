@@ -1,51 +1,25 @@
-// The assignment of an examiner: it takes one version and corrects it. Its answer is tried like a
-// solver's, and then Quorum confirms what it claims.
+// The assignment of an examiner: it takes one version and corrects it. Its answer is tried, and
+// then Quorum confirms what it claims.
 import { letterOf } from "../../core/brief/brief.ts";
 import { lintWarning, type Solution, type TaskOf } from "../../core/election/election.ts";
 import { claimLine } from "../../core/election/examination.ts";
 import { assert } from "../../core/kernel.ts";
-import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
-import { readEdits } from "../../core/patch/format.ts";
-import { testLimitsOf } from "../../core/prompts/code.ts";
-import {
-  askExamination,
-  examinationTexts,
-  readClaims,
-  type WrittenClaims,
-} from "../../core/prompts/examine.ts";
-import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
-import { spoilSample } from "../../core/prompts/tools.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
+import { examinationTexts, readClaims, type WrittenClaims } from "../../core/prompts/examine.ts";
+import type { Section } from "../../core/prompts/question.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { shownTestCommand } from "../../core/run/test-commands.ts";
-import { clipText } from "../../core/text/clip.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
-import { shortList } from "../../core/verify/compare-reports.ts";
-import { combineEdits } from "../../features/generated-files/model.ts";
-import { isRevision } from "../../features/review-comments/engine.ts";
-import { testDuties } from "../../features/specification/run.ts";
-import { withSummary } from "../../features/summary/engine.ts";
 import { accountText } from "../../features/summary/prompts.ts";
-import { dutySections } from "../../features/whole-program/engine/checks.ts";
 import { changesBetween } from "../tree/merge.ts";
-import {
-  evidenceSections,
-  searchesItself,
-  type AgentAssignment,
-  type UnitContext,
-} from "./assignment.ts";
-import { openTries } from "./code.ts";
+import type { AgentAssignment } from "./assignment.ts";
 import { confirmClaims, knownDecisions, type Examining } from "./confirm-claims.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "./conversation.ts";
-import { judgedSections, testFilesText } from "./judged-unit.ts";
-import { withOutdatedTests } from "./outdated-tests.ts";
-import { failTestRun, failTry } from "./patching.ts";
-import { openProber, type Prober } from "./prober.ts";
-import { failuresText } from "./test-runs-in-tries.ts";
-import { runAuthorsTests } from "./tests.ts";
+import type { Hearing } from "./hearing.ts";
+import { testFilesText } from "./version-diffs.ts";
 import type { AgentDraft } from "./workspace.ts";
 
 /** One version, with the examiner's edits of it. */
-interface Correction extends AgentAssignment {
+export interface Correction extends AgentAssignment {
   readonly version: Solution;
   readonly draft: AgentDraft;
 }
@@ -59,15 +33,12 @@ interface Progress {
   isTold: boolean;
 }
 
-export async function examinerAssignment(
-  task: TaskOf<"examine">,
-  context: UnitContext,
-): Promise<AgentAssignment> {
-  const prober = openProber(context, task.versions);
-  const asked = await questionFor(task, context, prober);
-  const all = await Promise.all(
-    task.versions.map((one) => openCorrection(one, { task, asked }, context)),
-  );
+/** @param all one for each version of the task. */
+export function openExaminer(
+  all: readonly Correction[],
+  context: Omit<Examining, "taken">,
+): AgentAssignment {
+  const { task, prober } = context;
   const progress: Progress = { taken: 0, written: { setup: [], claims: [] }, isTold: false };
   function current(): Correction {
     const correction = all[progress.taken];
@@ -105,24 +76,17 @@ export async function examinerAssignment(
       const kept = progress.written.claims.filter(({ kind }) => !read.kinds.includes(kind));
       const setup = read.setup.length > 0 ? read.setup : progress.written.setup;
       progress.written = { setup, claims: [...kept, ...read.claims] };
-      const tried = await current().check({ ...reply, body: read.rest });
-      const checked = await requirePassingTests(tried, task, context);
-      return withExamination(checked, progress, {
-        ...context,
-        task,
-        prober,
-        taken: current().version,
-      });
+      const checked = await current().check({ ...reply, body: read.rest });
+      return withExamination(checked, progress, { ...context, taken: current().version });
     },
   };
 }
 
 const formLine = /^[-* ]{0,4}(?:summary\b|setup:|outdated:|COMMENT \d|@@ )/imu;
 
-async function questionFor(task: TaskOf<"examine">, context: UnitContext, { harness }: Prober) {
-  const { run, unit, room } = context;
-  // In a small window, it reads the rest of a version in its workspace.
-  const diffCharsMax = Math.floor(room / 2 / task.versions.length);
+/** What an examiner is told besides the issue and the diffs of the code. */
+export function aboutVersions(examining: Hearing & Pick<Examining, "task">): readonly Section[] {
+  const { task, hasShell } = examining;
   const about = task.versions.flatMap((version, i): Section[] => {
     const { suite, flags, flagged = [], docs } = version;
     const lines = [
@@ -138,61 +102,15 @@ async function questionFor(task: TaskOf<"examine">, context: UnitContext, { harn
     ];
     // With a shell, the start and the end of the tests show how to add one.
     const { diff = "" } = suite ?? {};
-    const isCut = searchesItself(context) && diff.length > 3000;
+    const isCut = hasShell && diff.length > 3000;
     const tests = isCut ? `${diff.slice(0, 1500)}\n[…]\n${diff.slice(-1000)}`.toWellFormed() : diff;
     return [
       [`about ${letterOf(i)}`, lines.filter(Boolean).join("\n")],
       [`tests of ${letterOf(i)}`, tests],
     ];
   });
-  const sections: readonly Section[] = [
-    ...judgedSections(context, task.versions).map(([name, text]): Section => [
-      name,
-      name.startsWith("version ") ? clipText(text, diffCharsMax) : text,
-    ]),
-    ...about,
-    ["tests by other authors", task.suites.map(({ diff }) => diff).join("\n")],
-    [
-      "decisions that are listed already",
-      knownDecisions({ ...context, task })
-        .map(claimLine)
-        .join("\n"),
-    ],
-    ...evidenceSections(context),
-    ...(await dutySections(context)),
-    ["test command", shownTestCommand(run)],
-  ];
-  const duties = task.withTests ? testDuties(run, unit) : null;
-  const instructions = [...testLimitsOf(unit, task.withTests), ...(duties ? [duties] : [])];
-  return askExamination(sections, task, harness, instructions);
-}
-
-async function openCorrection(
-  version: Solution,
-  question: { readonly task: TaskOf<"examine">; readonly asked: AgentQuestion },
-  context: UnitContext,
-): Promise<Correction> {
-  const { withTests, purpose } = question.task;
-  const edits = combineEdits(version.edits, version.suite?.edits ?? []);
-  // The branch may have moved under a patch that is revised.
-  const start = applyEdits(context.tree, edits).ok ? edits : [];
-  const outdated = version.suite?.outdated ?? version.outdated ?? [];
-  const assignment = await withOutdatedTests({ withTests, outdated }, context, async (own) => {
-    const tries = openTries(own, start, withTests);
-    const check: AgentAssignment["check"] = async (reply) => {
-      const read = readEdits(reply.body, tries.tree());
-      if (!read.ok || read.value.length > 0) return tries.check(reply);
-      // A solution has passed its try already, and its breaches of contracts are counted.
-      const isTried = tries.draft.edits().length === 0 && purpose !== "revise";
-      if (isTried && reply.mode !== "again")
-        return { answer: { ...version, kind: "code", breaches: [] } };
-      const checked = await tries.check(reply);
-      return checked.malformed ? tries.check({ ...reply, mode: "as it is" }) : checked;
-    };
-    return withSummary({ ...question, effort: 1, ...tries, check }, own, version);
-  });
-  assert(assignment.draft !== undefined, "a correction has a draft");
-  return { ...assignment, draft: assignment.draft, version };
+  const decisions = knownDecisions(examining).map(claimLine).join("\n");
+  return [...about, ["decisions that are listed already", decisions]];
 }
 
 /** One workspace serves all versions, and starts from the build of today's code. */
@@ -211,37 +129,12 @@ const switchingDraft = (first: Tree, current: () => AgentDraft): AgentDraft => (
 });
 
 /** Versions are probed without their tests, so that later runs find these results and builds. */
-function treesOf({ versions }: TaskOf<"examine">, { draft }: Correction, { tree }: UnitContext) {
+function treesOf({ versions }: TaskOf<"examine">, { draft }: Correction, { tree }: Hearing) {
   const code = changesBetween(tree, draft.tree()).filter(({ path }) => !isTestPath(path, tree));
   return [
     ...versions.map(({ edits }, i) => ({ name: letterOf(i), tree: treeAfterEdits(tree, edits) })),
     ...(draft.edits().length > 0 ? [{ name: "yours", tree: withChanges(tree, code) }] : []),
   ];
-}
-
-/** A solution counts even with tests that fail on it. The patch that may be merged does not. */
-async function requirePassingTests(
-  checked: CheckedAnswer,
-  { withTests, purpose }: TaskOf<"examine">,
-  context: UnitContext,
-): Promise<CheckedAnswer> {
-  const [{ answer, feedback }, { sandbox, unit }] = [checked, context];
-  if (answer.kind !== "code") return checked;
-  const { suite, edits, diff: draft } = answer;
-  if (!suite && withTests && purpose !== "revise" && !isRevision(context) && !unit.onlyTests) {
-    const cause = "the patch has no usable tests";
-    return failTry({ ...spoilSample("check", cause), draft }, feedback?.problem ?? cause);
-  }
-  if (!suite || !sandbox) return checked;
-  const { passed, failed } = await runAuthorsTests({ ...context, sandbox }, unit, edits, suite);
-  // Failing on today's code, cases may have had other names, or none.
-  if (failed.length === 0)
-    return { ...checked, answer: { ...answer, suite: { ...suite, cases: passed } } };
-  const cause = `tests fail on the patch: ${shortList(failed.map(({ name }) => name))}`;
-  return failTestRun(
-    { ...spoilSample("check", cause), draft },
-    `These tests fail. The issue decides whether test or code is wrong:\n${failuresText(failed)}`,
-  );
 }
 
 async function withExamination(

@@ -1,37 +1,88 @@
-// What examiners and voters are told of a unit, and which words they may quote.
+// The hearing on a unit of a run: what its examiners and voters are told, and may quote.
+import { pathsOf } from "../../core/brief/brief.ts";
 import { openPointsOf, requirementsText } from "../../core/brief/text.ts";
 import type { Solution } from "../../core/election/election.ts";
-import type { ChangedRow } from "../../core/election/examination.ts";
+import { editsBetween } from "../../core/patch/between.ts";
+import { buildSection } from "../../core/prompts/examine.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { buildSection } from "../../core/prompts/script.ts";
 import { readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { isGated } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
-import { clipAround, clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
+import { resolvePath } from "../../core/tree.ts";
 import { withContract } from "../../features/contracts/model/brief.ts";
+import { answersIn, decisionsBefore, overruledPatch } from "../../features/decisions/run/listed.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import { comparableCells } from "../../features/modules/engine.ts";
 import { provedSection } from "../../features/proofs/engine.ts";
+import { isProofUnit } from "../../features/proofs/run.ts";
 import { isRevision } from "../../features/review-comments/engine.ts";
+import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { checkedSection } from "../../features/whole-program/engine/checks.ts";
 import {
   issueWithMaterial,
+  searchesItself,
   unitForAuthors,
   unitSections,
   unitWithoutMeans,
   unitWithRequirements,
   type UnitContext,
 } from "./assignment.ts";
+import type { Hearing } from "./hearing.ts";
+import { openProber } from "./prober.ts";
+import { runAuthorsTests } from "./tests.ts";
 import { versionSections } from "./version-diffs.ts";
 
 const prompts = openPrompts("src/engine/agents/judged-unit.yaml");
 
-export function judgedSections(
-  context: UnitContext,
-  versions: readonly Solution[],
-): readonly Section[] {
+export function hearingOfUnit(context: UnitContext): Hearing {
+  const { run, index, unit, tree, syntax, sandbox, onStep } = context;
+  const [hasShell, requirements] = [searchesItself(context), requirementsOf(run, index)];
+  const planned = pathsOf({ ...unit, tests: [] }).flatMap((one) => resolvePath(tree, one) ?? []);
+  return {
+    tree,
+    syntax,
+    demands: demandsText(context),
+    hasShell,
+    needsProbe: hasShell && run.started.config.vote.scripts > 0 && unit.duty?.kind !== "readme",
+    sections: (versions) => judgedSections(context, versions),
+    openProber: (versions) =>
+      openProber({
+        today: tree,
+        paths: [...planned, ...versions.flatMap(({ edits }) => edits.map(({ path }) => path))],
+        isCallable: !unit.onlyTests && !isProofUnit(run.started, unit),
+        sandboxFor: sandbox && (() => sandbox),
+        onStep,
+      }),
+    passes:
+      sandbox &&
+      (async (suite, code) => {
+        const edits = editsBetween(tree, code);
+        const { failed } = await runAuthorsTests({ ...context, sandbox }, unit, edits, suite);
+        return failed.length === 0;
+      }),
+    brief: {
+      requirements,
+      // What a maintainer has chosen since wins over the brief.
+      examples:
+        unit.duty || answersIn(run).length > 0
+          ? []
+          : requirements.flatMap(({ example }) => example ?? []),
+      comparable: (cells) => comparableCells(cells, run, unit),
+    },
+    shown: {
+      decisions: decisionsBefore(run, index),
+      examined: overruledPatch(run, index)?.won?.examined,
+      answers: openRounds(run, index).flatMap(({ remarks }) =>
+        remarks.flatMap((one) => one.answers ?? []),
+      ),
+    },
+  };
+}
+
+function judgedSections(context: UnitContext, versions: readonly Solution[]): readonly Section[] {
   const hasDocs = versions.some(({ docs }) => docs?.brought.length);
   // The issue says all that a brief of one unit could, and carries nobody's reading.
   const words = solvesWholeIssue(context.run, context.index)
@@ -65,7 +116,7 @@ function unitToJudge(context: UnitContext): string {
 }
 
 /** All that says what the unit must do. A brief does so only where its authors had to follow it. */
-export function demandsText(context: UnitContext): string {
+function demandsText(context: UnitContext): string {
   const { run, unit, index } = context;
   const rounds = run.remarks?.rounds ?? [];
   return [
@@ -76,13 +127,3 @@ export function demandsText(context: UnitContext): string {
     ...rounds.flatMap(({ remarks }) => remarks.map(({ text }) => text)),
   ].join("\n");
 }
-
-export const testFilesText = ({ suite }: Solution): string =>
-  [...new Set(suite?.edits.map(({ path }) => path))].join(", ");
-
-export const changedRowText = ({ input, today, after }: ChangedRow): string =>
-  [
-    clipText(input, 300),
-    `  today: ${clipAround(today, [after], 160)}`,
-    `  now: ${clipAround(after, [today], 160)}`,
-  ].join("\n");

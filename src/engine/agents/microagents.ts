@@ -16,7 +16,6 @@ import { variantOf } from "../../core/run/sample-origin.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
-import { checkChange } from "../../features/check/engine/check.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import { refuseMistypedContracts } from "../../features/contracts/engine.ts";
 import { flagManual } from "../../features/manual-commits/engine.ts";
@@ -25,6 +24,7 @@ import { mayStartProject } from "../../features/new-project/run.ts";
 import { withRemarks } from "../../features/review-comments/engine.ts";
 import { withShortPrompt } from "../../features/short-prompts/engine.ts";
 import { readingAssignment } from "../../features/specification/engine.ts";
+import { examineChange } from "../../features/vote/engine/examine-change.ts";
 import type { Voter } from "../../features/vote/engine/poll.ts";
 import { holdVote } from "../../features/vote/engine/vote.ts";
 import { observeBranch } from "../../features/whole-program/engine/checks.ts";
@@ -43,10 +43,11 @@ import { approvalAssignment, briefAssignment } from "./brief.ts";
 import { withoutBrief } from "./code-question.ts";
 import { codeAssignment, earlySolutionAssignment } from "./code.ts";
 import { inShrinkingRoom } from "./conversation.ts";
-import { examinerAssignment } from "./examiner.ts";
+import { hearingOfUnit } from "./judged-unit.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
 import { runOnVersion } from "./scripts.ts";
 import { testsAssignment } from "./tests.ts";
+import { examinerAssignment } from "./unit-examiner.ts";
 import { voterAssignment } from "./voter.ts";
 
 const prompts = openPrompts("src/engine/agents/microagents.yaml");
@@ -78,7 +79,7 @@ export function openAgents(
       const changed = changesBetween(base, tree).map(({ path }) => path);
       return affectedTests(await indexes.of(base), tree, changed);
     },
-    check: (change, means) => checkChange(change, { ...means, syntax }),
+    check: (change, means) => examineChange(change, { ...means, syntax }),
     vote: (poll, means) => holdVote(poll, { ...means, syntax }),
     flag: flagManual(syntax),
     async sample(action, place, call) {
@@ -148,7 +149,7 @@ function assignmentFor(
       return examinerAssignment(task, own);
     default:
       assert(task.role === "vote", `${task.role} is no role in the election of a unit's code`);
-      return voterAssignment(task, own);
+      return voterAssignment(task, hearingOfUnit(own));
   }
 }
 

@@ -32,6 +32,8 @@ function readNames(body: string, line: RegExp) {
   return { names, rest: head.replace(line, "") + body.slice(end) };
 }
 
+export const readOutdated = (body: string) => readNames(body, outdatedLine);
+
 function withNames(answer: Answer, outdated: readonly string[]): Answer {
   if (outdated.length === 0) return answer;
   if (answer.kind !== "code") return answer;
@@ -69,7 +71,7 @@ export async function withOutdatedTests(
       named.files = [...new Set([...named.files, ...files])].slice(0, namesMax);
       namedTests.splice(0, Infinity, ...named.files);
       const { names, rest } = mayName
-        ? readNames(affected.rest, outdatedLine)
+        ? readOutdated(affected.rest)
         : { names: [], rest: reply.body };
       const fresh = names.filter((name) => !named.tests.includes(name));
       named.tests = [...new Set([...named.tests, ...fresh])].slice(0, namesMax);

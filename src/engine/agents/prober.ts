@@ -1,7 +1,7 @@
 // The probes of an examiner or a voter: the tool that runs one on every version, and the runs of
 // the calls that its answer names. Each runs in a fresh sandbox, never in the agent's workspace.
-import { pathsOf } from "../../core/brief/brief.ts";
 import { isQuoted } from "../../core/brief/issue.ts";
+import type { Probe } from "../../core/comparison/changed-and-slow-calls.ts";
 import {
   findProbeFailure,
   harnessOfProbe,
@@ -17,17 +17,14 @@ import {
   type ScriptRow,
 } from "../../core/comparison/script-output.ts";
 import { sideBySideText } from "../../core/comparison/side-by-side.ts";
-import type { Patch } from "../../core/election/election.ts";
 import type { Call, Claim } from "../../core/election/examination.ts";
 import { assert } from "../../core/kernel.ts";
 import type { WrittenClaim, WrittenClaims } from "../../core/prompts/examine.ts";
 import { fencedIn } from "../../core/prompts/tools.ts";
 import { clipText } from "../../core/text/clip.ts";
-import { resolvePath, type Tree } from "../../core/tree.ts";
-import { isProofUnit } from "../../features/proofs/run.ts";
-import type { UnitContext } from "./assignment.ts";
+import type { Path, Tree } from "../../core/tree.ts";
 import type { ToolResult } from "./conversation.ts";
-import { observeSteadily, runProbe } from "./probes.ts";
+import { observeSteadily, runProbe, type Side } from "./probes.ts";
 
 /** A call, and the script that has a row for it. */
 type Located = Omit<Call, "result">;
@@ -41,21 +38,35 @@ export type Prober = ReturnType<typeof openProber>;
 
 const scriptCharsMax = 20_000;
 
-/** @param versions their paths choose the language of probes. */
-export function openProber(context: UnitContext, versions: readonly Patch[]) {
-  const { sandbox, tree: today, unit, run } = context;
-  const planned = pathsOf({ ...unit, tests: [] }).flatMap((one) => resolvePath(today, one) ?? []);
-  const paths = [...planned, ...versions.flatMap(({ edits }) => edits.map(({ path }) => path))];
-  const isCallable = sandbox !== null && !unit.onlyTests && !isProofUnit(run.started, unit);
-  const harness = isCallable ? harnessOrShellFor(today, paths) : null;
+/** A row of a probe that has run before, which an agent may cite by `input`. */
+export interface KnownRow extends Pick<Call, "input" | "setup"> {
+  readonly probe: Probe;
+  readonly label: string;
+  /** The whole of it. */
+  readonly call: string;
+}
+
+interface ProberTerms {
+  readonly today: Tree;
+  /** They choose the language of probes. */
+  readonly paths: readonly Path[];
+  readonly isCallable: boolean;
+  /** The one with that tree's dependencies. Null where nothing may be run. */
+  readonly sandboxFor: ((tree: Tree) => Side["sandbox"]) | null;
+  readonly known?: readonly KnownRow[];
+  readonly onStep: ((step: string) => void) | undefined;
+}
+
+export function openProber(terms: ProberTerms) {
+  const { today, paths, isCallable, sandboxFor, known = [], onStep } = terms;
   const memory = { probes: [] as { script: string; inputs: readonly string[] }[] };
-  const probeOf = (script: string) => ({
-    script,
-    harness: harnessOfProbe({ extension: "", script }, today, paths),
-  });
-  function sideOf(tree: Tree) {
-    assert(sandbox !== null, "a call is run without a sandbox");
-    return { tree, sandbox };
+  const knownIn = (script: string) => known.filter(({ probe }) => probe.script === script);
+  const harnessOf = (script: string) => harnessOfProbe({ extension: "", script }, today, paths);
+  const probeOf = (script: string): Probe =>
+    knownIn(script)[0]?.probe ?? { script, harness: harnessOf(script) };
+  function sideOf(tree: Tree): Side {
+    assert(sandboxFor !== null, "a call is run without a sandbox");
+    return { tree, sandbox: sandboxFor(tree) };
   }
   /** By input. With `isSteady`, a result counts only if a second run gives it too. */
   async function resultsOf(script: string, tree: Tree, isSteady = true) {
@@ -66,16 +77,19 @@ export function openProber(context: UnitContext, versions: readonly Patch[]) {
   }
   return {
     /** Null where nothing can be called. */
-    harness,
+    harness: sandboxFor && isCallable ? harnessOrShellFor(today, paths) : null,
+    canRun: sandboxFor !== null,
+    known,
     memory,
     probeOf,
+    sideOf,
     resultsOf,
     async probe(text: string, trees: readonly NamedTree[]): Promise<ToolResult> {
       const script = (text.trimStart().startsWith("```") && fencedIn(text)) || text;
       if (script.length > scriptCharsMax) {
         return { text: `A probe has at most ${scriptCharsMax} characters.`, hasFailed: true };
       }
-      context.onStep?.("runs a probe on every version");
+      onStep?.("runs a probe on every version");
       const probe = probeOf(script);
       const runOn = async ({ name, tree }: NamedTree) => ({
         name,
@@ -85,7 +99,7 @@ export function openProber(context: UnitContext, versions: readonly Patch[]) {
         runOn({ name: "today", tree: today }),
         ...trees.map(runOn),
       ]);
-      const failure = findProbeFailure([base, ...runs], probe.harness);
+      const failure = findProbeFailure([base, ...runs], harnessOf(script));
       if (failure) return { text: `${probeDoesNotRun}\n${failure.error}`, hasFailed: true };
       const inputs = new Set([base, ...runs].flatMap(({ rows }) => rows.map(inputOf)));
       memory.probes.push({ script, inputs: [...inputs] });
@@ -93,7 +107,9 @@ export function openProber(context: UnitContext, versions: readonly Patch[]) {
     },
     async run(call: Located, tree: Tree, isSteady = true): Promise<Call> {
       const results = await resultsOf(call.script, tree, isSteady);
-      return { ...call, result: results.get(call.input) ?? notReached };
+      const cited = knownIn(call.script).find(({ input }) => input === call.input);
+      const names = [call.input, ...(cited ? [cited.label, cited.call] : [])];
+      return { ...call, result: names.flatMap((one) => results.get(one) ?? [])[0] ?? notReached };
     },
   };
 }
@@ -107,7 +123,7 @@ const inputOf = ({ input, call }: Pick<ScriptRow, "input" | "call">): string =>
  * in the unit's language, and one in bash.
  */
 export function locateCalls(
-  { harness, memory }: Prober,
+  { harness, memory, known: cited }: Prober,
   { setup, claims }: WrittenClaims,
   known: readonly Claim[] = [],
 ): (claim: WrittenClaim) => Located | null {
@@ -115,7 +131,10 @@ export function locateCalls(
   const bare = (line: string): string => line.replace(/^\$ /u, "");
   const rows = [
     ...known.flatMap(({ call }) => call ?? []),
-    ...memory.probes.flatMap(({ script, inputs }) => inputs.map((input) => ({ script, input }))),
+    ...cited.map(({ probe: { script }, input, setup: own }) => ({ script, input, setup: own })),
+    ...memory.probes.flatMap(({ script, inputs }) =>
+      inputs.map((input) => ({ script, input, setup: null })),
+    ),
   ];
   const rowOf = (call: string) =>
     rows.findLast(({ input }) => input === bare(call)) ??
@@ -127,8 +146,7 @@ export function locateCalls(
       lines.filter((line) => isCommand(line) === isCommand(call)).map(bare);
     const language = isCommand(call) ? shellHarness : harness;
     const row = rowOf(call);
-    if (row)
-      return { input: row.input, script: row.script, setup: setupFor(row.input, row.script) };
+    if (row) return { ...row, setup: row.setup ?? setupFor(row.input, row.script) };
     const lines = alike(setup).join("\n");
     const script = language.scriptOf(lines, alike(own));
     return { input: bare(call), script, setup: lines === "" ? [] : [lines] };

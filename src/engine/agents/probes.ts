@@ -21,7 +21,7 @@ import type { ComparedChange } from "../../languages/scripts.ts";
 import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
 
 /** A version of the code, and the sandbox that has its dependencies. */
-interface Side {
+export interface Side {
   readonly tree: Tree;
   readonly sandbox: Pick<RunSandbox, "command">;
 }

@@ -6,11 +6,12 @@ import {
   leftOutText,
   numberedDiff,
 } from "../../core/comparison/readable-diff.ts";
-import type { Patch } from "../../core/election/election.ts";
+import type { Patch, Solution } from "../../core/election/election.ts";
+import type { ChangedRow } from "../../core/election/examination.ts";
 import { movesIn, movesText, treeAfterEdits, withMoves } from "../../core/patch/apply.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import { clipText } from "../../core/text/clip.ts";
+import { clipAround, clipText } from "../../core/text/clip.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { changesBetween } from "../tree/merge.ts";
@@ -54,3 +55,17 @@ export function versionSections(versions: readonly Patch[], base: Tree): readonl
     return [`version ${letter}`, textOf(diff)];
   });
 }
+
+export const testFilesText = ({ suite }: Solution): string =>
+  [...new Set(suite?.edits.map(({ path }) => path))].join(", ");
+
+export const changedRowText = ({
+  input,
+  today,
+  after,
+}: Pick<ChangedRow, "input" | "today" | "after">): string =>
+  [
+    clipText(input, 300),
+    `  today: ${clipAround(today, [after], 160)}`,
+    `  now: ${clipAround(after, [today], 160)}`,
+  ].join("\n");

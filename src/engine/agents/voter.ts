@@ -5,7 +5,13 @@ import { callKey } from "../../core/comparison/pasteable-calls.ts";
 import { isSlip, isWorkingResult, notReached } from "../../core/comparison/script-output.ts";
 import { isAsStated } from "../../core/election/departures.ts";
 import type { Solution, TaskOf } from "../../core/election/election.ts";
-import type { ChangedRow, Claim, Objection } from "../../core/election/examination.ts";
+import type {
+  ChangedRow,
+  Claim,
+  Decision,
+  Objection,
+  Vote,
+} from "../../core/election/examination.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import {
   askVote,
@@ -18,35 +24,40 @@ import { spoilSample } from "../../core/prompts/tools.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
-import { searchesItself, type AgentAssignment, type UnitContext } from "./assignment.ts";
+import type { AgentAssignment } from "./assignment.ts";
 import { refuseMalformed } from "./conversation.ts";
-import { changedRowText, demandsText, judgedSections, testFilesText } from "./judged-unit.ts";
+import type { Hearing } from "./hearing.ts";
 import {
   hasResult,
   isShown,
   locateCalls,
-  openProber,
   runClaim,
   unconfirmedText,
   type Prober,
 } from "./prober.ts";
+import { changedRowText, testFilesText } from "./version-diffs.ts";
 
 /** Not `approve: no`. */
 const approval =
   /^\W{0,4}(?:I )?approved?\b(?![* ]*[:?][* ]*(?:no|none|false)\b(?! fault| obj))/imu;
 const [rowsShownMax, testsCharsMax] = [15, 20_000];
 
-export function voterAssignment(task: TaskOf<"vote">, context: UnitContext): AgentAssignment {
+/** @param ask makes the question, where that is not the usual one. */
+export function voterAssignment(
+  task: TaskOf<"vote">,
+  context: Hearing,
+  ask = askVote,
+): AgentAssignment {
   const { patch } = task;
-  const prober = openProber(context, [patch]);
+  const prober = context.openProber([patch]);
   const code = treeAfterEdits(context.tree, patch.edits);
   const whole = treeAfterEdits(context.tree, combineEdits(patch.edits, patch.suite?.edits ?? []));
-  const sections = [...judgedSections(context, [patch]), ...factsAbout(patch, context)];
+  const sections = [...context.sections([patch]), ...factsAbout(patch, context)];
   const told = { isTold: false };
   const probe = (text: string) => prober.probe(text, [{ name: "patch", tree: code }]);
   return {
     task,
-    asked: askVote(sections, task, prober.harness),
+    asked: ask(sections, task, prober.harness),
     effort: 1 / 2,
     tree: () => whole,
     memory: { probes: prober.memory, told },
@@ -73,7 +84,7 @@ export function voterAssignment(task: TaskOf<"vote">, context: UnitContext): Age
 }
 
 /** What Quorum has measured. A voter hears no earlier agent's opinion. */
-function factsAbout(patch: Solution, context: UnitContext): readonly Section[] {
+function factsAbout(patch: Solution, context: Hearing): readonly Section[] {
   const { suite, examination, outdated = suite?.outdated ?? [] } = patch;
   const { changed = [], unreached = [] } = examination?.comparison ?? {};
   const riskOf = ({ today, after, kind }: ChangedRow): number =>
@@ -83,7 +94,7 @@ function factsAbout(patch: Solution, context: UnitContext): readonly Section[] {
     .toSorted((a, b) => riskOf(b) - riskOf(a))
     .slice(0, rowsShownMax);
   const { diff = "" } = suite ?? {};
-  const showsTests = /^-(?!--)/mu.test(diff) || !searchesItself(context);
+  const showsTests = /^-(?!--)/mu.test(diff) || !context.hasShell;
   return [
     ["its tests", showsTests ? clipText(diff, testsCharsMax) : testFilesText(patch)],
     ["existing tests that it calls outdated; only the issue can make them so", outdated.join("\n")],
@@ -92,7 +103,7 @@ function factsAbout(patch: Solution, context: UnitContext): readonly Section[] {
   ];
 }
 
-interface Voting extends UnitContext {
+interface Voting extends Hearing {
   readonly prober: Prober;
   readonly code: Tree;
   /** The voter has seen what its calls give. */
@@ -100,23 +111,37 @@ interface Voting extends UnitContext {
 }
 
 async function confirmVote(written: WrittenClaims, voting: Voting) {
-  const { prober, code, tree: base } = voting;
-  const [locate, demands] = [locateCalls(prober, written), demandsText(voting)];
+  const { prober, code, demands } = voting;
+  const locate = locateCalls(prober, written);
   const [objections, remote, problems]: [Objection[], Claim[], string[]] = [[], [], []];
+  const [decisions, accepted]: [Decision[], NonNullable<Vote["accepted"]>[number][]] = [[], []];
   for (const one of written.claims) {
     const claim = await runClaim(one, locate(one), { prober, tree: code, demands });
-    if (one.kind === "remote" && isShown(claim, prober)) remote.push(claim);
-    if (one.kind !== "fault") continue;
-    const [{ call }, { should }] = [claim, one];
-    const today = call ? (await prober.run(call, base)).result : notReached;
-    const changes = call !== null && succeeds(today) && today !== call.result;
-    const isRegression = changes && (isAsStated(today, should) || claim.quote === "");
-    const objection = { ...claim, should, isRegression };
-    const problem = whyUnreproduced(objection, today, voting);
-    if (problem === null) objections.push(objection);
-    else problems.push(`${unconfirmedText(claim)}\n  ${problem}`);
+    const { kind, others } = one;
+    if (kind === "fault") {
+      const { objection, problem } = await confirmObjection(claim, one.should, voting);
+      if (problem === null) objections.push(objection);
+      else problems.push(`${unconfirmedText(claim)}\n  ${problem}`);
+    } else if (kind === "asked" || kind === "harmless") accepted.push({ ...claim, kind });
+    else if (!isShown(claim, prober)) continue;
+    else if (kind === "remote") remote.push(claim);
+    else if (kind === "decision" && others[0])
+      decisions.push({ ...claim, others, isDisputed: false });
   }
-  return { vote: { kind: "vote", objections, remote } as const, problems };
+  const more = { ...(decisions[0] && { decisions }), ...(accepted[0] && { accepted }) };
+  return { vote: { kind: "vote", objections, remote, ...more } as const, problems };
+}
+
+async function confirmObjection(claim: Claim, wanted: string, voting: Voting) {
+  const { call, quote } = claim;
+  const before = call && (await voting.prober.run(call, voting.tree));
+  const today = before?.result ?? notReached;
+  const should = /^as today\.?$/iu.test(wanted) ? today : wanted;
+  const changes = before !== null && hasResult(before) && today !== call?.result;
+  const isRegression =
+    changes && (should === today || isAsStated(today, should) || (succeeds(today) && quote === ""));
+  const objection = { ...claim, should, isRegression };
+  return { objection, problem: whyUnreproduced(objection, today, voting) };
 }
 
 /** Types and nesting count, unlike in the brief's examples. An error may lack its message. */

@@ -29,6 +29,40 @@ export interface CheckFinding {
 export const needsAttention = ({ kind }: Pick<CheckFinding, "kind">): boolean =>
   kind === "regression" || kind === "difference";
 
+/** One sentence of an agent, with the call that Quorum ran for it. */
+export interface ShownClaim {
+  readonly says: string;
+  /** Words of the issue; empty without any. */
+  readonly quote: string;
+  readonly setup: readonly string[];
+  /** These three are empty where nothing can be called. */
+  readonly call: string;
+  readonly before: string;
+  readonly after: string;
+}
+
+export interface CheckFault extends ShownClaim {
+  /** The result that the agent expects. */
+  readonly should: string;
+}
+
+/** A point that the issue leaves open. `says` is the reading that the change takes. */
+export interface CheckDecision extends ShownClaim {
+  readonly others: readonly string[];
+}
+
+/** Corrections with their tests, which the person may take. */
+export interface Fix {
+  /** The faults that they correct. */
+  readonly repairs: readonly string[];
+  /** A long one is cut. */
+  readonly diff: string;
+  /** Absent if none was written. */
+  readonly branch?: string;
+  /** The folder of the repository that has the branch, after a local command. */
+  readonly repository?: string;
+}
+
 export interface CheckFlag {
   readonly id: string;
   readonly path: string;
@@ -73,6 +107,11 @@ export interface CheckResult {
   readonly because: string | null;
   /** Regressions first. */
   readonly findings: readonly CheckFinding[];
+  /** Both are absent unless a model held the change against an issue. */
+  readonly faults?: readonly CheckFault[];
+  readonly decisions?: readonly CheckDecision[];
+  /** Absent unless `--fix` has made one. */
+  readonly fix?: Fix;
   /** Tests that pass on the base and fail with the change. Each is a regression. */
   readonly brokenTests: readonly string[];
   /** New tests that also pass without the change. */
@@ -109,3 +148,9 @@ export const emptyResult: CheckResult = {
   comparedCalls: 0,
   notes: [],
 };
+
+/** Which of so many models holds a conversation: the first examines, the others vote in turn. */
+export function modelOfConversation(name: string, models: number): number {
+  const nth = /vote (\d+)$/u.exec(name)?.[1];
+  return nth === undefined || models < 2 ? 0 : 1 + (Number(nth) % (models - 1));
+}

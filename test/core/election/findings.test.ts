@@ -1,7 +1,8 @@
 // What the observations of versions give a ballot to judge.
 import { expect, it } from "vitest";
 import { unsteady } from "../../../src/core/comparison/script-output.ts";
-import { findingsOf, todayKey } from "../../../src/core/election/election.ts";
+import { todayKey } from "../../../src/core/election/election.ts";
+import { findingsOf } from "../../../src/core/run/format2/findings.ts";
 import { patch } from "../run/answers.ts";
 
 it.each([

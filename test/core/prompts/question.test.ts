@@ -5,7 +5,7 @@ import { briefMistakes } from "../../../src/core/brief/checks-before-ballot.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
 import { askBrief } from "../../../src/core/prompts/brief.ts";
-import { askTests, scriptsText } from "../../../src/core/prompts/code.ts";
+import { askTests } from "../../../src/core/prompts/code.ts";
 import {
   fitQuestion,
   nonceOf,
@@ -100,9 +100,4 @@ describe("a question within a limit", () => {
     expect(code?.[1]).toMatch(/^x{900,2900}\n\[.+\]$/u);
     expect(rest).toEqual(sections.slice(1));
   });
-});
-
-it("shows what scripts rely on once, without the calls that label themselves", () => {
-  const scripts = ["a = 1\nshow(() => a);", "", "a = 1\nshow(lambda: -a)", "a = 2"];
-  expect(scriptsText(scripts)).toMatch(/^a = 1\n.+\na = 2$/u);
 });

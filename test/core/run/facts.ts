@@ -2,7 +2,6 @@
 import type { Brief, Plan, Requirement } from "../../../src/core/brief/brief.ts";
 import { defaultConfig, type Config } from "../../../src/core/config/settings.ts";
 import {
-  findingsOf,
   todayKey,
   type Answer,
   type Patch,
@@ -13,6 +12,7 @@ import { sha, type Instant, type Sha } from "../../../src/core/kernel.ts";
 import type { Action } from "../../../src/core/run/action.ts";
 import type { ElectionRef, Event, EventOf } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
+import { findingsOf } from "../../../src/core/run/format2/findings.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import { journalFormat, type Started } from "../../../src/core/run/started.ts";

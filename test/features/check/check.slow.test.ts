@@ -3,15 +3,16 @@ import { afterAll, describe, expect, it } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { sha } from "../../../src/core/kernel.ts";
-import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
 import { baseProject } from "../../../src/engine/verification/sandbox.ts";
-import { checkChange } from "../../../src/features/check/engine/check.ts";
-import type { CheckAgent } from "../../../src/features/check/engine/context.ts";
+import type { CheckAgent, CheckedChange } from "../../../src/features/check/engine/context.ts";
 import type { WrittenProbe } from "../../../src/features/check/model.ts";
+import { checkMarkdown, checkSarif, checkText } from "../../../src/features/check/report/result.ts";
+import { examineChange } from "../../../src/features/vote/engine/examine-change.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 import { isFull } from "../../full.ts";
+import { edit, probing, scripted } from "../scripted.ts";
 import { sharingJobs, withLessPatience } from "../sharing.ts";
 
 type Files = Readonly<Record<string, string>>;
@@ -41,23 +42,7 @@ const program = (body: string): Files => ({
   "test/a.test.js": 'import { test } from "node:test";\ntest("nothing", () => {});\n',
 });
 const greeting = program('echo "hello ${1:-world}"');
-const probe = "```sh\nshow 'sh greet'\nshow 'sh greet you'\nshow 'date +%N'\n```";
-
-/** @param replies by the name of a conversation. */
-function scripted(replies: Record<string, string[]>) {
-  const prompts: Prompt[] = [];
-  const agent: CheckAgent = {
-    call: (name) => async (prompt) => {
-      prompts.push(prompt);
-      const usage = { inputTokens: 1, outputTokens: 1, microUsd: 0 };
-      return { kind: "answered", text: replies[name]?.shift() ?? "none", finish: "stop", usage };
-    },
-    seed: "seed",
-    windowTokens: null,
-    isShortOfMoney: () => false,
-  };
-  return { agent, prompts };
-}
+const probe = probing("show 'sh greet'\nshow 'sh greet you'\nshow 'date +%N'");
 
 const real = isolates ? await opened() : null;
 afterAll(() => real?.close());
@@ -69,7 +54,7 @@ async function check(
   agent: CheckAgent | null = null,
   probes: readonly WrittenProbe[] = [],
   sandbox = shared(),
-  description = "Tidy up",
+  more: Partial<CheckedChange> & { readonly mayFix?: boolean } = {},
 ) {
   const tree = withFiles(new Map(), base);
   const repository = { installation: 0, id: 1, owner: "a", name: "b" };
@@ -77,11 +62,12 @@ async function check(
     project: baseProject(repository, { head: sha("a".repeat(40)), tree }, defaultConfig),
     settings: defaultConfig,
     head: withFiles(tree, changed),
-    description,
+    description: "Tidy up",
     trustsManifests: true,
     probes,
+    ...more,
   };
-  return checkChange(change, { sandbox, syntax: await openSyntax(), agent });
+  return examineChange(change, { sandbox, syntax: await openSyntax(), agent }, more.mayFix);
 }
 
 describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
@@ -228,22 +214,25 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
   });
 
   it("tells the agent which lines are uncompared, and counts those that it reaches", async () => {
-    const script = '```js\nimport { size } from "./index.js";\nshow(() => size("ab"));\n```';
-    const { agent, prompts } = scripted({ probe: [script] });
+    const script = probing('import { size } from "./index.js";\nshow(() => size("ab"));');
+    const { agent, prompts } = scripted({ "examination 1": [script] });
     const same = source("return text.charAt(0).toUpperCase();", "return +text.length;");
     const result = await check(library, { "index.js": same }, agent);
     expect(prompts[0]?.user).toContain("index.js:6");
     expect(result).toMatchObject({ verdict: "passed", findings: [], coverage: { compared: 1 } });
   });
 
-  const [bad, fine] = ["regression: 1 - greet:2 - the default is lost", "harmless: 1 - unused"];
+  const [bad, fine] = [
+    "fault: The default is lost.\ncall: $ sh greet\nshould: as today",
+    "approve\nharmless: Nobody needs the default.\ncall: $ sh greet",
+  ];
 
   it("repeats the probe of an earlier finding until that is fixed", async () => {
     const agentWith = (probes: string[]) =>
-      scripted({ probe: probes, "ballot 1": [bad], "ballot 2": [bad] }).agent;
+      scripted({ "examination 1": [...probes, bad], "vote 2": [bad] }).agent;
     const broken = program('echo "hello $1"');
     const { probes } = await check(greeting, broken, agentWith([probe]));
-    const blind = "```sh\nshow 'sh greet you'\n```";
+    const blind = probing("show 'sh greet you'");
     expect(await check(greeting, broken, agentWith([blind]), probes)).toMatchObject({
       verdict: "regression",
       findings: [{ call: "sh greet" }],
@@ -262,26 +251,87 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
   });
 
   it("shows a wrong result of a new option, but not as a regression", async () => {
-    const call = "```sh\nshow 'sh greet --twice'\n```";
-    const { agent } = scripted({ probe: [call], "ballot 1": [bad], "ballot 2": [bad] });
+    const call = bad.replace("greet", "greet --twice");
+    const { agent } = scripted({ "examination 1": [call], "vote 2": [call] });
     const head = program('[ "$1" = --twice ] || echo "hello ${1:-world}"');
-    expect(await check(greeting, head, agent, [], shared(), "Add --twice.")).toMatchObject({
+    expect(
+      await check(greeting, head, agent, [], shared(), { description: "Add --twice." }),
+    ).toMatchObject({
       verdict: "passed",
       findings: [{ kind: "difference", call: "sh greet --twice" }],
     });
   });
 
   it.each([
-    [[bad, bad], "regression", "regression"],
-    [[bad, fine, fine], "passed", "harmless"],
-    [[fine, bad, bad], "regression", "regression"],
-    [[fine], "unjudged", "difference"],
-  ])("lets the ballots %j decide on a command line", async (ballots, verdict, kind) => {
-    const replies = Object.fromEntries(ballots.map((text, i) => [`ballot ${i + 1}`, [text]]));
-    const { agent } = scripted({ ...replies, probe: [probe] });
+    ["two objections", [bad, bad], "regression", "regression"],
+    ["two approvals", [fine, fine], "passed", "harmless"],
+    ["an outvoted objection", [bad, fine, fine, fine], "passed", "difference"],
+    ["an outvoted approval", [fine, bad, bad, bad], "regression", "regression"],
+    ["divided voters", [fine, bad, fine, bad, fine, bad], "unjudged", "difference"],
+  ])("judges a command line after %s", async (_, [first = "", ...votes], verdict, kind) => {
+    const replies = Object.fromEntries(votes.map((text, i) => [`vote ${i + 2}`, [text]]));
+    const { agent, prompts } = scripted({ ...replies, "examination 1": [probe, first] });
     expect(await check(greeting, program('echo "hello $1"'), agent)).toMatchObject({
       verdict,
       findings: [{ kind, call: "sh greet", before: expect.stringContaining("hello world") }],
     });
+    expect(prompts).toHaveLength(2 + votes.length);
+    expect(prompts.at(-1)?.user).not.toMatch(/is lost|Nobody needs/u);
+  });
+
+  it("lets agents cite a varied call, and offers its correction with a test", async () => {
+    const objection = 'fault: Empty text throws.\ncall: initial("")\nshould: as today';
+    const correction = [
+      edit("index.js", "text[0]", '(text[0] ?? "")'),
+      edit("test/b.test.js", '"Z");', '"Z"); assert.equal(initial(""), "");'),
+    ].join("\n");
+    const { agent } = scripted({
+      "examination 1": [objection],
+      "vote 2": [objection],
+      "fix: examination 1": [`summary: Guarded.\n${correction}`],
+    });
+    const result = await check(library, careless, agent, [], shared(), { mayFix: true });
+    expect(result).toMatchObject({
+      verdict: "regression",
+      findings: [{ reason: "Empty text throws.", cause: { line: 2, isProved: true } }],
+      fix: { repairs: ["Empty text throws."] },
+      commits: [{ edits: [{ path: "index.js" }, { path: "test/b.test.js" }] }],
+    });
+  });
+
+  it.each([
+    [false, "passed"],
+    [true, "regression"],
+  ])("holds a change against its issue, with failOnFaults %s", async (failOnFaults, verdict) => {
+    const claims = [
+      "fault: A third name is lost.\ncall: $ sh greet a b c\nshould: a b c\nquote: Greet all names",
+      "fault: It is too quiet.\ncall: $ sh greet a\nshould: HELLO\nquote: shout every word",
+      "decision: Spaces divide names.\ncall: $ sh greet a b\nor: Commas do.",
+    ];
+    const { agent } = scripted({ "examination 1": [probe, claims.join("\n")] });
+    const terms = {
+      issue: "Greet all names.",
+      settings: { ...defaultConfig, check: { failOnFaults } },
+    };
+    const result = await check(
+      greeting,
+      program("echo hello ${1:-world} $2"),
+      agent,
+      [],
+      shared(),
+      terms,
+    );
+    expect(result).toMatchObject({
+      verdict,
+      faults: [
+        { call: "sh greet a b c", before: 'prints "hello a\\n"', after: 'prints "hello a b\\n"' },
+      ],
+      decisions: [{ call: "sh greet a b", others: ["Commas do."] }],
+    });
+    expect(checkText(result)).toMatch(
+      /^Fault: A third name[^]*says “Greet all names”[^]*\n1 fault\./u,
+    );
+    expect(checkMarkdown(result)).toContain("Decision: Spaces divide names");
+    expect(checkSarif(result).runs[0]?.results.map(({ ruleId }) => ruleId)).toContain("fault");
   });
 });

@@ -11,7 +11,7 @@ import {
   checkSarif,
   checkText,
   checkTitle,
-} from "../../../src/features/check/report.ts";
+} from "../../../src/features/check/report/result.ts";
 import { pathAt } from "../../core/patch/trees.ts";
 
 const finding: CheckFinding = {

@@ -7,7 +7,7 @@ import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
 import { checkChange } from "../../../src/features/check/engine/check.ts";
 import type { CheckedChange } from "../../../src/features/check/engine/context.ts";
-import { checkTitle } from "../../../src/features/check/report.ts";
+import { checkTitle } from "../../../src/features/check/report/result.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { variedFolder } from "../../../src/languages/varied-tests.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";

@@ -1,6 +1,5 @@
 // The documentation that comes with code, in an agent's try in the real sandbox.
 import { describe, expect, it } from "vitest";
-import { bestOf, candidatesOf } from "../../../src/features/vote/model/classes-and-ties.ts";
 import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import {
@@ -58,7 +57,7 @@ describe.skipIf(!isolates)("a changelog entry", () => {
     expect(done.answer).toMatchObject({ docs: { brought: ["changelog"], lacks: [] } });
   });
 
-  it("splits no vote by its wording, and wins over an answer without one", async () => {
+  it("makes no other version by its wording, and is missed in an answer without one", async () => {
     const replies = [
       [answer(fix), "ANSWER as it is"],
       [answer(fix, changeset("money: patch"))],
@@ -66,12 +65,8 @@ describe.skipIf(!isolates)("a changelog entry", () => {
     ];
     const all = await Promise.all(replies.map((one) => ask(place(changesets), coding, ...one)));
     const patches = all.flatMap(({ answer: one }) => (one.kind === "code" ? [one] : []));
-    const candidates = candidatesOf([...patches, ...patches.slice(0, 1)], []);
-    expect(candidates.map((one) => [one.authors, one.class])).toEqual([
-      [2, "[]"],
-      [2, "[]"],
-    ]);
-    expect(bestOf(candidates)?.patch.docs?.lacks).toEqual([]);
+    expect(patches[1]?.key).toBe(patches[2]?.key);
+    expect(patches.map(({ docs }) => docs?.lacks)).toEqual([["changelog"], [], []]);
   });
 });
 

@@ -36,23 +36,24 @@ const result: VoteResult = {
   offer: { on: "b", repairs: [], testsOf: ["a"], diff: "", branch: "x", repository: "/tmp/a b" },
 };
 
-it("shows where long results differ, keeps their spaces, and gives one fault of a loser", () => {
+it("shows where long results differ, keeps their spaces", () => {
   expect(voteText(result)).toMatchInlineSnapshot(`
-    "[1] const cart = new Cart();
-        cart.add(1);
-        render(cart)
+    "The calls rely on:
+      const cart = new Cart();
+      cart.add(1);
+
+    [1] render(cart)
           today, a: "<html><body><table class='prices'><td></table></body></html>"
           b: "<html><body><table class='prices'><th></table></body></html>"
-    [2] (after the set-up of [1])
-        cart.size
 
                       today                             a           b
     pad("a")          "a"                               "a "        "a  "
     [1] render(cart)  …ices'><td></table></body></htm…  ✗ as today  …ices'><th></table></body></htm…
-    [2] cart.size     0                                 ?           1
+    cart.size         0                                 ?           1
 
     a is refused:
       pad('a  b') is wrong
+      second fault
     gone is left out:
       it changes no code
     b wins.
@@ -64,7 +65,7 @@ it("shows where long results differ, keeps their spaces, and gives one fault of 
   `);
 });
 
-it("names a tie and the evidence, and tells long calls apart", () => {
+it("names the evidence, and tells long calls apart", () => {
   const call = (text: string) => `new Parser({ trim: true, strict: false }).parse("${text}").rows`;
   const results = [given("1"), given("1")];
   const text = voteText({
@@ -78,8 +79,8 @@ it("names a tie and the evidence, and tells long calls apart", () => {
     rows: ["x,y", ""].map((input) => ({ setup: [], call: call(input), today: "0", results })),
   });
   expect(text).toMatch(/\n\[1\] ….*parse\("x,y"\)\.rows +0 +1 +1\n\[2\] ….*parse\(""\)/u);
-  expect(text).toContain("b (1 line) wins only by the tie-break.");
-  expect(text).toContain("12 existing tests passed on the best candidate. A model judged");
+  expect(text).toContain("b (1 line) wins.");
+  expect(text).toContain("12 existing tests passed on the best candidate. A model examined");
 });
 
 it("heads the columns with file names where whole paths do not fit", () => {

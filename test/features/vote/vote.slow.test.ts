@@ -10,6 +10,7 @@ import { voteText } from "../../../src/features/vote/report/terminal.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 import { isFull } from "../../full.ts";
+import { edit, probing, scripted } from "../scripted.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -56,40 +57,17 @@ async function vote(
   return { ...result, commits, standings: result.candidates.map(({ standing }) => standing) };
 }
 
-/** Its ballots know that -1.5 rounds to -2, and accept all else. */
-function scripted(verdict: string, repair = "Math.sign(n) * Math.round(Math.abs(n))") {
-  const ballots: string[] = [];
-  const script =
-    '```js\nimport { round } from "./index.js";\n' +
-    "show(() => round(-2.5));\nshow(() => round(-1.5));\n```";
-  const agent: CheckAgent = {
-    call(name) {
-      let replies = 0;
-      return async (prompt) => {
-        const whole = JSON.stringify(prompt).replaceAll("\\n", "\n");
-        const usage = { inputTokens: 1, outputTokens: 1, microUsd: 0 };
-        let text = (replies += 1) === 1 ? script : "none";
-        if (name === "repair") {
-          text = `@@ index.js\n<<<<<<< old\nMath.round(n)\n=======\n${repair}\n>>>>>>> new`;
-        } else if (name !== "probe") {
-          ballots.push(whole);
-          const row = /^round\(-1\.5\)\n.*\n((?: +\[.*\n)+)/mu.exec(whole)?.[1] ?? "";
-          const still = /\[(\d+)\] round\(-1\.5\) still/u.exec(whole)?.[1];
-          const named = verdict === "open" ? /(?<=\[)\d+/gu : /\d+(?=\] (?:as today|0))/gu;
-          const all = whole.match(/(?<=^ *\[)\d+/gmu) ?? [];
-          const wrong = still ?? row.match(named)?.join(" ");
-          const example = /^round\(-2\.5\)\n.*\n +\[(\d+)\] -3/mu.exec(whole)?.[1];
-          text = `${example ? `asked: ${example}\n` : ""}fine: ${all.filter((one) => one !== example).join(" ")}\n${verdict}: ${wrong ? `${wrong} - it is a half` : "none"}`;
-        }
-        return { kind: "answered", text, finish: "stop", usage };
-      };
-    },
-    seed: "seed",
-    windowTokens: null,
-    isShortOfMoney: () => false,
-  };
-  return { agent, ballots };
-}
+const probe = probing(
+  'import { round } from "./index.js";\nshow(() => round(-2.5));\nshow(() => round(-1.5));',
+);
+const claim = (kind: string) => `${kind}: Other halves still round up.\ncall: round(-1.5)`;
+const objection = `setup: import { round } from "./index.js";\n${claim("fault")}\nshould: -2\nquote: round away from zero`;
+const correction = (text = "Math.sign(n) * Math.round(Math.abs(n))") =>
+  [
+    edit("index.js", "Math.round(n)", text),
+    edit("old.test.js", "=== 2));", '=== 2));\ntest("half", () => assert(round(-1.5) === -2));'),
+  ].join("\n");
+const examining = (...answers: string[]) => scripted({ "examination 1": [probe, ...answers] });
 
 describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () => {
   it("asks about the call that divides the most candidates", async () => {
@@ -156,58 +134,78 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect([winner, because]).toEqual([null, expect.stringContaining("No test and no call")]);
   });
 
-  it("elects the one right candidate against two that agree, with blind ballots", async () => {
-    const { agent, ballots } = scripted("misses");
-    const third = { ...right, ...testOf("slip", 1, 2) };
-    const result = await vote({ first: narrow, second: twin, third }, agent);
-    expect(result.notes).toEqual([expect.stringMatching(/^third fails tests of its own/u)]);
-    expect(result.standings).toEqual(["refused", "refused", "winner"]);
-    expect(voteText(result)).toMatch(/^round\(-1\.5\) +-1 +✗ -1 +✗ -1 +-2$/mu);
-    expect(voteText(result)).toMatch(/^round\(-2\.5\) +-2 +-3 +-3 +-3$/mu);
-    expect(ballots.join()).not.toMatch(/third|\] [A-C]( [A-C])*: /u);
+  it("elects nobody without a model for agreement alone", async () => {
+    const script = 'import { round } from "./index.js";\nshow(() => round(-1.5));';
+    const result = await vote({ narrow, twin, right }, null, script);
+    expect([result.verdict, ...result.standings]).toEqual(["undecided", "open", "open", "open"]);
+    expect(voteText(result)).toMatch(/^round\(-1\.5\) +-1 +-1 +-1 +-2$/mu);
+  });
+
+  it("names the candidate that the examiner takes, with only the rows that decide", async () => {
+    const unshown = "worse: The example fails.\ncall: round(-2.5)";
+    const { agent, prompts } = examining(
+      `take: C\nsummary: Versions A and B know one half.\n${claim("worse")}\n${unshown}`,
+    );
+    const result = await vote({ ann: narrow, bob: twin, carol: right }, agent);
+    expect(result).toMatchObject({
+      standings: ["refused", "refused", "winner"],
+      why: "ann and bob know one half.",
+      rows: [{ says: "Other halves still round up." }],
+      offer: null,
+    });
+    expect(voteText(result)).toMatch(/round\(-1\.5\) +-1 +✗ -1 +✗ -1 +-2$/mu);
+    expect(prompts.map(({ system, user }) => system + user).join()).not.toContain("carol");
   });
 
   const twins = { a: narrow, b: twin };
 
-  it("offers a repair if all share a fault, once the ballots accept it", async () => {
-    const result = await vote(twins, scripted("breaks").agent);
+  it("offers the corrected form with its decisions, but none that breaks a test", async () => {
+    const decision = "decision: A half is a number.\ncall: round(-2.5)\nor: It is a text.";
+    const { agent, prompts } = examining(
+      `${claim("fault")}\n${decision}\n${correction("Math.ceil(n)")}`,
+      `summary: Mended.\n${edit("index.js", "Math.ceil(n)", "Math.sign(n) * Math.round(Math.abs(n))")}`,
+    );
+    const result = await vote(twins, agent);
+    expect(prompts[2]?.turns?.at(-1)?.feedback).toContain("Existing tests fail");
     expect(voteText(result)).toMatch(/\nWinner: a, which has a fault$/u);
-    expect(result.offer?.repairs).toEqual([expect.stringContaining("round(-1.5)")]);
-    expect(result.offer?.diff).toContain("Math.sign(n)");
+    expect(result).toMatchObject({
+      standings: ["winner", "behind"],
+      offer: {
+        repairs: ["Other halves still round up."],
+        diff: expect.stringContaining("sign(n)"),
+      },
+      decisions: [{ call: "round(-2.5)", before: "-2", after: "-3" }],
+    });
   });
 
-  it("elects one that solves part of the issue where none solves all", async () => {
-    const result = await vote(twins, scripted("misses").agent);
-    expect(voteText(result)).toMatch(/\nWinner: a, which has a fault$/u);
+  it.runIf(isFull)("corrects what a voter finds, and votes again", async () => {
+    const { agent, prompts } = scripted({
+      "examination 1": [probe, "summary: It is short."],
+      "vote 1": [objection],
+      "round 2, examination 1": [correction()],
+    });
+    const { offer } = await vote({ narrow, right }, agent);
+    expect(offer).toMatchObject({ on: "narrow", repairs: ["Other halves still round up."] });
+    expect(prompts.filter(({ about }) => about.task.role === "vote")).toHaveLength(4);
   });
 
-  it("refuses all that miss the issue's example, and still offers a repair", async () => {
+  it.runIf(isFull)("refuses all if none solves the issue, and still offers a branch", async () => {
     const idle = { a: code("return Math.round(n) + 0;"), b: code("return 0 + Math.round(n);") };
-    const { verdict, offer } = await vote(idle, scripted("misses").agent);
+    const { agent } = examining(`unsolved\n${claim("fault")}\n${correction()}`);
+    const { verdict, offer } = await vote(idle, agent);
     expect([verdict, offer?.on]).toEqual(["refused", "a"]);
   });
 
-  it.each(["Math.ceil(n)", "(n === -1.5 ? 0 : Math.round(n))"])(
-    "offers no repair that a test or a ballot refuses: %s",
-    async (repair) => {
-      const { offer, notes } = await vote(twins, scripted("breaks", repair).agent);
-      expect([offer, notes]).toEqual([null, ["A repair of a did not succeed."]]);
-    },
-  );
-
-  it("elects nobody if no ballot is usable, and still shows what the tests say", async () => {
-    const tested = { ...right, ...testOf("other", -1.5, -2) };
-    const { verdict, standings, notes } = await vote(
-      { narrow, tested },
-      scripted("misses: 999\nfine").agent,
-    );
-    expect([verdict, ...standings]).toEqual(["undecided", "behind", "open"]);
-    expect(notes).toEqual([expect.stringContaining("Fixed rules had")]);
+  it("names no winner that breaks a test, whatever the examiner says", async () => {
+    const { agent } = examining("summary: It is best.", "ANSWER as it is", "ANSWER as it is");
+    const { winner, because } = await vote({ up: code("return Math.ceil(n);"), right }, agent);
+    expect([winner, because]).toEqual([null, "The best candidate breaks an existing test."]);
   });
 
-  it("asks where the ballots leave the deciding call open, however many agree", async () => {
-    const result = await vote({ a: narrow, b: narrow, c: right }, scripted("open").agent);
-    expect([result.verdict, ...result.standings]).toEqual(["undecided", "open", "open", "open"]);
-    expect(result.question).toContain("What should `round(-1.5)` give?");
+  it("elects nobody if no examination is usable, and still shows what the tests say", async () => {
+    const tested = { ...right, ...testOf("other", -1.5, -2) };
+    const { verdict, standings, because } = await vote({ narrow, tested }, scripted({}).agent);
+    expect([verdict, ...standings]).toEqual(["undecided", "behind", "open"]);
+    expect(because).toContain("election has no result");
   });
 });

@@ -5,8 +5,9 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import { code, fitLines } from "../../../core/report/markdown.ts";
 import { runOfBranch } from "../../../core/run/names.ts";
 import { OutsideError } from "../../../engine/ports.ts";
+import { claimMarkdown } from "../../../features/check/report/claims.ts";
 import type { CheckResult } from "../../../features/check/model.ts";
-import { findingMarkdown } from "../../../features/check/report.ts";
+import { findingMarkdown } from "../../../features/check/report/result.ts";
 import { readPullNow } from "../repository/pull-record.ts";
 import { readLastCheck } from "./pull-checks-and-forks.ts";
 import type { CommentOutcome } from "./reply.ts";
@@ -46,7 +47,7 @@ export async function fixFindings(
   if (parseBaseBranch(branch) === null) return no(`Quorum cannot work on ${quoteWord(branch)}.`);
 
   const marker = `<!-- quorum:fix ${check.started.run} ${nth ?? "all"} -->`;
-  const title = `Restore the behaviour that #${number} changed by accident`;
+  const title = `Correct what the check of #${number} found`;
   const body = `Base branch: ${code(branch)}\n\n${text}`;
   const draft = { title, body: `${body}\n\n${marker}`, marker, since: check.started.at };
   const opened = await context
@@ -73,14 +74,17 @@ export async function fixFindings(
     : no(`About #${issue.number}: ${started.error}`);
 }
 
-/** Without a number: what fails the check, or else the differences that nobody judged. */
-function describeFix({ verdict, findings, brokenTests }: CheckResult, nth: number | null) {
+/** Without a number: the faults, and what fails the check or else what nobody judged. */
+function describeFix(result: CheckResult, nth: number | null) {
+  const { verdict, findings, brokenTests, faults = [] } = result;
   const wanted = verdict === "regression" ? "regression" : "difference";
   const chosen = findings.filter(({ kind }, i) => (nth === null ? kind === wanted : i + 1 === nth));
   const tests = nth === null ? brokenTests : [];
-  if (chosen.length + tests.length === 0) return null;
+  const unmet = faults.filter((_, i) => nth === null || findings.length + i + 1 === nth);
+  if (chosen.length + tests.length + unmet.length === 0) return null;
   const parts = [
     ...chosen.map((one) => findingMarkdown({ ...one, others: 0 })),
+    ...unmet.map((one) => claimMarkdown(one)),
     ...tests.map((name) => `The test ${code(name)} must pass again, unchanged.`),
   ];
   return [fixTask, ...fitLines(parts, 12_000, (left) => `${left} more are left for later.`)].join(
@@ -89,8 +93,9 @@ function describeFix({ verdict, findings, brokenTests }: CheckResult, nth: numbe
 }
 
 const fixTask =
-  "Each call below must give the result from before the pull request again. Keep what the pull " +
-  "request was meant to change. Add each call, with that result, to the repository's tests.";
+  "Each call below must give the result from before the pull request again or, for a fault, " +
+  "the one that it should give. Keep what the pull request was meant to change. Add each call, " +
+  "with that result, to the repository's tests.";
 
 const noFindingText = (nth: number | null): string =>
   `No finished check here has a finding${nth === null ? "" : ` ${nth}`}, so nothing was done. ` +

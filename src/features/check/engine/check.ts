@@ -16,8 +16,6 @@ import {
   type CheckResult,
   type WrittenProbe,
 } from "../model.ts";
-import type { CheckRuling } from "../prompts.ts";
-import { askForBallots, askForProbes, repeatProbes } from "./agents.ts";
 import {
   openCheckContext,
   sortChanges,
@@ -28,7 +26,8 @@ import {
 } from "./context.ts";
 import { findDoubt } from "./doubts.ts";
 import { judgeGivenProbe, observeGivenProbe, type ObservedProbe } from "./given-probe.ts";
-import type { SeenDifference } from "./observe.ts";
+import type { CheckRuling, Judge, Judged, SeenDifference } from "./observe.ts";
+import { repeatProbes } from "./probes.ts";
 import { comparePublicNames } from "./public-names.ts";
 import {
   buildFindings,
@@ -42,8 +41,15 @@ import { unvariedTests, varyTests } from "./varied-tests.ts";
 
 const clipNames = (all: readonly string[]) => all.slice(0, 200).map((name) => clipText(name, 200));
 
-/** Throws OutsideError where the model or the sandbox fails. */
-export async function checkChange(change: CheckedChange, means: CheckMeans): Promise<CheckResult> {
+/**
+ * Throws OutsideError where the model or the sandbox fails.
+ * @param judge holds the election, where there is a model.
+ */
+export async function checkChange(
+  change: CheckedChange,
+  means: CheckMeans,
+  judge?: Judge,
+): Promise<CheckResult> {
   const { product, tests } = sortChanges(change);
   const start = { ...emptyResult, flags: findFlags(change, means) };
   const refuse = (because: string): CheckResult => ({ ...start, verdict: "unjudged", because });
@@ -79,19 +85,21 @@ export async function checkChange(change: CheckedChange, means: CheckMeans): Pro
     const because = `Tests such as ${tested.broken[0]} fail, perhaps only for lack of a package.`;
     return { ...refuse(because), notes: [clipText(lack, 1000)] };
   }
-  return { ...start, ...(await judgeChange(context, suites, tested, given)) };
+  return { ...start, ...(await judgeChange(context, suites, tested, { given, judge })) };
 }
 
 async function judgeChange(
   context: CheckContext,
   suites: Suites,
   tested: Awaited<ReturnType<typeof testChange>>,
-  given: ObservedProbe | undefined,
+  { given, judge }: { given: ObservedProbe | undefined; judge: Judge | undefined },
 ): Promise<Omit<CheckResult, "flags">> {
-  const { findings, comparedCalls, probes, unvaried } = tested.breaksBuild
-    ? { findings: [], comparedCalls: 0, probes: [], unvaried: null }
-    : await compareCalls(context, given);
-  const hasRegression = tested.broken.length > 0 || findings[0]?.kind === "regression";
+  const { findings, comparedCalls, probes, unvaried, claims } = tested.breaksBuild
+    ? { findings: [], comparedCalls: 0, probes: [], unvaried: null, claims: null }
+    : await compareCalls(context, given, judge);
+  const hasFault = context.settings.check?.failOnFaults && claims?.faults?.[0];
+  const hasRegression =
+    tested.broken.length > 0 || !!hasFault || findings[0]?.kind === "regression";
   const hasTests = suites.head !== null && !suites.head.findings.test.isBuildOnly;
   const doubt =
     context.doubts.join(" ") || findDoubt(context, { comparedCalls, hasTests, unvaried, given });
@@ -101,6 +109,7 @@ async function judgeChange(
     verdict: hasRegression ? "regression" : doubt ? "unjudged" : "passed",
     because: hasRegression || !doubt ? null : clipText(doubt, 1500),
     findings,
+    ...claims,
     brokenTests: clipNames(tested.broken),
     idleTests: clipNames(tested.idle),
     ...(tested.proving.length > 0 && { provingTests: clipNames(tested.proving) }),
@@ -115,8 +124,8 @@ async function judgeChange(
   };
 }
 
-async function compareCalls(context: CheckContext, given: ObservedProbe | undefined) {
-  const { agent, base, description, onStep } = context;
+async function compareCalls(context: CheckContext, given?: ObservedProbe, judge?: Judge) {
+  const { base, description, issue = "", onStep } = context;
   const { gone, reachable } = await comparePublicNames(context);
   // The change's tests show which new failures it intends.
   const needsTests = context.changes.tests.length > 0 && given?.seen.some(failsNow);
@@ -126,28 +135,30 @@ async function compareCalls(context: CheckContext, given: ObservedProbe | undefi
   const observed = [{ calls: 0, seen: lost }, varied, ...(await repeatProbes(context))];
   if (given)
     observed.unshift({ ...given, seen: judgeGivenProbe(given, { ...varied, reachable }, context) });
-  if (agent && context.changes.product.length > 0) {
-    onStep?.("asking the model for probes");
-    const known = selectDistinct(observed.flatMap((one) => one.seen));
-    observed.push(...(await askForProbes(context, agent, known)));
-  }
-  const seen = selectDistinct(observed.flatMap((one) => one.seen));
+  const known = selectDistinct(observed.flatMap((one) => one.seen));
+  const unjudged: Judged = { calls: 0, seen: known, rulings: [] };
+  const judged = judge && context.changes.product[0] ? await judge(context, known) : unjudged;
+  const { calls: probed, seen, rulings: cast, ...claims } = judged;
   if (seen.length > 0) onStep?.("judging the differences and finding their causes");
-  const cast = agent && seen.length > 0 ? await askForBallots(context, agent, seen) : [];
   const diff = diffOf(base.tree, context.changes.source);
-  const voted = exemptNewOptions(cast, seen, openNewOptions(base.tree, description, diff));
+  const voted = exemptNewOptions(
+    cast,
+    seen,
+    openNewOptions(base.tree, `${description}\n${issue}`, diff),
+  );
   const rest = judgeByRule(seen).filter((_, i) => !voted.some(({ about }) => about.includes(i)));
   const rulings = [...voted, ...rest];
   return {
     findings: await buildFindings(seen, rulings, context),
     probes: probesBehind(seen, rulings, gone),
     unvaried: varied.lack,
-    comparedCalls: observed.reduce((sum, { calls }) => sum + calls, 0),
+    comparedCalls: observed.reduce((sum, { calls }) => sum + calls, probed),
+    claims,
   };
 }
 
 /** Each call once: new failures first, and short calls before long ones. */
-function selectDistinct(seen: readonly SeenDifference[]): readonly SeenDifference[] {
+export function selectDistinct(seen: readonly SeenDifference[]): readonly SeenDifference[] {
   const keyOf = ({ call, before, after }: SeenDifference) =>
     JSON.stringify([callKey(call), before, after]);
   return [...Map.groupBy(seen, keyOf).values()]
@@ -163,7 +174,11 @@ const shownFlags = new Set(
   ).split(" "),
 );
 
-export function findFlags(change: CheckedChange, { syntax }: CheckMeans): readonly CheckFlag[] {
+export function findFlags(
+  change: CheckedChange,
+  { syntax }: CheckMeans,
+  outdated: readonly string[] = [],
+): readonly CheckFlag[] {
   const { movedBase: base, ...sorted } = sortChanges(change);
   // A moved file has no new lines but its edits, and deletes no test.
   const isEdit = ({ path, entry }: Change) => !isSameEntry(base.get(path), entry ?? undefined);
@@ -175,7 +190,7 @@ export function findFlags(change: CheckedChange, { syntax }: CheckMeans): readon
     syntax,
     task: change.description,
     words: change.description,
-    outdated: [],
+    outdated,
     patchLinesMax: Infinity,
     switches: { ...switchesOf(change.settings), ...Object.fromEntries(off) },
   };

@@ -38,6 +38,8 @@ export interface CheckedChange {
   readonly head: Tree;
   /** What its author says about it, with the issues that it names. */
   readonly description: string;
+  /** What was asked for. With it, agents also report faults and decisions. */
+  readonly issue?: string | undefined;
   /** Otherwise the change runs with the dependencies of the base. */
   readonly trustsManifests: boolean;
   /** The whole suite runs, and not only the test files that reach the change. */
@@ -54,7 +56,7 @@ export interface CheckedChange {
 }
 
 export interface CheckAgent {
-  /** @param name of a conversation, such as `ballot 1`. */
+  /** @param name of a conversation, such as `vote 1`. */
   call(name: string): CallModel;
   saved?(name: string): SavedConversation;
   /** Unknown to the change's author. */

@@ -15,10 +15,9 @@ import { redactShapes } from "../../../core/text/redact.ts";
 import type { Path } from "../../../core/tree.ts";
 import { rowsMax } from "../../../languages/scripts.ts";
 import type { ProbedRow } from "../model.ts";
-import { subjectsOf } from "./agents.ts";
 import type { CheckContext } from "./context.ts";
 import type { SeenDifference } from "./observe.ts";
-import { observeProbe } from "./probes.ts";
+import { observeProbe, subjectsOf } from "./probes.ts";
 import { judgeFailure } from "./varied-findings.ts";
 
 export type ObservedProbe = Awaited<ReturnType<typeof observeGivenProbe>>;

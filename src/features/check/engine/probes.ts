@@ -1,7 +1,7 @@
 // Runs a written probe on both sides: which of its rows differ, and which count as a comparison.
 import type { Probe } from "../../../core/comparison/changed-and-slow-calls.ts";
 import { isProgram, reportOf } from "../../../core/comparison/coverage.ts";
-import { shellHarness } from "../../../core/comparison/harness.ts";
+import { harnessFor, shellHarness } from "../../../core/comparison/harness.ts";
 import { callsNewCode } from "../../../core/comparison/pasteable-calls.ts";
 import { pasteableRow } from "../../../core/comparison/row-code.ts";
 import { readRowMarkers, watchRows } from "../../../core/comparison/row-coverage.ts";
@@ -12,14 +12,15 @@ import {
   steadyPart,
   type ScriptRow,
 } from "../../../core/comparison/script-output.ts";
+import { holdsKeptCalls } from "../../../core/comparison/varied/kept-calls.ts";
+import { isAuxiliary } from "../../../core/context/vendored-files.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
-import { clipText } from "../../../core/text/clip.ts";
-import { type Path } from "../../../core/tree.ts";
+import type { Change, Path } from "../../../core/tree.ts";
 import { compareProbe } from "../../../engine/agents/probes.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
-import { crashedText, timedOutText } from "../../../languages/scripts.ts";
-import { differenceText } from "../prompts.ts";
+import { crashedText, timedOutText, type Harness } from "../../../languages/scripts.ts";
 import type { CheckContext } from "./context.ts";
+import type { ObservedCalls } from "./observe.ts";
 
 /** A row that has a result on both sides. */
 interface ObservedRow extends ScriptRow {
@@ -51,19 +52,9 @@ export async function observeProbe(probe: Probe, context: CheckContext) {
     .filter((row) => row.differs || (isSame(row) && isResult(row)));
   const compared = await selectCompared(observed, probe, context);
 
-  const others = after.rows.filter(({ input }) => !seen.some(({ label }) => label === input));
-  const report = [
-    `${seen.length} of ${after.rows.length} rows differ; calls of new code do not count.`,
-    `${compared.length} had a result on both sides and were seen to run a changed line.`,
-    ...seen.map(differenceText),
-    ...others.map(({ input, result }) => `${clipText(input, 100)} gives ${clipText(result, 120)}`),
-    before.ended ? "" : `Before the change, the probe stops early:\n${before.noise}`,
-    after.noise && `Other output after the change:\n${after.noise}`,
-  ];
   return {
     calls: compared.length,
     seen,
-    report: report.filter(Boolean).join("\n"),
     before,
     after,
     /** The labels of the rows that have a result on both sides, and of those that count. */
@@ -119,4 +110,31 @@ function startsFile(command: string, path: Path, { head }: CheckContext): boolea
     isProgram(path, head.tree) ||
     command.split(/\s+/u).some((word) => `/${word}`.endsWith(`/${name}`))
   );
+}
+
+/**
+ * Runs the probes that found something in an earlier commit. A new search would try other calls, so
+ * a finding could otherwise vanish with any new commit.
+ */
+export async function repeatProbes(context: CheckContext): Promise<readonly ObservedCalls[]> {
+  const harnesses = harnessesFor(context);
+  const observed: ObservedCalls[] = [];
+  for (const { language, script } of context.probes?.filter((one) => !holdsKeptCalls(one)) ?? []) {
+    const harness = harnesses.find((one) => one.language === language);
+    if (harness) observed.push(await observeProbe({ harness, script }, context));
+  }
+  return observed;
+}
+
+/** The changed source files. The first of a language is the example of an import. */
+export function subjectsOf({ changes }: CheckContext): readonly Path[] {
+  const rank = ({ path, entry }: Change): number => Number(entry === null || isAuxiliary(path));
+  return changes.source.toSorted((a, b) => rank(a) - rank(b)).map(({ path }) => path);
+}
+
+/** One for each language of the change, and the shell. */
+function harnessesFor(context: CheckContext): readonly Harness[] {
+  const own = subjectsOf(context).flatMap((path) => harnessFor(context.head.tree, [path]) ?? []);
+  const byLanguage = Map.groupBy([...own, shellHarness], ({ language }) => language);
+  return [...byLanguage.values()].flatMap((same) => same.slice(0, 1));
 }

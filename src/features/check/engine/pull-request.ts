@@ -18,11 +18,11 @@ import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
 import { runJob } from "../../../engine/verification/run-sandbox.ts";
 import { baseProject, noSandboxError } from "../../../engine/verification/sandbox.ts";
 import { budgetOf } from "../../child-runs/run/budget.ts";
-import { quotableText } from "../../linked-material/model/material.ts";
+import { quotableText, type Material } from "../../linked-material/model/material.ts";
 import { hasSpentShare } from "../../setup-agent/engine/agent.ts";
 import type { Setup } from "../../setup-agent/model.ts";
 import { needsAttention, type CheckResult } from "../model.ts";
-import { annotationsOf, checkMarkdown, checkTitle } from "../report.ts";
+import { annotationsOf, checkMarkdown, checkTitle } from "../report/result.ts";
 import type { CheckMeans } from "./context.ts";
 
 export function checkPull(
@@ -35,16 +35,30 @@ export function checkPull(
   assert(!!check && !!repository && !!compare, "checkPull needs a pull request and agents");
   return withMeansOfRun(action, context, async (means) => {
     const tree = await trees.at(run, base.head);
+    const own = [issue.title, sanitize(issue.body).text].join("\n\n");
     const change = {
       project: baseProject(repository, { head: base.head, tree }, config, project?.path),
       settings: { ...config, project },
       head: await trees.at(run, check.head),
-      description: [issue.title, sanitize(issue.body).text, quotableText(material)].join("\n\n"),
+      description: [own, quotableText(material)].join("\n\n"),
+      issue: closedIssuesText(own, material) || own,
       trustsManifests: check.branch !== null,
       probes: check.probes ?? [],
     };
     return { result: await compare(change, means) };
   });
+}
+
+const closingWords =
+  /\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?):? +\S{0,200}?(?:#|issues\/)(\d+)/giu;
+
+/** The issues that a pull request's description says it closes, as far as they were read. */
+function closedIssuesText(description: string, material: Material | undefined): string {
+  const numbers = [...description.matchAll(closingWords)].map(([, number]) => number);
+  const texts = (material?.texts ?? []).filter(({ name }) =>
+    numbers.includes(/[#/](\d+)$/u.exec(name)?.[1] ?? ""),
+  );
+  return quotableText(material && { ...material, texts });
 }
 
 /** Gives a check or a vote the run's sandbox, models and budget, and records its result. */
@@ -129,8 +143,8 @@ export async function publishCheck({ run, github, ports }: ActionContext): Promi
   return await github.comment(issue.number, marker, body, { onlyRewrites: !hasFinding });
 }
 
-const hasOpenFinding = ({ findings, brokenTests }: CheckResult): boolean =>
-  brokenTests.length > 0 || findings.some(needsAttention);
+const hasOpenFinding = ({ findings, brokenTests, faults = [] }: CheckResult): boolean =>
+  brokenTests.length + faults.length > 0 || findings.some(needsAttention);
 
 type ShownCheck = Pick<CheckDraft, "conclusion" | "title" | "summary" | "annotations">;
 

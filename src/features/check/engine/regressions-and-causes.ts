@@ -7,9 +7,8 @@ import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { findCauses } from "../../../engine/agents/probes.ts";
 import { needsAttention, type CheckFinding } from "../model.ts";
-import type { CheckRuling } from "../prompts.ts";
 import type { CheckContext } from "./context.ts";
-import { runWatched, type SeenDifference } from "./observe.ts";
+import { runWatched, type CheckRuling, type SeenDifference } from "./observe.ts";
 
 const findingOrder: readonly CheckFinding["kind"][] = [
   "regression",
@@ -22,7 +21,6 @@ const [findingsMax, resultCharsMax] = [20, 2000];
 export const judgeByRule = (seen: readonly SeenDifference[]): readonly CheckRuling[] =>
   seen.map(({ byRule }, index) => ({
     about: [index],
-    place: null,
     ...(byRule ?? { kind: "difference", reason: "" }),
   }));
 
@@ -100,7 +98,7 @@ async function locateCauses(
   open: readonly (CheckRuling & { readonly shown: SeenDifference })[],
   context: CheckContext,
 ): Promise<ReadonlyMap<SeenDifference, CheckFinding["cause"]>> {
-  const hunks = rankHunks(open, context);
+  const hunks = rankHunks(context);
   const traces = new Map<SeenDifference, Awaited<ReturnType<typeof traceCall>>>();
   for (const { shown } of hunks.length > hunksMax ? open.slice(0, tracedMax) : []) {
     traces.set(shown, await traceCall(shown, hunks, context));
@@ -108,12 +106,11 @@ async function locateCauses(
   const rest = open.flatMap(({ shown }) => (traces.get(shown)?.proved ? [] : shown));
   const causes = await findCauses(rest, hunks, context.head, 10_000);
   return new Map(
-    open.map(({ shown, place }) => {
+    open.map(({ shown }) => {
       const proved = traces.get(shown)?.proved ?? causes.get(shown);
-      const named = hunks.find((one) => isNamed(one, place));
       const likely = hunks.length > hunksMax ? traces.get(shown)?.likely : hunks[0];
-      const hunk = proved ?? named ?? likely;
-      return [shown, hunk ? { ...placeIn(hunk, place, context), isProved: hunk === proved } : null];
+      const hunk = proved ?? likely;
+      return [shown, hunk ? { ...placeIn(hunk, context), isProved: hunk === proved } : null];
     }),
   );
 }
@@ -153,26 +150,19 @@ async function traceVariant(shown: SeenDifference, hunks: readonly Hunk[], conte
   return { likely: reached[0], proved: causes.get(shown) };
 }
 
-/** A ballot may name a neighbour of the changed line, as it must for one that was removed. */
-const isNamed = ({ path, line, added }: Hunk, place: CheckRuling["place"]): boolean =>
-  place?.path === path && place.line >= line - 2 && place.line <= line + added + 1;
-
 /** The likeliest causes first. */
-function rankHunks(rulings: readonly CheckRuling[], { hunks, compared, coverage }: CheckContext) {
+function rankHunks({ hunks, compared, coverage }: CheckContext) {
   const weigh = (hunk: Hunk): number =>
-    8 * Number(rulings.some(({ place }) => isNamed(hunk, place))) +
     4 * Number(compared.lines.has(hunk.path)) +
     2 * Number(addedLines(hunk).some((line) => coverage.hasRun(hunk.path, line))) +
     Number(hunk.removed.length > 0);
   return hunks.toSorted((a, b) => weigh(b) - weigh(a));
 }
 
-/** The line that a ballot names if the hunk has it, or else the first one that ran. */
-function placeIn(hunk: Hunk, named: CheckRuling["place"], { coverage }: CheckContext) {
+/** The first line of a hunk that ran. */
+function placeIn(hunk: Hunk, { coverage }: CheckContext) {
   const { path } = hunk;
-  const lines = addedLines(hunk).filter((line) => coverage.hasRun(path, line));
-  const own = lines.find((line) => named?.path === path && line >= named.line);
-  return { path, line: own ?? lines[0] ?? hunk.line };
+  return { path, line: addedLines(hunk).find((line) => coverage.hasRun(path, line)) ?? hunk.line };
 }
 
 export const failsNow = ({ before, after }: SeenDifference): boolean =>

@@ -6,6 +6,7 @@ import { changedLines, diffOf } from "../../../core/patch/diff.ts";
 import { parsedAt } from "../../../core/patch/syntax-port.ts";
 import { voteKey } from "../../../core/patch/vote-key.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
+import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
@@ -27,6 +28,7 @@ import {
 } from "../../check/engine/suites.ts";
 import { testChange } from "../../check/engine/tests.ts";
 import { findScratch } from "../model/scratch.ts";
+import type { Column } from "../model/standings.ts";
 import type { Entrant, LeftOut } from "./poll.ts";
 import { shareJobs } from "./shared-jobs.ts";
 
@@ -47,9 +49,22 @@ export interface Contender extends TestedCode {
   /** The base with its code, and without its tests. */
   readonly code: Tree;
   readonly solution: Solution;
-  /** Runs more of the existing tests, and these files in any case. Admission runs the nearest. */
-  testWidely(files: readonly Path[]): Promise<TestedCode>;
+  /** Runs the nearest of the existing tests, these files, and others while there is time. */
+  test(files: readonly Path[], timeMs: number): Promise<TestedCode>;
 }
+
+/** The candidates of a vote, after their admission. */
+export interface Field {
+  readonly columns: readonly Column[];
+  readonly contenders: readonly Contender[];
+  /** One for each code. */
+  readonly versions: readonly [Contender, ...Contender[]];
+}
+
+export const notesOn = ({ name, notes, context }: Contender): readonly string[] => [
+  ...notes.map((text) => `${name}: ${text}`),
+  ...context.doubts,
+];
 
 export function patchOf(changes: readonly Change[], { base, syntax }: CheckContext): Patch {
   return {
@@ -62,15 +77,37 @@ export function patchOf(changes: readonly Change[], { base, syntax }: CheckConte
   };
 }
 
+export type Admit = ReturnType<typeof openAdmission>;
+
+/** The same contender after more of the existing tests, and these files in any case. */
+export async function testWidely(one: Contender, files: readonly Path[]): Promise<Contender> {
+  one.context.onStep?.(`running more of the existing tests on ${one.name}`);
+  const tested = await one.test(files, wideMs);
+  const more = tested.broken.filter(({ name }) => !one.broken.some((old) => old.name === name));
+  return { ...one, ...tested, broken: [...one.broken, ...more] };
+}
+
+/** The test files that a change edits, or else those nearest to it. */
+export function ownTestFiles(context: CheckContext): readonly Path[] {
+  const { head, project, changes } = context;
+  const edited = suiteFilesIn(head.tree, project.folder).filter((path) =>
+    changes.tests.some((one) => one.path === path),
+  );
+  return edited.length > 0 ? edited : firstTestsOf({ ...context, head: head.tree });
+}
+
 /** All run the same test files, which are those nearest to any of them. */
 export function openAdmission(
   terms: Omit<CheckedChange, "head" | "trustsManifests">,
   entrants: readonly Entrant[],
   means: CheckMeans,
+  dropsScratch = true,
 ) {
   const base = terms.project.base.tree;
   function readChange({ tree, isForeign }: Extract<Entrant, { tree: Tree }>) {
-    const scratch = findScratch(base, changesBetween(base, tree), terms.description);
+    const scratch = dropsScratch
+      ? findScratch(base, changesBetween(base, tree), terms.description)
+      : [];
     const deletions = scratch.map((path) => ({ path, entry: null }));
     return {
       scratch,
@@ -150,7 +187,7 @@ async function admit(
     code,
     solution,
     ...tested,
-    testWidely: (files) => test(files, wideMs),
+    test,
   };
 }
 

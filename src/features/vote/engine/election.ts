@@ -1,138 +1,147 @@
-// The election among solutions that others wrote. Its record is kept in memory.
-import { findProbeFailure, harnessOfProbe } from "../../../core/comparison/given-probe.ts";
-import { harnessOrShellFor } from "../../../core/comparison/harness.ts";
+// The election among patches that others wrote: an examiner corrects the best, and voters vote.
+import { letterOf } from "../../../core/brief/brief.ts";
+import { decideAmong, type ExaminerTask } from "../../../core/election/decide.ts";
 import {
-  emptyElection,
-  recordElectionEntry,
-  todayKey,
+  examinedPatches,
   type Answer,
-  type Cell,
-  type DrawnSample,
-  type Observation,
-  type ObservationTask,
+  type BlockedElection,
+  type Election,
+  type Solution,
   type Task,
+  type TaskOf,
 } from "../../../core/election/election.ts";
-import { emptyExamination, examineSolutions, type Panels } from "../model/judgment.ts";
+import type { Objection } from "../../../core/election/examination.ts";
+import { failedCheckFlag } from "../../../core/election/stop-rule.ts";
+import { hasLostVote } from "../../../core/election/winner.ts";
 import { assert } from "../../../core/kernel.ts";
-import { observeSteadily, runProbe } from "../../../engine/agents/probes.ts";
-import { treeDigest } from "../../../engine/tree/digest.ts";
-import type { CheckContext } from "../../check/engine/context.ts";
-import { markByRule } from "../model/count.ts";
-import type { Contender } from "./admit.ts";
-import { askForBallot, askForScript } from "./agents.ts";
-import type { Evidence } from "./evidence.ts";
+import { editsBetween } from "../../../core/patch/between.ts";
+import { diffOf } from "../../../core/patch/diff.ts";
+import type { Section } from "../../../core/prompts/question.ts";
+import { flat } from "../../../core/report/markdown.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { redactShapes } from "../../../core/text/redact.ts";
+import type { Tree } from "../../../core/tree.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
+import { aboutVersions, openExaminer } from "../../../engine/agents/examiner.ts";
+import type { Hearing } from "../../../engine/agents/hearing.ts";
+import type { KnownRow } from "../../../engine/agents/prober.ts";
+import { failuresText } from "../../../engine/agents/test-runs-in-tries.ts";
+import { voterAssignment } from "../../../engine/agents/voter.ts";
+import { changesBetween } from "../../../engine/tree/merge.ts";
+import { askCorrection } from "../prompts.ts";
+import type { Admit, Contender } from "./admit.ts";
+import {
+  openCorrection,
+  openCorrectionTries,
+  runOwnTests,
+  versionOf,
+  wholeTreeOf,
+  type Tries,
+} from "./correction.ts";
+import { hear, holdElection, openHearing, votingRulesOf } from "./hearing.ts";
 
-function harnessOf(versions: readonly Contender[], { base, givenProbe }: CheckContext) {
-  const sources = versions.flatMap((one) => one.context.changes.source.map(({ path }) => path));
-  // A new file of some author must not choose the language, or be the example of an import.
-  const paths = sources.toSorted((a, b) => Number(base.tree.has(b)) - Number(base.tree.has(a)));
-  return givenProbe
-    ? harnessOfProbe(givenProbe, base.tree, paths)
-    : harnessOrShellFor(base.tree, paths);
-}
-
-/** Why the probe that came with the vote runs on no version; null if it does, or none came. */
-export async function tryGivenProbe(versions: readonly Contender[], context: CheckContext) {
-  const [harness, script] = [harnessOf(versions, context), context.givenProbe?.script];
-  if (!harness || script === undefined) return null;
-  const runs = [];
-  for (const side of [
-    context.base,
-    ...versions.map((one) => ({ ...one.context.head, tree: one.code })),
-  ]) {
-    runs.push(await runProbe({ harness, script }, side));
-    if (!findProbeFailure(runs, harness)) return null;
-  }
-  return findProbeFailure(runs, harness);
-}
-
-/**
- * @param context that of any candidate.
- * @returns a function that judges these versions. Called again, it asks only about what is new;
- * with `isByRule`, fixed rules judge that in place of ballots.
- */
-export function openElection(
-  issue: NonNullable<Panels["issue"]>,
-  evidence: Evidence,
-  context: CheckContext,
-) {
-  const { agent, base, givenProbe, onStep } = context;
-  const cells = new Map<string, readonly Cell[]>();
-  let example: string | undefined;
-  let [election, before] = [emptyElection, emptyExamination];
-  const outcomes = new Map<string, ReturnType<typeof base.sandbox.command>>();
-
-  /** The author's try of a script counts as the first of its two runs. */
-  function sideOf(version: Contender | null) {
-    const { sandbox } = version?.context.head ?? base;
-    const command: typeof sandbox.command = (job, time, isPatient) => {
-      const key = JSON.stringify([treeDigest(job.tree), job.command, time, isPatient]);
-      const outcome = outcomes.get(key) ?? sandbox.command(job, time, isPatient);
-      outcomes.set(key, outcome);
-      return outcome;
-    };
-    return { tree: version?.code ?? base.tree, sandbox: { command } };
-  }
-
-  return async function examine(versions: readonly Contender[], isByRule = agent === null) {
-    const solutions = versions.map((one) => evidence.solutionOf(one));
-    const harness = harnessOf(versions, context);
-    const panels: Panels = {
-      withTests: evidence.shared.length > 0,
-      scripts: (agent || givenProbe) && harness ? 1 : 0,
-      ballots: context.settings.vote.ballots,
-      isJudgedByRule: isByRule && (before.rounds === 0 || agent === null),
-      issue,
-    };
-
-    function answer(task: Task): Answer | Promise<Answer> {
-      if (task.role === "script" && givenProbe) return { kind: "script", text: givenProbe.script };
-      if (task.role === "script" && agent && harness) {
-        return askForScript(task, harness, { context, agent, versions, sideOf });
-      }
-      assert(task.role === "review", "a vote asks only for scripts and ballots");
-      if (agent && !isByRule) return askForBallot(task, context, agent);
-      return { kind: "review", marks: task.findings.map((one) => markByRule(one, evidence.known)) };
-    }
-    async function runCalls(own: Contender | null, script: string | undefined) {
-      const sides = [sideOf(own), sideOf(null)] as const;
-      const rows = script && harness ? await observeSteadily({ harness, script }, ...sides) : [];
-      // An agent's first row is the issue's own example, so a version that misses it is out.
-      if (!givenProbe) example ??= rows[0]?.input;
-      return [
-        ...rows.map((row) => ({ script: Number(row.input !== example), ...row })),
-        ...(await evidence.cellsOf(own)),
-      ];
-    }
-    async function observe({ version, scripts }: ObservationTask): Promise<Observation> {
-      const own = versions.find(({ solution }) => solution.key === version?.key) ?? null;
-      const of = version?.key ?? todayKey;
-      const shown = cells.get(of) ?? (await runCalls(own, scripts[0]));
-      cells.set(of, shown);
-      return { of, cells: shown, suites: own ? await evidence.runsOf(own) : [] };
-    }
-
-    // More of the existing tests may have run since the last call, or its ballots have failed.
-    const isFailedBallot = ({ role, round }: DrawnSample) =>
-      role === "review" && round >= before.rounds;
-    election = {
-      samples: election.samples.filter((one) => !isFailedBallot(one)),
-      observations: [],
-    };
-    before = { ...before, suites: evidence.shared.map(({ suite }) => suite) };
-    for (;;) {
-      const next = examineSolutions(election, solutions, before, panels);
-      if (next.kind === "examined") before = next;
-      if (next.kind !== "open") return next;
-      const role = !isByRule && next.tasks[0]?.role;
-      if (role && !(role === "script" && givenProbe))
-        onStep?.(`asking the model for ${role === "script" ? "a script" : "ballots"}`);
-      const samples = next.tasks.map(async (task) => {
-        const { role: own, round, n } = task;
-        return { role: own, round, n, model: 0, answer: await answer(task) };
-      });
-      const entries = await Promise.all([...samples, ...next.observing.map(observe)]);
-      election = entries.reduce(recordElectionEntry, election);
-    }
+interface Electing {
+  /** One for each code. */
+  readonly versions: readonly [Contender, ...Contender[]];
+  readonly admit: Admit;
+  /** With these, the only version is corrected, and not examined again. */
+  readonly found?: {
+    readonly objections: readonly Objection[];
+    readonly known: readonly KnownRow[];
   };
+}
+
+export type Elected = Exclude<Awaited<ReturnType<typeof electAmong>>, BlockedElection>;
+
+export async function electAmong({ versions, admit, found }: Electing) {
+  const [{ context }] = versions;
+  const tries = openCorrectionTries(versions, admit);
+  const hearing: Hearing = {
+    ...openHearing(context, versions, found?.known),
+    async passes({ key }, code) {
+      const author = tries.all().findLast((one) => versionOf(one).suite?.key === key);
+      return !!author?.suites.head && (await runOwnTests(author, code)).length === 0;
+    },
+  };
+  /** After a restart, a saved answer may stand whose try this process has not seen. */
+  async function contenderOf(version: Solution): Promise<Contender> {
+    const tree = wholeTreeOf(hearing.tree, version);
+    const start = versions.find(({ context: own }) => !own.trustsManifests) ?? versions[0];
+    const own = tries.find(tree) ?? (await tries.widely(tree, start));
+    assert("solution" in own, "an examined patch was admitted");
+    return own;
+  }
+  async function answer(task: Task): Promise<Answer> {
+    if (task.role === "vote") return hear(voterAssignment(task, hearing), context, versions);
+    assert(task.role === "examine", "others have written the solutions");
+    const starts = await Promise.all(task.versions.map(contenderOf));
+    const given = await hear(await examinerOf(task, starts, hearing, tries), context, versions);
+    // Unlike a run's first solution, no candidate may go on without an examination.
+    return given.kind === "spoiled" ? { ...given, flag: failedCheckFlag } : given;
+  }
+  const task: ExaminerTask = {
+    role: "examine",
+    purpose: found ? "correct" : "compare",
+    versions: versions.map(versionOf),
+    suites: [],
+    objections: found?.objections ?? [],
+    withTests: true,
+  };
+  const decide = (own: Election) => decideAmong(own, task, votingRulesOf(context.settings), !found);
+  const { election, outcome } = await holdElection(decide, answer);
+  if (outcome.kind === "blocked") return outcome;
+  const [first, ...later] = examinedPatches(election);
+  const taken = task.versions.find(({ key }) => key === first?.examination?.taken);
+  assert(first !== undefined && taken !== undefined, "the examiner took one of the versions");
+  const last = await contenderOf(later.at(-1) ?? first);
+  return { ...outcome, hearing, tries, first, last, taken: await contenderOf(taken) };
+}
+
+async function examinerOf(
+  task: TaskOf<"examine">,
+  starts: readonly Contender[],
+  hearing: Hearing,
+  tries: Tries,
+): Promise<AgentAssignment> {
+  const prober = hearing.openProber(task.versions);
+  const { givenProbe } = starts[0]?.context ?? {};
+  const trees = starts.map(({ code }, i) => ({ name: letterOf(i), tree: code }));
+  const probed =
+    givenProbe && task.round === 0 ? await prober.probe(givenProbe.script, trees) : null;
+  const sections: readonly Section[] = [
+    ...hearing.sections(task.versions),
+    ...aboutVersions({ ...hearing, task }),
+    ...starts.map(({ broken }, i): Section => [
+      `existing tests that ${letterOf(i)} breaks`,
+      broken[0] ? failuresText(broken) : "",
+    ]),
+    ["the maintainer's own probe", probed?.text ?? ""],
+    ["test command", starts[0]?.suites.head?.findings.test.command ?? ""],
+  ];
+  const question = { task, asked: askCorrection(sections, task, prober.harness) };
+  const all = task.versions.flatMap((version, i) =>
+    starts[i] ? openCorrection(version, question, starts[i], tries) : [],
+  );
+  return openExaminer(all, { ...hearing, task, prober });
+}
+
+const diffCharsMax = 20_000;
+
+export const offeredDiff = (from: Tree, to: Tree): string =>
+  clipText(diffOf(from, changesBetween(from, to)), diffCharsMax);
+
+/** The corrections, if there are any and they won their vote. */
+export function fixOf({ won, taken, last }: Elected) {
+  const [from, to] = [taken.context.head.tree, last.context.head.tree];
+  const edits = editsBetween(from, to);
+  if (edits.length === 0 || hasLostVote(won)) return null;
+  const mended = taken.broken.filter(({ name }) => !last.broken.some((one) => one.name === name));
+  const repairs = [
+    ...(won.examined?.faults ?? []).map(({ says }) => redactShapes(says)),
+    ...(mended[0] ? [`Tests failed: ${shortList(mended.map(({ name }) => name))}.`] : []),
+  ];
+  const title = repairs[0] ? "Correct the faults that Quorum found" : "Add the examiner's changes";
+  const message = [title, ...repairs.map((one) => `- ${flat(one, 400)}`)].join("\n\n");
+  return { repairs, diff: offeredDiff(from, to), commits: [{ message, edits }] };
 }

@@ -1,24 +1,23 @@
-// What a vote observes on each version besides an agent's script: the existing tests, everybody's
-// tests, and the calls on which any candidate differs from today.
-import { stopsWorking } from "../../../core/comparison/given-probe.ts";
-import { isWorkingResult } from "../../../core/comparison/script-output.ts";
-import type { Cell, Solution, Suite, SuiteRun } from "../../../core/election/election.ts";
+// The rows of a vote that need no model: the existing tests, everybody's tests, and the calls on
+// which any candidate differs from today.
+import { harnessOfProbe, stopsWorking } from "../../../core/comparison/given-probe.ts";
+import { setupFor } from "../../../core/comparison/pasteable-calls.ts";
+import { isWorkingResult, notReached, unsteady } from "../../../core/comparison/script-output.ts";
+import type { Suite, SuiteRun } from "../../../core/election/election.ts";
 import { withChanges } from "../../../core/tree.ts";
-import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { causeIn, namesWith, type Trial } from "../../../core/verify/usable-test-command.ts";
 import { observeSteadily } from "../../../engine/agents/probes.ts";
 import { leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
-import type { CheckMeans } from "../../check/engine/context.ts";
 import type { SeenDifference } from "../../check/engine/observe.ts";
 import { comparePublicNames } from "../../check/engine/public-names.ts";
-import { firstTestsOf } from "../../check/engine/suites.ts";
 import { failuresOf, runTestFiles } from "../../check/engine/tests.ts";
 import { judgeFailure } from "../../check/engine/varied-findings.ts";
 import { varyTests } from "../../check/engine/varied-tests.ts";
-import { allCases, type KnownFaults } from "../model/count.ts";
-import { existingSuite } from "../model/standings.ts";
-import { patchOf, type Contender } from "./admit.ts";
+import type { VoteRow } from "../model/result.ts";
+import { allCases, type Row } from "../model/standings.ts";
+import { ownTestFiles, patchOf, type Contender } from "./admit.ts";
+import { sidesOf, subjectsAmong } from "./hearing.ts";
 
 function runOf({ key, cases }: Pick<Suite, "key" | "cases">, trial: Trial | null): SuiteRun {
   const unrun = (why: string) => [{ name: allCases, error: `They do not run: ${why}` }];
@@ -31,24 +30,12 @@ function runOf({ key, cases }: Pick<Suite, "key" | "cases">, trial: Trial | null
   return { suite: key, passed, failed: unrun(causeIn(trial.outcome.output)) };
 }
 
-const casesMax = 12;
-
-/** Many tests may fail for one cause, so those with a new kind of error come first. */
-function sampleOf(failed: SuiteRun["failed"]): SuiteRun["failed"] {
-  const kindOf = ({ error }: SuiteRun["failed"][number]) =>
-    error.replace(/\n.*/su, "").replace(/\d+|"[^"]*"|'[^']*'/gu, "");
-  const kinds = [...Map.groupBy(failed, kindOf).values()];
-  return [0, 1, 2].flatMap((nth) => kinds.flatMap((same) => same[nth] ?? [])).slice(0, casesMax);
-}
-
 /** One author's tests: those that pass on its code, and its new ones that fail there. */
 async function shareSuite(author: Contender) {
   const { context, suites } = author;
   const { tests } = context.changes;
   if (tests.length === 0 || suites.head === null) return null;
-  const all = suiteFilesIn(context.head.tree, context.project.folder);
-  const edited = all.filter((path) => tests.some((one) => one.path === path));
-  const files = edited.length > 0 ? edited : firstTestsOf({ ...context, head: context.head.tree });
+  const files = ownTestFiles(context);
   const tryOn = ({ context: own, suites: found, code }: Contender) =>
     runTestFiles("head", found, withChanges(code, tests), files, own);
   const own = await tryOn(author);
@@ -90,14 +77,11 @@ const rankOf = ({ byRule }: SeenDifference): number =>
   ruleOrder.indexOf(byRule?.kind ?? "difference");
 const inputOf = ({ setup, call }: SeenDifference): string => `${setup}\n${call}`.trim();
 
-/**
- * An agent's script finds more than varied tests do, and sooner, so they only stand in for it. Each
- * version's search is short, because what any of them finds runs on all.
- */
+/** Each version's search is short, because what any of them finds runs on all. */
 async function findDifferences(finder: Contender) {
   const context = { ...finder.context, isQuick: true };
   const { gone, reachable } = await comparePublicNames(context);
-  const { seen = [], expected = [] } = context.agent ? {} : await varyTests(context, reachable);
+  const { seen, expected } = await varyTests(context, reachable);
   const calls = [...gone, ...seen]
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .slice(0, callsMax)
@@ -106,117 +90,118 @@ async function findDifferences(finder: Contender) {
   return { calls, expects };
 }
 
-/** The first call of an agent's script counts as script 0, and its others as script 1. */
-const firstVariedScript = 2;
-
-/** Each version's differences from today, as calls that run on every version. */
-async function shareCalls(versions: readonly Contender[]) {
-  const searches: Awaited<ReturnType<typeof findDifferences>>[] = [];
-  for (const one of versions) searches.push(await findDifferences(one));
-  const found = searches.flatMap((one) => one.calls);
-  const calls = [...Map.groupBy(found, inputOf).values()].flatMap((same) => same.slice(0, 1));
-
-  async function cellsOf(version: Contender | null): Promise<readonly Cell[]> {
-    const results = new Map(calls.map((one) => [one, version ? null : one.before]));
-    for (const [probe, own] of version ? Map.groupBy(calls, (one) => one.probe) : []) {
-      const { context, code } = version as Contender;
-      const isFinder = own.every(({ finder }) => finder === version);
-      const rows = isFinder
-        ? own.map(({ label, after }) => ({ input: label, result: after }))
-        : await observeSteadily(probe, { ...context.head, tree: code }, context.base);
-      for (const one of own) {
-        results.set(one, rows.find(({ input }) => input === one.label)?.result ?? null);
-      }
-    }
-    return [...results].map(([one, result], i) => ({
-      script: firstVariedScript + i,
-      input: inputOf(one),
-      result,
-    }));
-  }
-  return {
-    cellsOf,
-    regressions: found.filter(({ byRule }) => byRule?.kind === "regression"),
-    /** Whether a new test of any candidate expects this failure. */
-    isExpected: (failure: string): boolean => searches.some(({ expects }) => expects(failure)),
-  };
+/** The probe that came with the vote, if any. */
+export function givenProbeOf(versions: readonly Contender[]) {
+  const { givenProbe, base } = versions[0]?.context ?? {};
+  if (!givenProbe || !base) return null;
+  const harness = harnessOfProbe(givenProbe, base.tree, subjectsAmong(versions, base.tree));
+  return { harness, script: givenProbe.script };
 }
 
-export type Evidence = Awaited<ReturnType<typeof gatherEvidence>>;
+type SharedCall = Pick<SeenDifference, "probe" | "label" | "call" | "before"> & {
+  readonly setup: readonly string[];
+  /** What a search has seen already. */
+  readonly found?: SeenDifference & { readonly finder: Contender };
+};
 
-/** @param versions one contender for each code. */
-export async function gatherEvidence(
-  contenders: readonly Contender[],
+/** A version may have rows that today's code does not reach. */
+async function givenCalls(versions: readonly Contender[]): Promise<readonly SharedCall[]> {
+  const probe = givenProbeOf(versions);
+  if (!probe || !versions[0]) return [];
+  const { base } = sidesOf(versions[0]);
+  const sides = [base, ...versions.map((one) => sidesOf(one).head)];
+  const runs = await Promise.all(sides.map((side) => observeSteadily(probe, side, base)));
+  const calls = new Map(runs.flat().map(({ input, call = input }) => [input, call]));
+  return [...calls].map(([label, call]) => {
+    const { result = notReached } = runs[0]?.find(({ input }) => input === label) ?? {};
+    return { probe, label, call, setup: setupFor(call, probe.script), before: result ?? unsteady };
+  });
+}
+
+/** The given probe and each version's differences from today, on every version. */
+export async function callRows(versions: readonly Contender[]): Promise<readonly Row[]> {
+  const searches: Awaited<ReturnType<typeof findDifferences>>[] = [];
+  for (const one of versions) searches.push(await findDifferences(one));
+  const alike = Map.groupBy(
+    searches.flatMap(({ calls }) => calls),
+    inputOf,
+  );
+  const varied = [...alike.values()].flatMap(([found]) =>
+    found ? { ...found, call: inputOf(found), setup: [], found } : [],
+  );
+  async function resultOn(version: Contender, { probe, label, found }: SharedCall) {
+    if (found?.finder === version) return found.after;
+    const { base, head } = sidesOf(version);
+    const row = (await observeSteadily(probe, head, base)).find(({ input }) => input === label);
+    return row ? row.result : found ? null : notReached;
+  }
+  const isRegression = ({ found, call, before }: SharedCall, result: string): boolean =>
+    found
+      ? (alike.get(call) ?? []).some(
+          ({ byRule, after }) =>
+            byRule?.kind === "regression" && (after === result || !isWorkingResult(result)),
+        )
+      : stopsWorking(before, result) && !searches.some(({ expects }) => expects(result));
+  const rows: Row[] = [];
+  for (const one of [...(await givenCalls(versions)), ...varied]) {
+    const texts = await Promise.all(versions.map((version) => resultOn(version, one)));
+    // If all fail it, the issue may well ask for that.
+    const isShared = texts.every((text) => text !== null && isRegression(one, text));
+    const results = resultsBy(versions, (_, i) => {
+      const text = texts[i] ?? null;
+      return text === null ? null : { text, isWrong: !isShared && isRegression(one, text) };
+    });
+    rows.push({ setup: one.setup, call: one.call, today: one.before, results });
+  }
+  return rows;
+}
+
+export const resultsBy = (
   versions: readonly Contender[],
-  { onStep }: CheckMeans,
-) {
-  onStep?.("running everybody's tests on everybody's code");
+  resultOf: (version: Contender, i: number) => VoteRow["results"][number],
+): Row["results"] => new Map(versions.map((one, i) => [one.solution.key, resultOf(one, i)]));
+
+/** Runs everybody's tests on everybody's code. */
+export async function shareSuites(authors: readonly Contender[], versions: readonly Contender[]) {
   const shared: SharedSuite[] = [];
-  for (const author of contenders) {
+  for (const author of authors) {
     const own = await shareSuite(author);
     for (const version of versions) await own?.runOn(version);
     if (own) shared.push(own);
   }
-  onStep?.("comparing the candidates with today's code");
-  const { cellsOf, regressions, isExpected } = await shareCalls(versions);
+  return shared;
+}
 
-  const known: KnownFaults = {
-    isRegression: ({ script, input, today, result }) =>
-      (script < firstVariedScript && stopsWorking(today, result) && !isExpected(result)) ||
-      regressions.some(
-        (one) => inputOf(one) === input && (one.after === result || !isWorkingResult(result)),
-      ),
-    // A rival's test may pin the fault. An old one is outdated if a rewritten form of it passes.
-    isFault: ({ suite, name, versions: keys }) =>
-      suite === existingSuite &&
-      !keys.every((key) =>
-        shared.some(
-          ({ runs, today }) =>
-            !today?.passed.includes(name) && runs.get(key)?.passed.includes(name),
-        ),
-      ),
-  };
-  return {
-    shared,
-    known,
-    cellsOf,
-    /** Whether a test passes on a version, or on today's code. Null if it did not run there. */
-    passes(version: Contender | null, suite: string, name: string): boolean | null {
-      const own = shared.find((one) => one.suite.key === suite);
-      const run = version ? own?.runs.get(version.solution.key) : own?.today;
-      if (own ? run?.passed.includes(name) : (version?.passed.has(name) ?? true)) return true;
-      const failed = (own ? run?.failed : version?.broken) ?? [];
-      return failed.some((one) => [name, allCases].includes(one.name)) ? false : null;
-    },
-    solutionOf(one: Contender): Solution {
-      const { suite } = shared.find(({ author }) => author.name === one.name) ?? {};
-      return { ...one.solution, ...(suite && { suite }) };
-    },
-    /** An existing test that it breaks is listed once, although the suites have it too. */
-    async runsOf(version: Contender): Promise<readonly SuiteRun[]> {
-      const { broken } = version;
-      const existing = sampleOf(broken).map((one) => ({
-        ...one,
-        error: `It passes today.\n${one.error}`,
-      }));
-      const runs: SuiteRun[] = [{ suite: existingSuite, passed: [], failed: existing }];
-      for (const one of shared) {
-        const run = await one.runOn(version);
-        const isListed = (name: string) =>
-          one.today?.passed.includes(name) && broken.some((known) => known.name === name);
-        runs.push({ ...run, failed: sampleOf(run.failed.filter(({ name }) => !isListed(name))) });
-      }
-      return runs;
-    },
-    /** Says if ballots saw only some of the existing tests that it breaks. */
-    unjudgedIn({ name, broken }: Contender): readonly string[] {
-      const seen = sampleOf(broken).length;
-      return seen < broken.length
-        ? [`${name} breaks ${broken.length} existing tests, of which ${seen} were judged.`]
-        : [];
-    },
-    /** Whether it passes all of some tests that today's code fails. */
-    passesNewTests: (key: string): boolean =>
-      shared.some(({ suite, runs }) => suite.red && runs.get(key)?.failed.length === 0),
-  };
+/** One for each existing test that some version breaks. */
+export function brokenRows(
+  versions: readonly Contender[],
+  isExcused: (name: string, key: string) => boolean,
+): readonly Row[] {
+  const names = new Set(versions.flatMap(({ broken }) => broken.map(({ name }) => name)));
+  return [...names].map((name) => {
+    const results = resultsBy(versions, ({ broken, passed, solution }) => {
+      if (passed.has(name)) return { text: "passes", isWrong: false };
+      const fails = broken.some((one) => one.name === name);
+      return fails ? { text: "fails", isWrong: !isExcused(name, solution.key) } : null;
+    });
+    return { test: "existing", setup: [], call: `the test "${name}"`, today: "passes", results };
+  });
+}
+
+/** Tests that do not load probably use a name from their author's code, and have no row. */
+export function broughtRows(versions: readonly Contender[], { runs, today }: SharedSuite) {
+  const names = new Set([...runs.values()].flatMap(({ failed }) => failed.map(({ name }) => name)));
+  names.delete(allCases);
+  return [...names].map((name): Row => {
+    const endIn = (run?: SuiteRun | null) =>
+      run?.failed.some((one) => one.name === name)
+        ? "fails"
+        : run?.passed.includes(name) && "passes";
+    const results = resultsBy(versions, ({ solution }) => {
+      const text = endIn(runs.get(solution.key));
+      return text ? { text, isWrong: false } : null;
+    });
+    const call = `the new test "${name}"`;
+    return { test: "brought", setup: [], call, today: endIn(today) || "?", results };
+  });
 }

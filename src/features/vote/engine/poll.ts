@@ -29,7 +29,10 @@ export function entrantOf(
   return { name, because: `it conflicts with the base in ${paths}` };
 }
 
-export interface Poll extends Omit<CheckedChange, "head" | "description" | "trustsManifests"> {
+export interface Poll extends Omit<
+  CheckedChange,
+  "head" | "description" | "issue" | "trustsManifests"
+> {
   readonly issue: Parameters<typeof issueText>[0];
   readonly entrants: readonly Entrant[];
 }

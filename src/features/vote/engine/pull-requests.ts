@@ -53,11 +53,12 @@ const editCharsMax = 200_000;
 
 /**
  * The vote without secrets, and without commits that are not to be pushed. A fork's code would run
- * in CI with the repository's secrets, and the agent of a repair has read about every candidate.
+ * in CI with the repository's secrets, and an examiner has read every candidate.
  */
 function storable({ result, commits }: HeldVote, pulls: readonly VotedPull[]): HeldVote {
-  const { on, repairs = [], testsOf = [] } = result.offer ?? {};
-  const hasPart = (name: string) => name === on || repairs.length > 0 || testsOf.includes(name);
+  const { on, testsOf = [] } = result.offer ?? {};
+  const isExamined = result.evidence?.isJudged === true;
+  const hasPart = (name: string) => name === on || isExamined || testsOf.includes(name);
   const isForeign = pulls.some((one) => one.isFork && hasPart(pullName(one)));
   const edits = JSON.stringify(commits ?? []);
   const mayPush = commits && !isForeign && edits.length <= editCharsMax && redact(edits) === edits;

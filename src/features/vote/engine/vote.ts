@@ -1,24 +1,26 @@
-// A vote from its candidates to its result: admission, election, more tests on the best, and an
-// offer that improves on it.
+// A vote from its candidates to its result: their admission, and then an election or only tests.
 import { issueText } from "../../../core/brief/issue.ts";
-import { probeDoesNotRun } from "../../../core/comparison/given-probe.ts";
-import { candidatesOf, resultsIn } from "../model/classes-and-ties.ts";
-import { assert } from "../../../core/kernel.ts";
-import type { Path } from "../../../core/tree.ts";
-import type { CheckContext, CheckMeans } from "../../check/engine/context.ts";
-import { countVote } from "../model/count.ts";
+import { findProbeFailure, probeDoesNotRun } from "../../../core/comparison/given-probe.ts";
+import { runProbe } from "../../../engine/agents/probes.ts";
+import type { CheckMeans } from "../../check/engine/context.ts";
 import { undecided, type HeldVote } from "../model/result.ts";
-import { leftOut, resultOf } from "../model/standings.ts";
-import { openAdmission, type Contender } from "./admit.ts";
-import { openElection, tryGivenProbe } from "./election.ts";
-import { gatherEvidence, type Evidence } from "./evidence.ts";
-import { makeOffer } from "./offer.ts";
+import { standingsOf } from "../model/standings.ts";
+import { notesOn, openAdmission, type Contender, type Field } from "./admit.ts";
+import { resultOfElection } from "./by-election.ts";
+import { voteByTests } from "./by-tests.ts";
+import { electAmong } from "./election.ts";
+import { givenProbeOf } from "./evidence.ts";
+import { sidesOf } from "./hearing.ts";
 import type { LeftOut, Poll } from "./poll.ts";
 
-const versionsOf = (contenders: readonly Contender[]): readonly Contender[] =>
-  [...Map.groupBy(contenders, ({ solution }) => solution.key).values()].flatMap((same) =>
-    same.slice(0, 1),
+/** Of those with the same code, one with the fewest red flags, then with tests, stands for all. */
+function versionsOf(contenders: readonly Contender[]): readonly Contender[] {
+  const rankOf = ({ solution, context }: Contender): number =>
+    2 * solution.flags.length + Number(context.changes.tests.length === 0);
+  return [...Map.groupBy(contenders, ({ solution }) => solution.key).values()].flatMap((same) =>
+    same.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, 1),
   );
+}
 
 /** Throws OutsideError where the model or the sandbox fails. */
 export async function holdVote(poll: Poll, means: CheckMeans): Promise<HeldVote> {
@@ -30,90 +32,38 @@ export async function holdVote(poll: Poll, means: CheckMeans): Promise<HeldVote>
     admitted.push(await admit(one));
   }
   const contenders = admitted.filter((one) => "solution" in one);
-  const [first] = contenders;
+  const columns = admitted.map((one) =>
+    "solution" in one ? { name: one.name, ...one.solution } : one,
+  );
+  const [first, ...others] = versionsOf(contenders);
   if (!first) {
-    const candidates = admitted.flatMap((one) => ("because" in one ? leftOut(one) : []));
-    return { result: { ...undecided("Every candidate is left out."), candidates } };
+    const standings = standingsOf(columns, [], { winner: null, leaders: [], sound: [] });
+    return { result: { ...undecided("Every candidate is left out."), ...standings } };
   }
+  const field: Field = { columns, contenders, versions: [first, ...others] };
   const { base, problem } = first.suites;
   const untested = base ? [] : [`The tests do not run on the base: ${problem}`];
   if (untested[0] && !means.agent && !poll.givenProbe) return { result: undecided(untested[0]) };
-  const probeFailure = await tryGivenProbe(contenders, first.context);
+  const probeFailure = await tryGivenProbe(field);
   if (probeFailure) return { result: { ...undecided(probeDoesNotRun), probeFailure } };
 
-  const evidence = await gatherEvidence(contenders, versionsOf(contenders), means);
-  const elected = await elect(issue, contenders, evidence, first.context);
-  const { versions, isJudged, doubts } = elected;
-  const passes = (key: string | null, suite: string, name: string) =>
-    evidence.passes(versions.find(({ solution }) => solution.key === key) ?? null, suite, name);
-  const named = admitted.map((one) => ("solution" in one ? { ...one, ...one.solution } : one));
-  const ballots = isJudged ? "cast" : means.agent ? "failed" : "none";
-  const best = versions.find(({ solution }) => solution.key === elected.count.best?.patch.key);
-  const result = {
-    ...resultOf(named, elected, { ...evidence, passes }, ballots),
-    evidence: { tests: best?.passed.size ?? 0, isJudged },
-  };
-  const held = { ...elected, contenders, evidence, admit };
-  const { commits, offer = null, note } = await makeOffer(result, held);
-  const notes = [
-    ...doubts,
-    ...untested,
-    ...versions.flatMap((one) => evidence.unjudgedIn(one)),
-    ...[...contenders, ...versions].flatMap(({ name, notes: own, context }) => [
-      ...own.map((text) => `${name}: ${text}`),
-      ...context.doubts,
-    ]),
-    ...(note ? [note] : []),
-  ];
-  return { result: { ...result, offer, notes: [...new Set(notes)] }, ...(commits && { commits }) };
+  const elected = means.agent && (await electAmong({ ...field, admit }));
+  const held =
+    elected?.kind === "elected"
+      ? await resultOfElection(field, elected)
+      : await voteByTests(field, elected && `The model's election has no result: ${elected.cause}`);
+  const notes = new Set([...untested, ...held.result.notes, ...contenders.flatMap(notesOn)]);
+  return { ...held, result: { ...held.result, notes: [...notes] } };
 }
 
-/** Counts once, and again after more tests on the best. */
-async function elect(
-  issue: Poll["issue"],
-  contenders: readonly Contender[],
-  evidence: Evidence,
-  context: CheckContext,
-) {
-  const examine = openElection(issue, evidence, context);
-  // Of those with the same code, the one with the fewest red flags stands for all.
-  const sorted = contenders.toSorted((a, b) => a.solution.flags.length - b.solution.flags.length);
-  const solutions = sorted.map((one) => evidence.solutionOf(one));
-  const doubts: string[] = [];
-  async function judge(versions: readonly Contender[], hasBallots: boolean, wasJudged: boolean) {
-    const first = await examine(versions, !hasBallots);
-    if (first.kind === "blocked") doubts.push(`Fixed rules had to judge, after ${first.cause}.`);
-    const examined = first.kind === "blocked" ? await examine(versions, true) : first;
-    assert(examined.kind !== "blocked", "fixed rules judge every finding");
-    const isJudged = wasJudged || (hasBallots && first === examined);
-    const candidates = candidatesOf(solutions, examined.ruled);
-    const count = countVote(candidates, examined.ruled, isJudged);
-    return { ...examined, candidates, count, versions, examine, isJudged, doubts };
+/** Why the probe that came with the vote runs on no version; null if it does, or none came. */
+async function tryGivenProbe({ versions }: Field) {
+  const probe = givenProbeOf(versions);
+  if (!probe) return null;
+  const runs = [];
+  for (const side of [sidesOf(versions[0]).base, ...versions.map((one) => sidesOf(one).head)]) {
+    runs.push(await runProbe(probe, side));
+    if (!findProbeFailure(runs, probe.harness)) return null;
   }
-  const first = await judge(versionsOf(sorted), context.agent !== null, false);
-  const { count, versions, ruled, isJudged } = first;
-  if (context.agent && !context.givenProbe && !resultsIn(ruled).some(({ script }) => script <= 1)) {
-    doubts.push("The model wrote no script that runs, so no call of it was compared.");
-  }
-  if (!count.best || count.tie || (context.agent && !isJudged)) return first;
-  return await judge(await testBest(count.best.patch.key, versions, context), isJudged, isJudged);
-}
-
-/** Runs more of the existing tests on the best version, and on all if it breaks one of those. */
-async function testBest(key: string, versions: readonly Contender[], { onStep }: CheckMeans) {
-  async function widen(one: Contender, files: readonly Path[]): Promise<Contender> {
-    onStep?.(`running more of the existing tests on ${one.name}`);
-    const tested = await one.testWidely(files);
-    const more = tested.broken.filter(({ name }) => !one.broken.some((old) => old.name === name));
-    return { ...one, ...tested, broken: [...one.broken, ...more] };
-  }
-  const best = versions.find(({ solution }) => solution.key === key);
-  assert(best !== undefined, "the best is one of the versions");
-  const tested = await widen(best, []);
-  const breaksMore = tested.broken.length > best.broken.length;
-  const all: Contender[] = [];
-  for (const one of versions) {
-    all.push(one === best ? tested : breaksMore ? await widen(one, tested.suspectFiles) : one);
-  }
-  return all;
+  return findProbeFailure(runs, probe.harness);
 }

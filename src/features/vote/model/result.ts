@@ -1,6 +1,7 @@
 // The result of a vote among patches. It is plain data, which `quorum vote --json` prints.
 import type { ProbeFailure } from "../../../core/comparison/given-probe.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
+import type { CheckDecision, Fix } from "../../check/model.ts";
 
 export const [candidatesMin, candidatesMax] = [2, 10];
 
@@ -8,7 +9,7 @@ export interface RankedCandidate {
   /** As it was given. */
   readonly name: string;
   /**
-   * `equal`: nothing showed it to be worse than the winner. `open`: it could still win. `behind`:
+   * `equal`: it has the same code as the winner. `open`: it could still win. `behind`:
    * it would do, but another is better. `left out`: it does not apply or build.
    */
   readonly standing: "winner" | "equal" | "open" | "behind" | "refused" | "left out";
@@ -22,6 +23,8 @@ export interface RankedCandidate {
 
 /** A call or a test, with what each version makes of it. */
 export interface VoteRow {
+  /** The fault that it shows, in the words of an agent. */
+  readonly says?: string;
   /** The lines that must run before the call. */
   readonly setup: readonly string[];
   readonly call: string;
@@ -31,19 +34,11 @@ export interface VoteRow {
 }
 
 /** The best candidate with improvements, all of which were tried like a candidate. */
-export interface Offer {
+export interface Offer extends Fix {
   /** The name of the candidate. */
   readonly on: string;
-  /** Its faults, which an agent has repaired. */
-  readonly repairs: readonly string[];
-  /** The candidates whose tests are added. */
+  /** The candidates whose tests are added, in a vote without a model. */
   readonly testsOf: readonly string[];
-  /** From the candidate to the offer. A long one is cut. */
-  readonly diff: string;
-  /** Absent if none was written. */
-  readonly branch?: string;
-  /** The folder of the repository that has the branch, after a local vote. */
-  readonly repository?: string;
 }
 
 export interface VoteResult {
@@ -52,7 +47,11 @@ export interface VoteResult {
   readonly winner: string | null;
   /** Why there is no winner. */
   readonly because: string | null;
-  /** What a person has to decide. Beside a winner, it concerns no rival. */
+  /** Why the examiner took the best candidate. */
+  readonly why?: string;
+  /** Those of the offer, or else of the winner. Absent without a model. */
+  readonly decisions?: readonly CheckDecision[];
+  /** The most telling point on which the best candidates differ, and that a person can decide. */
   readonly question: string | null;
   /** In the order in which they were given. */
   readonly candidates: readonly RankedCandidate[];
@@ -62,7 +61,7 @@ export interface VoteResult {
   readonly evidence?: {
     /** The existing tests that ran and pass on the best candidate. */
     readonly tests: number;
-    /** Whether a model's ballots judged the results. */
+    /** Whether a model examined the candidates. */
     readonly isJudged: boolean;
   };
   readonly offer: Offer | null;
@@ -82,6 +81,8 @@ export interface HeldVote {
   /** Those of the result's offer, on top of its candidate. */
   readonly commits?: readonly OfferedCommit[];
 }
+
+export const allRefused = "Every candidate is refused or left out.";
 
 export const undecided = (because: string): VoteResult => ({
   verdict: "undecided",

@@ -13,6 +13,7 @@ import {
 import { capitalize } from "../../../core/report/numbers.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
+import { claimMarkdown } from "../../check/report/claims.ts";
 import type { Offer, RankedCandidate, VoteResult } from "../model/result.ts";
 import { evidenceWords, faultWords, offerWords, standingOf, tableOf } from "./words.ts";
 
@@ -28,8 +29,9 @@ function tableMarkdown(result: VoteResult): readonly string[] {
   const chars = { call: 60, cell: 40 };
   const { names, rows } = tableOf(result, chars);
   const head = ["Call", "Today", ...names.map(nameMarkdown)];
-  const body = rows.map(({ number, call, today, cells }) => [
-    `${number === null ? "" : `[${number}] `}${safeCode(call, chars.call)}`,
+  const body = rows.map(({ number, says, call, today, cells }) => [
+    (number === null ? "" : `[${number}] `) +
+      `${says && `${neutral(says, 300)}<br>`}${safeCode(call, chars.call)}`,
     safeCode(today, chars.cell),
     ...cells.map((one) =>
       one ? `${one.isWrong ? "❌ " : ""}${safeCode(one.text, chars.cell)}` : "?",
@@ -50,8 +52,8 @@ function tableMarkdown(result: VoteResult): readonly string[] {
   return [table.join("\n"), ...details];
 }
 
-function standingMarkdown(candidate: RankedCandidate, result: VoteResult): string {
-  const { words, points } = standingOf(candidate, result);
+function standingMarkdown(candidate: RankedCandidate): string {
+  const { words, points } = standingOf(candidate);
   const below = points.map((one) => `  - ${prose(redactShapes(one), 600)}`);
   return [`- ${nameMarkdown(candidate.name)} ${words}`, ...below].join("\n");
 }
@@ -66,7 +68,7 @@ function offerMarkdown(offer: Offer, branch: string | null): string {
 const commentCharsMax = 60_000;
 
 function resultMarkdown(result: VoteResult, branch: string | null): string {
-  const { winner, because, question, offer, notes } = result;
+  const { winner, because, question, offer, notes, why, decisions = [] } = result;
   const verdict =
     winner === null
       ? `no winner. ${sentence(because ?? "", 1500)}`
@@ -74,11 +76,13 @@ function resultMarkdown(result: VoteResult, branch: string | null): string {
   const limits = notes.map((note) => `- ${prose(note, 800)}`).join("\n");
   const parts = [
     `**Quorum:** ${verdict}`,
-    ...(question ? [`**Question:** ${prose(question, 1000)}`] : []),
+    ...(why ? [prose(why, 700)] : []),
+    ...(question && !decisions[0] ? [`**Question:** ${prose(question, 1000)}`] : []),
     ...tableMarkdown(result),
-    result.candidates.map((one) => standingMarkdown(one, result)).join("\n"),
+    result.candidates.map(standingMarkdown).join("\n"),
     ...(result.evidence ? [evidenceWords(result)] : []),
     ...(offer ? [offerMarkdown(offer, branch)] : []),
+    ...decisions.map((one) => claimMarkdown(one)),
     ...(limits ? [folded("What limits this result", limits)] : []),
   ];
   return fitLines(parts, commentCharsMax, () => "The rest is too long for a comment.").join("\n\n");

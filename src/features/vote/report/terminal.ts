@@ -4,6 +4,7 @@ import { exact, flat, visible } from "../../../core/report/markdown.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { shellWord } from "../../../languages/manifests.ts";
+import { claimsText } from "../../check/report/claims.ts";
 import type { Offer, RankedCandidate, VoteResult } from "../model/result.ts";
 import { evidenceWords, faultWords, offerWords, standingOf, tableOf } from "./words.ts";
 
@@ -33,8 +34,11 @@ function tableText(result: VoteResult): string {
   ].map((cells) => cells.map(exact));
   const widthOf = (at: number) => Math.max(...lines.map((cells) => cells[at]?.length ?? 0));
   const table = lines.map((cells) => cells.map((text, at) => text.padEnd(widthOf(at))).join("  "));
-  const details = rows.flatMap(({ number, whole }) => {
-    const all = [`[${number}] ${whole.call}`, ...whole.results.map((one) => `  ${exact(one)}`)];
+  const details = rows.flatMap(({ number, says, whole }) => {
+    const all = [
+      `[${number}] ${says && `${flat(says, 400)}\n`}${whole.call}`,
+      ...whole.results.map((one) => `  ${exact(one)}`),
+    ];
     return number === null ? [] : all.join("\n").replaceAll("\n", "\n    ");
   });
   // A terminal shows the end of the output, so the table stands next to the verdict.
@@ -43,8 +47,8 @@ function tableText(result: VoteResult): string {
     .join("\n\n");
 }
 
-function standingText(candidate: RankedCandidate, result: VoteResult): string {
-  const { words, points } = standingOf(candidate, result);
+function standingText(candidate: RankedCandidate): string {
+  const { words, points } = standingOf(candidate);
   return [
     `${flat(candidate.name)} ${words}`,
     ...points.map((one) => `  ${exact(clipText(one, 700))}`),
@@ -58,18 +62,30 @@ function offerText(offer: Offer | null): string {
 }
 
 export function voteText(result: VoteResult): string {
-  const { winner, because, question } = result;
+  const { winner, because, question, why, decisions = [] } = result;
   const verdict =
     winner === null
       ? `No winner. ${flat(because ?? "", 1500)}`
       : `Winner: ${flat(winner)}${faultWords(result)}`;
+  const { setup, texts } = claimsText(
+    decisions,
+    result.rows.flatMap((row) => row.setup),
+  );
   const parts = [
     probeFailureText(result.probeFailure),
-    tableText(result),
-    result.candidates.map((one) => standingText(one, result)).join("\n"),
+    setup,
+    ...texts,
+    tableText({ ...result, rows: result.rows.map((row) => ({ ...row, setup: [] })) }),
+    result.candidates.map(standingText).join("\n"),
     [evidenceWords(result), ...result.notes.map((note) => flat(note, 1000))].join("\n").trim(),
     offerText(result.offer),
-    [question && `Question: ${flat(question, 1000)}`, verdict].filter(Boolean).join("\n"),
+    [
+      question && !decisions[0] && `Question: ${flat(question, 1000)}`,
+      why && flat(why, 700),
+      verdict,
+    ]
+      .filter(Boolean)
+      .join("\n"),
   ];
   return visible(redactShapes(parts.filter(Boolean).join("\n\n")));
 }

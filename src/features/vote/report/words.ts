@@ -23,6 +23,7 @@ function labelOf(call: string, rows: readonly VoteRow[], charsMax: number): stri
 }
 
 interface TableRow {
+  readonly says: string;
   /** The call, or its last line if it has a number. */
   readonly call: string;
   /** Of a row that is also given in full below the table. */
@@ -45,7 +46,7 @@ export function tableOf(
   const names = shown.map(([, { name }]) => name);
   /** Those of the numbered rows. */
   const setups: (readonly string[])[] = [];
-  function rowOf({ setup, call, today, results }: VoteRow): TableRow {
+  function rowOf({ says = "", setup, call, today, results }: VoteRow): TableRow {
     const own = shown.map(([i]) => results[i] ?? null);
     const texts = [today, ...own.flatMap((one) => one?.text ?? [])];
     const isCut = texts.some((one) => one.length > chars.cell);
@@ -55,6 +56,7 @@ export function tableOf(
       return rest.length > chars.cell ? `${rest.slice(0, chars.cell - 1)}…` : rest;
     }
     const isLong =
+      says !== "" ||
       isCut ||
       call.length > chars.call ||
       call.includes("\n") ||
@@ -74,6 +76,7 @@ export function tableOf(
         : 0;
     const before = earlier > 0 ? [`(after the set-up of [${earlier}])`] : setup;
     return {
+      says,
       call: labelOf(call, rows, chars.call),
       number: isLong ? setups.push(setup) : null,
       today: cut(today),
@@ -88,26 +91,25 @@ export function tableOf(
 
 const standings: Readonly<Record<RankedCandidate["standing"], string>> = {
   winner: "wins",
-  equal: "is as good as the winner in all that was tried",
+  equal: "has the same code as the winner",
   open: "could win",
   behind: "is behind",
   refused: "is refused",
   "left out": "is left out",
 };
 
-/** What follows a candidate's name, and the points below it. One fault explains a loss. */
-export function standingOf(candidate: RankedCandidate, { candidates }: VoteResult) {
+/** What follows a candidate's name, and the points below it. */
+export function standingOf(candidate: RankedCandidate) {
   const { standing, reasons, flags, lines } = candidate;
-  const isTied = standing === "winner" && candidates.some((one) => one.standing === "equal");
   const isGood = ["winner", "equal", "open"].includes(standing);
   const points = [
-    ...(isGood ? reasons : reasons.slice(0, 1)),
+    ...(isGood ? reasons : reasons.slice(0, 2)),
     ...(flags.length > 0 ? [`red flags: ${flags.join(", ")}`] : []),
   ];
   const end = points.length === 0 ? "." : isGood ? ", but:" : ":";
   const size = lines === undefined ? "" : `(${many(lines, "line")}) `;
   return {
-    words: size + (isTied ? "wins only by the tie-break" : standings[standing]) + end,
+    words: size + standings[standing] + end,
     points,
   };
 }
@@ -117,7 +119,7 @@ export function evidenceWords({ evidence }: VoteResult): string {
   if (!evidence) return "";
   const tests = `${many(evidence.tests, "existing test")} passed on the best candidate. `;
   const judge = evidence.isJudged
-    ? "A model judged the calls by the issue."
+    ? "A model examined the candidates against the issue."
     : "No model read the issue, so a call counts as wrong only if it works today and now fails.";
   return (evidence.tests > 0 ? tests : "") + judge;
 }
@@ -129,11 +131,10 @@ export const faultWords = ({ candidates }: VoteResult): string =>
 
 /** @param show escapes a name. */
 export function offerWords({ on, repairs, testsOf }: Offer, show: (name: string) => string) {
-  const parts = [
-    ...(repairs.length > 0 ? ["a model's repair that passed the same tests and ballots"] : []),
-    ...(testsOf.length > 0
-      ? [`the tests of ${testsOf.map((one) => show(one)).join(" and ")}`]
-      : []),
-  ];
-  return `${show(on)} with ${parts.join(", and ")}`;
+  const own =
+    repairs.length > 0 ? `${many(repairs.length, "fault")} corrected` : "the examiner's changes";
+  const added = testsOf[0]
+    ? `the tests of ${testsOf.map((one) => show(one)).join(" and ")}`
+    : `${own}, which passed the tests and a vote`;
+  return `${show(on)} with ${added}`;
 }

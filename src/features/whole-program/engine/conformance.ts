@@ -4,12 +4,11 @@ import { codePathsOf, type Unit } from "../../../core/brief/brief.ts";
 import { readBrief } from "../../../core/brief/read.ts";
 import { signaturesText } from "../../../core/context/excerpts-for-solutions.ts";
 import { stemOf } from "../../../core/context/file.ts";
-import { isRefused } from "../../../core/election/ballot-verdicts.ts";
+import { isRefused } from "../model/ballot-verdicts.ts";
 import type { Patch, Task, TaskOf } from "../../../core/election/election.ts";
 import { assert } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { editForm, readEdits } from "../../../core/patch/format.ts";
-import { readResultBallot } from "../../../core/prompts/ballot.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { fencedIn, spoilSample } from "../../../core/prompts/tools.ts";
 import {
@@ -34,6 +33,7 @@ import { supportAt } from "../../../languages/table.ts";
 import { designSection } from "../../modules/run.ts";
 import { outlineText } from "../../specification/model/outline.ts";
 import { requirementsIn, sectionsText } from "../../specification/model/section.ts";
+import { readCaseBallot } from "../model/case-ballot.ts";
 import { interfaceText, sourcePaths, withoutSource } from "../model/dead-code-and-exports.ts";
 import {
   ballotForm,
@@ -285,12 +285,8 @@ async function ballotAssignment(
     effort: 1 / 2,
     tree: () => treeAfterEdits(tree, withHelpers(run, task.suites)),
     check({ body }) {
-      const text = body
-        .replace(/^[-*` ]*code[*`]*:/gimu, "misses:")
-        .replace(/^[-*` ]*test[*`]*:/gimu, "fine:");
-      const marks = readResultBallot(text, task.findings);
-      if (!marks.ok)
-        return refuseMalformed(marks.error.replace("misses:", "code:").replace("fine:", "test:"));
+      const marks = readCaseBallot(body, task.findings);
+      if (!marks.ok) return refuseMalformed(marks.error);
       const answer = { kind: "review", marks: marks.value } as const;
       const isPlaced = marks.value
         .filter(isRefused)

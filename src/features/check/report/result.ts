@@ -1,8 +1,8 @@
 // The result of a check in the terminal, in Markdown, as annotations and as SARIF.
-import { unreachedText, type UnreachedLines } from "../../core/comparison/coverage.ts";
-import { probeFailureText } from "../../core/comparison/given-probe.ts";
-import { callKey } from "../../core/comparison/pasteable-calls.ts";
-import { digest } from "../../core/kernel.ts";
+import { unreachedText, type UnreachedLines } from "../../../core/comparison/coverage.ts";
+import { probeFailureText } from "../../../core/comparison/given-probe.ts";
+import { callKey } from "../../../core/comparison/pasteable-calls.ts";
+import { digest } from "../../../core/kernel.ts";
 import {
   code,
   exact,
@@ -12,10 +12,11 @@ import {
   folded,
   neutral,
   visible,
-} from "../../core/report/markdown.ts";
-import { many } from "../../core/report/numbers.ts";
-import { clipAround, clipText } from "../../core/text/clip.ts";
-import { redactShapes } from "../../core/text/redact.ts";
+} from "../../../core/report/markdown.ts";
+import { many } from "../../../core/report/numbers.ts";
+import { clipAround, clipText } from "../../../core/text/clip.ts";
+import { redactShapes } from "../../../core/text/redact.ts";
+import { claimMarkdown, claimsText, claimText, fixText } from "./claims.ts";
 import {
   needsAttention,
   type CheckFinding,
@@ -23,7 +24,7 @@ import {
   type CheckResult,
   type Coverage,
   type ProbedRow,
-} from "./model.ts";
+} from "../model.ts";
 
 /** How text that others wrote is shown: names and code, and sentences. */
 interface Quoting {
@@ -43,11 +44,12 @@ const headings: Readonly<Record<CheckFinding["kind"], string>> = {
 
 /** A result that nobody explained is never shown below "No regression found". */
 export function checkTitle(result: CheckResult): string {
-  const { verdict, findings, brokenTests, coverage } = result;
+  const { verdict, findings, brokenTests, coverage, faults = [] } = result;
   const count = (kind: CheckFinding["kind"]) => findings.filter((one) => one.kind === kind).length;
   const parts = [
     count("regression") > 0 && many(count("regression"), "regression"),
     brokenTests.length > 0 && many(brokenTests.length, "broken test"),
+    faults.length > 0 && many(faults.length, "fault"),
     count("difference") > 0 && `${many(count("difference"), "different result")} to look at`,
   ];
   const found = parts.filter(Boolean).join(", ");
@@ -190,7 +192,9 @@ export function checkText(result: CheckResult): string {
     (trace) => `${crashHeading}\n${trace.replace(/^/gmu, "  ")}`,
   );
   const probe = [...probedText(result), probeFailureText(result.probeFailure)];
-  const parts = [...open, ...probe, ...crashes, remarks, verdictText(result)];
+  const { setup, texts } = claimsText([...(result.faults ?? []), ...(result.decisions ?? [])]);
+  const end = [remarks, fixText(result.fix), verdictText(result)];
+  const parts = [...open, setup, ...texts, ...probe, ...crashes, ...end];
   return visible(redactShapes(paragraphs(parts)));
 }
 
@@ -209,10 +213,16 @@ export function checkMarkdown(result: CheckResult): string {
     );
     return paragraphs(fitLines(texts, charsMax, (left) => `${left} more did not fit.`));
   };
-  const accepted = show(false, 10_000);
+  const accepted = show(false, 6000);
+  const { findings, faults = [], decisions = [] } = result;
+  const claims = [
+    ...faults.map((one, i) => claimMarkdown(one, `${findings.length + i + 1}. `)),
+    ...decisions.map((one) => claimMarkdown(one)),
+  ];
   const remarks = remarksOf(result, inMarkdown).map((line) => `- ${line}`);
   return paragraphs([
-    show(true, 25_000),
+    show(true, 20_000),
+    ...fitLines(claims, 15_000, (left) => `${left} more did not fit.`),
     ...(result.crashes ?? []).map((trace) => `**${crashHeading}**\n\n${fenced(trace, 3100)}`),
     fitLines(remarks, 8000, (left) => `- and ${left} more`).join("\n"),
     accepted && folded("Differences that are asked for or harmless", accepted),
@@ -248,6 +258,8 @@ const sarifRules = {
   difference: ["warning", "A call has another result than before, and nobody judged it."],
   asked: ["note", "A call has another result than before, as the change intends."],
   harmless: ["note", "A call has another result than before, which no caller would mind."],
+  fault: ["warning", "A call contradicts the issue, or crashes."],
+  decision: ["note", "The change takes one of several readings of the issue."],
   "broken-test": ["error", "A test passes before the change and fails with it."],
   "idle-test": ["note", "A new test also passes without the change."],
   "red-flag": ["warning", "The change has a pattern that often hides a fault."],
@@ -281,6 +293,12 @@ function sarifResult(
   };
 }
 
+const claimResults = ({ faults = [], decisions = [], firstChange }: CheckResult) =>
+  [...faults, ...decisions].map((one) => {
+    const [rule, text] = ["others" in one ? "decision" : "fault", visible(claimText(one))] as const;
+    return sarifResult(rule, text, firstChange ?? null, callKey(one.call) || text);
+  });
+
 const notificationOf = (level: "error" | "note", text: string) => ({ level, message: { text } });
 
 export function checkSarif(result: CheckResult) {
@@ -310,6 +328,7 @@ export function checkSarif(result: CheckResult) {
   };
   const results = [
     ...findings.map(ofFinding),
+    ...claimResults(result),
     ...result.brokenTests.map(ofTest("broken-test")),
     ...flags.map((one) =>
       sarifResult(

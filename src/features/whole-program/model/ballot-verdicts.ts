@@ -1,4 +1,4 @@
-// What the ballots of a panel come to, finding by finding.
+// What the ballots on failing conformance cases come to, case by case.
 import {
   awaitTasks,
   blockElection,
@@ -9,28 +9,16 @@ import {
   type Mark,
   type OpenElection,
   type RoleTask,
-} from "./election.ts";
-import { majorityOf, panelOf, pollPanel } from "./samples.ts";
+} from "../../../core/election/election.ts";
+import { majorityOf, panelOf, pollPanel } from "../../../core/election/samples.ts";
 
-export interface Ruling {
+interface Ruling {
   /** What most of the panel says; `open` where neither acceptance nor refusal has a majority. */
   readonly verdict: Mark["verdict"];
   /** Ballots that did not accept it. */
   readonly objections: number;
   readonly why: string;
-  /** No ballot saw it: it came late, and nothing about it was new. */
-  readonly unread?: true;
-  /** As in `Mark`. */
-  readonly isSideEffect?: true;
-  /** What a ballot accepted in it although the issue does not ask for that, in its words. */
-  readonly choice?: string;
-  /** Its rivals would do, but the ballots prefer it. That ranks versions and divides no vote. */
-  readonly prevails?: true;
-  /** The mean of the ballots that give one. */
-  readonly place?: number;
 }
-
-export type RuledFinding = Finding & Ruling;
 
 /** Whether a maintainer would refuse it. */
 export const isRefused = ({ verdict }: Pick<Mark, "verdict">): boolean =>
@@ -56,18 +44,9 @@ export function judgeFindings(
   const ballots = pollPanel(election, task, round, {
     ballots: panel,
     suffices: (ballot) =>
-      findings
-        .flatMap((one) => marksOn(one, [ballot]))
-        .every((mark) => !isObjection(mark) && !mark.isChoice),
+      findings.flatMap((one) => marksOn(one, [ballot])).every((mark) => !isObjection(mark)),
     settles: (cast) =>
-      findings.every((finding) => {
-        const marks = marksOn(finding, cast);
-        const { verdict } = rulingOf(marks, majority);
-        // Where versions differ, `asked` divides the vote and `fine` does not: it takes a majority.
-        const divides = finding.kind === "result" && finding.versions.length < versions.length;
-        const plain = verdict !== "open" && !(verdict === "asked" && divides);
-        return plain || countVerdict(marks, verdict) >= majority;
-      }),
+      findings.every((one) => rulingOf(marksOn(one, cast), majority).verdict !== "open"),
   });
   const { needed } = ballots;
   if (ballots.tasks.length > 0) return awaitTasks(ballots.tasks);
@@ -87,9 +66,6 @@ function marksOn({ id, required }: Finding, ballots: readonly AnswerOf<"review">
   return ballots.map(({ marks }) => marks.find(({ finding }) => finding === id) ?? silence);
 }
 
-const countVerdict = (marks: readonly Mark[], verdict: Mark["verdict"]): number =>
-  marks.filter((mark) => mark.verdict === verdict).length;
-
 function rulingOf(marks: readonly Mark[], needed: number): Ruling {
   const against = marks.filter(isObjection);
   const ruling = (verdict: Mark["verdict"], reasons: readonly Mark[]): Ruling => ({
@@ -98,22 +74,7 @@ function rulingOf(marks: readonly Mark[], needed: number): Ruling {
     why: reasons.find(({ why }) => why !== "")?.why ?? "",
   });
   const refusing = marks.filter(isRefused);
-  if (refusing.length >= needed) {
-    return ruling(
-      countVerdict(marks, "misses") > countVerdict(marks, "breaks") ? "misses" : "breaks",
-      refusing,
-    );
-  }
-  if (marks.length - against.length < needed) return ruling("open", against);
-  // What one ballot noticed is reported, even if the others overlooked it.
-  const choice = marks.find(({ isChoice }) => isChoice)?.why;
-  const verdict = countVerdict(marks, "fine") < needed ? "asked" : "fine";
-  const isSideEffect = verdict === "fine" && marks.some((mark) => mark.isSideEffect);
-  const places = marks.flatMap(({ place }) => place ?? []);
-  return {
-    ...ruling(verdict, [...against, ...marks]),
-    ...(places.length > 0 && { place: places.reduce((a, b) => a + b) / places.length }),
-    ...(isSideEffect && { isSideEffect }),
-    ...(choice && { choice }),
-  };
+  if (refusing.length >= needed) return ruling("misses", refusing);
+  const isAccepted = marks.length - against.length >= needed;
+  return isAccepted ? ruling("fine", [...against, ...marks]) : ruling("open", against);
 }

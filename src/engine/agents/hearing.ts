@@ -1,0 +1,40 @@
+// All that examiners and voters need to know of the work before them. A run makes one for each of
+// its units, and a vote or a check for other people's patches.
+import type { Example, Requirement } from "../../core/brief/brief.ts";
+import type { Cell, Patch, Solution, Suite } from "../../core/election/election.ts";
+import type { Decision, Examination } from "../../core/election/examination.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import type { Tree } from "../../core/tree.ts";
+import type { DecisionAnswer } from "../../features/decisions/model.ts";
+import type { Prober } from "./prober.ts";
+
+export interface Hearing {
+  /** Today's code. */
+  readonly tree: Tree;
+  readonly syntax: Syntax;
+  /** The words that a claim may quote. */
+  readonly demands: string;
+  readonly hasShell: boolean;
+  /** Whether an examiner that has run no probe is reminded. */
+  readonly needsProbe: boolean;
+  /** What is asked for, and then the versions. */
+  sections(versions: readonly Solution[]): readonly Section[];
+  /** @param versions their paths choose the language of probes. */
+  openProber(versions: readonly Patch[]): Prober;
+  /** Whether tests pass on this code. Null where none can run. */
+  readonly passes: ((suite: Suite, code: Tree) => Promise<boolean>) | null;
+  readonly brief?: {
+    readonly requirements: readonly Requirement[];
+    /** Those that still bind. */
+    readonly examples: readonly Example[];
+    /** Removes from results what no caller can rely on yet. */
+    comparable(cells: readonly Cell[]): readonly Cell[];
+  };
+  /** What people have seen of the patch, and what they answered. */
+  readonly shown?: {
+    readonly decisions: readonly Decision[];
+    readonly examined: Partial<Pick<Examination, "probes" | "dismissed">> | undefined;
+    readonly answers: readonly DecisionAnswer[];
+  };
+}

@@ -1,0 +1,121 @@
+// The examiner of a run's unit: its question, and the try of its answer, which is that of a solver.
+import type { Solution, TaskOf } from "../../core/election/election.ts";
+import { assert } from "../../core/kernel.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
+import { readEdits } from "../../core/patch/format.ts";
+import { testLimitsOf } from "../../core/prompts/code.ts";
+import { askExamination } from "../../core/prompts/examine.ts";
+import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
+import { shownTestCommand } from "../../core/run/test-commands.ts";
+import { clipText } from "../../core/text/clip.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
+import { combineEdits } from "../../features/generated-files/model.ts";
+import { isRevision } from "../../features/review-comments/engine.ts";
+import { testDuties } from "../../features/specification/run.ts";
+import { withSummary } from "../../features/summary/engine.ts";
+import { dutySections } from "../../features/whole-program/engine/checks.ts";
+import { evidenceSections, type AgentAssignment, type UnitContext } from "./assignment.ts";
+import { openTries } from "./code.ts";
+import type { CheckedAnswer } from "./conversation.ts";
+import { aboutVersions, openExaminer, type Correction } from "./examiner.ts";
+import type { Hearing } from "./hearing.ts";
+import { hearingOfUnit } from "./judged-unit.ts";
+import { withOutdatedTests } from "./outdated-tests.ts";
+import { failTestRun, failTry } from "./patching.ts";
+import type { Prober } from "./prober.ts";
+import { failuresText } from "./test-runs-in-tries.ts";
+import { runAuthorsTests } from "./tests.ts";
+
+export async function examinerAssignment(
+  task: TaskOf<"examine">,
+  context: UnitContext,
+): Promise<AgentAssignment> {
+  const hearing = hearingOfUnit(context);
+  const prober = hearing.openProber(task.versions);
+  const asked = await questionFor(task, context, hearing, prober);
+  const all = task.versions.map((one) => openCorrection(one, { task, asked }, context));
+  return openExaminer(await Promise.all(all), { ...hearing, task, prober });
+}
+
+async function questionFor(
+  task: TaskOf<"examine">,
+  context: UnitContext,
+  hearing: Hearing,
+  { harness }: Prober,
+) {
+  const { run, unit, room } = context;
+  // In a small window, it reads the rest of a version in its workspace.
+  const diffCharsMax = Math.floor(room / 2 / task.versions.length);
+  const sections: readonly Section[] = [
+    ...hearing
+      .sections(task.versions)
+      .map(([name, text]): Section => [
+        name,
+        name.startsWith("version ") ? clipText(text, diffCharsMax) : text,
+      ]),
+    ...aboutVersions({ ...hearing, task }),
+    ["tests by other authors", task.suites.map(({ diff }) => diff).join("\n")],
+    ...evidenceSections(context),
+    ...(await dutySections(context)),
+    ["test command", shownTestCommand(run)],
+  ];
+  const duties = task.withTests ? testDuties(run, unit) : null;
+  const instructions = [...testLimitsOf(unit, task.withTests), ...(duties ? [duties] : [])];
+  return askExamination(sections, task, harness, instructions);
+}
+
+async function openCorrection(
+  version: Solution,
+  question: { readonly task: TaskOf<"examine">; readonly asked: AgentQuestion },
+  context: UnitContext,
+): Promise<Correction> {
+  const { withTests, purpose } = question.task;
+  const edits = combineEdits(version.edits, version.suite?.edits ?? []);
+  // The branch may have moved under a patch that is revised.
+  const start = applyEdits(context.tree, edits).ok ? edits : [];
+  const outdated = version.suite?.outdated ?? version.outdated ?? [];
+  const assignment = await withOutdatedTests({ withTests, outdated }, context, async (own) => {
+    const tries = openTries(own, start, withTests);
+    const check: AgentAssignment["check"] = async (reply) => {
+      const read = readEdits(reply.body, tries.tree());
+      if (!read.ok || read.value.length > 0) return tries.check(reply);
+      // A solution has passed its try already, and its breaches of contracts are counted.
+      const isTried = tries.draft.edits().length === 0 && purpose !== "revise";
+      if (isTried && reply.mode !== "again")
+        return { answer: { ...version, kind: "code", breaches: [] } };
+      const checked = await tries.check(reply);
+      return checked.malformed ? tries.check({ ...reply, mode: "as it is" }) : checked;
+    };
+    return withSummary({ ...question, effort: 1, ...tries, check }, own, version);
+  });
+  assert(assignment.draft !== undefined, "a correction has a draft");
+  const check: Correction["check"] = async (reply) =>
+    requirePassingTests(await assignment.check(reply), question.task, context);
+  return { ...assignment, check, draft: assignment.draft, version };
+}
+
+/** A solution counts even with tests that fail on it. The patch that may be merged does not. */
+async function requirePassingTests(
+  checked: CheckedAnswer,
+  { withTests, purpose }: TaskOf<"examine">,
+  context: UnitContext,
+): Promise<CheckedAnswer> {
+  const [{ answer, feedback }, { sandbox, unit }] = [checked, context];
+  if (answer.kind !== "code") return checked;
+  const { suite, edits, diff: draft } = answer;
+  if (!suite && withTests && purpose !== "revise" && !isRevision(context) && !unit.onlyTests) {
+    const cause = "the patch has no usable tests";
+    return failTry({ ...spoilSample("check", cause), draft }, feedback?.problem ?? cause);
+  }
+  if (!suite || !sandbox) return checked;
+  const { passed, failed } = await runAuthorsTests({ ...context, sandbox }, unit, edits, suite);
+  // Failing on today's code, cases may have had other names, or none.
+  if (failed.length === 0)
+    return { ...checked, answer: { ...answer, suite: { ...suite, cases: passed } } };
+  const cause = `tests fail on the patch: ${shortList(failed.map(({ name }) => name))}`;
+  return failTestRun(
+    { ...spoilSample("check", cause), draft },
+    `These tests fail. The issue decides whether test or code is wrong:\n${failuresText(failed)}`,
+  );
+}

@@ -1,0 +1,99 @@
+// The result of a vote with a model: the candidate that the examiner took, the calls that show each
+// one's faults, and the corrected form.
+import { letterOf } from "../../../core/brief/brief.ts";
+import { unsteady } from "../../../core/comparison/script-output.ts";
+import { claimLine, type Claim } from "../../../core/election/examination.ts";
+import { hasLostVote } from "../../../core/election/winner.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
+import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { allRefused, type HeldVote, type VoteResult } from "../model/result.ts";
+import { noWorseThan, standingsOf, type Row } from "../model/standings.ts";
+import { notesOn, type Contender, type Field } from "./admit.ts";
+import { fixOf, type Elected } from "./election.ts";
+import { brokenRows, resultsBy } from "./evidence.ts";
+import { showDecisions } from "./hearing.ts";
+
+export async function resultOfElection(field: Field, elected: Elected): Promise<HeldVote> {
+  const { won, first, hearing, tries, last } = elected;
+  // The winner is named as it came, so it needs the tests that only its corrected form has had.
+  const isSameCode = last.solution.key === elected.taken.solution.key;
+  const tested = isSameCode
+    ? last
+    : await tries.widely(elected.taken.context.head.tree, elected.taken);
+  const taken = "solution" in tested ? tested : elected.taken;
+  const { key } = taken.solution;
+  const versions = field.versions.map((one) =>
+    one.solution.key === key ? taken : (tries.find(one.context.head.tree) ?? one),
+  );
+  const isExcused = (name: string): boolean => isOutdated(name, won.outdated ?? []);
+  const rows = [...(await claimRows(versions, elected)), ...brokenRows(versions, isExcused)];
+  const breaks = ({ broken }: Contender) => broken.some(({ name }) => !isExcused(name));
+  const isUnsolved = first.stated?.["unsolved"] && first.examination?.faults[0];
+  const isRefused = !!isUnsolved || versions.every(breaks);
+  const winner = isRefused || breaks(taken) ? null : taken.name;
+  const keys = versions.map(({ solution }) => solution.key);
+  const count = isRefused
+    ? { leaders: [], sound: [] }
+    : { leaders: [key], sound: noWorseThan(key, keys, rows) };
+  const { decisions = [], remote = [] } = won.examined ?? {};
+  const disputed = decisions.find(({ isDisputed }) => isDisputed)?.call;
+  const fix = fixOf(elected);
+  const result: VoteResult = {
+    verdict: winner ? "elected" : isRefused ? "refused" : "undecided",
+    because: winner ? null : isRefused ? allRefused : "The best candidate breaks an existing test.",
+    question: disputed ? `What should \`${disputed.input}\` give?` : null,
+    ...standingsOf(field.columns, rows, { winner, ...count }),
+    ...(first.summary && { why: withNames(first.summary, versions) }),
+    decisions: await showDecisions(fix || isSameCode ? decisions : [], hearing),
+    evidence: { tests: taken.passed.size, isJudged: true },
+    offer: fix && { on: taken.name, repairs: fix.repairs, testsOf: [], diff: fix.diff },
+    notes: [
+      ...(hasLostVote(won) ? [`No correction of ${taken.name} won the vote.`] : []),
+      ...won.objections.map((one) => `A voter objects: ${one}`),
+      ...remote.map((one) => `A remote fault stays: ${claimLine(one)}`),
+      ...(won.outdated ? [`The issue outdates these tests: ${shortList(won.outdated)}.`] : []),
+      ...(first.examination?.isUncompared ? ["The model ran no call on the candidates."] : []),
+      ...versions.flatMap(notesOn),
+    ],
+  };
+  return { result, ...(fix && { commits: fix.commits }) };
+}
+
+const withNames = (text: string, versions: readonly Contender[]): string =>
+  text.replace(/\b[Vv]ersions? ([A-J](?:(?:,|,? and|,? or) [A-J])*)\b/gu, (_, letters: string) =>
+    letters.replace(/[A-J]/gu, (one) => versions.find((__, i) => letterOf(i) === one)?.name ?? one),
+  );
+
+/** Each claimed fault on every candidate. One that none of them shows has no row. */
+async function claimRows(versions: readonly Contender[], { won, first, hearing, taken }: Elected) {
+  const prober = hearing.openProber([]);
+  async function rowOf({ says, call }: Claim, isWrong: (text: string, ofTaken: string) => boolean) {
+    if (call === null) return [];
+    const trees = [hearing.tree, taken.code, ...versions.map(({ code }) => code)];
+    const runs = await Promise.all(trees.map((tree) => prober.run(call, tree)));
+    const [today = "", ofTaken = "", ...texts] = runs.map(({ result }) => result);
+    const results = resultsBy(versions, (_, i) => {
+      const text = texts[i] ?? unsteady;
+      return text === unsteady ? null : { text, isWrong: isWrong(text, ofTaken) };
+    });
+    const row: Row = {
+      says: withNames(says, versions),
+      setup: call.setup,
+      call: call.input,
+      today,
+      results,
+    };
+    return [...results.values()].some((one) => one?.isWrong) ? [row] : [];
+  }
+  const { faults = [], dismissed = [] } = won.examined ?? {};
+  const rows = await Promise.all([
+    ...(first.examination?.faultsOfRivals ?? []).map((one) =>
+      rowOf(one, (text, ofTaken) => text !== ofTaken && text !== one.call?.result),
+    ),
+    ...faults.map((one) => rowOf(one, (text) => text === one.before)),
+    ...(hasLostVote(won) ? dismissed : []).map((one) =>
+      rowOf(one, (text) => text === one.call?.result),
+    ),
+  ]);
+  return rows.flat();
+}

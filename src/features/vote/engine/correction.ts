@@ -1,0 +1,149 @@
+// An examiner's edits of somebody's patch, and their try: it is admitted like a candidate, and no
+// test may fail.
+import type { Solution } from "../../../core/election/election.ts";
+import { treeAfterEdits } from "../../../core/patch/apply.ts";
+import { spoilSample, type HandedAnswer } from "../../../core/prompts/tools.ts";
+import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
+import { flat } from "../../../core/report/markdown.ts";
+import { withChanges, type Tree } from "../../../core/tree.ts";
+import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
+import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
+import type { CheckedAnswer } from "../../../engine/agents/conversation.ts";
+import type { Correction } from "../../../engine/agents/examiner.ts";
+import { outdatedOffer, readOutdated } from "../../../engine/agents/outdated-tests.ts";
+import { failuresText, leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
+import { openDraft } from "../../../engine/agents/workspace.ts";
+import { treeDigest } from "../../../engine/tree/digest.ts";
+import { changesBetween } from "../../../engine/tree/merge.ts";
+import { findFlags } from "../../check/engine/check.ts";
+import { failuresOf, runTestFiles } from "../../check/engine/tests.ts";
+import { combineEdits } from "../../generated-files/model.ts";
+import { readAccount } from "../../summary/prompts.ts";
+import { allCases } from "../model/standings.ts";
+import { voteTexts } from "../prompts.ts";
+import { ownTestFiles, patchOf, testWidely, type Admit, type Contender } from "./admit.ts";
+import type { LeftOut } from "./poll.ts";
+
+export type Tries = ReturnType<typeof openCorrectionTries>;
+
+/** The code of a contender with its tests. */
+export function versionOf({
+  solution,
+  context,
+}: Pick<Contender, "solution" | "context">): Solution {
+  const { tests } = context.changes;
+  if (tests.length === 0) return solution;
+  return {
+    ...solution,
+    suite: { ...patchOf(tests, context), kind: "tests", red: true, cases: [] },
+  };
+}
+
+export const wholeTreeOf = (base: Tree, { edits, suite }: Solution): Tree =>
+  treeAfterEdits(base, combineEdits(edits, suite?.edits ?? []));
+
+/** The failures of a contender's own test files on some code, but for those that fail today. */
+export async function runOwnTests({ context, suites, suspectFiles }: Contender, code: Tree) {
+  const { base, changes } = context;
+  const files = [...ownTestFiles(context), ...suspectFiles];
+  const trial = await runTestFiles(
+    "head",
+    suites,
+    withChanges(code, changes.tests),
+    files,
+    context,
+  );
+  if (!trial || (trial.problem === null && trial.counts.failed === 0)) return [];
+  const today = await runTestFiles("base", suites, base.tree, files, context);
+  const names = namesWith(trial.report, "failed").filter(
+    (name) => today?.report.tests.get(name) !== "failed",
+  );
+  const isUnrun = trial.problem !== null && trial.counts.failed === 0;
+  const unrun = isUnrun ? [{ name: allCases, error: causeIn(trial.outcome.output) }] : [];
+  return [...leavesIn(failuresOf(trial, names)), ...unrun];
+}
+
+/** Remembers each tree that was tried, beginning with the candidates. */
+export function openCorrectionTries(contenders: readonly Contender[], admit: Admit) {
+  const tried = new Map<string, Contender>();
+  const find = (tree: Tree): Contender | undefined =>
+    tried.get(treeDigest(tree)) ??
+    contenders.find(({ context }) => changesBetween(context.head.tree, tree).length === 0);
+  return {
+    find,
+    all: () => [...tried.values()],
+    /** Runs more of the existing tests than an admission does. */
+    async widely(tree: Tree, start: Contender): Promise<Contender | LeftOut> {
+      const isForeign = !start.context.trustsManifests;
+      const own = find(tree) ?? (await admit({ name: start.name, tree, isForeign }));
+      if (tried.has(treeDigest(tree)) || !("solution" in own)) return own;
+      const tested = await testWidely(own, start.suspectFiles);
+      tried.set(treeDigest(tree), tested);
+      return tested;
+    },
+  };
+}
+
+export function openCorrection(
+  version: Solution,
+  question: Pick<AgentAssignment, "task" | "asked">,
+  start: Contender,
+  tries: Tries,
+): Correction {
+  const { head, description } = start.context;
+  const draft = openDraft(head.tree, (path) =>
+    isProtectedPath(path, head.tree) && !isTestPath(path, head.tree)
+      ? `${path} is a protected file, which a correction leaves alone.`
+      : null,
+  );
+  const said = { summary: "", outdated: version.outdated ?? [], isUnsolved: false };
+  async function check({ body, mode }: HandedAnswer): Promise<CheckedAnswer> {
+    const { names, rest } = readOutdated(body.replace(unsolvedLine, ""));
+    const { account, rest: text } = readAccount(rest, ["summary"]);
+    said.summary = account.summary ?? said.summary;
+    said.outdated = [...new Set([...said.outdated, ...names])];
+    said.isUnsolved ||= unsolvedLine.test(body);
+    if (mode === "anew") draft.clear();
+    const unapplied = /^\s*@@\s/mu.test(text) ? draft.applyText(text) : null;
+    if (unapplied) return refuse(unapplied);
+    const edits = draft.solution(description, []);
+    const tried = await tries.widely(treeAfterEdits(head.tree, edits), start);
+    if (!("solution" in tried)) return refuse(`With your edits, ${tried.because}`);
+    const { summary, outdated, isUnsolved } = said;
+    const answer = {
+      ...versionOf(tried),
+      kind: "code",
+      ...(summary && { summary }),
+      ...(outdated[0] && { outdated }),
+      ...(isUnsolved && { stated: { unsolved: "yes" } }),
+    } as const;
+    const problem = await findProblem(tried, start, outdated);
+    if (problem === null) return { answer };
+    // A candidate may be the best although it fails a test. A correction may fail none.
+    if (edits.length > 0) return refuse(problem);
+    return mode === "as it is" ? { answer } : { ...refuse(problem), answer };
+  }
+  return { ...question, version, draft, effort: 1, memory: { draft: draft.memory, said }, check };
+}
+
+const unsolvedLine = /^`?unsolved(?:: yes)?`?$/imu;
+
+const refuse = (problem: string): CheckedAnswer => ({
+  answer: spoilSample("check", flat(problem, 200)),
+  feedback: { problem, next: voteTexts.nextTry },
+});
+
+async function findProblem(tried: Contender, start: Contender, outdated: readonly string[]) {
+  const broken = tried.broken.filter(({ name }) => !isOutdated(name, outdated));
+  if (broken.length > 0) return `Existing tests fail:\n${failuresText(broken)}\n${outdatedOffer}`;
+  const flags = findFlags(
+    { ...tried.context, head: tried.context.head.tree },
+    tried.context,
+    outdated,
+  ).filter(({ id }) => !start.solution.flags.includes(id));
+  if (flags[0]) return `Red flags:\n${flags.map((one) => `${one.id}: ${one.text}`).join("\n")}`;
+  const hasTests = tried.context.changes.tests.length + tried.broken.length > 0;
+  const failed = hasTests ? await runOwnTests(tried, tried.code) : [];
+  return failed[0] ? `Its own tests fail:\n${failuresText(failed)}` : null;
+}

@@ -1,0 +1,48 @@
+// The questions of an election on other people's patches.
+import type { TaskOf } from "../../core/election/election.ts";
+import { askExamination, askVote, examinationTexts } from "../../core/prompts/examine.ts";
+import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+import type { Harness } from "../../languages/scripts.ts";
+
+const prompts = openPrompts("src/features/vote/prompts.yaml");
+
+export const voteTexts = { unit: prompts("unit"), nextTry: prompts("nextTry") };
+
+export function askCorrection(
+  sections: readonly Section[],
+  task: TaskOf<"examine">,
+  harness: Harness | null,
+): AgentQuestion {
+  const chooses = task.purpose === "compare";
+  const asked = askExamination(
+    sections,
+    task,
+    harness,
+    chooses ? [{ rule: prompts("choose") }] : [],
+  );
+  const first = chooses ? prompts("chooseForm") : prompts("summaryForm");
+  return { ...asked, form: [first, asked.form, prompts("outdatedForm")].join("\n") };
+}
+
+/** The question for the first voter of a check, who examines, or for a later one. */
+export const askInCheck =
+  (examines: boolean, hasIssue: boolean): typeof askVote =>
+  (...given) => {
+    const { form, sections, angle } = askVote(...given);
+    const decides = examines && hasIssue;
+    const task = [
+      examines ? prompts("examine") : prompts("vote"),
+      decides && prompts("examineIssue"),
+      prompts("regressions"),
+      hasIssue ? examinationTexts.terms : prompts("onlyRegressions"),
+      decides && `${examinationTexts.decisions} ${prompts("listOnly")}`,
+    ];
+    const forms = [form, examines && prompts("acceptedForm"), decides && prompts("decisionsForm")];
+    return {
+      task: task.filter(Boolean).join("\n"),
+      form: forms.filter(Boolean).join("\n"),
+      sections,
+      ...(!examines && hasIssue && angle && { angle }),
+    };
+  };
