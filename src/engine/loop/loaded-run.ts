@@ -50,6 +50,8 @@ export interface LoadedRun {
   allDirty: boolean;
   /** All polls are due now, and so are the actions that GitHub refused. */
   woken: boolean;
+  /** The lanes that were busy then. A refusal that was already on its way is out of date. */
+  readonly wokenLanes: Set<string>;
   /** By key: when a poll was asked for. One that is running then is repeated. */
   readonly pollAt: Map<string, Instant>;
   /** Heads and names of the checks that have passed, according to webhooks. */
@@ -76,6 +78,7 @@ export function newLoadedRun(run: Run, version: Version, conversations: Conversa
     dirty: new Set(),
     allDirty: true,
     woken: false,
+    wokenLanes: new Set(),
     pollAt: new Map(),
     passed: new Set(),
     cancelTimer: () => {},
@@ -109,10 +112,12 @@ export function takeDueActions(loaded: LoadedRun, now: Instant) {
       const pollsNow =
         woken && actions[action.kind].access === "poll" && action.kind !== "pollChild";
       if (pollsNow) loaded.pollAt.set(key, now);
-      if (loaded.inFlight.has(laneOf(action, key))) continue;
+      const lane = laneOf(action, key);
+      if (woken) loaded.wokenLanes.add(lane);
+      if (loaded.inFlight.has(lane)) continue;
       const asked = askedAt(loaded, one);
       // An action without a due time starts only when the run is woken or retried.
-      const called = due === Infinity && woken;
+      const called = loaded.wokenLanes.delete(lane) && due === Infinity;
       const at = called ? now : Math.min(asked, due);
       if (at <= now) ready.push(one);
       else soonest = Math.min(soonest, at);
