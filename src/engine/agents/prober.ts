@@ -149,7 +149,9 @@ export function locateCalls(
     if (row) return { ...row, setup: row.setup ?? setupFor(row.input, row.script) };
     const lines = alike(setup).join("\n");
     const script = language.scriptOf(lines, alike(own));
-    return { input: bare(call), script, setup: lines === "" ? [] : [lines] };
+    // Reports show each statement once, however many calls rely on it.
+    const statements = isCommand(call) ? [lines] : lines.split(/\n(?=(?:import|const|class) )/u);
+    return { input: bare(call), script, setup: statements.filter(Boolean) };
   };
 }
 

@@ -81,7 +81,7 @@ export function voteText(result: VoteResult): string {
     offerText(result.offer),
     [
       question && !decisions[0] && `Question: ${flat(question, 1000)}`,
-      why && flat(why, 700),
+      why && `Why: ${flat(why, 700)}`,
       verdict,
     ]
       .filter(Boolean)

@@ -98,12 +98,12 @@ const standings: Readonly<Record<RankedCandidate["standing"], string>> = {
   "left out": "is left out",
 };
 
-/** What follows a candidate's name, and the points below it. */
+/** What follows a candidate's name, and the points below it. One fault explains a loss. */
 export function standingOf(candidate: RankedCandidate) {
   const { standing, reasons, flags, lines } = candidate;
   const isGood = ["winner", "equal", "open"].includes(standing);
   const points = [
-    ...(isGood ? reasons : reasons.slice(0, 2)),
+    ...(isGood ? reasons : reasons.slice(0, 1)),
     ...(flags.length > 0 ? [`red flags: ${flags.join(", ")}`] : []),
   ];
   const end = points.length === 0 ? "." : isGood ? ", but:" : ":";
