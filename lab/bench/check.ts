@@ -11,7 +11,10 @@ const model = namesServer(process.env) ? "openai" : "none";
 const spent = { microUsd: 0, tokens: 0, calls: 0 };
 const { observed, times } = openSavedJobs(file);
 const { signal } = new AbortController();
-const result = await checkCheckout({ repo, base: "HEAD^", model }, spent, signal, observed);
+const result = await checkCheckout(
+  { repo, base: "HEAD^", model },
+  { spent, stop: signal, observed },
+);
 console.log(
   JSON.stringify({ model, ms: Math.round(performance.now()), ...times, spent, ...result }),
 );

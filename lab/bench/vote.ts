@@ -11,7 +11,11 @@ const model = namesServer(process.env) ? "openai" : "none";
 const spent = { microUsd: 0, tokens: 0, calls: 0 };
 const { observed, times } = openSavedJobs(file);
 const { signal } = new AbortController();
-const result = await voteInCheckout(names, { repo, issue, model }, { spent, signal, observed });
+const result = await voteInCheckout(
+  names,
+  { repo, issue, model },
+  { spent, stop: signal, observed },
+);
 console.log(
   JSON.stringify({ model, ms: Math.round(performance.now()), ...times, spent, ...result }),
 );

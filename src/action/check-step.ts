@@ -85,7 +85,7 @@ async function check(env: Environment): Promise<Result<CheckResult, string>> {
       async (spent, stop) => {
         const refusal = await prepareRunner(env, openJobLog("info").log);
         if (refusal !== null) return no(`No sandbox: ${refusal.because} ${refusal.remedy}`);
-        return ok(await checkCheckout(values, spent, stop));
+        return ok(await checkCheckout(values, { spent, stop }));
       },
     );
     return result;

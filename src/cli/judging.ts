@@ -1,6 +1,7 @@
 // What `check` and `vote` share: their options, a checkout's settings, the sandbox and the model.
 import { randomBytes } from "node:crypto";
 import { machineClock } from "../adapters/clock.ts";
+import type { OpenSandbox } from "../adapters/sandbox/sandbox.ts";
 import { openSyntax } from "../adapters/syntax/open.ts";
 import { projectHolding } from "../core/config/monorepo-projects.ts";
 import { selectModels, type Config } from "../core/config/settings.ts";
@@ -11,11 +12,13 @@ import { redactShapes } from "../core/text/redact.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import { OutsideError } from "../engine/ports.ts";
+import { treeDigest } from "../engine/tree/digest.ts";
 import { baseProject } from "../engine/verification/sandbox.ts";
-import type { CheckAgent, CheckMeans } from "../features/check/engine/context.ts";
+import type { CheckAgent, CheckMeans, Suites } from "../features/check/engine/context.ts";
 import { modelOfConversation } from "../features/check/model.ts";
 import { hasSpentShare } from "../features/setup-agent/engine/agent.ts";
 import { settingsIn, type Checkout } from "./checkout/checkout.ts";
+import type { Provisions } from "./checkout/packages-and-generated-files.ts";
 import {
   chooseScope,
   localRef,
@@ -115,42 +118,75 @@ export function readTerms(
   };
 }
 
-interface Judging {
+/** What a process that stays keeps between the probes of its caller. */
+export function openWarmth() {
+  let last: { readonly key: string; readonly sandbox: OpenSandbox } | null = null;
+  const knownSuites = new Map<string, Suites>();
+  async function close(): Promise<void> {
+    const { sandbox } = last ?? {};
+    last = null;
+    knownSuites.clear();
+    await sandbox?.close();
+  }
+  /** The same one, until the checkout or what it has installed is another. */
+  async function sandboxFor(provisions: Provisions): Promise<OpenSandbox> {
+    const { local, generated } = provisions.options;
+    const key = JSON.stringify([local, treeDigest(generated)]);
+    if (last?.key !== key) await close();
+    last ??= { key, sandbox: await openLocalSandbox(provisions) };
+    return last.sandbox;
+  }
+  return { knownSuites, sandboxFor, close };
+}
+
+/** Who waits for a check or a vote. */
+export interface JudgmentCaller {
+  readonly spent: Spent;
+  readonly stop: AbortSignal;
+  /** Wraps the sandbox. */
+  readonly observed?: (sandbox: Sandbox) => Sandbox;
+  /** Stands for standard input. */
+  readonly script?: string;
+  /** Where the paths of candidates start, if not in the current folder. */
+  readonly folder?: string;
+  readonly warmth?: ReturnType<typeof openWarmth>;
+  /** By default, steps go to standard error. */
+  readonly onStep?: (step: string) => void;
+}
+
+interface Judging extends JudgmentCaller {
   /** For a message about the budget, such as "The check". */
   readonly who: string;
   readonly checkout: Checkout;
   readonly config: Config;
   readonly model: "none" | "openai";
-  readonly spent: Spent;
-  readonly stop: AbortSignal;
-  /** Wraps the sandbox. */
-  readonly observed?: ((sandbox: Sandbox) => Sandbox) | undefined;
 }
 
 export async function withCheckMeans<Result>(
   judging: Judging,
   use: (means: CheckMeans) => Promise<Result>,
 ): Promise<Result> {
-  const { checkout, config, model, spent, stop, observed } = judging;
-  const opened = await openLocalSandbox(provisionsForCheck(checkout, environment(), printStep));
+  const { checkout, config, model, spent, stop, observed, onStep: tell = printStep } = judging;
+  const { knownSuites, ...warmth } = judging.warmth ?? openWarmth();
+  const opened = await warmth.sandboxFor(provisionsForCheck(checkout, environment(), tell));
   let chosen: ChosenModel | null = null;
   try {
     // The first real call shows whether the model works, so no self-check is paid for.
     chosen = model === "none" ? null : await chooseModel({ model }, "", null, stop, true);
     const sandbox = stoppableSandbox(observed?.(opened) ?? opened, stop);
     const agent = chosen && openAgent(chosen, judging);
-    const steps = openSteps(machineClock, printStep);
+    const steps = openSteps(machineClock, tell);
     const tried = openCacheFile(checkout, ".check-jobs.json", { isQuiet: true });
     const sideJobs = rememberSideJobs(sandbox, tried);
     const means = { sandbox, syntax: await openSyntax(), agent, sideJobs, ...steps.listeners };
     const onStep = (step: string) => means.onStep(`setup agent: ${step}`);
     const doctor = { checkout, config, sandbox, stop, onStep, onCost: onStep, total: spent };
     return await withSetupMeans({ ...doctor, hasModel: chosen !== null }, (setup) =>
-      steps.during(() => use({ ...means, setup })),
+      steps.during(() => use({ ...means, setup, knownSuites })),
     );
   } finally {
     chosen?.close();
-    await opened.close();
+    if (!judging.warmth) await warmth.close();
   }
 }
 

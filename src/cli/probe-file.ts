@@ -30,12 +30,17 @@ function readFile(name: string) {
   }
 }
 
-/** Throws Misuse. */
-export async function probeOf(values: OptionValues): Promise<ProbeFile | undefined> {
+/** Throws Misuse. @param script stands for standard input. */
+export async function probeOf(
+  values: OptionValues,
+  script?: string,
+): Promise<ProbeFile | undefined> {
   const name = textOf(values, "probe");
   if (name === null) return undefined;
   const { bytes, path } =
-    name === "-" ? { bytes: await buffer(process.stdin), path: null } : readFile(name);
+    name === "-"
+      ? { bytes: script ? Buffer.from(script) : await buffer(process.stdin), path: null }
+      : readFile(name);
   if (bytes.length > probeBytesMax) throw new Misuse("The probe is larger than 64 KiB.");
   const text = decodeTypedText(bytes)?.replace(/\r\n?/gu, "\n");
   if (text === undefined) throw new Misuse("The probe is not UTF-8 text. Save it as UTF-8.");

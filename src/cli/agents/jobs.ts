@@ -1,13 +1,22 @@
-// The work of the MCP server. Each job is a command of Quorum in a process of its own, so that it
-// can be ended at any time, and its output never reaches the protocol's stream.
+// The work of the MCP server. A job is a command of Quorum in a process of its own, so that it can
+// be ended at any time. Only probes run in the server, which keeps their sandbox ready.
 import { spawn } from "node:child_process";
 import { EventEmitter, once } from "node:events";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import pLimit from "p-limit";
+import { redact } from "../../engine/secrets.ts";
+import { checkText } from "../../features/check/report/result.ts";
+import { voteText } from "../../features/vote/report/terminal.ts";
+import { needsContainer } from "../container/run.ts";
+import { openWarmth, type JudgmentCaller } from "../judging.ts";
+import { checkCheckout } from "../verbs/check.ts";
+import { voteInCheckout } from "../verbs/vote.ts";
 
 interface Command {
-  readonly args: readonly string[];
+  readonly verb: "check" | "vote";
+  readonly options: Readonly<Record<string, string | true>>;
+  readonly operands: readonly string[];
   readonly folder: string;
   readonly input: string;
 }
@@ -30,11 +39,39 @@ export interface Job {
 /** Older results are forgotten. */
 const [jobsMax, stepsMax] = [20, 20];
 
+/** Each value is joined to its option, so that none can be read as another option. */
+const argumentsOf = ({ verb, options, operands }: Command): readonly string[] => [
+  verb,
+  ...Object.entries(options).map(
+    ([name, value]) => `--${name}${value === true ? "" : `=${value}`}`,
+  ),
+  ...(operands.length > 0 ? ["--", ...operands] : []),
+];
+
+async function runProbeHere(
+  { verb, options, operands, folder, input: script }: Command,
+  given: Required<Pick<JudgmentCaller, "warmth" | "stop" | "onStep">>,
+): Promise<string> {
+  const values = { ...options, repo: folder };
+  const caller = { ...given, script, folder, spent: { microUsd: 0, tokens: 0, calls: 0 } };
+  try {
+    given.stop.throwIfAborted();
+    return redact(
+      verb === "check"
+        ? checkText(await checkCheckout(values, caller))
+        : voteText(await voteInCheckout(operands, values, caller)),
+    );
+  } catch (error) {
+    given.onStep(redact(error instanceof Error ? error.message : String(error)));
+    return "";
+  }
+}
+
 async function runCommand(command: Command, signal: AbortSignal, onStep: (step: string) => void) {
   if (signal.aborted) return "";
   const child = spawn(
     process.execPath,
-    [...process.execArgv, ...process.argv.slice(1, 2), ...command.args],
+    [...process.execArgv, ...process.argv.slice(1, 2), ...argumentsOf(command)],
     { cwd: command.folder, env: { ...process.env, INIT_CWD: command.folder } },
   );
   signal.addEventListener("abort", () => child.kill());
@@ -55,6 +92,7 @@ export function openJobs() {
   const jobs = new Map<string, Job>();
   const open = new Set<Job>();
   const inTurn = pLimit(1);
+  const warmth = openWarmth();
   let count = 0;
 
   function start(command: Command): Job {
@@ -65,9 +103,14 @@ export function openJobs() {
       steps = [...steps, step].slice(-stepsMax);
       events.emit("step", step);
     }
+    const isWarm = command.options["quick"] && !needsContainer(command.verb, command.options);
     const job: Job = {
-      handle: `${command.args[0]}-${(count += 1)}`,
-      outcome: inTurn(() => runCommand(command, stopper.signal, onStep)).then((output) => {
+      handle: `${command.verb}-${(count += 1)}`,
+      outcome: inTurn(() =>
+        isWarm
+          ? runProbeHere(command, { warmth, stop: stopper.signal, onStep })
+          : runCommand(command, stopper.signal, onStep),
+      ).then((output) => {
         open.delete(job);
         return { output, steps };
       }),
@@ -88,6 +131,7 @@ export function openJobs() {
     async close(): Promise<void> {
       for (const job of open) job.stop();
       await Promise.all([...open].map(({ outcome }) => outcome));
+      await warmth.close();
     },
   };
 }

@@ -55,7 +55,12 @@ function inputsOf() {
   const candidates = z.array(z.string()).min(candidatesMin).max(candidatesMax);
   return {
     check: z.object({ description, ...common }),
-    probe: z.object({ script: z.string().describe(prompts("script")), description, ...common }),
+    probe: z.object({
+      script: z.string().describe(prompts("script")),
+      candidates: candidates.optional().describe(prompts("candidates")),
+      description,
+      ...common,
+    }),
     vote: z.object({
       candidates: candidates.describe(prompts("candidates")),
       script: optional(prompts("script")),
@@ -66,19 +71,15 @@ function inputsOf() {
 }
 
 type Inputs = ReturnType<typeof inputsOf>;
-type Input = z.infer<Inputs["check"]> & Partial<z.infer<Inputs["vote"]>>;
+type Input = Omit<z.infer<Inputs["probe"]>, "script"> & Pick<z.infer<Inputs["vote"]>, "script">;
 
-/** Each value is joined to its option, so that none can be read as another option. */
-function argumentsOf({ base, test, description, script, candidates }: Input): readonly string[] {
-  return [
-    "--model=none",
-    ...(base ? [`--base=${base}`] : []),
-    ...(test ? [`--test=${test}`] : []),
-    ...(description?.trim() ? [`--description=${description.slice(0, 12_000)}`] : []),
-    ...(script ? ["--probe=-"] : []),
-    ...(candidates ? ["--", ...candidates] : []),
-  ];
-}
+const optionsOf = ({ base, test, description, script, candidates }: Input) => ({
+  model: "none",
+  ...(base && { base }),
+  ...(test && { test }),
+  ...(description?.trim() && !candidates && { description: description.slice(0, 12_000) }),
+  ...(script && { probe: "-" }),
+});
 
 export function openMcpServer({ jobs, repositories, patienceMs }: Serving): McpServer {
   const { version } = z
@@ -89,31 +90,37 @@ export function openMcpServer({ jobs, repositories, patienceMs }: Serving): McpS
   // No tool changes the checkout. Installs reach package registries, and nothing else does.
   const annotations = { readOnlyHint: true };
   /** The SDK answers with the message of what a tool throws. */
-  const run =
-    (...command: readonly string[]) =>
-    (input: Input, context: ServerContext) => {
-      const folder = repositories.findCheckout(input.repository || undefined);
-      for (const name of input.candidates ?? []) repositories.requireCandidate(name, folder);
-      const args = [...command, ...argumentsOf(input)];
-      return follow(jobs.start({ args, folder, input: input.script ?? "" }), context, patienceMs);
-    };
+  const run = (more: { readonly quick?: true }) => (input: Input, context: ServerContext) => {
+    const { candidates: operands = [], script = "" } = input;
+    const folder = repositories.findCheckout(input.repository || undefined);
+    for (const name of operands) repositories.requireCandidate(name, folder);
+    const [verb, options] = [
+      input.candidates ? "vote" : "check",
+      { ...optionsOf(input), ...more },
+    ] as const;
+    return follow(
+      jobs.start({ verb, options, operands, folder, input: script }),
+      context,
+      patienceMs,
+    );
+  };
   server.registerTool(
     "check",
     { description: prompts("check"), inputSchema: inputs.check, annotations },
-    run("check"),
+    run({}),
   );
   server.registerTool(
     "probe",
     { description: prompts("probe"), inputSchema: inputs.probe, annotations },
     (input, context) => {
       if (input.script.trim() === "") throw new Refusal("The probe is empty.");
-      return run("check", "--quick")(input, context);
+      return run({ quick: true })(input, context);
     },
   );
   server.registerTool(
     "vote",
     { description: prompts("vote"), inputSchema: inputs.vote, annotations },
-    run("vote"),
+    run({}),
   );
   server.registerTool(
     "wait",

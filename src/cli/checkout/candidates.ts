@@ -34,8 +34,8 @@ function commitOf({ path }: Checkout, name: string): string | null {
 }
 
 /** A worktree is often named after its branch, and has that branch's commits too. */
-function findSource(name: string, checkout: Checkout, base: string | null): Source {
-  const path = host?.operands[name] ?? resolve(callersFolder(), name);
+function findSource(name: string, checkout: Checkout, base: string | null, from: string): Source {
+  const path = host?.operands[name] ?? resolve(from, name);
   const forkOf = (one: Checkout) => findMergeBase({ ...checkout, head: one.head }, base).commit;
   if (existsSync(join(path, ".git"))) {
     const own = openCheckout(path);
@@ -92,8 +92,9 @@ export async function readCandidates(
   checkout: Checkout,
   names: readonly string[],
   given: string | null,
+  from = callersFolder(),
 ) {
-  const sources = names.map((name) => findSource(name, checkout, given));
+  const sources = names.map((name) => findSource(name, checkout, given, from));
   const commit = chooseBase(checkout, sources, given);
   const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
   const known = new Map<string, Entry>();

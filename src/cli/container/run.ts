@@ -27,7 +27,7 @@ import { openFiles, showNamedFiles } from "./files.ts";
 import { adoptTerminal, host } from "./host.ts";
 import { undecidedLength, withHostPaths } from "./paths.ts";
 
-function needsContainer(name: string, values: OptionValues): boolean {
+export function needsContainer(name: string, values: OptionValues): boolean {
   // The demo and the App run on the host, so `doctor` looks at the host for them.
   if (name === "doctor" && (values["for"] ?? "run") !== "run") return false;
   if (process.env["QUORUM_IMAGE"]?.trim() || process.platform !== "linux") return true;

@@ -3,7 +3,6 @@ import { resolve } from "node:path";
 import { machineClock } from "../../adapters/clock.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import { shortSha } from "../../core/kernel.ts";
-import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { checkChange } from "../../features/check/engine/check.ts";
 import type { CheckedChange, CheckMeans } from "../../features/check/engine/context.ts";
@@ -22,10 +21,10 @@ import {
   runJudgment,
   sharedOptions,
   withCheckMeans,
+  type JudgmentCaller,
 } from "../judging.ts";
 import { probeOf, withoutProbe } from "../probe-file.ts";
 import { environment } from "../secrets.ts";
-import type { Spent } from "../spending.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, textOf, type OptionValues, type Verb } from "../verb.ts";
 
@@ -82,7 +81,7 @@ export const verb: Verb = {
     const { result, spent } = await runJudgment(
       terminal,
       (because): CheckResult => ({ ...emptyResult, verdict: "unjudged", because }),
-      (own, stop) => checkCheckout(values, own, stop),
+      (own, stop) => checkCheckout(values, { spent: own, stop }),
     );
     if (values["sarif"]) printJson(checkSarif(result));
     else if (values["json"]) printJson({ ...result, spent });
@@ -91,18 +90,16 @@ export const verb: Verb = {
   },
 };
 
-/** Throws Refusal. @param observed wraps the sandbox. */
+/** Throws Refusal. */
 export async function checkCheckout(
   values: OptionValues,
-  spent: Spent,
-  stop: AbortSignal,
-  observed?: (sandbox: Sandbox) => Sandbox,
+  caller: JudgmentCaller,
 ): Promise<CheckResult> {
   const kind = modelKindOf(values);
   const issue = askedFor(values, kind);
-  const givenProbe = await probeOf(values);
+  const givenProbe = await probeOf(values, caller.script);
   const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
-  const base = await findBase(checkout, textOf(values, "base"), environment(), stop);
+  const base = await findBase(checkout, textOf(values, "base"), environment(), caller.stop);
   const [{ name, commit }, isCommitOnly] = [base, values["committed"] === true];
   const side = isCommitOnly ? "HEAD" : "the working tree";
   printStep(`comparing ${side} with ${shortSha(commit)}${name === commit ? "" : ` (${name})`}`);
@@ -129,7 +126,7 @@ export async function checkCheckout(
     return { ...emptyResult, notes: [...notes, hint] };
   }
   const result = await withCheckMeans(
-    { who: "The check", checkout, config: change.settings, model: kind, spent, stop, observed },
+    { who: "The check", checkout, config: change.settings, model: kind, ...caller },
     (means) =>
       means.agent
         ? checkWithModel(change, means, values["fix"] ? checkout : null)

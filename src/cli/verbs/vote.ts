@@ -1,7 +1,6 @@
 // `quorum vote`: elects one of several patches for an issue, and shows the calls that decide.
 import { resolve } from "node:path";
 import { shortSha } from "../../core/kernel.ts";
-import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { holdVote } from "../../features/vote/engine/vote.ts";
 import {
@@ -23,11 +22,11 @@ import {
   runJudgment,
   sharedOptions,
   withCheckMeans,
+  type JudgmentCaller,
 } from "../judging.ts";
 import { host } from "../container/host.ts";
 import { issueOf } from "../issue-file.ts";
 import { probeOf, withoutProbe } from "../probe-file.ts";
-import type { Spent } from "../spending.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, operandsOf, textOf, type OptionValues, type Verb } from "../verb.ts";
 
@@ -49,6 +48,7 @@ export const verb: Verb = {
     },
     model,
     probe,
+    quick: { type: "boolean", help: "run only the probe, and name no winner" },
     test,
     project,
     budget,
@@ -60,8 +60,8 @@ export const verb: Verb = {
     "npm run quorum -- vote --repo ~/project --model none --json ~/worktrees/*",
 
   async run(values, terminal) {
-    const { result, spent } = await runJudgment(terminal, undecided, (own, signal) =>
-      voteInCheckout(operandsOf(values), values, { spent: own, signal }),
+    const { result, spent } = await runJudgment(terminal, undecided, (own, stop) =>
+      voteInCheckout(operandsOf(values), values, { spent: own, stop }),
     );
     if (values["json"]) printJson({ ...result, spent });
     else console.log(`\n${voteText(result)}`);
@@ -69,19 +69,60 @@ export const verb: Verb = {
   },
 };
 
-interface Voting {
-  readonly spent: Spent;
-  readonly signal: AbortSignal;
-  /** Wraps the sandbox. */
-  readonly observed?: (sandbox: Sandbox) => Sandbox;
-}
-
 /** Throws Refusal. */
 export async function voteInCheckout(
   names: readonly string[],
   values: OptionValues,
-  { spent, signal, observed }: Voting,
+  caller: JudgmentCaller,
 ): Promise<VoteResult> {
+  requireUsable(names, values);
+  const hasIssue = textOf(values, "issue") !== null;
+  const wanted = modelKindOf(values);
+  const issue = hasIssue ? issueOf(values) : { title: "", body: "" };
+  const givenProbe = await probeOf(values, caller.script);
+  const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
+  const { commit, base, notes, ...read } = await readCandidates(
+    checkout,
+    names,
+    textOf(values, "base"),
+    caller.folder,
+  );
+  const entrants = read.entrants.map((one) => {
+    if (!("tree" in one)) return one;
+    const folder = host?.operands[one.name] ?? resolve(callersFolder(), one.name);
+    return { ...one, tree: withoutProbe({ base, head: one.tree }, folder, givenProbe) };
+  });
+  if (!hasIssue && wanted === "openai" && !values["quick"])
+    notes.push("No model was asked, because --issue is missing.");
+  printStep(`comparing ${names.length} candidates on ${shortSha(commit)}`);
+  const changes = entrants.flatMap((one) => ("tree" in one ? changesBetween(base, one.tree) : []));
+  const poll = {
+    ...readTerms(checkout, values, { commit, tree: base }, changes),
+    issue,
+    entrants,
+    givenProbe,
+    isQuick: values["quick"] === true,
+    writtenBy: dayAfterOldCommit({ ...checkout, head: commit, dirty: false }, machineClock.now()),
+  };
+  const terms = {
+    checkout,
+    config: poll.settings,
+    model: hasIssue ? wanted : "none",
+    ...caller,
+  } as const;
+  const { result, commits } = await withCheckMeans({ ...terms, who: "The vote" }, (means) =>
+    holdVote(poll, means),
+  );
+  const start = entrants.find(({ name }) => name === result.offer?.on);
+  const offer =
+    result.offer && commits && start && "tree" in start
+      ? { ...result.offer, ...(await writeOffer(checkout, { commit, tree: base }, start, commits)) }
+      : null;
+  return { ...result, offer, notes: [...notes, ...result.notes] };
+}
+
+/** Throws Misuse. */
+function requireUsable(names: readonly string[], values: OptionValues): void {
   if (names.length < candidatesMin || names.length > candidatesMax) {
     throw new Misuse(
       `Name ${candidatesMin} to ${candidatesMax} candidates, not ${names.length}. ` +
@@ -94,46 +135,7 @@ export async function voteInCheckout(
   if (!hasIssue && textOf(values, "model") === "openai") {
     throw new Misuse("A model judges the candidates by their issue, so add --issue FILE.");
   }
-  const wanted = modelKindOf(values);
-  const issue = hasIssue ? issueOf(values) : { title: "", body: "" };
-  const givenProbe = await probeOf(values);
-  const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
-  const { commit, base, notes, ...read } = await readCandidates(
-    checkout,
-    names,
-    textOf(values, "base"),
-  );
-  const entrants = read.entrants.map((one) => {
-    if (!("tree" in one)) return one;
-    const folder = host?.operands[one.name] ?? resolve(callersFolder(), one.name);
-    return { ...one, tree: withoutProbe({ base, head: one.tree }, folder, givenProbe) };
-  });
-  if (!hasIssue && wanted === "openai")
-    notes.push("No model was asked, because --issue is missing.");
-  printStep(`comparing ${names.length} candidates on ${shortSha(commit)}`);
-  const changes = entrants.flatMap((one) => ("tree" in one ? changesBetween(base, one.tree) : []));
-  const poll = {
-    ...readTerms(checkout, values, { commit, tree: base }, changes),
-    issue,
-    entrants,
-    givenProbe,
-    writtenBy: dayAfterOldCommit({ ...checkout, head: commit, dirty: false }, machineClock.now()),
-  };
-  const terms = {
-    checkout,
-    config: poll.settings,
-    model: hasIssue ? wanted : "none",
-    spent,
-    stop: signal,
-    observed,
-  } as const;
-  const { result, commits } = await withCheckMeans({ ...terms, who: "The vote" }, (means) =>
-    holdVote(poll, means),
-  );
-  const start = entrants.find(({ name }) => name === result.offer?.on);
-  const offer =
-    result.offer && commits && start && "tree" in start
-      ? { ...result.offer, ...(await writeOffer(checkout, { commit, tree: base }, start, commits)) }
-      : null;
-  return { ...result, offer, notes: [...notes, ...result.notes] };
+  if (values["quick"] && (!values["probe"] || hasIssue)) {
+    throw new Misuse("--quick runs only your own calls: give --probe FILE, and no --issue.");
+  }
 }

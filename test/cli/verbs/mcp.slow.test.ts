@@ -81,6 +81,13 @@ describe.skipIf(!isolates)(`a caller's probe${needsBubblewrap}`, { timeout: 240_
     expect(text).toContain("name something missing\n  missing() → throws ReferenceError");
     expect(text).toContain("1 of 1 changed line was compared");
     expect(steps).toContain("running the probe");
+    expect(text).toContain("none was installed");
+
+    writeFileSync(join(path, "index.js"), sound);
+    expect((await call("probe", { script })).text).toContain("No regression in the probe's calls");
+    const lacking = await call("probe", { script: `${script}\nshow(() => import("absent"));` });
+    expect(lacking.text).toContain('initial({}) → "?"');
+    expect(lacking.text).not.toContain("none was installed");
   });
 
   it("may be a file in the checkout, as Windows writes it, and is then no change", async () => {
@@ -121,6 +128,8 @@ describe.skipIf(!isolates)(`a caller's probe${needsBubblewrap}`, { timeout: 240_
     const { text } = await call("vote", { candidates: [".", rival], script: rows });
     expect(text).toMatch(/initial\(\{\}\) +"\?" +✗ throws/u);
     expect(text).toContain(`Winner: ${rival}`);
+    const probed = await call("probe", { candidates: [".", "../rival"], script });
+    expect(probed.text).toMatch(/initial\(\{\}\) +"\?" +throws.*(?:"\?"|as today)\n[^]*No winner/u);
   });
 });
 

@@ -1,5 +1,5 @@
 // Checks a change: runs it beside its base, and says what is different for callers.
-import { probeDoesNotRun } from "../../../core/comparison/given-probe.ts";
+import { probeDoesNotRun, stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { callKey, openNewOptions } from "../../../core/comparison/pasteable-calls.ts";
 import { switchesOf } from "../../../core/config/settings.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
@@ -29,13 +29,14 @@ import { judgeGivenProbe, observeGivenProbe, type ObservedProbe } from "./given-
 import type { CheckRuling, Judge, Judged, SeenDifference } from "./observe.ts";
 import { repeatProbes } from "./probes.ts";
 import { comparePublicNames } from "./public-names.ts";
+import { findSuitesOnce, probeWithoutPackages } from "./quick-probe.ts";
 import {
   buildFindings,
   exemptNewOptions,
   failsNow,
   judgeByRule,
 } from "./regressions-and-causes.ts";
-import { findSuites, firstTestsOf, installChange } from "./suites.ts";
+import { firstTestsOf, installChange } from "./suites.ts";
 import { testChange, untested } from "./tests.ts";
 import { unvariedTests, varyTests } from "./varied-tests.ts";
 
@@ -57,8 +58,14 @@ export async function checkChange(
     return { ...start, notes: ["No code and no test has changed, so nothing was run."] };
   }
 
+  const bare = change.isQuick && !means.agent ? await probeWithoutPackages(change, means) : null;
+  if (bare)
+    return {
+      ...start,
+      ...(await judgeChange(bare.context, bare.suites, untested, { ...bare, judge })),
+    };
   means.onStep?.("installing and testing the base");
-  const suites = await findSuites(change, means);
+  const suites = await findSuitesOnce(change, means);
   const context = openCheckContext(change, means, suites);
   const day = packagesDayOf(context.base.terms.project.recipe);
   if (day)
@@ -100,7 +107,7 @@ async function judgeChange(
   const hasFault = context.settings.check?.failOnFaults && claims?.faults?.[0];
   const hasRegression =
     tested.broken.length > 0 || !!hasFault || findings[0]?.kind === "regression";
-  const hasTests = suites.head !== null && !suites.head.findings.test.isBuildOnly;
+  const hasTests = suites.head ? !suites.head.findings.test.isBuildOnly : suites.problem === null;
   const doubt =
     context.doubts.join(" ") || findDoubt(context, { comparedCalls, hasTests, unvaried, given });
   const first = context.hunks.find(({ path }) => context.head.tree.has(path)) ?? context.hunks[0];
@@ -126,7 +133,12 @@ async function judgeChange(
 
 async function compareCalls(context: CheckContext, given?: ObservedProbe, judge?: Judge) {
   const { base, description, issue = "", onStep } = context;
-  const { gone, reachable } = await comparePublicNames(context);
+  // A probe alone needs the public names only to judge a failure.
+  const needsNames =
+    !context.isProbeOnly || given?.seen.some((one) => stopsWorking(one.before, one.after));
+  const { gone, reachable } = needsNames
+    ? await comparePublicNames(context)
+    : { gone: [], reachable: null };
   // The change's tests show which new failures it intends.
   const needsTests = context.changes.tests.length > 0 && given?.seen.some(failsNow);
   const varied =

@@ -72,6 +72,8 @@ export interface CheckMeans {
   readonly syntax: Syntax;
   readonly setup?: SetupMeans;
   readonly agent: CheckAgent | null;
+  /** What an earlier probe of this process has found out. */
+  readonly knownSuites?: Map<string, Suites>;
   readonly onStep?: (step: string) => void;
   /** Hears what runs within a step. */
   readonly onWork?: (work: string) => void;

@@ -66,7 +66,8 @@ export async function observeGivenProbe(given: GivenProbe, context: CheckContext
     calls > 0 &&
     (harness === shellHarness ||
       harnessFor(context.head.tree, [path])?.language === harness.language);
-  return { calls, seen, rows, mayReach, failure: findProbeFailure([before, after], harness) };
+  const failure = findProbeFailure([before, after], harness);
+  return { calls, seen, rows, before, after, mayReach, failure };
 }
 
 interface Known {

@@ -11,6 +11,7 @@ import { voteByTests } from "./by-tests.ts";
 import { electAmong } from "./election.ts";
 import { givenProbeOf } from "./evidence.ts";
 import { sidesOf } from "./hearing.ts";
+import { probeCandidates } from "./only-probe.ts";
 import type { LeftOut, Poll } from "./poll.ts";
 
 /** Of those with the same code, one with the fewest red flags, then with tests, stands for all. */
@@ -24,6 +25,8 @@ function versionsOf(contenders: readonly Contender[]): readonly Contender[] {
 
 /** Throws OutsideError where the model or the sandbox fails. */
 export async function holdVote(poll: Poll, means: CheckMeans): Promise<HeldVote> {
+  if (poll.isQuick && poll.givenProbe)
+    return { result: await probeCandidates(poll, poll.givenProbe, means) };
   const { issue, entrants, ...terms } = poll;
   const admit = openAdmission({ ...terms, description: issueText(issue) }, entrants, means);
   const admitted: (Contender | LeftOut)[] = [];
