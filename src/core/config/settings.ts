@@ -290,14 +290,14 @@ export const configSchema = z.strictObject({
       reruns: z.int().min(0).max(3).optional(),
     })
     .prefault({}),
-  /** Whether a fault against the issue fails a check, as a regression does. */
-  check: z.strictObject({ failOnFaults: z.boolean().optional() }).optional(),
   pulls: z
     .strictObject({
       /** When the base branch is merged into a final pull request; absent: `always`. */
       update: z.enum(["always", "needed", "never"]).optional(),
       /** Whether every pull request that is not a draft gets `quorum/check`. */
       check: z.boolean().optional(),
+      /** Whether a fault against the issue fails a check, as a regression does. */
+      failOnFaults: z.boolean().optional(),
     })
     .optional(),
   merge: z

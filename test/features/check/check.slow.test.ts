@@ -311,7 +311,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     const { agent } = scripted({ "examination 1": [probe, claims.join("\n")] });
     const terms = {
       issue: "Greet all names.",
-      settings: { ...defaultConfig, check: { failOnFaults } },
+      settings: { ...defaultConfig, pulls: { failOnFaults } },
     };
     const result = await check(
       greeting,

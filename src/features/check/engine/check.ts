@@ -104,7 +104,7 @@ async function judgeChange(
   const { findings, comparedCalls, probes, unvaried, claims } = tested.breaksBuild
     ? { findings: [], comparedCalls: 0, probes: [], unvaried: null, claims: null }
     : await compareCalls(context, given, judge);
-  const hasFault = context.settings.check?.failOnFaults && claims?.faults?.[0];
+  const hasFault = context.settings.pulls?.failOnFaults && claims?.faults?.[0];
   const hasRegression =
     tested.broken.length > 0 || !!hasFault || findings[0]?.kind === "regression";
   const hasTests = suites.head ? !suites.head.findings.test.isBuildOnly : suites.problem === null;

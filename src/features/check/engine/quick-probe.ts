@@ -18,8 +18,7 @@ import { findSuites } from "./suites.ts";
 
 const noSuites: Suites = { base: null, head: null, problem: null };
 const lack = /cannot find|could not resolve|module named|ImportError|NotFoundError|ENOENT/iu;
-const bareNote =
-  "The probe imports no missing package, so none was installed, not even an optional one.";
+const bareNote = "The probe lacked no package, so none was installed, not even an optional one.";
 
 /** The same for changes that install and test alike. */
 function keyOf(change: CheckedChange): string {
