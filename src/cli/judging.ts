@@ -198,7 +198,11 @@ function openAgent(
   return {
     call(name) {
       const selected = selectModels(config, models);
-      const wanted = config.roles?.review ?? selected[modelOfConversation(name, selected.length)];
+      const { code, review } = config.roles ?? {};
+      const corrector = config.shortPrompts ? review : code;
+      const wanted =
+        (name.includes("vote") ? review : corrector) ??
+        selected[modelOfConversation(name, selected.length)];
       const draws = drawsFor(config, models, wanted, conversations++);
       const caller = { who, option: "--budget", model, draws, onStep: printStep, stop };
       return paidCall(caller, config.budget, spent);

@@ -51,8 +51,9 @@ export function drawFor(
 ): DrawnModel {
   const { started } = run;
   const nth = Number(/\d+$/.exec(conversation)?.[0] ?? 0);
-  // The agents of a setup or a check explore, like the author of the first brief.
-  const { role, n } = action.kind === "sample" ? action.task : ({ role: "brief", n: nth } as const);
+  // A setup agent explores, like the author of the first brief.
+  const named = conversation === "" ? "brief" : conversation.includes("vote") ? "vote" : "examine";
+  const { role, n } = action.kind === "sample" ? action.task : ({ role: named, n: nth } as const);
   const key = keyOf(action);
   // One conversation at a server that is down fails the whole action, so in the end all share one.
   const mustShare = action.kind !== "sample" && failuresOf(run, key) >= 2 * failuresPerModel;

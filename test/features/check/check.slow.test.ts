@@ -279,6 +279,16 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     expect(prompts.at(-1)?.user).not.toMatch(/is lost|Nobody needs/u);
   });
 
+  it("asks one more voter about a failure that only the last has seen", async () => {
+    const first = probing("show 'sh greet you'");
+    const { agent, prompts } = scripted({ "examination 1": [first], "vote 2": [probe] });
+    await check(greeting, program('echo "hi ${1?}"'), agent);
+    expect(prompts.at(-1)).toMatchObject({
+      about: { task: { n: 2 } },
+      user: expect.stringContaining("now: exits with code"),
+    });
+  });
+
   it("lets agents cite a varied call, and offers its correction with a test", async () => {
     const objection = 'fault: Empty text throws.\ncall: initial("")\nshould: as today';
     const correction = [

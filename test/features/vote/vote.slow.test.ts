@@ -134,6 +134,17 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect([winner, because]).toEqual([null, expect.stringContaining("No test and no call")]);
   });
 
+  it.runIf(isFull)("lets nobody win without a model by rewriting a test", async () => {
+    const up = { ...code("return Math.ceil(n);"), ...testOf("old", 2.4, 3) };
+    expect((await vote({ up, right })).standings).toEqual(["open", "open"]);
+  });
+
+  it.runIf(isFull)("names no winner that the voters refuse", async () => {
+    const replies = { "examination 1": [probe, "summary: Short."], "vote 1": [objection] };
+    const { winner, because } = await vote({ narrow, right }, scripted(replies).agent);
+    expect([winner, because]).toEqual([null, expect.stringContaining("Voters refuse")]);
+  });
+
   it("elects nobody without a model for agreement alone", async () => {
     const script = 'import { round } from "./index.js";\nshow(() => round(-1.5));';
     const result = await vote({ narrow, twin, right }, null, script);

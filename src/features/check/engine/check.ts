@@ -104,6 +104,8 @@ async function judgeChange(
   const { findings, comparedCalls, probes, unvaried, claims } = tested.breaksBuild
     ? { findings: [], comparedCalls: 0, probes: [], unvaried: null, claims: null }
     : await compareCalls(context, given, judge);
+  if (context.issue && !claims?.faults)
+    context.notes.push("No agent held the change against its issue.");
   const hasFault = context.settings.pulls?.failOnFaults && claims?.faults?.[0];
   const hasRegression =
     tested.broken.length > 0 || !!hasFault || findings[0]?.kind === "regression";
@@ -160,8 +162,14 @@ async function compareCalls(context: CheckContext, given?: ObservedProbe, judge?
   );
   const rest = judgeByRule(seen).filter((_, i) => !voted.some(({ about }) => about.includes(i)));
   const rulings = [...voted, ...rest];
+  const isFault = ({ kind, reason }: CheckRuling) =>
+    kind === "difference" && claims.faults?.some(({ says }) => says === reason);
   return {
-    findings: await buildFindings(seen, rulings, context),
+    findings: await buildFindings(
+      seen,
+      rulings.filter((one) => !isFault(one)),
+      context,
+    ),
     probes: probesBehind(seen, rulings, gone),
     unvaried: varied.lack,
     comparedCalls: observed.reduce((sum, { calls }) => sum + calls, probed),

@@ -2,7 +2,9 @@
 // build or a search for tests, and gets those only if it shows that it needs them.
 import { isShellScript } from "../../../core/comparison/harness.ts";
 import { digest } from "../../../core/kernel.ts";
+import { statedRecipe } from "../../../core/recipe/workflows.ts";
 import { textAt } from "../../../core/tree.ts";
+import { testCandidates } from "../../../core/verify/test-command-order.ts";
 import { withoutInstall } from "../../../engine/verification/sandbox.ts";
 import { supportAt } from "../../../languages/table.ts";
 import {
@@ -24,14 +26,15 @@ const bareNote = "The probe lacked no package, so none was installed, not even a
 function keyOf(change: CheckedChange): string {
   const { project, settings, head } = change;
   const manifests = sortChanges(change).manifests.map((path) => textAt(head, path));
-  return digest(JSON.stringify([project.base.head, project.folder, settings, manifests]));
+  const stated = [testCandidates(head, settings), statedRecipe(head, settings)];
+  return digest(JSON.stringify([project.base.head, project.folder, settings, manifests, stated]));
 }
 
 /** As `findSuites`, but a process that stays searches only once for its probes. */
 export async function findSuitesOnce(change: CheckedChange, means: CheckMeans): Promise<Suites> {
   const suites = means.knownSuites?.get(keyOf(change)) ?? (await findSuites(change, means));
   means.knownSuites?.clear();
-  if (suites.base) means.knownSuites?.set(keyOf(change), suites);
+  if (suites.base && suites.head) means.knownSuites?.set(keyOf(change), suites);
   return suites;
 }
 

@@ -37,12 +37,22 @@ export function claimText(claim: AnyClaim): string {
   return `${headingOf(claim)}: ${flat(claim.says, 400)}\n${body.replace(/^/gmu, "  ")}`;
 }
 
-/** Claims mostly share their set-up, so a terminal shows it once, before them. */
-export function claimsText(claims: readonly AnyClaim[], more: readonly string[] = []) {
-  const lines = [...new Set([...more, ...claims.flatMap(({ setup }) => setup)])];
+/**
+ * Calls mostly share their set-up, so a terminal shows that once. A name that two of them define
+ * in different ways stays with each.
+ */
+export function shareSetups(all: readonly { readonly setup: readonly string[] }[]) {
+  const lines = new Set(all.flatMap(({ setup }) => setup));
+  const byName = Map.groupBy(lines, (line) =>
+    line.replace(/^(?:const|let|var) | *[=(.[][^]*/gu, ""),
+  );
+  const shared = [...byName.values()].filter((same) => same.length === 1).flat();
   return {
-    setup: lines[0] ? `The calls rely on:\n${lines.join("\n").replace(/^/gmu, "  ")}` : "",
-    texts: claims.map((one) => claimText({ ...one, setup: [] })),
+    text: shared[0] ? `The calls rely on:\n${shared.join("\n").replace(/^/gmu, "  ")}` : "",
+    without: <Own extends (typeof all)[number]>(one: Own): Own => ({
+      ...one,
+      setup: one.setup.filter((line) => !shared.includes(line)),
+    }),
   };
 }
 
@@ -63,7 +73,8 @@ export function fixText(fix: Fix | undefined): string {
   return [
     "A branch has corrections, which passed the tests and a vote:",
     ...repairs.map((one) => `  - ${flat(one, 400)}`),
-    `To apply them: git -C ${folder} diff --binary ${branch}~ ${branch} | git apply`,
-    `To fetch them: git fetch ${folder} ${branch}:${branch}`,
+    `To apply them, in the top folder of your checkout:\n` +
+      `  git -C ${folder} diff --binary ${branch}~ ${branch} | git apply`,
+    `Or fetch them there:\n  git fetch ${folder} ${branch}:${branch}`,
   ].join("\n");
 }

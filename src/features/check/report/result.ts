@@ -16,7 +16,7 @@ import {
 import { many } from "../../../core/report/numbers.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
-import { claimMarkdown, claimsText, claimText, fixText } from "./claims.ts";
+import { claimMarkdown, claimText, fixText, shareSetups } from "./claims.ts";
 import {
   needsAttention,
   type CheckFinding,
@@ -192,7 +192,9 @@ export function checkText(result: CheckResult): string {
     (trace) => `${crashHeading}\n${trace.replace(/^/gmu, "  ")}`,
   );
   const probe = [...probedText(result), probeFailureText(result.probeFailure)];
-  const { setup, texts } = claimsText([...(result.faults ?? []), ...(result.decisions ?? [])]);
+  const claims = [...(result.faults ?? []), ...(result.decisions ?? [])];
+  const { text: setup, without } = shareSetups(claims);
+  const texts = claims.map(without).map(claimText);
   const end = [remarks, fixText(result.fix), verdictText(result)];
   const parts = [...open, setup, ...texts, ...probe, ...crashes, ...end];
   return visible(redactShapes(paragraphs(parts)));

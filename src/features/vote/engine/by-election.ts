@@ -9,6 +9,7 @@ import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
 import { allRefused, type HeldVote, type VoteResult } from "../model/result.ts";
 import { noWorseThan, standingsOf, type Row } from "../model/standings.ts";
 import { notesOn, type Contender, type Field } from "./admit.ts";
+import { runOwnTests } from "./correction.ts";
 import { fixOf, type Elected } from "./election.ts";
 import { brokenRows, resultsBy } from "./evidence.ts";
 import { showDecisions } from "./hearing.ts";
@@ -25,38 +26,62 @@ export async function resultOfElection(field: Field, elected: Elected): Promise<
   const versions = field.versions.map((one) =>
     one.solution.key === key ? taken : (tries.find(one.context.head.tree) ?? one),
   );
-  const isExcused = (name: string): boolean => isOutdated(name, won.outdated ?? []);
+  const isExcused = (name: string): boolean =>
+    !hasLostVote(won) && isOutdated(name, won.outdated ?? []);
   const rows = [...(await claimRows(versions, elected)), ...brokenRows(versions, isExcused)];
   const breaks = ({ broken }: Contender) => broken.some(({ name }) => !isExcused(name));
   const isUnsolved = first.stated?.["unsolved"] && first.examination?.faults[0];
   const isRefused = !!isUnsolved || versions.every(breaks);
-  const winner = isRefused || breaks(taken) ? null : taken.name;
+  const doubt = breaks(taken)
+    ? "The best candidate breaks an existing test."
+    : doubtOn(elected, rows);
+  const winner = isRefused || doubt ? null : taken.name;
   const keys = versions.map(({ solution }) => solution.key);
   const count = isRefused
     ? { leaders: [], sound: [] }
     : { leaders: [key], sound: noWorseThan(key, keys, rows) };
-  const { decisions = [], remote = [] } = won.examined ?? {};
+  const { decisions = [] } = won.examined ?? {};
   const disputed = decisions.find(({ isDisputed }) => isDisputed)?.call;
   const fix = fixOf(elected);
   const result: VoteResult = {
     verdict: winner ? "elected" : isRefused ? "refused" : "undecided",
-    because: winner ? null : isRefused ? allRefused : "The best candidate breaks an existing test.",
+    because: winner ? null : isRefused ? allRefused : doubt,
     question: disputed ? `What should \`${disputed.input}\` give?` : null,
     ...standingsOf(field.columns, rows, { winner, ...count }),
     ...(first.summary && { why: withNames(first.summary, versions) }),
     decisions: await showDecisions(fix || isSameCode ? decisions : [], hearing),
     evidence: { tests: taken.passed.size, isJudged: true },
     offer: fix && { on: taken.name, repairs: fix.repairs, testsOf: [], diff: fix.diff },
-    notes: [
-      ...(hasLostVote(won) ? [`No correction of ${taken.name} won the vote.`] : []),
-      ...won.objections.map((one) => `A voter objects: ${one}`),
-      ...remote.map((one) => `A remote fault stays: ${claimLine(one)}`),
-      ...(won.outdated ? [`The issue outdates these tests: ${shortList(won.outdated)}.`] : []),
-      ...(first.examination?.isUncompared ? ["The model ran no call on the candidates."] : []),
-      ...versions.flatMap(notesOn),
-    ],
+    notes: [...(await notesOnElection(elected)), ...versions.flatMap(notesOn)],
   };
   return { result, ...(fix && { commits: fix.commits }) };
+}
+
+/** Why the candidate that the examiner took is not named as the winner. */
+function doubtOn({ won, first, taken }: Elected, rows: readonly Row[]): string | null {
+  if (first.stated?.["unsolved"]) return "The examiner says that no candidate solves the issue.";
+  const objected = hasLostVote(won) ? (won.examined?.dismissed ?? []) : [];
+  const isShown = rows.some(
+    ({ call, results }) =>
+      results.get(taken.solution.key)?.isWrong && objected.some((one) => one.call?.input === call),
+  );
+  return isShown ? "Voters refuse the best candidate, and no correction won." : null;
+}
+
+async function notesOnElection({ won, first, taken }: Elected): Promise<readonly string[]> {
+  const { name, context, code } = taken;
+  const failed = context.changes.tests[0] ? await runOwnTests(taken, code) : [];
+  const outdated = hasLostVote(won) ? undefined : won.outdated;
+  return [
+    ...(failed[0]
+      ? [`${name} fails tests of its own: ${shortList(failed.map((one) => one.name))}.`]
+      : []),
+    ...(hasLostVote(won) ? [`No correction of ${name} won the vote.`] : []),
+    ...won.objections.map((one) => `A voter objects: ${one}`),
+    ...(won.examined?.remote ?? []).map((one) => `A remote fault stays: ${claimLine(one)}`),
+    ...(outdated ? [`The issue outdates these tests: ${shortList(outdated)}.`] : []),
+    ...(first.examination?.isUncompared ? ["The model ran no call on the candidates."] : []),
+  ];
 }
 
 const withNames = (text: string, versions: readonly Contender[]): string =>

@@ -103,7 +103,7 @@ export function openCorrection(
     const { account, rest: text } = readAccount(rest, ["summary"]);
     said.summary = account.summary ?? said.summary;
     said.outdated = [...new Set([...said.outdated, ...names])];
-    said.isUnsolved ||= unsolvedLine.test(body);
+    said.isUnsolved = unsolvedLine.test(body) || (said.isUnsolved && !account.summary);
     if (mode === "anew") draft.clear();
     const unapplied = /^\s*@@\s/mu.test(text) ? draft.applyText(text) : null;
     if (unapplied) return refuse(unapplied);

@@ -28,6 +28,7 @@ import type { Hearing } from "../../../engine/agents/hearing.ts";
 import type { KnownRow } from "../../../engine/agents/prober.ts";
 import { failuresText } from "../../../engine/agents/test-runs-in-tries.ts";
 import { voterAssignment } from "../../../engine/agents/voter.ts";
+import { OutsideError } from "../../../engine/ports.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { askCorrection } from "../prompts.ts";
 import type { Admit, Contender } from "./admit.ts";
@@ -69,7 +70,7 @@ export async function electAmong({ versions, admit, found }: Electing) {
     const tree = wholeTreeOf(hearing.tree, version);
     const start = versions.find(({ context: own }) => !own.trustsManifests) ?? versions[0];
     const own = tries.find(tree) ?? (await tries.widely(tree, start));
-    assert("solution" in own, "an examined patch was admitted");
+    if (!("solution" in own)) throw new OutsideError(own.because, { outcome: "none" });
     return own;
   }
   async function answer(task: Task): Promise<Answer> {

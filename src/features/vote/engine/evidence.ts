@@ -189,7 +189,7 @@ export function brokenRows(
 }
 
 /** Tests that do not load probably use a name from their author's code, and have no row. */
-export function broughtRows(versions: readonly Contender[], { runs, today }: SharedSuite) {
+export function broughtRows(versions: readonly Contender[], { author, runs, today }: SharedSuite) {
   const names = new Set([...runs.values()].flatMap(({ failed }) => failed.map(({ name }) => name)));
   names.delete(allCases);
   return [...names].map((name): Row => {
@@ -202,6 +202,7 @@ export function broughtRows(versions: readonly Contender[], { runs, today }: Sha
       return text ? { text, isWrong: false } : null;
     });
     const call = `the new test "${name}"`;
-    return { test: "brought", setup: [], call, today: endIn(today) || "?", results };
+    const isRewritten = author.broken.some((one) => one.name === name);
+    return { test: "brought", isRewritten, setup: [], call, today: endIn(today) || "?", results };
   });
 }

@@ -11,6 +11,8 @@ export interface Row extends Omit<VoteRow, "results"> {
   readonly results: ReadonlyMap<string, VoteRow["results"][number]>;
   /** Present for a test. One that a candidate brought may be wrong itself. */
   readonly test?: "existing" | "brought";
+  /** It replaces an existing test that its author breaks. Only the issue can say which is right. */
+  readonly isRewritten?: boolean;
 }
 
 export type Column =
@@ -32,10 +34,11 @@ function reasonOf(row: Row, key: string): string {
 /** Those that no test or crash proves wrong, and of them those that no rival's tests put behind. */
 export function findLeaders(keys: readonly string[], rows: readonly Row[]) {
   const sound = keys.filter((key) => !rows.some((row) => isWrongIn(row, key)));
-  const failed = (key: string) => rows.filter((row) => failsIn(row, key));
+  const failed = (key: string) => rows.filter((row) => failsIn(row, key) && !row.isRewritten);
   // Anybody can add tests that a rival fails, so their number says nothing.
   const failsMore = (a: string, b: string): boolean =>
-    failed(a).length > failed(b).length && failed(b).every((row) => failsIn(row, a));
+    failed(a).some((row) => row.results.get(b)?.text === "passes") &&
+    failed(b).every((row) => failsIn(row, a));
   return { sound, leaders: sound.filter((a) => !sound.some((b) => failsMore(a, b))) };
 }
 

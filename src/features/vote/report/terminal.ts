@@ -4,7 +4,7 @@ import { exact, flat, visible } from "../../../core/report/markdown.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { shellWord } from "../../../languages/manifests.ts";
-import { claimsText } from "../../check/report/claims.ts";
+import { claimText, shareSetups } from "../../check/report/claims.ts";
 import type { Offer, RankedCandidate, VoteResult } from "../model/result.ts";
 import { evidenceWords, faultWords, offerWords, standingOf, tableOf } from "./words.ts";
 
@@ -67,15 +67,12 @@ export function voteText(result: VoteResult): string {
     winner === null
       ? `No winner. ${flat(because ?? "", 1500)}`
       : `Winner: ${flat(winner)}${faultWords(result)}`;
-  const { setup, texts } = claimsText(
-    decisions,
-    result.rows.flatMap((row) => row.setup),
-  );
+  const { text: setup, without } = shareSetups([...decisions, ...result.rows]);
   const parts = [
     probeFailureText(result.probeFailure),
     setup,
-    ...texts,
-    tableText({ ...result, rows: result.rows.map((row) => ({ ...row, setup: [] })) }),
+    ...decisions.map(without).map(claimText),
+    tableText({ ...result, rows: result.rows.map(without) }),
     result.candidates.map(standingText).join("\n"),
     [evidenceWords(result), ...result.notes.map((note) => flat(note, 1000))].join("\n").trim(),
     offerText(result.offer),

@@ -1,0 +1,16 @@
+// Which candidates tests put behind, in a vote without a model.
+import { expect, it } from "vitest";
+import { findLeaders, type Row } from "../../../src/features/vote/model/standings.ts";
+
+function rowOf(ends: Readonly<Record<string, string>>): Row {
+  const results = Object.entries(ends).map(
+    ([key, text]) => [key, { text, isWrong: false }] as const,
+  );
+  return { test: "brought", setup: [], call: "", today: "fails", results: new Map(results) };
+}
+
+it("counts it as no pass if a rival's tests do not load", () => {
+  const rows = [rowOf({ a: "passes", b: "fails" }), rowOf({ a: "fails", b: "passes" })];
+  expect(findLeaders(["a", "b", "c"], rows).leaders).toEqual(["a", "b", "c"]);
+  expect(findLeaders(["a", "b", "c"], rows.slice(1)).leaders).toEqual(["b", "c"]);
+});
