@@ -49,11 +49,11 @@ vote: >-
 terms: >-
   A fault is a call whose result contradicts a sentence of the issue, breaks what works today, or
   crashes on real input. So is new code that ignores an existing setting which should govern it, or
-  that fails its purpose because it reuses a flawed helper. A fault is remote if no real user would
-  meet it within a year: it is listed, unless the first examiner can correct it in a line or two. A
-  flaw that shows today in just the same way is no fault, unless it breaks a promise of the issue.
-  Neither is a point on which the issue allows two readings. What a maintainer decided wins over the
-  issue.
+  that fails its purpose because it reuses a flawed helper, and so is a complaint of the issue that
+  still holds at default settings. A fault is remote if no real user would meet it within a year: it
+  is listed, unless the first examiner can correct it in a line or two. A flaw that shows today in
+  just the same way is no fault, unless it breaks a promise of the issue. Neither is a point on
+  which the issue allows two readings. What a maintainer decided wins over the issue.
 
 decisions: >-
   A decision is a point on which the issue allows two results that callers could tell apart, and on

@@ -119,7 +119,7 @@ export async function trySuite(
     tryTests(running, unit, code.edits, tests.edits),
     tryNewTests(tests, running, true),
   ]);
-  const suite = today.answer.kind === "tests" ? today.answer : null;
+  const suite = today.answer.kind === "tests" ? withCasesOfData(today.answer, own) : null;
   const answer = suite ? { ...code, suite } : code;
   const refuse = (problem: string, offer?: string, fail = failTry) =>
     fail(answer, feedback ? `${feedback.problem}\n${problem}` : problem, offer);
@@ -134,6 +134,19 @@ export async function trySuite(
   }
   const owed = missingCitationText(run, unit, tests);
   return owed ? refuse(owed, "If this unit cannot show them") : { ...usual, answer };
+}
+
+/**
+ * A runner may make a case of each folder of data for which there is code, as for a new rule of a
+ * linter. Such a case is absent today, and that counts as failing.
+ */
+function withCasesOfData(suite: Suite, withCode: TriedTests): Suite {
+  if (suite.red || suite.cases.length > 0) return suite;
+  const names = suite.edits.flatMap(({ kind, path }) =>
+    kind === "create" ? [stemOf(path), path.split("/").at(-2)] : [],
+  );
+  const cases = withCode.fresh.filter((one) => names.includes(one.split(/ > |\//u).at(-1)));
+  return cases.length > 0 ? { ...suite, red: true, cases, redCases: cases.length } : suite;
 }
 
 /** An author's files also hold other people's tests, so each failure says whose it is. */

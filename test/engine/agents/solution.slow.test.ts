@@ -171,6 +171,15 @@ describe.skipIf(!isolates)("the try of code and tests", () => {
     expect(answer).toMatchObject({ kind: "code", suite: { red: false, cases: [] } });
   });
 
+  it("counts a case that the runner makes of new data, once there is code for it", async () => {
+    const data = `@@ test/fixtures/halves.txt new\n${fenced("-3")}`;
+    const made = append(`if (round(-0.5) === -1) ${testCase("halves", -2.5, -3)}`);
+    expect(await ask(place, solving, swap(right) + data + made)).toMatchObject({
+      answer: { suite: { red: true, cases: ["halves"] } },
+      told: [],
+    });
+  });
+
   it("takes no new file of tests that the runner does not collect", async () => {
     const unrun = `@@ test/deep/more.test.mjs new\n${fenced(testCase("x", -2.5, -3))}`;
     const { answer } = await ask(place, solving, swap(right) + unrun, asItIs);
