@@ -254,7 +254,14 @@ function rulingsOf(
     seen.forEach((one, i) => which(one) && left.delete(i));
   const ruleOn = (claim: Claim, kind: CheckRuling["kind"]): readonly CheckRuling[] => {
     const index = differenceOf(claim, sitting);
-    return left.delete(index) ? [{ kind, about: [index], reason: claim.says }] : [];
+    const own = seen[index];
+    if (!own || !left.delete(index)) return [];
+    // Calls that now fail with the same error are one finding.
+    const gathers = kind === "regression" && failsNow(own);
+    const alike = [...left].filter(
+      (i) => gathers && seen[i]?.after === own.after && left.delete(i),
+    );
+    return [{ kind, about: [index, ...alike], reason: claim.says }];
   };
   if (outcome === "blocked") leaveToRules(({ byRule }) => byRule?.kind === "regression");
   // An objection that did not prevail is still shown to people.
