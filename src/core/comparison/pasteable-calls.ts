@@ -73,7 +73,7 @@ function namesDefinedBy(code: string): readonly string[] {
 
 /** A function's parameters hide the script's variables of the same name. */
 function freeNamesIn(statement: string): readonly string[] {
-  const head = /^(?:async )?(?:function|def|func|fn) \w+\((.*)\)|^[^=]*= *\((.*?)\) *=>/u;
+  const head = /^(?:async )?(?:function|def|func|fn) \w+\((.*?)\)|^[^=]*= *\((.*?)\) *=>/u;
   const [, declared, arrow] = head.exec(statement) ?? [];
   const parameters = namesIn((declared ?? arrow ?? "").replace(/=[^,]*/gu, ""));
   return namesIn(statement).filter((name) => !parameters.includes(name));

@@ -158,3 +158,8 @@ it.each([
   const diff = ' use(planned);\n+use(limit, wordMatch, total, "--every-word"); // planned';
   expect(openNewOptions(base, description, diff)(call)).toBe(option);
 });
+
+it("shows the helper that a function of one line calls", () => {
+  const helpers = ["def run(s): return [s]", "def first(s): return run(s)[0]"];
+  expect(setupFor("first(1)", `${helpers.join("\n")}\nshow(lambda: first(1))`)).toEqual(helpers);
+});
