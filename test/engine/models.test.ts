@@ -190,11 +190,13 @@ describe("a draw", () => {
       outcome: "none",
     } as const;
     const down: Event = { ...failure, retryAfterMs: null, lasting: false, model: 1 };
-    const ballots = (failures: number) => {
+    const agents = (failures: number) => {
       const failed = fold(startedWith(terms), ...Array.from({ length: failures }, () => down));
-      return [1, 2].map((n) => drawFor(failed, { kind: "checkPull" }, names, `ballot ${n}`).model);
+      return ["vote 1", "examination 1"].map(
+        (n) => drawFor(failed, { kind: "checkPull" }, names, n).model,
+      );
     };
-    expect([0, 2, 4, 6].map((failures) => ballots(failures).join())).toEqual([
+    expect([0, 2, 4, 6].map((failures) => agents(failures).join())).toEqual([
       "1,0",
       "0,1",
       "0,0",

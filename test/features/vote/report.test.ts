@@ -38,18 +38,18 @@ const result: VoteResult = {
 
 it("shows where long results differ, keeps their spaces", () => {
   expect(voteText(result)).toMatchInlineSnapshot(`
-    "The calls rely on:
-      const cart = new Cart();
-      cart.add(1);
-
-    [1] render(cart)
+    "[1] const cart = new Cart();
+        cart.add(1);
+        render(cart)
           today, a: "<html><body><table class='prices'><td></table></body></html>"
           b: "<html><body><table class='prices'><th></table></body></html>"
+    [2] (after the set-up of [1])
+        cart.size
 
                       today                             a           b
     pad("a")          "a"                               "a "        "a  "
     [1] render(cart)  …ices'><td></table></body></htm…  ✗ as today  …ices'><th></table></body></htm…
-    cart.size         0                                 ?           1
+    [2] cart.size     0                                 ?           1
 
     a is refused:
       pad('a  b') is wrong
