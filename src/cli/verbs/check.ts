@@ -149,7 +149,12 @@ function askedFor(values: OptionValues, kind: "none" | "openai"): string | undef
 /** Only this loads the election. @param fixed the checkout for which a fix is wanted. */
 async function checkWithModel(change: CheckedChange, means: CheckMeans, fixed: Checkout | null) {
   const { examineChange } = await import("../../features/vote/engine/examine-change.ts");
-  const { commits, ...result } = await examineChange(change, means, fixed !== null);
+  let findings = "";
+  const keep = (result: CheckResult) => void (findings = checkText(result));
+  const examined = examineChange(change, means, fixed !== null, keep);
+  // Whoever interrupts the fix has paid for the check.
+  examined.catch(() => findings && console.error(`\n${findings}\n`));
+  const { commits, ...result } = await examined;
   if (!fixed || !commits || !result.fix) return result;
   const start = { name: "the work that was not committed", tree: change.head };
   const place = await writeOffer(fixed, { commit: fixed.head }, start, commits, "fix");

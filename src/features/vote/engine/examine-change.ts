@@ -14,11 +14,15 @@ import { judgeByVotes } from "./judge-change.ts";
 
 type Found = Awaited<ReturnType<typeof judgeByVotes>>["found"];
 
-/** Throws OutsideError where the model or the sandbox fails. A failed fix costs no result. */
+/**
+ * Throws OutsideError where the model or the sandbox fails. A failed fix costs no result.
+ * @param onChecked hears the result before a fix is begun.
+ */
 export async function examineChange(
   change: CheckedChange,
   means: CheckMeans,
   mayFix = false,
+  onChecked?: (result: CheckResult) => void,
 ): Promise<CheckResult & Pick<HeldVote, "commits">> {
   let found: Found = { objections: [], known: [] };
   const judge: Judge = async (context, known) => {
@@ -29,6 +33,7 @@ export async function examineChange(
   const { agent } = means;
   const result = await checkChange(change, means, agent ? judge : undefined);
   if (!mayFix || !agent) return result;
+  onChecked?.(result);
   const fixer = { ...agent, call: (name: string) => agent.call(`fix: ${name}`) };
   const fixed =
     found.objections.length + result.brokenTests.length === 0
