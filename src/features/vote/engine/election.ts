@@ -139,7 +139,7 @@ export function fixOf({ won, taken, last }: Elected) {
   if (edits.length === 0 || hasLostVote(won)) return null;
   const mended = taken.broken.filter(({ name }) => !last.broken.some((one) => one.name === name));
   const repairs = [
-    ...(won.examined?.faults ?? []).map(({ says }) => redactShapes(says)),
+    ...new Set(won.examined?.faults.map(({ says }) => redactShapes(says))),
     ...(mended[0] ? [`Tests failed: ${shortList(mended.map(({ name }) => name))}.`] : []),
   ];
   const title = repairs[0] ? "Correct the faults that Quorum found" : "Add the examiner's changes";
