@@ -10,11 +10,12 @@ import { supportAt } from "../../../languages/table.ts";
 import {
   openCheckContext,
   sortChanges,
+  type CheckContext,
   type CheckedChange,
   type CheckMeans,
   type Suites,
 } from "./context.ts";
-import { observeGivenProbe } from "./given-probe.ts";
+import { observeGivenProbe, type ObservedProbe } from "./given-probe.ts";
 import { failsNow } from "./regressions-and-causes.ts";
 import { findSuites } from "./suites.ts";
 
@@ -39,7 +40,10 @@ export async function findSuitesOnce(change: CheckedChange, means: CheckMeans): 
 }
 
 /** @returns null if the plain way has to decide, or is ready anyway. */
-export async function probeWithoutPackages(change: CheckedChange, means: CheckMeans) {
+export async function probeWithoutPackages(
+  change: CheckedChange,
+  means: CheckMeans,
+): Promise<{ context: CheckContext; suites: Suites; given: ObservedProbe } | null> {
   const { givenProbe, project, settings } = change;
   const { manifests, source, tests } = sortChanges(change);
   const isInterpreted = source.length > 0 && source.every(({ path }) => supportAt(path)?.variation);

@@ -51,7 +51,10 @@ const remembering = memoizeWeakly((sandbox: CheckContext["base"]["sandbox"]): ty
 });
 
 /** Today's code and the patch without its tests, as probes see them. */
-export const sidesOf = ({ context: { base, head }, code }: Heard) => ({
+export const sidesOf = ({
+  context: { base, head },
+  code,
+}: Heard): Pick<CheckContext, "base" | "head"> => ({
   base: { ...base, sandbox: remembering(base.sandbox) },
   head: { ...head, tree: code, sandbox: remembering(head.sandbox) },
 });
