@@ -26,11 +26,14 @@ export const briefedPlan = ({ plan, amendments }: Run): Plan => ({
 export function reviewer(around: Around, chance: Random): (runs: readonly Run[]) => boolean {
   const { github, time } = around;
   let [movesBase, closes] = [chance.chance(0.6), chance.chance(0.2)];
-  const isReady = ({ branch, approvedBy }: Pull): boolean => {
+  const isReady = ({ branch, approvedBy }: Pull, runs: readonly Run[]): boolean => {
     const [head, base] = [standsAt(github, branch), standsAt(github, "main")];
     const hasBase = head !== null && ancestry(github, head).some(({ sha }) => sha === base);
-    // Quorum does not update what is approved.
-    const isCurrent = hasBase || approvedBy.length > 0;
+    // Quorum does not update what is approved, and tries each head of the base only once.
+    const isTried = runs.some(
+      (run) => run.branch.head === head && run.review?.updates?.base === base,
+    );
+    const isCurrent = hasBase || isTried || approvedBy.length > 0;
     return isCurrent && head !== null && github.ci.get(head)?.green === true;
   };
   return (runs) => {
@@ -39,7 +42,8 @@ export function reviewer(around: Around, chance: Random): (runs: readonly Run[])
       ({ number, state }) => state === "open" && open.some((run) => isAsked(run, number)),
     );
     const [first] = pulls;
-    if (!first || pulls.length < open.length || !pulls.every(isReady)) return false;
+    if (!first || pulls.length < open.length || !pulls.every((one) => isReady(one, open)))
+      return false;
     if (movesBase) {
       movesBase = false;
       around.count("base moved");

@@ -35,6 +35,8 @@ it("meets every kind of fault and breaks no promise", async () => {
   const seeds = Array.from({ length: 200 }, (_, i) => i + 1).filter(
     (seed) => isFull || seed <= 25 || seed === 151 || seed === 196,
   );
+  // A job loses its journal before a reaction, and dies after it has stopped a child run.
+  seeds.push(294, 1922);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));

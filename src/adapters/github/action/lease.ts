@@ -8,6 +8,7 @@ import { redact } from "../../../engine/secrets.ts";
 import { dayOf, memoryDays, type DayStore } from "../../../engine/stores.ts";
 import { wait } from "../api/rate-limit.ts";
 import type { BotIdentity } from "../repository/comments.ts";
+import { leftToNextJob } from "../trigger/reply.ts";
 import { redeliveryReachMs } from "../webhook/redeliver.ts";
 import type { FeedCursor } from "./carry-out-commands.ts";
 import {
@@ -98,6 +99,7 @@ function openLease(parts: Parts): Lease {
 const notHeldError = (): OutsideError =>
   new OutsideError("This job no longer holds the journal. The next job continues.", {
     outcome: "none",
+    cause: leftToNextJob,
   });
 
 /** One save at a time; all who ask during a save share the next one. */

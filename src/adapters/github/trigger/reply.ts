@@ -50,7 +50,10 @@ export async function postReply(
   return true;
 }
 
-/** Never rejects, and is not retried: nothing depends on a reaction, and the log has each write. */
+/** The cause of an error after which the next job of the Action writes what this one may not. */
+export const leftToNextJob = "left to the next job";
+
+/** Is not retried if GitHub fails: nothing depends on a reaction, and the log has each write. */
 export async function addReaction(
   context: ReplyContext,
   on: IssueAddress,
@@ -64,7 +67,9 @@ export async function addReaction(
   await context
     .threads(repository)
     .react(to, reaction)
-    .catch(() => undefined);
+    .catch((error: unknown) => {
+      if (error instanceof Error && error.cause === leftToNextJob) throw error;
+    });
 }
 
 /** In an answer, it says that a command was not carried out. */

@@ -50,7 +50,10 @@ export function recordChildView(
   const { view, at, delivered = [] } = event;
   const outbox = child.outbox?.filter(({ key }) => !delivered.includes(key));
   const seenAt = outbox?.length ? 0 : at;
-  const after = { ...state, child: { ...child, view, seenAt, ...(outbox && { outbox }) } };
+  // A crash may have come between the order to stop and its record.
+  const isHeld = /^stopped by \S+: the run of #\d+, which it is a part of/u.test(view.because);
+  const told = child.told ?? (isHeld ? "stopped" : null);
+  const after = { ...state, child: { ...child, view, seenAt, told, ...(outbox && { outbox }) } };
   if (view.standing === "failed") {
     return giveUpChild(after, `its child run in #${child.issue} is over: ${view.because}`);
   }
