@@ -68,7 +68,9 @@ export async function addReaction(
     .threads(repository)
     .react(to, reaction)
     .catch((error: unknown) => {
-      if (error instanceof Error && error.cause === leftToNextJob) throw error;
+      // It is the only answer to a command that took effect.
+      const isOwed = reaction === "+1";
+      if (isOwed && error instanceof Error && error.cause === leftToNextJob) throw error;
     });
 }
 
