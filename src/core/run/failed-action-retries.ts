@@ -42,6 +42,9 @@ export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
     return withUnitAndStatus(after, event.unit, (s) => haltUnit(s, because, budget));
   }
   if (modelsDown !== null) return markStatusStale({ ...after, modelsDown });
+  // A request that was under way when access was lost is refused too, in words that hide the cause.
+  const isExplained = run.phase.kind === "blocked" && run.retries.has(accessKey);
+  if (lasting && isExplained && event.key !== accessKey) return after;
   if (lasting) return blockRun(after, because, budget);
   // A pull request may wait for weeks, and outlasts an outage without a person.
   if (event.key === "pollFinal") return after;

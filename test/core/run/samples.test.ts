@@ -58,3 +58,11 @@ it.each([
   const later: Event = JSON.parse(JSON.stringify({ ...event, format: journalFormat + 1 }));
   expect(() => evolve(run, later)).toThrow("a newer version wrote it, in format 4");
 });
+
+it("keeps the loss of access as the cause, when a request that was under way is refused", () => {
+  const refusals = [
+    { key: "access", because: "the app was removed" },
+    { key: "publish", because: "the app lacks a permission" },
+  ].map((one): Event => ({ kind: "faltered", ...failure, outcome: "none", ...one }));
+  expect(refusals.reduce(evolve, begun).phase).toMatchObject({ cause: "the app was removed" });
+});
