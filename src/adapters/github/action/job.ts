@@ -216,9 +216,9 @@ function assembleJob(parts: JobParts, session: JobSession) {
 const withSaveFirst = (threads: Threads, lease: JobSession["lease"]): Threads => ({
   ...threads,
   async react(subject, reaction) {
-    // A job's status comment comes as soon as a reaction to the label would.
-    if (subject.kind === "issue") return;
-    if (reaction !== "eyes") await lease.flush();
+    // A job's answer comes as soon as a sign that it has read the label or command would.
+    if (reaction === "eyes") return;
+    await lease.flush();
     await threads.react(subject, reaction);
   },
   writeInThread: (reply) => lease.flush().then(() => threads.writeInThread(reply)),

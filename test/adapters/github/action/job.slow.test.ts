@@ -151,7 +151,7 @@ it("stops spending within 10 s of `/quorum stop`", async () => {
   expect(await job.ended()).toBe("idle");
   expect(s.calls).toHaveLength(calls);
   expect(await s.job()).toBe("idle");
-  expect(await s.reactions(`issues/comments/${stop}`)).toEqual(["eyes", "+1"]);
+  expect(await s.reactions(`issues/comments/${stop}`)).toEqual(["+1"]);
 });
 
 it("starts no model call while it cannot read new comments", async () => {

@@ -13,7 +13,7 @@ it("carries out mentions and commands on a pull request and in a review thread",
   await s.admin.comment(name, "ann", issue, "Fine.\n@quorum approve.");
   await s.job(schedule);
   expect(await s.reactions(`issues/${issue}`)).toEqual([]);
-  expect(await s.reactions(`issues/comments/${asked}`)).toEqual(["eyes"]);
+  expect(await s.reactions(`issues/comments/${asked}`)).toEqual([]);
 
   const pull = (await s.pulls())[0]?.number ?? 0;
   const stop = await s.admin.comment(name, "ann", pull, "/QUORUM stop");
@@ -25,7 +25,7 @@ it("carries out mentions and commands on a pull request and in a review thread",
   for (let n = 0; n < 2; n += 1) expect(await s.job(schedule)).toBe("idle");
   const kinds = s.events.map(({ kind }) => kind).filter((one) => /^(stopped|retried)/.test(one));
   expect(kinds).toEqual(["stopped", "retried"]);
-  expect(await s.reactions(`issues/comments/${stop}`)).toEqual(["eyes", "+1"]);
+  expect(await s.reactions(`issues/comments/${stop}`)).toEqual(["+1"]);
   const [thread] = await s.admin.threads(name, pull);
   expect(thread?.comments.slice(1)).toMatchObject([
     { body: expect.stringContaining("is running") },
