@@ -1,4 +1,5 @@
 // The state of the real run and of its GitHub, under the names and numbers of the model.
+import { failuresMax } from "../../src/core/election/samples.ts";
 import type { Sha } from "../../src/core/kernel.ts";
 import { keyOf, type Action } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
@@ -113,8 +114,9 @@ function tallyOf({ phase }: UnitState): Values {
   const samples = phase.kind === "voting" ? phase.election.samples : [];
   const votes = samples.flatMap(({ answer }) => (answer.kind === "vote" ? answer : []));
   const b = votes.filter(({ objections }) => objections.length > 0).length;
-  const spoilt = samples.filter(({ answer, round }) => answer.kind === "spoiled" && round === b);
-  return { a: votes.length - b, b, spoilt: spoilt.length };
+  const last = samples.filter(({ round }) => round === samples.at(-1)?.round);
+  const spoilt = last.filter(({ answer }) => answer.kind === "spoiled");
+  return { a: votes.length - b, b, spoilt: spoilt.length % failuresMax };
 }
 
 function gateOf(run: Run, i: number): Values {

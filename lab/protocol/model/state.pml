@@ -58,6 +58,7 @@ typedef Unit {
   mtype stage = waiting;
   byte attempt = 1, attemptsMax = ATTEMPTS;
   byte a, b, spoilt; /* approvals, objections, and the spoiled ballots of this round */
+  bit heard;         /* this round has a usable vote */
   byte verifiedOnto;
   byte head;         /* phase.push */
   mtype status;      /* the last reading of CI */
