@@ -138,6 +138,8 @@ export interface BuildCache {
    * Absent if nothing but the tool can use the files.
    */
   readonly isRenewedBy?: (command: string) => boolean;
+  /** It saves less than the kept builds of changed trees do, which a cache replaces. */
+  readonly isOnlyWithoutBuild?: true;
   /** Variables without which the tool does not use it. */
   readonly env?: Readonly<Record<string, string>>;
 }

@@ -258,10 +258,10 @@ const enteringFolder = /^cd '?[\w./@ -]+'? \|\| exit; /u;
 
 /** Whether the job lets the cache's tool renew the files before anything else can use them. */
 export function isRenewedIn(
-  { isRenewedBy, fill }: BuildCache,
+  { isRenewedBy, fill, isOnlyWithoutBuild }: BuildCache,
   { setup, command, workspace }: Pick<SandboxJob, "setup" | "command" | "workspace">,
 ): boolean {
-  if (isRenewedBy === undefined) return true;
+  if (isRenewedBy === undefined) return !(isOnlyWithoutBuild && setup);
   const renews = (text: string): boolean => isRenewedBy(text.replace(enteringFolder, ""));
   // Without `fill`, it holds only what the same setup builds again.
   if (fill === undefined) return renews(setup ?? "");

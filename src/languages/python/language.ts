@@ -6,7 +6,7 @@ import { redFlags } from "./red-flags.ts";
 import { examples, properties, pythonHarness } from "./scripts.ts";
 import { declarations, indentationErrors, marking, modules, rules } from "./syntax.ts";
 import { testing } from "./testing.ts";
-import { packaging, starters, tooling } from "./tooling.ts";
+import { caches, packaging, starters, tooling } from "./tooling.ts";
 import { variation } from "./varied-tests.ts";
 
 export const python: LanguageSupport<"python"> = {
@@ -26,6 +26,7 @@ export const python: LanguageSupport<"python"> = {
     projectFile: "pyproject",
     lockfiles: ["poetry.lock", "uv.lock"],
   },
+  caches,
   declarations,
   examples,
   marking,

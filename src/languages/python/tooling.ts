@@ -10,6 +10,7 @@ import {
   type Package,
   type Packaging,
 } from "../packages.ts";
+import { foldersWith, type BuildCache } from "../testing.ts";
 import type { Starter, Tooling } from "../tooling.ts";
 import { hasMember, planPythonInstalls, registries } from "./install.ts";
 import {
@@ -145,3 +146,30 @@ export const starters: readonly Starter[] = [
     ],
   },
 ];
+
+/** Below this size, compiling takes a job less than half a second. */
+const compiledCharsMin = 1_000_000;
+
+/** The bytecode of large packages. Python checks each file against the hash of its source. */
+export function caches(tree: Tree): readonly BuildCache[] {
+  const folders = foldersWith(tree, /^__init__\.py$/u)
+    .filter(
+      (one) => /^\w[\w/]*$/u.test(one) && !/\b(?:tests?|testing|docs?\w*|examples)\//u.test(one),
+    )
+    .slice(0, 500);
+  const chars = [...tree]
+    .filter(([path]) => path.endsWith(".py") && folders.includes(path.replace(/[^/]+$/u, "")))
+    .reduce((sum, [, { content }]) => sum + content.length, 0);
+  if (chars < compiledCharsMin) return [];
+  const compile = "python3 -I -S -m compileall -qq -l --invalidation-mode=checked-hash";
+  return [
+    {
+      paths: folders.map((one) => `${one}__pycache__`),
+      fill: `${compile} ${folders.join(" ")}`,
+      sources: /./u,
+      // The folder of a deleted package would stay, and could still be imported.
+      standalone: /(?<!__init__\.py)$/u,
+      isOnlyWithoutBuild: true,
+    },
+  ];
+}

@@ -27,6 +27,7 @@ const cgo = { ...go, "include/a.h": "" };
 const cargo = { "Cargo.toml": "", "build.rs": "", "src/a.rs": "", "a.sql": "", "README.md": "" };
 const maven = { "pom.xml": "", "src/A.java": "", "src/a.xml": "" };
 const gradle = { "build.gradle": "", "src/main/A.java": "" };
+const python = { "p/__init__.py": "", "p/a.py": "#".repeat(1_000_000) };
 const [byContent, byTime] = ["target/debug/incremental", "target/debug/deps"];
 
 it.each([
@@ -37,6 +38,9 @@ it.each([
   ["Cargo, after a deletion", cargo, { "src/a.rs": null }, [byContent]],
   ["Cargo, after a change of data", cargo, { "a.sql": "" }, [byContent]],
   ["Cargo, after a change of a build script", cargo, { "build.rs": "" }, [byContent]],
+  ["Python, after an edit", python, { "p/a.py": "", "p/b.py": "" }, ["p/__pycache__"]],
+  ["Python, after a package is deleted", python, { "p/__init__.py": null }, []],
+  ["Python, in a small package", { ...python, "p/a.py": "" }, {}, []],
   ["Maven, after an edit", maven, { "src/A.java": "" }, ["target/classes"]],
   ["Maven, after a deletion", maven, { "src/A.java": null }, []],
   ["Maven, after a change of a resource", maven, { "src/a.xml": "" }, []],
