@@ -138,8 +138,9 @@ function codeIn(tree: Tree, path: string): readonly string[] {
   const text = readText(tree, path) ?? "";
   return text.split(/^[ \t]*(?:```|~~~).*$/mu).flatMap((part, i) => {
     if (i % 2 === 1) return [part];
-    const found = part.matchAll(/^(?: {3}|\t|\$ )([^`\n]+)$|`([^`\n]+)`/gmu);
-    return [...found].map(([, line, inline]) => line ?? inline ?? "");
+    const found = part.matchAll(/^(?: {3}|\t|\$ )([^`\n]+)$|`([^`\n]+)`(_)?/gmu);
+    // The underscore makes a link in reStructuredText.
+    return [...found].map(([, line, inline = "", link]) => line ?? (link ? "" : inline));
   });
 }
 

@@ -11,7 +11,8 @@ import {
 } from "./install.ts";
 import { stepsOf } from "./package-scripts.ts";
 
-const buildScripts = ["build", "compile", "generate", "codegen", "prepare", "postinstall"];
+const buildScripts =
+  "build compile generate codegen prepare postinstall build:node build:lib build:cjs".split(" ");
 
 /** The first of the usual scripts that does more than lint or set up git hooks. */
 export function buildOf(

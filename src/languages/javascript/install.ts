@@ -393,6 +393,8 @@ export interface WorkspacePackage {
 export interface Workspace {
   readonly root: WorkspacePackage;
   readonly members: readonly WorkspacePackage[];
+  /** Any package, by the steps that lead to its folder. It need not be a member. */
+  readonly find: (from: WorkspacePackage, steps: readonly string[]) => WorkspacePackage;
 }
 
 /** Null without a readable package.json at the top. */
@@ -408,8 +410,14 @@ export function workspaceOf(tree: Tree): Workspace | null {
     .filter((path) => path.endsWith("/package.json") && !path.includes("node_modules/"))
     .map((path) => path.slice(0, -"package.json".length))
     .filter((folder) => isSelected(patterns, [folder]))
-    .sort();
-  return { root, members: members.map((folder) => packageAt(tree, folder)) };
+    .sort()
+    .map((folder) => packageAt(tree, folder));
+  const find: Workspace["find"] = (from, steps) => {
+    const manifest = pathFrom(from.folder, [...steps, "package.json"].join("/"));
+    const folder = manifest.slice(0, -"package.json".length);
+    return [root, ...members].find((one) => one.folder === folder) ?? packageAt(tree, folder);
+  };
+  return { root, members, find };
 }
 
 /** Calls a script or a program in other packages, whichever they are. */

@@ -14,6 +14,8 @@ export interface ScriptStep {
   readonly written: string;
   /** What runs, without the options that only shape a runner's report. */
   readonly shown: string;
+  /** Its script was written to go on until somebody ends it. */
+  readonly wasEndless?: true;
 }
 
 export const checkPrograms: ReadonlySet<string> = new Set(
@@ -35,21 +37,23 @@ interface Scope {
 }
 
 /** The steps of a command at the top of the repository, in order. */
-export function stepsOf(command: string, { root, members }: Workspace): readonly ScriptStep[] {
+export function stepsOf(command: string, workspace: Workspace): readonly ScriptStep[] {
   let callsLeft = callsMax;
 
   function ofScript(script: string, scope: Scope): readonly ScriptStep[] {
     let { context } = scope;
-    return commandsOf(script).flatMap((one) => {
+    const finite = withoutWatching(script);
+    const steps = commandsOf(finite).flatMap((one) => {
       if (!changesShell(one)) return ofCommand(one, { ...scope, context });
       context += `${commandText(one)} && `;
       return [];
     });
+    return finite === script ? steps : steps.map((one) => ({ ...one, wasEndless: true }));
   }
 
   function ofCall(call: Call, { context, above }: Scope): readonly ScriptStep[] {
     const { owner, script, args } = call;
-    const isLoop = above.some((one) => one.owner === owner && one.script === script);
+    const isLoop = above.some((one) => one.owner.folder === owner.folder && one.script === script);
     if (isLoop || above.length > 20 || --callsLeft < 0) return [];
     const text = (name: string): string => owner.scripts.get(name) ?? "";
     return [text(`pre${script}`), [text(script), ...args].join(" "), text(`post${script}`)]
@@ -71,27 +75,56 @@ export function stepsOf(command: string, { root, members }: Workspace): readonly
       },
     ];
     const words = withoutLauncher(one.words, owner);
-    const calls = /(?:^| )cd /u.test(context) ? [] : callsOf(words, owner, members);
+    const calls = callsOf(words, workspace.find(owner, foldersEntered(context)), workspace);
     if (calls.length > 0) {
       const variables = one.prefix.filter((word) => word.includes("=")).join(" ");
-      const inner = { ...scope, context: context + (variables && `export ${variables} && `) };
+      const kept = context.replace(entering, "");
+      const inner = { ...scope, context: kept + (variables && `export ${variables} && `) };
       const steps = calls.flatMap((call) => ofCall(call, inner));
       const has = (kind: ScriptStep["kind"]): boolean => steps.some((found) => found.kind === kind);
       // A build stays with its manager, which knows the order of packages and sets variables.
       const isSplit = has("check") && calls.every((call) => call.owner === owner);
-      return has("runner") || !has("other") || isSplit ? steps : step("other", one);
+      const mustSplit = has("runner") || steps.some(({ wasEndless }) => wasEndless);
+      return mustSplit || !has("other") || isSplit ? steps : step("other", one);
     }
-    const reporting = withReport(words, [owner, root]);
+    const reporting = withReport(words, [owner, workspace.root]);
     if (reporting !== null) return step("runner", { ...one, words: reporting, rest: [] });
-    const isCheck =
-      checkPrograms.has(programOf(words[0] ?? "")) ||
-      /^(?:c8|nyc|tap) report\b/u.test(words.join(" ")) ||
-      words.some((word) => /^(?:--noEmit|aud|audit|audit-ci|check-coverage)$/u.test(word));
-    return step(isCheck ? "check" : "other", one);
+    return step(isCheck(words) ? "check" : "other", one);
   }
 
-  return ofScript(command, { owner: root, context: "", above: [] });
+  return ofScript(command, { owner: workspace.root, context: "", above: [] });
 }
+
+const isCheck = (words: readonly string[]): boolean =>
+  checkPrograms.has(programOf(words[0] ?? "")) ||
+  /^(?:c8|nyc|tap) report\b/u.test(words.join(" ")) ||
+  words.some((word) => /^(?:--noEmit|aud|audit|audit-ci|check-coverage)$/u.test(word));
+
+const entering = /(?<=^|&& )cd ([^&]+) && /gu;
+const foldersEntered = (context: string): readonly string[] =>
+  Array.from(context.matchAll(entering), ([, folder = ""]) => withoutQuotes(folder));
+
+const watchers = /\b(?:nodemon|chokidar|onchange) [^&;]*?(?:--exec|-x|--command|-c|--)|^watch/u;
+
+/** Each way to wait for changes or for a debugger, and what does the same work once. */
+const endlessForms: readonly (readonly [RegExp, string])[] = [
+  [new RegExp(`(?:${watchers.source})[ =](?:(["'])(.*?)\\1[^&;]*)?`, "gu"), "$2"],
+  [/(?<= (?:--watch|-w)) &(?!&)/gu, " &&"],
+  [/ --watch-(?:path|files|extensions|ignore)[ =]\S+/gu, ""],
+  [
+    / --(?:watch(?:All|-preserve-output)?(?:[ =]true)?|inspect-(?:brk|wait)\S*)(?![\w=-]| false)/gu,
+    "",
+  ],
+  [/(\b(?:tsc|babel|rollup|webpack|vitest|mocha|ava|tap|borp|qunit)(?: [^&;]*?)?) -w\b/gu, "$1"],
+  [/\bvitest (?:watch|dev)\b/gu, "vitest run"],
+  [/\bng test\b(?![^&;]*-watch)[^&;]*/gu, "$& --watch=false "],
+  [/\bkarma start\b(?![^&;]*--single-?run)[^&;]*/giu, "$& --single-run "],
+];
+
+const withoutWatching = (script: string): string =>
+  script.length > lengthMax
+    ? script
+    : endlessForms.reduce((text, [form, once]) => text.replace(form, once), script);
 
 /** `npx jest` and `yarn jest` as `jest`; `c8 npm run unit` as `npm run unit`. */
 function withoutLauncher(words: readonly string[], owner: WorkspacePackage): readonly string[] {
@@ -179,8 +212,8 @@ interface Call {
   readonly args: readonly string[];
 }
 
-const filters =
-  /^(?:--filter|-F|--workspace|--scope|--include|--prefix|--cwd|--dir|-C|workspace)$/u;
+const filters = /^(?:--filter|-F|--workspace|--scope|--include|workspace)$/u;
+const folderOptions = /^(?:--prefix|--cwd|--dir|-C)$/u;
 const recursive = /^(?:-r|--recursive|-ws|--ws|--workspaces|workspaces|run-many)$/u;
 const verbs = /^(?:-.*|\d+|run|run-script|run-many|workspaces|foreach)$/u;
 
@@ -188,7 +221,7 @@ const verbs = /^(?:-.*|\d+|run|run-script|run-many|workspaces|foreach)$/u;
 function callsOf(
   words: readonly string[],
   owner: WorkspacePackage,
-  members: readonly WorkspacePackage[],
+  { members, find }: Workspace,
 ): readonly Call[] {
   const [program = "", ...args] = words;
   if (/^(?:run-[sp]|npm-run-all2?|concurrently)$/u.test(program)) return listedCallsOf(args, owner);
@@ -199,7 +232,8 @@ function callsOf(
   if (!isTaskRunner && !isManager && !(program === "node" && args[0] === "--run")) return [];
   const end = [...args, "--"].indexOf("--");
   const own = args.slice(0, end).map((one) => (program === "npm" && one === "-w" ? "-F" : one));
-  const { values, others } = takeOptions(own, filters);
+  const folders = takeOptions(own, folderOptions);
+  const { values, others } = takeOptions(folders.others, filters);
   const names = others.filter((one) => !verbs.test(one));
   // npm keeps the options before `--` for itself.
   const after = others
@@ -209,9 +243,9 @@ function callsOf(
   const owners =
     isTaskRunner || values.length > 0 || others.some((one) => recursive.test(one))
       ? members.filter(({ name, folder }) => isSelected(patterns, [name, folder]))
-      : [owner];
+      : [find(owner, folders.values)];
   return (isTaskRunner ? names : names.slice(0, 1))
-    .map(withoutQuotes)
+    .map((name) => (/^t(?:st)?$/u.test(name) && args[0] === name ? "test" : withoutQuotes(name)))
     .flatMap((script) =>
       owners
         .filter(({ scripts }) => scripts.has(script))

@@ -22,7 +22,11 @@ import { reportFile, runnerPackages, stepsOf, type ScriptStep } from "./package-
 
 const npm: PackageManager = { program: "npm", isBerry: false, spec: null, lockfile: null };
 const testScript = "the test script of package.json";
-const watchOption = /(?: --watch(?:All)?|\bvitest (?:watch|dev))(?: |$)/u;
+/** Tests whose runner is not known. Before a known one, they would pass for its build. */
+const runsOtherTests = (command: string): boolean =>
+  /^(?:jasmine|karma|uvu|qunit|pytest)\b/u.test(command) ||
+  (/^(?:p?npm|yarn|node|tsx|(?:ba)?sh|make|ng) .*\b(?:tests?|spec)\b/u.test(command) &&
+    !/build|compile|setup|prepare|generate|clean/u.test(command));
 const needsNetwork = /^(?:npx )?(?:(?:p?npm|yarn)(?:@\S+)? audit|aud|audit-ci)(?: |$)/u;
 const otherScripts = ["test:unit", "test-unit", "unit", "tests", "test:run", "test:ci"];
 
@@ -118,7 +122,7 @@ function scriptBeside(
     command === candidate.command ||
     // The whole script would run the suite once more, and could show nothing new.
     (candidate.source === testScript && !mayDemandCoverage(tree)) ||
-    all.some(({ written, text }) => watchOption.test(written) || needsNetwork.test(text));
+    all.some(({ wasEndless, text }) => wasEndless || needsNetwork.test(text));
   if (isOmitted && steps.length === 0) return null;
   return { whole: isOmitted ? null : built(command, [command]), steps };
 }
@@ -155,6 +159,10 @@ function testScriptCandidates(
   const whole = { command: testScriptCall(manager), source, build: null };
   const steps = stepsOf("npm test", workspace);
   const part = runnerCandidates(steps, manager, "script part", source);
+  if (steps.some(({ wasEndless }) => wasEndless)) {
+    const once = { command: runAllCommand(steps, manager.isBerry), shown: shownOf(steps) };
+    return part[0] ? part : [{ ...whole, ...once, kind: "script" }];
+  }
   const isPlain =
     steps.every(({ kind }, i) => i === 0 || kind === "other") &&
     /^(?:node|tsx) (?!.*coverage)/u.test(script) &&
@@ -176,9 +184,9 @@ function runnerCandidates(
   source: string,
 ): readonly TestCandidate[] {
   const steps = all.filter((one) => one.kind !== "check");
-  const first = steps.findIndex((one) => one.kind === "runner");
+  const first = steps.findIndex((one) => one.kind === "runner" || runsOtherTests(one.written));
   const last = steps.findLastIndex((one) => one.kind === "runner");
-  if (first < 0) return [];
+  if (last < 0) return [];
   const before = steps.slice(0, first);
   const command = before.map((one) => stepCommand([one], isBerry)).join(" && ");
   const build = first === 0 ? null : { command, source, shown: shownOf(before) };

@@ -27,7 +27,9 @@ function build(name, { folder, scripts, gypfile }) {
   }
   for (const call of calls) {
     const seconds = String(Math.max(1, Math.floor((end - Date.now()) / 1000)));
-    const done = spawnSync("timeout", ["-v", seconds, "npm", "--silent", ...call], options);
+    // node-gyp takes this level over, so `--silent` would hide why it fails.
+    const npm = ["npm", "--loglevel=error", ...call];
+    const done = spawnSync("timeout", ["-v", seconds, ...npm], options);
     if (done.status === 0) continue;
     return console.log("Build failed: " + name + "\n" + (done.stdout + done.stderr).slice(-20000));
   }

@@ -7,7 +7,7 @@ import os
 import re
 import sys
 
-AWAIT, loop = ast.PyCF_ALLOW_TOP_LEVEL_AWAIT, None
+AWAIT, loop = getattr(ast, "PyCF_ALLOW_TOP_LEVEL_AWAIT", 0), None
 
 
 def add_roots(*roots):
@@ -64,7 +64,8 @@ def thrown(error):
 
 
 def execute(statements, scope):
-    awaited(eval(compile(ast.Module(statements, []), "script", "exec", AWAIT), scope))
+    module = ast.Module(body=statements, type_ignores=[])
+    awaited(eval(compile(module, "script", "exec", AWAIT), scope))
 
 
 def evaluate(text, scope):
