@@ -65,7 +65,8 @@ const jobCharsMin = 1000;
 const unrelated = /(?:^|[^a-z])(?:lint\w*|release|deploy\w*|publish\w*|cd|codeql)(?:$|[^a-z])/u;
 const special = new RegExp(
   "e2e|end.to.end|browser|playwright|cypress|bench|fuzz|nightly|cover|docs|msrv|min.?ver|" +
-    "minimal|experimental|sonar|packag|smoke|example|downstream|sanitiz|valgrind|miri|wasm",
+    "minimal|experimental|sonar|packag|smoke|example|downstream|sanitiz|valgrind|miri|wasm|" +
+    "legacy|compat|oldest",
   "u",
 );
 const otherSystem = /windows|macos|darwin/iu;
@@ -310,7 +311,8 @@ function fieldsOf(job: TestJob, tree: Tree, folder: string) {
     .flatMap((setup) => {
       // A second language in the job usually serves only a tool, so its version does not matter.
       const isTool = used.length > 0 && !used.includes(setup.program);
-      const range = isTool && setup.allowsNewer !== "always" ? "*" : rangeFor(setup, job, needs);
+      const range =
+        isTool && setup.allowsNewer !== "always" ? "*" : rangeFor(setup, job, needs, tree);
       return range === null ? [] : [[setup.program, range] as const];
     });
   const [first] = testsOf(job, folder);
@@ -333,7 +335,12 @@ const usualRelease = /^v?(\d{1,3}\.\d{1,3})\b/u;
  * As wide as the workflow allows, so that a toolchain which the host has is not downloaded in
  * another version. Null leaves the choice to the manifests.
  */
-function rangeFor(setup: Setup, job: TestJob, needs: readonly ToolchainNeed[]): string | null {
+function rangeFor(
+  setup: Setup,
+  job: TestJob,
+  needs: readonly ToolchainNeed[],
+  tree: Tree,
+): string | null {
   const { program, release = usualRelease, allowsNewer } = setup;
   const need = needs.find((one) => one.program === program);
   const isNamed = !!need?.version;
@@ -347,10 +354,23 @@ function rangeFor(setup: Setup, job: TestJob, needs: readonly ToolchainNeed[]): 
   );
   const [oldest, newest] = [releases[0], releases.at(-1)];
   if (oldest === undefined) return need ? null : "*";
-  const isOpen =
-    allowsNewer === "always" || named.includes(null) || (allowsNewer && oldest !== newest);
+  const areSeveral = oldest !== newest || testsOtherVersions(program, job, tree);
+  const isOpen = allowsNewer === "always" || named.includes(null) || (allowsNewer && areSeveral);
   if (isOpen) return isNamed && need?.version?.source !== "a workflow" ? null : `>=${oldest}`;
   return oldest === newest ? oldest : `>=${oldest} <=${newest}`;
+}
+
+/** A job may only add an old version to those of another job, or of a shared workflow. */
+function testsOtherVersions(program: string, job: TestJob, tree: Tree): boolean {
+  const own = Number.parseFloat(job.versions[program] ?? "");
+  return (
+    testJobsIn(tree).some(({ allVersions }) =>
+      allVersions.some((one) => Number.parseFloat(one[program] ?? "") > own),
+    ) ||
+    entriesOf(field(readDefinition(tree, job.source), "jobs")).some(
+      ([id, one]) => /test|^ci$/iu.test(id) && field(one, "uses") !== undefined,
+    )
+  );
 }
 
 function servicesOf(job: TestJob) {

@@ -338,3 +338,10 @@ it("gives a second server of one kind its own port", () => {
     env: { QUEUE_PORT: "6380" },
   });
 });
+
+it("is not held to an old Node that only a side job names", () => {
+  const old = job([{ uses: "actions/setup-node@v4", with: { "node-version": "10" } }, "npm test"]);
+  const jobs = { old, test: { uses: "team/shared/.github/workflows/ci.yml@v1" } };
+  const tree = treeOf({ "package.json": "{}", "a.js": "", [source]: workflow(jobs) });
+  expect(statedRecipe(tree, {}).toolchains).toEqual({ node: ">=10" });
+});
