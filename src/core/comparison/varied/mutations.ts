@@ -81,7 +81,11 @@ function describeSlot(name: string, parts: readonly Part[], vocabulary: Vocabula
     texts,
     items: lists.flat().filter(isData),
     options: [...uses.values()].map((same) => same.filter(([, one]) => isData(one))),
-    isRequired: (key: string) => uses.get(key)?.length === objects.length,
+    isRequired: memoizeByText(
+      (key) =>
+        uses.get(key)?.length === objects.length &&
+        !vocabulary.isOptionalKey(key, [...uses.keys()]),
+    ),
     isTuple:
       lists.length > 0 &&
       ((lengths.size === 1 && looksFixed && !lengths.has(1)) || vocabulary.isTuple(name)),

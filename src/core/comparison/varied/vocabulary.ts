@@ -22,6 +22,8 @@ export interface Vocabulary {
   isTuple(slot: string): boolean;
   /** Whether the base's sources use this word, so that a key with it is an option and no data. */
   isKnownName(word: string): boolean;
+  /** Whether the declared types that have all of these keys let one of them be missing. */
+  isOptionalKey(key: string, all: readonly string[]): boolean;
   /** False where declared types cover the change, and none near it admits a missing value. */
   readonly mayBeAbsent: boolean;
   /** The words of the base's code near the change, and those of them that it reads as options. */
@@ -80,6 +82,7 @@ export function readVocabulary(base: Tree, head: Tree): Vocabulary {
     keywords: new Set(old.match(/(?<=["'])[a-z][\w-]{1,40}(?=["'])/giu)),
     unions: unionsIn(old),
     isTuple: openTuples(old),
+    isOptionalKey: openOptionalKeys(old),
     isKnownName: (word) => oldNames.has(word),
     mayBeAbsent: sources.some((path) => admitsAbsence(base, head, path)),
     nearWords: new Set(wordsIn(near)),
@@ -126,6 +129,40 @@ function unionsIn(text: string): Vocabulary["unions"] {
   return [...unions.values(), ...listed.map(([all]) => [...all.matchAll(member)].map(memberOf))]
     .filter(({ length }) => length > 1)
     .slice(0, 2000);
+}
+
+const recordTypes = [
+  /^class \w+\([^)]{0,200}\):.*(?:\n(?:[ \t].*)?){1,200}/gmu,
+  /\bTypedDict\([^)]{1,4000}/gu,
+  /\b(?:interface \w[^{\n]{0,200}|type \w+ = )\{[^}]{1,4000}/gu,
+];
+
+function openOptionalKeys(text: string): Vocabulary["isOptionalKey"] {
+  const types = recordTypes
+    .flatMap((pattern) => text.replaceAll("\r", "").match(pattern) ?? [])
+    .filter((one) => /TypedDict|total ?=|NotRequired|^[it]/u.test(one))
+    .map((one) => {
+      const isPartial = /total ?= ?False/u.test(one);
+      const keys = [
+        ...one.matchAll(/\b(\w{1,80})["']?(\?)?: *(?:[\w."[]{0,40}?\b((?:Not)?Required)\[)?/gu),
+      ];
+      return {
+        // Its other keys may be inherited.
+        isOpen: /^class \w+\((?!\s*[\w.]*TypedDict)|^[^{]* extends /u.test(one),
+        isOptional: new Map(
+          keys.map(([, key, mark, word]) => [
+            key,
+            word ? word !== "Required" : isPartial || !!mark,
+          ]),
+        ),
+      };
+    });
+  return (key, all) => {
+    const fitting = types.filter(({ isOpen, isOptional }) =>
+      (isOpen ? [key] : all).every((one) => isOptional.has(one)),
+    );
+    return fitting.length > 0 && fitting.every(({ isOptional }) => isOptional.get(key));
+  };
 }
 
 function openTuples(text: string): Vocabulary["isTuple"] {

@@ -98,3 +98,19 @@ it("keeps the kind of a value, and a value that is no data", () => {
   expect(variantsOf("", 3).every(Number.isInteger)).toBe(true);
   expect(new Set(variantsOf("", { kept: 0 }).map((one) => JSON.stringify(one))).size).toBe(1);
 });
+
+it.each([
+  "class User(TypedDict):\n    id: int\n    name: NotRequired[str]",
+  "class User(TypedDict, total=False):\n    id: Required[int]\n    name: str",
+  "class Row(TypedDict):\n    id: int\n\nclass User(Row, total=False):\n    name: str",
+  'User = TypedDict("User", {"id": int, "name": t.NotRequired[str]})',
+  "interface User { id: number; name?: string }",
+])("leaves out a key that is optional in `%s`", (source) => {
+  const [id, name] = [
+    ["id", 1],
+    ["name", "a"],
+  ] as const;
+  const all = variantsOf(source, { fields: [id, name] });
+  expect(all).toContainEqual({ fields: [id] });
+  expect(all).not.toContainEqual({ fields: [name] });
+});
