@@ -1,6 +1,6 @@
 // Starts the GitHub App: validates its settings, opens its storage and work, and listens.
 import { createPublicKey, hash } from "node:crypto";
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { machineClock } from "./adapters/clock.ts";
 import { readDashboard } from "./adapters/dashboard/settings.ts";
 import { readRegistration } from "./adapters/github/api/registration-check.ts";
@@ -8,6 +8,7 @@ import { readGithubSettings, type GithubSettings } from "./adapters/github/setti
 import { webhookPath } from "./adapters/github/webhook-endpoint.ts";
 import { openRelay, type Relay } from "./adapters/github/webhook/smee-relay.ts";
 import { makeFolder } from "./adapters/make-folder.ts";
+import { readLimited } from "./adapters/read-limited.ts";
 import { assert, no, ok, type Result } from "./core/kernel.ts";
 import type { Log } from "./engine/log.ts";
 import type { Backend, Service } from "./service/backend.ts";
@@ -28,7 +29,7 @@ export interface App {
  * this machine. Throws OutsideError when the storage cannot be used.
  */
 export async function openApp(env: Environment): Promise<Result<App, readonly string[]>> {
-  const github = readGithubSettings(env, (path) => readFileSync(path, "utf8"));
+  const github = readGithubSettings(env, (path) => readLimited(path).toString());
   const own = readProcess(env);
   const isWeb = own.ok && own.value.role === "web";
   const machine = isWeb ? ok(null) : readMachine(env, own.ok ? own.value.data : "");

@@ -135,7 +135,6 @@ const verbs = { ...everyday, ...records, ...benchmarks };
 const groups = [
   ["Try, set up and run", everyday],
   ["Inspect runs and manage their data", records],
-  ["Benchmarks", benchmarks],
 ] as const;
 
 type Name = keyof typeof verbs;
@@ -176,6 +175,7 @@ async function dispatch(argv: readonly string[], terminal: Terminal): Promise<nu
   const [name = "help", ...rest] = argv;
   if (["help", "--help", "-h"].includes(name)) {
     const [about] = rest;
+    if (about === "benchmarks") return printGroup("Benchmarks", benchmarks);
     return about === undefined ? listVerbs() : await printHelp(parseName(about));
   }
   const known = parseName(name);
@@ -265,13 +265,19 @@ async function printHelp(command: Name): Promise<number> {
   return 0;
 }
 
+function printGroup(heading: string, group: Readonly<Record<string, { help: string }>>): number {
+  console.log(`${heading}:`);
+  for (const [name, { help }] of Object.entries(group)) console.log(`  ${name.padEnd(10)} ${help}`);
+  return 0;
+}
+
 function listVerbs(): number {
-  console.log("Quorum solves issues, checks changes, and chooses between patches.");
-  for (const [heading, group] of groups) {
-    console.log(`\n${heading}:`);
-    for (const [name, { help }] of Object.entries(group))
-      console.log(`  ${name.padEnd(10)} ${help}`);
-  }
-  console.log(asInvoked("\n`npm run quorum -- VERB --help` shows a command's options."));
+  console.log(
+    "Quorum turns an issue into a pull request that was examined, corrected and voted on.",
+  );
+  for (const [heading, group] of groups) printGroup(`\n${heading}`, group);
+  console.log(`\nBenchmarks: ${Object.keys(benchmarks).join(" ")}`);
+  console.log(asInvoked("\n`npm run quorum -- VERB --help` shows a command's options;"));
+  console.log(asInvoked("`npm run quorum -- help benchmarks` describes the benchmarks."));
   return 0;
 }

@@ -119,7 +119,7 @@ describe.each(["web", "worker"] as const)("the %s role", (role) => {
 });
 
 it("gives workers, and only them, what the sandbox's self-test asks for", () => {
-  const { remedy } = startRefusal("bwrap: No permissions to create new namespace");
+  const { remedy } = startRefusal("bwrap: No permissions to create new namespace", false);
   const options = remedy.match(/\w+=unconfined/g) ?? [];
   expect(services.worker.security_opt).toEqual([...services.web.security_opt, ...options]);
   expect(options).toHaveLength(3);
@@ -127,4 +127,9 @@ it("gives workers, and only them, what the sandbox's self-test asks for", () => 
     expect(read("deploy/kubernetes/worker.yml")).toContain(` ${field}\n`);
     expect(read("deploy/kubernetes/web.yml")).not.toContain(field);
   }
+});
+
+it("gives the commands that cure Ubuntu's restriction of namespaces", () => {
+  const { remedy } = startRefusal("bwrap: loopback: Failed RTM_NEWADDR: Operation not permitted");
+  expect(remedy).toMatch(/userns, \}' \| sudo tee (\S+) && sudo apparmor_parser -r \1`/u);
 });

@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { SandboxRefusal } from "../adapters/sandbox/unavailable-reasons.ts";
+import { bubblewrapProfile, type SandboxRefusal } from "../adapters/sandbox/unavailable-reasons.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Log } from "../engine/log.ts";
 
@@ -14,18 +14,6 @@ export interface RunnerMachine {
   /** How long one command may run as root. */
   readonly limitSeconds: number;
 }
-
-/**
- * Lets this one program create user namespaces, and changes nothing else. Programs that it starts
- * inherit the profile, which the overlay's second bubblewrap needs; tested code is kept from
- * creating namespaces by `--disable-userns` and the seccomp filter. The name is Ubuntu's own for
- * it, so a later step that loads one replaces this one instead of adding a second.
- */
-const profile = `abi <abi/4.0>,
-profile bwrap /usr/bin/bwrap flags=(unconfined) {
-  userns,
-}
-`;
 
 /**
  * Tries the sandbox first, and repairs only what a failure shows to be missing.
@@ -84,7 +72,11 @@ async function loadProfile(machine: RunnerMachine, log: Log, failure: SandboxRef
   const other = profileOfBubblewrap(machine, loaded.value);
   if (other !== undefined) return otherProfileRefusal(failure, other);
   log.info({}, "loading an AppArmor profile that lets /usr/bin/bwrap create user namespaces");
-  const added = await runAsRoot(machine, ["apparmor_parser", "--add", "--skip-cache"], profile);
+  const added = await runAsRoot(
+    machine,
+    ["apparmor_parser", "--add", "--skip-cache"],
+    bubblewrapProfile,
+  );
   return added.ok ? null : profileRefusal(added.error);
 }
 

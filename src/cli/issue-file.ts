@@ -1,5 +1,5 @@
 // An issue in a Markdown file: the first heading or line is the title, the rest the body.
-import { readFileSync } from "node:fs";
+import { readLimited, TooLarge } from "../adapters/read-limited.ts";
 import { issueRefusal, specificationHint } from "../core/brief/issue.ts";
 import { clipText } from "../core/text/clip.ts";
 import { decodeTypedText } from "./typed-text.ts";
@@ -33,9 +33,7 @@ export function issueOf(values: OptionValues): ReturnType<typeof splitIssue> {
         "Save it as UTF-8; nothing was started.",
     );
   }
-  if (Buffer.byteLength(text) > issueBytesMax) {
-    throw new Refusal(`${file} is larger than 64 KiB. ${specificationHint} Nothing was started.`);
-  }
+  if (Buffer.byteLength(text) > issueBytesMax) throw tooLarge(file);
   const issue = splitIssue(text);
   if (issue.title === "" || issue.body === "") {
     throw new Refusal(`${file} needs a title in its first line and a text below it.`);
@@ -45,10 +43,14 @@ export function issueOf(values: OptionValues): ReturnType<typeof splitIssue> {
   return issue;
 }
 
+const tooLarge = (file: string): Refusal =>
+  new Refusal(`${file} is larger than 64 KiB. ${specificationHint} Nothing was started.`);
+
 function readIssue(file: string): Uint8Array {
   try {
-    return readFileSync(file);
+    return readLimited(file);
   } catch (error) {
+    if (error instanceof TooLarge) throw tooLarge(file);
     const because = error instanceof Error ? error.message : String(error);
     throw new Refusal(`The issue ${file} cannot be read (${because}). Nothing was started.`);
   }

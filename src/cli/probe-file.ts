@@ -1,7 +1,7 @@
 // The probe that `--probe` names: a file, or standard input.
-import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import { extname, join, resolve } from "node:path";
-import { buffer } from "node:stream/consumers";
+import { readLimited } from "../adapters/read-limited.ts";
 import type { GivenProbe } from "../core/comparison/given-probe.ts";
 import { withChanges, type Tree } from "../core/tree.ts";
 import { fencesIn } from "../languages/scripts.ts";
@@ -21,13 +21,23 @@ function readFile(name: string) {
     const path = resolve(callersFolder(), name);
     // A pipe, as from `<(…)`, has no real path.
     return {
-      bytes: readFileSync(path),
+      bytes: readLimited(path, probeBytesMax),
       path: path.startsWith("/dev/") ? null : realpathSync(path),
     };
   } catch (error) {
     const because = error instanceof Error ? error.message : String(error);
     throw new Misuse(`The probe ${name} cannot be read (${because}).`);
   }
+}
+
+/** Stops just beyond the limit. */
+async function readInput(): Promise<Buffer> {
+  let bytes = Buffer.alloc(0);
+  for await (const more of process.stdin) {
+    bytes = Buffer.concat([bytes, Buffer.from(more)]);
+    if (bytes.length > probeBytesMax) break;
+  }
+  return bytes;
 }
 
 /** Throws Misuse. @param script stands for standard input. */
@@ -39,7 +49,7 @@ export async function probeOf(
   if (name === null) return undefined;
   const { bytes, path } =
     name === "-"
-      ? { bytes: script ? Buffer.from(script) : await buffer(process.stdin), path: null }
+      ? { bytes: script ? Buffer.from(script) : await readInput(), path: null }
       : readFile(name);
   if (bytes.length > probeBytesMax) throw new Misuse("The probe is larger than 64 KiB.");
   const text = decodeTypedText(bytes)?.replace(/\r\n?/gu, "\n");

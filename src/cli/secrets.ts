@@ -1,6 +1,6 @@
 // Keeps secrets out of the terminal, and out of the environment that child processes inherit.
-import { readFileSync } from "node:fs";
 import { unescape } from "node:querystring";
+import { readLimited } from "../adapters/read-limited.ts";
 import { splitList } from "../core/config/variables.ts";
 import { causeOf } from "../engine/log.ts";
 import { redact, registerSecrets } from "../engine/secrets.ts";
@@ -85,7 +85,7 @@ function secretIn(path: string, variable: string): string {
   const refusal = (because: string) => new Refusal(`The file that ${variable} names ${because}.`);
   let secret: string;
   try {
-    secret = readFileSync(path, "utf8").trim();
+    secret = readLimited(path).toString().trim();
   } catch (error) {
     const [cause] = causeOf(error).split(",");
     throw refusal(`cannot be read (${cause}). Check its path and its owner`);

@@ -14,7 +14,7 @@ async function printedBy(...args: readonly string[]): Promise<string> {
 }
 
 it("keeps the list of verbs and the help of each", async () => {
-  const list = await printedBy("help");
+  const list = `${await printedBy("help")}\n${await printedBy("help", "benchmarks")}`;
   const texts = [list];
   for (const [verb] of list.matchAll(/(?<=^ {2})\S+/gmu)) {
     texts.push(`════ ${verb}\n${await printedBy(verb, "--help")}`);

@@ -1,10 +1,10 @@
 // Reads an answer book; every mistake is one sentence with its line, its key and what to do.
-import { readFile } from "node:fs/promises";
 import { LineCounter, parseDocument, type Document } from "yaml";
 import type { z } from "zod";
 import { inFileOrder, messageOf, offsetOf, yamlMessage } from "../../core/config/parse.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { nearestWord } from "../../core/text/nearest.ts";
+import { readLimited } from "../read-limited.ts";
 import type { Book } from "./book.ts";
 import { format, knownKeys } from "./format.ts";
 import { format1, migrateFormat1 } from "./format1.ts";
@@ -16,7 +16,7 @@ const charactersMax = 4_000_000;
 export async function readBook(path: string): Promise<Result<Book, readonly string[]>> {
   let text: string;
   try {
-    text = await readFile(path, "utf8");
+    text = readLimited(path, 16 * 1024 * 1024).toString();
   } catch (error) {
     const because = error instanceof Error ? error.message : String(error);
     return no([`${path} cannot be read (${because}); give the path of an answer book`]);

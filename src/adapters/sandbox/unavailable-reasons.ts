@@ -1,4 +1,5 @@
 // Why nothing may be executed on this machine, and what a person can do about it.
+import { existsSync, readFileSync } from "node:fs";
 
 export interface SandboxRefusal {
   /** One sentence: what is missing or what got out. */
@@ -30,7 +31,9 @@ export const missingToolRefusal = (tool: string): SandboxRefusal => ({
   because: `The program ${tool} is not installed, so nothing generated can be run safely.`,
   remedy:
     tool === "bwrap"
-      ? "Install bubblewrap: `apt-get install bubblewrap`, or `dnf install bubblewrap`."
+      ? restrictsNamespaces()
+        ? cureForUbuntu
+        : "Install bubblewrap: `apt-get install bubblewrap`, or `dnf install bubblewrap`."
       : "Install util-linux and coreutils with your system's package manager.",
   ...(tool === "bwrap" && { lacks: "bubblewrap" }),
 });
@@ -54,13 +57,46 @@ const allowNamespaces =
   "Allow unprivileged user namespaces. With Docker, set the security options " +
   "`seccomp=unconfined`, `apparmor=unconfined` and `systempaths=unconfined`; in Kubernetes, " +
   "Unconfined seccomp and AppArmor profiles, `procMount: Unmasked` and `hostUsers: false`. The " +
-  "host needs `user.max_user_namespaces` above 0, and on Ubuntu 24.04 an AppArmor profile for " +
-  "bwrap. See docs/deployment.md.";
+  "host needs `user.max_user_namespaces` above 0. See docs/deployment.md.";
+
+/**
+ * Lets this one program create user namespaces, and changes nothing else. Programs that it starts
+ * inherit the profile, which the overlay's second bubblewrap needs; tested code is kept from
+ * creating namespaces by `--disable-userns` and the seccomp filter. The name is Ubuntu's own for
+ * it, so a later step that loads one replaces this one instead of adding a second.
+ */
+export const bubblewrapProfile = `abi <abi/4.0>,
+profile bwrap /usr/bin/bwrap flags=(unconfined) {
+  userns,
+}
+`;
+
+const cureForUbuntu =
+  "AppArmor denies user namespaces here, as Ubuntu does from 24.04 on. To allow them for " +
+  "bubblewrap alone, run this on the machine itself: `sudo apt-get install bubblewrap && " +
+  `echo '${bubblewrapProfile.replace(/\s+/gu, " ").trim()}' | sudo tee /etc/apparmor.d/bwrap && ` +
+  "sudo apparmor_parser -r /etc/apparmor.d/bwrap`. For a container, see docs/deployment.md.";
+
+/** A container sees the setting of its host. */
+function restrictsNamespaces(): boolean {
+  const setting = "/proc/sys/kernel/apparmor_restrict_unprivileged_userns";
+  try {
+    return readFileSync(setting, "utf8").trim() === "1";
+  } catch {
+    // Some kernels let only root read it, and Ubuntu turns it on.
+    return existsSync(setting);
+  }
+}
 
 /** Bubblewrap ran but could not create the sandbox. */
-export function startRefusal(because: string): SandboxRefusal {
+export function startRefusal(
+  because: string,
+  isRestricted = restrictsNamespaces(),
+): SandboxRefusal {
   if (namespaces.test(because)) {
-    const remedy = because.includes("Can't mount proc") ? unmaskProc : allowNamespaces;
+    const isAppArmor = isRestricted || /RTM_NEWADDR|uid map: Permission denied/u.test(because);
+    const cure = isAppArmor ? cureForUbuntu : allowNamespaces;
+    const remedy = because.includes("Can't mount proc") ? unmaskProc : cure;
     return { because, remedy, lacks: "namespaces" };
   }
   return {

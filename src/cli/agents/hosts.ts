@@ -8,8 +8,8 @@ export interface Host {
     readonly file: string;
     /** For a host that starts servers in another folder than the project's. */
     readonly args?: readonly string[];
-    /** What a new entry holds besides its command. */
-    readonly fields?: Readonly<Record<string, unknown>>;
+    /** For a host that hides variables from its servers: the fields that let these through. */
+    passVariables?(names: readonly string[]): Readonly<Record<string, object>>;
   };
   readonly hooks: {
     readonly file: string;
@@ -54,18 +54,7 @@ export const hosts = {
     skills: ".agents/skills",
     server: {
       file: ".codex/config.toml",
-      // Codex hides most variables from a server, which then would not share the hook's installs.
-      fields: {
-        env_vars: [
-          "QUORUM_CACHE",
-          "QUORUM_REGISTRIES_PATH",
-          "XDG_CACHE_HOME",
-          "XDG_RUNTIME_DIR",
-          "DOCKER_HOST",
-          "HTTPS_PROXY",
-          "NO_PROXY",
-        ],
-      },
+      passVariables: (names) => ({ env_vars: names }),
     },
     hooks: {
       file: ".codex/hooks.json",
@@ -95,7 +84,12 @@ export const hosts = {
   gemini: {
     title: "Gemini CLI",
     skills: ".agents/skills",
-    server: { file: ".gemini/settings.json" },
+    server: {
+      file: ".gemini/settings.json",
+      passVariables: (names) => ({
+        env: Object.fromEntries(names.map((one) => [one, `\${${one}}`])),
+      }),
+    },
     hooks: {
       file: ".gemini/settings.json",
       events: { start: "BeforeAgent", end: "AfterAgent" },

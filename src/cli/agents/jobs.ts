@@ -1,25 +1,12 @@
 // The work of the MCP server. A job is a command of Quorum in a process of its own, so that it can
-// be ended at any time. Only probes run in the server, which keeps their sandbox ready.
+// be ended at any time. Only probes run in the server.
 import { spawn } from "node:child_process";
 import { EventEmitter, once } from "node:events";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import pLimit from "p-limit";
-import { redact } from "../../engine/secrets.ts";
-import { checkText } from "../../features/check/report/result.ts";
-import { voteText } from "../../features/vote/report/terminal.ts";
 import { needsContainer } from "../container/run.ts";
-import { openWarmth, type JudgmentCaller } from "../judging.ts";
-import { checkCheckout } from "../verbs/check.ts";
-import { voteInCheckout } from "../verbs/vote.ts";
-
-interface Command {
-  readonly verb: "check" | "vote";
-  readonly options: Readonly<Record<string, string | true>>;
-  readonly operands: readonly string[];
-  readonly folder: string;
-  readonly input: string;
-}
+import type { Command } from "./warm-probes.ts";
 
 interface Outcome {
   /** Standard output, which is empty if the command was refused or ended. */
@@ -48,25 +35,6 @@ const argumentsOf = ({ verb, options, operands }: Command): readonly string[] =>
   ...(operands.length > 0 ? ["--", ...operands] : []),
 ];
 
-async function runProbeHere(
-  { verb, options, operands, folder, input: script }: Command,
-  given: Required<Pick<JudgmentCaller, "warmth" | "stop" | "onStep">>,
-): Promise<string> {
-  const values = { ...options, repo: folder };
-  const caller = { ...given, script, folder, spent: { microUsd: 0, tokens: 0, calls: 0 } };
-  try {
-    given.stop.throwIfAborted();
-    return redact(
-      verb === "check"
-        ? checkText(await checkCheckout(values, caller))
-        : voteText(await voteInCheckout(operands, values, caller)),
-    );
-  } catch (error) {
-    given.onStep(redact(error instanceof Error ? error.message : String(error)));
-    return "";
-  }
-}
-
 async function runCommand(command: Command, signal: AbortSignal, onStep: (step: string) => void) {
   if (signal.aborted) return "";
   const child = spawn(
@@ -92,7 +60,8 @@ export function openJobs() {
   const jobs = new Map<string, Job>();
   const open = new Set<Job>();
   const inTurn = pLimit(1);
-  const warmth = openWarmth();
+  // A host may begin without the tools of a server that is slow to start.
+  let probes: Promise<typeof import("./warm-probes.ts")> | undefined;
   let count = 0;
 
   function start(command: Command): Job {
@@ -108,7 +77,9 @@ export function openJobs() {
       handle: `${command.verb}-${(count += 1)}`,
       outcome: inTurn(() =>
         isWarm
-          ? runProbeHere(command, { warmth, stop: stopper.signal, onStep })
+          ? (probes ??= import("./warm-probes.ts")).then(({ runProbeHere }) =>
+              runProbeHere(command, { stop: stopper.signal, onStep }),
+            )
           : runCommand(command, stopper.signal, onStep),
       ).then((output) => {
         open.delete(job);
@@ -131,7 +102,7 @@ export function openJobs() {
     async close(): Promise<void> {
       for (const job of open) job.stop();
       await Promise.all([...open].map(({ outcome }) => outcome));
-      await warmth.close();
+      await (await probes)?.warmth.close();
     },
   };
 }

@@ -23,6 +23,12 @@ const answer = (text: string, isError = false): CallToolResult => ({
   ...(isError && { isError }),
 });
 
+/** Hosts cut an answer from 10,000 tokens on, which would lose the verdict at its end. */
+const withinHostLimits = (text: string): string =>
+  text.length <= 24_000
+    ? text
+    : [text.slice(0, 20_000), prompts("cut"), text.slice(-3500)].join("\n");
+
 /** Reports the job's steps until it ends or the time is up. A cancelled call ends the job. */
 async function follow(job: Job, { mcpReq }: ServerContext, patienceMs: number) {
   const progressToken = mcpReq["_meta"]?.progressToken;
@@ -40,44 +46,48 @@ async function follow(job: Job, { mcpReq }: ServerContext, patienceMs: number) {
   ended.abort();
   job.events.off("step", report);
   if (outcome === null) return answer(prompts("running", { step: job.step(), handle: job.handle }));
-  const text = outcome.output.trim();
+  const text = withinHostLimits(outcome.output.trim());
   return text ? answer(text) : answer(outcome.steps.join("\n") || "It was cancelled.", true);
 }
 
+/** Models send null for what they leave out. The schema stays plain, which every host can read. */
+const orAbsent = <Shape extends z.ZodType>(shape: Shape) =>
+  z.preprocess((value) => value ?? undefined, shape.optional()).optional();
+
 function inputsOf() {
-  const optional = (description: string) => z.string().optional().describe(description);
+  const optional = (description: string) => orAbsent(z.string()).describe(description);
   const common = {
     repository: optional(prompts("repository")),
     base: optional(prompts("base")),
     test: optional(prompts("test")),
   };
-  const description = optional(prompts("description"));
+  const description = orAbsent(z.string().max(30_000)).describe(prompts("description"));
   const candidates = z.array(z.string()).min(candidatesMin).max(candidatesMax);
   return {
-    check: z.object({ description, ...common }),
-    probe: z.object({
+    check: z.strictObject({ description, ...common }),
+    probe: z.strictObject({
       script: z.string().describe(prompts("script")),
-      candidates: candidates.optional().describe(prompts("candidates")),
+      candidates: orAbsent(candidates).describe(prompts("candidates")),
       description,
       ...common,
     }),
-    vote: z.object({
+    vote: z.strictObject({
       candidates: candidates.describe(prompts("candidates")),
       script: optional(prompts("script")),
       ...common,
     }),
-    wait: z.object({ handle: z.string() }),
+    wait: z.strictObject({ handle: z.string() }),
   };
 }
 
 type Inputs = ReturnType<typeof inputsOf>;
 type Input = Omit<z.infer<Inputs["probe"]>, "script"> & Pick<z.infer<Inputs["vote"]>, "script">;
 
-const optionsOf = ({ base, test, description, script, candidates }: Input) => ({
+const optionsOf = ({ base, test, description, script }: Input) => ({
   model: "none",
   ...(base && { base }),
   ...(test && { test }),
-  ...(description?.trim() && !candidates && { description: description.slice(0, 12_000) }),
+  ...(description?.trim() && { description }),
   ...(script && { probe: "-" }),
 });
 
@@ -114,6 +124,9 @@ export function openMcpServer({ jobs, repositories, patienceMs }: Serving): McpS
     { description: prompts("probe"), inputSchema: inputs.probe, annotations },
     (input, context) => {
       if (input.script.trim() === "") throw new Refusal("The probe is empty.");
+      if (input.candidates && input.description?.trim()) {
+        throw new Refusal("A probe on candidates judges nothing, so leave out the description.");
+      }
       return run({ quick: true })(input, context);
     },
   );

@@ -13,7 +13,8 @@ check: >-
 probe: >-
   Runs calls that you write on the base and on the working tree, and returns those whose result
   differs, with the changed line that causes it, and the changed lines that they did not compare.
-  With candidates, it shows the same calls on each of those side by side. It runs no test.
+  With candidates, it shows the same calls on each of those side by side. It compares no test.
+  Use it before you call a feature or a fix done, and read the skill `quorum` for the method.
 
 vote: >-
   Compares several attempts at one task: runs everybody's tests on everybody's code, and returns a
@@ -22,7 +23,7 @@ vote: >-
 wait: Returns the result of work that answered with a handle, or the handle again.
 
 script: >-
-  A script that runs in the repository's root, with up to 40 rows and no expected values. show is
+  A script that runs in the repository's root, with up to 60 rows and no expected values. show is
   predefined. JavaScript: import { f } from "./src/f.js"; show(() => f(1)); Python: import pkg, then
   show(lambda: pkg.f(1)). Go: show(func() any { return values(pkg.F(1)) }). Rust: show(|| f(1));
   Ruby: show('f(1)') { f(1) }. bash: show 'bin/tool -n 1'.
@@ -41,3 +42,5 @@ candidates: Branches, commits, worktrees, or patch files within the repository.
 
 running: >-
   This is still running ({{step}}). Call wait with the handle "{{handle}}" for the result.
+
+cut: "[The middle is left out. Use fewer rows, or run the quorum command for all of it.]"

@@ -1,6 +1,6 @@
 // The hook that pre-commit runs before a push: only a proved regression stops the push.
 import { checkText } from "../../features/check/report/result.ts";
-import { git } from "../checkout/git.ts";
+import { commitBelow, git, gitFields } from "../checkout/git.ts";
 import { asInvoked } from "../terminal.ts";
 import { checkInChild } from "./child-check.ts";
 import { findCheckout } from "./turn.ts";
@@ -16,11 +16,12 @@ export async function checkPush(folder: string): Promise<number> {
   if (!pushed.ok || pushed.value.trim() !== head) {
     return skip("The commit that is being pushed is not the one that is checked out.");
   }
-  // A merge brings other people's work into the range, so the branch is then compared with main.
-  const merges =
-    from && git(top, "rev-list", "--merges", "-1", "--end-of-options", `${from}..${head}`);
-  const hasMerge = merges && merges.ok && merges.value !== "";
-  const base = from && !hasMerge ? [`--base=${from}`] : [];
+  // The range also holds what a merge or a rebase has brought, but a remote has that already.
+  const known = ["--not", "--remotes", "--end-of-options", ...(from ? [from] : [])];
+  const own = gitFields(top, "rev-list", "--ignore-missing", "--parents", head, ...known);
+  if (own.length === 0) return skip("Every commit of this push is on a remote already.");
+  const below = commitBelow(top, own, from || head);
+  const base = below ? [`--base=${below}`] : [];
   const result = await checkInChild(top, ["--committed", ...base], 0);
   console.log(asInvoked(checkText(result)));
   if (result.verdict !== "regression") return 0;

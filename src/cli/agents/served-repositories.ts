@@ -3,6 +3,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { isAbsolute, join, relative, resolve, sep } from "node:path";
 import { git, openCheckout } from "../checkout/checkout.ts";
+import { worktreesOf } from "../checkout/elsewhere.ts";
 import { Refusal } from "../verb.ts";
 
 const realPathOf = (path: string): string => (existsSync(path) ? realpathSync(path) : path);
@@ -19,14 +20,15 @@ function commonOf(folder: string): string | null {
 }
 
 /** A worktree counts only if it names the repository in turn, since anybody can list a folder. */
-function worktreesOf(top: string): readonly string[] {
-  const listed = git(top, "worktree", "list", "--porcelain", "-z");
+function ownWorktrees(top: string): readonly string[] {
   const common = commonOf(top);
-  const others = (listed.ok ? listed.value.split("\0") : [])
-    .flatMap((line) => /^worktree (.+)/su.exec(line)?.[1] ?? [])
-    .filter((folder) => existsSync(join(folder, ".git")) && commonOf(folder) === common);
+  const others = worktreesOf(top)
+    .map(({ path }) => path)
+    .filter((folder) => commonOf(folder) === common);
   return [top, ...others.map(realPathOf)];
 }
+
+const otherFolder = "To serve another folder, add `--repo PATH` to this server's arguments.";
 
 /** @param folders those on the command line. One may become a repository only later. */
 export function serveRepositories(folders: readonly string[]) {
@@ -37,13 +39,21 @@ export function serveRepositories(folders: readonly string[]) {
   const tops = folders.map(topOf);
   const histories = [...tops, ...tops.flatMap((top) => commonOf(top) ?? [])];
   const refuse = (name: string): Refusal =>
-    new Refusal(`${name} is outside what this server was started for: ${tops.join(", ")}.`);
-  const worktrees = (): readonly string[] => tops.flatMap(worktreesOf);
+    new Refusal(
+      `${name} is outside what this server was started for: ${tops.join(", ")}. ${otherFolder}`,
+    );
+  const worktrees = (): readonly string[] => tops.flatMap(ownWorktrees);
 
   /** @returns the top of the checkout. Throws Refusal. */
   function findCheckout(given = "."): string {
     const [path, all] = [realPathOf(resolve(tops[0] ?? "", given)), worktrees()];
     if (!all.some((folder) => isWithin(folder, path))) throw refuse(given);
+    const said = git(path, "rev-parse", "--git-dir");
+    if (!said.ok && /^(?:not a git repository|cannot change)/u.test(said.error)) {
+      throw new Refusal(
+        `${path} is in no git repository. Name one as \`repository\`. ${otherFolder}`,
+      );
+    }
     // A setting of git can place a checkout's files anywhere, and a file `.git` its history.
     const top = realPathOf(resolve(openCheckout(path).path));
     if (!all.some((folder) => isWithin(folder, top))) throw refuse(top);

@@ -5,12 +5,12 @@ import {
   existsSync,
   lstatSync,
   mkdirSync,
-  readFileSync,
   realpathSync,
   statSync,
   writeFileSync,
 } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
+import { readLimited } from "../../adapters/read-limited.ts";
 import { packageText } from "../../core/package-files.ts";
 import { shellWord } from "../../languages/manifests.ts";
 import { git } from "../checkout/git.ts";
@@ -46,6 +46,14 @@ export function setUpHosts(top: string, agents: string | null, usesPreCommit: bo
   const edits = names.flatMap((name) => editsFor(name, own));
   if (usesPreCommit) {
     const [file, part] = [".pre-commit-config.yaml", "pre-push hook"];
+    // pre-commit runs nothing, and so allows no commit, while this file has unstaged changes.
+    if (!own.isPortable && git(top, "ls-files", "--error-unmatch", file).ok) {
+      throw initRefusal(
+        `${file} is committed, and this copy's entry would work only on this machine. ` +
+          "Install Quorum globally and run `init` again, or put this line into the executable " +
+          `script .git/hooks/pre-push: \`${own.line} hook pre-push\`.`,
+      );
+    }
     edits.push({ file, part, isLocal: !own.isPortable, apply: (text) => withPrePush(text, own) });
   }
   const drafts = [...draftFiles(top, edits)];
@@ -55,7 +63,7 @@ export function setUpHosts(top: string, agents: string | null, usesPreCommit: bo
   }
   const steps = [
     ...names.map((name) => `${hosts[name].title}: ${hosts[name].trust}`),
-    ...(usesPreCommit ? ["Run `pre-commit install --hook-type pre-push`."] : []),
+    ...(usesPreCommit ? preCommitSteps(own) : []),
     asInvoked(
       `Run \`npm run quorum -- doctor --repo ${shellWord(top)}\`. It shows whether your tests ` +
         "run in the sandbox, and installs what the first check would wait for.",
@@ -67,6 +75,12 @@ export function setUpHosts(top: string, agents: string | null, usesPreCommit: bo
     `What remains:\n${steps.map((step) => `- ${step}`).join("\n")}`,
   ].join("\n\n");
 }
+
+const preCommitSteps = ({ isPortable }: OwnCommand): readonly string[] => [
+  ...(isPortable ? ["Commit .pre-commit-config.yaml: pre-commit stops while it is unstaged."] : []),
+  "Run `pre-commit install --hook-type pre-push`. Everybody who uses these settings needs " +
+    "pre-commit 3.2 or newer.",
+];
 
 function parseNames(given: string): readonly HostName[] {
   const names = given.toLowerCase().match(/[^\s,]+/gu) ?? [given];
@@ -143,7 +157,7 @@ function followLinks(top: string, file: string): string {
 function readText(path: string): string | null {
   if (!existsSync(path)) return null;
   if (!statSync(path).isFile()) throw new UnfitSettings("is not a regular file. Move it away.");
-  const bytes = readFileSync(path);
+  const bytes = readLimited(path);
   if (!isUtf8(bytes)) throw new UnfitSettings("is not in UTF-8. Save it in that encoding.");
   return bytes.toString();
 }

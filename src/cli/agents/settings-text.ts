@@ -93,10 +93,11 @@ function findOwnHook(
 }
 
 /** The fields to set in the entry `quorum`. The person's options and wrapper stay. */
-function serverFields(servers: Fields, { server }: Host, { words }: OwnCommand): Fields {
+function serverFields(servers: Fields, { server }: Host, { words, variables }: OwnCommand): Fields {
+  const passed = server.passVariables?.(variables) ?? {};
   const [command, ...first] = words;
   if (servers["quorum"] === undefined) {
-    return { command, args: [...first, "mcp", ...(server.args ?? [])], ...server.fields };
+    return { command, args: [...first, "mcp", ...(server.args ?? [])], ...passed };
   }
   const old = fieldsOf(servers["quorum"], "the server quorum");
   const oldWords = [old["command"], ...listOf(old["args"], "its args")].map(String);
@@ -105,7 +106,14 @@ function serverFields(servers: Fields, { server }: Host, { words }: OwnCommand):
     throw new UnfitSettings("has another MCP server with the name quorum. Rename or remove it.");
   }
   const isWrapped = at > 2 || (at === 2 && !/node[^/]*$/u.test(oldWords[0] ?? ""));
-  return isWrapped ? {} : { command, args: [...first, ...oldWords.slice(at)] };
+  if (isWrapped) return {};
+  const merged = Object.entries(passed).map(([key, value]) => [
+    key,
+    Array.isArray(value)
+      ? [...new Set([...listOf(old[key], key), ...value])]
+      : { ...fieldsOf(old[key], key), ...value, ...fieldsOf(old[key], key) },
+  ]);
+  return { command, args: [...first, ...oldWords.slice(at)], ...Object.fromEntries(merged) };
 }
 
 /** Throws UnfitSettings. */
@@ -151,12 +159,13 @@ function withTomlServer(text: string, host: Host, own: OwnCommand): string {
   const old = fieldsOf(servers["quorum"], "the server quorum");
   const fields = serverFields(servers, host, own);
   const entry = toml.stringify({ mcp_servers: { quorum: fields } }).trim();
-  const setField = (table: string, [key, value]: [string, unknown]): string =>
-    isDeepStrictEqual(old[key], value)
-      ? table
-      : table.replace(new RegExp(`(?<=^[ \\t]*)${key} *= *(?:${tomlValue})`, "mu"), () =>
-          toml.stringify({ [key]: value }).trim(),
-        );
+  function setField(table: string, [key, value]: [string, unknown]): string {
+    if (isDeepStrictEqual(old[key], value)) return table;
+    const line = toml.stringify({ [key]: value }).trim();
+    return key in old
+      ? table.replace(new RegExp(`(?<=^[ \\t]*)${key} *= *(?:${tomlValue})`, "mu"), () => line)
+      : table.replace("\n", () => `\n${line}\n`);
+  }
   const edited =
     servers["quorum"] === undefined
       ? `${text}${text && (text.endsWith("\n") ? "\n" : "\n\n")}${entry}\n`

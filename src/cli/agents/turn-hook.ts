@@ -1,12 +1,16 @@
 // The hook of a coding agent: notes where a turn starts, and at its end decides whether the agent
 // must hear of a regression.
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import type { CheckResult } from "../../features/check/model.ts";
 import { checkLimitMs } from "./hosts.ts";
 import {
   baseOf,
+  changedElsewhere,
   digestOfCode,
   findCheckout,
   openMemory,
+  saveStart,
+  takeTurn,
   turnFrom,
   type HookMemory,
 } from "./turn.ts";
@@ -26,6 +30,7 @@ export function startTurn(folder: string, session: string): void {
   if (memory.turnOf(session)?.isOpen) return;
   const turn = turnFrom(place, session);
   memory.saveTurn(turn);
+  saveStart(place, memory.startFileOf(session));
   // Whatever was found earlier is committed or gone, so the same finding would be a new one.
   if (turn.seen === "") memory.write({ told: [] });
 }
@@ -43,30 +48,55 @@ export async function endTurn(
   if (release === null) return null;
   try {
     // If the host did not report the start, the turn began when the last one ended.
-    const [turn, next] = [memory.turnOf(session), turnFrom(place, session)];
+    const [turn, next] = [takeTurn(place, session), turnFrom(place, session)];
     const base = baseOf(place, turn);
     const seen = base === place.head ? next.seen : digestOfCode(place, base);
     const returns = turn?.returns ?? 0;
     // The change was taken back, and its findings with it.
     if (seen === "" && turn?.seen) memory.write({ told: [] });
     const isNew = seen !== "" && seen !== turn?.seen;
-    const result = isNew ? await check(place.top, base, limitMs) : null;
-    const word = result && (await wordOn(result, memory, { ...place, base }, returns < returnsMax));
+    const start = memory.startFileOf(session);
+    const result = isNew ? await checkTurn(place.top, base, start, limitMs) : null;
+    const mayReturn = returns < returnsMax && !result?.isOlder;
+    const word = result && (await wordOn(result, memory, { ...place, base }, mayReturn));
     if (word?.to === "agent") {
       memory.saveTurn({ ...(turn ?? next), seen, isOpen: true, returns: returns + 1 });
     } else if (result?.isCutOff && !turn?.wasCutOff) {
       // Its installs are kept, so one more try at the next stop may well end in time.
       memory.saveTurn({ ...(turn ?? { ...next, seen: "" }), isOpen: true, wasCutOff: true });
-    } else memory.saveTurn({ ...next, isOpen: false });
-    return word;
+    } else {
+      memory.saveTurn({ ...next, isOpen: false });
+      rmSync(start, { force: true });
+    }
+    // That may be another session's work, so it is not handed back.
+    const others = turn && word?.to !== "agent" ? changedElsewhere(turn, next).join(", ") : "";
+    if (others === "") return word;
+    const text = `Quorum did not check what changed in ${others}. Run \`quorum check\` there.`;
+    return { to: "person", text: `${word?.text ?? ""} ${text}`.trim() };
   } finally {
     release();
   }
 }
 
-async function check(top: string, base: string, limitMs: number) {
+/**
+ * A commit's test results are kept, so the first check is against that. Only a regression is then
+ * held against the work that the turn began with.
+ */
+async function checkTurn(top: string, base: string, start: string, limitMs: number) {
   const { checkInChild } = await import("./child-check.ts");
-  return await checkInChild(top, ["--quick", "--base", base], limitMs);
+  const [options, endMs] = [["--quick", "--base", base], Date.now() + limitMs];
+  const whole = { ...(await checkInChild(top, options, limitMs)), isOlder: false };
+  if (whole.verdict !== "regression" || !existsSync(start)) return whole;
+  if (readFileSync(start, "utf8") === JSON.stringify({ head: base, files: {} })) return whole;
+  const own = await checkInChild(
+    top,
+    [...options, "--turn", start],
+    Math.max(1, endMs - Date.now()),
+  );
+  if (own.verdict !== "regression") return { ...whole, isOlder: true };
+  const brokenTests = own.brokenTests.filter((name) => whole.brokenTests.includes(name));
+  const hasFinding = whole.findings.some(({ kind }) => kind === "regression");
+  return { ...own, brokenTests, findings: hasFinding ? own.findings : [], isOlder: false };
 }
 
 async function wordOn(

@@ -1,13 +1,23 @@
 // A coding agent's turn in a checkout: where it began, and whether it has changed any code. This
 // runs twice in every turn, so it loads nothing that a check needs.
+import { isUtf8 } from "node:buffer";
 import { hash } from "node:crypto";
-import { lstatSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  lstatSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { makeFolder } from "../../adapters/make-folder.ts";
 import { cacheFolder } from "../../adapters/sandbox/install/cache-folder.ts";
 import { isDocument } from "../../core/context/documents.ts";
-import { git, uncommittedFiles } from "../checkout/git.ts";
+import { otherCheckouts } from "../checkout/elsewhere.ts";
+import { commitBelow, git, gitFields, neverMeant, uncommittedFiles } from "../checkout/git.ts";
 import { Refusal } from "../verb.ts";
 import { hookLimitMs, hosts } from "./hosts.ts";
 
@@ -24,6 +34,8 @@ const turnShape = z.object({
   returns: z.number(),
   /** A check of this turn did not end in time. */
   wasCutOff: z.boolean().optional(),
+  /** By their folders, the states of the other checkouts when it began. */
+  elsewhere: z.record(z.string(), z.string()).optional(),
 });
 
 const memoryShape = z.object({
@@ -56,6 +68,7 @@ export function openMemory(top: string) {
     writeFileSync(draft, JSON.stringify({ ...read(), ...changes }), { mode: 0o600 });
     renameSync(draft, `${file}.json`);
   };
+  const startFileOf = (session: string) => `${file}.${hash("sha256", session).slice(0, 16)}.start`;
   return {
     read,
     write,
@@ -63,7 +76,10 @@ export function openMemory(top: string) {
     saveTurn(turn: Turn): void {
       const others = read().turns.filter(({ session }) => session !== turn.session);
       write({ turns: [turn, ...others].slice(0, sessionsMax) });
+      for (const old of others.slice(sessionsMax - 1))
+        rmSync(startFileOf(old.session), { force: true });
     },
+    startFileOf,
     lock: () => takeLock(`${file}.lock`),
   };
 }
@@ -111,15 +127,28 @@ export type Place = NonNullable<ReturnType<typeof findCheckout>>;
 export function baseOf({ top, head }: Place, turn: Turn | undefined): string {
   if (turn === undefined || turn.head === head) return head;
   const since = `--max-age=${Math.floor(turn.sinceMs / 1000)}`;
-  const made = git(top, "rev-list", "--first-parent", "--parents", since, head, `^${turn.head}`);
-  let base = head;
-  for (const line of made.ok ? made.value.split("\n") : []) {
-    const [, parent, merged] = line.split(" ");
-    if (parent === undefined || merged !== undefined) break;
-    base = parent;
-  }
-  return base;
+  const range = ["--ignore-missing", "--topo-order", "--parents", since, head, `^${turn.head}`];
+  // A commit that was fetched may be as new, but no reference log says that it was made here.
+  const log = gitFields(
+    top,
+    "log",
+    "--walk-reflogs",
+    "--all",
+    "--no-show-signature",
+    since,
+    "--format=%H %gs",
+  );
+  const made = new Set(log.flatMap((line) => makesCommit.exec(line)?.[1] ?? []));
+  const own = gitFields(top, "rev-list", ...range).filter(
+    (line) => log.length === 0 || made.has(line.split(" ")[0] ?? ""),
+  );
+  // A merge before the turn's first commit is part of its base.
+  const first = own.findLastIndex((line) => line.split(" ").length === 2);
+  return commitBelow(top, own.slice(0, first + 1), turn.head) ?? head;
 }
+
+const makesCommit =
+  /^(\w+) (?:commit|cherry-pick|revert|am|[^:]*\((?!start|finish|abort|reset)\w+|.*: Merge made)/u;
 
 /** Hosts write to their own settings in a turn, for example when the person allows a command. */
 const hostFiles = new Set<string>(
@@ -153,6 +182,48 @@ function stateOf(file: string, mayRead: boolean): string {
   }
 }
 
+const stateOfCheckout = (place: Place | null): string =>
+  place ? `${place.head} ${digestOfCode(place, place.head)}` : "";
+
+/** The other checkouts whose code has changed. A new one counts from the turn's own commit. */
+export const changedElsewhere = ({ elsewhere, head }: Turn, next: Turn): readonly string[] =>
+  Object.entries(next.elsewhere ?? {}).flatMap(([top, state]) =>
+    elsewhere && state !== (elsewhere[top] ?? `${head} `) ? top : [],
+  );
+
+/** The session's turn. One that began in another worktree or repository moves here. */
+export function takeTurn(place: Place, session: string): Turn | undefined {
+  const own = openMemory(place.top).turnOf(session);
+  if (own?.isOpen) return own;
+  for (const top of [
+    otherCheckouts(place.top),
+    findCheckout(dirname(place.top))?.top ?? [],
+  ].flat()) {
+    const memory = openMemory(top);
+    const turn = memory.turnOf(session);
+    if (!turn?.isOpen) continue;
+    memory.saveTurn({ ...turn, isOpen: false });
+    const [head, seen = ""] = turn.elsewhere?.[place.top]?.split(" ") ?? [];
+    const elsewhere = { ...turn.elsewhere, [top]: `${turn.head} ${turn.seen}` };
+    return { ...turn, head: head || turn.head, seen, elsewhere };
+  }
+  return own;
+}
+
+/** Keeps the uncommitted work for `check --turn`. A large or binary file counts as the turn's. */
+export function saveStart({ top, head }: Place, file: string): void {
+  const files = uncommittedFiles({ path: top })
+    .filter(({ path }) => !neverMeant.some((one) => one.test(path)))
+    .slice(0, readFilesMax)
+    .flatMap(({ path }): [string, string | null][] => {
+      if (!existsSync(join(top, path))) return [[path, null]];
+      const stat = lstatSync(join(top, path));
+      const bytes = stat.isFile() && stat.size <= readBytesMax && readFileSync(join(top, path));
+      return bytes && isUtf8(bytes) ? [[path, bytes.toString()]] : [];
+    });
+  writeFileSync(file, JSON.stringify({ head, files: Object.fromEntries(files) }), { mode: 0o600 });
+}
+
 /** A turn that begins with the checkout as it is now. */
 export const turnFrom = (place: Place, session: string): Turn => ({
   session,
@@ -161,4 +232,7 @@ export const turnFrom = (place: Place, session: string): Turn => ({
   seen: digestOfCode(place, place.head),
   isOpen: true,
   returns: 0,
+  elsewhere: Object.fromEntries(
+    otherCheckouts(place.top).map((top) => [top, stateOfCheckout(findCheckout(top))]),
+  ),
 });

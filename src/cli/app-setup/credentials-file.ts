@@ -1,8 +1,9 @@
 // The file in the data folder that holds what the setup page obtained, by the names of variables.
 import { randomUUID } from "node:crypto";
-import { existsSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { z } from "zod";
+import { readLimited } from "../../adapters/read-limited.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 
 const text = z.string().optional();
@@ -29,7 +30,7 @@ export const savedPath = (data: string): string => resolve(data, "credentials.js
 export function readSaved(data: string): Result<SavedCredentials | null, string> {
   const path = savedPath(data);
   try {
-    return ok(shape.parse(JSON.parse(readFileSync(path, "utf8"))));
+    return ok(shape.parse(JSON.parse(readLimited(path).toString())));
   } catch (error) {
     const code: unknown = error instanceof Error ? Reflect.get(error, "code") : undefined;
     if (code === "ENOENT" || code === "ENOTDIR") return ok(null);

@@ -1,8 +1,9 @@
 // The App's variables: the environment, then `.env` in the working folder, then the saved file.
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { parseEnv } from "node:util";
 import { readCommonSettings } from "../../adapters/github/settings.ts";
+import { readLimited } from "../../adapters/read-limited.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { dataFolder, type Environment } from "../../service/settings.ts";
 import { environment, withSecretFiles } from "../secrets.ts";
@@ -86,7 +87,7 @@ function readEnvFile(path: string, given: Environment, warnings: string[]): Envi
   try {
     // Python's virtual environments are often folders of this name.
     if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return {};
-    const env = parseEnvFile(readFileSync(path));
+    const env = parseEnvFile(readLimited(path));
     for (const name of Object.keys(env).filter((one) => /^NODE_(?!ENV$)/.test(one))) {
       if (!given[name]) warnings.push(`${name} has no effect in .env: set it in the environment`);
     }

@@ -1,6 +1,6 @@
 // The candidates of a vote as a person names them, each as files on top of one base, and the
 // branch that it offers.
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { copyCommit, git as gitInCopy } from "../../adapters/git/git.ts";
@@ -8,7 +8,7 @@ import { copyExternal, readTree, writeTree } from "../../adapters/git/trees.ts";
 import { sha } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Entry, Tree } from "../../core/tree.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { shortList } from "../../core/verify/compare-reports.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { entrantOf, type Entrant } from "../../features/vote/engine/poll.ts";
 import type { OfferedCommit } from "../../features/vote/model/result.ts";
@@ -16,7 +16,10 @@ import { host, resultsFolder } from "../container/host.ts";
 import { callersFolder } from "../terminal.ts";
 import { Misuse, Refusal } from "../verb.ts";
 import { findMergeBase, readSides } from "./change.ts";
-import { git, openCheckout, type Checkout } from "./checkout.ts";
+import { git, openCheckout, requireFilesOf, type Checkout } from "./checkout.ts";
+import { worktreesOf } from "./elsewhere.ts";
+import { gitFields, isAncestor, isDirty } from "./git.ts";
+import { applyPatchFile } from "./patch-file.ts";
 
 type Source =
   | { readonly kind: "patch"; readonly name: string; readonly file: string }
@@ -68,24 +71,57 @@ function chooseBase(checkout: Checkout, sources: readonly Source[], given: strin
   throw new Refusal(`--base ${given} is no branch, tag or commit here. Fetch it first.`);
 }
 
-/** Agents often miscount the lines of a hunk, and git would drop those beyond the count. */
-const leniencies = [["--recount"], [], ["--recount", "--ignore-whitespace", "-C1"]];
+const trunks = ["main", "master", "develop", "development", "dev", "next", "trunk"];
 
-/** @returns the id of the tree; null if the patch does not apply. */
-async function applyPatch(dir: string, base: string, file: string): Promise<string | null> {
-  const bytes = readFileSync(file);
-  const input = bytes.at(-1) === 10 ? bytes : Buffer.concat([bytes, Buffer.from("\n")]);
-  for (const options of leniencies) {
-    await gitInCopy(dir, ["read-tree", base]);
-    try {
-      await gitInCopy(dir, ["apply", "--cached", "--whitespace=nowarn", ...options], { input });
-      return await gitInCopy(dir, ["write-tree"]);
-    } catch (error) {
-      if (!(error instanceof OutsideError && error.lasting)) throw error;
-    }
-  }
-  return null;
+/**
+ * Candidates may have left another branch than the main one, and do not answer for its work: a
+ * usual one, the one that is checked out, or whichever holds the commits that they all share.
+ */
+function withNearerForks(checkout: Checkout, sources: readonly Source[]): readonly Source[] {
+  const { path } = checkout;
+  const own = sources.flatMap((one) => (one.kind === "patch" ? [] : one));
+  const heads = own.map((one) => one.checkout.head);
+  const shared = heads[1] ? gitFields(path, "merge-base", "--octopus", ...heads) : [];
+  const others = heads.map((head) => `--no-contains=${head}`);
+  const isOnBranch = (id: string) =>
+    heads.includes(id) || gitFields(path, "branch", "--all", `--contains=${id}`, ...others)[0];
+  const holdsCandidate = (tip: string): boolean =>
+    own.some(
+      ({ kind, checkout: its }) =>
+        (kind === "commit" || !its.dirty) && isAncestor(path, its.head, tip),
+    );
+  const tips = [
+    "HEAD",
+    ...trunks,
+    ...trunks.map((one) => `origin/${one}`),
+    ...shared.filter(isOnBranch),
+  ]
+    .flatMap((name) => commitOf(checkout, name) ?? [])
+    .filter((tip) => !holdsCandidate(tip))
+    // The checkout may itself be a candidate, with commits of its own.
+    .filter(
+      (tip) =>
+        tip !== checkout.head ||
+        shared[0] === tip ||
+        !own.some((one) => one.kind === "worktree" && one.checkout.path === path),
+    );
+  return sources.map((one) => {
+    if (one.kind === "patch") return one;
+    const [fork = one.fork] = gitFields(path, "merge-base", one.checkout.head, one.fork, ...tips);
+    return { ...one, fork };
+  });
 }
+
+/** A branch stands only for its commits. */
+const uncommittedNotes = ({ path: top }: Checkout, sources: readonly Source[]): string[] =>
+  worktreesOf(top)
+    .filter(({ branch }) => sources.some(({ kind, name }) => kind === "commit" && name === branch))
+    .filter(({ path }) => isDirty(path))
+    .map(
+      ({ path, branch }) =>
+        `${branch} has uncommitted work, which was not compared. ` +
+        `To include it, name its worktree: ${path}`,
+    );
 
 /** Reads through a copy, so that no checkout is written. Throws Refusal. */
 export async function readCandidates(
@@ -94,12 +130,16 @@ export async function readCandidates(
   given: string | null,
   from = callersFolder(),
 ) {
-  const sources = names.map((name) => findSource(name, checkout, given, from));
+  const named = names.map((name) => findSource(name, checkout, given, from));
+  const sources = given === null ? withNearerForks(checkout, named) : named;
   const commit = chooseBase(checkout, sources, given);
   const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
   const known = new Map<string, Entry>();
-  const notes: string[] = [];
+  const notes = uncommittedNotes(checkout, sources);
+  /** The names of those that were not read, or only in part. */
+  const unread: string[] = [];
   async function readCommit(id: string): Promise<Tree> {
+    requireFilesOf(checkout.path, id);
     await copyCommit(dir, checkout.path, id, { branch: `copy-${id}`, shallow: true });
     await copyExternal(dir, checkout.path, id);
     return readTree(dir, id, known);
@@ -107,8 +147,16 @@ export async function readCandidates(
   async function read(source: Source, base: Tree): Promise<Entrant> {
     const { name } = source;
     if (source.kind === "patch") {
-      const id = await applyPatch(dir, commit, source.file);
-      if (id === null) return { name, because: "it is no patch that applies to the base" };
+      const applied = await applyPatchFile(dir, commit, source.file);
+      if (!applied.ok || applied.value.lacks[0]) unread.push(name);
+      if (!applied.ok) return { name, because: applied.error };
+      const { id, lacks } = applied.value;
+      if (lacks[0]) {
+        notes.push(
+          `${name} was judged without ${shortList(lacks)}, whose content it lacks. ` +
+            "`git diff --binary` includes binary files, and `diff -ruN` new ones.",
+        );
+      }
       return { name, tree: await readTree(dir, id, known) };
     }
     const sides =
@@ -122,7 +170,7 @@ export async function readCandidates(
     const base = await readCommit(commit);
     const entrants: Entrant[] = [];
     for (const source of sources) entrants.push(await read(source, base));
-    return { commit, base, entrants, notes };
+    return { commit, base, entrants, notes, unread };
   } finally {
     rmSync(dir, { recursive: true, force: true });
   }

@@ -9,7 +9,8 @@ import { shortList } from "../../core/verify/compare-reports.ts";
 import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limits.ts";
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
-import { git, uncommittedFiles, type Checkout } from "./checkout.ts";
+import { git, requireFilesOf, uncommittedFiles, type Checkout } from "./checkout.ts";
+import { isShallow, neverMeant } from "./git.ts";
 
 const remoteBases = ["upstream", "origin"].map((remote) =>
   ["HEAD", "main", "master"].map((branch) => `${remote}/${branch}`),
@@ -32,6 +33,12 @@ export function findMergeBase({ path, head }: Checkout, given: string | null) {
     throw new Refusal(
       `HEAD has no commit in common with ${name}. In a shallow clone, run ` +
         "`git fetch --unshallow`; otherwise name another base with --base.",
+    );
+  }
+  if (isShallow(path)) {
+    throw new Refusal(
+      `This shallow clone lacks ${given ?? "the main branch"}. Run ` +
+        "`git fetch --unshallow origin '+refs/heads/*:refs/remotes/origin/*'`.",
     );
   }
   throw new Refusal(
@@ -74,12 +81,6 @@ export function dayAfterOldCommit(checkout: Checkout, nowMs: number): string | u
   return ms < nowMs - oldDays * dayMs ? new Date(ms + dayMs).toISOString().slice(0, 10) : undefined;
 }
 
-/** Credentials, installed packages and other repositories, which people forget to ignore. */
-const neverMeant = [
-  /(?:^|\/)(?:node_modules|\.?venv|__pycache__)(?:\/|$)/u,
-  /(?:^|\/)\.(?:env[^/]{0,40}|(?:npm|net|pypi)rc)$|\.(?:pem|key|p12)$|\/$/u,
-];
-
 interface Reading {
   /** Gets a base that the checkout lacks. */
   readonly fetchInto?: ((dir: string) => Promise<void>) | undefined;
@@ -93,6 +94,7 @@ export async function readSides(
   base: string,
   { fetchInto, isCommitOnly = false }: Reading = {},
 ): Promise<{ readonly base: Tree; readonly head: Tree; readonly notes: readonly string[] }> {
+  if (!fetchInto) requireFilesOf(checkout.path, base);
   const leftOut = new Set<string>();
   const paths = (isCommitOnly ? [] : uncommittedFiles(checkout)).flatMap(({ path, isTracked }) => {
     const found = isTracked ? null : neverMeant.map((one) => one.exec(path)).find(Boolean);

@@ -6,7 +6,7 @@ import { decodeText } from "../../core/text/encoding.ts";
 import type { Entry } from "../../core/tree.ts";
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
-import { git, withoutFilters } from "./git.ts";
+import { git, gitFields, isDirty } from "./git.ts";
 
 export { git, uncommittedFiles } from "./git.ts";
 
@@ -38,23 +38,17 @@ export function openCheckout(given: string): Checkout {
     }
     throw new Refusal(
       `${folder} cannot be read as a git repository with a commit (${head.error}). ` +
-        "Run `git init` and commit first. Nothing was started.",
+        "Name your checkout with --repo. In a new project, run `git init` and commit first. " +
+        "Nothing was started.",
     );
   }
   requireCopyable(folder);
   const top = git(folder, "rev-parse", "--show-toplevel");
   const path = top.ok ? top.value.trim() : folder;
-  const status = git(
-    path,
-    ...withoutFilters(path),
-    "status",
-    "--porcelain",
-    "--ignore-submodules=dirty",
-  );
   return {
     path,
     head: head.value.trim(),
-    dirty: status.ok && status.value.trim() !== "",
+    dirty: isDirty(path),
     read(file) {
       const text = git(path, "cat-file", "blob", `HEAD:${file}`);
       return text.ok ? decodeText(text.bytes) : null;
@@ -110,23 +104,28 @@ export function ignoredFiles({ path }: Checkout): readonly string[] {
 /** Comparing a commit with this makes a partial clone download all its files in one request. */
 const emptyTree = "4b825dc642cb6eb9a060e54bf8d69288fbee4904";
 
-/** The copy needs every file of the last commit, with SHA-1 names as on GitHub. */
-function requireCopyable(folder: string): void {
-  const objects = git(
+/** A checkout is only read, so Quorum downloads nothing into it. Throws Refusal. */
+export function requireFilesOf(folder: string, commit: string): void {
+  const objects = gitFields(
     folder,
     "rev-list",
     "--objects",
     "--no-walk",
     "--missing=print",
-    "HEAD",
+    commit,
     "--",
   );
-  if (objects.ok && /^\?/m.test(objects.value)) {
-    throw new Refusal(
-      `${folder} is a partial clone that lacks files of its last commit. To download them, run ` +
-        `\`git diff --shortstat ${emptyTree} HEAD\` in it. Nothing was started.`,
-    );
-  }
+  if (!objects.some((one) => one.startsWith("?"))) return;
+  const which = commit === "HEAD" ? "its last commit" : `the commit ${commit.slice(0, 12)}`;
+  throw new Refusal(
+    `${folder} is a partial clone that lacks files of ${which}. To download them, run ` +
+      `\`git diff --shortstat ${emptyTree} ${commit}\` in it. Nothing was started.`,
+  );
+}
+
+/** The copy needs every file of the last commit, with SHA-1 names as on GitHub. */
+function requireCopyable(folder: string): void {
+  requireFilesOf(folder, "HEAD");
   const format = git(folder, "rev-parse", "--show-object-format");
   const hash = format.ok ? format.value.trim() : "sha1";
   if (hash !== "sha1") {

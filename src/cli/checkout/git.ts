@@ -35,10 +35,47 @@ export function git(folder: string, ...args: readonly string[]): GitResult {
   }
 }
 
+/** The lines of the output, or with `-z` its fields. None if git fails. */
+export function gitFields(folder: string, ...args: readonly string[]): readonly string[] {
+  const said = git(folder, ...args);
+  return said.ok ? said.value.split(args.includes("-z") ? "\0" : "\n").filter(Boolean) : [];
+}
+
+export const isAncestor = (folder: string, older: string, newer: string): boolean =>
+  git(folder, "merge-base", "--is-ancestor", "--end-of-options", older, newer).ok;
+
+export const isShallow = (folder: string): boolean =>
+  gitFields(folder, "rev-parse", "--is-shallow-repository")[0] === "true";
+
+export const isDirty = (folder: string): boolean =>
+  gitFields(folder, ...withoutFilters(folder), "status", "--porcelain", "--ignore-submodules=dirty")
+    .length > 0;
+
+/**
+ * The commit on which some commits build. If they merge another branch, it is that one's, so that
+ * its work is no part of theirs.
+ * @param own lines of `rev-list --parents`.
+ */
+export function commitBelow(
+  folder: string,
+  own: readonly string[],
+  start: string,
+): string | undefined {
+  const ids = new Set(own.map((line) => line.split(" ")[0]));
+  const parents = own.flatMap((line) => line.split(" ").filter((id) => !ids.has(id)));
+  const newest = gitFields(folder, "merge-base", "--independent", ...parents);
+  return newest.find((id) => !isAncestor(folder, id, start)) ?? newest[0];
+}
+
+/** Credentials, installed packages and other repositories, which people forget to ignore. */
+export const neverMeant = [
+  /(?:^|\/)(?:node_modules|\.?venv|__pycache__)(?:\/|$)/u,
+  /(?:^|\/)\.(?:env[^/]{0,40}|(?:npm|net|pypi)rc)$|\.(?:pem|key|p12)$|\/$/u,
+];
+
 /** Options that disable the filters which `git status` would run on modified files. */
-export function withoutFilters(folder: string): readonly string[] {
-  const found = git(folder, "config", "-z", "--name-only", "--get-regexp", "^filter\\.");
-  const keys = found.ok ? found.value.split("\0").filter(Boolean) : [];
+function withoutFilters(folder: string): readonly string[] {
+  const keys = gitFields(folder, "config", "-z", "--name-only", "--get-regexp", "^filter\\.");
   return keys.map((key) => `--config-env=${key}=EMPTY`);
 }
 

@@ -2,12 +2,20 @@
 import { openSandbox, type OpenSandbox } from "../../adapters/sandbox/sandbox.ts";
 import { archOf } from "../../adapters/sandbox/seccomp.ts";
 import { platformRefusal } from "../../adapters/sandbox/unavailable-reasons.ts";
-import { chooseProject, projectNamed, settingsFor } from "../../core/config/monorepo-projects.ts";
-import type { Config } from "../../core/config/settings.ts";
+import {
+  chooseProject,
+  projectHolding,
+  projectNamed,
+  settingsFor,
+  type ChosenProject,
+} from "../../core/config/monorepo-projects.ts";
+import { projectShape, type Config } from "../../core/config/settings.ts";
 import { ok } from "../../core/kernel.ts";
 import { projectRefusal } from "../../core/report/choices.ts";
-import type { Tree } from "../../core/tree.ts";
+import { parsePath, type Tree } from "../../core/tree.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
+import { packagingOf } from "../../features/new-packages/model.ts";
+import { subtree } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
 import { copyNameOf, type Checkout } from "./checkout.ts";
 import type { Provisions } from "./packages-and-generated-files.ts";
@@ -23,11 +31,32 @@ export const localRef = ({ path }: Checkout) => ({
 /** What may choose a project of a monorepo. `--project` overrides the issue. */
 export interface ProjectScope {
   readonly project: string | null;
+  /** The folder that `doctor` was pointed at, from the top of the checkout. */
+  readonly folder?: string;
   readonly issue?: { readonly title: string; readonly body: string };
 }
 
+/** That of the settings, or else the folder itself if it is a package. */
+function projectAt(config: Config, tree: Tree, folder: string): ChosenProject | null {
+  const path = parsePath(folder);
+  if (path === null) return null;
+  const isPackage = [...subtree(tree, path).keys()].some(
+    (one) => !one.includes("/") && packagingOf(one),
+  );
+  const own = isPackage
+    ? ({ ...projectShape.parse({ path }), name: path, by: "paths" } as const)
+    : null;
+  return projectHolding(config, tree, [`${path}/`]) ?? own;
+}
+
 /** The chosen project, if any, and the settings for it. Throws Refusal. */
-export function chooseScope(given: Config, tree: Tree, { project: value, issue }: ProjectScope) {
+export function chooseScope(
+  given: Config,
+  tree: Tree,
+  { project: value, issue, folder }: ProjectScope,
+) {
+  const inner = value === null && folder ? projectAt(given, tree, folder) : null;
+  if (inner) return { config: settingsFor(given, inner), project: inner };
   const chosen =
     value === null
       ? chooseProject(given, tree, issue ?? { title: "", body: "" })

@@ -7,7 +7,8 @@ import { git as gitInCopy } from "../../adapters/git/git.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import type { Environment } from "../../service/settings.ts";
 import { commitMessages, findMergeBase } from "../checkout/change.ts";
-import { git, type Checkout } from "../checkout/checkout.ts";
+import { git, requireFilesOf, type Checkout } from "../checkout/checkout.ts";
+import { isShallow } from "../checkout/git.ts";
 import { Refusal } from "../verb.ts";
 import { hasCommit, readCiJob, type CiJob } from "./job.ts";
 
@@ -30,10 +31,14 @@ export async function findBase(
   const job = readCiJob(checkout, env);
   if (job === null) return baseInCheckout(checkout, given);
   const target = given ?? job.target;
-  const local = () => baseInCheckout(checkout, target);
+  function local(): Base {
+    const found = baseInCheckout(checkout, target);
+    requireFilesOf(checkout.path, found.commit);
+    return found;
+  }
   const remote = () => fetchBase(checkout, target, openRemote(job, env, stop), job);
   // A runner that reuses a shallow clone keeps the branches of earlier jobs, which are out of date.
-  const mayBeStale = target.startsWith("origin/") && isShallow(checkout);
+  const mayBeStale = target.startsWith("origin/") && isShallow(checkout.path);
   let base: Base;
   try {
     base = mayBeStale ? await remote() : local();
@@ -56,11 +61,6 @@ function orThrow(find: () => Base, refusal: Refusal): Base {
   } catch (error) {
     throw error instanceof Refusal ? refusal : error;
   }
-}
-
-function isShallow({ path }: Checkout): boolean {
-  const said = git(path, "rev-parse", "--is-shallow-repository");
-  return said.ok && said.value.trim() === "true";
 }
 
 type Fetch = (dir: string, option: string, refspecs: readonly string[]) => Promise<void>;
@@ -120,6 +120,12 @@ function openRemote({ url, header, remedy }: CiJob, job: Environment, signal: Ab
     } catch (error) {
       signal.throwIfAborted();
       if (!(error instanceof OutsideError)) throw error;
+      if (/not our ref|unadvertised object|couldn't find remote ref/u.test(error.message)) {
+        throw new Refusal(
+          `${url} does not have a commit or branch that this check needs, as after a force push. ` +
+            `Name another base, such as HEAD^. (${error.message})`,
+        );
+      }
       throw new Refusal(
         `The checkout lacks the base, and it could not be fetched from ${url}. ${remedy} ` +
           `(${error.message})`,

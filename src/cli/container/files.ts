@@ -15,8 +15,11 @@ import {
 } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { basename, dirname, join, resolve, sep } from "node:path";
+import { readLimited } from "../../adapters/read-limited.ts";
+import { cacheFolder } from "../../adapters/sandbox/install/cache-folder.ts";
 import { causeOf } from "../../engine/log.ts";
 import { openCheckout } from "../checkout/checkout.ts";
+import { worktreesOf } from "../checkout/elsewhere.ts";
 import { git } from "../checkout/git.ts";
 import { decodeTypedText } from "../typed-text.ts";
 import { callersFolder } from "../terminal.ts";
@@ -26,6 +29,14 @@ import { fewestMounts, insidePath, type Mount } from "./paths.ts";
 
 const inside = (path: string): string => insidePath(path, process.platform);
 const isPipe = (path: string): boolean => !statSync(path).isFile() && !statSync(path).isDirectory();
+
+/** Colima shares only the home folder with its containers, and so not the temporary one. */
+function sharedFolder(): string {
+  if (process.platform === "linux") return tmpdir();
+  const folder = join(cacheFolder(process.env, null), "container");
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  return folder;
+}
 
 type Files = ReturnType<typeof openFiles>;
 
@@ -41,7 +52,7 @@ export function openFiles() {
     return inside(from);
   }
   function writeScratch(name: string, content: string | Buffer): string {
-    scratch ??= realpathSync.native(mkdtempSync(join(tmpdir(), "quorum-files-")));
+    scratch ??= realpathSync.native(mkdtempSync(join(sharedFolder(), "quorum-files-")));
     const file = join(mkdtempSync(join(scratch, "file-")), name);
     writeFileSync(file, content);
     return file;
@@ -51,7 +62,9 @@ export function openFiles() {
     /** Also takes a pipe, as from `<(git diff)`, which cannot be mounted. */
     showFile: (path: string): string =>
       show(
-        existsSync(path) && isPipe(path) ? writeScratch(basename(path), readFileSync(path)) : path,
+        existsSync(path) && isPipe(path)
+          ? writeScratch(basename(path), readLimited(path, 32 * 1024 * 1024))
+          : path,
       ),
     /** Shows another text in place of a file. */
     replace(path: string, text: string): void {
@@ -90,9 +103,8 @@ function showRepository(files: Files, folder: string): string {
   for (const one of [top, own, common]) files.show(one);
   showBorrowedObjects(files, join(common, "objects"), new Set());
   // Git would take the files of a worktree within the checkout for new ones, if it lost its link.
-  const listed = git(folder, "worktree", "list", "--porcelain", "-z");
-  const within = (listed.ok ? listed.value.split("\0") : [])
-    .flatMap((field) => (field.startsWith("worktree ") ? resolve(field.slice(9)) : []))
+  const within = worktreesOf(folder)
+    .map(({ path }) => path)
     .filter((path) => path.startsWith(`${top}${sep}`));
   for (const path of [top, ...within]) {
     const link = join(path, ".git");
@@ -147,7 +159,7 @@ function showOperand(files: Files, path: string): string {
 
 /** The screenshots and logs that an issue names. Its folder may be the person's whole home. */
 function showAttachments(files: Files, issue: string): void {
-  const text = decodeTypedText(readFileSync(issue)) ?? "";
+  const text = decodeTypedText(readLimited(issue)) ?? "";
   for (const entry of readdirSync(dirname(issue), { withFileTypes: true })) {
     const name = entry.isDirectory() ? `${entry.name}/` : entry.name;
     const isPlain = (entry.isFile() || entry.isDirectory()) && !name.startsWith(".");
@@ -165,7 +177,7 @@ export function showNamedFiles(files: Files, verb: string, given: OptionValues) 
   if (repo !== null) {
     requireGit();
     const top = showRepository(files, resolve(isJudging ? callersFolder() : ".", repo));
-    values["repo"] = inside(top);
+    values["repo"] = inside(verb === "doctor" ? realpathSync.native(repo) : top);
     Object.assign(env, gitVariables(files, top));
     const settings = join(top, ".github");
     const isFolder = lstatSync(settings, { throwIfNoEntry: false })?.isDirectory() ?? true;
@@ -174,6 +186,7 @@ export function showNamedFiles(files: Files, verb: string, given: OptionValues) 
   for (const [name, folder] of Object.entries({
     issue: ".",
     answers: ".",
+    turn: ".",
     probe: callersFolder(),
   })) {
     const file = textOf(given, name);
@@ -191,9 +204,9 @@ export function showNamedFiles(files: Files, verb: string, given: OptionValues) 
   const operands = Object.fromEntries(
     operandsOf(given).map((name) => [name, showOperand(files, resolve(callersFolder(), name))]),
   );
-  const hasResults = verb === "vote" || (verb === "run" && keep === null);
+  const hasResults = verb === "vote" || given["fix"] || (verb === "run" && keep === null);
   const results = hasResults
-    ? files.showWritable(mkdtempSync(join(tmpdir(), "quorum-")), true)
+    ? files.showWritable(mkdtempSync(join(sharedFolder(), "quorum-")), true)
     : null;
   return { values, env, operands, results };
 }

@@ -2,9 +2,9 @@
 import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { connect } from "node:net";
 import { isatty } from "node:tty";
+import { readLimited } from "../../adapters/read-limited.ts";
 import { findTools, systemFolders } from "../../adapters/sandbox/find-tools.ts";
 import { causeOf } from "../../engine/log.ts";
 import { isCiJob } from "../ci/job.ts";
@@ -99,9 +99,9 @@ async function runInContainer(
   });
 }
 
-function registriesText(): string {
+export function registriesText(): string {
   try {
-    return readFileSync(process.env["QUORUM_REGISTRIES_PATH"]?.trim() ?? "", "utf8");
+    return readLimited(process.env["QUORUM_REGISTRIES_PATH"]?.trim() ?? "").toString();
   } catch {
     return ""; // There is none, or the command says what is wrong with it.
   }

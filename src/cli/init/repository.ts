@@ -1,6 +1,7 @@
 // The repository that gets a workflow, read from its working tree: it may have no commit yet.
-import { existsSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, lstatSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { readLimited } from "../../adapters/read-limited.ts";
 import { readSettings, settingsPaths } from "../../core/config/file.ts";
 import type { Config } from "../../core/config/settings.ts";
 import { otherSystems } from "../../core/gate/what-counts-as-ci.ts";
@@ -29,7 +30,7 @@ export function configIn(top: string): Config {
     const stat = statOf(top, path);
     if (stat?.isSymbolicLink()) return [[path, { mode: "120000", content: "" }]];
     if (!stat?.isFile()) return [];
-    return [[path, { mode: "100644", content: readFileSync(join(top, path)) }]];
+    return [[path, { mode: "100644", content: readLimited(join(top, path)) }]];
   });
   const read = readSettings(new Map(files));
   if (read.ok) return read.value;
@@ -57,7 +58,7 @@ export function readWorkflow(top: string): string | null {
     if (!fits) throw initRefusal(`${join(top, path)} is not a regular ${kind}. Move it away.`);
   }
   // Git may have converted the line endings.
-  return readFileSync(join(top, workflowPath), "utf8").replaceAll("\r\n", "\n");
+  return readLimited(join(top, workflowPath)).toString().replaceAll("\r\n", "\n");
 }
 
 export function writeWorkflow(top: string, text: string): void {

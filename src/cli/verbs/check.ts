@@ -11,6 +11,8 @@ import { checkSarif, checkText } from "../../features/check/report/result.ts";
 import { writeOffer } from "../checkout/candidates.ts";
 import { dayAfterOldCommit, readSides } from "../checkout/change.ts";
 import { openCheckout, type Checkout } from "../checkout/checkout.ts";
+import { withEarlierWork } from "../checkout/earlier-work.ts";
+import { uncomparedNotes } from "../checkout/elsewhere.ts";
 import { findBase } from "../ci/base.ts";
 import { issueOf } from "../issue-file.ts";
 import {
@@ -68,6 +70,7 @@ export const verb: Verb = {
     budget,
     json,
     sarif: { type: "boolean", help: "print the result as SARIF 2.1.0, for code scanning" },
+    turn: { type: "string", value: "FILE", help: "for the hook: the work that a turn began with" },
   },
   usage:
     "npm run quorum -- check --repo ~/project\n" +
@@ -103,11 +106,17 @@ export async function checkCheckout(
   const [{ name, commit }, isCommitOnly] = [base, values["committed"] === true];
   const side = isCommitOnly ? "HEAD" : "the working tree";
   printStep(`comparing ${side} with ${shortSha(commit)}${name === commit ? "" : ` (${name})`}`);
-  const { notes, ...sides } = await readSides(checkout, commit, { ...base, isCommitOnly });
-  const [tree, head] = [sides.base, withoutProbe(sides, checkout.path, givenProbe)];
-  const changes = changesBetween(tree, head);
+  const sides = await readSides(checkout, commit, { ...base, isCommitOnly });
+  const head = withoutProbe(sides, checkout.path, givenProbe);
+  const [turn, committed] = [textOf(values, "turn"), { commit, tree: sides.base }];
+  const before = turn ? await withEarlierWork(checkout, committed, head, turn) : committed;
+  const changes = changesBetween(before.tree, head);
+  const notes = [
+    ...sides.notes,
+    ...(isCommitOnly ? [] : uncomparedNotes(checkout.path, !changes[0])),
+  ];
   const change = {
-    ...readTerms(checkout, values, { commit, tree }, changes),
+    ...readTerms(checkout, values, before, changes),
     head,
     description: [textOf(values, "description"), base.description].join("\n").trim(),
     issue,

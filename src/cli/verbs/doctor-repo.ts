@@ -1,6 +1,7 @@
 // `doctor --repo`: what a run would find out about a repository, printed as it becomes known.
-import { lstatSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { lstatSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { readLimited } from "../../adapters/read-limited.ts";
 import { settingsPaths } from "../../core/config/file.ts";
 import type { Config } from "../../core/config/settings.ts";
 import { settingsWith, staysDetected } from "../../core/config/write.ts";
@@ -43,6 +44,7 @@ import { noCodeText } from "../../features/new-project/report.ts";
 import { setupSource } from "../../features/setup-agent/model.ts";
 import { subtree } from "../../languages/manifests.ts";
 import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
+import { gitFields } from "../checkout/git.ts";
 import { readScoped } from "../checkout/last-commit.ts";
 import { provisionsOf } from "../checkout/packages-and-generated-files.ts";
 import { openLocalSandbox, requireLinux, stoppableSandbox } from "../checkout/project.ts";
@@ -78,7 +80,8 @@ export const doctorRepo = (repo: string, values: OptionValues): Promise<number> 
     const screen = openScreen(values["json"] === true);
     try {
       screen.show(repositoryRow(checkout));
-      const read = await readScoped(checkout, { project: name }, test);
+      const [folder = ""] = values["write"] ? [] : gitFields(repo, "rev-parse", "--show-prefix");
+      const read = await readScoped(checkout, { project: name, folder: folder.slice(0, -1) }, test);
       screen.show(...projectRows(read.settings.project, others));
       screen.show(...read.notes.map((note) => ({ name: "note", text: flat(note, 800) })));
       const result = await examineRepository(
@@ -305,7 +308,7 @@ function settingsFileOf(checkout: Checkout): { name: string; text: string | null
   if (entry(name)?.isFile() !== true) {
     throw new Refusal(`${name} is deleted or is no regular file, so --write cannot add to it.`);
   }
-  return { name, text: decodeText(readFileSync(join(checkout.path, name), "latin1")) };
+  return { name, text: decodeText(readLimited(join(checkout.path, name)).toString("latin1")) };
 }
 
 function writeSettings(
@@ -332,7 +335,7 @@ function writeSettings(
   const file = join(checkout.path, name);
   try {
     mkdirSync(dirname(file), { recursive: true });
-    const lineEnd = text !== null && readFileSync(file).includes("\r") ? "\r\n" : "\n";
+    const lineEnd = text !== null && readLimited(file).includes("\r") ? "\r\n" : "\n";
     writeFileSync(file, written.value.text.replaceAll("\n", lineEnd), {
       flag: text === null ? "wx" : "w",
     });

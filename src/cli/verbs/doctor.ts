@@ -1,5 +1,4 @@
 // `doctor`: versions, sandbox, model and settings; what each is good for, and what to do.
-import { readFileSync } from "node:fs";
 import { machineClock } from "../../adapters/clock.ts";
 import { readDashboard } from "../../adapters/dashboard/settings.ts";
 import { firstNamesText, readRegistration } from "../../adapters/github/api/registration-check.ts";
@@ -7,6 +6,7 @@ import { githubVariables, readGithubSettings } from "../../adapters/github/setti
 import { openModel } from "../../adapters/models/model.ts";
 import { selfCheck } from "../../adapters/models/self-check.ts";
 import { parseModelSettings, type ModelSettings } from "../../adapters/models/settings.ts";
+import { readLimited } from "../../adapters/read-limited.ts";
 import { routesToChannel } from "../../adapters/sandbox/conda-forge.ts";
 import { readInstallSettings } from "../../adapters/sandbox/install/registries.ts";
 import { openSandbox } from "../../adapters/sandbox/sandbox.ts";
@@ -191,7 +191,7 @@ async function shutdownWarnings(
 
 /** Complete settings are tried: GitHub is asked who the app is and where it is installed. */
 async function checkApp(env: Environment, hasReadFiles: boolean): Promise<DoctorFinding> {
-  const settings = readGithubSettings(env, (path) => readFileSync(path, "utf8"));
+  const settings = readGithubSettings(env, (path) => readLimited(path).toString());
   if (settings.ok) {
     const { appId, apiUrl } = settings.value;
     const read = await readRegistration(settings.value, machineClock);

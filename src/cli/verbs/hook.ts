@@ -5,6 +5,7 @@ import { z } from "zod";
 import { flat } from "../../core/report/markdown.ts";
 import { hosts, isHostName, type Host } from "../agents/hosts.ts";
 import { endTurn, startTurn, type Word } from "../agents/turn-hook.ts";
+import { findCheckout } from "../agents/turn.ts";
 import { callersFolder } from "../terminal.ts";
 import { operandsOf, Refusal, type Verb } from "../verb.ts";
 
@@ -42,7 +43,9 @@ function answerOf(host: Host, word: Word): object {
 async function hear(isStart: boolean): Promise<Word> {
   const input = await readInput();
   // Cursor names no folder, but starts a project's hooks in that project.
-  const folder = input.cwd || callersFolder();
+  const last = input.cwd || callersFolder();
+  // The agent may have ended in a folder outside its project.
+  const folder = findCheckout(last) ? last : process.env["CLAUDE_PROJECT_DIR"] || last;
   const session = input.conversation_id ?? input.session_id ?? "";
   if (isStart) startTurn(folder, session);
   // Cursor also calls the hook for a turn that the person has aborted.

@@ -29,8 +29,15 @@ export const verb: Verb = {
   usage: "npm run quorum -- init --agent claude --repo ~/project   # registers this server",
 
   async run(values) {
+    // Gemini CLI passes a variable that is not set as an empty one, or as its placeholder.
+    for (const [name, value] of Object.entries(process.env)) {
+      if (value === "" || value === `\${${name}}`) Reflect.deleteProperty(process.env, name);
+    }
     const patienceMs = 1000 * numberOf(values, "wait", { min: 0, max: 3600 }, waitSeconds);
-    const named = [textOf(values, "repo") ?? [], operandsOf(values)].flat();
+    const named = [textOf(values, "repo") ?? [], operandsOf(values)]
+      .flat()
+      // A host that does not expand this starts its servers in the project.
+      .filter((one) => one !== "${workspaceFolder}");
     const folders = (named.length > 0 ? named : ["."]).map((one) => resolve(callersFolder(), one));
     const serving = { jobs: openJobs(), repositories: serveRepositories(folders), patienceMs };
     const connection = serveStdio(() => openMcpServer(serving));

@@ -7,6 +7,7 @@ import {
   candidatesMax,
   candidatesMin,
   undecided,
+  withUnread,
   type VoteResult,
 } from "../../features/vote/model/result.ts";
 import { voteText } from "../../features/vote/report/terminal.ts";
@@ -118,7 +119,7 @@ export async function voteInCheckout(
     result.offer && commits && start && "tree" in start
       ? { ...result.offer, ...(await writeOffer(checkout, { commit, tree: base }, start, commits)) }
       : null;
-  return { ...result, offer, notes: [...notes, ...result.notes] };
+  return { ...withUnread(result, read.unread), offer, notes: [...notes, ...result.notes] };
 }
 
 /** Throws Misuse. */

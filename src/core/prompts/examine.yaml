@@ -94,6 +94,7 @@ examinerForm: |-
   fault: one that you corrected in the version that you took. or: a line for each other reading.
   also: a call whose result changes although the issue does not ask for that, and that you accept.
   Quorum runs the tests when you answer, and each call before and after your correction.
+  A person waits, so run at most the tests that you add or repair, and never a folder of them.
 
 voterForm: |-
   approve

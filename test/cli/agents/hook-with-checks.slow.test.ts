@@ -38,3 +38,21 @@ it.runIf(isolates)("stops the push of a regression whose fix is not committed", 
   const { code, out } = await hook(["pre-push"], "", range);
   expect([code, out]).toEqual([1, expect.stringMatching(/initial\(""\).*SKIP=quorum/su)]);
 });
+
+it.runIf(isolates)("does not hand back what was broken before the turn", async () => {
+  const { hook, sh } = openLibrary();
+  sh(writing("text"));
+  await hook(["claude", "--start"]);
+  sh("echo 'export const unit = 1;' >> index.js");
+  expect(JSON.parse((await hook(["claude"])).out)).toEqual({
+    systemMessage: expect.stringContaining("still finds"),
+  });
+});
+
+it.runIf(isolates)("does not hold what a rebase brings against a push", async () => {
+  const { hook, sh } = openLibrary();
+  const from = sh("git rev-parse HEAD");
+  sh(`${writing("text")}; save theirs; git update-ref refs/remotes/origin/main HEAD`);
+  sh("echo more > README.md; save mine");
+  expect((await hook(["pre-push"], "", { PRE_COMMIT_FROM_REF: from })).code).toBe(0);
+});

@@ -70,6 +70,16 @@ describe("the end of a turn", () => {
     expect(await end(folder)).toEqual(cutOff);
   });
 
+  it("follows the agent into a new worktree, or says that it did not look there", async () => {
+    const { folder, sh } = openUnjudged();
+    for (const session of ["s", "other"]) startTurn(folder, session);
+    sh(`git worktree add -q out; cd out; ${edit}; save mine`);
+    expect(await end(`${folder}/out`)).toEqual(cutOff);
+    expect((await end(folder, "other"))?.text).toContain(
+      `did not check what changed in ${folder}/out`,
+    );
+  });
+
   it("yields to a hook that is running, and leaves the change for the next stop", async () => {
     const { folder, sh } = openUnjudged();
     sh(edit);
@@ -98,6 +108,12 @@ describe("the base of a turn", () => {
     ["a pull and a commit", "git merge -q others; echo 2 > a; save mine", "others"],
     ["a change of branch", "git checkout -q others", "others"],
     ["a merge and a commit", `${merge}; echo 2 > a; save mine`, "HEAD^"],
+    ["a commit and a merge", `echo 2 > a; save mine; ${merge}`, "others"],
+    [
+      "a pull of new work",
+      "git clone -q . out; (cd out; echo 2 > a; save new); git pull -q out",
+      "HEAD",
+    ],
     ["a reset", "git reset -q HEAD^", "HEAD"],
   ])("after %s", (_, during, expected) => {
     const { folder, sh } = openUnjudged();

@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parse as parseJsonc } from "jsonc-parser";
 import { parse as parseToml } from "smol-toml";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { parse as parseYaml } from "yaml";
 import { top } from "../../tidy/source.ts";
 import { inProcess } from "../in-process.ts";
@@ -35,6 +35,22 @@ const group = (name: string, timeout: number) => [
   { hooks: [{ type: "command", ...hook(name, timeout) }] },
 ];
 
+const env = expect.objectContaining({ NODE_EXTRA_CA_CERTS: "${NODE_EXTRA_CA_CERTS}" });
+
+it("passes the credentials of the registries file on, by their names", async () => {
+  const { init, read, folder } = openRepository({ registries: "- token: ${OUR_TOKEN}" });
+  vi.stubEnv("QUORUM_REGISTRIES_PATH", join(folder, "registries"));
+  await init("--agent", "codex").finally(() => vi.unstubAllEnvs());
+  expect(read(".codex/config.toml")).toMatch(/^env_vars = .*"OUR_TOKEN"/mu);
+});
+
+it("writes no path of this machine into pre-commit's committed settings", async () => {
+  const { init, sh } = openRepository({ ".pre-commit-config.yaml": "repos: []\n" });
+  sh("save settings");
+  expect((await init("--pre-commit")).err).toContain(".git/hooks/pre-push");
+  expect(sh("git status --porcelain")).toBe("");
+});
+
 describe("new files", () => {
   it("are in each host's form, stay out of git, and are the same the second time", async () => {
     const { init, read, sh } = openRepository();
@@ -58,7 +74,7 @@ describe("new files", () => {
       hooks: { beforeSubmitPrompt: [hook("cursor --start", 30)], stop: [hook("cursor", 150)] },
     });
     expect(JSON.parse(read(".gemini/settings.json"))).toEqual({
-      mcpServers: { quorum },
+      mcpServers: { quorum: { ...quorum, env } },
       hooks: { BeforeAgent: group("gemini --start", 30_000), AfterAgent: group("gemini", 150_000) },
     });
     expect(read(".claude/skills/quorum/SKILL.md")).toMatch(/^---\nname: quorum\n/u);
@@ -114,7 +130,9 @@ describe("existing files", () => {
         AfterAgent: [{ hooks: [{ command: "lint" }, hook("gemini", 150_000)] }],
         BeforeAgent: group("gemini --start", 30_000),
       },
-      mcpServers: { quorum: { command: node, args: [entry, "mcp", "--wait", "9"], trust: true } },
+      mcpServers: {
+        quorum: { command: node, args: [entry, "mcp", "--wait", "9"], trust: true, env },
+      },
     });
   });
 
@@ -140,7 +158,9 @@ describe("existing files", () => {
     const old = settings("/old/node", '[\n  "/old/bin/quorum.js",\n  "mcp",\n]');
     const updated = openRepository({ ".codex/config.toml": old });
     await updated.init("--agent", "codex");
-    expect(updated.read(".codex/config.toml")).toBe(settings(node, `[ "${entry}", "mcp" ]`));
+    expect(updated.read(".codex/config.toml").replace(/^env_vars.*\n/mu, "")).toBe(
+      settings(node, `[ "${entry}", "mcp" ]`),
+    );
   });
 
   it.each([

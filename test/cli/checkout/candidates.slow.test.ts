@@ -5,6 +5,7 @@ import { expect, it } from "vitest";
 import { readCandidates } from "../../../src/cli/checkout/candidates.ts";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { changesBetween } from "../../../src/engine/tree/merge.ts";
+import { undecided, withUnread } from "../../../src/features/vote/model/result.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
 import { inProcess } from "../in-process.ts";
 import { repositoryAfter } from "./repository.ts";
@@ -34,8 +35,36 @@ it("puts branches, worktrees and patches on the newest commit that one started f
     { a: "tree\n", d: "new\n" },
     { b: "patch\n" },
     "it conflicts with the base in c",
-    "it is no patch that applies to the base",
+    expect.stringContaining("it holds no unified diff"),
   ]);
+});
+
+it.each(["develop", "release"])("holds no work of %s against those that left it", async (from) => {
+  const script = `git checkout -qb ${from}; echo theirs > c; save theirs
+    git checkout -qb one; echo one > a; save one
+    git checkout -qb two ${from}; echo two > a; save two; git checkout -q main`;
+  expect(await read(script, ["one", "two"])).toEqual([{ a: "one\n" }, { a: "two\n" }]);
+});
+
+it("keeps the work of a candidate that another builds on", async () => {
+  const script = `git checkout -qb one; echo 2 > a; save one; git checkout -qb two; echo 2 > b; save two`;
+  expect(await read(script, ["one", "two"])).toEqual([{ a: "2\n" }, { a: "2\n", b: "2\n" }]);
+});
+
+it("says that a branch has uncommitted work in its worktree", async () => {
+  const path = repositoryAfter("git worktree add -qb fix out; echo 2 > out/a");
+  const { notes } = await readCandidates(openCheckout(path), ["fix"], null);
+  expect(notes).toEqual([expect.stringContaining("fix has uncommitted work")]);
+});
+
+it("lets no candidate lose that was not read whole", () => {
+  const candidates = [
+    { name: "a", standing: "winner", reasons: [], flags: [] },
+    { name: "b", standing: "left out", reasons: [], flags: [] },
+  ] as const;
+  const result = { ...undecided(""), verdict: "elected", winner: "a", candidates } as const;
+  expect(withUnread(result, ["a"])).toBe(result);
+  expect(withUnread(result, ["b"])).toMatchObject({ verdict: "undecided", winner: null });
 });
 
 it("applies a patch with miscounted lines and no last line break", async () => {
@@ -51,7 +80,7 @@ it("keeps the lines beyond a hunk's count, and takes a commit of main for its ch
 
 it("applies no patch that leaves the repository", async () => {
   const script = String.raw`printf -- '--- /dev/null\n+++ b/../x\n@@ -0,0 +1 @@\n+2\n' > out/fix`;
-  expect(await read(script, ["out/fix"])).toEqual(["it is no patch that applies to the base"]);
+  expect(await read(script, ["out/fix"])).toEqual([expect.stringContaining("invalid path")]);
 });
 
 it.runIf(isolates).each([

@@ -54,7 +54,7 @@ describe("a checkout", () => {
     const empty = join(folder, "empty");
     git(folder, "init", "-q", empty);
     expect(() => openCheckout(empty)).toThrow(
-      /as a git repository with a commit \(.+\)\. Run `git/,
+      /as a git repository with a commit \(.+\)\. Name your checkout with --repo/,
     );
     expect(() => openCheckout("/")).toThrow(
       /^\/ cannot be read .+not a git repository.+started\.$/,

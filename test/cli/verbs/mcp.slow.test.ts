@@ -65,6 +65,15 @@ show(() => initial({ name: "Ann" }));
 show(() => other());
 show(() => missing());`;
 
+it("refuses an unknown argument, takes null for none, and names a wrong folder", async () => {
+  const { call } = await connect("--repo", folder);
+  expect(await call("check", { repo: "." })).toEqual({
+    isError: true,
+    text: expect.stringMatching(/Unrecognized key.*repo/u),
+  });
+  expect((await call("check", { base: null })).text).toContain("add `--repo PATH`");
+});
+
 describe.skipIf(!isolates)(`a caller's probe${needsBubblewrap}`, { timeout: 240_000 }, () => {
   it("proves a regression through the server, and says what became of each row", async () => {
     const { path } = repository("probed", broken);

@@ -1,15 +1,16 @@
 // The operator's settings for installs: registries, limits and the cache folder. Only Quorum and
 // its operator decide which registries an install may read.
-import { readFileSync } from "node:fs";
 import { isAbsolute, join } from "node:path";
 import { unescape } from "node:querystring";
 import { parse } from "yaml";
 import { z } from "zod";
 import { complaintsOn } from "../../../core/config/variables.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
+import { causeOf } from "../../../engine/log.ts";
 import { registerSecrets } from "../../../engine/secrets.ts";
 import { npmRegistryUrl } from "../../../languages/tooling.ts";
 import { proxiesIn } from "../../http.ts";
+import { readLimited } from "../../read-limited.ts";
 import { isExecutable } from "../find-tools.ts";
 import { cacheFolder } from "./cache-folder.ts";
 
@@ -302,9 +303,9 @@ function passwordsIn(url: string): readonly string[] {
 
 function readRegistries(path: string, env: Environment): ReturnType<typeof parseRegistries> {
   try {
-    return path === "" ? ok([]) : parseRegistries(readFileSync(path, "utf8"), env);
+    return path === "" ? ok([]) : parseRegistries(readLimited(path).toString(), env);
   } catch (error) {
-    const code = error instanceof Error && "code" in error ? error.code : "unknown";
+    const code = error instanceof Error && "code" in error ? error.code : causeOf(error);
     return no([`the file cannot be read (${String(code)})`]);
   }
 }

@@ -30,6 +30,7 @@ import * as x509 from "@peculiar/x509";
 import { EnvHttpProxyAgent, type Dispatcher } from "undici";
 import { packageFile } from "../../../core/package-files.ts";
 import { githubUrl } from "../../../core/verify/git-sources.ts";
+import { causeOf } from "../../../engine/log.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import { verifiedTls } from "../../http.ts";
 import { insideNode } from "../bubblewrap.ts";
@@ -237,6 +238,9 @@ function sendAnswer(response: ServerResponse, status: number, text: string): voi
   response.writeHead(status, { "content-type": "text/plain" }).end(`Quorum's proxy: ${text}\n`);
 }
 
+/** The machine is offline, or a firewall is in the way. */
+const unreachable = /^E(?:NOTFOUND|AI_AGAIN|CONNREFUSED|(?:NET|HOST)UNREACH|ACCES|PERM)$/u;
+
 /** Never rejects: a failure is answered and recorded. */
 async function relayRequest(
   context: Relay,
@@ -252,10 +256,14 @@ async function relayRequest(
     if (response.destroyed && !response.errored) return;
     const kind = /CERT|SIGNATURE/u.test(detail) ? "untrusted" : "outage";
     context.record(url, { kind, detail });
-    // Package managers retry a 502 for minutes, which does not help on a machine that is offline.
-    const isOffline = /^(?:ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ENETUNREACH)$/u.test(detail);
+    // Package managers retry a 502 for minutes, and pnpm all but a few statuses.
+    const final = request.headers["user-agent"]?.startsWith("pnpm") ? 403 : 424;
+    const isFinal =
+      kind === "untrusted" ||
+      unreachable.test(detail) ||
+      /^Proxy response \(4/u.test(causeOf(error));
     if (response.headersSent) response.destroy();
-    else sendAnswer(response, isOffline || kind === "untrusted" ? 424 : 502, detail);
+    else sendAnswer(response, isFinal ? final : 502, detail);
   }
 }
 

@@ -29,7 +29,7 @@ import { judgeGivenProbe, observeGivenProbe, type ObservedProbe } from "./given-
 import type { CheckRuling, Judge, Judged, SeenDifference } from "./observe.ts";
 import { repeatProbes } from "./probes.ts";
 import { comparePublicNames } from "./public-names.ts";
-import { findSuitesOnce, probeWithoutPackages } from "./quick-probe.ts";
+import { findSuitesOnce, probeWithoutSetup } from "./quick-probe.ts";
 import {
   buildFindings,
   exemptNewOptions,
@@ -58,7 +58,7 @@ export async function checkChange(
     return { ...start, notes: ["No code and no test has changed, so nothing was run."] };
   }
 
-  const bare = change.isQuick && !means.agent ? await probeWithoutPackages(change, means) : null;
+  const bare = change.isQuick && !means.agent ? await probeWithoutSetup(change, means) : null;
   if (bare)
     return {
       ...start,

@@ -40,17 +40,18 @@ export async function findSuitesOnce(change: CheckedChange, means: CheckMeans): 
 }
 
 /** @returns null if the plain way has to decide, or is ready anyway. */
-export async function probeWithoutPackages(
+export async function probeWithoutSetup(
   change: CheckedChange,
   means: CheckMeans,
 ): Promise<{ context: CheckContext; suites: Suites; given: ObservedProbe } | null> {
   const { givenProbe, project, settings } = change;
   const { manifests, source, tests } = sortChanges(change);
-  const isInterpreted = source.length > 0 && source.every(({ path }) => supportAt(path)?.variation);
-  if (!givenProbe || !isInterpreted || manifests[0] || settings.setup) return null;
+  // A compiler needs the packages in any case.
+  const isInterpreted = source.every(({ path }) => supportAt(path)?.variation);
+  if (!givenProbe || !source[0] || manifests[0] || settings.setup) return null;
   if (isShellScript(givenProbe.script) || means.knownSuites?.has(keyOf(change))) return null;
   const context = openCheckContext(
-    { ...change, project: withoutInstall(project) },
+    { ...change, project: isInterpreted ? withoutInstall(project) : project },
     means,
     noSuites,
   );
@@ -65,6 +66,6 @@ export async function probeWithoutPackages(
   if (given.failure || lacks.includes(true) || needsTests || !context.coverage.sum()?.ran)
     return null;
   if (context.doubts.length > 0) return null;
-  context.notes.push(bareNote);
+  if (isInterpreted) context.notes.push(bareNote);
   return { context, suites: noSuites, given };
 }

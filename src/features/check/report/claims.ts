@@ -5,6 +5,13 @@ import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { shellWord } from "../../../languages/manifests.ts";
 import type { CheckDecision, CheckFault, Fix, ShownClaim } from "../model.ts";
 
+/** Every line of a result stands below its first, and paths start at the top of the repository. */
+export const labelled = (label: string, result: string): string =>
+  label +
+  result
+    .replace(/(?<=^|[\s("'`]|\\n)(?:file:\/\/)?\/w\/(?=[\w./@-]+\.\w)/gu, "")
+    .replaceAll("\n", `\n${" ".repeat(label.length)}`);
+
 /** The lines to paste, and what they give. Code that is new has no earlier result worth showing. */
 function claimProof(claim: ShownClaim & { readonly should?: string }): string {
   const { setup, call, before, after, should } = claim;
@@ -14,9 +21,9 @@ function claimProof(claim: ShownClaim & { readonly should?: string }): string {
   return [
     ...setup,
     call,
-    `  gives:  ${clipAround(after, [before], 300)}`,
-    ...(should ? [`  should: ${clipText(should, 300)}`] : []),
-    ...(isNew ? [] : [`  before: ${old}`]),
+    labelled("  gives:  ", clipAround(after, [before], 300)),
+    ...(should ? [labelled("  should: ", clipText(should, 300))] : []),
+    ...(isNew ? [] : [labelled("  before: ", old)]),
   ].join("\n");
 }
 

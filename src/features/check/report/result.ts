@@ -16,7 +16,7 @@ import {
 import { many } from "../../../core/report/numbers.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
-import { claimMarkdown, claimText, fixText, shareSetups } from "./claims.ts";
+import { claimMarkdown, claimText, fixText, labelled, shareSetups } from "./claims.ts";
 import {
   needsAttention,
   type CheckFinding,
@@ -74,9 +74,17 @@ const proofOf = ({ setup, call, before, after, similar = [] }: CheckFinding): st
   [
     ...(setup === "" ? [] : [setup]),
     call,
-    `  before: ${clipAround(before, [after], 300)}`,
-    `  after:  ${clipAround(after, [before], 300)}`,
-    ...similar.slice(0, similarMax).map((one) => `${one.call}\n  ${one.before} → ${one.after}`),
+    labelled("  before: ", clipAround(before, [after], 300)),
+    labelled("  after:  ", clipAround(after, [before], 300)),
+    ...similar
+      .slice(0, similarMax)
+      .map((one) =>
+        `${one.before}${one.after}`.includes("\n")
+          ? [one.call, labelled("  before: ", one.before), labelled("  after:  ", one.after)].join(
+              "\n",
+            )
+          : `${one.call}\n  ${one.before} → ${one.after}`,
+      ),
   ].join("\n");
 
 function reasonOf({ reason, others, similar = [] }: CheckFinding, quoting: Quoting): string {
@@ -286,12 +294,14 @@ function sarifResult(
     },
     region: { startLine: place.line ?? 1 },
   };
+  const fingerprint = digest(`${ruleId} ${identity}`);
   return {
     ruleId,
     level: sarifRules[ruleId][0],
     message: { text },
     ...(physicalLocation && { locations: [{ physicalLocation }] }),
-    partialFingerprints: { "quorum/v1": digest(`${ruleId} ${identity}`) },
+    // GitHub reads only the second, and would otherwise merge the results on one line.
+    partialFingerprints: { "quorum/v1": fingerprint, primaryLocationLineHash: `${fingerprint}:1` },
   };
 }
 

@@ -8,13 +8,13 @@ import {
   type CheckMeans,
 } from "../../check/engine/context.ts";
 import { observeGivenProbe } from "../../check/engine/given-probe.ts";
-import { findSuitesOnce, probeWithoutPackages } from "../../check/engine/quick-probe.ts";
+import { findSuitesOnce, probeWithoutSetup } from "../../check/engine/quick-probe.ts";
 import { undecided, type VoteResult, type VoteRow } from "../model/result.ts";
 import type { Poll } from "./poll.ts";
 import { shareJobs } from "./shared-jobs.ts";
 
 async function runOn(change: CheckedChange, probe: GivenProbe, means: CheckMeans) {
-  const bare = await probeWithoutPackages(change, means);
+  const bare = await probeWithoutSetup(change, means);
   if (bare) return bare;
   const context = openCheckContext(change, means, await findSuitesOnce(change, means));
   return { context, given: await observeGivenProbe(probe, context) };

@@ -94,3 +94,19 @@ export const undecided = (because: string): VoteResult => ({
   offer: null,
   notes: [],
 });
+
+/** A candidate that was not read whole may be the best, so it cannot lose. */
+export function withUnread(result: VoteResult, unread: readonly string[]): VoteResult {
+  const isAtTop = ({ standing }: RankedCandidate) => standing === "winner" || standing === "equal";
+  const lost = result.candidates.filter((one) => unread.includes(one.name) && !isAtTop(one));
+  if (lost.length === 0 || result.verdict === "undecided") return result;
+  const names = lost.map(({ name }) => name).join(" and ");
+  const rest = result.winner ? ` Of the others, ${result.winner} is the best.` : "";
+  return {
+    ...result,
+    verdict: "undecided",
+    winner: null,
+    because: `${names} could not be applied whole, and may be right. Repair or omit that.${rest}`,
+    candidates: result.candidates.map((one) => (isAtTop(one) ? { ...one, standing: "open" } : one)),
+  };
+}

@@ -1,0 +1,45 @@
+// The base of a coding agent's turn: a commit together with the work that the turn began with.
+import { hash } from "node:crypto";
+import { z } from "zod";
+import { readLimited } from "../../adapters/read-limited.ts";
+import { Refusal } from "../verb.ts";
+import { findMergeBase, readSides } from "./change.ts";
+import type { Checkout } from "./checkout.ts";
+import { withChanges, type Tree } from "../../core/tree.ts";
+import { mergeTrees } from "../../engine/tree/merge.ts";
+import { treeDigest } from "../../engine/tree/digest.ts";
+
+/** HEAD, and the uncommitted files. A deleted one is null. */
+const startShape = z.object({ head: z.hex(), files: z.record(z.string(), z.string().nullable()) });
+
+function readStart(file: string) {
+  try {
+    return startShape.parse(JSON.parse(readLimited(file, 256 * 1024 * 1024).toString()));
+  } catch {
+    throw new Refusal(`${file} is no file in which the hook has noted the start of a turn.`);
+  }
+}
+
+/** Throws Refusal. @param now gives the modes, which the file does not hold. */
+export async function withEarlierWork(
+  checkout: Checkout,
+  base: { readonly commit: string; readonly tree: Tree },
+  now: Tree,
+  file: string,
+) {
+  const { head, files } = readStart(file);
+  const then = { ...checkout, head };
+  const sides = await readSides(then, findMergeBase(then, base.commit).commit, {
+    isCommitOnly: true,
+  });
+  const changes = [...new Map([...sides.head, ...now])].flatMap(([path, { mode }]) => {
+    const content = Object.hasOwn(files, path) ? files[path] : undefined;
+    return content === undefined
+      ? []
+      : { path, entry: content === null ? null : { mode, content } };
+  });
+  const { tree, conflicts } = mergeTrees(sides.base, withChanges(sides.head, changes), base.tree);
+  if (conflicts[0]) throw new Refusal("The work that the turn began with conflicts with its base.");
+  // Builds are kept by their commit, and this tree has none.
+  return { commit: hash("sha1", treeDigest(tree)), tree };
+}

@@ -1,0 +1,169 @@
+// Applies a patch file in a bare copy. Each file's part is put into git's own form, under the path
+// that it means, because git would guess the path and drop miscounted lines.
+import { git, gitBytes, splitFields } from "../../adapters/git/git.ts";
+import { readLimited } from "../../adapters/read-limited.ts";
+import { no, ok, type Result } from "../../core/kernel.ts";
+import { parseStoredPath } from "../../core/tree.ts";
+import { OutsideError } from "../../engine/ports.ts";
+import {
+  sideOf,
+  splitPatch,
+  type FilePatch,
+  type Hunk,
+} from "../../features/vote/model/patch-text.ts";
+import { decodeTypedText } from "../typed-text.ts";
+
+const patchBytesMax = 32 * 1024 * 1024;
+
+/** Files may have any encoding, so each character of a text here stands for one byte. */
+const bytesOf = (text: string): Buffer => Buffer.from(text, "latin1");
+const readable = (text: string): string => bytesOf(text).toString();
+
+function readText(file: string): Result<string, string> {
+  try {
+    const bytes = readLimited(file, patchBytesMax);
+    const hasMark = /^(?:fffe|feff|efbbbf)/u.test(bytes.toString("hex", 0, 3));
+    const decoded = hasMark ? decodeTypedText(bytes) : null;
+    if (decoded !== null) return ok(Buffer.from(decoded).toString("latin1"));
+    return bytes.subarray(0, 10).includes(0)
+      ? no("it is compressed, or in an unknown encoding. Save it as UTF-8 text")
+      : ok(bytes.toString("latin1"));
+  } catch (error) {
+    return no(Buffer.from(error instanceof Error ? error.message : "").toString("latin1"));
+  }
+}
+
+/** @returns the id of the tree, and the files whose content it lacks. Fails with the cause. */
+export async function applyPatchFile(dir: string, base: string, file: string) {
+  const text = readText(file);
+  const patch = text.ok ? splitPatch(text.value) : text;
+  if (!patch.ok) return no(readable(patch.error));
+  const { files, lacks } = patch.value;
+  await git(dir, ["read-tree", base]);
+  const listed = await gitBytes(dir, ["ls-files", "-z"], {});
+  const paths = new Set(splitFields(listed.toString("latin1")));
+  const placeNew = placingOf(files, paths);
+  for (const one of files) {
+    const found = findPath(one, paths);
+    if (found === undefined && !isNew(one)) return no(`the base has no file ${readable(one.from)}`);
+    const to = found === undefined || isMoved(one) ? placeNew(one) : found;
+    if (parseStoredPath(readable(to)) === null)
+      return no(`it has the invalid path ${readable(to)}`);
+    const kind = found === undefined ? "new" : one.kind;
+    const problem = await applyFile(dir, { ...one, from: found ?? to, to, kind });
+    if (problem !== null) return no(`its change of ${readable(to)} ${problem}`);
+    paths.add(to);
+  }
+  return ok({ id: await git(dir, ["write-tree"]), lacks: lacks.map(readable) });
+}
+
+const isMoved = ({ kind }: FilePatch): boolean => kind === "rename" || kind === "copy";
+const isNew = ({ kind, hunks }: FilePatch): boolean =>
+  kind === "new" || (hunks.length === 1 && hunks[0]?.start === 0);
+
+/** Longest first. */
+const endsOf = (name: string): readonly string[] =>
+  name.split("/").map((_, i, parts) => parts.slice(i).join("/"));
+const commonEnds = (a: string, b: string) => endsOf(a).filter((one) => `/${b}`.endsWith(`/${one}`));
+
+/** The existing file that is meant. A name is shortened only where its start cannot be meant. */
+function findPath(file: FilePatch, paths: ReadonlySet<string>): string | undefined {
+  if (file.kind === "new") return undefined;
+  const { from, to } = isMoved(file) ? { ...file, to: file.from } : file;
+  const outside = [to, from].filter((one) => /^(?:\.\.|\w:)?\//u.test(one));
+  const shorter = [...(from === to ? [] : commonEnds(from, to)), ...outside.flatMap(endsOf)];
+  const names = [to, from, ...shorter, to.replace(/^[ab]\//u, "")];
+  const found = names.find((one) => paths.has(one));
+  if (found !== undefined || isNew(file)) return found;
+  // It may have been made in a folder below the top.
+  const below = [...paths].filter((path) => [to, from].some((one) => path.endsWith(`/${one}`)));
+  return below.length === 1 ? below[0] : undefined;
+}
+
+/** A new file's name starts in the same folder as those of the existing ones. */
+function placingOf(files: readonly FilePatch[], paths: ReadonlySet<string>) {
+  const starts = files.flatMap((one) => {
+    const [path = "", name] = [findPath(one, paths), isMoved(one) ? one.from : one.to];
+    const [end] = commonEnds(path, name);
+    return end ? { written: name.slice(0, -end.length), meant: path.slice(0, -end.length) } : [];
+  });
+  return (file: FilePatch): string => {
+    const start = starts.find(({ written }) => file.to.startsWith(written));
+    if (start) return start.meant + file.to.slice(start.written.length);
+    return isMoved(file) ? file.to : (commonEnds(file.from, file.to)[0] ?? file.to);
+  };
+}
+
+const leniencies = [[], ["--unidiff-zero"], ["--ignore-whitespace", "-C1"]];
+
+/** @returns what is wrong, as the end of a sentence. */
+async function applyFile(dir: string, file: FilePatch): Promise<string | null> {
+  const { from, kind, hunks } = file;
+  if (kind === "deleted") {
+    const input = bytesOf(`0 ${"0".repeat(40)}\t${from}\0`);
+    return await git(dir, ["update-index", "-z", "--index-info"], { input }).then(() => null);
+  }
+  const read = await gitBytes(dir, ["cat-file", "--batch"], { input: bytesOf(`:0:${from}\n`) });
+  const body = hunksText(hunks, read.toString("latin1").split("\n").slice(1, -1));
+  if (body === null) return "has a hunk without line numbers that fits no place, or several";
+  const input = bytesOf([...headerOf(file), ...body, ""].join("\n"));
+  // Git would put a hunk without any context at the end of the file.
+  const hasContext = body.some((line) => line[0] === " ") && hunks[0]?.start !== null;
+  let said = "";
+  for (const options of leniencies.slice(hasContext ? 0 : 1)) {
+    try {
+      await git(dir, ["apply", "--cached", "--whitespace=nowarn", ...options], { input });
+      return null;
+    } catch (error) {
+      if (!(error instanceof OutsideError && error.lasting)) throw error;
+      said ||= /(?:error|fatal): (.*)/u.exec(error.message)?.[1] ?? "";
+    }
+  }
+  return `does not apply (${said}). If it was made on another commit, name that with --base`;
+}
+
+const octal = (byte: string): string => `\\${byte.codePointAt(0)?.toString(8).padStart(3, "0")}`;
+const quote = (name: string): string => `"${name.replace(/[^\w./-]/gu, octal)}"`;
+
+function headerOf(file: FilePatch): readonly string[] {
+  const { from, to, kind, gitLines, hunks } = file;
+  const [old, now] = [quote(`a/${from}`), quote(`b/${to}`)];
+  return [
+    `diff --git ${old} ${now}`,
+    ...(isMoved(file) ? [`${kind} from ${quote(from)}`, `${kind} to ${quote(to)}`] : []),
+    ...(kind === "new" && !gitLines[0] ? ["new file mode 100644"] : gitLines),
+    ...(hunks[0] ? [`--- ${kind === "new" ? "/dev/null" : old}`, `+++ ${now}`] : []),
+  ];
+}
+
+/** With right numbers and the file's line ends. Null if a hunk has no certain place. */
+function hunksText(hunks: readonly Hunk[], file: readonly string[]): readonly string[] | null {
+  const ends = new Set(file.slice(0, -1).map((line) => (line.endsWith("\r") ? "\r" : "")));
+  const [end] = ends.size === 1 ? ends : [];
+  const texts: (readonly string[])[] = [];
+  let [reached, growth] = [0, 0];
+  for (const hunk of hunks) {
+    const [old, now] = [sideOf(hunk.lines, "-"), sideOf(hunk.lines, "+")];
+    const start = hunk.start ?? findStart(hunk, file, reached);
+    if (start === null) return null;
+    const isConverted = end !== undefined && old.some((one) => one.endsWith("\r")) !== (end !== "");
+    const lines = hunk.lines.map((line, i, all) =>
+      isConverted && all[i + 1]?.[0] !== "\\" ? line.replace(/\r?$/u, end) : line,
+    );
+    // An empty side is numbered by the line before it.
+    const newStart = Math.max(0, start + growth + Number(!old[0]) - Number(!now[0]));
+    texts.push([`@@ -${start},${old.length} +${newStart},${now.length} @@`], lines);
+    [reached, growth] = [start, growth + now.length - old.length];
+  }
+  return texts.flat();
+}
+
+function findStart({ lines, below }: Hunk, file: readonly string[], from: number): number | null {
+  const old = sideOf(lines, "-").map((line) => line.slice(1).trimEnd());
+  if (old.length === 0) return Math.max(0, file.length - 1);
+  const anchor = below ? file.findIndex((line, i) => i >= from && line.includes(below)) : -1;
+  const [first, second] = [...file.keys()]
+    .slice(Math.max(from, anchor))
+    .filter((i) => old.every((line, n) => file[i + n]?.trimEnd() === line));
+  return first !== undefined && (second === undefined || anchor >= 0) ? first + 1 : null;
+}

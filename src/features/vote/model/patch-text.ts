@@ -1,0 +1,170 @@
+// Splits a patch into its files and hunks, as git, diff, shells, editors and agents write it.
+import { no, ok, type Result } from "../../../core/kernel.ts";
+
+export interface Hunk {
+  /** Its first line in the old file; null if it does not say. */
+  readonly start: number | null;
+  /** The text of a line above it, which agents give instead. */
+  readonly below: string;
+  readonly lines: readonly string[];
+}
+
+export interface FilePatch {
+  /** As they are written, less git's `a/` and `b/`. */
+  readonly from: string;
+  readonly to: string;
+  readonly kind: "edit" | "new" | "deleted" | "rename" | "copy";
+  /** Git's lines on modes and objects, and its binary data. */
+  readonly gitLines: readonly string[];
+  readonly hunks: readonly Hunk[];
+}
+
+interface PatchText {
+  readonly files: readonly FilePatch[];
+  /** Files that it names without their content. */
+  readonly lacks: readonly string[];
+}
+
+const colour = /[^\P{Cc}\s]\[[\d;]*[mK]/gu;
+const firstHeader = /^.{0,12}?(?:diff --git|\+\+\+|\*\*\* \w+ File:) [^\n]*/mu;
+
+/** A header shows what was done to the whole text, and so is no part of the files. */
+function plainLines(given: string): readonly string[] {
+  const header = firstHeader.exec(given)?.[0] ?? "";
+  const text = header.includes("\u001b") ? given.replace(colour, "") : given;
+  const indent = /^[ \t]*/u.exec(header)?.[0] ?? "";
+  return text
+    .split(header.endsWith("\r") ? /\r?\n/u : "\n")
+    .map((line) => (line.startsWith(indent) ? line.slice(indent.length) : line));
+}
+
+const agentHeader = /^\*\*\* (Add|Update|Delete) File: (.+)/u;
+const withoutContent =
+  /^Binary files (?:.+ and (?!\/dev\/null))?(?:[ab]\/)?(.+?)(?: and \S+)? differ$/u;
+
+/** Fails with the cause. Each character of the text stands for a byte. */
+export function splitPatch(text: string): Result<PatchText, string> {
+  const lines = plainLines(text);
+  const sections: string[][] = [];
+  let isInGitHeader = false;
+  for (const [i, line] of lines.entries()) {
+    const isGit = line.startsWith("diff --git ");
+    const namesFiles = ["--- ", "+++ ", "@@"].every((one, n) => lines[i + n]?.startsWith(one));
+    if (isGit || agentHeader.test(line) || (namesFiles && !isInGitHeader)) sections.push([]);
+    isInGitHeader = isGit || (isInGitHeader && !line.startsWith("@@"));
+    sections.at(-1)?.push(line);
+  }
+  const files: FilePatch[] = [];
+  for (const section of sections) {
+    const file = readSection(section);
+    if (!file.ok) return file;
+    const isEmpty = !file.value.hunks[0] && section.some((line) => withoutContent.test(line));
+    if (!isEmpty) files.push(file.value);
+  }
+  const lacks = lines.flatMap(
+    (line) => (withoutContent.exec(line) ?? /^Only in .*: (?!\.git$)(.+)/u.exec(line))?.[1] ?? [],
+  );
+  if (files[0] || lacks[0] || text.trim() === "") return ok({ files, lacks });
+  return no("it holds no unified diff. Make one with `git diff` or `diff -u`");
+}
+
+/** What follows the last hunk of a file in a chat, a mail or a log. */
+const afterHunks = /^(?:```|~~~|\*\*\* End|(?:From|commit) [\da-f]{40}|diff |Index: )/u;
+
+function readSection(all: readonly string[]): Result<FilePatch, string> {
+  const isSignature = (i: number) => /^-- ?$/u.test(all[i] ?? "") && /^\w/u.test(all[i + 1] ?? "");
+  const end = all.findIndex((line, i) => i > 0 && (afterHunks.test(line) || isSignature(i)));
+  const lines = end < 0 ? all : all.slice(0, end);
+  const isAgents = agentHeader.test(lines[0] ?? "");
+  const groups: string[][] = [[]];
+  for (const line of lines) {
+    if (line.startsWith("@@")) groups.push([]);
+    else if (isAgents && !groups[1] && /^[ +-]/u.test(line)) groups.push(["@@"]);
+    groups.at(-1)?.push(line);
+  }
+  const [header = [], ...bodies] = groups;
+  const hunks: Hunk[] = [];
+  for (const body of bodies) {
+    const hunk = readHunk(body);
+    if (!hunk.ok) return hunk;
+    if (hunk.value.lines.length > 0) hunks.push(hunk.value);
+  }
+  return ok({ ...(isAgents ? readAgentHeader(header) : readHeader(header)), hunks });
+}
+
+/** The lines of one side, with their marks. */
+export const sideOf = (lines: readonly string[], mark: "+" | "-"): readonly string[] =>
+  lines.filter((line) => line[0] === " " || line[0] === mark);
+
+/** Agents often miscount, so the counts only tell a hunk's empty lines from those after it. */
+function readHunk([header = "", ...rest]: readonly string[]): Result<Hunk, string> {
+  const [, start, olds = "1", news = "1"] =
+    /^@@ -(\d+)(?:,(\d+))? \+\d+(?:,(\d+))?/u.exec(header) ?? [];
+  const end = [...rest, "end"].findIndex((line) => /^[^ +\\\r-]/u.test(line));
+  // Editors strip the space that marks an empty line.
+  const marked = rest.slice(0, end).map((line) => (/^\r?$/u.test(line) ? ` ${line}` : line));
+  const written = rest.slice(0, end).findLastIndex(Boolean) + 1;
+  const lacking = Number(olds) - sideOf(marked.slice(0, written), "-").length;
+  const counted = marked.slice(0, written + Math.max(0, lacking));
+  const isExact =
+    sideOf(counted, "-").length === Number(olds) && sideOf(counted, "+").length === Number(news);
+  if (!isExact && rest.slice(end).some((line) => /^[+-]/u.test(line))) {
+    return no(`this line of a hunk was wrapped, or has lost its mark: ${rest[end]?.slice(0, 80)}`);
+  }
+  return ok({
+    start: start === undefined ? null : Number(start),
+    below: header.replace(/^@@(?:.*@@)?/u, "").trim(),
+    lines: isExact ? counted : marked.slice(0, written),
+  });
+}
+
+type Header = Omit<FilePatch, "hunks">;
+
+const valueIn = (lines: readonly string[], start: string): string | undefined =>
+  lines.find((line) => line.startsWith(start))?.slice(start.length);
+
+function readAgentHeader(lines: readonly string[]): Header {
+  const [, verb, name = ""] = agentHeader.exec(lines[0] ?? "") ?? [];
+  const moved = valueIn(lines, "*** Move to: ");
+  const kind = verb === "Add" ? "new" : verb === "Delete" ? "deleted" : moved ? "rename" : "edit";
+  return { from: readName(name), to: readName(moved ?? name), kind, gitLines: [] };
+}
+
+/** `diff -N` gives a missing file the earliest time. */
+const missing = /^(?:[ab]?\/dev\/null|nul)(?:\s|$)|\t(?:19(?:70-01-01|69-12-31)|\(nonexistent)/u;
+
+function readHeader(lines: readonly string[]): Header {
+  const binary = lines.indexOf("GIT binary patch");
+  const gitLines = [
+    ...lines.filter((line) => /^(?:old|new|new file|deleted file) mode \d+$/u.test(line)),
+    ...(binary < 0 ? [] : [...lines.slice(binary - 1), ""]),
+  ];
+  for (const kind of ["rename", "copy"] as const) {
+    const [from, to] = [valueIn(lines, `${kind} from `), valueIn(lines, `${kind} to `)];
+    if (from && to) return { from: readName(from), to: readName(to), kind, gitLines };
+  }
+  const [old = "", now = ""] = [valueIn(lines, "--- "), valueIn(lines, "+++ ")];
+  const isNew = missing.test(old) || valueIn(lines, "new file") !== undefined;
+  const isDeleted = missing.test(now) || valueIn(lines, "deleted file") !== undefined;
+  // Both names in git's first line have equally many spaces.
+  const words = valueIn(lines, "diff --git ")?.split(" ") ?? [];
+  const halves = [words.slice(0, words.length / 2), words.slice(words.length / 2)];
+  const names = [old, now].map((one, i) => {
+    const name = readName(one);
+    return name === "" || missing.test(name) ? readName(halves[i]?.join(" ") ?? "") : name;
+  });
+  const hasPrefixes =
+    names[0]?.[0] !== names[1]?.[0] && names.every((one) => /^[abciow12]\/|^$/u.test(one));
+  const [from = "", to = ""] = names.map((one) => (hasPrefixes ? one.slice(2) : one));
+  const kind = isNew ? "new" : isDeleted ? "deleted" : "edit";
+  return { from: from || to, to: to || from, kind, gitLines };
+}
+
+function readName(written: string): string {
+  const quoted = /^"((?:\\.|[^"\\])*)"/u.exec(written)?.[1];
+  const name =
+    quoted?.replace(/\\([0-7]{3}|.)/gu, (_, one: string) =>
+      one[1] ? String.fromCodePoint(Number.parseInt(one, 8)) : ({ t: "\t", n: "\n" }[one] ?? one),
+    ) ?? written.replace(/(?:\t| \d{4}-\d\d-\d\d \d).*/u, "").trim();
+  return name.replaceAll("\\", "/").replace(/(?<=^|\/)\.\//gu, "");
+}

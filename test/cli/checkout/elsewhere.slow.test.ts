@@ -1,0 +1,42 @@
+// Work that a check does not compare, and clones that lack its base.
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { findMergeBase, readSides } from "../../../src/cli/checkout/change.ts";
+import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
+import { uncomparedNotes } from "../../../src/cli/checkout/elsewhere.ts";
+import { repositoryAfter } from "./repository.ts";
+
+const inner = "git clone -q . inner";
+
+it.each([
+  ["git worktree add -q out; echo 2 > out/a", "/out"],
+  ["git worktree add -q out; cd out; echo 2 > a; save there", "/out"],
+  ["git clone -q . out; echo 2 > out/a", "/out"],
+  [`${inner}; echo 2 > inner/a`, "/inner"],
+  [`${inner}; save submodule 2>/dev/null; echo 2 > inner/a`, "/inner"],
+  ["git update-index --assume-unchanged a b; echo 2 > b", "skip-worktree: b"],
+])("says what is left out after %s", (script, place) => {
+  expect(uncomparedNotes(repositoryAfter(script), true)).toEqual([expect.stringContaining(place)]);
+});
+
+it("says nothing of clean worktrees and repositories", () => {
+  expect(uncomparedNotes(repositoryAfter(`git worktree add -q out; ${inner}`), true)).toEqual([]);
+});
+
+function cloneWith(option: string) {
+  const path = repositoryAfter(`git checkout -qb work; echo 2 > .gitignore; save work
+    git config uploadpack.allowFilter true; git checkout -q main
+    git clone -qb work ${option} file://$PWD out`);
+  return openCheckout(join(path, "out"));
+}
+
+it.each([null, "HEAD^"])("tells a shallow clone how to fetch the base %s", (given) => {
+  expect(() => findMergeBase(cloneWith("--depth=1"), given)).toThrow("git fetch --unshallow");
+});
+
+it("tells a partial clone how to download the base's files", async () => {
+  const clone = cloneWith("--filter=blob:none");
+  await expect(readSides(clone, findMergeBase(clone, null).commit)).rejects.toThrow(
+    "partial clone",
+  );
+});

@@ -1,0 +1,103 @@
+// Patch files as git, diff, shells, editors and agents write them.
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { readCandidates } from "../../../src/cli/checkout/candidates.ts";
+import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
+import { changesBetween } from "../../../src/engine/tree/merge.ts";
+import { repositoryAfter } from "./repository.ts";
+
+const [old, edited] = ["é\n\n1\n2\n", "é\n\n1\nnew\n2\n"];
+
+/** The file `x` at the top has the same text as `src/x`, so that a wrong path would apply too. */
+async function read(command: string, before = "") {
+  const path = repositoryAfter(String.raw`mkdir out src; printf '${old}' | tee x > src/x; ${before}
+    save second; git tag base; git clone -q . out/old; sed -i '3{p;s/1/new/}' src/x
+    (${command}
+    ) > out/patch || true`);
+  const found = await readCandidates(openCheckout(path), [join(path, "out/patch")], "base");
+  const [one] = found.entrants;
+  const changes = one && "tree" in one ? changesBetween(found.base, one.tree) : [];
+  return {
+    ...found,
+    one,
+    files: Object.fromEntries(changes.map((own) => [own.path, own.entry?.content ?? null])),
+  };
+}
+
+it.each([
+  "git diff --no-prefix",
+  "git diff -U0",
+  "git diff --color=always",
+  "git -c diff.mnemonicPrefix diff",
+  "git diff --src-prefix=old/ --dst-prefix=new/",
+  "git -C src diff --no-index ../out/old/src/x $PWD/src/x",
+  "save fix; git format-patch -1 --stdout",
+  "save fix; git show",
+  "diff -u out/old/src/x src/x",
+  "cp x src/x.orig; diff -u src/x.orig src/x",
+  "diff -u $PWD/out/old/src/x $PWD/src/x",
+  String.raw`git diff | sed 's/$/\r/' | iconv -f utf8 -t utf16`,
+  String.raw`printf '\357\273\277'; git diff | sed 's,src/,src\\,g'`,
+  "git diff | sed 's/ *$//; s/^./    &/'",
+  "git diff | sed 's/^@@.*/@@ ... @@/'",
+  "echo 'Here:'; echo '```diff'; git diff; echo '```'; echo '- It adds a line.'",
+  String.raw`printf '*** Begin Patch\n*** Update File: src/x\n@@\n 1\n+new\n*** End Patch\n'`,
+])("reads the output of %s", async (command) => {
+  const { one, files, unread } = await read(command);
+  expect([one, files, unread]).toEqual([
+    expect.not.objectContaining({ because: expect.anything() }),
+    { "src/x": edited },
+    [],
+  ]);
+});
+
+it.each([
+  "git add -A; git diff --cached",
+  "git add -A; git diff --cached --no-prefix",
+  "save one; echo 3 > b; save two; echo 1 > b; save three; git format-patch base --stdout",
+  "save fix; git clone -q . out/new; cd out; diff -ruN -x .git old new",
+])("adds, moves and deletes files with %s", async (command) => {
+  const { files } = await read(`echo 5 > 'src/ü b'; mv a src/a; rm c; ${command}`);
+  expect(files).toEqual({ "src/x": edited, "src/ü b": "5\n", "src/a": "1\n", a: null, c: null });
+});
+
+it("places a patch that was made in a folder", async () => {
+  const { files } = await read(
+    "cd src; echo 5 > y; git add .; git diff --cached --relative",
+    "rm x",
+  );
+  expect(files).toEqual({ "src/x": edited, "src/y": "5\n" });
+});
+
+it.each(["cat", String.raw`tr -d '\r'`])("keeps a file's CRLF through %s", async (filter) => {
+  const { files } = await read(`git diff | ${filter}`, String.raw`sed -i 's/$/\r/' src/x`);
+  expect(files).toEqual({ "src/x": edited.replaceAll("\n", "\r\n") });
+});
+
+it("applies a binary file, or says that its content is missing", async () => {
+  const command = String.raw`printf '\0\1' > data; chmod +x a; git add -A; git diff --cached`;
+  expect(Object.keys((await read(`${command} --binary`)).files).toSorted()).toEqual([
+    "a",
+    "data",
+    "src/x",
+  ]);
+  expect(await read(command)).toMatchObject({
+    files: { "src/x": edited },
+    unread: [expect.any(String)],
+    notes: [expect.stringContaining("without data, whose content")],
+  });
+});
+
+it.each([
+  ["diff -c x src/x", "no unified diff"],
+  ["git diff | gzip -n", "compressed"],
+  ["git diff | sed s,src/,lib/,g", "the base has no file lib/x"],
+  ["git diff | sed 's/^ 1/1/'", "has lost its mark: 1"],
+  ["git diff | sed 's/^ 1/ 7/'", "its change of src/x does not apply"],
+  ["truncate -s 600M out/patch", "larger than 32 MiB"],
+])("names the cause for %s", async (command, cause) => {
+  expect(await read(command)).toMatchObject({
+    one: { because: expect.stringContaining(cause) },
+    unread: [expect.any(String)],
+  });
+});
