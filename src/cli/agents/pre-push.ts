@@ -1,4 +1,6 @@
 // The hook that pre-commit runs before a push: only a proved regression stops the push.
+import { addAbortSignal } from "node:stream";
+import { text } from "node:stream/consumers";
 import { checkText } from "../../features/check/report/result.ts";
 import { commitBelow, git, gitFields } from "../checkout/git.ts";
 import { asInvoked } from "../terminal.ts";
@@ -7,8 +9,8 @@ import { findCheckout } from "./turn.ts";
 
 /** @returns the exit code. */
 export async function checkPush(folder: string): Promise<number> {
-  // pre-commit names no range for a push that begins with the first commit.
-  const { PRE_COMMIT_FROM_REF: from, PRE_COMMIT_TO_REF: to } = process.env;
+  if (process.env["SKIP"]?.split(",").includes("quorum")) return 0;
+  const [from, to] = await readRange();
   const place = findCheckout(folder);
   if (place === null) return skip("This folder is in no git repository with a commit.");
   const { top, head } = place;
@@ -18,7 +20,15 @@ export async function checkPush(folder: string): Promise<number> {
   }
   // The range also holds what a merge or a rebase has brought, but a remote has that already.
   const known = ["--not", "--remotes", "--end-of-options", ...(from ? [from] : [])];
-  const own = gitFields(top, "rev-list", "--ignore-missing", "--parents", head, ...known);
+  const own = gitFields(
+    top,
+    "rev-list",
+    "--ignore-missing",
+    "--topo-order",
+    "--parents",
+    head,
+    ...known,
+  );
   if (own.length === 0) return skip("Every commit of this push is on a remote already.");
   const below = commitBelow(top, own, from || head);
   const base = below ? [`--base=${below}`] : [];
@@ -27,6 +37,17 @@ export async function checkPush(folder: string): Promise<number> {
   if (result.verdict !== "regression") return 0;
   console.log("If this is intended, push with `SKIP=quorum git push`.");
   return 1;
+}
+
+/** pre-commit names none for a push that begins with the first commit. Git itself writes lines. */
+async function readRange(): Promise<readonly (string | undefined)[]> {
+  const { PRE_COMMIT_FROM_REF: from, PRE_COMMIT_TO_REF: to } = process.env;
+  if (from || to || process.stdin.isTTY) return [from, to];
+  const input = await text(addAbortSignal(AbortSignal.timeout(5000), process.stdin)).catch(
+    () => "",
+  );
+  const [, local, , remote = ""] = input.split(/\s/u);
+  return [remote.replace(/^0+$/u, ""), local];
 }
 
 function skip(because: string): number {

@@ -5,6 +5,7 @@ import type { CheckResult } from "../../features/check/model.ts";
 import { checkLimitMs } from "./hosts.ts";
 import {
   baseOf,
+  branchesLeft,
   changedElsewhere,
   digestOfCode,
   findCheckout,
@@ -69,7 +70,10 @@ export async function endTurn(
       rmSync(start, { force: true });
     }
     // That may be another session's work, so it is not handed back.
-    const others = turn && word?.to !== "agent" ? changedElsewhere(turn, next).join(", ") : "";
+    const others =
+      turn && word?.to !== "agent"
+        ? [...changedElsewhere(turn, next), ...branchesLeft(place, turn)].join(", ")
+        : "";
     if (others === "") return word;
     const text = `Quorum did not check what changed in ${others}. Run \`quorum check\` there.`;
     return { to: "person", text: `${word?.text ?? ""} ${text}`.trim() };
@@ -93,7 +97,8 @@ async function checkTurn(top: string, base: string, start: string, limitMs: numb
     [...options, "--turn", start],
     Math.max(1, endMs - Date.now()),
   );
-  if (own.verdict !== "regression") return { ...whole, isOlder: true };
+  const hasRun = own.verdict === "passed" || own.coverage !== null;
+  if (own.verdict !== "regression") return { ...whole, isOlder: hasRun };
   const brokenTests = own.brokenTests.filter((name) => whole.brokenTests.includes(name));
   const hasFinding = whole.findings.some(({ kind }) => kind === "regression");
   return { ...own, brokenTests, findings: hasFinding ? own.findings : [], isOlder: false };

@@ -17,7 +17,14 @@ import { makeFolder } from "../../adapters/make-folder.ts";
 import { cacheFolder } from "../../adapters/sandbox/install/cache-folder.ts";
 import { isDocument } from "../../core/context/documents.ts";
 import { otherCheckouts } from "../checkout/elsewhere.ts";
-import { commitBelow, git, gitFields, neverMeant, uncommittedFiles } from "../checkout/git.ts";
+import {
+  commitBelow,
+  git,
+  gitFields,
+  isAncestor,
+  neverMeant,
+  uncommittedFiles,
+} from "../checkout/git.ts";
 import { Refusal } from "../verb.ts";
 import { hookLimitMs, hosts } from "./hosts.ts";
 
@@ -128,23 +135,29 @@ export function baseOf({ top, head }: Place, turn: Turn | undefined): string {
   if (turn === undefined || turn.head === head) return head;
   const since = `--max-age=${Math.floor(turn.sinceMs / 1000)}`;
   const range = ["--ignore-missing", "--topo-order", "--parents", since, head, `^${turn.head}`];
-  // A commit that was fetched may be as new, but no reference log says that it was made here.
-  const log = gitFields(
-    top,
-    "log",
-    "--walk-reflogs",
-    "--all",
-    "--no-show-signature",
-    since,
-    "--format=%H %gs",
-  );
-  const made = new Set(log.flatMap((line) => makesCommit.exec(line)?.[1] ?? []));
+  const log = logSince(top, "--all", turn);
+  const made = log.flatMap((line) => makesCommit.exec(line)?.[1] ?? []);
+  // A commit that was fetched may be as new. The turn's own may have been pushed, though.
+  const pulled = log.flatMap((line) => /^(\w+) pull.*: Fast-forward/u.exec(line)?.[1] ?? []);
+  const local = gitFields(top, "rev-list", ...range, "--not", "--remotes", ...pulled);
   const own = gitFields(top, "rev-list", ...range).filter(
-    (line) => log.length === 0 || made.has(line.split(" ")[0] ?? ""),
+    (line) => local.includes(line) || made.some((id) => line.startsWith(id)),
   );
-  // A merge before the turn's first commit is part of its base.
-  const first = own.findLastIndex((line) => line.split(" ").length === 2);
-  return commitBelow(top, own.slice(0, first + 1), turn.head) ?? head;
+  return commitBelow(top, own, turn.head) ?? head;
+}
+
+function logSince(top: string, refs: string, { sinceMs }: Turn): readonly string[] {
+  const options = ["--no-show-signature", `--max-age=${Math.floor(sinceMs / 1000)}`];
+  return gitFields(top, "log", "--walk-reflogs", ...options, "--format=%H %gs", refs, "--");
+}
+
+/** The branches on which the turn has left commits that HEAD lacks. */
+export function branchesLeft({ top }: Place, turn: Turn): readonly string[] {
+  const left = logSince(top, "HEAD", turn)
+    .flatMap((line) => makesCommit.exec(line)?.[1] ?? [])
+    .filter((id) => !isAncestor(top, id, "HEAD"))
+    .map((id) => `--contains=${id}`);
+  return left[0] ? gitFields(top, "branch", "--format=the branch %(refname:short)", ...left) : [];
 }
 
 const makesCommit =

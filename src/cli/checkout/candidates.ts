@@ -90,21 +90,18 @@ function withNearerForks(checkout: Checkout, sources: readonly Source[]): readon
       ({ kind, checkout: its }) =>
         (kind === "commit" || !its.dirty) && isAncestor(path, its.head, tip),
     );
+  const usual = trunks.filter((one) => !own.some(({ name }) => name === one));
+  // The checkout may itself be a candidate, with commits of its own.
+  const isCandidate = own.some((one) => one.kind === "worktree" && one.checkout.path === path);
+  const current = isCandidate ? [] : gitFields(path, "merge-base", "--octopus", "HEAD", ...heads);
   const tips = [
-    "HEAD",
-    ...trunks,
-    ...trunks.map((one) => `origin/${one}`),
+    ...usual,
+    ...usual.map((one) => `origin/${one}`),
+    ...current,
     ...shared.filter(isOnBranch),
   ]
     .flatMap((name) => commitOf(checkout, name) ?? [])
-    .filter((tip) => !holdsCandidate(tip))
-    // The checkout may itself be a candidate, with commits of its own.
-    .filter(
-      (tip) =>
-        tip !== checkout.head ||
-        shared[0] === tip ||
-        !own.some((one) => one.kind === "worktree" && one.checkout.path === path),
-    );
+    .filter((tip) => !holdsCandidate(tip));
   return sources.map((one) => {
     if (one.kind === "patch") return one;
     const [fork = one.fork] = gitFields(path, "merge-base", one.checkout.head, one.fork, ...tips);

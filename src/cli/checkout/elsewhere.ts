@@ -1,6 +1,6 @@
 // Work that a checkout's own status does not show: in other worktrees, in repositories within it,
 // and in files that git was told not to look at.
-import { existsSync, lstatSync } from "node:fs";
+import { existsSync, globSync, lstatSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { git, gitFields, isAncestor, isDirty } from "./git.ts";
 
@@ -16,6 +16,12 @@ export function worktreesOf(top: string) {
   });
 }
 
+/** Git lists an ignored folder as a whole. One with many entries holds packages or build output. */
+function withChildren(folder: string): readonly string[] {
+  const names = globSync("*", { cwd: folder });
+  return [folder, ...(names.length > placesMax ? [] : names.map((one) => join(folder, one)))];
+}
+
 /** The folders of its other worktrees, its submodules and the repositories within it. */
 export function otherCheckouts(top: string): readonly string[] {
   const list = (...options: readonly string[]) => gitFields(top, "ls-files", "-z", ...options);
@@ -25,7 +31,7 @@ export function otherCheckouts(top: string): readonly string[] {
     ...[...list(...others), ...list(...others, "--ignored", "--directory")].filter((one) =>
       one.endsWith("/"),
     ),
-  ].map((one) => resolve(top, one));
+  ].flatMap((one) => withChildren(resolve(top, one)));
   return [...new Set([...inner, ...worktreesOf(top).map(({ path }) => path)])]
     .filter((path) => path !== resolve(top) && existsSync(join(path, ".git")))
     .slice(0, placesMax);
@@ -36,7 +42,7 @@ function hiddenEdits(top: string): readonly string[] {
   return gitFields(top, "ls-files", "-z", "--stage", "-v")
     .flatMap((entry) => {
       const [, id, path] = /^[a-zS] \d+ (\w+) \d\t(.+)/su.exec(entry) ?? [];
-      const isFile = path && lstatSync(join(top, path), { throwIfNoEntry: false })?.isFile();
+      const isFile = path && existsSync(join(top, path)) && lstatSync(join(top, path)).isFile();
       return isFile ? { id, path } : [];
     })
     .slice(0, placesMax)

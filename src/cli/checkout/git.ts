@@ -54,13 +54,15 @@ export const isDirty = (folder: string): boolean =>
 /**
  * The commit on which some commits build. If they merge another branch, it is that one's, so that
  * its work is no part of theirs.
- * @param own lines of `rev-list --parents`.
+ * @param commits lines of `rev-list --topo-order --parents`.
  */
 export function commitBelow(
   folder: string,
-  own: readonly string[],
+  commits: readonly string[],
   start: string,
 ): string | undefined {
+  // A merge before the first commit is part of its base.
+  const own = commits.slice(0, commits.findLastIndex((line) => line.split(" ").length === 2) + 1);
   const ids = new Set(own.map((line) => line.split(" ")[0]));
   const parents = own.flatMap((line) => line.split(" ").filter((id) => !ids.has(id)));
   const newest = gitFields(folder, "merge-base", "--independent", ...parents);

@@ -4,6 +4,7 @@ import { git, gitBytes, splitFields } from "../../adapters/git/git.ts";
 import { readLimited } from "../../adapters/read-limited.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { parseStoredPath } from "../../core/tree.ts";
+import { causeOf } from "../../engine/log.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import {
   sideOf,
@@ -29,21 +30,23 @@ function readText(file: string): Result<string, string> {
       ? no("it is compressed, or in an unknown encoding. Save it as UTF-8 text")
       : ok(bytes.toString("latin1"));
   } catch (error) {
-    return no(Buffer.from(error instanceof Error ? error.message : "").toString("latin1"));
+    return no(causeOf(error));
   }
 }
 
 /** @returns the id of the tree, and the files whose content it lacks. Fails with the cause. */
 export async function applyPatchFile(dir: string, base: string, file: string) {
   const text = readText(file);
-  const patch = text.ok ? splitPatch(text.value) : text;
+  if (!text.ok) return text;
+  const patch = splitPatch(text.value);
   if (!patch.ok) return no(readable(patch.error));
-  const { files, lacks } = patch.value;
+  const { files, lacks, isGitsOwn } = patch.value;
   await git(dir, ["read-tree", base]);
   const listed = await gitBytes(dir, ["ls-files", "-z"], {});
   const paths = new Set(splitFields(listed.toString("latin1")));
   const placeNew = placingOf(files, paths);
-  for (const one of files) {
+  const isApplied = isGitsOwn && (await tryApply(dir, text.value, [])) === null;
+  for (const one of isApplied ? [] : files) {
     const found = findPath(one, paths);
     if (found === undefined && !isNew(one)) return no(`the base has no file ${readable(one.from)}`);
     const to = found === undefined || isMoved(one) ? placeNew(one) : found;
@@ -71,10 +74,13 @@ function findPath(file: FilePatch, paths: ReadonlySet<string>): string | undefin
   if (file.kind === "new") return undefined;
   const { from, to } = isMoved(file) ? { ...file, to: file.from } : file;
   const outside = [to, from].filter((one) => /^(?:\.\.|\w:)?\//u.test(one));
-  const shorter = [...(from === to ? [] : commonEnds(from, to)), ...outside.flatMap(endsOf)];
+  const shorter = [
+    ...commonEnds(from, to).slice(0, 1),
+    ...(isNew(file) ? [] : outside.flatMap(endsOf)),
+  ];
   const names = [to, from, ...shorter, to.replace(/^[ab]\//u, "")];
   const found = names.find((one) => paths.has(one));
-  if (found !== undefined || isNew(file)) return found;
+  if (found !== undefined || isNew(file) || !file.hunks[0]) return found;
   // It may have been made in a folder below the top.
   const below = [...paths].filter((path) => [to, from].some((one) => path.endsWith(`/${one}`)));
   return below.length === 1 ? below[0] : undefined;
@@ -90,8 +96,23 @@ function placingOf(files: readonly FilePatch[], paths: ReadonlySet<string>) {
   return (file: FilePatch): string => {
     const start = starts.find(({ written }) => file.to.startsWith(written));
     if (start) return start.meant + file.to.slice(start.written.length);
-    return isMoved(file) ? file.to : (commonEnds(file.from, file.to)[0] ?? file.to);
+    const [, folder = ""] = /^(.*\/)?/su.exec(file.to) ?? [];
+    if (isMoved(file) || [...paths].some((one) => one.startsWith(folder))) return file.to;
+    return (commonEnds(file.from, file.to)[0] ?? file.to).replace(/^(?:new|after|modified)\//u, "");
   };
+}
+
+/** @returns git's reason if it changed nothing. */
+async function tryApply(dir: string, text: string, options: readonly string[]) {
+  try {
+    await git(dir, ["apply", "--cached", "--whitespace=nowarn", ...options], {
+      input: bytesOf(text),
+    });
+    return null;
+  } catch (error) {
+    if (!(error instanceof OutsideError && error.lasting)) throw error;
+    return /(?:error|fatal): (.*)/u.exec(error.message)?.[1] ?? "";
+  }
 }
 
 const leniencies = [[], ["--unidiff-zero"], ["--ignore-whitespace", "-C1"]];
@@ -99,25 +120,21 @@ const leniencies = [[], ["--unidiff-zero"], ["--ignore-whitespace", "-C1"]];
 /** @returns what is wrong, as the end of a sentence. */
 async function applyFile(dir: string, file: FilePatch): Promise<string | null> {
   const { from, kind, hunks } = file;
-  if (kind === "deleted") {
+  if (kind === "deleted" && !hunks[0]) {
     const input = bytesOf(`0 ${"0".repeat(40)}\t${from}\0`);
     return await git(dir, ["update-index", "-z", "--index-info"], { input }).then(() => null);
   }
   const read = await gitBytes(dir, ["cat-file", "--batch"], { input: bytesOf(`:0:${from}\n`) });
   const body = hunksText(hunks, read.toString("latin1").split("\n").slice(1, -1));
   if (body === null) return "has a hunk without line numbers that fits no place, or several";
-  const input = bytesOf([...headerOf(file), ...body, ""].join("\n"));
+  const text = [...headerOf(file), ...body, ""].join("\n");
   // Git would put a hunk without any context at the end of the file.
   const hasContext = body.some((line) => line[0] === " ") && hunks[0]?.start !== null;
   let said = "";
   for (const options of leniencies.slice(hasContext ? 0 : 1)) {
-    try {
-      await git(dir, ["apply", "--cached", "--whitespace=nowarn", ...options], { input });
-      return null;
-    } catch (error) {
-      if (!(error instanceof OutsideError && error.lasting)) throw error;
-      said ||= /(?:error|fatal): (.*)/u.exec(error.message)?.[1] ?? "";
-    }
+    const problem = await tryApply(dir, text, options);
+    if (problem === null) return null;
+    said ||= problem;
   }
   return `does not apply (${said}). If it was made on another commit, name that with --base`;
 }
@@ -131,8 +148,15 @@ function headerOf(file: FilePatch): readonly string[] {
   return [
     `diff --git ${old} ${now}`,
     ...(isMoved(file) ? [`${kind} from ${quote(from)}`, `${kind} to ${quote(to)}`] : []),
-    ...(kind === "new" && !gitLines[0] ? ["new file mode 100644"] : gitLines),
-    ...(hunks[0] ? [`--- ${kind === "new" ? "/dev/null" : old}`, `+++ ${now}`] : []),
+    ...((kind === "new" || kind === "deleted") && !gitLines[0]
+      ? [`${kind} file mode 100644`]
+      : gitLines),
+    ...(hunks[0]
+      ? [
+          `--- ${kind === "new" ? "/dev/null" : old}`,
+          `+++ ${kind === "deleted" ? "/dev/null" : now}`,
+        ]
+      : []),
   ];
 }
 
@@ -160,8 +184,13 @@ function hunksText(hunks: readonly Hunk[], file: readonly string[]): readonly st
 
 function findStart({ lines, below }: Hunk, file: readonly string[], from: number): number | null {
   const old = sideOf(lines, "-").map((line) => line.slice(1).trimEnd());
-  if (old.length === 0) return Math.max(0, file.length - 1);
-  const anchor = below ? file.findIndex((line, i) => i >= from && line.includes(below)) : -1;
+  let anchor = -1;
+  for (const text of below) {
+    const after = Math.max(from, anchor + 1);
+    anchor = file.findIndex((line, i) => i >= after && line.trim() === text);
+    if (anchor < 0) break;
+  }
+  if (old.length === 0) return below[0] ? anchor + 1 || null : Math.max(0, file.length - 1);
   const [first, second] = [...file.keys()]
     .slice(Math.max(from, anchor))
     .filter((i) => old.every((line, n) => file[i + n]?.trimEnd() === line));

@@ -80,6 +80,13 @@ describe("the end of a turn", () => {
     );
   });
 
+  it("names a branch on which the agent has left its work", async () => {
+    const { folder, sh } = openUnjudged();
+    startTurn(folder, "s");
+    sh(`git checkout -qb side; ${edit}; save mine; git checkout -q main`);
+    expect((await end(folder))?.text).toContain("the branch side");
+  });
+
   it("yields to a hook that is running, and leaves the change for the next stop", async () => {
     const { folder, sh } = openUnjudged();
     sh(edit);
@@ -113,6 +120,12 @@ describe("the base of a turn", () => {
       "a pull of new work",
       "git clone -q . out; (cd out; echo 2 > a; save new); git pull -q out",
       "HEAD",
+    ],
+    [
+      "the merge of a worktree that is gone",
+      "git worktree add -qb f out; (cd out; echo 2 > a; save mine); git merge -q f\n" +
+        "git worktree remove out; git branch -d f",
+      "HEAD^",
     ],
     ["a reset", "git reset -q HEAD^", "HEAD"],
   ])("after %s", (_, during, expected) => {

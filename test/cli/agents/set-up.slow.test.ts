@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parse as parseJsonc } from "jsonc-parser";
 import { parse as parseToml } from "smol-toml";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { parse as parseYaml } from "yaml";
 import { top } from "../../tidy/source.ts";
 import { inProcess } from "../in-process.ts";
@@ -38,9 +38,10 @@ const group = (name: string, timeout: number) => [
 const env = expect.objectContaining({ NODE_EXTRA_CA_CERTS: "${NODE_EXTRA_CA_CERTS}" });
 
 it("passes the credentials of the registries file on, by their names", async () => {
-  const { init, read, folder } = openRepository({ registries: "- token: ${OUR_TOKEN}" });
-  vi.stubEnv("QUORUM_REGISTRIES_PATH", join(folder, "registries"));
-  await init("--agent", "codex").finally(() => vi.unstubAllEnvs());
+  const { read, folder } = openRepository({ registries: "- token: ${OUR_TOKEN}" });
+  await inProcess(["init", "--repo", folder, "--agent", "codex"], {
+    QUORUM_REGISTRIES_PATH: join(folder, "registries"),
+  });
   expect(read(".codex/config.toml")).toMatch(/^env_vars = .*"OUR_TOKEN"/mu);
 });
 

@@ -11,7 +11,7 @@ const inner = "git clone -q . inner";
 it.each([
   ["git worktree add -q out; echo 2 > out/a", "/out"],
   ["git worktree add -q out; cd out; echo 2 > a; save there", "/out"],
-  ["git clone -q . out; echo 2 > out/a", "/out"],
+  ["git clone -q . out/one; echo 2 > out/one/a", "/out/one"],
   [`${inner}; echo 2 > inner/a`, "/inner"],
   [`${inner}; save submodule 2>/dev/null; echo 2 > inner/a`, "/inner"],
   ["git update-index --assume-unchanged a b; echo 2 > b", "skip-worktree: b"],

@@ -27,6 +27,8 @@ async function read(command: string, before = "") {
 it.each([
   "git diff --no-prefix",
   "git diff -U0",
+  "git diff; echo; echo '- adds a line'",
+  String.raw`printf '*** Update File: src/x\n@@ 1\n+new\n'`,
   "git diff --color=always",
   "git -c diff.mnemonicPrefix diff",
   "git diff --src-prefix=old/ --dst-prefix=new/",
@@ -61,6 +63,21 @@ it.each([
   expect(files).toEqual({ "src/x": edited, "src/ü b": "5\n", "src/a": "1\n", a: null, c: null });
 });
 
+it.each([
+  [
+    "cp x src/y; echo 3 >> x; git add x src/y; git diff --cached -C",
+    { x: `${old}3\n`, "src/y": old },
+  ],
+  [String.raw`printf -- '--- old/src/a\n+++ new/src/a\n@@ -0,0 +1 @@\n+5\n'`, { "src/a": "5\n" }],
+  [String.raw`printf '*** Update File: c\n@@ B\n@@ f\n-1\n+2\n'`, { c: "A\nf\n1\nB\nf\n2\n" }],
+])("edits no other place than that of %s", async (command, files) => {
+  expect((await read(command, String.raw`printf '%s\n' A f 1 B f 1 > c`)).files).toEqual(files);
+});
+
+it("does not take a patch that is cut off for a whole one", async () => {
+  expect((await read("seq 9 > a; git diff a | head -n 9")).unread).toHaveLength(1);
+});
+
 it("places a patch that was made in a folder", async () => {
   const { files } = await read(
     "cd src; echo 5 > y; git add .; git diff --cached --relative",
@@ -90,6 +107,8 @@ it("applies a binary file, or says that its content is missing", async () => {
 
 it.each([
   ["diff -c x src/x", "no unified diff"],
+  ["git diff; echo '```'; echo '@@ -1 +1 @@'", "name its file"],
+  ["rm a; git diff | sed s/^-1/-7/", "its change of a does not apply"],
   ["git diff | gzip -n", "compressed"],
   ["git diff | sed s,src/,lib/,g", "the base has no file lib/x"],
   ["git diff | sed 's/^ 1/1/'", "has lost its mark: 1"],

@@ -4,8 +4,9 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 export interface Hunk {
   /** Its first line in the old file; null if it does not say. */
   readonly start: number | null;
-  /** The text of a line above it, which agents give instead. */
-  readonly below: string;
+  /** Lines above it, outermost first, which agents give instead. */
+  readonly below: readonly string[];
+  readonly counts: "right" | "wrong" | "cut off";
   readonly lines: readonly string[];
 }
 
@@ -23,6 +24,8 @@ interface PatchText {
   readonly files: readonly FilePatch[];
   /** Files that it names without their content. */
   readonly lacks: readonly string[];
+  /** Git wrote it, in a form that it cannot misread. */
+  readonly isGitsOwn: boolean;
 }
 
 const colour = /[^\P{Cc}\s]\[[\d;]*[mK]/gu;
@@ -39,8 +42,9 @@ function plainLines(given: string): readonly string[] {
 }
 
 const agentHeader = /^\*\*\* (Add|Update|Delete) File: (.+)/u;
-const withoutContent =
-  /^Binary files (?:.+ and (?!\/dev\/null))?(?:[ab]\/)?(.+?)(?: and \S+)? differ$/u;
+const withoutContent = /^Binary files .+ and (?!\/dev\/null)(?:b\/)?(.+) differ$/u;
+const startsHunk = (line: string): boolean => line.startsWith("@@ ");
+const strayHunk = "a hunk has no lines `---` and `+++` above it that name its file";
 
 /** Fails with the cause. Each character of the text stands for a byte. */
 export function splitPatch(text: string): Result<PatchText, string> {
@@ -49,9 +53,11 @@ export function splitPatch(text: string): Result<PatchText, string> {
   let isInGitHeader = false;
   for (const [i, line] of lines.entries()) {
     const isGit = line.startsWith("diff --git ");
-    const namesFiles = ["--- ", "+++ ", "@@"].every((one, n) => lines[i + n]?.startsWith(one));
+    const namesFiles =
+      line.startsWith("--- ") && /^\+{3} .*\s+@@/u.test(lines.slice(i + 1, i + 4).join("\n"));
     if (isGit || agentHeader.test(line) || (namesFiles && !isInGitHeader)) sections.push([]);
     isInGitHeader = isGit || (isInGitHeader && !line.startsWith("@@"));
+    if (!sections[0] && startsHunk(line)) return no(strayHunk);
     sections.at(-1)?.push(line);
   }
   const files: FilePatch[] = [];
@@ -61,10 +67,19 @@ export function splitPatch(text: string): Result<PatchText, string> {
     const isEmpty = !file.value.hunks[0] && section.some((line) => withoutContent.test(line));
     if (!isEmpty) files.push(file.value);
   }
-  const lacks = lines.flatMap(
-    (line) => (withoutContent.exec(line) ?? /^Only in .*: (?!\.git$)(.+)/u.exec(line))?.[1] ?? [],
-  );
-  if (files[0] || lacks[0] || text.trim() === "") return ok({ files, lacks });
+  const isFromGit = lines.some((line) => /^index \w+\.\./u.test(line));
+  const lacks = lines.flatMap((line) => {
+    const onlyOnOneSide = isFromGit ? null : /^Only in .*: (?!\.git$)(.+)/u.exec(line);
+    return (withoutContent.exec(line) ?? onlyOnOneSide)?.[1] ?? [];
+  });
+  const hunks = files.flatMap((one) => one.hunks);
+  if (isFromGit && hunks.at(-1)?.counts === "cut off") lacks.push("the rest of its last hunk");
+  const isGitsOwn =
+    !firstHeader.exec(text)?.[0].endsWith("\r") &&
+    sections.every(([first = ""]) => /^diff --git a\/[^\\]* b\//u.test(first)) &&
+    files.every(({ kind, from, to }) => from === to || kind === "rename" || kind === "copy") &&
+    hunks.every((one) => one.counts === "right" && (one.start === 0 || sideOf(one.lines, "-")[0]));
+  if (files[0] || lacks[0] || text.trim() === "") return ok({ files, lacks, isGitsOwn });
   return no("it holds no unified diff. Make one with `git diff` or `diff -u`");
 }
 
@@ -74,6 +89,7 @@ const afterHunks = /^(?:```|~~~|\*\*\* End|(?:From|commit) [\da-f]{40}|diff |Ind
 function readSection(all: readonly string[]): Result<FilePatch, string> {
   const isSignature = (i: number) => /^-- ?$/u.test(all[i] ?? "") && /^\w/u.test(all[i + 1] ?? "");
   const end = all.findIndex((line, i) => i > 0 && (afterHunks.test(line) || isSignature(i)));
+  if (end > 0 && all.slice(end).some(startsHunk)) return no(strayHunk);
   const lines = end < 0 ? all : all.slice(0, end);
   const isAgents = agentHeader.test(lines[0] ?? "");
   const groups: string[][] = [[]];
@@ -87,34 +103,47 @@ function readSection(all: readonly string[]): Result<FilePatch, string> {
   for (const body of bodies) {
     const hunk = readHunk(body);
     if (!hunk.ok) return hunk;
-    if (hunk.value.lines.length > 0) hunks.push(hunk.value);
+    const outer = hunks.at(-1)?.lines.length === 0 ? (hunks.pop()?.below ?? []) : [];
+    hunks.push({ ...hunk.value, below: [...outer, ...hunk.value.below] });
   }
-  return ok({ ...(isAgents ? readAgentHeader(header) : readHeader(header)), hunks });
+  return ok({
+    ...(isAgents ? readAgentHeader(header) : readHeader(header)),
+    hunks: hunks.filter((one) => one.lines[0]),
+  });
 }
 
 /** The lines of one side, with their marks. */
 export const sideOf = (lines: readonly string[], mark: "+" | "-"): readonly string[] =>
   lines.filter((line) => line[0] === " " || line[0] === mark);
 
-/** Agents often miscount, so the counts only tell a hunk's empty lines from those after it. */
+/** Agents often miscount, so the counts end a hunk only where no further edit follows. */
 function readHunk([header = "", ...rest]: readonly string[]): Result<Hunk, string> {
   const [, start, olds = "1", news = "1"] =
     /^@@ -(\d+)(?:,(\d+))? \+\d+(?:,(\d+))?/u.exec(header) ?? [];
   const end = [...rest, "end"].findIndex((line) => /^[^ +\\\r-]/u.test(line));
   // Editors strip the space that marks an empty line.
   const marked = rest.slice(0, end).map((line) => (/^\r?$/u.test(line) ? ` ${line}` : line));
-  const written = rest.slice(0, end).findLastIndex(Boolean) + 1;
-  const lacking = Number(olds) - sideOf(marked.slice(0, written), "-").length;
-  const counted = marked.slice(0, written + Math.max(0, lacking));
-  const isExact =
-    sideOf(counted, "-").length === Number(olds) && sideOf(counted, "+").length === Number(news);
+  let [oldLeft, newLeft] = [Number(olds), Number(news)];
+  const met =
+    1 +
+    marked.findIndex(([mark]) => {
+      oldLeft -= Number(mark === " " || mark === "-");
+      newLeft -= Number(mark === " " || mark === "+");
+      return oldLeft === 0 && newLeft === 0 && start !== undefined;
+    });
+  const length = met + Number(marked[met]?.[0] === "\\");
+  // After an empty line, a dash and a word begin a list of remarks.
+  const isExact = met > 0 && /^\s*$|^\n+- \w/u.test(rest.slice(length, end).join("\n"));
   if (!isExact && rest.slice(end).some((line) => /^[+-]/u.test(line))) {
     return no(`this line of a hunk was wrapped, or has lost its mark: ${rest[end]?.slice(0, 80)}`);
   }
+  const lines = marked.slice(0, isExact ? length : rest.slice(0, end).findLastIndex(Boolean) + 1);
+  const isCutOff = oldLeft + newLeft > 0 && oldLeft !== newLeft && lines.at(-1)?.[0] !== " ";
   return ok({
     start: start === undefined ? null : Number(start),
-    below: header.replace(/^@@(?:.*@@)?/u, "").trim(),
-    lines: isExact ? counted : marked.slice(0, written),
+    below: [header.replace(/^@@(?:.*@@)?/u, "").trim()].filter(Boolean),
+    counts: isExact ? "right" : isCutOff ? "cut off" : "wrong",
+    lines,
   });
 }
 
