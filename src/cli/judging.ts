@@ -203,7 +203,8 @@ function openAgent(
       const wanted =
         (name.includes("vote") ? review : corrector) ??
         selected[modelOfConversation(name, selected.length)];
-      const draws = drawsFor(config, models, wanted, conversations++);
+      const effort = name.includes("vote") ? "medium" : "high";
+      const draws = drawsFor(config, models, wanted, conversations++, [], effort);
       const caller = { who, option: "--budget", model, draws, onStep: printStep, stop };
       return paidCall(caller, config.budget, spent);
     },
