@@ -1,4 +1,4 @@
-// `npm run lint:workflows`: actionlint on our workflows, the README's, and those of `quorum init`.
+// `npm run lint:workflows`: actionlint on our workflows, the manual's, and those of `quorum init`.
 import { spawnSync } from "node:child_process";
 import { globSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

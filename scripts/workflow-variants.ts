@@ -1,4 +1,4 @@
-// For the linters: every kind of workflow that `quorum init` writes, and that of the README.
+// For the linters: every kind of workflow that `quorum init` writes, and the manual's for a check.
 import { packageText } from "../src/core/package-files.ts";
 import { renderWorkflow, unpublishedAction } from "../src/cli/init/workflow.ts";
 
@@ -18,4 +18,5 @@ for (const usesApp of [false, true]) {
   }
 }
 
-export const checkWorkflow = /^on: pull_request\n[^`]+/mu.exec(packageText("README.md"))?.[0] ?? "";
+export const checkWorkflow =
+  /^on: pull_request\n[^`]+/mu.exec(packageText("docs/ci.md"))?.[0] ?? "";
