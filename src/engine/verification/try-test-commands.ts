@@ -527,6 +527,9 @@ function isWorthTrying(
   if (isGreen(last) || trials.slice(0, -1).some(hasPassingTests)) return false;
   if (!isWorthRepeating(last, !!settings.testFiles && !next.build)) return false;
   if (trials.filter(({ outcome }) => outcome.kind === "limit").length >= limitsMax) return false;
+  // The command works, and probably misses a file that was left out. So would the next one.
+  const lacksFile = last.problem !== null && last.counts.passed > 0 && last.counts.failed > 0;
+  if (settings.testFiles && lacksFile && !next.build) return false;
   // The same command is repeated only with a build step, which may fix an error or produce tests.
   const same = trials.find(({ test }) => test.command === next.command);
   if (same && next.build === null && hasPassingTests(same)) return false;

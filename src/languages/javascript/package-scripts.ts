@@ -108,6 +108,7 @@ const watchers = /\b(?:nodemon|chokidar|onchange) [^&;]*?(?:--exec|-x|--command|
 
 /** Each way to wait for changes or for a debugger, and what does the same work once. */
 const endlessForms: readonly (readonly [RegExp, string])[] = [
+  [/(?<=\bnodemon\b[^&;]*) (?:--(?:watch|ext|ignore|delay)|-[wei]) [^\s-]\S*/gu, ""],
   [new RegExp(`(?:${watchers.source})[ =](?:(["'])(.*?)\\1[^&;]*)?`, "gu"), "$2"],
   [/(?<= (?:--watch|-w)) &(?!&)/gu, " &&"],
   [/ --watch-(?:path|files|extensions|ignore)[ =]\S+/gu, ""],
@@ -116,7 +117,8 @@ const endlessForms: readonly (readonly [RegExp, string])[] = [
     "",
   ],
   [/(\b(?:tsc|babel|rollup|webpack|vitest|mocha|ava|tap|borp|qunit)(?: [^&;]*?)?) -w\b/gu, "$1"],
-  [/\bvitest (?:watch|dev)\b/gu, "vitest run"],
+  [/\b(vitest|cypress) (?:watch|dev|open)\b/gu, "$1 run"],
+  [/\b(?:(node)mon|(tsx) watch) /gu, "$1$2 "],
   [/\bng test\b(?![^&;]*-watch)[^&;]*/gu, "$& --watch=false "],
   [/\bkarma start\b(?![^&;]*--single-?run)[^&;]*/giu, "$& --single-run "],
 ];

@@ -1,5 +1,5 @@
 // The commands that may run a package's tests, best first, and the scripts that check it otherwise.
-import { selectPaths, type Tree } from "../../core/tree.ts";
+import { selectPaths, textAt, type Tree } from "../../core/tree.ts";
 import { shellWord } from "../manifests.ts";
 import {
   mapScript,
@@ -26,7 +26,7 @@ const testScript = "the test script of package.json";
 const runsOtherTests = (command: string): boolean =>
   /^(?:jasmine|karma|uvu|qunit|pytest)\b/u.test(command) ||
   (/^(?:p?npm|yarn|node|tsx|(?:ba)?sh|make|ng) .*\b(?:tests?|spec)\b/u.test(command) &&
-    !/build|compile|setup|prepare|generate|clean/u.test(command));
+    !/build|compile|setup|prepare|clean|\bgen|fixture|seed|helper|copy|migrat/u.test(command));
 const needsNetwork = /^(?:npx )?(?:(?:p?npm|yarn)(?:@\S+)? audit|aud|audit-ci)(?: |$)/u;
 const otherScripts = ["test:unit", "test-unit", "unit", "tests", "test:run", "test:ci"];
 
@@ -49,7 +49,9 @@ export function testCandidates(
     ...parts("script part", "npm test --workspaces", "the test scripts of the workspaces"),
     ...runnerPackages
       .filter((name) => workspace.root.dependencies.includes(name))
-      .flatMap((name) => parts("runner settings", name, "the dependencies in package.json")),
+      .flatMap((name) =>
+        parts("runner settings", plainCall(name, tree), "the dependencies in package.json"),
+      ),
   ];
   const hinted = hints.flatMap(({ command, source }) => parts("hint", command, source));
   const build = buildOf(tree, workspace, manager);
@@ -86,6 +88,16 @@ export function testCandidates(
       ...(script && { script: { ...mapScript(script, placed), whole: script.whole } }),
     };
   });
+}
+
+/** Without settings, Mocha looks only at the top of `test`. */
+function plainCall(runner: string, tree: Tree): string {
+  const paths = [...tree.keys()];
+  if (runner !== "mocha" || paths.some((path) => path.startsWith(".mocharc"))) return runner;
+  const hasCasesBelow = paths.some(
+    (path) => /^test\/.+\/.+\.js$/u.test(path) && /^describe\(/mu.test(textAt(tree, path) ?? ""),
+  );
+  return hasCasesBelow ? "mocha --recursive" : runner;
 }
 
 /**
@@ -160,7 +172,8 @@ function testScriptCandidates(
   const steps = stepsOf("npm test", workspace);
   const part = runnerCandidates(steps, manager, "script part", source);
   if (steps.some(({ wasEndless }) => wasEndless)) {
-    const once = { command: runAllCommand(steps, manager.isBerry), shown: shownOf(steps) };
+    const tests = steps.filter(({ kind }) => kind !== "check");
+    const once = { command: runAllCommand(tests, manager.isBerry), shown: shownOf(tests) };
     return part[0] ? part : [{ ...whole, ...once, kind: "script" }];
   }
   const isPlain =

@@ -102,6 +102,7 @@ export const testing: Testing = {
   importsIn,
   standalonePaths: /[._](?:test|spec)\.[cm]?[jt]sx?$/,
   isStandalone: (path, text) =>
+    !path.includes("tap-snapshots/") &&
     /\.[cm]?[jt]sx?$/u.test(path) &&
     (/^(?:describe|it|test)(?:\.\w+)*\(/mu.test(text) ||
       (importsRunner.test(text) && !exportsSomething.test(text))),

@@ -161,3 +161,8 @@ it("can leave out tests with JSX that are not named like tests", () => {
   });
   expect(caseFilesIn(tree)).toEqual(["test/box.tsx"]);
 });
+
+it("takes no snapshot of node-tap for a test file that can be left out", () => {
+  const tree = treeOf({ "test/a.test.js": "", "tap-snapshots/test/a.test.js.test.cjs": "" });
+  expect(caseFilesIn(tree)).toEqual(["test/a.test.js"]);
+});

@@ -4,7 +4,7 @@ import { statedRecipe } from "../../../core/recipe/workflows.ts";
 import type { Path } from "../../../core/tree.ts";
 import { charsIn, samplePart, suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { namesOtherSources, submodulePathsIn } from "../../../core/verify/git-sources.ts";
-import type { SandboxJob, SandboxProject } from "../../../core/verify/sandbox-port.ts";
+import type { Sandbox, SandboxJob, SandboxProject } from "../../../core/verify/sandbox-port.ts";
 import { testCandidates, type TestCommand } from "../../../core/verify/test-command-order.ts";
 import { shortCommandText, type Trial } from "../../../core/verify/usable-test-command.ts";
 import { OutsideError } from "../../../engine/ports.ts";
@@ -116,9 +116,10 @@ async function searchTests(
   const { tree } = project.base;
   const all = suiteFilesIn(tree, project.folder);
   let [isInstalled, spentMs] = [false, 0];
+  const once = preparingOnce(given);
   async function search(testFiles: readonly Path[] | undefined, means: SetupMeans | undefined) {
     const sandbox = {
-      ...given,
+      ...once,
       run: (job: SandboxJob) => given.run({ ...job, mayReuseOutcome: true }),
       probe: (job: SandboxJob) => given.run(job),
     };
@@ -156,6 +157,22 @@ async function searchTests(
     if (!isInstalled) break;
   }
   return search(undefined, setup);
+}
+
+/** Each `prepare` repeats an install that lacks a download, which a wider search does not cure. */
+function preparingOnce(sandbox: Sandbox): Sandbox {
+  const prepare = sandbox.prepare?.bind(sandbox);
+  if (!prepare) return sandbox;
+  const known = new Map<string, ReturnType<typeof prepare>>();
+  return {
+    ...sandbox,
+    prepare(project, signal) {
+      const key = JSON.stringify([project.recipe, project.install]);
+      const prepared = known.get(key) ?? prepare(project, signal);
+      known.set(key, prepared);
+      return prepared;
+    },
+  };
 }
 
 export function testingText(side: string, test: TestCommand, files: number, all: number): string {
