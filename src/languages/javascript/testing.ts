@@ -100,9 +100,8 @@ export const testing: Testing = {
   ],
   withFailingTest,
   importsIn,
-  standalonePaths: /[._](?:test|spec)\.[cm]?[jt]sx?$/,
+  standalonePaths: /^(?!.*tap-snapshots\/).*[._](?:test|spec)\.[cm]?[jt]sx?$/,
   isStandalone: (path, text) =>
-    !path.includes("tap-snapshots/") &&
     /\.[cm]?[jt]sx?$/u.test(path) &&
     (/^(?:describe|it|test)(?:\.\w+)*\(/mu.test(text) ||
       (importsRunner.test(text) && !exportsSomething.test(text))),
