@@ -18,9 +18,11 @@ for (const file of files.stdout.split("\n").sort()) {
   }
 }
 
-function build(name, { folder, scripts, gypfile }) {
+function build(name, { folder, scripts, gypfile, devEngines }) {
   const stages = ["preinstall", "install", "postinstall"].filter((one) => scripts && scripts[one]);
   const calls = stages.map((one) => ["run", one, "--ignore-scripts", "--prefix", folder]);
+  // `npm run` would demand the tools of the package's own developers, which an install does not.
+  if (devEngines) for (const call of calls) call.push("--force");
   const isAddon = gypfile !== false && fs.existsSync(folder + "/binding.gyp");
   if (isAddon && stages.every((one) => one === "postinstall")) {
     calls.unshift(["exec", "-c", "node-gyp rebuild -C '" + folder + "'"]);

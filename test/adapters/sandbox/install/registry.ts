@@ -42,7 +42,9 @@ export async function listener(handler: RequestListener = (_, response) => respo
 export async function privateRegistry(postinstall = "touch built") {
   const folder = scratch();
   const version = "1.2.0";
-  const manifest = { name: "sign", version, type: "module", scripts: { postinstall } };
+  // Its script must run although the tools of its own developers are missing.
+  const devEngines = { packageManager: { name: "another" } };
+  const manifest = { name: "sign", version, type: "module", scripts: { postinstall }, devEngines };
   write(folder, {
     "package/package.json": JSON.stringify({ ...manifest, main: "index.js" }),
     "package/index.js": "export const sign = (x) => Math.sign(x);\n",
