@@ -535,3 +535,20 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     );
   });
 });
+
+it.runIf(isolates)("shows the arguments of the turn of a loop whose result differs", async () => {
+  const { findings } = await inNode(
+    'export const name = (n) => (n === 77 ? «"old"|"new"» : "other");',
+    `test("names", () => {
+      [1, 2, 77].forEach((n) => {
+        const found = lib.name(n);
+        assert.ok(found);
+      });
+    });`,
+  );
+  const calls = findings.flatMap(({ call, similar = [] }) => [
+    call,
+    ...similar.map((one) => one.call),
+  ]);
+  expect(new Set(calls)).toEqual(new Set(["lib.name(77)"]));
+});

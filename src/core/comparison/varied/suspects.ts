@@ -14,7 +14,7 @@ import {
   type Repetition,
   type Result,
 } from "./results.ts";
-import { codeOf, type RewrittenTests, type Variant } from "./suite.ts";
+import { codeOf, contains, type RewrittenTests, type Variant } from "./suite.ts";
 import { keyOf } from "./terms.ts";
 import type { Vocabulary } from "./vocabulary.ts";
 
@@ -81,6 +81,7 @@ export function openFindings(survey: Survey, markers: Markers) {
     // A variant that the base refuses, or that breaks its test there, concerns no caller.
     const isRefused = divergence?.kind === "mended" || failsTest(divergence?.before ?? "");
     if (!divergence || (variant.input && isRefused)) return;
+    if (isOfLaterTurn({ ...variant, ...divergence }, survey)) return;
     const path = all.filter(isOfChange).toSorted((a, b) => a - b);
     const suspect = { ...variant, ...divergence, markers: path };
     const group = groupOf(suspect, survey);
@@ -117,6 +118,14 @@ export function openFindings(survey: Survey, markers: Markers) {
     /** The most urgent first. */
     suspects: () => rankSuspects([...groups.values()].filter(isSteady)),
   };
+}
+
+/** A loop over cases may go on after the varied call, with arguments that are not the variant's. */
+function isOfLaterTurn({ input, after }: Variant & Divergence, { tests }: Survey): boolean {
+  const [varied, observed] = [input?.place ?? 0, after.place].map((id) => tests.places.get(id));
+  return (
+    !!input && !!varied && !!observed && contains(observed, varied) && !after.key.endsWith("#0")
+  );
 }
 
 /** The markers of some results, and those of the changed constants that their test names. */

@@ -3,7 +3,7 @@ import { setupFor } from "../pasteable-calls.ts";
 import { dedent } from "../../../languages/scripts.ts";
 import { partsOf, type SyntaxNode } from "../../../languages/syntax.ts";
 import type { Span, Term, Variation } from "../../../languages/varied-tests.ts";
-import { placeOfName, type Input } from "./results.ts";
+import { placeOfName, type Input, type Result } from "./results.ts";
 import { contains, type Place, type RewrittenTests, type Variant } from "./suite.ts";
 import { fieldsOf, isData, isNamed, keyOf, withFields, type Arguments } from "./terms.ts";
 
@@ -13,22 +13,24 @@ type Edit = Place & { readonly text: string; readonly isVaried: boolean };
 /**
  * The expression whose result differs, with the statements of its test that it needs.
  * @param inputs those of the test as it is.
- * @param at the place of the result.
  */
 export function describeVariant(
   tests: RewrittenTests,
   variant: Variant,
   inputs: readonly Input[],
-  at: number,
+  result: Pick<Result, "place" | "key">,
 ): { readonly setup: string; readonly call: string } {
   const { places, variation, timeZone } = tests;
-  const [test, observed] = [places.get(placeOfName(variant.test)), places.get(at)];
+  const [test, observed] = [
+    places.get(placeOfName(variant.test)),
+    places.get(Math.abs(result.place)),
+  ];
   if (!test || !observed) return { setup: "", call: "" };
   const varied = places.get(variant.input?.place ?? 0);
   // A result inside a helper, or the test's own end, says less than the call that leads to it.
   const isVague = observed.kind === "test" || !contains(test, observed);
   const shown = isVague && varied ? varied : observed;
-  const edits = editsOf(tests, variant, inputs).filter(
+  const edits = editsOf(tests, variant, inputs, result.key).filter(
     (one) => one.isVaried || contains(shown, one),
   );
   const call = editedText(shown, edits);
@@ -71,8 +73,9 @@ function editsOf(
   { places, variation }: RewrittenTests,
   { input }: Variant,
   inputs: readonly Input[],
+  resultKey: string,
 ) {
-  const turn = `#${input?.address.split("#").at(-1) ?? 0}`;
+  const turn = `#${(input?.address ?? resultKey).split("#").at(-1)}`;
   return inputs
     .filter((one) => one.assertion === (input ?? one).assertion && one.address.endsWith(turn))
     .flatMap((one): readonly Edit[] => {

@@ -36,7 +36,7 @@ export async function confirmSuspects(
     .filter((one) => one.kind !== "fails" || failuresOf(one.test, found).indexOf(one) < 2)
     .map((one) => {
       const inputs = survey.after.get(repetitionKey(one.test, 0))?.inputs ?? [];
-      return { ...one, ...describeVariant(sides.tests, one, inputs, Math.abs(one.after.place)) };
+      return { ...one, ...describeVariant(sides.tests, one, inputs, one.after) };
     })
     // A call with a name that the change introduces concerns none of today's callers.
     .filter((one) => !one.input || !mentionsAny(codeIn(one), survey.vocabulary.newNames));
