@@ -17,7 +17,7 @@ import { callersFolder } from "../terminal.ts";
 import { Misuse, Refusal } from "../verb.ts";
 import { findMergeBase, readSides } from "./change.ts";
 import { git, openCheckout, requireFilesOf, type Checkout } from "./checkout.ts";
-import { worktreesOf } from "./elsewhere.ts";
+import { hiddenWorkIn, worktreesOf } from "./elsewhere.ts";
 import { gitFields, isAncestor, isDirty } from "./git.ts";
 import { applyPatchFile } from "./patch-file.ts";
 
@@ -161,6 +161,11 @@ export async function readCandidates(
         ? await readSides(source.checkout, source.fork)
         : { base: await readCommit(source.fork), head: await readCommit(source.checkout.head) };
     if ("notes" in sides) notes.push(...sides.notes.map((note) => `${name}: ${note}`));
+    const hidden = source.kind === "worktree" ? hiddenWorkIn(source.checkout.path) : [];
+    if (hidden[0]) {
+      unread.push(name);
+      notes.push(`${name} was judged without its work in ${shortList(hidden)}. Commit that.`);
+    }
     return entrantOf(name, sides, base);
   }
   try {

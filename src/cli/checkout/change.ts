@@ -10,7 +10,7 @@ import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limi
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
 import { git, requireFilesOf, uncommittedFiles, type Checkout } from "./checkout.ts";
-import { isShallow, neverMeant } from "./git.ts";
+import { isAncestor, isShallow, neverMeant } from "./git.ts";
 
 const remoteBases = ["upstream", "origin"].map((remote) =>
   ["HEAD", "main", "master"].map((branch) => `${remote}/${branch}`),
@@ -25,7 +25,12 @@ export function findMergeBase({ path, head }: Checkout, given: string | null) {
   const remotes =
     given === null ? remoteBases.flatMap((all) => all.flatMap(tipOf).slice(0, 1)) : [];
   const local = (given === null ? ["main", "master"] : [given]).flatMap(tipOf).slice(0, 1);
-  const tips = remotes.length > 0 ? remotes : local;
+  // A branch may have left the local one after commits that are not pushed yet.
+  const ahead = local.filter(
+    ({ tip }) =>
+      !isAncestor(path, head, tip) && !remotes.some((one) => isAncestor(path, tip, one.tip)),
+  );
+  const tips = remotes.length > 0 ? [...remotes, ...ahead] : local;
   if (tips.length > 0) {
     const name = tips.map((one) => one.name).join(" or ");
     const common = git(path, "merge-base", head, ...tips.map(({ tip }) => tip));

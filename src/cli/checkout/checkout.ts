@@ -36,6 +36,12 @@ export function openCheckout(given: string): Checkout {
           "Nothing was started.",
       );
     }
+    if (/^not a git repository: .*[\\/]worktrees[\\/]/u.test(head.error)) {
+      throw new Refusal(
+        `${folder} is a worktree whose repository has moved or is gone. In that repository, run ` +
+          `\`git worktree repair ${shellWord(folder)}\`. Nothing was started.`,
+      );
+    }
     throw new Refusal(
       `${folder} cannot be read as a git repository with a commit (${head.error}). ` +
         "Name your checkout with --repo. In a new project, run `git init` and commit first. " +

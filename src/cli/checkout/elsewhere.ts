@@ -37,6 +37,13 @@ export function otherCheckouts(top: string): readonly string[] {
     .slice(0, placesMax);
 }
 
+/** The places within a checkout whose uncommitted work its status does not show. */
+export function hiddenWorkIn(top: string): readonly string[] {
+  const worktrees = worktreesOf(top).map(({ path }) => path);
+  const inner = otherCheckouts(top).filter((path) => !worktrees.includes(path));
+  return [...inner.filter(isDirty), ...hiddenEdits(top)];
+}
+
 /** Those that are edited, but marked `assume-unchanged` or `skip-worktree`. */
 function hiddenEdits(top: string): readonly string[] {
   return gitFields(top, "ls-files", "-z", "--stage", "-v")

@@ -47,9 +47,13 @@ export const isAncestor = (folder: string, older: string, newer: string): boolea
 export const isShallow = (folder: string): boolean =>
   gitFields(folder, "rev-parse", "--is-shallow-repository")[0] === "true";
 
+const everyFile = ["--no-renames", "--untracked-files=all", "--ignore-submodules=dirty"];
+
+/** Git lists a repository within this one as a folder, which does not count. */
 export const isDirty = (folder: string): boolean =>
-  gitFields(folder, ...withoutFilters(folder), "status", "--porcelain", "--ignore-submodules=dirty")
-    .length > 0;
+  gitFields(folder, ...withoutFilters(folder), "status", "--porcelain", "-z", ...everyFile).some(
+    (entry) => !entry.endsWith("/"),
+  );
 
 /**
  * The commit on which some commits build. If they merge another branch, it is that one's, so that
@@ -83,8 +87,7 @@ function withoutFilters(folder: string): readonly string[] {
 
 /** Files that may differ from the last commit, without ignored ones. Throws Refusal. */
 export function uncommittedFiles({ path }: { readonly path: string }) {
-  const which = ["--no-renames", "--untracked-files=all", "--ignore-submodules=dirty"];
-  const said = git(path, ...withoutFilters(path), "status", "--porcelain", "-z", ...which);
+  const said = git(path, ...withoutFilters(path), "status", "--porcelain", "-z", ...everyFile);
   if (!said.ok) throw new Refusal(`The working tree of ${path} cannot be read: ${said.error}`);
   const entries = said.value.split("\0").filter(Boolean);
   return entries.map((entry) => ({ path: entry.slice(3), isTracked: !entry.startsWith("??") }));

@@ -1,6 +1,7 @@
 // Work that a check does not compare, and clones that lack its base.
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { readCandidates } from "../../../src/cli/checkout/candidates.ts";
 import { findMergeBase, readSides } from "../../../src/cli/checkout/change.ts";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { uncomparedNotes } from "../../../src/cli/checkout/elsewhere.ts";
@@ -39,4 +40,21 @@ it("tells a partial clone how to download the base's files", async () => {
   await expect(readSides(clone, findMergeBase(clone, null).commit)).rejects.toThrow(
     "partial clone",
   );
+});
+
+it("does not take a candidate with uncommitted work in a submodule for read", async () => {
+  const path = repositoryAfter(`${inner}; save submodule 2>/dev/null; echo 2 > inner/a`);
+  expect((await readCandidates(openCheckout(path), [path], null)).unread).toEqual([path]);
+});
+
+it("starts a branch after the unpushed commits of the main one", () => {
+  const path = repositoryAfter(`git update-ref refs/remotes/origin/main HEAD; echo 2 > a; save main
+    git checkout -qb work; echo 2 > b; save work`);
+  const [found, main] = [null, "main"].map((one) => findMergeBase(openCheckout(path), one).commit);
+  expect(found).toBe(main);
+});
+
+it("tells a worktree whose repository has moved how to repair it", () => {
+  const path = repositoryAfter(`${inner}; git -C inner worktree add -q ../out; mv inner moved`);
+  expect(() => openCheckout(join(path, "out"))).toThrow("git worktree repair");
 });

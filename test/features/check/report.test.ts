@@ -5,6 +5,7 @@ import {
   type CheckFinding,
   type CheckResult,
 } from "../../../src/features/check/model.ts";
+import { labelled } from "../../../src/features/check/report/claims.ts";
 import {
   annotationsOf,
   checkMarkdown,
@@ -135,4 +136,10 @@ it("lists further calls of a difference that nobody judged", () => {
     findings: [{ ...finding, kind: "difference", similar }],
   });
   expect(text).toMatch(/label\(2\.5\)\s+2 → 2\.5[^]*\(1 more call like/u);
+});
+
+it("aligns the lines of a result, and shows its paths from the top of the repository", () => {
+  expect(labelled("after: ", "failed\nat file:///w/bin/a.js:3")).toBe(
+    "after: failed\n       at bin/a.js:3",
+  );
 });

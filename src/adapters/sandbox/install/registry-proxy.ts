@@ -261,7 +261,7 @@ async function relayRequest(
     const isFinal =
       kind === "untrusted" ||
       unreachable.test(detail) ||
-      /^Proxy response \(4/u.test(causeOf(error));
+      causeOf(error).includes("Proxy response (4");
     if (response.headersSent) response.destroy();
     else sendAnswer(response, isFinal ? final : 502, detail);
   }

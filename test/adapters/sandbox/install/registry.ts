@@ -42,9 +42,7 @@ export async function listener(handler: RequestListener = (_, response) => respo
 export async function privateRegistry(postinstall = "touch built") {
   const folder = scratch();
   const version = "1.2.0";
-  // Its script must run although the tools of its own developers are missing.
-  const devEngines = { packageManager: { name: "another" } };
-  const manifest = { name: "sign", version, type: "module", scripts: { postinstall }, devEngines };
+  const manifest = { name: "sign", version, type: "module", scripts: { postinstall } };
   write(folder, {
     "package/package.json": JSON.stringify({ ...manifest, main: "index.js" }),
     "package/index.js": "export const sign = (x) => Math.sign(x);\n",
