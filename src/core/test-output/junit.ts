@@ -125,8 +125,10 @@ function agreesWithCounts({ attributes, inside, own, hasNested }: OpenElement): 
   // classes, some versions count nothing.
   if (inside.reruns > 0 || (hasNested && said("tests") === 0))
     return said("tests") <= inside.tests + inside.reruns && failed <= inside.failed + inside.reruns;
+  // The second is how pytest 3 spells it.
+  const skipped = said("skipped") || said("skips");
   // Some writers count a disabled test as skipped too.
-  const off = [Math.max(said("skipped"), said("disabled")), said("skipped") + said("disabled")];
+  const off = [Math.max(skipped, said("disabled")), skipped + said("disabled")];
   return inside.tests === said("tests") && inside.failed === failed && off.includes(inside.skipped);
 }
 

@@ -1,6 +1,7 @@
 // Recorded reports of pytest 9, and outputs that hold several runs.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { readJunit } from "../../../src/core/test-output/junit.ts";
 import { errorsOf, isOutdated } from "../../../src/core/verify/flaky-and-outdated-tests.ts";
 import { readReport } from "../../../src/core/verify/test-report.ts";
 
@@ -81,4 +82,13 @@ it("reads the XML of pytest 5, whatever sessions its tests print", () => {
     [["test_plugin.py > test_runs", "passed"]],
     true,
   ]);
+});
+
+it("reads the count of skipped tests as pytest 3 spells it", () => {
+  const lines = [
+    '<testsuite tests="1" skips="1">',
+    '<testcase name="a"><skipped/></testcase>',
+    "</testsuite>",
+  ];
+  expect(readJunit(lines, lines)?.complete).toBe(true);
 });
