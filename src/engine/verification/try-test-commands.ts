@@ -152,7 +152,8 @@ export async function inspectBase(
   const rest = { ...search, project: lasting ? project : withoutInstall(project) };
   const styled = await withStyle({ lines: [], warnings: [because] }, rest);
   const result = await tryAll(candidates.slice(0, 2), styled, rest);
-  const suffices = settings.test === null ? isGreen : hasPassingTests;
+  const suffices =
+    settings.test !== null ? hasPassingTests : settings.testFiles ? isNearlyGreen : isGreen;
   if (result.kind === "found" && !result.trial.test.isBuildOnly && suffices(result.trial)) {
     return lasting ? result : { ...result, findings: { ...result.findings, withoutInstall: true } };
   }
@@ -197,6 +198,10 @@ const ownTree = ({ base, folder = "" }: SandboxProject) => subtree(base.tree, fo
 const hasPassingTests = ({ problem, counts }: Trial): boolean =>
   problem === null && counts.passed > 0;
 const isGreen = (trial: Trial): boolean => hasPassingTests(trial) && trial.counts.failed === 0;
+
+/** Enough for a check, which compares each test with itself. A few often need the network. */
+const isNearlyGreen = (trial: Trial): boolean =>
+  hasPassingTests(trial) && 50 * trial.counts.failed <= trial.counts.passed;
 
 const suiteOf = ({ command }: TestCommand, { folder }: SandboxProject) => ({ command, folder });
 
