@@ -264,3 +264,12 @@ describe("a failed install", () => {
     expect(jobs[0]?.project?.install.enabled).toBe(false);
   });
 });
+
+it.each([
+  [50, "found"],
+  [5, "unusable"],
+])("after a failed install, a part with one red and %i green tests is %s", async (n, kind) => {
+  const outcome = tap(false, ...Array<boolean>(n).fill(true));
+  const failure = { because: "no lockfile", lasting: true };
+  expect((await inspected([outcome], { testFiles: [...tree.keys()] }, failure)).kind).toBe(kind);
+});
