@@ -80,11 +80,12 @@ export function makeFeed(parts: Parts): Feed {
       ...inThreads.flatMap((one) => (one.at < createdAt ? [] : threadItems(parts, one))),
     ];
     const earlier = comments.filter((one) => isQuorums(one) && one.at < createdAt);
-    const answered = new Set(
-      comments.flatMap((one) =>
-        one.at < createdAt && hasAnswer(one, earlier) ? commentKey(parts.place, one.id) : [],
-      ),
-    );
+    const answered = new Set<string>();
+    for (const one of comments.filter(({ at }) => at < createdAt)) {
+      const key = commentKey(parts.place, one.id);
+      if (!items.some((item) => item.key === key)) continue;
+      if (hasAnswer(one, earlier) || (await isConfirmed(parts.api, one))) answered.add(key);
+    }
     // Times are whole seconds, so within one only the ids tell whether a command came first.
     const wasAnswered = ({ key, issue, at, isComment }: FeedItem): boolean =>
       answered.has(key) ||
@@ -104,6 +105,19 @@ const hasAnswer = ({ id, issue, reactions }: Comment, replies: readonly Comment[
   replies.some(
     (one) => one.body.includes(answerMarker(id)) || (one.issue === issue && one.id > id),
   );
+
+/** A job confirms a command with 👍 alone, which a person may give too. */
+async function isConfirmed(api: Api, { id, reactions }: Comment): Promise<boolean> {
+  if (!reactions?.["+1"]) return false;
+  const all = await api.list({
+    route: "GET /repos/{owner}/{repo}/issues/comments/{comment_id}/reactions",
+    phase: "read",
+    doing: "reading the reactions to a command",
+    parameters: { comment_id: id },
+    shape: z.array(z.object({ content: z.string(), user: userShape })),
+  });
+  return all.some(({ content, user }) => content === "+1" && user?.login.endsWith("[bot]"));
+}
 
 /** What the webhook with these fields would mean. */
 export function outcomeOfFields(parts: Omit<Parts, "api" | "graph">, name: string, fields: object) {
