@@ -125,7 +125,7 @@ describe.skipIf(!isolates)(`on a hosted runner${needsBubblewrap}`, () => {
 describe.skipIf(!isolates)(`on another runner${needsBubblewrap}`, () => {
   it.each([
     ["self-hosted", {}, /does not change a self-hosted runner\. Install bubblewrap/u],
-    ["self-hosted", { "bin/bwrap": denied }, /self-hosted runner\..* AppArmor profile/u],
+    ["self-hosted", { "bin/bwrap": denied }, /self-hosted runner\..* apparmor_parser/u],
     [undefined, {}, /does not change a self-hosted runner/u],
     ["self-hosted", { "bin/bwrap": working, ".dockerenv": "" }, /^open$/u],
   ])("(%s, %j) never calls sudo", async (RUNNER_ENVIRONMENT, changed, words) => {

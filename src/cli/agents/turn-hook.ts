@@ -97,8 +97,8 @@ async function checkTurn(top: string, base: string, start: string, limitMs: numb
     [...options, "--turn", start],
     Math.max(1, endMs - Date.now()),
   );
-  const hasRun = own.verdict === "passed" || own.coverage !== null;
-  if (own.verdict !== "regression") return { ...whole, isOlder: hasRun };
+  // Tests that were broken before the turn may leave this check without a verdict.
+  if (own.verdict !== "regression") return { ...whole, isOlder: !own.isCutOff };
   const brokenTests = own.brokenTests.filter((name) => whole.brokenTests.includes(name));
   const hasFinding = whole.findings.some(({ kind }) => kind === "regression");
   return { ...own, brokenTests, findings: hasFinding ? own.findings : [], isOlder: false };
