@@ -145,8 +145,8 @@ export async function readCandidates(
     const { name } = source;
     if (source.kind === "patch") {
       const applied = await applyPatchFile(dir, commit, source.file);
-      if (!applied.ok || applied.value.lacks[0]) unread.push(name);
-      if (!applied.ok) return { name, because: applied.error };
+      if (applied.ok ? applied.value.lacks[0] : !applied.error.isRead) unread.push(name);
+      if (!applied.ok) return { name, because: applied.error.because };
       const { id, lacks } = applied.value;
       if (lacks[0]) {
         notes.push(

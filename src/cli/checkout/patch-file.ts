@@ -34,12 +34,23 @@ function readText(file: string): Result<string, string> {
   }
 }
 
+/** A patch that was read, and conflicts with the base, is left out like such a branch. */
+interface Failure {
+  readonly because: string;
+  readonly isRead: boolean;
+}
+
+const unread = (because: string): Failure => ({ because, isRead: false });
+
+/** What a wrong code page makes of UTF-8, as in a pipe of Windows PowerShell. */
+const garbled = /[\uFFFDÃ]|â€|ΓÇ|[├┬][^─]/u;
+
 /** @returns the id of the tree, and the files whose content it lacks. Fails with the cause. */
 export async function applyPatchFile(dir: string, base: string, file: string) {
   const text = readText(file);
-  if (!text.ok) return text;
+  if (!text.ok) return no(unread(text.error));
   const patch = splitPatch(text.value);
-  if (!patch.ok) return no(readable(patch.error));
+  if (!patch.ok) return no(unread(readable(patch.error)));
   const { files, lacks, isGitsOwn } = patch.value;
   await git(dir, ["read-tree", base]);
   const listed = await gitBytes(dir, ["ls-files", "-z"], {});
@@ -48,13 +59,14 @@ export async function applyPatchFile(dir: string, base: string, file: string) {
   const isApplied = isGitsOwn && (await tryApply(dir, text.value, [])) === null;
   for (const one of isApplied ? [] : files) {
     const found = findPath(one, paths);
-    if (found === undefined && !isNew(one)) return no(`the base has no file ${readable(one.from)}`);
+    if (found === undefined && !isNew(one))
+      return no(unread(`the base has no file ${readable(one.from)}`));
     const to = found === undefined || isMoved(one) ? placeNew(one) : found;
     if (parseStoredPath(readable(to)) === null)
-      return no(`it has the invalid path ${readable(to)}`);
+      return no(unread(`it has the invalid path ${readable(to)}`));
     const kind = found === undefined ? "new" : one.kind;
     const problem = await applyFile(dir, { ...one, from: found ?? to, to, kind });
-    if (problem !== null) return no(`its change of ${readable(to)} ${problem}`);
+    if (problem !== null) return no(problem);
     paths.add(to);
   }
   return ok({ id: await git(dir, ["write-tree"]), lacks: lacks.map(readable) });
@@ -117,8 +129,8 @@ async function tryApply(dir: string, text: string, options: readonly string[]) {
 
 const leniencies = [[], ["--unidiff-zero"], ["--ignore-whitespace", "-C1"]];
 
-/** @returns what is wrong, as the end of a sentence. */
-async function applyFile(dir: string, file: FilePatch): Promise<string | null> {
+async function applyFile(dir: string, file: FilePatch): Promise<Failure | null> {
+  const change = `its change of ${readable(file.to)}`;
   const { from, kind, hunks } = file;
   if (kind === "deleted" && !hunks[0]) {
     const input = bytesOf(`0 ${"0".repeat(40)}\t${from}\0`);
@@ -126,7 +138,8 @@ async function applyFile(dir: string, file: FilePatch): Promise<string | null> {
   }
   const read = await gitBytes(dir, ["cat-file", "--batch"], { input: bytesOf(`:0:${from}\n`) });
   const body = hunksText(hunks, read.toString("latin1").split("\n").slice(1, -1));
-  if (body === null) return "has a hunk without line numbers that fits no place, or several";
+  if (body === null)
+    return unread(`${change} has a hunk without line numbers that fits no place, or several`);
   const text = [...headerOf(file), ...body, ""].join("\n");
   // Git would put a hunk without any context at the end of the file.
   const hasContext = body.some((line) => line[0] === " ") && hunks[0]?.start !== null;
@@ -136,7 +149,14 @@ async function applyFile(dir: string, file: FilePatch): Promise<string | null> {
     if (problem === null) return null;
     said ||= problem;
   }
-  return `does not apply (${said}). If it was made on another commit, name that with --base`;
+  if (garbled.test(readable(text))) {
+    return unread(`${change} has garbled characters. Make it with \`git diff --output=FILE\``);
+  }
+  const advice = "If it was made on another commit, name that with --base";
+  return {
+    because: `${change} does not apply (${said}). ${advice}`,
+    isRead: /patch failed|already exists/u.test(said),
+  };
 }
 
 const octal = (byte: string): string => `\\${byte.codePointAt(0)?.toString(8).padStart(3, "0")}`;

@@ -108,15 +108,24 @@ it("applies a binary file, or says that its content is missing", async () => {
 it.each([
   ["diff -c x src/x", "no unified diff"],
   ["git diff; echo '```'; echo '@@ -1 +1 @@'", "name its file"],
-  ["rm a; git diff | sed s/^-1/-7/", "its change of a does not apply"],
+  ["sed -i 1d x; git diff x | iconv -f cp437 -t utf8", "garbled characters"],
   ["git diff | gzip -n", "compressed"],
   ["git diff | sed s,src/,lib/,g", "the base has no file lib/x"],
   ["git diff | sed 's/^ 1/1/'", "has lost its mark: 1"],
-  ["git diff | sed 's/^ 1/ 7/'", "its change of src/x does not apply"],
   ["truncate -s 600M out/patch", "larger than 32 MiB"],
 ])("names the cause for %s", async (command, cause) => {
   expect(await read(command)).toMatchObject({
     one: { because: expect.stringContaining(cause) },
     unread: [expect.any(String)],
+  });
+});
+
+it.each([
+  ["rm a; git diff | sed s/^-1/-7/", "its change of a does not apply"],
+  ["git diff | sed 's/^ 1/ 7/'", "its change of src/x does not apply"],
+])("leaves out a patch that is read and conflicts: %s", async (command, cause) => {
+  expect(await read(command)).toMatchObject({
+    one: { because: expect.stringContaining(cause) },
+    unread: [],
   });
 });

@@ -106,7 +106,7 @@ export function withUnread(result: VoteResult, unread: readonly string[]): VoteR
     ...result,
     verdict: "undecided",
     winner: null,
-    because: `${names} could not be applied whole, and may be right. Repair or omit that.${rest}`,
+    because: `${names} could not be read whole, and may be right. Repair or omit that.${rest}`,
     candidates: result.candidates.map((one) => (isAtTop(one) ? { ...one, standing: "open" } : one)),
   };
 }
