@@ -38,6 +38,7 @@ import { deleteIssue, transferIssue } from "./moving.ts";
 import { policyOf } from "./policy-admin.ts";
 import type { Method } from "./policy.ts";
 import { addReview, dismissReview, openPull, type PullDraft, type ReviewEvent } from "./pulls.ts";
+import { addReaction } from "./reactions.ts";
 import { notFound } from "./refusal.ts";
 import { ciOf, threadsOf } from "./review-admin.ts";
 import type { ApiRecord } from "./server.ts";
@@ -205,6 +206,8 @@ function issuesOf(act: Act) {
     /** @returns the comment's id. */
     comment: (name: string, as: string, number: number, body: string): Promise<number> =>
       act(name, as, (scene) => addComment(scene, issueOf(scene, number), body).id),
+    react: (name: string, as: string, comment: number, content: string) =>
+      act(name, as, (scene) => void addReaction(scene, comment, content)),
     /** What was written on an issue, oldest first. */
     comments: (name: string, number: number): Promise<readonly string[]> =>
       act(name, null, ({ repository }) =>

@@ -33,7 +33,9 @@ it.each(passing)("a job's requests meet %s", async (_, fault) => {
   await s.pass(minute);
   const issue = await s.labelled();
   await s.pass(5000);
-  await s.admin.comment(name, "ann", issue, "/quorum help");
+  const asked = await s.admin.comment(name, "ann", issue, "/quorum help");
+  // A person's thumb does not confirm a command.
+  await s.admin.react(name, "ann", asked, "+1");
   await s.pass(minute);
   const first = s.start(schedule, { wrap, callMs: 30 * minute });
   await s.within(
