@@ -8,7 +8,10 @@ import { minute } from "../../../flows/virtual.ts";
 import { jobStage, schedule } from "./stage.ts";
 
 const ofStatuses = "action/commit-statuses.ts";
-const operations = operationsInSource((file) => file.startsWith("action/") && file !== ofStatuses);
+const ofReactions = "GET /repos/{owner}/{repo}/issues/comments/{comment_id}/reactions";
+const operations = operationsInSource(
+  (file) => file.startsWith("action/") && file !== ofStatuses,
+).filter((one) => one !== ofReactions);
 
 /** Only the wanted operations meet the fault. */
 const meeting =
@@ -33,13 +36,11 @@ it.each(passing)("a job's requests meet %s", async (_, fault) => {
   await s.pass(minute);
   const issue = await s.labelled();
   await s.pass(5000);
-  const asked = await s.admin.comment(name, "ann", issue, "/quorum help");
-  // A person's thumb does not confirm a command.
-  await s.admin.react(name, "ann", asked, "+1");
+  await s.admin.comment(name, "ann", issue, "/quorum help");
   await s.pass(minute);
   const first = s.start(schedule, { wrap, callMs: 30 * minute });
   await s.within(
-    20 * minute,
+    12 * minute,
     async () => s.calls.length > 0 && (await s.comments(issue)).length > 2,
   );
   first.expire();
@@ -53,6 +54,21 @@ it.each(passing)("a job's requests meet %s", async (_, fault) => {
   expect(s.events.filter(({ kind }) => kind === "started")).toHaveLength(1);
   expect(await s.comments(issue)).toHaveLength(4);
   expect((await s.status(issue))?.body).toContain("/quorum approve");
+});
+
+it.each(passing)("a command with a person's thumb is answered after %s", async (_, fault) => {
+  const s = await jobStage({ readLagMs: fault.readLagMs ?? 0 });
+  const faulty = injector(fault);
+  await s.pass(minute);
+  const issue = await s.labelled();
+  await s.pass(5000);
+  await s.admin.react(name, "ann", await s.admin.comment(name, "ann", issue, "/quorum help"), "+1");
+  await s.pass(minute);
+  expect(await s.job(schedule, { wrap: meeting(faulty, [ofReactions]) })).toBe("idle");
+  await s.pass(minute);
+  expect([...new Set(faulty.fired)]).toEqual([ofReactions]);
+  expect([...faulty.unlimited]).toEqual([]);
+  expect(await s.comments(issue)).toHaveLength(4);
 });
 
 it.each(passing)("a check's commit status meets %s", async (_, fault) => {
