@@ -5,6 +5,7 @@ import { sanitize, sanitizePlain } from "../../core/text/sanitize.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
 import type { Environment } from "../../service/settings.ts";
 import { git, type Checkout } from "../checkout/checkout.ts";
+import { isAncestor } from "../checkout/git.ts";
 
 export interface CiJob {
   /** The commit that the job was started for. */
@@ -46,7 +47,7 @@ const repositoryIn = (url: string): string =>
 
 /** Whether HEAD is this commit, or descends from it. */
 export const hasCommit = ({ path, head }: Checkout, commit: string): boolean =>
-  git(path, "merge-base", "--is-ancestor", "--end-of-options", commit, head).ok;
+  isAncestor(path, commit, head);
 
 /** Both systems give forty zeros for the commit before a branch's first push. */
 const commitIn = (text = ""): string | null => (/^(?!0+$)[\da-f]{40}$/u.test(text) ? text : null);
