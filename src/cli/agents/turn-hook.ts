@@ -2,18 +2,16 @@
 // must hear of a regression.
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import type { CheckResult } from "../../features/check/model.ts";
+import { openMemory, type HookMemory } from "./hook-memory.ts";
 import { checkLimitMs } from "./hosts.ts";
 import {
   baseOf,
-  branchesLeft,
-  changedElsewhere,
   digestOfCode,
   findCheckout,
-  openMemory,
   saveStart,
   takeTurn,
   turnFrom,
-  type HookMemory,
+  uncheckedText,
 } from "./turn.ts";
 
 /** A text for the agent, which then goes on, or for the person. Null is silence. */
@@ -70,12 +68,8 @@ export async function endTurn(
       rmSync(start, { force: true });
     }
     // That may be another session's work, so it is not handed back.
-    const others =
-      turn && word?.to !== "agent"
-        ? [...changedElsewhere(turn, next), ...branchesLeft(place, turn)].join(", ")
-        : "";
-    if (others === "") return word;
-    const text = `Quorum did not check what changed in ${others}. Run \`quorum check\` there.`;
+    const text = turn && word?.to !== "agent" ? uncheckedText(place, turn, next) : "";
+    if (text === "") return word;
     return { to: "person", text: `${word?.text ?? ""} ${text}`.trim() };
   } finally {
     release();

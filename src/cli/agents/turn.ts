@@ -2,21 +2,10 @@
 // runs twice in every turn, so it loads nothing that a check needs.
 import { isUtf8 } from "node:buffer";
 import { hash } from "node:crypto";
-import {
-  existsSync,
-  lstatSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, lstatSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { z } from "zod";
-import { makeFolder } from "../../adapters/make-folder.ts";
-import { cacheFolder } from "../../adapters/sandbox/install/cache-folder.ts";
 import { isDocument } from "../../core/context/documents.ts";
-import { otherCheckouts } from "../checkout/elsewhere.ts";
+import { hiddenEdits, otherCheckouts } from "../checkout/elsewhere.ts";
 import {
   commitBelow,
   git,
@@ -26,97 +15,8 @@ import {
   uncommittedFiles,
 } from "../checkout/git.ts";
 import { Refusal } from "../verb.ts";
-import { hookLimitMs, hosts } from "./hosts.ts";
-
-const turnShape = z.object({
-  session: z.string(),
-  /** HEAD when the turn began, and the time of that. */
-  head: z.string().regex(/^[\da-f]+$/u),
-  sinceMs: z.number(),
-  /** The digest of the code that needs no check, because the turn began with it or it had one. */
-  seen: z.string(),
-  /** False once the agent has stopped. */
-  isOpen: z.boolean(),
-  /** How often the agent was sent back in this turn. */
-  returns: z.number(),
-  /** A check of this turn did not end in time. */
-  wasCutOff: z.boolean().optional(),
-  /** By their folders, the states of the other checkouts when it began. */
-  elsewhere: z.record(z.string(), z.string()).optional(),
-});
-
-const memoryShape = z.object({
-  /** The latest of each session, newest first. */
-  turns: z.array(turnShape).default([]),
-  /** The marks of the findings that an agent was given. */
-  told: z.array(z.string()).default([]),
-  /** The last thing that the person was told. */
-  notice: z.string().default(""),
-});
-
-type Turn = z.infer<typeof turnShape>;
-type Memory = z.infer<typeof memoryShape>;
-
-const sessionsMax = 20;
-
-/** What the hook remembers of a checkout, in Quorum's cache. Writing throws. */
-export function openMemory(top: string) {
-  const file = join(cacheFolder(process.env, null), "turns", hash("sha256", top).slice(0, 32));
-  makeFolder(dirname(file), 0o711);
-  const read = (): Memory => {
-    try {
-      return memoryShape.parse(JSON.parse(readFileSync(`${file}.json`, "utf8")));
-    } catch {
-      return memoryShape.parse({});
-    }
-  };
-  const write = (changes: Partial<Memory>): void => {
-    const draft = `${file}.${process.pid}`;
-    writeFileSync(draft, JSON.stringify({ ...read(), ...changes }), { mode: 0o600 });
-    renameSync(draft, `${file}.json`);
-  };
-  const startFileOf = (session: string) => `${file}.${hash("sha256", session).slice(0, 16)}.start`;
-  return {
-    read,
-    write,
-    turnOf: (session: string) => read().turns.find((one) => one.session === session),
-    saveTurn(turn: Turn): void {
-      const others = read().turns.filter(({ session }) => session !== turn.session);
-      write({ turns: [turn, ...others].slice(0, sessionsMax) });
-      for (const old of others.slice(sessionsMax - 1))
-        rmSync(startFileOf(old.session), { force: true });
-    },
-    startFileOf,
-    lock: () => takeLock(`${file}.lock`),
-  };
-}
-
-export type HookMemory = ReturnType<typeof openMemory>;
-
-/** @returns the function that releases it, or null while another hook holds it. */
-function takeLock(file: string): (() => void) | null {
-  const release = () => rmSync(file, { force: true });
-  if (isAbandoned(file)) release();
-  try {
-    writeFileSync(file, String(process.pid), { flag: "wx" });
-    return release;
-  } catch (error) {
-    if (codeOf(error) === "EEXIST") return null;
-    throw error;
-  }
-}
-
-/** Hosts kill a hook when the person interrupts. The age covers a process id that is used again. */
-function isAbandoned(lock: string): boolean {
-  try {
-    if (Date.now() - statSync(lock).mtimeMs > hookLimitMs) return true;
-    return !process.kill(Number(readFileSync(lock, "utf8")), 0);
-  } catch (error) {
-    return codeOf(error) === "ESRCH";
-  }
-}
-
-const codeOf = (error: unknown): unknown => error instanceof Error && Reflect.get(error, "code");
+import { openMemory, type Turn } from "./hook-memory.ts";
+import { hosts } from "./hosts.ts";
 
 /** Null outside a git working tree, and before its first commit. */
 export function findCheckout(folder: string) {
@@ -152,7 +52,7 @@ function logSince(top: string, refs: string, { sinceMs }: Turn): readonly string
 }
 
 /** The branches on which the turn has left commits that HEAD lacks. */
-export function branchesLeft({ top }: Place, turn: Turn): readonly string[] {
+function branchesLeft({ top }: Place, turn: Turn): readonly string[] {
   const left = logSince(top, "HEAD", turn)
     .flatMap((line) => makesCommit.exec(line)?.[1] ?? [])
     .filter((id) => !isAncestor(top, id, "HEAD"))
@@ -199,10 +99,24 @@ const stateOfCheckout = (place: Place | null): string =>
   place ? `${place.head} ${digestOfCode(place, place.head)}` : "";
 
 /** The other checkouts whose code has changed. A new one counts from the turn's own commit. */
-export const changedElsewhere = ({ elsewhere, head }: Turn, next: Turn): readonly string[] =>
+const changedElsewhere = ({ elsewhere, head }: Turn, next: Turn): readonly string[] =>
   Object.entries(next.elsewhere ?? {}).flatMap(([top, state]) =>
     elsewhere && state !== (elsewhere[top] ?? `${head} `) ? top : [],
   );
+
+/** What changed in a turn where its check does not look. Empty if nothing did. */
+export function uncheckedText(place: Place, turn: Turn, next: Turn): string {
+  const others = [...changedElsewhere(turn, next), ...branchesLeft(place, turn)].join(", ");
+  const hidden = Object.entries(next.hidden ?? {})
+    .flatMap(([path, state]) => (turn.hidden && turn.hidden[path] !== state ? path : []))
+    .join(", ");
+  return [
+    others && `Quorum did not check what changed in ${others}. Run \`quorum check\` there.`,
+    hidden && `Quorum did not check ${hidden}, because of git's assume-unchanged or skip-worktree.`,
+  ]
+    .join(" ")
+    .trim();
+}
 
 /** The session's turn. One that began in another worktree or repository moves here. */
 export function takeTurn(place: Place, session: string): Turn | undefined {
@@ -245,6 +159,9 @@ export const turnFrom = (place: Place, session: string): Turn => ({
   seen: digestOfCode(place, place.head),
   isOpen: true,
   returns: 0,
+  hidden: Object.fromEntries(
+    hiddenEdits(place.top).map((path) => [path, stateOf(join(place.top, path), true)]),
+  ),
   elsewhere: Object.fromEntries(
     otherCheckouts(place.top).map((top) => [top, stateOfCheckout(findCheckout(top))]),
   ),

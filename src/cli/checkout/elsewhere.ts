@@ -45,7 +45,7 @@ export function hiddenWorkIn(top: string): readonly string[] {
 }
 
 /** Those that are edited, but marked `assume-unchanged` or `skip-worktree`. */
-function hiddenEdits(top: string): readonly string[] {
+export function hiddenEdits(top: string): readonly string[] {
   return gitFields(top, "ls-files", "-z", "--stage", "-v")
     .flatMap((entry) => {
       const [, id, path] = /^[a-zS] \d+ (\w+) \d\t(.+)/su.exec(entry) ?? [];

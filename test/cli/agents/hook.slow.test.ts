@@ -2,8 +2,9 @@
 // a check that does start ends at once, and the person is told.
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { handBackText, selectUntold } from "../../../src/cli/agents/hand-back.ts";
+import { openMemory } from "../../../src/cli/agents/hook-memory.ts";
 import { endTurn, startTurn } from "../../../src/cli/agents/turn-hook.ts";
-import { baseOf, findCheckout, openMemory, type Place } from "../../../src/cli/agents/turn.ts";
+import { baseOf, findCheckout, type Place } from "../../../src/cli/agents/turn.ts";
 import { emptyResult, type CheckFinding } from "../../../src/features/check/model.ts";
 import { emptyFolder, openLibrary, throwing, writing } from "./library.ts";
 
@@ -78,6 +79,16 @@ describe("the end of a turn", () => {
     expect((await end(folder, "other"))?.text).toContain(
       `did not check what changed in ${folder}/out`,
     );
+  });
+
+  it("names an edit that git was told not to see, and only in the turn that made it", async () => {
+    const { folder, sh } = openUnjudged();
+    sh("echo 1 > local.js; save local; git update-index --skip-worktree local.js");
+    startTurn(folder, "s");
+    sh("echo 2 > local.js");
+    expect((await end(folder))?.text).toContain("did not check local.js");
+    startTurn(folder, "s");
+    expect(await end(folder)).toBeNull();
   });
 
   it("names a branch on which the agent has left its work", async () => {
