@@ -22,7 +22,8 @@ compare: >-
   neighbours. Remove what nobody asked for. A red flag makes the patch wait for a person: do without
   the flagged behaviour if the issue does not need it, but never disguise it.
 
-  4. List the decisions.
+  4. List the decisions. Build the most likely reading of each: the plain sense of the issue's words,
+  then the repository's own code and data, and only then your taste.
 
 correct: >-
   You are the examiner. Voters object to the patch, which is applied in your workspace, and Quorum
@@ -58,12 +59,11 @@ terms: >-
 decisions: >-
   A decision is a point on which the issue allows two results that callers could tell apart, and on
   which its author may well have meant the other. If only one of them keeps the issue's words to the
-  letter, or no user could want the other (such as lost work), there is nothing to decide: build
-  that one. Versions mostly share one reading, so find decisions by reading: a sentence with two
+  letter, or no user could want the other (such as lost work), there is nothing to decide: that
+  one is right. Versions mostly share one reading, so find decisions by reading: a sentence with two
   meanings; two sentences that meet in one call; values, types, texts, order, errors and defaults
-  that are left open; places where the repository's own code or data suggests another answer. Build
-  the most likely reading: the plain sense of the issue's words, then the repository's own code and
-  data, and only then your taste. List at most {{decisionsMax}}, first those that the author would
+  that are left open; places where the repository's own code or data suggests another answer.
+  List at most {{decisionsMax}}, first those that the author would
   most likely overrule in everyday use. A small, clear issue has none. Each must be clear without
   the others: name the actual value, order or files, never just "the default", and end each other
   reading with what the same call would then give.

@@ -83,6 +83,8 @@ export function readFailures({ runner }: TestReport, output: string): readonly T
 
 /** The runner of such a report. */
 export const exitCodeRunner = "exit code";
+/** The only test of such a report. */
+export const wholeCommand = "the test command";
 
 /** Every try of a unit is compared with one outcome of the base, which lists the whole suite. */
 /** A build may run a test runner too, whose summary says nothing about the suite. */
@@ -100,7 +102,7 @@ export function readOutcome(
   if (outcome.kind === "limit")
     return { runner: exitCodeRunner, tests: new Map(), complete: false };
   const status = outcome.code === 0 ? "passed" : "failed";
-  return { runner: exitCodeRunner, tests: new Map([["the test command", status]]), complete: true };
+  return { runner: exitCodeRunner, tests: new Map([[wholeCommand, status]]), complete: true };
 }
 
 /** A syntax error in every language. */

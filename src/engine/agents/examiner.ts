@@ -110,7 +110,12 @@ export function aboutVersions(examining: Hearing & Pick<Examining, "task">): rea
     ];
   });
   const decisions = knownDecisions(examining).map(claimLine).join("\n");
-  return [...about, ["decisions that are listed already", decisions]];
+  const remote = task.versions[0]?.examination?.remote.map(claimLine).join("\n") ?? "";
+  return [
+    ...about,
+    ["decisions that are listed already", decisions],
+    ["remote faults that are listed already", remote],
+  ];
 }
 
 /** One workspace serves all versions, and starts from the build of today's code. */

@@ -98,6 +98,10 @@ function factsAbout(patch: Solution, context: Hearing): readonly Section[] {
   return [
     ["its tests", showsTests ? clipText(diff, testsCharsMax) : testFilesText(patch)],
     ["existing tests that it calls outdated; only the issue can make them so", outdated.join("\n")],
+    [
+      "what the calls rely on",
+      clipText([...new Set(rows.flatMap(({ setup = [] }) => setup))].join("\n"), 3000),
+    ],
     ["calls that work today and now give something else", rows.map(changedRowText).join("\n")],
     ["changed lines that no probe has run", clipText(unreached.join("\n"), 1000)],
   ];

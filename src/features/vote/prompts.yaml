@@ -11,7 +11,7 @@ choose: >-
 chooseForm: |-
   First, for the maintainer who chooses:
   summary: one plain sentence on why the version that you take is best. Write others as `version B`.
-  For each other version, its gravest fault that yours lacks, without its letter, in lines like:
+  For each other version with a fault that yours lacks, the gravest one, without its letter:
   worse: A number without a unit counts as seconds.
   call: parse("5")
   Choose a call on which only versions with that fault differ from yours.
@@ -61,8 +61,8 @@ regressions: >-
 onlyRegressions: Report nothing but regressions.
 
 listOnly: >-
-  Since you build nothing, state the reading that the change takes, and report it as a fault where
-  there is nothing to decide.
+  State the reading that the change takes. Where there is nothing to decide and it takes the wrong
+  one, report a fault.
 
 acceptedForm: |-
   Then, for each way in which a call that works today changes and that you accept:

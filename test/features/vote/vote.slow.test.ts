@@ -38,9 +38,10 @@ async function vote(
   candidates: Readonly<Record<string, Files>>,
   agent: CheckAgent | null = null,
   script?: string,
+  more: Files = {},
 ) {
   assert(sandbox !== null, "these tests are skipped without a sandbox");
-  const tree = withFiles(new Map(), base);
+  const tree = withFiles(new Map(), { ...base, ...more });
   const repository = { installation: 0, id: 1, owner: "a", name: "b" };
   const commit = { head: sha("a".repeat(40)), tree };
   const poll = {
@@ -123,6 +124,23 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
         exact: { ...code("return n;"), ...testOf("old", 2.4, 2.4) },
       });
       expect(standings).toEqual(["open", "open"]);
+    },
+  );
+
+  it.runIf(isFull)(
+    "lets no examiner call a whole test command outdated that still fails",
+    async () => {
+      const { winner, standings } = await vote(
+        { up: code("return Math.ceil(n);"), narrow },
+        examining("ANSWER\nsummary: It is best.\noutdated: the test command", "ANSWER as it is")
+          .agent,
+        undefined,
+        {
+          "package.json": '{ "type": "module", "scripts": { "test": "node test.js" } }',
+          "test.js": 'import { round } from "./index.js";\nprocess.exit(round(2.4) - 2);\n',
+        },
+      );
+      expect([winner, standings[0]]).toEqual([null, "refused"]);
     },
   );
 

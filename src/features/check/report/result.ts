@@ -178,7 +178,7 @@ function probedText({ probedRows = [], findings }: CheckResult): readonly string
       ...similar.slice(0, similarMax).map((one) => one.call),
     ]);
   function lineOf({ call, before, result }: ProbedRow): string {
-    const [own, now] = [exact(clipText(call, 200)), exact(clipText(result, 170))];
+    const [own, now] = [exact(clipText(call, 200)), exact(clipText(result, 300))];
     return before === undefined ? `  ${own} → ${now}` : `  ${own}\n    ${exact(before)} → ${now}`;
   }
   return Object.entries(rowHeadings).flatMap(([outcome, heading]) => {

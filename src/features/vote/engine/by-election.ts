@@ -79,7 +79,7 @@ async function notesOnElection({ won, first, taken }: Elected): Promise<readonly
     ...(hasLostVote(won) ? [`No correction of ${name} won the vote.`] : []),
     ...won.objections.map((one) => `A voter objects: ${one}`),
     ...(won.examined?.remote ?? []).map((one) => `A remote fault stays: ${claimLine(one)}`),
-    ...(outdated ? [`The issue outdates these tests: ${shortList(outdated)}.`] : []),
+    ...(outdated?.[0] ? [`The issue outdates these tests: ${shortList(outdated)}.`] : []),
     ...(first.examination?.isUncompared ? ["The model ran no call on the candidates."] : []),
   ];
 }

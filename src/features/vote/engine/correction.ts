@@ -7,6 +7,7 @@ import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-pr
 import { flat } from "../../../core/report/markdown.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
 import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { wholeCommand } from "../../../core/verify/test-report.ts";
 import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../../engine/agents/conversation.ts";
@@ -122,7 +123,10 @@ export function openCorrection(
     if (problem === null) return { answer };
     // A candidate may be the best although it fails a test. A correction may fail none.
     if (edits.length > 0) return refuse(problem);
-    return mode === "as it is" ? { answer } : { ...refuse(problem), answer };
+    // Only a run that passes can show that a command without test names failed for outdated ones.
+    const named = outdated.filter((one) => !isOutdated(wholeCommand, [one]));
+    const asItIs = { ...answer, ...(outdated[0] && { outdated: named }) };
+    return { ...(mode !== "as it is" && refuse(problem)), answer: asItIs };
   }
   return { ...question, version, draft, effort: 1, memory: { draft: draft.memory, said }, check };
 }
@@ -142,7 +146,8 @@ async function findProblem(tried: Contender, start: Contender, outdated: readonl
     tried.context,
     outdated,
   ).filter(({ id }) => !start.solution.flags.includes(id));
-  if (flags[0]) return `Red flags:\n${flags.map((one) => `${one.id}: ${one.text}`).join("\n")}`;
+  if (flags[0])
+    return `Red flags:\n${flags.map((one) => `${one.id} in ${one.path}: ${one.text}`).join("\n")}`;
   const hasTests = tried.context.changes.tests.length + tried.broken.length > 0;
   const failed = hasTests ? await runOwnTests(tried, tried.code) : [];
   return failed[0] ? `Its own tests fail:\n${failuresText(failed)}` : null;

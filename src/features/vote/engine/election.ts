@@ -112,7 +112,11 @@ async function examinerOf(
     givenProbe && task.round === 0 ? await prober.probe(givenProbe.script, trees) : null;
   const sections: readonly Section[] = [
     ...hearing.sections(task.versions),
-    ...aboutVersions({ ...hearing, task }),
+    // The first examiner's summary is about versions that a later one does not see.
+    ...aboutVersions({
+      ...hearing,
+      task: { ...task, versions: task.versions.map((one) => ({ ...one, summary: "" })) },
+    }),
     ...starts.map(({ broken }, i): Section => [
       `existing tests that ${letterOf(i)} breaks`,
       broken[0] ? failuresText(broken) : "",
