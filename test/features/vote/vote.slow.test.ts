@@ -130,7 +130,7 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
   it.runIf(isFull)(
     "lets no examiner call a whole test command outdated that still fails",
     async () => {
-      const { winner, standings } = await vote(
+      const { winner, because } = await vote(
         { up: code("return Math.ceil(n);"), narrow },
         examining("ANSWER\nsummary: It is best.\noutdated: the test command", "ANSWER as it is")
           .agent,
@@ -140,7 +140,7 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
           "test.js": 'import { round } from "./index.js";\nprocess.exit(round(2.4) - 2);\n',
         },
       );
-      expect([winner, standings[0]]).toEqual([null, "refused"]);
+      expect([winner, because]).toEqual([null, "The best candidate breaks an existing test."]);
     },
   );
 
