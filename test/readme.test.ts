@@ -13,14 +13,13 @@ import { variables as ofInstalls } from "../src/adapters/sandbox/install/registr
 import { verb as check } from "../src/cli/verbs/check.ts";
 import { verb as init } from "../src/cli/verbs/init.ts";
 import { verb as run } from "../src/cli/verbs/run.ts";
-import { commandTable } from "../src/core/command/table.ts";
 import { keysAt } from "../src/core/config/parse.ts";
 import { defaultConfig } from "../src/core/config/settings.ts";
-import { variableTable } from "../src/core/config/variables.ts";
 import { redFlags } from "../src/core/red-flags/table.ts";
 import { runners } from "../src/core/verify/test-report.ts";
 import { grammarOf, languages, supportOf } from "../src/languages/table.ts";
 import { variables as ofProcess } from "../src/service/settings.ts";
+import { commandTable, variableTable } from "./manual-tables.ts";
 import { top } from "./tidy/source.ts";
 
 const read = (path: string): string => readFileSync(join(top, path), "utf8");

@@ -1,7 +1,7 @@
 // One election a move, by the product's tally and stop rule, with every vote in the journal.
 import { statSync } from "node:fs";
-import { stepOdds } from "../../src/core/election/odds.ts";
 import { castVote, emptyTally, standingOfTally } from "../../src/core/election/stop-rule.ts";
+import { stepOdds } from "../odds/step.ts";
 import { pFull } from "../odds/whole-run.ts";
 import { hash } from "../simulate/random.ts";
 import {

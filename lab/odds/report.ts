@@ -1,5 +1,4 @@
 // The report of `quorum odds`: the margins that a whole run needs, what they give and cost.
-import { mixtureOdds, uniformMixture, type Mixture } from "../../src/core/election/odds.ts";
 import type { Margins } from "../../src/core/election/stop-rule.ts";
 import { no, ok, type Result } from "../../src/core/kernel.ts";
 import {
@@ -9,6 +8,7 @@ import {
   usualSearch,
   type Search,
 } from "./margins.ts";
+import { mixtureOdds, uniformMixture, type Mixture } from "./step.ts";
 import { expectedCost, kMin, pFull, wrongAllowed } from "./whole-run.ts";
 
 export interface OddsInput {

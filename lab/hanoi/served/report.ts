@@ -1,6 +1,6 @@
 // The figures of a measurement, computed from its kept answers alone.
-import { mixtureOdds, stepOdds } from "../../../src/core/election/odds.ts";
 import type { TallyVote } from "../../../src/core/election/stop-rule.ts";
+import { mixtureOdds, stepOdds } from "../../odds/step.ts";
 import { ballotOf, checkedBallotOf, isRightUnflagged, parseClass } from "./ballot.ts";
 import { elect } from "./election.ts";
 import { answersTo, secondsOf, type Kept, type Measurement, type Terms } from "./kept.ts";

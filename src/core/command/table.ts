@@ -285,12 +285,3 @@ export const commands: readonly Command[] = [
 /** @returns the command of exactly this verb, or null. */
 export const commandOf = (verb: string): Command | null =>
   commands.find((one) => one.verb === verb) ?? null;
-
-/** The manual's table, generated from the commands; each row ends without a line break. */
-export function commandTable(): string {
-  const rows = commands.map((one) => {
-    const usage = one.usage.replaceAll("|", "\\|");
-    return `| \`/quorum ${usage}\` | ${one.needs} | ${one.help} |`;
-  });
-  return ["| command | needs at least | what it does |", "|---|---|---|", ...rows].join("\n");
-}

@@ -43,9 +43,3 @@ export function fitsCount<Name extends string>(
   complain(name, `has ${length} values where 1${count > 1 ? ` or ${count}` : ""} belongs`);
   return false;
 }
-
-/** The table as the manual shows it. */
-export function variableTable(table: Variables): string {
-  const rows = Object.entries(table).map(([name, meaning]) => `| \`${name}\` | ${meaning} |`);
-  return ["| variable | meaning |", "|---|---|", ...rows].join("\n");
-}

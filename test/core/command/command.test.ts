@@ -8,7 +8,8 @@ import {
   notPermittedReply,
   unknownReply,
 } from "../../../src/core/command/replies.ts";
-import { commandOf, commands, commandTable } from "../../../src/core/command/table.ts";
+import { commandOf, commands } from "../../../src/core/command/table.ts";
+import { commandTable } from "../../manual-tables.ts";
 import { processorMs } from "../../processor.ts";
 
 const sent = { at: 5, by: { id: 9, login: "ann" }, key: "comment:1" };

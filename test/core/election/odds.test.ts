@@ -1,7 +1,7 @@
 // The closed forms against the published tables, a dynamic program and Monte Carlo.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { mixtureOdds, stepOdds, type Mixture } from "../../../src/core/election/odds.ts";
+import { mixtureOdds, stepOdds, type Mixture } from "../../../lab/odds/step.ts";
 import { beta, byDynamicProgram, chance, election } from "./chance.ts";
 import "./elections.ts";
 

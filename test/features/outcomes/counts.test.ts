@@ -1,6 +1,6 @@
 // Promised and real errors, and which flags are named as costly.
 import { expect, it } from "vitest";
-import { stepOdds } from "../../../src/core/election/odds.ts";
+import { stepOdds } from "../../../lab/odds/step.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { costlyFlagParagraphs, outcomesText } from "../../../src/features/outcomes/report.ts";
 import {

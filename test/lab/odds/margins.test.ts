@@ -8,13 +8,13 @@ import {
   type Choice,
   type Goal,
 } from "../../../lab/odds/margins.ts";
-import { pFull, wrongAllowed } from "../../../lab/odds/whole-run.ts";
 import {
   mixtureOdds,
   uniformMixture,
   type Mixture,
   type StepOdds,
-} from "../../../src/core/election/odds.ts";
+} from "../../../lab/odds/step.ts";
+import { pFull, wrongAllowed } from "../../../lab/odds/whole-run.ts";
 import type { Margins } from "../../../src/core/election/stop-rule.ts";
 import { beta } from "../../core/election/chance.ts";
 

@@ -1,7 +1,7 @@
 // k_min and p_full against the paper's tables and at the edges of what numbers can hold.
 import { describe, expect, it } from "vitest";
+import { mixtureOdds, stepOdds } from "../../../lab/odds/step.ts";
 import { expectedCost, kMin, pFull, wrongAllowed } from "../../../lab/odds/whole-run.ts";
-import { mixtureOdds, stepOdds } from "../../../src/core/election/odds.ts";
 
 const hanoi20 = 1_048_575;
 
