@@ -10,12 +10,7 @@ export type ClassId = Brand<string, "ClassId">;
 export type TallyVote =
   | { readonly kind: "valid"; readonly class: ClassId }
   /** `flags`: ids of the red flags raised, at least one. */
-  | {
-      readonly kind: "spoiled";
-      readonly flags: readonly string[];
-      /** The class that it voted for and that failed its check. */
-      readonly class?: ClassId;
-    };
+  | { readonly kind: "spoiled"; readonly flags: readonly string[] };
 
 /** Strata are bits of one integer, numbered from 0. */
 const strataMax = 31;
@@ -44,17 +39,9 @@ export interface Tally {
   readonly spoiled: number;
   /** Votes of classes that failed their check: well-formed answers that are wrong. */
   readonly struck: number;
-  /** The same by class, ascending by its name. */
-  readonly failed: readonly Struck[];
 }
 
-interface Struck {
-  readonly class: ClassId;
-  /** At least 1. */
-  readonly votes: number;
-}
-
-export const emptyTally: Tally = { counts: [], valid: 0, spoiled: 0, struck: 0, failed: [] };
+export const emptyTally: Tally = { counts: [], valid: 0, spoiled: 0, struck: 0 };
 
 /** The flag of a vote whose class failed its check. */
 export const failedCheckFlag = "check";
@@ -73,30 +60,20 @@ export function castVote(
   vote: TallyVote,
   weight: number = 1,
 ): Tally {
-  const { counts, valid, spoiled, struck, failed } = tally;
+  const { counts, valid, spoiled, struck } = tally;
   if (vote.kind === "spoiled") {
-    if (!vote.flags.includes(failedCheckFlag)) return { ...tally, spoiled: spoiled + 1 };
-    const known = vote.class === undefined ? failed : withFailed(failed, vote.class, 1);
-    return { ...tally, spoiled: spoiled + 1, struck: struck + 1, failed: known };
+    const isStruck = vote.flags.includes(failedCheckFlag);
+    return { ...tally, spoiled: spoiled + 1, struck: struck + Number(isStruck) };
   }
   assert(stratum >= 0 && stratum < strataMax, `stratum ${stratum} is outside 0 … 30`);
   const exact = weight > 0 && weight <= 1 && Number.isInteger(weight / weightUnit);
   assert(exact, `a vote's weight of ${weight}`);
   const one = { class: vote.class, votes: 1, weight, strata: 1 << stratum, first: n };
-  const after = addToCounts(counts, one);
-  return { counts: after, valid: valid + 1, spoiled, struck, failed };
-}
-
-function withFailed(failed: readonly Struck[], name: ClassId, votes: number): readonly Struck[] {
-  const before = failed.find((one) => one.class === name)?.votes ?? 0;
-  const others = failed.filter((one) => one.class !== name);
-  const all = [...others, { class: name, votes: before + votes }];
-  return all.sort((a, b) => (a.class < b.class ? -1 : 1));
+  return { ...tally, counts: addToCounts(counts, one), valid: valid + 1 };
 }
 
 function addToCounts(counts: readonly Count[], one: Count): Count[] {
-  const place = counts.findIndex((count) => count.class === one.class);
-  const known = counts[place];
+  const known = counts.find((count) => count.class === one.class);
   const mine: Count = known
     ? {
         class: one.class,
@@ -106,10 +83,7 @@ function addToCounts(counts: readonly Count[], one: Count): Count[] {
         first: Math.min(known.first, one.first),
       }
     : one;
-  const next = counts.slice();
-  if (known) next[place] = mine;
-  else next.push(mine);
-  return mine.first === known?.first ? next : next.sort((a, b) => a.first - b.first);
+  return [...counts.filter((count) => count !== known), mine].sort((a, b) => a.first - b.first);
 }
 
 /** Classes with most weight first, then lowest sample number. */
@@ -174,7 +148,8 @@ export type Standing =
  */
 export function standingOfTally(tally: Tally, rule: StopRule): Standing {
   const { counts, valid, spoiled } = tally;
-  const [top, second] = topTwo(counts);
+  const ranked = rankClasses(tally);
+  const [top = 0, second = 0] = ranked.map(({ weight }) => weight);
   const dissent = (rule.failuresDissent ?? false) && tally.struck > 0;
   const first = dissent ? rule.lead : rule.unanimous;
   let need = counts.length === 0 ? Math.max(first, rule.strataMin) : Infinity;
@@ -200,7 +175,7 @@ export function standingOfTally(tally: Tally, rule: StopRule): Standing {
     return { kind: "open", short: Math.min(short, unlike, discards) };
   }
   const because = discards <= 0 ? "discards" : whyEnded(valid, samplesLeft, unlike, rule);
-  return { kind: "no agreement", classes: rankClasses(tally), because };
+  return { kind: "no agreement", classes: ranked, because };
 }
 
 /** The most votes that a class has, but for the one that is named. */
@@ -223,19 +198,6 @@ function whyEnded(valid: number, samplesLeft: number, unlike: number, rule: Stop
   if (valid >= rule.capVotes) return "cap";
   if (samplesLeft <= 0) return "samples";
   return unlike <= 0 ? "scattered" : "futile";
-}
-
-/** The two largest weights. */
-function topTwo(counts: readonly Count[]): [number, number] {
-  let top = 0;
-  let second = 0;
-  for (const { weight } of counts) {
-    if (weight > top) {
-      second = top;
-      top = weight;
-    } else if (weight > second) second = weight;
-  }
-  return [top, second];
 }
 
 /** Further weight that would elect the class if no other class got any; 0 or less: elected. */

@@ -12,7 +12,6 @@ import { dispatched, fewestToEnd, smallRule } from "./dispatch.ts";
 import {
   anyRule,
   anySamples,
-  named,
   paper,
   samplesOf,
   sequentially,
@@ -30,7 +29,7 @@ const after = (text: string, rule: StopRule): Standing =>
 const withFailed = (votes: string, failed: string): Tally =>
   tallyOf(
     samplesOf(votes).map((sample, n) =>
-      votes[n] === failed ? { ...sample, ballot: { ...struck, class: named(failed) } } : sample,
+      votes[n] === failed ? { ...sample, ballot: struck } : sample,
     ),
   );
 

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { castVote, emptyTally } from "../../../src/core/election/stop-rule.ts";
-import { anyWeighted, named, samplesOf, spoiled, struck, tallyOf, vote } from "./elections.ts";
+import { anyWeighted, samplesOf, spoiled, struck, tallyOf, vote } from "./elections.ts";
 
 describe("a tally", () => {
   it("counts votes, strata and the first sample number of every class", () => {
@@ -15,7 +15,6 @@ describe("a tally", () => {
       valid: 5,
       spoiled: 1,
       struck: 0,
-      failed: [],
     });
   });
 
@@ -23,7 +22,7 @@ describe("a tally", () => {
     const before = tallyOf(samplesOf("AB"));
     const copy = structuredClone(before);
     castVote(before, 2, 0, vote("A"));
-    castVote(before, 2, 0, { ...struck, class: named("A") });
+    castVote(before, 2, 0, struck);
     expect(before).toEqual(copy);
   });
 
