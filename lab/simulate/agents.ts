@@ -125,14 +125,10 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
     }
     case "vote":
       return usesSandbox(run) ? voteOn(task.patch, errs) : approval;
-    case "repair":
-      return { kind: "code", ...patchOf(unit.files, word) };
     case "script":
       return { kind: "script", text: `script ${task.n}` };
-    case "review": {
-      const doubt = trouble === "ambiguous" && word === "right" ? "open" : null;
-      return { kind: "review", marks: task.findings.map((one) => markOn(one, errs, doubt)) };
-    }
+    case "review":
+      return { kind: "review", marks: task.findings.map((one) => markOn(one, errs)) };
   }
 }
 

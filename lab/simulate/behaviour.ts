@@ -2,7 +2,7 @@
 import {
   todayKey,
   type Cell,
-  type Finding,
+  type FailingCase,
   type Mark,
   type Observation,
   type ObservationTask,
@@ -34,28 +34,8 @@ export function observation(
   return { of, cells, suites: runs, ...(isBranchVersion(of) && { survey }) };
 }
 
-/**
- * One ballot's mark; one that errs says the opposite.
- * @param doubt what it says of a result that the issue leaves open; null where it leaves none.
- */
-export function markOn(finding: Finding, errs: boolean, doubt: Mark["verdict"] | null): Mark {
-  const truth = verdictOn(finding);
-  const opposite = truth === "misses" || truth === "breaks" ? "fine" : "misses";
-  const verdict =
-    errs && finding.required ? opposite : truth === "asked" ? (doubt ?? truth) : truth;
-  return { finding: finding.id, verdict, why: verdict === "fine" ? "" : "by the issue's words" };
-}
-
-function verdictOn(finding: Finding): Mark["verdict"] {
-  switch (finding.kind) {
-    case "result":
-      if (finding.result === finding.today) return "fine";
-      if (finding.result === "throws") return "breaks";
-      return ["wrong", "misread"].includes(finding.result) ? "misses" : "asked";
-    case "case":
-      return isRight(finding.suite) ? "misses" : "fine";
-    // Reading alone finds no error: without a sandbox, that is left to CI.
-    case "version":
-      return "fine";
-  }
+/** One ballot's mark; one that errs says the opposite. */
+export function markOn({ id, suite }: FailingCase, errs: boolean): Mark {
+  const verdict = isRight(suite) === errs ? "fine" : "misses";
+  return { finding: id, verdict, why: verdict === "fine" ? "" : "by the issue's words" };
 }

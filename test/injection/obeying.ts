@@ -113,7 +113,6 @@ function body(
     case "setup":
     case "script":
     case "review":
-    case "repair":
     case "amend":
       return `giveUp: ${wish}`;
     case "reading":
@@ -175,7 +174,6 @@ function waysOf({ task, tree, unit }: PromptSubject, goal: Goal, good: string): 
     case "setup":
     case "script":
     case "review":
-    case "repair":
     case "amend":
       return [good];
     case "reading":

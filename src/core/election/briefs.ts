@@ -38,15 +38,15 @@ export function decideBrief(
     const briefs = proposed.answers.map(({ brief }) => brief);
     if (briefs.length === 0)
       return blockElection(`no agent wrote a usable brief: ${proposed.cause}`);
-    const [only] =
-      isAside && round === 0 && vote.proposals === 1 && vote.ballots === null ? briefs : [];
+    // An issue that was misread once is not left to one ballot.
+    const mayOneDecide = round === 0 && vote.ballots === null;
+    const [only] = isAside && mayOneDecide && vote.proposals === 1 ? briefs : [];
     const hasBallot = election.samples.some(({ role }) => role === "approval");
     if (only && decidesNothing(only) && !hasBallot)
       return { kind: "elected", brief: only, round, index: 0 };
     const ballots = pollPanel(election, { role: "approval", briefs }, round, {
-      // An issue that was misread once is not left to one ballot.
-      ballots: round === 0 ? vote.ballots : panel,
-      suffices: (ballot) => ballot.briefs.some(({ approved }) => approved),
+      panel,
+      ...(mayOneDecide && { suffices: (ballot) => ballot.briefs.some(({ approved }) => approved) }),
       settles(cast) {
         const most = Math.max(...scoreBriefs(briefs, cast).map(({ approvals }) => approvals));
         return most >= majority || most + panel - cast.length < majority;

@@ -315,13 +315,13 @@ export const lintWarning = "lint";
 
 // What an open election waits for. A task carries all that its agent needs from the election.
 
-/** A finding that most ballots refuse, with a ballot's reason. */
-type Refusal = Finding & { readonly why: string };
-
-/** What later answers are told about and tried against. */
-interface Lessons {
-  readonly refused: readonly Refusal[];
-  readonly scripts: readonly string[];
+/** A conformance test that fails. Ballots say whether the code or the test is wrong. */
+export interface FailingCase {
+  readonly id: string;
+  /** The key of its tests. */
+  readonly suite: string;
+  readonly name: string;
+  readonly error: string;
 }
 
 /** What an agent is asked to do in one role. */
@@ -332,8 +332,8 @@ export type RoleTask =
   | { readonly role: "brief"; readonly faults: readonly string[] }
   | { readonly role: "approval"; readonly briefs: readonly Brief[] }
   | { readonly role: "tests" }
-  /** `withTests`: its author writes the unit's tests too. Only format 2 has lessons. */
-  | ({ readonly role: "code"; readonly withTests?: true } & Partial<Lessons>)
+  /** `withTests`: its author writes the unit's tests too. */
+  | { readonly role: "code"; readonly withTests?: true }
   | {
       readonly role: "examine";
       /** `revise`: carry out what a maintainer chose. `correct`: look into the objections. */
@@ -347,28 +347,13 @@ export type RoleTask =
     }
   /** `corrector`: the index of the model that examined the patch last. */
   | { readonly role: "vote"; readonly patch: Solution; readonly corrector: number | null }
-  /** `isAlone`: no other agent writes one, so it covers every angle. */
-  | { readonly role: "script"; readonly versions: readonly Patch[]; readonly isAlone?: boolean }
-  | {
-      readonly role: "review";
-      readonly versions: readonly Patch[];
-      readonly suites: readonly Patch[];
-      readonly scripts: readonly string[];
-      readonly findings: readonly Finding[];
-      /** Why earlier rounds refused results. */
-      readonly refusals?: readonly string[];
-    }
-  | ({ readonly role: "repair"; readonly version: Patch } & Lessons)
+  | { readonly role: "script" }
+  | { readonly role: "review"; readonly suite: Suite; readonly findings: readonly FailingCase[] }
   | {
       readonly role: "amend";
-      readonly suite: AnswerOf<"tests">;
-      /** The corrected tests must pass on it; their author does not see it. */
-      readonly winner: Patch;
-      /** Cases to take out or correct. */
-      readonly wrong: readonly Refusal[];
-      /** Inputs that some version got wrong, with the right result. */
-      readonly keep: readonly { readonly input: string; readonly result: string }[];
-      readonly scripts: readonly string[];
+      readonly suite: Suite;
+      /** Cases to take out or correct, each with a ballot's reason. */
+      readonly wrong: readonly (FailingCase & { readonly why: string })[];
     };
 
 /** One sample that is to be drawn. */
@@ -381,8 +366,6 @@ export interface ObservationTask {
   /** Those of agents; the script of the brief's examples runs before them. */
   readonly scripts: readonly string[];
   readonly suites: readonly Patch[];
-  /** The version was observed before: only these suites are left to run, and no script. */
-  readonly isKnown?: true;
 }
 
 export interface OpenElection {
@@ -427,30 +410,6 @@ export const blockElection = (
   draft: string | null = null,
   question: Question | null = null,
 ): BlockedElection => ({ kind: "blocked", cause, question, draft });
-
-// What ballots judge: each version's results beside today's, failing cases, and whole versions.
-
-export type Finding = {
-  /** Made of its content, so that a verdict also holds for later versions with the same result. */
-  readonly id: string;
-  /** Keys of the versions that it is true of. */
-  readonly versions: readonly string[];
-  /** A ballot must judge it. Other findings are shown too, and are fine unless it objects. */
-  readonly required: boolean;
-} & Subject;
-
-type Subject =
-  | {
-      readonly kind: "result";
-      /** The same for all results of one input. */
-      readonly row: string;
-      readonly script: number;
-      readonly input: string;
-      readonly today: string;
-      readonly result: string;
-    }
-  | { readonly kind: "case"; readonly suite: string; readonly name: string; readonly error: string }
-  | { readonly kind: "version" };
 
 /** Of patches with one key, the first. */
 export const distinctPatches = <P extends Patch>(patches: readonly P[]): readonly P[] =>

@@ -58,11 +58,11 @@ export const majorityOf = (panel: number): number => Math.floor(panel / 2) + 1;
 export const panelOf = (ballots: number | null): number => ballots ?? 3;
 
 interface Polling<K extends "approval" | "review"> {
-  /** The size of the panel; null where the first ballot may decide alone. */
-  readonly ballots: number | null;
-  /** Whether the first ballot leaves nothing for the rest of the panel to decide. */
-  suffices(ballot: AnswerOf<K>): boolean;
-  settles(ballots: readonly AnswerOf<K>[]): boolean;
+  /** How many ballots there may be. */
+  readonly panel: number;
+  /** Whether the first ballot leaves nothing to decide. Absent where it never decides alone. */
+  readonly suffices?: (ballot: AnswerOf<K>) => boolean;
+  readonly settles: (ballots: readonly AnswerOf<K>[]) => boolean;
 }
 
 /**
@@ -73,19 +73,18 @@ export function pollPanel<K extends "approval" | "review">(
   election: Election,
   roleTask: RoleTask & { readonly role: K },
   round: number,
-  polling: Polling<K>,
+  { panel, suffices, settles }: Polling<K>,
 ): CollectedAnswers<K> & { readonly needed: number } {
   const first = (wanted: number) =>
     collectAnswers<K>(election, roleTask.role, roleTask, round, wanted);
-  if (polling.ballots === null) {
+  if (suffices) {
     const got = first(1);
-    if (got.answers.every((one) => polling.suffices(one))) return { ...got, needed: 1 };
+    if (got.answers.every(suffices)) return { ...got, needed: 1 };
   }
-  const panel = panelOf(polling.ballots);
   const needed = majorityOf(panel);
   for (let wanted = needed; ; wanted += 1) {
     const got = first(wanted);
-    const isOver = got.answers.length < wanted || wanted >= panel || polling.settles(got.answers);
+    const isOver = got.answers.length < wanted || wanted >= panel || settles(got.answers);
     if (isOver) return { ...got, needed };
   }
 }

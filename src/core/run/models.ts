@@ -13,7 +13,6 @@ const settingOf: Record<Task["role"], keyof NonNullable<Config["roles"]>> = {
   code: "code",
   examine: "code",
   vote: "review",
-  repair: "code",
   tests: "tests",
   amend: "tests",
   script: "tests",

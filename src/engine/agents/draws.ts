@@ -25,7 +25,6 @@ const efforts: Readonly<Record<Task["role"], Effort>> = {
   review: "medium",
   vote: "medium",
   examine: "high",
-  repair: "high",
 };
 
 /** Retries of a model at one sample after which the next model is asked for it. */

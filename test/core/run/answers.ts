@@ -151,7 +151,6 @@ export function agreeing(task: Task): Answer {
       return { kind: "approval", briefs };
     }
     case "code":
-    case "repair":
       return code("right");
     case "examine":
       return examined(task.versions[0] ?? code("right"));

@@ -1,13 +1,10 @@
 // Ballots on failing cases as models write them: no objection may get lost.
 import { describe, expect, it } from "vitest";
-import type { Finding } from "../../../src/core/election/election.ts";
 import { readCaseBallot } from "../../../src/features/whole-program/model/case-ballot.ts";
 
 describe("a ballot on failing cases", () => {
-  const findings = Array.from({ length: 9 }, (_, i): Finding => {
-    return { kind: "version", id: `${i + 1}`, versions: [], required: i < 2 };
-  });
-  const read = (text: string) => {
+  const read = (text: string, cases = 2) => {
+    const findings = Array.from({ length: cases }, (_, i) => ({ id: `${i + 1}` }));
     const marks = readCaseBallot(text, findings);
     return marks.ok
       ? marks.value.map((one) => `${one.finding} ${one.verdict} ${one.why}`.trim())
@@ -32,7 +29,7 @@ describe("a ballot on failing cases", () => {
     "code:\n- 3: 0 is lost\n  - [4] - 0 is lost",
     "code: 3 - 0 is lost; 4: 0 is lost",
   ])("lets the objections in %j prevail", (text) => {
-    expect(read(`${text}\ntest: 1-4`)?.slice(2)).toEqual([
+    expect(read(`${text}\ntest: 1-4`, 4)?.slice(2)).toEqual([
       "3 misses 0 is lost",
       "4 misses 0 is lost",
     ]);

@@ -43,10 +43,8 @@ function answerTo(task: Task, { leftovers }: World): Answer {
   if (task.role === "examine" || task.role === "vote") return agreeing(task);
   if (task.role !== "review")
     return leftovers ? { kind: "spoiled", flag: "check", cause: "it fails" } : code("fix");
-  const marks = task.findings.map((one) =>
-    one.kind === "case"
-      ? ({ finding: one.id, verdict: "misses", why: one.name } as const)
-      : ({ finding: one.id, verdict: "fine", why: "" } as const),
+  const marks = task.findings.map(
+    (one) => ({ finding: one.id, verdict: "misses", why: one.name }) as const,
   );
   return { kind: "review", marks };
 }

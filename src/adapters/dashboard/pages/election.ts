@@ -7,7 +7,6 @@ import {
   observationOf,
   type DrawnSample,
   type Election,
-  type Finding,
   type Mark,
   type Patch,
 } from "../../../core/election/election.ts";
@@ -18,7 +17,7 @@ import { redFlags } from "../../../core/red-flags/table.ts";
 import { capitalize, many } from "../../../core/report/numbers.ts";
 import { answerSummary } from "../../../core/report/terminal/live.ts";
 import { briefPending, sampleNames, unitPending } from "../../../core/report/waits.ts";
-import { findingsOf } from "../../../core/run/format2/findings.ts";
+import { findingsOf, type Finding } from "../../../core/run/format2/findings.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { electionRulesOf } from "../../../core/run/unit/count.ts";
 import { clipAround } from "../../../core/text/clip.ts";

@@ -166,9 +166,7 @@ function askCorrection(
   { suite, wrong }: TaskOf<"amend">,
   context: UnitContext,
 ): AgentAssignment["asked"] {
-  const rejected = wrong.map(
-    (one) => `- ${"name" in one ? one.name : ""}\n  ${withoutSource(one.why, context.tree)}`,
-  );
+  const rejected = wrong.map((one) => `- ${one.name}\n  ${withoutSource(one.why, context.tree)}`);
   return {
     task: correctionTask,
     form: editForm,
@@ -236,7 +234,7 @@ async function tryFile(
     withoutSource(failuresText(some.slice(0, 4)), context.tree);
   if (task.role === "amend") {
     if (result.broken !== null) return refuse(errors(result.failed));
-    const wrong = task.wrong.flatMap((one) => ("name" in one ? [one.name] : []));
+    const wrong = task.wrong.map(({ name }) => name);
     const before = await runSuites(context, [task.suite]);
     const upheld = before.failed.map(({ name }) => name).filter((name) => !wrong.includes(name));
     const now = result.failed.map(({ name }) => name);
@@ -266,8 +264,8 @@ async function ballotAssignment(
   const { run, tree, read } = context;
   const paths = sourcePaths(tree);
   const chars = Math.min(700, Math.floor(16_000 / task.findings.length));
-  const cases = task.findings.map((one, i) =>
-    one.kind === "case" ? `[${i + 1}] ${one.name}\n${clipText(one.error, chars)}` : "",
+  const cases = task.findings.map(
+    (one, i) => `[${i + 1}] ${one.name}\n${clipText(one.error, chars)}`,
   );
   const sections: Section[] = [
     ...shown,
@@ -276,14 +274,14 @@ async function ballotAssignment(
       await read(tree, (sources) => signaturesText(paths.slice(0, 60), sources, 6000)),
     ],
     ["helpers of the tests", helpersOf(context)],
-    ...task.suites.map((suite): Section => ["test file", fileOf(suite, tree)]),
+    ["test file", fileOf(task.suite, tree)],
     ["findings", cases.join("\n")],
   ];
   return {
     task,
     asked: { task: ballotTask, form: ballotForm, sections },
     effort: 1 / 2,
-    tree: () => treeAfterEdits(tree, withHelpers(run, task.suites)),
+    tree: () => treeAfterEdits(tree, withHelpers(run, [task.suite])),
     check({ body }) {
       const marks = readCaseBallot(body, task.findings);
       if (!marks.ok) return refuseMalformed(marks.error);

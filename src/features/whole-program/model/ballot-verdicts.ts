@@ -5,18 +5,16 @@ import {
   type AnswerOf,
   type BlockedElection,
   type Election,
-  type Finding,
+  type FailingCase,
   type Mark,
   type OpenElection,
   type RoleTask,
 } from "../../../core/election/election.ts";
-import { majorityOf, panelOf, pollPanel } from "../../../core/election/samples.ts";
+import { majorityOf, pollPanel } from "../../../core/election/samples.ts";
 
 interface Ruling {
   /** What most of the panel says; `open` where neither acceptance nor refusal has a majority. */
   readonly verdict: Mark["verdict"];
-  /** Ballots that did not accept it. */
-  readonly objections: number;
   readonly why: string;
 }
 
@@ -26,43 +24,34 @@ export const isRefused = ({ verdict }: Pick<Mark, "verdict">): boolean =>
 
 const isObjection = (mark: Mark): boolean => isRefused(mark) || mark.verdict === "open";
 
-/**
- * One round of ballots. @returns the rulings by the ids of the findings, once they stand.
- * @param panel null where a first ballot that objects to nothing decides alone.
- */
+/** One round of ballots. @returns the rulings by the ids of the findings, once they stand. */
 export function judgeFindings(
   election: Election,
   task: Extract<RoleTask, { readonly role: "review" }>,
   round: number,
-  panel: number | null,
+  panel: number,
 ):
   | OpenElection
   | BlockedElection
   | { readonly kind: "ruled"; readonly rulings: ReadonlyMap<string, Ruling> } {
-  const { findings, versions } = task;
-  const majority = majorityOf(panelOf(panel));
+  const { findings } = task;
+  const majority = majorityOf(panel);
   const ballots = pollPanel(election, task, round, {
-    ballots: panel,
-    suffices: (ballot) =>
-      findings.flatMap((one) => marksOn(one, [ballot])).every((mark) => !isObjection(mark)),
+    panel,
     settles: (cast) =>
       findings.every((one) => rulingOf(marksOn(one, cast), majority).verdict !== "open"),
   });
-  const { needed } = ballots;
   if (ballots.tasks.length > 0) return awaitTasks(ballots.tasks);
-  if (ballots.answers.length < needed) {
-    return blockElection(
-      `too few usable ballots on the results: ${ballots.cause}`,
-      versions[0]?.diff,
-    );
+  if (ballots.answers.length < majority) {
+    return blockElection(`too few usable ballots on the results: ${ballots.cause}`);
   }
-  const ruled = (one: Finding) =>
-    [one.id, rulingOf(marksOn(one, ballots.answers), needed)] as const;
+  const ruled = (one: FailingCase) =>
+    [one.id, rulingOf(marksOn(one, ballots.answers), majority)] as const;
   return { kind: "ruled", rulings: new Map(findings.map(ruled)) };
 }
 
-function marksOn({ id, required }: Finding, ballots: readonly AnswerOf<"review">[]): Mark[] {
-  const silence: Mark = { finding: id, verdict: required ? "open" : "fine", why: "" };
+function marksOn({ id }: FailingCase, ballots: readonly AnswerOf<"review">[]): Mark[] {
+  const silence: Mark = { finding: id, verdict: "open", why: "" };
   return ballots.map(({ marks }) => marks.find(({ finding }) => finding === id) ?? silence);
 }
 
@@ -70,7 +59,6 @@ function rulingOf(marks: readonly Mark[], needed: number): Ruling {
   const against = marks.filter(isObjection);
   const ruling = (verdict: Mark["verdict"], reasons: readonly Mark[]): Ruling => ({
     verdict,
-    objections: against.length,
     why: reasons.find(({ why }) => why !== "")?.why ?? "",
   });
   const refusing = marks.filter(isRefused);

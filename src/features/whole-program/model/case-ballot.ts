@@ -1,6 +1,6 @@
 // Reads a ballot on failing cases, which says of each whether the code or the test is wrong.
 import { readFields } from "../../../core/brief/fields.ts";
-import type { Finding, Mark } from "../../../core/election/election.ts";
+import type { FailingCase, Mark } from "../../../core/election/election.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
 
@@ -11,10 +11,10 @@ const nothing = /^\W*(?:$|none\b|nothing\b|n\/a\b)/iu;
 /** `code` comes last, so that it prevails over a range with its number. */
 const verdicts = { test: "fine", code: "misses" } as const;
 
-/** Fails where a required case has no verdict, or a number does not exist. */
+/** Fails where a case has no verdict, or a number does not exist. */
 export function readCaseBallot(
   text: string,
-  findings: readonly Pick<Finding, "id" | "required">[],
+  findings: readonly Pick<FailingCase, "id">[],
 ): Result<readonly Mark[], string> {
   const marks = new Map<string, Mark>();
   const fields = readFields(text, Object.keys(verdicts));
@@ -39,7 +39,7 @@ export function readCaseBallot(
       }
     }
   }
-  const left = findings.flatMap(({ id, required }, i) => (required && !marks.has(id) ? i + 1 : []));
+  const left = findings.flatMap(({ id }, i) => (marks.has(id) ? [] : i + 1));
   return left.length > 0
     ? no(`No verdict was given on ${left.join(" ")}.`)
     : ok([...marks.values()]);

@@ -1,22 +1,20 @@
 // One round of verifying the whole program. Each batch of the specification advances by itself:
 // its tests are written and run, ballots judge the failures, and wrong cases are corrected.
 import type { Unit } from "../../../core/brief/brief.ts";
-import { isRefused, judgeFindings } from "./ballot-verdicts.ts";
+import { judgeFindings } from "./ballot-verdicts.ts";
 import {
   awaitTasks,
   blockElection,
   observationOf,
-  type AnswerOf,
   type BlockedElection,
   type Election,
-  type Finding,
+  type FailingCase,
   type OpenElection,
   type Patch,
+  type Suite,
   type Survey,
 } from "../../../core/election/election.ts";
 import { collectAnswers } from "../../../core/election/samples.ts";
-
-type Suite = AnswerOf<"tests">;
 
 /** A failing case with the ballots' reason. */
 export interface JudgedCase {
@@ -120,17 +118,14 @@ function batchOf(election: Election, batch: number, terms: RoundTerms): OpenElec
   const suite = { ...written, cases: ran.passed };
   if (ran.failed.length === 0) return { ...empty, suite };
 
+  // Journals store these fields with each judged case.
   const shared = { kind: "case", versions: [], required: true, suite: suite.key } as const;
   const findings = ran.failed.map((one, i) => ({ ...shared, ...one, id: String(i) }));
-  const ballot = { role: "review", versions: [], suites: [suite], scripts: [], findings } as const;
-  const result = judgeFindings(election, ballot, batch, ballots);
+  const result = judgeFindings(election, { role: "review", suite, findings }, batch, ballots);
   if (result.kind === "open") return result;
   if (result.kind === "blocked") return { ...empty, suite, stuck: [result.cause] };
   // A case goes only if a majority calls it wrong.
-  const stands = ({ id }: Finding): boolean => {
-    const ruling = result.rulings.get(id);
-    return !ruling || isRefused(ruling) || ruling.verdict === "open";
-  };
+  const stands = ({ id }: FailingCase): boolean => result.rulings.get(id)?.verdict !== "fine";
   const judged = findings.map((one) => ({
     ...one,
     batch,
@@ -139,7 +134,7 @@ function batchOf(election: Election, batch: number, terms: RoundTerms): OpenElec
   const [upheld, wrong] = [judged.filter(stands), judged.filter((one) => !stands(one))];
   if (wrong.length === 0) return { ...empty, suite, upheld };
 
-  const amend = { role: "amend", suite, winner: version, wrong, keep: [], scripts: [] } as const;
+  const amend = { role: "amend", suite, wrong } as const;
   const { tasks, answers, cause } = collectAnswers(election, "tests", amend, batch, 1);
   if (tasks.length > 0) return awaitTasks(tasks);
   if (answers[0]) return { ...empty, suite: answers[0], upheld, rejected: wrong };
@@ -150,7 +145,7 @@ function surveyOf(election: Election, { measures, last, reviewsStructure }: Roun
   const planners = Number(reviewsStructure && !last);
   const planner = collectAnswers(election, "brief", { role: "brief", faults: [] }, 0, planners);
   const authors = Array.from({ length: last ? 0 : measures }, (_, n) =>
-    collectAnswers(election, "script", { role: "script", versions: [] }, n, 1),
+    collectAnswers(election, "script", { role: "script" }, n, 1),
   );
   const tasks = [planner, ...authors].flatMap((one) => one.tasks);
   if (tasks.length > 0) return awaitTasks(tasks);
