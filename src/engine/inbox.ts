@@ -15,11 +15,7 @@ export interface IncomingDelivery {
   readonly at: Instant;
 }
 
-export interface Delivery {
-  readonly delivery: string;
-  readonly event: string;
-  readonly payload: string;
-  readonly at: Instant;
+export interface Delivery extends Omit<IncomingDelivery, "semanticKey"> {
   /** How often it was claimed, this time included. */
   readonly tries: number;
 }

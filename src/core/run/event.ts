@@ -22,6 +22,7 @@ import type { BriefOutcome, Count, UnitOutcome } from "../election/outcome.ts";
 import type { Deferral } from "../gate/branch-rules.ts";
 import type { Check, CiReading } from "../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
+import type { Usage } from "../prompts/prompt.ts";
 import type { PartRun } from "../verify/affected-tests.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { BestResult } from "./result-evidence.ts";
@@ -39,30 +40,20 @@ export interface CommandOrigin {
 }
 
 /** What a command records. */
-export type CommandEvent =
+export type CommandEvent = CommandOrigin & Command;
+
+type Command =
   /** `packages`: the new packages that were named. `head`: only this commit is approved. */
-  | (CommandOrigin & {
-      readonly kind: "approved";
-      readonly packages?: readonly string[];
-      readonly head?: Sha;
-    })
+  | { readonly kind: "approved"; readonly packages?: readonly string[]; readonly head?: Sha }
   /** `replans`: a new brief is made at once; without it, the run stops. */
-  | (CommandOrigin & {
-      readonly kind: "rejected";
-      readonly because: string;
-      readonly replans?: true;
-    })
-  | (CommandOrigin & PlanEdit)
-  | (CommandOrigin & ContractEdit)
+  | { readonly kind: "rejected"; readonly because: string; readonly replans?: true }
+  | PlanEdit
+  | ContractEdit
   /** `because`: a cause other than a command, such as a closed issue. */
-  | (CommandOrigin & {
-      readonly kind: "stopped";
-      readonly because?: string;
-      readonly closesPulls?: true;
-    })
-  | (CommandOrigin & { readonly kind: "retried" })
+  | { readonly kind: "stopped"; readonly because?: string; readonly closesPulls?: true }
+  | { readonly kind: "retried" }
   /** An option's letter or free text, for the question of a unit or (null) of the run. */
-  | (CommandOrigin & {
+  | {
       readonly kind: "chosen";
       readonly unit: number | null;
       readonly text: string;
@@ -73,16 +64,12 @@ export type CommandEvent =
       readonly answers?: readonly DecisionAnswer[];
       /** A local run is done once it is verified, and takes up its work again for the answers. */
       readonly reopens?: true;
-    })
+    }
   /** `pull`: where it was written; absent for the issue. */
-  | (CommandOrigin & {
-      readonly kind: "fixRequested";
-      readonly text: string;
-      readonly pull?: number;
-    })
-  | (CommandOrigin & BudgetAmount & { readonly kind: "budgetRaised" })
+  | { readonly kind: "fixRequested"; readonly text: string; readonly pull?: number }
+  | (BudgetAmount & { readonly kind: "budgetRaised" })
   /** The command did not apply when it arrived, so it must not apply later. */
-  | (CommandOrigin & { readonly kind: "commandRefused"; readonly reply: string });
+  | { readonly kind: "commandRefused"; readonly reply: string };
 
 /** Names an election: of a unit's attempt, or with `unit` null of the run's brief. */
 export interface ElectionRef {
@@ -116,49 +103,42 @@ export interface EarlySolution {
 /** The command that is being tried on the base, with the environment that it runs in. */
 export type BaseTrial = Pick<BaseTestFindings, "test" | "recipe">;
 
-export type Event =
+export type Event = { readonly at: Instant } & Fact;
+
+type Fact =
   | Started
   /** A process resumed the run; the outcomes of its unfinished writes are unknown. */
-  | { readonly kind: "resumed"; readonly at: Instant }
+  | { readonly kind: "resumed" }
   /** A run of format 1 has closed its unmerged work, and is of format 2 from here on. */
-  | { readonly kind: "upgraded"; readonly at: Instant }
+  | { readonly kind: "upgraded" }
   /** All later events are of this format. Releases that do not know it stop reading here. */
-  | { readonly kind: "formatRaised"; readonly at: Instant; readonly format: 3 }
+  | { readonly kind: "formatRaised"; readonly format: 3 }
   /** None of the run's models is configured any more, so it goes on with these. */
-  | { readonly kind: "modelsReplaced"; readonly at: Instant; readonly names: readonly string[] }
+  | { readonly kind: "modelsReplaced"; readonly names: readonly string[] }
   /** Money set aside before the calls that may spend it, in millionths of a dollar. */
-  | { readonly kind: "reserved"; readonly at: Instant; readonly microUsd: number }
+  | { readonly kind: "reserved"; readonly microUsd: number }
   /** A model call ended; one that brought no answer may have been billed all the same. */
-  | {
+  | (Usage & {
       readonly kind: "called";
-      readonly at: Instant;
       readonly unit: number | null;
-      /** Millionths of a dollar. */
-      readonly microUsd: number;
-      readonly inputTokens: number;
-      /** Of `inputTokens`, those that the server took from its cache; absent for none. */
-      readonly cachedInputTokens?: number;
-      readonly outputTokens: number;
       /** No answer arrived, so the amounts are upper bounds. */
       readonly interrupted?: boolean;
-    }
+    })
   /** A sample is done, after all its look-ups and tries. */
   | (ElectionRef & {
       readonly kind: "answered";
-      readonly at: Instant;
       readonly sample: DrawnSample;
       /** Present if its agent did not get all of the issue's images. */
       readonly unseenImages?: UnseenImages;
     })
   /** An election has ended. Whoever reads the journal takes this outcome, and counts nothing. */
-  | (ElectionResult & { readonly kind: "decided"; readonly at: Instant })
-  | (EarlySolution & { readonly kind: "drafted"; readonly at: Instant; readonly n: number })
+  | (ElectionResult & { readonly kind: "decided" })
+  | (EarlySolution & { readonly kind: "drafted"; readonly n: number })
   /** The base's tests take long, so agents begin. Null: they must wait for a setup agent. */
-  | { readonly kind: "baseTrying"; readonly at: Instant; readonly trial: BaseTrial | null }
+  | { readonly kind: "baseTrying"; readonly trial: BaseTrial | null }
   /** The test command was run on the base; `because` says why it cannot judge anything. */
   | {
       readonly kind: "rehearsed";
-      readonly at: Instant;
       readonly because: string | null;
       readonly tests: number;
       readonly findings?: BaseTestFindings;
@@ -174,18 +154,12 @@ export type Event =
   | CommandEvent
   | SandboxEvent
   /** The base branch has another name now. */
-  | { readonly kind: "baseRenamed"; readonly at: Instant; readonly to: string }
-  | { readonly kind: "lineOpened"; readonly at: Instant; readonly head: Sha }
+  | { readonly kind: "baseRenamed"; readonly to: string }
+  | { readonly kind: "lineOpened"; readonly head: Sha }
   /** `own`: Quorum merged the base branch into it. */
-  | {
-      readonly kind: "lineMoved";
-      readonly at: Instant;
-      readonly head: Sha | null;
-      readonly own?: true;
-    }
+  | { readonly kind: "lineMoved"; readonly head: Sha | null; readonly own?: true }
   | {
       readonly kind: "pushed";
-      readonly at: Instant;
       readonly unit: number;
       readonly attempt: number;
       readonly head: Sha;
@@ -196,7 +170,6 @@ export type Event =
    */
   | {
       readonly kind: "displaced";
-      readonly at: Instant;
       readonly unit: number;
       readonly attempt: number;
       readonly because: "stale" | "branch moved" | "branch gone" | "pull closed" | "dequeued";
@@ -207,7 +180,6 @@ export type Event =
   /** The unit's pull request is open and described. */
   | {
       readonly kind: "opened";
-      readonly at: Instant;
       readonly unit: number;
       readonly pull: number;
       /** It is described as the one that completes a run which merges into the base branch. */
@@ -216,7 +188,6 @@ export type Event =
   /** The unit's pull request was polled. */
   | (CiReading & {
       readonly kind: "looked";
-      readonly at: Instant;
       readonly unit: number;
       readonly head: Sha;
       readonly failed: readonly Check[];
@@ -225,7 +196,6 @@ export type Event =
     })
   | {
       readonly kind: "merged";
-      readonly at: Instant;
       readonly unit: number;
       readonly head: Sha;
       readonly commit: Sha;
@@ -235,7 +205,6 @@ export type Event =
   /** The early draft pull request from the run branch to the base, or the final one. */
   | {
       readonly kind: "finalOpened";
-      readonly at: Instant;
       readonly pull: number;
       readonly draft: boolean;
       /** The head of a draft on which the gate now waits. */
@@ -243,14 +212,12 @@ export type Event =
     }
   | (CiReading & {
       readonly kind: "lineLooked";
-      readonly at: Instant;
       readonly head: Sha;
       readonly failed?: readonly Check[];
     })
   /** The status that people see was updated to this revision of the run. */
   | {
       readonly kind: "published";
-      readonly at: Instant;
       readonly revision: number;
       readonly comment: number;
       /** Keys of the open questions, of each of which people have been notified. */
@@ -258,7 +225,6 @@ export type Event =
     }
   | {
       readonly kind: "gatePosted";
-      readonly at: Instant;
       readonly unit: number;
       readonly head: Sha;
       readonly conclusion: string;
@@ -266,7 +232,6 @@ export type Event =
   /** An action failed with an outside error. */
   | {
       readonly kind: "faltered";
-      readonly at: Instant;
       readonly key: string;
       readonly because: string;
       readonly outcome: "none" | "unknown";
@@ -289,25 +254,18 @@ export type Event =
   /** Of the pull requests in `seen`, those in `closed` are closed, and the others were merged. */
   | {
       readonly kind: "pullsClosed";
-      readonly at: Instant;
       readonly seen: readonly number[];
       readonly closed: readonly number[];
     }
-  | { readonly kind: "branchesDeleted"; readonly at: Instant }
+  | { readonly kind: "branchesDeleted" }
   | RemarkEvent
   | DeferralEvent
   | DeliveryEvent
   | FilesPrepared
   /** A check or a vote has ended; without a result if that is no longer wanted. */
-  | {
-      readonly kind: "checked";
-      readonly at: Instant;
-      readonly result: CheckResult | null;
-      readonly vote?: HeldVote;
-    }
+  | { readonly kind: "checked"; readonly result: CheckResult | null; readonly vote?: HeldVote }
   | {
       readonly kind: "failed";
-      readonly at: Instant;
       readonly because: string;
       /** A person ended the run by starting another. */
       readonly isReplaced?: true;
@@ -320,11 +278,10 @@ export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K
 /** What was run in the sandbox for a unit: observations, verifications and measurements. */
 type SandboxEvent =
   /** The whole test suite was started once more. */
-  | { readonly kind: "tested"; readonly at: Instant }
+  | { readonly kind: "tested" }
   /** A unit's elected code and tests were verified on a tree. */
   | {
       readonly kind: "verified";
-      readonly at: Instant;
       readonly unit: number;
       readonly attempt: number;
       /** The commit that the tree was built on. */
@@ -348,7 +305,6 @@ type SandboxEvent =
   /** The settings' commands were run for the numbers that the unit must show, on its tree. */
   | {
       readonly kind: "measured";
-      readonly at: Instant;
       readonly unit: number;
       readonly attempt: number;
       /** The commit that the tree was built on. */
@@ -358,16 +314,10 @@ type SandboxEvent =
       readonly found: readonly MeasureReading[];
     }
   /** The same on the finished run branch, before it is proposed to the base branch. */
-  | {
-      readonly kind: "lineMeasured";
-      readonly at: Instant;
-      readonly head: Sha;
-      readonly found: readonly MeasureReading[];
-    }
+  | { readonly kind: "lineMeasured"; readonly head: Sha; readonly found: readonly MeasureReading[] }
   /** Scripts and tests were run on one version of a unit's code, or on today's. */
   | {
       readonly kind: "observed";
-      readonly at: Instant;
       readonly unit: number;
       readonly attempt: number;
       readonly observation: Observation;

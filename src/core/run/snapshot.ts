@@ -251,11 +251,7 @@ function gatedRefsOf(run: Run): GatedRefs | null {
 
 /** Whether the run's gate is, or will be, the one on this commit or on this branch of its own. */
 export function ownsGateOn(
-  {
-    id,
-    repository,
-    gated,
-  }: { id: RunId; repository: RepositoryRef | null; gated: GatedRefs | null },
+  { id, repository, gated }: Pick<RunSnapshot, "id" | "repository" | "gated">,
   head: string,
   branch: string | null,
 ): boolean {

@@ -1,9 +1,7 @@
 // What the function that performs an action receives and returns.
 import type { Instant } from "../../core/kernel.ts";
 import type { ActionKind, ActionOf, ActionTable } from "../../core/run/action.ts";
-import type { Event, EventOf } from "../../core/run/event.ts";
-import type { RunId } from "../../core/run/names.ts";
-import type { Started } from "../../core/run/started.ts";
+import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import type { LoadImages } from "../../features/linked-material/engine.ts";
@@ -11,6 +9,7 @@ import type { Setups } from "../../features/setup-agent/engine/known-setups.ts";
 import type { Voter } from "../../features/vote/engine/poll.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/reserve-and-charge.ts";
+import type { Engine } from "../interface.ts";
 import type { LoadedRun } from "../loop/loaded-run.ts";
 import type { Ports, Repository } from "../ports.ts";
 import type { Trees } from "../tree/trees.ts";
@@ -54,8 +53,4 @@ export interface ActionContext extends TreeContext {
 }
 
 /** The other runs of the engine. */
-export interface Runs {
-  start(event: Started): Promise<"started" | "exists">;
-  read(run: RunId): Run | null;
-  tell(run: RunId, event: Event): Promise<boolean>;
-}
+export type Runs = Pick<Engine, "start" | "read" | "tell">;

@@ -12,7 +12,7 @@ import type { ElectedPhase } from "../../core/run/unit/state.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { restoreProtectedFiles } from "../../core/verify/forged-reports.ts";
 import { hasTestFiles } from "../../core/verify/repository-without-tests.ts";
-import type { Sandbox, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { startContracts } from "../../features/contracts/engine.ts";
@@ -35,7 +35,7 @@ import { withFiles } from "../tree/trees.ts";
 import type { SetupMeans } from "../verification/find-tests.ts";
 import { trialPatienceMs, watchLongTrials } from "../verification/long-trial.ts";
 import { projectOf, runJob } from "../verification/run-sandbox.ts";
-import { noSandboxError } from "../verification/sandbox.ts";
+import { noSandboxError, type EndedOutcome } from "../verification/sandbox.ts";
 import { testVerdict } from "../verification/suite-run.ts";
 import { findVerifiers, orWeakerEvidence } from "../verification/tests-or-provers.ts";
 import { judgeWithinLimit, type Judgement } from "../verification/verify-winner.ts";
@@ -314,7 +314,7 @@ export const electedTests = (
 
 /** The number that a command printed, where it came to its end with exit code 0. */
 function readingOf(
-  outcome: Exclude<SandboxOutcome, { readonly kind: "unavailable" }>,
+  outcome: EndedOutcome,
   metric: string,
 ): Pick<MeasureReading, "value" | "because"> {
   if (outcome.kind === "limit") {

@@ -9,9 +9,8 @@ import { requirementsOf } from "../../core/run/unit/terms.ts";
 import type { Tree } from "../../core/tree.ts";
 import { comparableCells } from "../../features/modules/engine.ts";
 import type { Harness } from "../../languages/scripts.ts";
-import type { RunSandbox } from "../verification/sandbox.ts";
 import type { Workplace } from "./agents.ts";
-import { observeSteadily } from "./probes.ts";
+import { observeSteadily, type Side } from "./probes.ts";
 import { runAuthorsTests } from "./tests.ts";
 
 /** The harness for the code that a unit changes; null where that is no code that can be called. */
@@ -27,15 +26,9 @@ export function examplesScript(harness: Harness, requirements: readonly Requirem
   return examples[0] ? harness.scriptOf(examples[0].setup, calls) : "";
 }
 
-/** Today's code, and where scripts run. */
-interface Today {
-  readonly tree: Tree;
-  readonly sandbox: RunSandbox;
-}
-
 /** Runs each script twice on a version; what differs between the two does not count. */
 export async function cellsOf(
-  today: Today,
+  today: Side,
   harness: Harness,
   version: Tree,
   scripts: readonly string[],

@@ -9,8 +9,7 @@ import { extendEdits, extendOrRestartEdits, withoutScratch } from "../../core/pr
 import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
-import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
-import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
+import { requireRan, type EndedOutcome, type RunSandbox } from "../verification/sandbox.ts";
 
 /** An agent's edits so far. The sandbox's folder adds only the files that Git ignores. */
 export interface AgentDraft {
@@ -195,7 +194,7 @@ export async function runCommand(
 const buildCall = /\b(?:p?npm|yarn|bun|make) (?:run )?build\b/u;
 const buildAdvice = "Restore with `git checkout` what the build rewrote regardless of your edits.";
 
-function endingOf(outcome: Exclude<SandboxOutcome, { kind: "unavailable" }>, seconds: number) {
+function endingOf(outcome: EndedOutcome, seconds: number) {
   if (outcome.kind === "finished") return outcome.code === 0 ? "" : `Exit code ${outcome.code}.`;
   const causes = {
     wall: `it did not end within ${seconds} seconds`,

@@ -4,8 +4,7 @@ import { readOutcome } from "../../core/verify/test-report.ts";
 import { slowerMax, slowMachineFactor } from "../../core/verify/time-limits.ts";
 import { causeIn } from "../../core/verify/usable-test-command.ts";
 import { OutsideError } from "../ports.ts";
-
-type EndedOutcome = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
+import type { EndedOutcome } from "./sandbox.ts";
 
 /** A run of the tests, and how to repeat it with no other job beside it. */
 interface DoubtedRun {

@@ -21,6 +21,8 @@ export type TestScope = "base" | "change" | "part" | "whole alone" | "part alone
 export const isAlone = (scope: TestScope): boolean =>
   scope === "whole alone" || scope === "part alone";
 
+export type EndedOutcome = Exclude<SandboxOutcome, { readonly kind: "unavailable" }>;
+
 /** A run of the test command, with the kind of evidence that it gives. */
 export type TestOutcome = SandboxOutcome & { readonly byExitCode?: boolean };
 
@@ -97,9 +99,7 @@ export const noSandboxError = (): OutsideError =>
   new OutsideError("no sandbox is configured", { outcome: "none", lasting: true });
 
 /** The outcome of a job that ran. Throws OutsideError where the sandbox could not run it. */
-export function requireRan(
-  outcome: SandboxOutcome,
-): Exclude<SandboxOutcome, { kind: "unavailable" }> {
+export function requireRan(outcome: SandboxOutcome): EndedOutcome {
   if (outcome.kind !== "unavailable") return outcome;
   throw new OutsideError(outcome.because, { outcome: "none", lasting: outcome.lasting ?? false });
 }

@@ -60,15 +60,8 @@ import { findBrokenStep } from "./test-script.ts";
 
 type TreeChange = Pick<Candidate, "base" | "tree">;
 
-export interface Judgement extends TestVerdict {
-  /** With `passed`: its own new tests, and in how many runs each of them passed. */
-  readonly own?: NonNullable<EventOf<"verified">["own"]>;
-  readonly red?: readonly string[];
-  readonly part?: NonNullable<EventOf<"verified">["part"]>;
-  readonly missed?: true;
-  readonly contracts?: NonNullable<EventOf<"verified">["contracts"]>;
-  readonly provers?: NonNullable<EventOf<"verified">["provers"]>;
-}
+/** What a verification records, without the unit and the commit that it is about. */
+export type Judgement = Omit<EventOf<"verified">, "kind" | "at" | "unit" | "attempt" | "onto">;
 
 /**
  * Judges a candidate by the base's tests and its own elected ones; protected files come from the

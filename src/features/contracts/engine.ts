@@ -7,13 +7,16 @@ import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { followsPlan } from "../../core/run/early-solutions.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { UnitContext } from "../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../engine/agents/conversation.ts";
 import { failTry } from "../../engine/agents/patching.ts";
 import { OutsideError } from "../../engine/ports.ts";
-import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
+import {
+  requireRan,
+  type EndedOutcome,
+  type RunSandbox,
+} from "../../engine/verification/sandbox.ts";
 import { testVerdict } from "../../engine/verification/suite-run.ts";
 import type { Judgement } from "../../engine/verification/verify-winner.ts";
 import { breachCause, wasProblemAsked } from "./model/breaches.ts";
@@ -68,9 +71,7 @@ const isOutage = (result: ContractResult): result is ContractNotRun & { cause: "
   result.kind === "not run" && result.cause === "registry";
 
 /** Why a job has no result. */
-function missingResultOf(
-  outcome: Exclude<SandboxOutcome, { kind: "unavailable" }>,
-): ContractNotRun {
+function missingResultOf(outcome: EndedOutcome): ContractNotRun {
   const limits = { wall: "time (`limits.scriptSeconds`)", memory: "memory", output: "output" };
   const last = outcome.output.trim().slice(-400).toWellFormed().replace(/\s+/gu, " ");
   const because =

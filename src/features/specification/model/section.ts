@@ -1,4 +1,5 @@
 // A run's specification: sections whose text is frozen in the journal, like that of the issue.
+import type { Config } from "../../../core/config/settings.ts";
 import { openingTokens, sharesOf } from "../../../core/context/view.ts";
 import type { Instant } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -61,14 +62,7 @@ export interface SpecLoaded {
 }
 
 /** Characters in a section, in a batch, and in the sections of one unit (40% of a prompt). */
-export function specLimits({
-  limits,
-}: {
-  readonly limits: {
-    readonly contextTokensMax?: number | undefined;
-    readonly outputTokensMax: number;
-  };
-}) {
+export function specLimits({ limits }: Pick<Config, "limits">) {
   const unit = Math.floor(openingTokens(limits) * 1.5);
   const batch = Math.min(16_000, unit, Math.max(2000, 2 * limits.outputTokensMax));
   return { section: Math.floor(batch / 2), batch, unit };
