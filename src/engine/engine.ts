@@ -224,12 +224,11 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     const isHeld = actions[action.kind].access === "compute" && awaitsStop(loaded.run, runs);
     (isHeld ? Promise.resolve([]) : perform(loaded, action)).then(
       (events) => finishAction(loaded, action, key, events),
-      (error: unknown) =>
-        error instanceof Aborted
-          ? finishAction(loaded, action, key, [])
-          : finishAction(loaded, action, key, [
-              failureEvent(loaded.run, key, error, clock.now(), log),
-            ]),
+      (error: unknown) => {
+        const isAborted = error instanceof Aborted;
+        const failure = isAborted ? [] : [failureEvent(loaded.run, key, error, clock.now(), log)];
+        finishAction(loaded, action, key, failure);
+      },
     );
   }
 

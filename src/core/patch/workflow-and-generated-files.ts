@@ -1,6 +1,7 @@
 // Files that agents may not simply edit: workflow files, whose edits are handed to a person as a
 // patch, and generated files, where an edit by hand would be lost.
 import { attributeIn } from "../checkout/git-patterns.ts";
+import { memoizeWeakly } from "../kernel.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { applyEdits } from "./apply.ts";
 import { diffOf } from "./diff.ts";
@@ -47,14 +48,12 @@ function hasBanner(tree: Tree, path: Path): boolean {
   return marks.some((mark) => mark.test(header));
 }
 
-const generatedAttributes = new WeakMap<Tree, (path: Path) => string | boolean | undefined>();
+const generatedIn = memoizeWeakly((tree: Tree) => attributeIn(tree, "linguist-generated"));
 
 /** By a banner at its top, or by `linguist-generated` in `.gitattributes`, which decides. */
 export function isMarkedGenerated(tree: Tree, path: Path): boolean {
   if (!tree.has(path)) return false;
-  const attributeOf = generatedAttributes.get(tree) ?? attributeIn(tree, "linguist-generated");
-  generatedAttributes.set(tree, attributeOf);
-  const stated = attributeOf(path);
+  const stated = generatedIn(tree)(path);
   return stated === undefined ? hasBanner(tree, path) : stated === true || stated === "true";
 }
 

@@ -9,6 +9,7 @@ import { blockRun, finalWithoutGate } from "./approve-stop-retry.ts";
 import type { EventOf } from "./event.ts";
 import { withSilentCi } from "./poll-and-status-intervals.ts";
 import { withBranchHead, withForeignHead, type Run } from "./state.ts";
+import { unitAt } from "./unit/approve-button.ts";
 import { markStatusStale, startReadyUnits, withUnit } from "./unit/plan.ts";
 import { recordUnitMerge } from "./unit/pull-request.ts";
 
@@ -40,10 +41,7 @@ export function recordBranchMove(run: Run, { at, head, own }: EventOf<"lineMoved
   }
   if (head === run.branch.head) return run;
   // A fast-forward whose response was lost, or that another action saw first.
-  const unit = run.active.find((i) => {
-    const phase = run.units[i]?.phase;
-    return phase?.kind === "elected" && phase.push?.head === head;
-  });
+  const unit = unitAt(run, head);
   return unit === undefined
     ? markStatusStale({ ...run, branch: withForeignHead(run.branch, head) })
     : recordUnitMerge(run, { unit, head, commit: head, line: head });

@@ -40,9 +40,8 @@ export async function pushUnit(
   const { unit, attempt, onto } = action;
   const state = run.units[unit];
   if (!state || state.phase.kind !== "elected") return [];
-  const target = await github.head(run.branch.name);
-  if (target === null) return [missingBranchEvent(run, now())];
-  if (!run.branch.heads.includes(target)) return [{ kind: "lineMoved", at: now(), head: target }];
+  const moved = await detectBranchMove(context);
+  if (moved) return [moved];
   const built = await trees.built(run, unit, onto);
   const before = state.pull === null ? null : await github.pull(state.pull);
   if (before?.state === "merged") return adoptMerge(unit, before, context);

@@ -2,7 +2,7 @@
 // failed. A proposed brief is tried on today's code.
 import { isSlip } from "../../core/comparison/script-output.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
-import { pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
+import { codePathsOf, pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
 import { briefMistakes, type BriefBounds } from "../../core/brief/checks-before-ballot.ts";
 import {
   commandIn,
@@ -385,7 +385,7 @@ function staysMissing(result: string, unit: Unit, tree: Tree): boolean {
   const missing = name ?? module;
   if (missing === undefined || unitText(unit).includes(missing)) return false;
   const known = new Set<string>(tree.keys());
-  return pathsOf({ ...unit, tests: [] }).every((path) => known.has(path));
+  return codePathsOf(unit).every((path) => known.has(path));
 }
 
 async function doubtOutdatedTests(

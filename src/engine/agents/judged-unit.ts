@@ -1,5 +1,5 @@
 // The hearing on a unit of a run: what its examiners and voters are told, and may quote.
-import { pathsOf } from "../../core/brief/brief.ts";
+import { codePathsOf } from "../../core/brief/brief.ts";
 import { openPointsOf, requirementsText } from "../../core/brief/text.ts";
 import type { Solution } from "../../core/election/election.ts";
 import { editsBetween } from "../../core/patch/between.ts";
@@ -40,7 +40,7 @@ const prompts = openPrompts("src/engine/agents/judged-unit.yaml");
 export function hearingOfUnit(context: UnitContext): Hearing {
   const { run, index, unit, tree, syntax, sandbox, onStep } = context;
   const [hasShell, requirements] = [searchesItself(context), requirementsOf(run, index)];
-  const planned = pathsOf({ ...unit, tests: [] }).flatMap((one) => resolvePath(tree, one) ?? []);
+  const planned = codePathsOf(unit).flatMap((one) => resolvePath(tree, one) ?? []);
   return {
     tree,
     syntax,

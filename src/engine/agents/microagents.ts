@@ -101,7 +101,7 @@ export function openAgents(
         const refused = own && task.role === "code" ? await refuseMistypedContracts(own) : null;
         if (refused) return refused;
         const shown = (await isWithoutBrief(action, place)) ? await withoutBrief(context) : null;
-        const usual = await assignmentFor(task, context, shown);
+        const usual = await assignmentFor(task, context, own, shown);
         if (usual === null) return { kind: "script", text: "" };
         const assignment = withEnvironmentComplaint(own ? withRemarks(usual, own) : usual, context);
         const answer = await converse(assignment, shown ?? context, terms, measured);
@@ -121,11 +121,10 @@ async function isWithoutBrief(action: ActionOf<"sample">, { run, saved }: Workpl
 function assignmentFor(
   task: Task,
   context: AgentContext,
+  own: UnitContext | null,
   shown: UnitContext | null,
 ): AgentAssignment | Promise<AgentAssignment | null> {
   if (task.role === "reading") return readingAssignment(task, context);
-  const { index, unit } = context;
-  const own = index !== null && unit !== null ? { ...context, index, unit } : null;
   if (shown && task.role === "code")
     return withOutdatedTests(task, own ?? shown, (tried) =>
       own ? codeAssignment(task, tried, shown) : earlySolutionAssignment(task, tried, shown),

@@ -1,5 +1,5 @@
 // Scripts in the sandbox: those that agents write, and the one made of a brief's examples.
-import { pathsOf, type Requirement, type Unit } from "../../core/brief/brief.ts";
+import { codePathsOf, type Requirement, type Unit } from "../../core/brief/brief.ts";
 import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
 import { todayKey, type Cell, type Observation } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
@@ -15,7 +15,7 @@ import { runAuthorsTests } from "./tests.ts";
 
 /** The harness for the code that a unit changes; null where that is no code that can be called. */
 export const harnessOf = (tree: Tree, unit: Unit): Harness | null =>
-  harnessOrShellFor(tree, pathsOf({ ...unit, tests: [] }));
+  harnessOrShellFor(tree, codePathsOf(unit));
 
 /** A script with one row for each example, in order; empty where there is none. */
 export function examplesScript(harness: Harness, requirements: readonly Requirement[]): string {

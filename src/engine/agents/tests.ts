@@ -1,6 +1,6 @@
 // The assignment of writing tests, and the try of those that come with a solution. A
 // try on today's code tells the cases that show new behaviour from those that pass already.
-import { pathsOf, type Unit } from "../../core/brief/brief.ts";
+import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
 import { signaturesText, testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import type { Patch, Suite, SuiteRun, TaskOf } from "../../core/election/election.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
@@ -218,7 +218,7 @@ const needsNewFile = ({ diff }: Patch, { unit, tree }: UnitContext): boolean =>
 
 /** Whether an error is about a name or a file that the unit mentions and has yet to add. */
 function lacksNewName(error: string, { unit, tree }: UnitContext): boolean {
-  const paths = pathsOf({ ...unit, tests: [] });
+  const paths = codePathsOf(unit);
   const today = [...tree].flatMap(([path, { content }]) =>
     paths.includes(path) && typeof content === "string" ? [path, content] : [],
   );

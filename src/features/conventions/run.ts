@@ -1,5 +1,6 @@
 // What a unit or a whole run changes, for its title, and the trailers of the run's commits.
 import type { Run } from "../../core/run/state.ts";
+import { winnerOf } from "../../core/run/unit/state.ts";
 import { formatTitle, type ChangeDescription } from "./model/titles-and-scopes.ts";
 
 /**
@@ -10,8 +11,7 @@ export function describeChange(
   i?: number,
 ): ChangeDescription {
   const own = plan.units.flatMap((unit, j) => {
-    const phase = units[j]?.phase;
-    const won = phase?.kind === "elected" || phase?.kind === "merged" ? phase.won : null;
+    const won = winnerOf(units[j]);
     return (i === undefined ? j < (amendments?.from ?? Infinity) : i === j) ? [{ unit, won }] : [];
   });
   const titles = own.map(({ unit }) => unit.title);

@@ -1,7 +1,7 @@
 // Statistics of the newest finished runs; each journal is read once.
 import type { RunId } from "../../core/run/names.ts";
 import type { Journal } from "../../engine/ports.ts";
-import { joinPastRuns, noPast, pastOf, type PastRuns } from "./run/past-runs.ts";
+import { pastOf, type PastRuns } from "./run/past-runs.ts";
 
 /** Older runs say little about today's models, and reading them costs time. */
 const runsMax = 200;
@@ -14,14 +14,14 @@ export function openHistory(journal: Pick<Journal, "all" | "live" | "read">): ()
   return () => {
     const live = new Set(journal.live());
     const newest = new Map<RunId, PastRuns>();
-    let past = noPast;
+    let past: PastRuns = [];
     for (const id of journal.all({ countMax: live.size + endedMax })) {
       if (past.length >= runsMax) break;
       if (live.has(id)) continue;
       const one = known.get(id) ?? pastOf(journal.read(id));
       known.set(id, one);
       newest.set(id, one);
-      past = joinPastRuns(past, one);
+      past = [...past, ...one];
     }
     known = newest;
     return past;

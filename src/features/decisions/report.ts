@@ -88,6 +88,18 @@ function faultText({ says, call, before }: Fault, style: Style): string {
 const remoteText = (claim: Claim, style: Style): string =>
   [`- ${sentenceIn(style, claim.says)}`, ...callText(claim, style)].join(style.gap);
 
+const faultLines = (faults: readonly Fault[], style: Style) =>
+  fitLines(
+    faults.map((one) => faultText(one, style)),
+    4500,
+  );
+
+const remoteLines = (claims: readonly Claim[], style: Style) =>
+  fitLines(
+    claims.map((one) => remoteText(one, style)),
+    2000,
+  );
+
 /** What was found in unit `i`, or in the whole run. */
 export function examinedIn(run: Run, i?: number) {
   const all = run.units.flatMap((state, j) =>
@@ -120,14 +132,8 @@ export function examinedMarkdown(run: Run, i?: number): readonly string[] {
     decisions.map((one, n) => decisionText(one, n, markdown)),
     10_000,
   );
-  const corrected = fitLines(
-    faults.map((one) => faultText(one, markdown)),
-    4500,
-  );
-  const left = fitLines(
-    remote.map((one) => remoteText(one, markdown)),
-    2000,
-  );
+  const corrected = faultLines(faults, markdown);
+  const left = remoteLines(remote, markdown);
   return [
     ...(decisions.length > 0
       ? [
@@ -154,21 +160,9 @@ export function examinedText(run: Run): readonly string[] {
       "Decisions that the issue leaves open",
       decisions.map((one, n) => decisionText(one, n, terminal)),
     ),
-    ...titled(
-      "Faults found and corrected",
-      fitLines(
-        faults.map((one) => faultText(one, terminal)),
-        4500,
-      ),
-    ),
+    ...titled("Faults found and corrected", faultLines(faults, terminal)),
     ...titled("These calls rely on", setup === "" ? [] : setup.split("\n")),
-    ...titled(
-      "Remote faults, not corrected",
-      fitLines(
-        remote.map((one) => remoteText(one, terminal)),
-        2000,
-      ),
-    ),
+    ...titled("Remote faults, not corrected", remoteLines(remote, terminal)),
   ];
 }
 

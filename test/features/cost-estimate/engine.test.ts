@@ -2,7 +2,6 @@
 import { describe, expect, it } from "vitest";
 import { runId } from "../../../src/core/run/names.ts";
 import { openHistory } from "../../../src/features/cost-estimate/engine.ts";
-import { noPast } from "../../../src/features/cost-estimate/run/past-runs.ts";
 import { payingForCode } from "../../engine/paying.ts";
 import { stage } from "../../engine/stage.ts";
 
@@ -22,7 +21,7 @@ describe("the history", () => {
     });
     await one.play(1000);
     expect(one.journal.live().length).toBe(1);
-    expect(history()).toEqual(noPast);
+    expect(history()).toEqual([]);
     await one.play();
     expect(history()).toMatchObject([{ unitCost: { microUsd: 14 } }]);
     expect(history()[0]?.models).toEqual([{ name: "big", right: 4, wrong: 0 }]);

@@ -1,9 +1,7 @@
 // What ended runs teach: the weights of models, and what a unit takes.
 import { describe, expect, it } from "vitest";
 import {
-  joinPastRuns,
   modelTerms,
-  noPast,
   pastOf,
   unitCostsOf,
 } from "../../../src/features/cost-estimate/run/past-runs.ts";
@@ -48,7 +46,7 @@ describe("the past", () => {
       { name: "big", right: 3, wrong: 0 },
       { name: "small", right: 0, wrong: 1 },
     ]);
-    expect(modelTerms(pastOf([unmerged]), names)).toEqual(modelTerms(noPast, names));
+    expect(modelTerms(pastOf([unmerged]), names)).toEqual(modelTerms([], names));
   });
 
   it("is the same however its events are cut", () => {
@@ -57,7 +55,7 @@ describe("the past", () => {
 
   it("weighs models, and leaves one out that is mostly wrong over many runs", () => {
     expect(modelTerms(past, names)[1]?.weight).toBeLessThan(1);
-    const long = Array.from({ length: 30 }, () => past).reduce(joinPastRuns);
+    const long = Array.from({ length: 30 }, () => past).flat();
     expect(modelTerms(long, names)).toEqual([{ name: "big", weight: 1 }]);
   });
 

@@ -11,7 +11,8 @@ import { isRemarkEvent } from "../../../features/review-comments/run/rounds.ts";
 import { isBranchVersion } from "../../../features/whole-program/model/conformance-round.ts";
 import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
 import type { Examination } from "../../election/examination.ts";
-import { regressionFlag, unmetFlag, type Winner } from "../../election/outcome.ts";
+import type { Winner } from "../../election/outcome.ts";
+import { hasLostVote } from "../../election/winner.ts";
 import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isCommand } from "../../run/commands.ts";
@@ -359,8 +360,7 @@ function redPart({ red, redCases, cases }: AnswerOf<"tests">): string {
 
 /** Null unless the patch is only the best result of an election whose vote it lost. */
 export function lostVoteText(won: Winner): string | null {
-  const isLost = won.flags.some((flag) => flag === regressionFlag || flag === unmetFlag);
-  return isLost && won.examined ? `did not win its vote (${scoreText(won)})` : null;
+  return hasLostVote(won) && won.examined ? `did not win its vote (${scoreText(won)})` : null;
 }
 
 function examinationSummary({ taken, isCorrected, faults, decisions }: Examination): string {
@@ -439,7 +439,6 @@ function unitOutcome(run: Run, i: number, attempt: number): string {
 // What a run is doing right now, between its events.
 
 const stepCharsMax = 100;
-/** So many activities fit into one line of a log. */
 
 const activityNames: Readonly<Partial<Record<ActionKind, string>>> = {
   testBase: "installing any dependencies and testing the base",

@@ -3,15 +3,12 @@ import { unreachable } from "../../kernel.ts";
 import { flat } from "../markdown.ts";
 import { capitalize } from "../numbers.ts";
 
-export type ErrorCause =
-  /** `said` is the machine's own sentence, the file's name in it where there is one. */
-  | { readonly kind: "disk full"; readonly said: string }
-  | { readonly kind: "not permitted"; readonly said: string }
-  | { readonly kind: "no such path"; readonly said: string }
-  | { readonly kind: "program missing"; readonly said: string }
-  /** The message of an OutsideError. */
-  | { readonly kind: "outside error"; readonly said: string }
-  | { readonly kind: "bug"; readonly said: string };
+export interface ErrorCause {
+  readonly kind:
+    "disk full" | "not permitted" | "no such path" | "program missing" | "outside error" | "bug";
+  /** The error's own sentence, with the file's name in it where there is one. */
+  readonly said: string;
+}
 
 interface Circumstances {
   /** What was typed behind `quorum`. */
@@ -58,6 +55,6 @@ function messageOf(cause: ErrorCause, command: string) {
           `  LOG_LEVEL=debug npm run quorum -- ${command}`,
       };
     default:
-      return unreachable(cause);
+      return unreachable(cause.kind);
   }
 }

@@ -20,8 +20,6 @@ interface RunStatistics extends CostRecord {
 
 export type PastRuns = readonly RunStatistics[];
 
-export const noPast: PastRuns = [];
-
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /**
@@ -32,12 +30,12 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 export function pastOf(chunks: Iterable<readonly Event[]>): PastRuns {
   let run: Run | null = null;
   for (const events of chunks) {
-    if (events[0]?.kind === "started" && (events[0].imported || events[0].check)) return noPast;
+    if (events[0]?.kind === "started" && (events[0].imported || events[0].check)) return [];
     for (const event of events) run = evolve(run, event);
   }
   // Votes of a run whose models were replaced belong to neither the old ones nor the new.
   return run === null || run.formerModels
-    ? noPast
+    ? []
     : [{ models: votesOf(run), unitCost: unitCostOf(run) }];
 }
 
@@ -69,9 +67,6 @@ function votesOf(run: Run): RunStatistics["models"] {
     wrong: disagreed.filter((model) => model === i).length,
   }));
 }
-
-/** Combines the statistics of two sets of runs. */
-export const joinPastRuns = (a: PastRuns, b: PastRuns): PastRuns => [...a, ...b];
 
 /** The models that a new run draws from, and what their votes weigh. @param names at least one. */
 export function modelTerms(past: PastRuns, names: readonly string[]): readonly ModelTerm[] {

@@ -1,6 +1,7 @@
 // Which runs verify their whole program, and the units that Quorum adds to their plan to verify
 // and finish it.
 import {
+  codePathsOf,
   emptyLists,
   highestIdNumber,
   measureLine,
@@ -35,7 +36,7 @@ export const verifiesWhole = (run: Run): boolean =>
 /** The files that users import; all planned source files where the brief names none. */
 export function entryOf({ plan }: Run): readonly string[] {
   if (plan.entry?.length) return plan.entry;
-  const paths = plan.units.flatMap((unit) => (unit.duty ? [] : pathsOf({ ...unit, tests: [] })));
+  const paths = plan.units.flatMap((unit) => (unit.duty ? [] : codePathsOf(unit)));
   return [...new Set(paths)].filter((path) => languageOf(path) !== null);
 }
 
