@@ -17,6 +17,7 @@ import { surveyTests } from "./varied-survey.ts";
 
 const [surveyFilesMax, quickFilesMax] = [25, 8];
 const [roundMsMin, roundMsMax, searchMs, quickSearchMs] = [4000, 10_000, 14_000, 3000];
+const quickRunnerMs = 6000;
 const [roundsMax, shrinkingRoundsMax] = [4, 3];
 /** Unlike UTC, it has an offset and daylight saving time, which code with dates often forgets. */
 const otherTimeZone = "America/New_York";
@@ -61,6 +62,8 @@ async function varyTestsOf(
 ): Promise<readonly VariedTests[]> {
   const { base, head, changes, nearTests } = context;
   const isOwn = (path: Path): boolean => supportAt(path)?.variation === variation;
+  // An examiner's probes find far more than this search, so a person should not wait long for it.
+  const isBrief = context.isQuick || context.agent !== null;
   const vocabulary = readVocabulary(base.tree, head.tree);
   const terms = { vocabulary, reachable, repeated: readKeptCalls(context.probes ?? []) };
   const timeZone = vocabulary.usesDates && !setsTimeZone(context) ? otherTimeZone : undefined;
@@ -77,8 +80,9 @@ async function varyTestsOf(
     const isExtra = first !== undefined && first.calls() > 0;
     // A runner that is slow to start gets few rounds, so each is longer.
     const roundMs = Math.min(roundMsMax, Math.max(roundMsMin, ms / 2));
-    const limitMs = (context.isQuick ? quickSearchMs : searchMs) / (isExtra ? 3 : 1);
-    if (!isExtra || ms < limitMs) await runSearch(search, sides, { limitMs, roundMs });
+    const limitMs = (isBrief ? quickSearchMs : searchMs) / (isExtra ? 3 : 1);
+    const surveyMsMax = isExtra ? limitMs : context.agent ? quickRunnerMs : Infinity;
+    if (ms < surveyMsMax) await runSearch(search, sides, { limitMs, roundMs });
     const suspects = search.suspects().filter(({ kind }) => !isExtra || kind === "fails");
     const seen = await confirmSuspects(suspects, search.survey, sides, context);
     context.coverage.read(reportOf(search.ran));
@@ -89,7 +93,7 @@ async function varyTestsOf(
     const calls = Math.max(search.calls(), differing.length);
     return { search, varied: { calls, seen, lack: lack ?? lackOf(search), expected } };
   }
-  const filesMax = context.isQuick ? quickFilesMax : surveyFilesMax;
+  const filesMax = isBrief ? quickFilesMax : surveyFilesMax;
   const near = nearTests.filter(isOwn).slice(0, filesMax);
   const first = await compare("head", near);
   if (context.isProbeOnly) return [first.varied];
