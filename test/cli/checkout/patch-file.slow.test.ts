@@ -36,6 +36,8 @@ it.each([
   "save fix; git format-patch -1 --stdout",
   "save fix; git show",
   "diff -u out/old/src/x src/x",
+  "touch -d @0 out/old/src/x src/x; diff -u out/old/src/x src/x",
+  'L=\'src/x Sat Dec 26 11:39:47 2009\'; diff -u -L "$L" -L "$L" x src/x',
   "cp x src/x.orig; diff -u src/x.orig src/x",
   "diff -u $PWD/out/old/src/x $PWD/src/x",
   String.raw`git diff | sed 's/$/\r/' | iconv -f utf8 -t utf16`,

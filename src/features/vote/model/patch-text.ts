@@ -107,7 +107,7 @@ function readSection(all: readonly string[]): Result<FilePatch, string> {
     hunks.push({ ...hunk.value, below: [...outer, ...hunk.value.below] });
   }
   return ok({
-    ...(isAgents ? readAgentHeader(header) : readHeader(header)),
+    ...(isAgents ? readAgentHeader(header) : readHeader(header, hunks)),
     hunks: hunks.filter((one) => one.lines[0]),
   });
 }
@@ -159,10 +159,13 @@ function readAgentHeader(lines: readonly string[]): Header {
   return { from: readName(name), to: readName(moved ?? name), kind, gitLines: [] };
 }
 
-/** `diff -N` gives a missing file the earliest time. */
-const missing = /^(?:[ab]?\/dev\/null|nul)(?:\s|$)|\t(?:19(?:70-01-01|69-12-31)|\(nonexistent)/u;
+const missing = /^(?:[ab]?\/dev\/null|nul)(?:\s|$)|\t\(nonexistent/u;
+/** `diff -N` gives it to a missing file, and a reproducible build to every file. */
+const earliestTime = /\s(?:19(?:70-01-01|69-12-31)|(?:Jan +1|Dec 31) \S+ 19(?:70|69))/u;
+const afterName =
+  /(?:\t| (?:\d{4}[-/]\d\d[-/]\d\d|\w{3} \w{3} +\d+) \d\d:| \((?:revision|working) ).*/u;
 
-function readHeader(lines: readonly string[]): Header {
+function readHeader(lines: readonly string[], hunks: readonly Hunk[]): Header {
   const binary = lines.indexOf("GIT binary patch");
   const gitLines = [
     ...lines.filter((line) => /^(?:old|new|new file|deleted file) mode \d+$/u.test(line)),
@@ -173,8 +176,11 @@ function readHeader(lines: readonly string[]): Header {
     if (from && to) return { from: readName(from), to: readName(to), kind, gitLines };
   }
   const [old = "", now = ""] = [valueIn(lines, "--- "), valueIn(lines, "+++ ")];
-  const isNew = missing.test(old) || valueIn(lines, "new file") !== undefined;
-  const isDeleted = missing.test(now) || valueIn(lines, "deleted file") !== undefined;
+  const isMissing = (name: string, mark: "+" | "-"): boolean =>
+    missing.test(name) ||
+    (earliestTime.test(name) && !hunks.some((one) => sideOf(one.lines, mark)[0]));
+  const isNew = isMissing(old, "-") || valueIn(lines, "new file") !== undefined;
+  const isDeleted = isMissing(now, "+") || valueIn(lines, "deleted file") !== undefined;
   // Both names in git's first line have equally many spaces.
   const words = valueIn(lines, "diff --git ")?.split(" ") ?? [];
   const halves = [words.slice(0, words.length / 2), words.slice(words.length / 2)];
@@ -194,6 +200,6 @@ function readName(written: string): string {
   const name =
     quoted?.replace(/\\([0-7]{3}|.)/gu, (_, one: string) =>
       one[1] ? String.fromCodePoint(Number.parseInt(one, 8)) : ({ t: "\t", n: "\n" }[one] ?? one),
-    ) ?? written.replace(/(?:\t| \d{4}-\d\d-\d\d \d).*/u, "").trim();
+    ) ?? written.replace(afterName, "").trim();
   return name.replaceAll("\\", "/").replace(/(?<=^|\/)\.\//gu, "");
 }
