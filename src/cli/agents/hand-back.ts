@@ -49,7 +49,8 @@ export function selectUntold(result: CheckResult, told: readonly string[], top: 
 export const handBackText = (untold: CheckResult, base: string): string =>
   prompts("handBack", { base: shortSha(base), report: fenced(checkText(untold), charsMax) });
 
-export const noticeText = (result: CheckResult): string =>
+export const noticeText = (result: CheckResult & { readonly isOlder?: boolean }): string =>
   result.verdict === "regression"
-    ? `Quorum still finds ${checkTitle(result)}. \`quorum check\` shows the details.`
+    ? `Quorum still finds ${checkTitle(result)}${result.isOlder ? " of earlier work" : ""}. ` +
+      "`quorum check` shows the details."
     : `Quorum could not judge this turn's change. ${flat(asInvoked(result.because ?? ""), 600)}`;

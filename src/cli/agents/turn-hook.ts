@@ -1,7 +1,6 @@
 // The hook of a coding agent: notes where a turn starts, and at its end decides whether the agent
 // must hear of a regression.
 import { existsSync, readFileSync, rmSync } from "node:fs";
-import type { CheckResult } from "../../features/check/model.ts";
 import { openMemory, type HookMemory } from "./hook-memory.ts";
 import { checkLimitMs } from "./hosts.ts";
 import {
@@ -99,7 +98,7 @@ async function checkTurn(top: string, base: string, start: string, limitMs: numb
 }
 
 async function wordOn(
-  result: CheckResult,
+  result: Awaited<ReturnType<typeof checkTurn>>,
   memory: HookMemory,
   { top, base }: { top: string; base: string },
   mayReturn: boolean,

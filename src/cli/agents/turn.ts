@@ -40,11 +40,19 @@ export function baseOf({ top, head }: Place, turn: Turn | undefined): string {
   // A commit that was fetched may be as new. The turn's own may have been pushed, though.
   const pulled = log.flatMap((line) => /^(\w+) pull.*: Fast-forward/u.exec(line)?.[1] ?? []);
   const local = gitFields(top, "rev-list", ...range, "--not", "--remotes", ...pulled);
+  // They come back under other names from a server that squashes or rebases them.
+  const written = new Set(made.flatMap((id) => filesWrittenBy(top, id)));
+  const isOwn = ([id = ""]: readonly string[]): boolean =>
+    made.includes(id) || filesWrittenBy(top, id).some((one) => written.has(one));
   const own = gitFields(top, "rev-list", ...range).filter(
-    (line) => local.includes(line) || made.some((id) => line.startsWith(id)),
+    (line) => local.includes(line) || isOwn(line.split(" ")),
   );
   return commitBelow(top, own, turn.head) ?? head;
 }
+
+/** Each with the hash of its new content. A merge has none. */
+const filesWrittenBy = (top: string, commit: string): readonly string[] =>
+  gitFields(top, "diff-tree", "-r", commit).flatMap((one) => /\w+ [AM]\t.+/u.exec(one)?.[0] ?? []);
 
 function logSince(top: string, refs: string, { sinceMs }: Turn): readonly string[] {
   const options = ["--no-show-signature", `--max-age=${Math.floor(sinceMs / 1000)}`];

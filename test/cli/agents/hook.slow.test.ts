@@ -138,6 +138,12 @@ describe("the base of a turn", () => {
         "git worktree remove out; git branch -d f",
       "HEAD^",
     ],
+    [
+      "a pull of its own commits, squashed",
+      "git checkout -qb f; echo 2 > a; save mine; git checkout -q main; git clone -q . out\n" +
+        "(cd out; git merge -q --squash origin/f; save squashed); git pull -q out; git branch -D f",
+      "HEAD^",
+    ],
     ["a reset", "git reset -q HEAD^", "HEAD"],
   ])("after %s", (_, during, expected) => {
     const { folder, sh } = openUnjudged();
