@@ -1,6 +1,6 @@
 // Which test files run for a change: those that it can affect by their imports, and the part of a
 // long suite that fits into a job. The command never changes; the other test files are deleted.
-import { folderOf } from "../../languages/modules.ts";
+import { folderOf, joinInRepository } from "../../languages/modules.ts";
 import { anyOf } from "../../languages/red-flags.ts";
 import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import { anyFile, anyProgram, moduleName } from "../../languages/testing.ts";
@@ -625,12 +625,23 @@ export function withNeeded(
     const imports = testing?.importsIn?.(text) ?? [anyFile];
     const isUsed = (other: Path): boolean =>
       [moduleName(other), anyFile, anyProgram].some((name) => imports.includes(name)) &&
+      !meansNamesake(path, text, other) &&
       (folderOf(other) === folderOf(path) || isNamedIn(text, other, all));
     const named = [...words].flatMap((word) => byName.get(word) ?? []).filter(isUsed);
     const beside = testing?.compiledTests?.sharesFolder ? byFolder.get(folderOf(path)) : [];
     for (const other of [...named, ...(beside ?? [])]) kept.add(other);
   }
   return [...kept];
+}
+
+/** Whether the text has paths with the other file's name, but all lead to another folder. */
+function meansNamesake(path: Path, text: string, other: Path): boolean {
+  const paths = (text.match(/(?<=["'])[\w@#~./-]{1,200}(?=["'])/gu) ?? []).filter(
+    (one) => one.includes("/") && moduleName(one) === moduleName(other),
+  );
+  const leadsAway = (one: string): boolean =>
+    one.startsWith("../") && joinInRepository(folderOf(path), folderOf(one)) !== folderOf(other);
+  return paths.length > 0 && paths.every(leadsAway);
 }
 
 const namesakesMax = 5;

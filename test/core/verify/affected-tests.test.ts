@@ -61,6 +61,16 @@ it("keeps one of many files called test.ts, and the one that it imports", () => 
   expect(partWith(paths.slice(0, 1), paths, tree, "vitest run").files).toEqual(paths.slice(0, 2));
 });
 
+it.each([
+  ["../lib/site", 1],
+  ["../test/site", 2],
+  ["./site", 2],
+])("tells by the path %s whether a test needs the test file of that name", (from, count) => {
+  const tree = treeOf({ "test/post.js": `require("${from}");`, "test/site.js": "" });
+  const all = ["test/post.js", "test/site.js"].map((one) => pathOf(one));
+  expect(partWith(all.slice(0, 1), all, tree, "mocha").files).toHaveLength(count);
+});
+
 it("leaves out a snapshot file with its test", () => {
   const snapshots = ["round", "price"].map((name) => `test/__snapshots__/${name}.test.ts.snap`);
   const tree = treeOf({ ...js, ...Object.fromEntries(snapshots.map((path) => [path, ""])) });
