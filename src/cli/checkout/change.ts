@@ -10,11 +10,20 @@ import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limi
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
 import { git, requireFilesOf, uncommittedFiles, type Checkout } from "./checkout.ts";
-import { isAncestor, isShallow, neverMeant } from "./git.ts";
+import { gitFields, isAncestor, isShallow, neverMeant } from "./git.ts";
 
 const remoteBases = ["upstream", "origin"].map((remote) =>
   ["HEAD", "main", "master"].map((branch) => `${remote}/${branch}`),
 );
+
+const sharedBranch = /^[^/]+\/(dev(?:el(?:op(?:ment)?)?)?|next|trunk|staging|releases?[/-].+)$/u;
+const allBranches = "origin '+refs/heads/*:refs/remotes/origin/*'";
+
+/** A branch tracks the one that it left until it is pushed. Any other name may be its own work. */
+function trackedBase(path: string): readonly string[] {
+  const [own, tracked = ""] = gitFields(path, "rev-parse", "--abbrev-ref", "HEAD", "@{upstream}");
+  return (sharedBranch.exec(tracked)?.[1] ?? own) === own ? [] : [tracked];
+}
 
 /** Without `--base`, the remote that is nearest counts, because another may be stale. */
 export function findMergeBase({ path, head }: Checkout, given: string | null) {
@@ -22,9 +31,11 @@ export function findMergeBase({ path, head }: Checkout, given: string | null) {
     const tip = git(path, "rev-parse", "--verify", "--end-of-options", `${name}^{commit}`);
     return tip.ok ? { name, tip: tip.value.trim() } : [];
   };
-  const remotes =
-    given === null ? remoteBases.flatMap((all) => all.flatMap(tipOf).slice(0, 1)) : [];
-  const local = (given === null ? ["main", "master"] : [given]).flatMap(tipOf).slice(0, 1);
+  const bases = [...remoteBases, trackedBase(path)];
+  const remotes = given === null ? bases.flatMap((all) => all.flatMap(tipOf).slice(0, 1)) : [];
+  const local = (given === null ? ["main", "master"] : [given, `origin/${given}`])
+    .flatMap(tipOf)
+    .slice(0, 1);
   // A branch may have left the local one after commits that are not pushed yet.
   const ahead = local.filter(
     ({ tip }) =>
@@ -43,13 +54,16 @@ export function findMergeBase({ path, head }: Checkout, given: string | null) {
   if (isShallow(path)) {
     throw new Refusal(
       `This shallow clone lacks ${given ?? "the main branch"}. Run ` +
-        "`git fetch --unshallow origin '+refs/heads/*:refs/remotes/origin/*'`.",
+        `\`git fetch --unshallow ${allBranches}\`.`,
     );
   }
+  const fetch = git(path, "remote", "get-url", "origin").ok
+    ? ` If only the remote has it, run \`git fetch --tags ${allBranches}\`.`
+    : "";
   throw new Refusal(
     given === null
-      ? `There is no branch main or master. ${adviceOnBase(path)}`
-      : `--base ${given} is no branch, tag or commit here. If the name is right, fetch it first.`,
+      ? `There is no branch main or master.${fetch} ${adviceOnBase(path)}`
+      : `--base ${given} is no branch, tag or commit here.${fetch}`,
   );
 }
 
@@ -66,6 +80,19 @@ function adviceOnBase(path: string): string {
     `${other && `, such as --base ${shellWord(other)}`}. ` +
     "With --base HEAD^, only the last commit and uncommitted work are checked."
   );
+}
+
+/** Names another branch that has only the older commits of a change, which may be others' work. */
+export function stackedNotes({ path, head }: Checkout, base: string): readonly string[] {
+  const oldest = gitFields(path, "rev-list", "--first-parent", `${base}..${head}`).at(-1) ?? head;
+  const [own] = gitFields(path, "branch", "--show-current");
+  const which = [`--contains=${oldest}`, `--no-contains=${head}`, "--sort=-committerdate"];
+  return gitFields(path, "branch", "--all", ...which, "--format=%(refname:short)")
+    .filter((name) => !name.endsWith(`/${own}`))
+    .slice(0, 1)
+    .map(
+      (name) => `Commits of ${name} count too. To leave them out, add --base ${shellWord(name)}.`,
+    );
 }
 
 /** Oldest first. */

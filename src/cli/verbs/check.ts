@@ -9,7 +9,7 @@ import type { CheckedChange, CheckMeans } from "../../features/check/engine/cont
 import { emptyResult, type CheckResult } from "../../features/check/model.ts";
 import { checkSarif, checkText } from "../../features/check/report/result.ts";
 import { writeOffer } from "../checkout/candidates.ts";
-import { dayAfterOldCommit, readSides } from "../checkout/change.ts";
+import { dayAfterOldCommit, readSides, stackedNotes } from "../checkout/change.ts";
 import { openCheckout, type Checkout } from "../checkout/checkout.ts";
 import { withEarlierWork } from "../checkout/earlier-work.ts";
 import { uncomparedNotes } from "../checkout/elsewhere.ts";
@@ -113,6 +113,7 @@ export async function checkCheckout(
   const changes = changesBetween(before.tree, head);
   const notes = [
     ...sides.notes,
+    ...(textOf(values, "base") ? [] : stackedNotes(checkout, commit)),
     ...(isCommitOnly ? [] : uncomparedNotes(checkout.path, !changes[0])),
   ];
   const change = {

@@ -1,8 +1,9 @@
 // Work that a check does not compare, and clones that lack its base.
+import { execSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { readCandidates } from "../../../src/cli/checkout/candidates.ts";
-import { findMergeBase, readSides } from "../../../src/cli/checkout/change.ts";
+import { findMergeBase, readSides, stackedNotes } from "../../../src/cli/checkout/change.ts";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { uncomparedNotes } from "../../../src/cli/checkout/elsewhere.ts";
 import { repositoryAfter } from "./repository.ts";
@@ -57,4 +58,29 @@ it("starts a branch after the unpushed commits of the main one", () => {
 it("tells a worktree whose repository has moved how to repair it", () => {
   const path = repositoryAfter(`${inner}; git -C inner worktree add -q ../out; mv inner moved`);
   expect(() => openCheckout(join(path, "out"))).toThrow("git worktree repair");
+});
+
+it.each([null, "main"])(
+  "gives a clone of one branch a command that brings the base %s",
+  async (given) => {
+    const clone = cloneWith("--single-branch");
+    const advice = await Promise.resolve()
+      .then(() => findMergeBase(clone, given))
+      .then(() => "", String);
+    execSync(/`(git fetch.*?)`/u.exec(advice)?.[1] ?? "false", { cwd: clone.path, stdio: "pipe" });
+    expect(findMergeBase(clone, given).name).toMatch(/^origin/u);
+  },
+);
+
+it.each([
+  ["develop", "work", "HEAD^", []],
+  ["develop", "develop", "HEAD~2", []],
+  ["theirs", "work", "HEAD~2", [expect.stringMatching(/add --base '?origin.theirs/u)]],
+])("after origin/%s, starts the branch %s at %s", (left, own, base, notes) => {
+  const path = repositoryAfter(`git checkout -qb ${left}; echo 2 > a; save theirs
+    git checkout -q main; git clone -q . out; cd out
+    git checkout -qb ${own} origin/${left}; echo 2 > b; save mine`);
+  const clone = openCheckout(join(path, "out"));
+  const { commit } = findMergeBase(clone, null);
+  expect([commit, stackedNotes(clone, commit)]).toEqual([findMergeBase(clone, base).commit, notes]);
 });
