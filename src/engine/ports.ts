@@ -83,6 +83,18 @@ export class OutsideError extends Error {
   }
 }
 
+/** Nothing was done, and trying again cannot help before a person acts. */
+export const lastingError = (message: string, cause?: unknown): OutsideError =>
+  new OutsideError(message, { outcome: "none", lasting: true, cause });
+
+/** For `catch`: turns a lasting OutsideError into a value, and throws any other error again. */
+export const ifLasting =
+  <T>(handle: (error: OutsideError) => T) =>
+  (error: unknown): T => {
+    if (error instanceof OutsideError && error.lasting) return handle(error);
+    throw error;
+  };
+
 /** GitHub refused a push because of the workflow files in it. */
 export class WorkflowRefused extends OutsideError {}
 

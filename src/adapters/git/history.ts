@@ -1,6 +1,6 @@
 // The history of a repository on disk: past commits, the files that they changed, and their
 // contents.
-import { OutsideError, type PastReader } from "../../engine/ports.ts";
+import { lastingError, type PastReader } from "../../engine/ports.ts";
 import type { CommitLog } from "../../features/outcomes/engine.ts";
 import type { ChangedFile, LandedCommit } from "../../features/risk/model.ts";
 import { git, gitBytes, splitFields } from "./git.ts";
@@ -16,8 +16,7 @@ export const gitCommitLog = (dir: string, tipOf: (branch: string) => string | nu
   async commits(branch, since, paths) {
     const tip = tipOf(branch);
     if (tip === null) {
-      const message = `The checkout has no branch ${branch}; fetch it.`;
-      throw new OutsideError(message, { outcome: "none", lasting: true });
+      throw lastingError(`The checkout has no branch ${branch}; fetch it.`);
     }
     const listed = await git(dir, [
       "rev-list",
@@ -148,8 +147,7 @@ function parseBlobs(bytes: Buffer): ReadonlyMap<string, Buffer> {
     const start = bytes.indexOf("\n", at) + 1;
     const [id = "", type, size] = bytes.toString("latin1", at, start - 1).split(" ");
     if (type !== "blob") {
-      const message = "The checkout is a partial clone; use a full one.";
-      throw new OutsideError(message, { outcome: "none", lasting: true });
+      throw lastingError("The checkout is a partial clone; use a full one.");
     }
     blobs.set(id, bytes.subarray(start, start + Number(size)));
     at = start + Number(size) + 1;

@@ -10,7 +10,7 @@ import { plain } from "../../core/report/markdown.ts";
 import { requireOwnBranch } from "../../core/run/names.ts";
 import type { Entry } from "../../core/tree.ts";
 import {
-  OutsideError,
+  lastingError,
   type CommitDraft,
   type Comparison,
   type IssueDraft,
@@ -73,7 +73,7 @@ async function requireHead(dir: string, branch: string): Promise<Sha> {
   const head = await readHead(dir, branch);
   if (head !== null) return head;
   const message = `The branch ${branch} was deleted from ${dir}. Restore it or start a new run.`;
-  throw new OutsideError(message, { outcome: "none", lasting: true });
+  throw lastingError(message);
 }
 
 /** Fails unless the branch is still at `from`. */
@@ -237,7 +237,7 @@ export function readSaved<T>(file: string, parse: (bytes: Buffer) => T): T {
   } catch (cause) {
     const reason = cause instanceof z.ZodError ? "unexpected content" : String(cause);
     const message = `${file} cannot be read (${reason}). Restore it, or use a new --keep folder.`;
-    throw new OutsideError(message, { outcome: "none", lasting: true, cause });
+    throw lastingError(message, cause);
   }
 }
 
@@ -250,7 +250,7 @@ export function writeRecords(dir: string, records: Records): void {
     renameSync(`${recordsFileIn(dir)}.new`, recordsFileIn(dir));
   } catch (cause) {
     const message = `${recordsFileIn(dir)} cannot be written (${String(cause)}).`;
-    throw new OutsideError(message, { outcome: "none", lasting: true, cause });
+    throw lastingError(message, cause);
   }
 }
 

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import {
-  OutsideError,
+  lastingError,
   type Bytes,
   type Clock,
   type Sources,
@@ -101,10 +101,9 @@ function makeImpatientFetch(apiUrl: string, token: string) {
     return response;
   };
   const requireUsable = (): void => {
-    const lasting = { outcome: "none", lasting: true } as const;
     const origin = URL.parse(apiUrl)?.origin ?? "";
-    if (isSilent(origin)) throw new OutsideError(`${origin} does not respond`, lasting);
-    if (isRefused) throw new OutsideError("GitHub refused GH_TOKEN or GITHUB_TOKEN", lasting);
+    if (isSilent(origin)) throw lastingError(`${origin} does not respond`);
+    if (isRefused) throw lastingError("GitHub refused GH_TOKEN or GITHUB_TOKEN");
   };
   return { send, requireUsable };
 }

@@ -2,7 +2,7 @@
 // Source: GitHub docs, "Generating a user access token for a GitHub App".
 import { z } from "zod";
 import type { SignIn } from "../../engine/dashboard-ports.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { lastingError, OutsideError } from "../../engine/ports.ts";
 import { httpFetch } from "../http.ts";
 import { rateLimitMs, readFailure, shortMessage, timeoutMs } from "./api/errors.ts";
 import { makeOctokit } from "./api/request.ts";
@@ -51,8 +51,7 @@ export function openSignIn(apiUrl: string, client: Client, fetcher = httpFetch):
         .then((body) => grantShape.parse(body))
         .catch(throwSignInError);
       if (token !== undefined || error === "bad_verification_code") return token ?? null;
-      const because = `GitHub refused the sign-in (${shortMessage(error ?? "no token")})`;
-      throw new OutsideError(because, { outcome: "none", lasting: true });
+      throw lastingError(`GitHub refused the sign-in (${shortMessage(error ?? "no token")})`);
     },
     async access(token) {
       const headers = { authorization: `token ${token}` };

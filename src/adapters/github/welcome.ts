@@ -11,7 +11,7 @@ import { runBranch, runId, unitBranch, type RepositoryRef } from "../../core/run
 import { testCandidates } from "../../core/verify/test-command-order.ts";
 import { retryUntilLoaded } from "../../engine/journal/fold.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { ifLasting } from "../../engine/ports.ts";
 import { soleShare, type RepositoryShare, type WelcomeStore } from "../../engine/stores.ts";
 import { grantsShape, missingGrants } from "./api/registration-check.ts";
 import type { Api } from "./api/request.ts";
@@ -190,7 +190,10 @@ async function welcomeRepository(
     return "welcomed";
   }
   const place = { repository: api.repository, defaultBranch: found.default_branch };
-  const text = welcomeMarkdown(await readFindings(context, place), lacks, context.labels);
+  const findings = await inspectRepository(context, place).catch(
+    ifLasting(({ message }) => no(message)),
+  );
+  const text = welcomeMarkdown(findings, lacks, context.labels);
   await api.want({
     route: "POST /repos/{owner}/{repo}/issues",
     phase: "issues",
@@ -202,19 +205,6 @@ async function welcomeRepository(
 }
 
 // What a run would find in a repository, from reads alone: no code is run and no model is called.
-
-/** Throws OutsideError when it has to be tried again. */
-async function readFindings(
-  context: TriggerContext,
-  place: RepositoryPlace,
-): Promise<WelcomeFindings> {
-  try {
-    return await inspectRepository(context, place);
-  } catch (error) {
-    if (error instanceof OutsideError && error.lasting) return no(error.message);
-    throw error;
-  }
-}
 
 async function inspectRepository(
   context: TriggerContext,

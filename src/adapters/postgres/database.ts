@@ -11,7 +11,7 @@ import {
   type PoolClient,
 } from "pg";
 import { causeOf } from "../../engine/log.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { lastingError, OutsideError } from "../../engine/ports.ts";
 import { guestMigrations, migrations } from "./schema.ts";
 
 /** Rejects with OutsideError, whose outcome is unknown if the connection was lost. No retries. */
@@ -159,11 +159,7 @@ function nameOf(url: string): string {
 }
 
 const unusableError = (name: string, because: string, cause?: unknown): OutsideError =>
-  new OutsideError(`the database ${name} cannot be used: ${because}`, {
-    outcome: "none",
-    lasting: true,
-    cause,
-  });
+  lastingError(`the database ${name} cannot be used: ${because}`, cause);
 
 /**
  * Error classes that a retry does not fix: invalid data, constraints, credentials, an unknown

@@ -7,7 +7,12 @@ import { parseSnapshot, takeSnapshot, type RunSnapshot } from "../../core/run/sn
 import { parseRecord } from "../../engine/journal/archive.ts";
 import { chainStart, recordHash } from "../../engine/journal/chain.ts";
 import { foldJournal, NotLoaded } from "../../engine/journal/fold.ts";
-import { OutsideError, type ConversationStore, type Journal } from "../../engine/ports.ts";
+import {
+  lastingError,
+  OutsideError,
+  type ConversationStore,
+  type Journal,
+} from "../../engine/ports.ts";
 import { redactedEvent } from "../../engine/secrets.ts";
 import type { Database, Query } from "./database.ts";
 import { shardOf, shards } from "./schema.ts";
@@ -160,10 +165,7 @@ export function openJournal(parts: ShardParts): Journal & ShardedStore {
 
 function* parseAllRecords({ id, version }: Entry, records: readonly RecordRow[], database: string) {
   const damaged = (what: string): OutsideError =>
-    new OutsideError(`the journal in ${database} is damaged: ${what}. Restore it from a backup`, {
-      outcome: "none",
-      lasting: true,
-    });
+    lastingError(`the journal in ${database} is damaged: ${what}. Restore it from a backup`);
   let count = 0;
   for (const record of records) {
     const events = parseRecord(record.body);
@@ -252,7 +254,7 @@ async function storeRecords(query: Query, rows: readonly AppendedRow[]): Promise
   const [versions, hashes] = [column(heads, "version"), column(heads, "hash")];
   const written = await query(insertRuns, [column(heads, "run"), repositories, versions, hashes]);
   if (written.length < heads.length) {
-    throw new OutsideError("an open run was forgotten", { outcome: "none", lasting: true });
+    throw lastingError("an open run was forgotten");
   }
   const names = ["run", "version", "body", "hash"] as const;
   await query(

@@ -1,5 +1,5 @@
 // Reads or fills a whole database for a move, while no other process of Quorum uses it.
-import { OutsideError } from "../../engine/ports.ts";
+import { lastingError } from "../../engine/ports.ts";
 import {
   columns,
   moveRefusedError,
@@ -23,7 +23,7 @@ export async function checkNotMoved(db: Database): Promise<void> {
     `the data in the database ${db.name} is not current: it was moved to the folder ` +
     `${moved.folder}. Unset QUORUM_DATABASE_URL, or bring it back with \`quorum move\`. ` +
     "To use this older copy anyway, run: delete from quorum.moved";
-  throw new OutsideError(message, { outcome: "none", lasting: true });
+  throw lastingError(message);
 }
 
 /** Until the transaction ends, others can only read. */

@@ -1,6 +1,6 @@
 // A worker's writes: committed in order, in batches, exactly once, and only under its lease.
 import { causeOf, type Log } from "../../engine/log.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { lastingError } from "../../engine/ports.ts";
 import type { Database, Query } from "./database.ts";
 import type { Member } from "./worker-lease.ts";
 
@@ -111,6 +111,6 @@ async function commit(query: Query, member: Member, number: number, parts: Batch
   if ((await query(advance, [member.id, number])).length > 0) {
     for (const part of parts.values()) await part(query);
   } else if ((await query("select from quorum.writer where worker = $1", [member.id])).length < 1) {
-    throw new OutsideError("this worker's lease has ended", { outcome: "none", lasting: true });
+    throw lastingError("this worker's lease has ended");
   }
 }

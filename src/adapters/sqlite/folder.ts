@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { OutsideError } from "../../engine/ports.ts";
+import { lastingError } from "../../engine/ports.ts";
 import {
   columns,
   moveRefusedError,
@@ -38,7 +38,7 @@ export function openFolder(folder: string) {
   const note = noteOf(folder);
   if (existsSync(note)) {
     const message = `the data in ${folder} is not current: ${readFileSync(note, "utf8").trim()}`;
-    throw new OutsideError(message, { outcome: "none", lasting: true });
+    throw lastingError(message);
   }
   return openFiles(folder);
 }

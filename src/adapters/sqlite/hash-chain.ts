@@ -13,7 +13,7 @@ import {
   type StoredRuns,
 } from "../../engine/journal/chain.ts";
 import { causeOf } from "../../engine/log.ts";
-import { OutsideError } from "../../engine/ports.ts";
+import { lastingError } from "../../engine/ports.ts";
 
 /**
  * `chain` has each run's whole last hash, which covers all its records. A record's own hash only
@@ -153,7 +153,7 @@ export function storedRunsOf(db: DatabaseSync, file: string): StoredRuns {
       return work();
     } catch (cause) {
       const message = `the journal ${file} is damaged: ${causeOf(cause)}. Restore it from a backup`;
-      throw new OutsideError(message, { outcome: "none", lasting: true, cause });
+      throw lastingError(message, cause);
     }
   }
 

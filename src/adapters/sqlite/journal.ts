@@ -8,6 +8,7 @@ import { parseSnapshot, type RunSnapshot } from "../../core/run/snapshot.ts";
 import type { Archive } from "../../engine/journal/archive.ts";
 import { chainStart, recordHash } from "../../engine/journal/chain.ts";
 import {
+  lastingError,
   OutsideError,
   type ConversationStore,
   type Journal,
@@ -288,10 +289,7 @@ const prefixEnd = (prefix: string): string =>
   prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
 
 const damagedError = (file: string, what: string): OutsideError =>
-  new OutsideError(`the journal ${file} is damaged: ${what}. Restore it from a backup`, {
-    outcome: "none",
-    lasting: true,
-  });
+  lastingError(`the journal ${file} is damaged: ${what}. Restore it from a backup`);
 
 /** The database, chained, for this process alone. Throws OutsideError when another one has it. */
 export function lockJournal(file: string): DatabaseSync {
@@ -324,7 +322,7 @@ function openError(file: string, error: unknown): OutsideError {
     : isFull(error)
       ? `the journal ${file} cannot be opened: the disk is full. Free up space, then restart Quorum`
       : `the journal ${file} cannot be opened: ${what}. Check the folder and its permissions`;
-  return new OutsideError(because, { outcome: "none", lasting: true, cause: error });
+  return lastingError(because, error);
 }
 
 // The snapshots of open runs.

@@ -20,7 +20,7 @@ import { parseRunId } from "../../core/run/names.ts";
 import { parseRecord, type Archive, type JournalHead } from "../../engine/journal/archive.ts";
 import type { StoredRuns } from "../../engine/journal/chain.ts";
 import { causeOf } from "../../engine/log.ts";
-import { OutsideError, type Journal } from "../../engine/ports.ts";
+import { lastingError, OutsideError, type Journal } from "../../engine/ports.ts";
 import { storedRunsOf } from "./hash-chain.ts";
 
 interface JournalReader extends Pick<Journal, "read" | "all">, StoredRuns {
@@ -133,10 +133,10 @@ function prepareStatements(db: DatabaseSync, file: string) {
 }
 
 const noJournalError = (file: string, cause: unknown): OutsideError =>
-  new OutsideError(
+  lastingError(
     `${file} is not a Quorum journal. Nothing was changed. The app keeps its journal in ` +
       "journal.db in QUORUM_DATA, `demo` and `run` in the folder that they name",
-    { outcome: "none", lasting: true, cause },
+    cause,
   );
 
 /** Other work can go on after this many runs. */

@@ -9,7 +9,7 @@ import {
   shortName,
   type RunId,
 } from "../../../core/run/names.ts";
-import { OutsideError, type ConversationStore, type Journal } from "../../../engine/ports.ts";
+import { lastingError, type ConversationStore, type Journal } from "../../../engine/ports.ts";
 import { redact, redactedEvent } from "../../../engine/secrets.ts";
 import { journalRef, startOverText, type JournalRef, type JournalSnapshot } from "./journal-ref.ts";
 
@@ -108,8 +108,7 @@ function journalOver(runs: Map<RunId, KeptRun>, unsaved: Set<KeptRun>, repositor
       if (kept.events) yield [...kept.events];
       const because = kept.events ? kept.damage : "was not loaded";
       if (because === null) return;
-      const lasting = { outcome: "none", lasting: true } as const;
-      throw new OutsideError(`${kept.folder} in ${journalRef} ${because}`, lasting);
+      throw lastingError(`${kept.folder} in ${journalRef} ${because}`);
     },
     live: () => where(({ ended }) => ended === "no"),
     all: () => where(({ events, damage }) => events !== null && damage === null).toReversed(),
@@ -388,10 +387,10 @@ function parseState(text: string): JournalState {
     formatShape.parse(stored);
     return stateShape.parse(stored);
   } catch (cause) {
-    throw new OutsideError(
+    throw lastingError(
       `The journal in ${journalRef} is damaged, or a newer version of Quorum wrote it. Quorum ` +
         `changed nothing. Use that version, or move the ref to an earlier commit. ${startOverText}`,
-      { outcome: "none", lasting: true, cause },
+      cause,
     );
   }
 }

@@ -13,7 +13,7 @@ import {
   type Result,
   type Sha,
 } from "../../../core/kernel.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { lastingError, OutsideError } from "../../../engine/ports.ts";
 import { appTreeLimits } from "../../../engine/tree/size-limits.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
@@ -46,8 +46,7 @@ export function makeJournalRef(api: Api, url: string, limits = jobLimits): Journ
     const request = { lines: [...lines, "filter blob:none"], bytesMax: limits.bytesMax };
     const pack = await gitFetch(api, url, { doing: "reading the journal", ...request });
     if (pack.isComplete) return pack;
-    const because = `The journal in ${journalRef} is too large to load. ${startOverText}`;
-    throw new OutsideError(because, { outcome: "none", lasting: true });
+    throw lastingError(`The journal in ${journalRef} is too large to load. ${startOverText}`);
   };
   return {
     head: () => readHead(api, url),
@@ -133,7 +132,7 @@ async function pushAddition(api: Api, url: string, addition: JournalAddition) {
   const remedy =
     `Check that no push rule forbids ${journalRef}, and that no labelled issue holds a secret ` +
     "that push protection blocks.";
-  throw new OutsideError(`${what} ${remedy}`, { outcome: "none", lasting: true });
+  throw lastingError(`${what} ${remedy}`);
 }
 
 // Builds the Git objects of one commit, and the pack that carries them. The same input gives the

@@ -1,6 +1,6 @@
 // Turns a failed GitHub request into an OutsideError that says what to do.
 import { z } from "zod";
-import { OutsideError } from "../../../engine/ports.ts";
+import { lastingError, OutsideError } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 
 export const timeoutMs = 20_000;
@@ -114,7 +114,7 @@ export function toOutsideError(
     });
   }
   const then = adviceFor(failure, isWorkflow);
-  if (then !== null) return new OutsideError(say(what, then), { outcome: "none", lasting: true });
+  if (then !== null) return lastingError(say(what, then));
   const message = say(what, "Quorum retries automatically.");
   if (status === 404) return new NotFound(message, { outcome: "none", retryAfterMs: 15_000 });
   return new OutsideError(message, { outcome: "none", retryAfterMs: 1000 });

@@ -6,7 +6,7 @@ import type { z } from "zod";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
-import { OutsideError, type Clock } from "../../../engine/ports.ts";
+import { lastingError, OutsideError, type Clock } from "../../../engine/ports.ts";
 import {
   denialOf,
   Denied,
@@ -323,10 +323,9 @@ async function readAllPages<T>(call: Api["call"], one: Call<readonly T[]>): Prom
     all.push(...items.value);
     if (items.value.length < perPage) return all;
   }
-  throw new OutsideError(
+  throw lastingError(
     `While ${one.doing}, GitHub listed more than ${pagesMax * perPage} entries. ` +
       "Quorum needs the complete list: remove some entries, then comment `/quorum retry`.",
-    { outcome: "none", lasting: true },
   );
 }
 

@@ -7,6 +7,7 @@ import { requireOwnBranch } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import type { Change, Entry } from "../../../core/tree.ts";
 import {
+  lastingError,
   OutsideError,
   WorkflowRefused,
   type CommitDraft,
@@ -84,10 +85,9 @@ async function requireRepository(api: Api): Promise<void> {
     expected: [404],
   });
   if (found.ok) return;
-  throw new OutsideError(
+  throw lastingError(
     "The repository is gone, or the app was removed from it. Quorum stopped working on it; " +
       "install the app there again, then comment `/quorum retry`.",
-    { outcome: "none", lasting: true },
   );
 }
 

@@ -6,7 +6,7 @@ import { shortSha, type Instant, type Sha } from "../../../core/kernel.ts";
 import { checkName, gateName, runOfCheck } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
-import { OutsideError, type CheckDraft, type Repository } from "../../../engine/ports.ts";
+import { lastingError, type CheckDraft, type Repository } from "../../../engine/ports.ts";
 import { makeStatusRepeater } from "../action/commit-statuses.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
@@ -239,10 +239,7 @@ async function updateCheck(api: Api, id: number, name: string, body: object): Pr
 function bodyOf(draft: CheckDraft): object {
   const done = draft.status === "completed";
   if (done && draft.conclusion === null) {
-    throw new OutsideError(`The check ${draft.name} is completed without a conclusion.`, {
-      outcome: "none",
-      lasting: true,
-    });
+    throw lastingError(`The check ${draft.name} is completed without a conclusion.`);
   }
   const annotations = draft.annotations?.map(({ path, line, level, title, message }) => ({
     path,

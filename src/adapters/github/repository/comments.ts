@@ -3,7 +3,12 @@
 import { hash } from "node:crypto";
 import { z } from "zod";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
-import { OutsideError, type IssueDraft, type Repository } from "../../../engine/ports.ts";
+import {
+  lastingError,
+  OutsideError,
+  type IssueDraft,
+  type Repository,
+} from "../../../engine/ports.ts";
 import { workflowLacks } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
@@ -108,10 +113,9 @@ async function createComment(api: Api, issue: number, body: string): Promise<num
   const permit = usesWorkflowToken(api.repository)
     ? workflowLacks("issues=write")
     : "Let the app write issues in the installation's settings, then comment `/quorum retry`.";
-  throw new OutsideError(
+  throw lastingError(
     `While commenting on #${issue}, GitHub refused (${made.error.message.slice(0, 300)}). ` +
       (locked ? "The conversation is locked: unlock it, then comment `/quorum retry`." : permit),
-    { outcome: "none", lasting: true },
   );
 }
 
@@ -199,11 +203,10 @@ async function createIssue(api: Api, { title, body }: IssueDraft): Promise<Issue
     expected: [403, 410],
   });
   if (made.ok) return made.value;
-  throw new OutsideError(
+  throw lastingError(
     "While opening the issue of a run, GitHub refused " +
       `(${made.error.message.slice(0, 300)}). ` +
       "Enable issues and give Quorum write access to them, then comment `/quorum retry`.",
-    { outcome: "none", lasting: true },
   );
 }
 

@@ -7,7 +7,7 @@ import { inflate } from "node:zlib";
 import { z } from "zod";
 import { parseStoredPath, type Mode, type Path } from "../../../core/tree.ts";
 import { causeOf } from "../../../engine/log.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { lastingError, OutsideError } from "../../../engine/ports.ts";
 import { treeTooLargeError, type TreeLimits } from "../../../engine/tree/size-limits.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
@@ -326,13 +326,7 @@ export function* treeEntriesOf(tree: Buffer) {
     const space = tree.indexOf(32, at);
     const zero = tree.indexOf(0, at);
     if (space === -1 || zero < space || zero + 21 > tree.length) {
-      throw new OutsideError(
-        "The repository has a damaged tree object: check it with `git fsck`.",
-        {
-          outcome: "none",
-          lasting: true,
-        },
-      );
+      throw lastingError("The repository has a damaged tree object: check it with `git fsck`.");
     }
     const bits = Number.parseInt(tree.toString("latin1", at, space), 8);
     at = zero + 21;

@@ -1,7 +1,12 @@
 // A repository's history. Long histories come over Git's protocol, in memory and outside the API's
 // rate limit; the latest commits come from the API.
 import { z } from "zod";
-import { OutsideError, type PastReader, type Repository } from "../../../engine/ports.ts";
+import {
+  ifLasting,
+  lastingError,
+  type PastReader,
+  type Repository,
+} from "../../../engine/ports.ts";
 import { noreplyAddress } from "../../../features/conventions/model/find.ts";
 import { historyMax } from "../../../features/conventions/model/titles-and-scopes.ts";
 import type { CommitLog, LoggedCommit } from "../../../features/outcomes/engine.ts";
@@ -22,8 +27,6 @@ const bytesMax = 256 * 1024 * 1024;
 const depths = [100, 1000, 10_000];
 const wantsMax = 500;
 
-const lastingError = (message: string) =>
-  new OutsideError(message, { outcome: "none", lasting: true });
 const tooLongError = () =>
   lastingError("The history is too large to read here. Run `quorum odds --repo` on a clone.");
 
@@ -260,7 +263,4 @@ export function makeHistory(
 
 /** A run starts also where GitHub refuses to answer. */
 const unlessRefused = <T, Else>(otherwise: Else, answer: Promise<T>): Promise<T | Else> =>
-  answer.catch((error: unknown) => {
-    if (error instanceof OutsideError && error.lasting) return otherwise;
-    throw error;
-  });
+  answer.catch(ifLasting(() => otherwise));

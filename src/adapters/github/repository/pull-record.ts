@@ -2,7 +2,7 @@
 // cannot do.
 import { z } from "zod";
 import { no, ok, parseSha, type Result, type Sha } from "../../../core/kernel.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { lastingError } from "../../../engine/ports.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
@@ -42,10 +42,9 @@ export async function markPullReady(graph: GraphqlClient, pull: PullRecord): Pro
   const call = "markPullRequestReadyForReview(input: {pullRequestId: $id})";
   const done = await graph.mutate(doing, call, { id: pull.node_id });
   if (done.ok) return;
-  throw new OutsideError(
+  throw lastingError(
     `While ${doing}, GitHub refused (${shortMessage(done.error)}). ` +
       "Mark it as ready for review, then comment `/quorum retry`.",
-    { outcome: "none", lasting: true },
   );
 }
 

@@ -4,6 +4,7 @@ import { no, ok, type Result } from "../../../core/kernel.ts";
 import { isOwnBranch, requireOwnBranch, runOfBranch } from "../../../core/run/names.ts";
 import { pullsSetting, usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import {
+  lastingError,
   OutsideError,
   type Leftovers,
   type PullDraft,
@@ -165,10 +166,7 @@ function forbiddenError(message: string): OutsideError {
   const why = /not permitted to create/i.test(message)
     ? `, because "${pullsSetting}" is off.`
     : ` (${shortMessage(message)}). ${workflowLacks("pull_requests=write")}`;
-  return new OutsideError(`GitHub refused the pull request${why}`, {
-    outcome: "none",
-    lasting: true,
-  });
+  return lastingError(`GitHub refused the pull request${why}`);
 }
 
 const rewritePull = (api: Api, number: number, draft: PullDraft) =>

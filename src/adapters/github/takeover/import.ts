@@ -4,7 +4,7 @@ import { no, type Result } from "../../../core/kernel.ts";
 import { issueOf, type RunId } from "../../../core/run/names.ts";
 import type { Pace } from "../../../core/run/started.ts";
 import type { Engine } from "../../../engine/interface.ts";
-import { OutsideError, type Journal } from "../../../engine/ports.ts";
+import { lastingError, OutsideError, type Journal } from "../../../engine/ports.ts";
 import { dayOf, type DayStore, type TakeoverStore } from "../../../engine/stores.ts";
 import { appTreeLimits } from "../../../engine/tree/size-limits.ts";
 import { openRunFiles, type JournalState, type RunFiles } from "../action/journal-files.ts";
@@ -166,8 +166,7 @@ function bytesOf(json: string): number {
 }
 
 const tooLargeError = (bytesMax: number): OutsideError =>
-  new OutsideError(
+  lastingError(
     `The journal in ${journalRef} is too large to load: it takes more than ` +
       `${bytesMax / mebibyte} MiB. ${startOverText}`,
-    { outcome: "none", lasting: true },
   );

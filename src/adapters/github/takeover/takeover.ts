@@ -4,7 +4,7 @@ import type { Instant, Sha } from "../../../core/kernel.ts";
 import { neutral } from "../../../core/report/markdown.ts";
 import { issueOf, shortName } from "../../../core/run/names.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { lastingError, OutsideError } from "../../../engine/ports.ts";
 import { openRequests } from "../action/carry-out-commands.ts";
 import {
   readStoredJournal,
@@ -224,7 +224,7 @@ async function claimJournal(open: () => JournalRef, wish: Claim): Promise<Stored
     if (state ? state.app : !(await wish.isWanted())) return { snapshot, state };
     if ([...(snapshot?.files.keys() ?? [])].some((path) => !isJournalPath(path))) {
       const because = `The journal in ${journalRef} holds files that Quorum did not write.`;
-      throw new OutsideError(`${because} ${startOverText}`, { outcome: "none", lasting: true });
+      throw lastingError(`${because} ${startOverText}`);
     }
     if (state) wish.claiming(state);
     const claimed = { ...(state ?? emptyState(wish)), app: { login: wish.login, told: false } };

@@ -5,7 +5,7 @@ import type { Instant, Sha } from "../../../core/kernel.ts";
 import { isOwnBranch, type RepositoryRef } from "../../../core/run/names.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { causeOf } from "../../../engine/log.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import { ifLasting, OutsideError } from "../../../engine/ports.ts";
 import { journalRef, readRefs } from "../action/journal-ref.ts";
 import type { InstalledRepository } from "../api/app.ts";
 import { Denied } from "../api/errors.ts";
@@ -281,10 +281,7 @@ async function isWorkflowExpected(steps: Inspection, need: WorkflowSearch): Prom
 }
 
 /** A lasting failure is ignored here: the run's start meets it too, and tells the person why. */
-function nullIfLasting(error: unknown): null {
-  if (error instanceof OutsideError && error.lasting) return null;
-  throw error;
-}
+const nullIfLasting = ifLasting(() => null);
 
 async function hasWorkflow(
   steps: Inspection,

@@ -23,7 +23,7 @@ import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Actor, Started } from "../../../core/run/started.ts";
 import { nearestWord } from "../../../core/text/nearest.ts";
 import type { Tree } from "../../../core/tree.ts";
-import { OutsideError, type Repository } from "../../../engine/ports.ts";
+import { ifLasting, type Repository } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import { atLeast } from "../api/user-access.ts";
 import type { RepositoryPlace, WebhookIssue } from "../webhook/payload.ts";
@@ -70,11 +70,11 @@ export async function readTarget(
     const found = await chooseTarget(context, wish, main);
     return found.ok ? found : no(refusals.byRules(found.error));
   } catch (error) {
-    if (error instanceof OutsideError && error.lasting)
-      return no(refusals.unreadable(error.message));
-    throw error;
+    return refuseIfUnreadable(error);
   }
 }
+
+export const refuseIfUnreadable = ifLasting(({ message }) => no(refusals.unreadable(message)));
 
 const chooseTarget: typeof readTarget = async (context, wish, main) => {
   const { place, issue } = wish;

@@ -21,7 +21,7 @@ import {
 } from "../../../core/run/started.ts";
 import type { Tree } from "../../../core/tree.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
-import { OutsideError, type Clock, type Repository } from "../../../engine/ports.ts";
+import type { Clock, Repository } from "../../../engine/ports.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import type { Api } from "../api/request.ts";
 import { atLeast, readPermission } from "../api/user-access.ts";
@@ -33,7 +33,12 @@ import type {
   WebhookIssue,
   WebhookOutcome,
 } from "../webhook/payload.ts";
-import { readTarget, type RunTarget, type TargetContext } from "./choose-base-branch.ts";
+import {
+  readTarget,
+  refuseIfUnreadable,
+  type RunTarget,
+  type TargetContext,
+} from "./choose-base-branch.ts";
 import * as refusals from "./refusal-texts.ts";
 import { addReaction, postReply, type ReplyContext } from "./reply.ts";
 import { limitRefusal, openPullQuestion } from "./run-limits-and-duplicates.ts";
@@ -187,9 +192,7 @@ export async function readIssue(
     const { sources } = context.repository(wish.place.repository);
     return ok({ issue, ...(await readMaterial(issue, sources, { author, until: wish.at })) });
   } catch (error) {
-    if (error instanceof OutsideError && error.lasting)
-      return no(refusals.unreadable(error.message));
-    throw error;
+    return refuseIfUnreadable(error);
   }
 }
 
@@ -237,9 +240,7 @@ export async function readBase(
       ? ok({ head, tree, ...settings.value })
       : no(refusals.malformedConfig(settings.error));
   } catch (error) {
-    if (error instanceof OutsideError && error.lasting)
-      return no(refusals.unreadable(error.message));
-    throw error;
+    return refuseIfUnreadable(error);
   }
 }
 
