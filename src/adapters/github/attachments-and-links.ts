@@ -124,7 +124,6 @@ const contentsShape = z.union([
 async function readCommitted(api: Api, ref: string, path: string): Promise<Bytes | null> {
   const found = await api.call({
     route: "GET /repos/{owner}/{repo}/contents/{path}",
-    phase: "read",
     doing: "reading a file that the issue links to",
     parameters: { path, ...(ref !== "HEAD" && { ref }) },
     shape: contentsShape,
@@ -376,7 +375,6 @@ async function readThread(
 async function readIssue(api: Api, number: number) {
   const issue = await api.call({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
-    phase: "read",
     doing: `reading #${number}`,
     parameters: { issue_number: number },
     shape: issueShape,
@@ -394,7 +392,6 @@ async function readIssue(api: Api, number: number) {
 const listPosts = (api: Api, kind: CommentAnchor["kind"], number: number) =>
   api.list({
     route: listRoutes[kind],
-    phase: "read",
     doing: `reading the comments on #${number}`,
     parameters: kind === "issuecomment" ? { issue_number: number } : { pull_number: number },
     shape: z.array(postShape),
@@ -410,7 +407,6 @@ const filesMax = 100;
 async function readDiff(api: Api, number: number) {
   const files = await api.want({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/files",
-    phase: "read",
     doing: `reading the changes of #${number}`,
     parameters: { pull_number: number, per_page: filesMax },
     shape: z.array(

@@ -138,7 +138,6 @@ async function followRename(parts: Parts, ref: RepositoryRef, from: string): Pro
   if (from.startsWith("quorum/")) return from;
   const found = await parts.api(ref).call({
     route: "GET /repos/{owner}/{repo}/branches/{branch}",
-    phase: "read",
     doing: `checking whether the branch ${from} was renamed`,
     parameters: { branch: from },
     shape: z.object({ name: z.string() }),

@@ -111,7 +111,6 @@ async function isConfirmed(api: Api, { id, reactions }: Comment): Promise<boolea
   if (!reactions?.["+1"]) return false;
   const all = await api.list({
     route: "GET /repos/{owner}/{repo}/issues/comments/{comment_id}/reactions",
-    phase: "read",
     doing: "reading the reactions to a command",
     parameters: { comment_id: id },
     shape: z.array(z.object({ content: z.string(), user: userShape })),
@@ -199,7 +198,6 @@ function commentItems(parts: Parts, comment: Comment): FeedItem[] {
   const outcome = async (): Promise<WebhookOutcome> => {
     const found = await parts.api.call({
       route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
-      phase: "read",
       doing: `reading #${number}`,
       parameters: { issue_number: number },
       shape: z.looseObject({ updated_at: z.string() }),
@@ -309,7 +307,6 @@ const readComments = (api: Api, since: Instant): Promise<Comment[]> =>
   readNewest(since, (page) =>
     api.want({
       route: "GET /repos/{owner}/{repo}/issues/comments",
-      phase: "read",
       doing: "reading new comments",
       parameters: { sort: "created", direction: "desc", per_page: perPage, page },
       shape: z.array(commentShape),
@@ -321,7 +318,6 @@ const readThreadComments = (api: Api, since: Instant): Promise<Comment[]> =>
   readNewest(since, (page) =>
     api.want({
       route: "GET /repos/{owner}/{repo}/pulls/comments",
-      phase: "read",
       doing: "reading new review comments",
       parameters: { sort: "created", direction: "desc", per_page: perPage, page },
       shape: z.array(commentShape),

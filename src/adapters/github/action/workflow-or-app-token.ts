@@ -150,7 +150,6 @@ function connectionOver(
 const describeRepository = (api: Api) =>
   api.want({
     route: "GET /repos/{owner}/{repo}",
-    phase: "read",
     doing: "looking for the repository",
     shape: repositoryShape,
   });

@@ -28,23 +28,33 @@ export interface ExpectedRefusal {
   readonly message: string;
 }
 
-interface Call<T> {
-  /** "GET /repos/{owner}/{repo}/…"; owner and repo are filled in. */
-  readonly route: string;
-  readonly phase: TokenPhase;
+/**
+ * A route reads "GET /repos/{owner}/{repo}/…"; owner and repo are filled in. Only a GET may leave
+ * out the phase, and then has the token for reading.
+ */
+type Endpoint =
+  | { readonly route: `GET ${string}`; readonly phase?: TokenPhase }
+  | { readonly route: string; readonly phase: TokenPhase };
+
+type PlainCall<T> = Endpoint & {
   /** What is being done, as a gerund, for messages. */
   readonly doing: string;
   readonly parameters?: Readonly<Record<string, unknown>>;
   readonly shape: z.ZodType<T>;
-  /** Statuses that are values for the caller; every other one below 200 or above 299 fails. */
-  readonly expected?: readonly number[];
   /** Hand over the body as a stream instead of JSON. */
   readonly raw?: boolean;
   /** A POST that changes nothing, such as a GraphQL query. */
   readonly readOnly?: boolean;
   /** A request in Git's own protocol instead of the API. */
   readonly git?: boolean;
-}
+};
+
+type Call<T> = PlainCall<T> & {
+  /** Statuses that are values for the caller; every other one below 200 or above 299 fails. */
+  readonly expected?: readonly number[];
+};
+
+const phaseOf = ({ phase = "read" }: Endpoint): TokenPhase => phase;
 
 export interface Api {
   readonly repository: RepositoryRef;
@@ -53,16 +63,16 @@ export interface Api {
    */
   call<T>(call: Call<T>): Promise<Result<T, ExpectedRefusal>>;
   /** Like call, for calls that expect no refusal. */
-  want<T>(call: Omit<Call<T>, "expected">): Promise<T>;
+  want<T>(call: PlainCall<T>): Promise<T>;
   /** Every page of a list. Throws OutsideError when there are more than 30 pages of 100. */
-  list<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
+  list<T>(call: PlainCall<readonly T[]>): Promise<readonly T[]>;
   /** Sends a request outside the API as it is, without a token, a rate limit or a second try. */
   readonly fetch: typeof fetch;
   token(phase: TokenPhase): Promise<string>;
   /** False where the installation has not granted what the phase needs. */
   isPermitted(phase: TokenPhase): Promise<boolean>;
   /** Like list, but empty where the installation lacks the permission or the feature. */
-  listIfPermitted<T>(call: Omit<Call<readonly T[]>, "expected">): Promise<readonly T[]>;
+  listIfPermitted<T>(call: PlainCall<readonly T[]>): Promise<readonly T[]>;
 }
 
 const perPage = 100;
@@ -149,7 +159,7 @@ function makeSend(
   const { octokit, tokens, rateLimit, clock } = parts;
 
   const send = async (call: Call<unknown>): Promise<RawResponse> => {
-    const token = await tokens.token(repository, call.phase);
+    const token = await tokens.token(repository, phaseOf(call));
     const { owner, name: repo } = repository;
     const place = call.route.includes("{owner}") ? { owner, repo } : {};
     try {
@@ -262,7 +272,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   const read = (one: Call<unknown>): Promise<RawResponse> => {
     const job = () => rateLimit.read(() => send(one));
     // A stream can be read only once.
-    return one.raw ? job() : share(JSON.stringify([one.route, one.phase, one.parameters]), job);
+    return one.raw ? job() : share(JSON.stringify([one.route, phaseOf(one), one.parameters]), job);
   };
 
   const once = async <T>(one: Call<T>, write: boolean): Promise<Result<T, ExpectedRefusal>> => {
@@ -304,7 +314,7 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
       .catch((error: unknown) => error instanceof Denied || Promise.reject(error));
 
   const listIfPermitted = async <T>(one: Call<readonly T[]>): Promise<readonly T[]> =>
-    (await isPermitted(one.phase))
+    (await isPermitted(phaseOf(one)))
       ? await readAllPages(call, { ...one, expected: [403, 404] })
       : [];
 

@@ -21,7 +21,6 @@ export async function readPermission(api: Api, actor: Actor): Promise<AccessLeve
   const ask = () =>
     api.call({
       route: "GET /repos/{owner}/{repo}/collaborators/{username}/permission",
-      phase: "read",
       doing: `checking the permissions of ${actor.login}`,
       parameters: { username: actor.login },
       shape: answers.permission,
@@ -43,7 +42,6 @@ export async function readPermission(api: Api, actor: Actor): Promise<AccessLeve
 export async function readIssueNow(api: Api, number: number): Promise<IssueNow | null> {
   const answer = await api.call({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
-    phase: "read",
     doing: `looking at #${number}`,
     parameters: { issue_number: number },
     shape: answers.issue,

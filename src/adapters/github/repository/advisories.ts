@@ -26,7 +26,6 @@ export async function readAdvisories(
   for (const type of ["malware", "reviewed"] as const) {
     const listed = await api.want({
       route: "GET /advisories",
-      phase: "read",
       doing: `looking for advisories on ${name}`,
       parameters: { ecosystem, affects, type, per_page: 100 },
       shape,

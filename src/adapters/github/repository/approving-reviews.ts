@@ -38,7 +38,6 @@ export function makeReviews(api: Api): ReviewReader {
   return async (pull, head, hasComments) => {
     const reviews = await api.list({
       route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews",
-      phase: "read",
       doing: `reading the reviews of pull request #${pull}`,
       parameters: { pull_number: pull },
       shape: answers.reviews,

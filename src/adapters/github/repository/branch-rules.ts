@@ -71,7 +71,6 @@ export function makeRules(api: Api, graph: GraphqlClient): Repository["rules"] {
     const doing = `reading the rules of ${branch}`;
     const listed = await api.listIfPermitted({
       route: "GET /repos/{owner}/{repo}/rules/branches/{branch}",
-      phase: "read",
       doing,
       parameters: { branch },
       shape: z.array(ruleShape),
@@ -98,7 +97,6 @@ async function keepBindingRules(
     if (id === undefined) continue;
     const ruleset = await api.call({
       route: "GET /repos/{owner}/{repo}/rulesets/{ruleset_id}",
-      phase: "read",
       doing,
       parameters: { ruleset_id: id },
       shape: z.object({ current_user_can_bypass: z.string().optional() }),

@@ -57,7 +57,6 @@ export function makeRefs(api: Api): Refs {
 export async function readHead(api: Api, branch: string): Promise<Sha | null> {
   const answer = await api.call({
     route: "GET /repos/{owner}/{repo}/git/ref/{ref}",
-    phase: "read",
     doing: `reading the branch ${branch}`,
     parameters: { ref: `heads/${branch}` },
     shape: answers.reference,
@@ -79,7 +78,6 @@ export async function readHead(api: Api, branch: string): Promise<Sha | null> {
 async function requireRepository(api: Api): Promise<void> {
   const found = await api.call({
     route: "GET /repos/{owner}/{repo}",
-    phase: "read",
     doing: "looking for the repository",
     shape: answers.anything,
     expected: [404],
@@ -194,7 +192,6 @@ async function adoptCommit(
 const readCommit = (api: Api, at: Sha) =>
   api.want({
     route: "GET /repos/{owner}/{repo}/git/commits/{commit_sha}",
-    phase: "read",
     doing: `reading the commit ${shortSha(at)}`,
     parameters: { commit_sha: at },
     shape: answers.commit,
@@ -259,7 +256,6 @@ export function makeCompare(api: Api, identity: () => Promise<BotIdentity>): Rep
   return async (target, head) => {
     const found = await api.want({
       route: "GET /repos/{owner}/{repo}/compare/{basehead}",
-      phase: "read",
       doing: `comparing ${shortSha(head)} with ${shortSha(target)}`,
       parameters: { basehead: `${target}...${head}`, per_page: 100 },
       shape: comparisonShape,

@@ -54,7 +54,6 @@ export function makeChecks(api: Api, appId: number, hasButtons = true): CheckPor
 const statusesOf = (head: Sha) =>
   ({
     route: "GET /repos/{owner}/{repo}/commits/{ref}/status",
-    phase: "read",
     doing: `reading the statuses of ${shortSha(head)}`,
     parameters: { ref: head },
     shape: answers.combinedStatus,
@@ -142,7 +141,6 @@ async function listOwnChecks(
 ): Promise<readonly answers.CheckRun[]> {
   const runs = await api.list({
     route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
-    phase: "read",
     doing: `reading Quorum's checks on ${shortSha(head)}`,
     parameters: { ref: head, app_id: appId },
     shape: answers.checkRuns,
@@ -206,7 +204,6 @@ function checkOfStatus(status: answers.Status): Check {
 async function findOwnCheck(api: Api, appId: number, draft: CheckDraft) {
   const runs = await api.list({
     route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
-    phase: "read",
     doing: `looking for the check ${draft.name}`,
     parameters: { ref: draft.head, check_name: draft.name, filter: "all" },
     shape: answers.checkRuns,
@@ -340,7 +337,6 @@ export const listWorkflowRuns = (api: Api, head: Sha): Promise<readonly answers.
 export async function listCheckRuns(api: Api, appId: number, head: Sha) {
   const runs = await api.list({
     route: "GET /repos/{owner}/{repo}/commits/{ref}/check-runs",
-    phase: "read",
     doing: `reading the checks of ${shortSha(head)}`,
     // In a suite of CI, the gate would hide an older job of the same name.
     parameters: { ref: head, ...(appId === actionsApp.id && { filter: "all" }) },

@@ -73,7 +73,6 @@ async function readWorkflowsAndSuites(api: Api, appId: number, head: Sha) {
     listWorkflowRuns(api, head),
     api.list({
       route: "GET /repos/{owner}/{repo}/commits/{ref}/check-suites",
-      phase: "read",
       doing: `reading the check suites of ${shortSha(head)}`,
       parameters: { ref: head },
       shape: answers.checkSuites,

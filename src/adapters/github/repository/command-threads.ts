@@ -81,7 +81,6 @@ export function makeThreads(
     async ownPulls(issue) {
       const all = await api.list({
         route: "GET /repos/{owner}/{repo}/pulls",
-        phase: "read",
         doing: `looking for open pull requests for #${issue}`,
         parameters: { state: "open" },
         shape: answers.pulls,
@@ -97,7 +96,6 @@ export function makeThreads(
 const readIssueComments = (api: Api, issue: number) =>
   api.list({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
-    phase: "read",
     doing: `looking for our last reply on #${issue}`,
     parameters: { issue_number: issue },
     shape: z.array(commentShape),
@@ -144,7 +142,6 @@ const threadCommentShape = commentShape.extend({ in_reply_to_id: z.number().null
 async function readThread(api: Api, pull: number, thread: number) {
   const all = await api.list({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/comments",
-    phase: "read",
     doing: `reading a review thread on #${pull}`,
     parameters: { pull_number: pull },
     shape: z.array(threadCommentShape),

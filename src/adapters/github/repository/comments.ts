@@ -87,7 +87,6 @@ async function findOwnComments(
 ): Promise<readonly answers.Comment[]> {
   const all = await api.list({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
-    phase: "read",
     doing: `looking for our comment on #${issue}`,
     parameters: { issue_number: issue },
     shape: answers.comments,
@@ -182,7 +181,6 @@ export function makeIssues(
 async function listOwnIssues(api: Api, identity: BotIdentity, since: number) {
   const all = await api.list({
     route: "GET /repos/{owner}/{repo}/issues",
-    phase: "read",
     doing: "looking for the issue of a run",
     parameters: { state: "all", since: new Date(since - skewMs).toISOString() },
     shape: z.array(issueShape),

@@ -232,7 +232,6 @@ export function makeHistory(
         [],
         api.want({
           route: "GET /repos/{owner}/{repo}/commits",
-          phase: "read",
           doing: "reading the history of the base branch",
           parameters: { sha: head, per_page: historyMax },
           shape: commitsShape,
@@ -250,7 +249,6 @@ export function makeHistory(
         null,
         api.want({
           route: "GET /users/{username}",
-          phase: "read",
           doing: "reading Quorum's own account",
           parameters: { username: login },
           shape: z.object({ id: z.number() }),

@@ -12,7 +12,6 @@ export type PullRecord = z.output<typeof answers.pull>;
 export const readPull = (api: Api, number: number): Promise<PullRecord> =>
   api.want({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}",
-    phase: "read",
     doing: `reading pull request #${number}`,
     parameters: { pull_number: number },
     shape: answers.pull,
@@ -26,7 +25,6 @@ export async function readMergeCommit(api: Api, pull: PullRecord): Promise<Sha |
   if (pull.merged_at === null) return null;
   const events = await api.list({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
-    phase: "read",
     doing: `looking for the merge commit of #${pull.number}`,
     parameters: { issue_number: pull.number },
     shape: z.array(z.object({ event: z.string(), commit_id: z.string().nullish() })),
@@ -92,7 +90,6 @@ export type PullNow = Readonly<z.output<typeof pullNowShape>>;
 export const readPullNow = (api: Api, number: number): Promise<PullNow> =>
   api.want({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}",
-    phase: "read",
     doing: `reading pull request #${number}`,
     parameters: { pull_number: number },
     shape: pullNowShape,
@@ -102,7 +99,6 @@ export const readPullNow = (api: Api, number: number): Promise<PullNow> =>
 export const listRecentPulls = (api: Api): Promise<readonly PullNow[]> =>
   api.want({
     route: "GET /repos/{owner}/{repo}/pulls",
-    phase: "read",
     doing: "looking for pull requests to check",
     parameters: { state: "open", sort: "updated", direction: "desc", per_page: 100 },
     shape: z.array(pullNowShape),

@@ -86,7 +86,6 @@ export function makePulls(api: Api, reviews: ReviewReader, graph: GraphqlClient)
     async openPulls(base) {
       const found = await api.list({
         route: "GET /repos/{owner}/{repo}/pulls",
-        phase: "read",
         doing: `listing the pull requests into ${base}`,
         parameters: { state: "open", base },
         shape: answers.pulls,
@@ -108,7 +107,6 @@ const lagMessage = /"code":"invalid"|no commits between|sha can't be blank|ref m
 async function findPull(api: Api, draft: PullDraft): Promise<PullRecord | null> {
   const found = await api.list({
     route: "GET /repos/{owner}/{repo}/pulls",
-    phase: "read",
     doing: `looking for the pull request of ${draft.head}`,
     parameters: { state: "all", head: `${api.repository.owner}:${draft.head}`, base: draft.base },
     shape: answers.pulls,
@@ -196,7 +194,6 @@ export function makeLeftovers(api: Api, identity: () => Promise<BotIdentity>): L
   const listOpen = () =>
     api.list({
       route: "GET /repos/{owner}/{repo}/pulls",
-      phase: "read",
       doing: "listing the open pull requests",
       parameters: { state: "open" },
       shape: answers.pulls,

@@ -65,7 +65,6 @@ export function makeRemarks(parts: Parts): RemarkPort {
 const listComments = (api: Api, pull: number): Promise<readonly ReviewComment[]> =>
   api.list({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/comments",
-    phase: "read",
     doing: `reading the review comments of #${pull}`,
     parameters: { pull_number: pull },
     shape: z.array(commentShape),

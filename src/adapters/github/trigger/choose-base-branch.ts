@@ -161,7 +161,6 @@ export const makeTargetReads = (
   async branches(ref) {
     const refs = await api(ref).want({
       route: "GET /repos/{owner}/{repo}/git/matching-refs/{ref}",
-      phase: "read",
       doing: "listing the branches",
       parameters: { ref: "heads/" },
       shape: z.array(z.object({ ref: z.string() })),
@@ -171,7 +170,6 @@ export const makeTargetReads = (
   async labeller(ref, issue, label) {
     const events = await api(ref).list({
       route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
-      phase: "read",
       doing: `reading who labelled #${issue}`,
       parameters: { issue_number: issue },
       shape: z.array(eventShape),

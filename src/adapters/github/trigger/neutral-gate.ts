@@ -165,7 +165,6 @@ async function isOnLiveBranch(
   if (parts.runs.live(repository.id).length === 0) return false;
   const refs = await parts.api(repository).want({
     route: "GET /repos/{owner}/{repo}/git/matching-refs/{ref}",
-    phase: "read",
     doing: "reading Quorum's branches",
     parameters: { ref: "heads/quorum/" },
     shape: z.array(answers.reference.extend({ ref: z.string() })),
@@ -236,7 +235,6 @@ const pullShape = (repository: RepositoryRef) =>
 const readPull = (api: Api, number: number): Promise<OpenPullHead> =>
   api.want({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}",
-    phase: "read",
     doing: `reading pull request #${number}`,
     parameters: { pull_number: number },
     shape: pullShape(api.repository),
@@ -245,7 +243,6 @@ const readPull = (api: Api, number: number): Promise<OpenPullHead> =>
 const listPulls = (api: Api): Promise<readonly OpenPullHead[]> =>
   api.list({
     route: "GET /repos/{owner}/{repo}/pulls",
-    phase: "read",
     doing: "listing the open pull requests",
     parameters: { state: "open" },
     shape: z.array(pullShape(api.repository)),

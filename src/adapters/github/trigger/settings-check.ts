@@ -91,7 +91,6 @@ const isPreset = (path: string): boolean =>
 const listChangedFiles = (api: Api, number: number): Promise<readonly ChangedFile[]> =>
   api.list({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/files",
-    phase: "read",
     doing: `listing the files of pull request #${number}`,
     parameters: { pull_number: number },
     shape: z.array(changedFile),

@@ -331,7 +331,6 @@ export async function readDiscussion(
 ): Promise<Discussion> {
   const all = await api.list({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
-    phase: "read",
     doing: `reading the comments on #${issue.number}`,
     parameters: { issue_number: issue.number },
     shape: z.array(commentShape),

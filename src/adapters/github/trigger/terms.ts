@@ -148,7 +148,6 @@ export async function readRecentChecks(
   try {
     const commits = await api.want({
       route: "GET /repos/{owner}/{repo}/commits",
-      phase: "read",
       doing: "reading the latest commits of the base branch",
       parameters: { sha: head, per_page: commitsMax },
       shape: z.array(z.object({ sha: z.string() })),

@@ -110,7 +110,6 @@ async function findLostLabels(
   for (const label of [parts.labels.plan, parts.labels.auto]) {
     const issues = await parts.api(repo).want({
       route: "GET /repos/{owner}/{repo}/issues",
-      phase: "read",
       doing: "looking for labelled issues",
       parameters: { labels: label, state: "open", per_page: 50, sort: "updated" },
       shape: z.array(issueShape),
@@ -178,7 +177,6 @@ async function findLastLabelling(
 ) {
   const events = await parts.api(repo).list({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
-    phase: "read",
     doing: `reading who labelled #${issue.number}`,
     parameters: { issue_number: issue.number },
     shape: z.array(eventShape),
