@@ -19,20 +19,15 @@ import {
 import { httpFetch } from "../http.ts";
 import { defaultPacing, makeRateLimit } from "./api/rate-limit.ts";
 import { makeApi, makeOctokit, type Api } from "./api/request.ts";
-import { atLeast, readPermission } from "./api/user-access.ts";
+import { makeMayWrite } from "./api/user-access.ts";
 import { isBareCommand, wasWrittenBefore } from "./trigger/start.ts";
 
 /** Permissions are asked live, once for each person in a thread. */
 export function makeSources(api: Api, origin: string): Sources {
   const { owner, name } = api.repository;
   return makeSourcesOver(api, { origin, repository: `${owner}/${name}` }, () => {
-    const known = new Map<number, boolean>();
-    return async ({ user }) => {
-      if (user === null) return false;
-      const has = known.get(user.id) ?? atLeast(await readPermission(api, user), "write");
-      known.set(user.id, has);
-      return has;
-    };
+    const mayWrite = makeMayWrite(api);
+    return ({ user }) => mayWrite(user);
   });
 }
 

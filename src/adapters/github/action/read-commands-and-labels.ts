@@ -64,9 +64,9 @@ const sameMs = 10_000;
 export function makeFeed(parts: Parts): Feed {
   const own = outcomeOfFields(parts, parts.event.name, parts.event.payload);
   return async ({ since, createdAt, withEvents, mayWait }) => {
-    const comments = await readComments(parts.api, since);
+    const comments = await readComments(parts.api, "issues", since);
     const events = withEvents ? await readEvents(parts.api, since) : [];
-    const inThreads = withEvents ? await readThreadComments(parts.api, since) : [];
+    const inThreads = withEvents ? await readComments(parts.api, "pulls", since) : [];
     const mine = events.findLast((one) => isJobEvent(parts, one));
     const isAhead =
       own.kind === "comment" &&
@@ -303,22 +303,14 @@ const perPage = 100;
 const pagesMax = 30;
 
 /** Oldest first; at most the newest 3,000. Throws OutsideError. */
-const readComments = (api: Api, since: Instant): Promise<Comment[]> =>
+const readComments = (api: Api, on: "issues" | "pulls", since: Instant): Promise<Comment[]> =>
   readNewest(since, (page) =>
     api.want({
-      route: "GET /repos/{owner}/{repo}/issues/comments",
-      doing: "reading new comments",
-      parameters: { sort: "created", direction: "desc", per_page: perPage, page },
-      shape: z.array(commentShape),
-    }),
-  );
-
-/** Like readComments, for the comments in review threads. */
-const readThreadComments = (api: Api, since: Instant): Promise<Comment[]> =>
-  readNewest(since, (page) =>
-    api.want({
-      route: "GET /repos/{owner}/{repo}/pulls/comments",
-      doing: "reading new review comments",
+      route:
+        on === "issues"
+          ? "GET /repos/{owner}/{repo}/issues/comments"
+          : "GET /repos/{owner}/{repo}/pulls/comments",
+      doing: on === "issues" ? "reading new comments" : "reading new review comments",
       parameters: { sort: "created", direction: "desc", per_page: perPage, page },
       shape: z.array(commentShape),
     }),

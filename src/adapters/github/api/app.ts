@@ -90,7 +90,7 @@ function missingPermissionsText(granted: Readonly<Record<string, string>>): stri
 }
 
 export const perPage = 100;
-export const pagesMax = 30;
+const pagesMax = 30;
 
 type Send = <T>(
   route: string,
@@ -119,7 +119,7 @@ const makeSend =
     }
   };
 
-async function readPages<T>(read: (page: number) => Promise<readonly T[]>): Promise<T[]> {
+export async function readPages<T>(read: (page: number) => Promise<readonly T[]>): Promise<T[]> {
   const all: T[] = [];
   for (let page = 1; page <= pagesMax; page += 1) {
     const items = await read(page);

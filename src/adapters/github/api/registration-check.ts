@@ -6,7 +6,7 @@ import type { Clock } from "../../../engine/ports.ts";
 import { httpFetch } from "../../http.ts";
 import { events, permissions as manifestPermissions } from "../app-manifest.ts";
 import { accountName, isAccountAllowed, type Accounts, type GithubSettings } from "../settings.ts";
-import { pagesMax, perPage } from "./app.ts";
+import { perPage, readPages } from "./app.ts";
 import { readFailure, timeoutMs } from "./errors.ts";
 import { makeOctokit } from "./request.ts";
 import { makeTokens } from "./tokens.ts";
@@ -33,12 +33,9 @@ export async function readRegistration(
   };
   try {
     const app = await get("/app", appShape);
-    const installations = [];
-    for (let page = 1; page <= pagesMax; page += 1) {
-      const path = `/app/installations?per_page=${perPage}&page=${page}`;
-      installations.push(...(await get(path, z.array(installationShape))));
-      if (installations.length < page * perPage) break;
-    }
+    const installations = await readPages((page) =>
+      get(`/app/installations?per_page=${perPage}&page=${page}`, z.array(installationShape)),
+    );
     return ok(registrationOf(app, installations, accounts));
   } catch (error) {
     if (error instanceof z.ZodError)

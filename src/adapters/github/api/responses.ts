@@ -28,7 +28,7 @@ export const commit = z.object({
 
 export const object = z.object({ sha: shaText });
 
-const side = z.object({
+export const side = z.object({
   ref: z.string(),
   sha: shaText,
   repo: z.object({ id: z.number() }).nullable(),

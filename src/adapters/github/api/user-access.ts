@@ -49,3 +49,17 @@ export async function readIssueNow(api: Api, number: number): Promise<IssueNow |
   });
   return answer.ok ? answer.value : null;
 }
+
+export const hasWriteAccess = async (api: Api, by: Actor): Promise<boolean> =>
+  atLeast(await readPermission(api, by), "write");
+
+/** Asks once for each person. */
+export function makeMayWrite(api: Api): (person: Actor | null) => Promise<boolean> {
+  const known = new Map<number, boolean>();
+  return async (person) => {
+    if (person === null) return false;
+    const may = known.get(person.id) ?? (await hasWriteAccess(api, person));
+    known.set(person.id, may);
+    return may;
+  };
+}

@@ -5,7 +5,7 @@ import type { PullState } from "../../../engine/ports.ts";
 import { isBareSummary } from "../../../features/review-comments/model/thanks-and-lgtm.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
-import { atLeast, readPermission } from "../api/user-access.ts";
+import { hasWriteAccess } from "../api/user-access.ts";
 
 export type ReviewReader = (
   pull: number,
@@ -74,6 +74,3 @@ const refusedMax = 1000;
 /** A mere comment leaves the earlier decision standing; a dismissal takes it back. */
 const decidingStates = new Set(["APPROVED", "CHANGES_REQUESTED", "DISMISSED"]);
 const submittedStates = new Set(["APPROVED", "CHANGES_REQUESTED", "COMMENTED"]);
-
-export const hasWriteAccess = async (api: Api, by: Actor): Promise<boolean> =>
-  atLeast(await readPermission(api, by), "write");

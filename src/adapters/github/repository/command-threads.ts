@@ -5,7 +5,7 @@ import { issueOf, runOfBranch } from "../../../core/run/names.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import { isWrittenBy, type BotIdentity } from "./comments.ts";
-import { readPull, type GraphqlClient, type PullRecord } from "./pull-record.ts";
+import { listPulls, readPull, type GraphqlClient, type PullRecord } from "./pull-record.ts";
 
 export interface PostedComment {
   readonly id: number;
@@ -69,7 +69,7 @@ export function makeThreads(
         at: Date.parse(one.updated_at),
       }));
     },
-    writeInThread: (reply) => writeInThread(api, reply),
+    writeInThread: (reply) => writeInThread(api, reply, "replying in a review thread"),
     async react({ kind, id }, content) {
       const [route, name] = reactionRoutes[kind];
       const parameters = { [name]: id, content };
@@ -79,12 +79,8 @@ export function makeThreads(
     branchOf: async (pull) => branchIn(await readPull(api, pull)),
     closing: (issue) => listClosingPulls(api, graph, issue),
     async ownPulls(issue) {
-      const all = await api.list({
-        route: "GET /repos/{owner}/{repo}/pulls",
-        doing: `looking for open pull requests for #${issue}`,
-        parameters: { state: "open" },
-        shape: answers.pulls,
-      });
+      const doing = `looking for open pull requests for #${issue}`;
+      const all = await listPulls(api, doing, { state: "open" });
       return all.flatMap((one) => {
         const run = runOfBranch(api.repository.id, branchIn(one) ?? "");
         return run !== null && issueOf(run) === issue ? `#${one.number}` : [];
@@ -158,9 +154,9 @@ interface ThreadReply {
 }
 
 /** Not idempotent: read the thread first. Throws OutsideError. */
-async function writeInThread(api: Api, { pull, thread, id, body }: ThreadReply) {
-  const doing = `replying in a review thread on #${pull}`;
-  const call = { phase: "talk", doing, shape: answers.created } as const;
+export async function writeInThread(api: Api, reply: ThreadReply, doing: string) {
+  const { pull, thread, id, body } = reply;
+  const call = { phase: "talk", doing: `${doing} on #${pull}`, shape: answers.created } as const;
   await api.want(
     id === null
       ? {

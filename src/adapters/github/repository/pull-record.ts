@@ -10,12 +10,18 @@ import * as answers from "../api/responses.ts";
 export type PullRecord = z.output<typeof answers.pull>;
 
 export const readPull = (api: Api, number: number): Promise<PullRecord> =>
+  readPullAs(api, number, answers.pull);
+
+export const readPullAs = <T>(api: Api, number: number, shape: z.ZodType<T>): Promise<T> =>
   api.want({
     route: "GET /repos/{owner}/{repo}/pulls/{pull_number}",
     doing: `reading pull request #${number}`,
     parameters: { pull_number: number },
-    shape: answers.pull,
+    shape,
   });
+
+export const listPulls = (api: Api, doing: string, parameters: Record<string, string>) =>
+  api.list({ route: "GET /repos/{owner}/{repo}/pulls", doing, parameters, shape: answers.pulls });
 
 /**
  * From the `merged` event, because newer API versions have no `merge_commit_sha`.
@@ -88,12 +94,7 @@ export type PullNow = Readonly<z.output<typeof pullNowShape>>;
 
 /** Throws OutsideError. */
 export const readPullNow = (api: Api, number: number): Promise<PullNow> =>
-  api.want({
-    route: "GET /repos/{owner}/{repo}/pulls/{pull_number}",
-    doing: `reading pull request #${number}`,
-    parameters: { pull_number: number },
-    shape: pullNowShape,
-  });
+  readPullAs(api, number, pullNowShape);
 
 /** The 100 open ones that changed last. Throws OutsideError. */
 export const listRecentPulls = (api: Api): Promise<readonly PullNow[]> =>

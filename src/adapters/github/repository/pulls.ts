@@ -18,6 +18,7 @@ import { deleteBranch } from "./branches-and-pushes.ts";
 import { isWrittenBy, type BotIdentity } from "./comments.ts";
 import { mergeDescriptions, stampedBody } from "./pull-description-edits.ts";
 import {
+  listPulls,
   markPullReady,
   readMergeCommit,
   readPull,
@@ -74,22 +75,18 @@ export function makePulls(api: Api, reviews: ReviewReader, graph: GraphqlClient)
       requireOwnBranch(pull.head.ref);
       const words = descriptionFor(pull, draft);
       if (pull.title !== words.title || pull.body !== words.body) {
-        await rewritePull(api, number, { ...draft, ...words });
+        await updatePull(api, number, "describing", words);
       }
       if (!draft.draft && pull.state === "open") await markPullReady(graph, pull);
     },
     async close(number) {
       const pull = await readPull(api, number);
       requireOwnBranch(pull.head.ref);
-      if (pull.state === "open") await closePull(api, number);
+      if (pull.state === "open") await updatePull(api, number, "closing", { state: "closed" });
     },
     async openPulls(base) {
-      const found = await api.list({
-        route: "GET /repos/{owner}/{repo}/pulls",
-        doing: `listing the pull requests into ${base}`,
-        parameters: { state: "open", base },
-        shape: answers.pulls,
-      });
+      const doing = `listing the pull requests into ${base}`;
+      const found = await listPulls(api, doing, { state: "open", base });
       return found.map(({ number, head }) => ({ number, head: head.sha }));
     },
   };
@@ -105,12 +102,9 @@ const lagMessage = /"code":"invalid"|no commits between|sha can't be blank|ref m
 
 /** The open pull request from head to base, or a merged or else the newest closed one. */
 async function findPull(api: Api, draft: PullDraft): Promise<PullRecord | null> {
-  const found = await api.list({
-    route: "GET /repos/{owner}/{repo}/pulls",
-    doing: `looking for the pull request of ${draft.head}`,
-    parameters: { state: "all", head: `${api.repository.owner}:${draft.head}`, base: draft.base },
-    shape: answers.pulls,
-  });
+  const doing = `looking for the pull request of ${draft.head}`;
+  const head = `${api.repository.owner}:${draft.head}`;
+  const found = await listPulls(api, doing, { state: "all", head, base: draft.base });
   const ours = found
     .filter((one) => one.head.ref === draft.head && one.base.ref === draft.base)
     .filter((one) => one.head.repo?.id === api.repository.id)
@@ -167,21 +161,12 @@ function forbiddenError(message: string): OutsideError {
   return lastingError(`GitHub refused the pull request${why}`);
 }
 
-const rewritePull = (api: Api, number: number, draft: PullDraft) =>
+const updatePull = (api: Api, number: number, doing: string, fields: object) =>
   api.want({
     route: "PATCH /repos/{owner}/{repo}/pulls/{pull_number}",
     phase: "talk",
-    doing: `describing pull request #${number}`,
-    parameters: { pull_number: number, title: draft.title, body: draft.body },
-    shape: answers.anything,
-  });
-
-const closePull = (api: Api, number: number) =>
-  api.want({
-    route: "PATCH /repos/{owner}/{repo}/pulls/{pull_number}",
-    phase: "talk",
-    doing: `closing pull request #${number}`,
-    parameters: { pull_number: number, state: "closed" },
+    doing: `${doing} pull request #${number}`,
+    parameters: { pull_number: number, ...fields },
     shape: answers.anything,
   });
 
@@ -191,13 +176,7 @@ const refusalText = (refusal: ExpectedRefusal): string =>
 /** Finds the open pull requests of a run, and deletes its merged branches. */
 export function makeLeftovers(api: Api, identity: () => Promise<BotIdentity>): Leftovers {
   const { id } = api.repository;
-  const listOpen = () =>
-    api.list({
-      route: "GET /repos/{owner}/{repo}/pulls",
-      doing: "listing the open pull requests",
-      parameters: { state: "open" },
-      shape: answers.pulls,
-    });
+  const listOpen = () => listPulls(api, "listing the open pull requests", { state: "open" });
   return {
     async openPulls(run) {
       const self = await identity();

@@ -1,7 +1,6 @@
 // Which review comments ask for a change, and Quorum's replies in their threads.
 import { z } from "zod";
 import { hasOrders } from "../../../core/command/parse.ts";
-import type { Actor } from "../../../core/run/started.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import type { RemarkPort, SubmittedReview } from "../../../engine/ports.ts";
@@ -13,8 +12,8 @@ import {
 import type { Remark } from "../../../features/review-comments/prompts.ts";
 import { replyMarker } from "../../../features/review-comments/report.ts";
 import type { Api } from "../api/request.ts";
-import * as answers from "../api/responses.ts";
-import { hasWriteAccess } from "./approving-reviews.ts";
+import { makeMayWrite } from "../api/user-access.ts";
+import { writeInThread } from "./command-threads.ts";
 import { isWrittenBy, type BotIdentity } from "./comments.ts";
 import type { GraphqlClient } from "./pull-record.ts";
 
@@ -49,15 +48,8 @@ export function makeRemarks(parts: Parts): RemarkPort {
       const own = all.find((one) => isWrittenBy(self, one) && one.body.includes(marker));
       const isGone = !all.some(({ id }) => id === thread);
       if (isGone || own?.body === body) return;
-      await api.want({
-        route: own
-          ? "PATCH /repos/{owner}/{repo}/pulls/comments/{comment_id}"
-          : "POST /repos/{owner}/{repo}/pulls/{pull_number}/comments/{comment_id}/replies",
-        phase: "talk",
-        doing: `replying to a review comment on #${pull}`,
-        parameters: { ...(!own && { pull_number: pull }), comment_id: own?.id ?? thread, body },
-        shape: answers.created,
-      });
+      const reply = { pull, thread, id: own?.id ?? null, body };
+      await writeInThread(api, reply, "replying to a review comment");
     },
   };
 }
@@ -110,17 +102,6 @@ async function readRemarks(
   const isBare = (review: SubmittedReview): boolean =>
     !review.approves && review.body === "" && !all.some((one) => isIn(one)(review));
   return { remarks, mayLag: reviews.some(isBare) };
-}
-
-/** Asks once for each person. */
-function makeMayWrite(api: Api): (person: Actor | null) => Promise<boolean> {
-  const known = new Map<number, boolean>();
-  return async (person) => {
-    if (person === null) return false;
-    const may = known.get(person.id) ?? (await hasWriteAccess(api, person));
-    known.set(person.id, may);
-    return may;
-  };
 }
 
 /** By Quorum's own reply; or its line has changed, and somebody else has replied to it. */

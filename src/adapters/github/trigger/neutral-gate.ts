@@ -1,7 +1,7 @@
 // Keeps Quorum from blocking commits that no live run judges: posts a neutral gate where a branch
 // rule requires one, and completes the check suites that GitHub creates for Quorum.
 import { z } from "zod";
-import { parseSha, type Instant, type Sha } from "../../../core/kernel.ts";
+import type { Instant, Sha } from "../../../core/kernel.ts";
 import { neutralGates } from "../../../core/report/gate.ts";
 import {
   checkName,
@@ -25,6 +25,7 @@ import { allowanceRule, spendAllowance } from "../api/rate-limit.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import { gateIds, suiteCheck, type OwnChecks } from "../repository/ci-and-own-checks.ts";
+import { readPullAs } from "../repository/pull-record.ts";
 import type { Runs } from "../runs-port.ts";
 import type { OpenPullHead } from "../webhook/payload.ts";
 
@@ -71,7 +72,8 @@ export function makeNeutralGates(
       return await post(pull);
     },
     async mergeGroup(ref, head, number) {
-      const pull = await readPull(parts.api(ref), number);
+      const api = parts.api(ref);
+      const pull = await readPullAs(api, number, pullShape(api.repository));
       const own = await parts.repository(ref).ownChecks(pull.head);
       const check = copyResult(own, checkName, pull);
       if (check) await parts.repository(ref).checkOnce({ ...check, head });
@@ -216,29 +218,13 @@ function copyResult(
   };
 }
 
-const sideShape = z.object({
-  ref: z.string(),
-  sha: z.string(),
-  repo: z.object({ id: z.number() }).nullable(),
-});
-
 const pullShape = (repository: RepositoryRef) =>
   z
-    .object({ head: sideShape, base: sideShape })
-    .transform(({ head, base }, context): OpenPullHead => {
-      const sha = parseSha(head.sha);
-      if (sha === null) context.addIssue({ code: "custom", message: "not a sha" });
+    .object({ head: answers.side, base: answers.side.extend({ sha: z.string() }) })
+    .transform(({ head, base }): OpenPullHead => {
       const branch = head.repo?.id === repository.id ? head.ref : null;
-      return { repository, head: sha ?? z.NEVER, branch, base: base.ref };
+      return { repository, head: head.sha, branch, base: base.ref };
     });
-
-const readPull = (api: Api, number: number): Promise<OpenPullHead> =>
-  api.want({
-    route: "GET /repos/{owner}/{repo}/pulls/{pull_number}",
-    doing: `reading pull request #${number}`,
-    parameters: { pull_number: number },
-    shape: pullShape(api.repository),
-  });
 
 const listPulls = (api: Api): Promise<readonly OpenPullHead[]> =>
   api.list({

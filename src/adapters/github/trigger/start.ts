@@ -24,7 +24,7 @@ import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import type { Clock, Repository } from "../../../engine/ports.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import type { Api } from "../api/request.ts";
-import { atLeast, readPermission } from "../api/user-access.ts";
+import { atLeast, makeMayWrite } from "../api/user-access.ts";
 import type { Runs } from "../runs-port.ts";
 import type {
   IssueNow,
@@ -335,12 +335,8 @@ export async function readDiscussion(
     parameters: { issue_number: issue.number },
     shape: z.array(commentShape),
   });
-  const known = new Map(issue.author ? [[issue.author.id, true]] : []);
-  const counts = async (user: Actor): Promise<boolean> => {
-    const does = known.get(user.id) ?? atLeast(await readPermission(api, user), "write");
-    known.set(user.id, does);
-    return does;
-  };
+  const mayWrite = makeMayWrite(api);
+  const counts = async (user: Actor) => user.id === issue.author?.id || (await mayWrite(user));
   const kept: Discussion[number][] = [];
   for (const { user, body, created_at: created, updated_at: updated } of all) {
     if (user === null || user.type === "Bot" || !body || isBareCommand(body)) continue;

@@ -12,15 +12,13 @@ import type { JournalRef } from "../action/journal-ref.ts";
 
 const nameList = z.union([z.string().transform((one) => [one]), z.array(z.string())]);
 
-const filters = z
-  .object({
-    branches: nameList.optional(),
-    "branches-ignore": nameList.optional(),
-    tags: nameList.optional(),
-    "tags-ignore": nameList.optional(),
-    types: nameList.optional(),
-  })
-  .nullable();
+const filters = z.object({
+  branches: nameList.optional(),
+  "branches-ignore": nameList.optional(),
+  tags: nameList.optional(),
+  "tags-ignore": nameList.optional(),
+  types: nameList.optional(),
+});
 
 const triggers = z.union([
   nameList.transform((list) => Object.fromEntries(list.map((one) => [one, null]))),
@@ -113,7 +111,6 @@ function readTriggers(text: string): Triggers | null {
 function pushStarts(on: Triggers, branch: string): boolean {
   const read = filtersOf(on, "push");
   if (read === undefined) return false;
-  if (read === null) return true;
   const named = read.branches ?? read["branches-ignore"];
   const onlyTags = named === undefined && (read.tags ?? read["tags-ignore"]) !== undefined;
   return !onlyTags && passesBranchFilter(read, branch);
@@ -123,7 +120,6 @@ function pushStarts(on: Triggers, branch: string): boolean {
 function pullStarts(on: Triggers, target: string): boolean {
   const read = filtersOf(on, "pull_request");
   if (read === undefined) return false;
-  if (read === null) return true;
   const types = read.types ?? ["opened", "synchronize"];
   return (
     types.some((one) => one === "opened" || one === "synchronize") &&
@@ -133,11 +129,10 @@ function pullStarts(on: Triggers, target: string): boolean {
 
 function filtersOf(on: Triggers, event: string): Filters | undefined {
   if (!Object.hasOwn(on, event)) return undefined;
-  const read = filters.safeParse(on[event] ?? null);
-  return read.success ? read.data : undefined;
+  return filters.safeParse(on[event] ?? {}).data;
 }
 
-function passesBranchFilter(read: NonNullable<Filters>, branch: string): boolean {
+function passesBranchFilter(read: Filters, branch: string): boolean {
   if (read.branches !== undefined) return admitsBranch(read.branches, branch);
   const ignore = read["branches-ignore"];
   return ignore === undefined || !admitsBranch(ignore, branch);
