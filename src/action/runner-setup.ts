@@ -1,7 +1,8 @@
 // Makes a GitHub-hosted runner fit for the sandbox. No other machine is ever changed.
 import { execFile } from "node:child_process";
-import { existsSync, globSync, readFileSync } from "node:fs";
+import { existsSync, globSync } from "node:fs";
 import { join } from "node:path";
+import { readOrEmpty } from "../adapters/read-limited.ts";
 import { bubblewrapProfile, type SandboxRefusal } from "../adapters/sandbox/unavailable-reasons.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Log } from "../engine/log.ts";
@@ -64,7 +65,7 @@ async function installBubblewrap(machine: RunnerMachine, log: Log) {
 
 async function loadProfile(machine: RunnerMachine, log: Log, failure: SandboxRefusal) {
   const restriction = join(machine.root, "proc/sys/kernel/apparmor_restrict_unprivileged_userns");
-  if (textOf(restriction).trim() !== "1") return otherImageRefusal(failure);
+  if (readOrEmpty(restriction).trim() !== "1") return otherImageRefusal(failure);
   const list = join(machine.root, "sys/kernel/security/apparmor/profiles");
   const loaded = await runAsRoot(machine, ["cat", list]);
   if (!loaded.ok) return profileRefusal(loaded.error);
@@ -84,20 +85,12 @@ async function loadProfile(machine: RunnerMachine, log: Log, failure: SandboxRef
 function profileOfBubblewrap({ root }: RunnerMachine, loaded: string): string | undefined {
   const header = /^profile\s+(\S+)\s+\S*\/bwrap\b/gmu;
   const attached = globSync("etc/apparmor.d/*", { cwd: root }).flatMap((file) =>
-    [...textOf(join(root, file)).matchAll(header)].map(([, name]) => name),
+    [...readOrEmpty(join(root, file)).matchAll(header)].map(([, name]) => name),
   );
   return loaded
     .split("\n")
     .map((line) => line.replace(/ \(\w+\)$/u, ""))
     .find((name) => ["bwrap", "/usr/bin/bwrap", ...attached].includes(name));
-}
-
-function textOf(file: string): string {
-  try {
-    return readFileSync(file, "utf8");
-  } catch {
-    return ""; // A folder, or a kernel without this setting.
-  }
 }
 
 /** Never asks for a password, and passes on none of the job's variables. */

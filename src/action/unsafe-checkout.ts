@@ -1,7 +1,8 @@
 // Finds a step of Quorum's job that checks out something other than the default branch.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { parseWorkflow } from "../adapters/github/trigger/workflow-filters.ts";
+import { readOrEmpty } from "../adapters/read-limited.ts";
 
 const defaultBranch = "${{ github.event.repository.default_branch }}";
 
@@ -44,13 +45,5 @@ const isFixed = (ref: unknown): boolean =>
 /** A checkout step with `path:` puts the repository into a folder of the workspace. */
 function findText(workspace: string, path: string): string {
   const folders = existsSync(workspace) ? readdirSync(workspace) : [];
-  return ["", ...folders].map((one) => textOf(join(workspace, one, path))).find(Boolean) ?? "";
-}
-
-function textOf(file: string): string {
-  try {
-    return readFileSync(file, "utf8");
-  } catch {
-    return ""; // Nothing was checked out there.
-  }
+  return ["", ...folders].map((one) => readOrEmpty(join(workspace, one, path))).find(Boolean) ?? "";
 }

@@ -1,5 +1,5 @@
-// Reads a file that a person names. It may be huge, or a pipe without an end.
-import { closeSync, openSync, readSync } from "node:fs";
+// Reads a file that may be missing or, where a person names it, huge or a pipe without an end.
+import { closeSync, openSync, readFileSync, readSync } from "node:fs";
 
 const mebibyte = 1024 * 1024;
 
@@ -19,4 +19,13 @@ export function readLimited(path: string, bytesMax = 4 * mebibyte): Buffer {
   }
   const limit = bytesMax < mebibyte ? `${bytesMax / 1024} KiB` : `${bytesMax / mebibyte} MiB`;
   throw new TooLarge(`${path} is larger than ${limit}`);
+}
+
+/** Without a limit. Empty if the file cannot be read. */
+export function readOrEmpty(path: string): string {
+  try {
+    return readFileSync(path, "utf8");
+  } catch {
+    return "";
+  }
 }

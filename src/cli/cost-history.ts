@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { z } from "zod";
 import { makeFolder } from "../adapters/make-folder.ts";
 import type { Run } from "../core/run/state.ts";
+import { jsonIn } from "../core/text/json.ts";
 import { unitCostOf, type CostRecord } from "../features/cost-estimate/run/past-runs.ts";
 import { stateFolder, type Environment } from "../service/settings.ts";
 
@@ -54,12 +55,6 @@ export function openCostHistory(env: Environment, say: (line: string) => void): 
 
 function entriesOf(file: string): readonly z.infer<typeof entry>[] {
   const lines = existsSync(file) ? readFileSync(file, "utf8").split("\n") : [];
-  return lines.toReversed().flatMap((line) => {
-    try {
-      return [entry.parse(JSON.parse(line))];
-    } catch {
-      // A damaged line must not hide the other runs.
-      return [];
-    }
-  });
+  // A damaged line must not hide the other runs.
+  return lines.toReversed().flatMap((line) => entry.safeParse(jsonIn(line)).data ?? []);
 }

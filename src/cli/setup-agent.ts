@@ -1,14 +1,16 @@
 // The setup agent outside a run: its results for one checkout, in the cache folder, and its model
 // calls for `doctor --repo --model` and `check`.
 import { hash, randomBytes } from "node:crypto";
-import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { machineClock } from "../adapters/clock.ts";
 import { makeFolder } from "../adapters/make-folder.ts";
+import { readOrEmpty } from "../adapters/read-limited.ts";
 import { readInstallSettings } from "../adapters/sandbox/install/registries.ts";
 import type { Config } from "../core/config/settings.ts";
 import { setupCostText } from "../core/report/numbers.ts";
+import { jsonIn } from "../core/text/json.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import { causeOf } from "../engine/log.ts";
 import { OutsideError, type KnownSetups } from "../engine/ports.ts";
@@ -31,13 +33,7 @@ export function openCacheFile({ path }: Checkout, suffix: string, { isQuiet = fa
   const file = join(dirname(settings.value.folder), "recipes", name);
   let hasWarned = isQuiet;
   return {
-    read(): unknown {
-      try {
-        return JSON.parse(readFileSync(file, "utf8"));
-      } catch {
-        return null;
-      }
-    },
+    read: (): unknown => jsonIn(readOrEmpty(file)) ?? null,
     /** Null removes it. Never throws. */
     write(value: object | null): void {
       try {

@@ -1,4 +1,5 @@
 // From what is written in an answer book to what can be drawn: changes applied, odds filled in.
+import { jsonIn } from "../../core/text/json.ts";
 import type { Book, BookAnswer, BookEntry, Odds, UnitEntry } from "./book.ts";
 import type { WrittenAnswer, WrittenBook, WrittenEntry } from "./format.ts";
 
@@ -120,20 +121,11 @@ function textOf(
     text = text.replaceAll(from, () => to);
   });
   if (text === base) report(at, "is the same as the first right answer");
-  else if (kind === "json" && !isJson(text)) {
+  else if (kind === "json" && jsonIn(text) === undefined) {
     report(at, "is no longer JSON after its changes");
     return base;
   }
   return text;
-}
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 const quoteStart = (text: string): string => JSON.stringify(text.slice(0, 60));

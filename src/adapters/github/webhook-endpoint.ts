@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { z } from "zod";
 import { packageFile } from "../../core/package-files.ts";
+import { jsonIn } from "../../core/text/json.ts";
 import type { Inbox } from "../../engine/inbox.ts";
 import { causeOf, type Log } from "../../engine/log.ts";
 import type { Clock } from "../../engine/ports.ts";
@@ -144,12 +145,8 @@ function readBody(request: IncomingMessage): Promise<Buffer | "too large" | "bro
 }
 
 function parseObject(text: string): object | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === "object" && value !== null && !Array.isArray(value) ? value : null;
-  } catch {
-    return null;
-  }
+  const value = jsonIn(text);
+  return typeof value === "object" && !Array.isArray(value) ? value : null;
 }
 
 function respond(response: ServerResponse, status: number, body: string): void {

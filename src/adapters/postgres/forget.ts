@@ -1,5 +1,6 @@
 // Deletes runs, webhooks and texts from PostgreSQL, also while workers are running.
 import type { RunId } from "../../core/run/names.ts";
+import { jsonIn } from "../../core/text/json.ts";
 import type { Eraser, EraseScope, ForgottenRun } from "../../engine/journal/forgetting.ts";
 import type { Database } from "./database.ts";
 
@@ -97,10 +98,5 @@ async function deliveriesOf(db: Database, scope: EraseScope, before: number | nu
   return ids;
 }
 
-function parseInstallation(payload: string): unknown {
-  try {
-    return (JSON.parse(payload) as { installation?: { id?: unknown } }).installation?.id;
-  } catch {
-    return undefined;
-  }
-}
+const parseInstallation = (payload: string): unknown =>
+  (jsonIn(payload) as { installation?: { id?: unknown } } | undefined)?.installation?.id;

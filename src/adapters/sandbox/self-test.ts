@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { z } from "zod";
 import { assert, no, unreachable } from "../../core/kernel.ts";
 import { packageFile } from "../../core/package-files.ts";
+import { jsonIn } from "../../core/text/json.ts";
 import { parsePath, type Entry, type Path, type Tree } from "../../core/tree.ts";
 import type { Sandbox } from "../../core/verify/sandbox-port.ts";
 import { insideHome, insidePath } from "./bubblewrap.ts";
@@ -96,14 +97,6 @@ function judgeReport(output: string): SandboxRefusal | null {
   const { tried, found } = parsed.data;
   if (found.length > 0) return selfTestRefusal(found);
   return tried < triedMin ? selfTestRefusal([`the probe made only ${tried} attempts`]) : null;
-}
-
-function jsonIn(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }
 
 function probeTree(arch: Arch, laid: object): Tree {

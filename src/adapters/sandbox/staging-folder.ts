@@ -16,6 +16,7 @@ import { rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { z } from "zod";
+import { readOrEmpty } from "../read-limited.ts";
 import { linkOrCopy, mirrorFolder, removeFolderNow } from "./folders.ts";
 
 /** One sandbox's folder; everything in it is gone after close(). */
@@ -96,12 +97,8 @@ const owner = z.object({ pid: z.number(), started: z.string(), namespace: z.stri
 
 /** When a process started, in clock ticks since boot; null when there is none of this number. */
 function startedAt(pid: number): string | null {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
-    return stat.slice(stat.lastIndexOf(")") + 2).split(" ")[19] ?? null;
-  } catch {
-    return null;
-  }
+  const stat = readOrEmpty(`/proc/${pid}/stat`);
+  return stat.slice(stat.lastIndexOf(")") + 2).split(" ")[19] ?? null;
 }
 
 const namespace = (): string => readlinkSync("/proc/self/ns/pid");

@@ -1,10 +1,11 @@
 // Runs one program to its end or to a limit, keeps what it printed, and leaves no process behind.
 import { spawn, type ChildProcess } from "node:child_process";
-import { closeSync, openSync, readdirSync, readFileSync } from "node:fs";
+import { closeSync, openSync, readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { JobSignal, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { readOrEmpty } from "../read-limited.ts";
 import { inheritedDescriptors } from "./bubblewrap.ts";
 
 interface Launch {
@@ -278,14 +279,6 @@ function heldBytes(root: number): number {
 export const canReadChildren = (): boolean =>
   listOrEmpty("/proc/self/task/").length > 0 &&
   listOrEmpty(`/proc/self/task/${process.pid}`).includes("children");
-
-function readOrEmpty(path: string): string {
-  try {
-    return readFileSync(path, "utf8");
-  } catch {
-    return "";
-  }
-}
 
 function listOrEmpty(path: string): readonly string[] {
   try {

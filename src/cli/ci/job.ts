@@ -1,6 +1,7 @@
 // What GitHub Actions or GitLab CI says about the change that one of its jobs has checked out.
-import { readFileSync } from "node:fs";
 import { z } from "zod";
+import { readOrEmpty } from "../../adapters/read-limited.ts";
+import { jsonIn } from "../../core/text/json.ts";
 import { sanitize, sanitizePlain } from "../../core/text/sanitize.ts";
 import { registerSecrets } from "../../engine/secrets.ts";
 import type { Environment } from "../../service/settings.ts";
@@ -83,13 +84,8 @@ const eventShape = z
   .partial();
 
 /** Null where the file is missing, as in a container that got only the job's variables. */
-export function readEventFile(env: Environment): unknown {
-  try {
-    return JSON.parse(readFileSync(env["GITHUB_EVENT_PATH"] ?? "", "utf8"));
-  } catch {
-    return null;
-  }
-}
+export const readEventFile = (env: Environment): unknown =>
+  jsonIn(readOrEmpty(env["GITHUB_EVENT_PATH"] ?? "")) ?? null;
 
 /** Sources: GitHub docs, "Events that trigger workflows" and "Webhook events and payloads". */
 function readGitHubJob(checkout: Checkout, env: Environment): CiJob | null {

@@ -6,6 +6,7 @@ import type { z } from "zod";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
+import { jsonIn } from "../../../core/text/json.ts";
 import { lastingError, OutsideError, type Clock } from "../../../engine/ports.ts";
 import {
   denialOf,
@@ -407,14 +408,7 @@ function replayResponse(body: string | Buffer, link: string | null, response: Re
 }
 
 /** A truncated body under a valid ETag would otherwise be confirmed for ever. */
-function isCompleteJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
+const isCompleteJson = (text: string): boolean => jsonIn(text) !== undefined;
 
 // Shares identical reads. Nobody gets the response to a request that began before they asked.
 
