@@ -11,7 +11,7 @@ import type { RepositoryShare } from "../../engine/stores.ts";
 import { isLocal } from "../http.ts";
 import { defaultPacing, type Pacing } from "./api/rate-limit.ts";
 import type { Paused } from "./paused-installations.ts";
-import { defaultLabels, type Labels } from "./webhook/payload.ts";
+import { defaultLabels, type Labels, type WebhookEvent } from "./webhook/payload.ts";
 
 export interface GithubSettings {
   readonly appId: number;
@@ -334,12 +334,6 @@ const originShape = z.object({
   repository: z.object({ owner: accountName }).nullish(),
   installation: z.object({ account: accountName }).nullish(),
 });
-
-interface WebhookEvent {
-  readonly delivery: string;
-  readonly name: string;
-  readonly payload: unknown;
-}
 
 /** Passes on the webhooks of allowed accounts, and logs the others. */
 export const onlyAllowedAccounts =

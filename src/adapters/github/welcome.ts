@@ -21,8 +21,13 @@ import { accountName } from "./settings.ts";
 import { readBase, type TriggerContext } from "./trigger/start.ts";
 import { readRunRules } from "./trigger/terms.ts";
 import { ciRoute } from "./trigger/workflow-filters.ts";
-import { nextDeliveryTryAt, type WebhookEvent } from "./webhook/dispatch.ts";
-import { checkLabel, type Labels, type RepositoryPlace } from "./webhook/payload.ts";
+import { nextDeliveryTryAt } from "./webhook/dispatch.ts";
+import {
+  checkLabel,
+  type Labels,
+  type RepositoryPlace,
+  type WebhookEvent,
+} from "./webhook/payload.ts";
 
 interface Parts {
   readonly store: WelcomeStore;

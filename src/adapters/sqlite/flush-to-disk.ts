@@ -14,10 +14,7 @@ export interface Disk {
   close(): void;
 }
 
-interface SyncWaiter {
-  readonly resolve: () => void;
-  readonly reject: (error: Error) => void;
-}
+type SyncWaiter = Omit<PromiseWithResolvers<void>, "promise">;
 
 /**
  * For a connection with synchronous=NORMAL, which syncs at checkpoints only: a commit just writes,

@@ -19,15 +19,7 @@ import {
 import * as answers from "./responses.ts";
 import { phasePermissions, repositoryShape, type Tokens } from "./tokens.ts";
 
-export interface DeliveryAttempt {
-  /** Decimal digits: delivery ids exceed 2^53. */
-  readonly id: string;
-  readonly guid: string;
-  readonly delivered_at: string;
-  readonly status_code: number;
-  readonly event: string;
-  readonly action?: string | null | undefined;
-}
+export type DeliveryAttempt = Readonly<z.output<typeof attemptShape>>;
 
 export type InstalledRepository = RepositoryRef & { readonly defaultBranch: string };
 

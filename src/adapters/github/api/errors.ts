@@ -197,11 +197,7 @@ const denials: readonly (readonly [sign: RegExp, remedy: string])[] = [
 ];
 
 /** @returns the cause and its remedy, or null when the response shows none of these causes. */
-export function denialOf(response: {
-  readonly status: number | null;
-  readonly message: string;
-  readonly headers: Readonly<Record<string, string>>;
-}): string | null {
+export function denialOf(response: Omit<RequestFailure, "code">): string | null {
   if (response.status !== 403) return null;
   const text = `${response.message}\nsso: ${response.headers["x-github-sso"]}`;
   return denials.find(([sign]) => sign.test(text))?.[1] ?? null;

@@ -7,6 +7,7 @@ import type { Delivery, Inbox } from "../../../engine/inbox.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import { OutsideError, type Clock } from "../../../engine/ports.ts";
 import type { GithubSettings } from "../settings.ts";
+import type { WebhookEvent } from "./payload.ts";
 
 interface Dispatcher {
   /** Something new may be in the inbox. */
@@ -113,12 +114,6 @@ function rootCauseOf(error: unknown): unknown {
     return error.cause;
   }
   return error;
-}
-
-export interface WebhookEvent {
-  readonly delivery: string;
-  readonly name: string;
-  readonly payload: unknown;
 }
 
 type Received = Parameters<Probot["receive"]>[0];

@@ -12,13 +12,13 @@ import type { NeutralGates } from "../trigger/neutral-gate.ts";
 import type { PullChecks } from "../trigger/pull-checks-and-forks.ts";
 import { handleLabel, type TriggerContext } from "../trigger/start.ts";
 import { handleHalt } from "../trigger/stop.ts";
-import type { WebhookEvent } from "./dispatch.ts";
 import { readWebhook } from "./parse.ts";
 import {
   parsePayload,
   repositoryOf,
   type OpenPullHead,
   type OwnApp,
+  type WebhookEvent,
   type WebhookOutcome,
 } from "./payload.ts";
 

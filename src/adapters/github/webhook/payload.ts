@@ -273,3 +273,9 @@ export const ignoredOutcome = (why: string): WebhookOutcome => ({ kind: "ignored
 /** Names a comment in keys. Review comments have their own series of ids, so theirs are negated. */
 export const commentNumber = (one: { readonly commentId: number; readonly thread?: number }) =>
   one.thread === undefined ? one.commentId : -one.commentId;
+
+export interface WebhookEvent {
+  readonly delivery: string;
+  readonly name: string;
+  readonly payload: unknown;
+}

@@ -3,6 +3,7 @@
 import { chmodSync, lchownSync, lstatSync, mkdirSync, renameSync, unlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { z } from "zod";
 import { checkOutFiles } from "../../../core/checkout/files.ts";
 import { packageText } from "../../../core/package-files.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
@@ -27,29 +28,30 @@ import { listOutput } from "./skip-unread-build.ts";
 export type Builder = Workbench & Pick<WorkspaceSite, "generated" | "spaceMaxMb">;
 
 /** What is known about a built base. */
-export interface BuiltBase {
+export const builtBaseShape = z.object({
   /** The modification time that its sources had. */
-  readonly sourcesAtMs: number;
+  sourcesAtMs: z.number(),
   /** No file in its layers is newer. */
-  readonly endedAtMs: number;
+  endedAtMs: z.number(),
   /** What `setup` printed, and how long it took together with filling the caches. */
-  readonly output: string;
-  readonly ms: number;
+  output: z.string(),
+  ms: z.number(),
   /** The layers hold all that `setup` did, so a job on the base need not run it. */
-  readonly isWhole: boolean;
+  isWhole: z.boolean(),
   /** The tree's own files that `setup` wrote or deleted. */
-  readonly rewritten: readonly string[];
+  rewritten: z.array(z.string()),
   /** The indexes of the caches that it has. */
-  readonly caches: readonly number[];
+  caches: z.array(z.number()),
   /** It has a list of its output's files, by which a job can tell whether it read one. */
-  readonly isListed: boolean;
+  isListed: z.boolean(),
   /** The test files that `setup` read or wrote; null if its reads could not be seen. */
-  readonly usedTests: readonly string[] | null;
+  usedTests: z.array(z.string()).nullable().default(null),
   /** Some output is named like a test. Otherwise `setup` at most checks the tests that it reads. */
-  readonly emitsTests: boolean;
+  emitsTests: z.boolean().default(true),
   /** The top folders in which `setup` was seen to leave every file alone. */
-  readonly unusedFolders: readonly string[];
-}
+  unusedFolders: z.array(z.string()).default([]),
+});
+export type BuiltBase = Readonly<z.output<typeof builtBaseShape>>;
 
 export interface BuildTask {
   readonly job: SandboxJob;

@@ -3,7 +3,6 @@ import { hash } from "node:crypto";
 import { lstatSync, readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { z } from "zod";
 import type { Change, Tree } from "../../../core/tree.ts";
 import type { SandboxOutcome } from "../../../core/verify/sandbox-port.ts";
 import { treeDigest } from "../../../engine/tree/digest.ts";
@@ -19,7 +18,13 @@ import {
 import { openSharedWork } from "../install/installer.ts";
 import type { InstallSettings } from "../install/registries.ts";
 import { combineProvisions, type Layer } from "../provision.ts";
-import { buildBase, type Builder, type BuildTask, type BuiltBase } from "./build.ts";
+import {
+  buildBase,
+  builtBaseShape,
+  type Builder,
+  type BuildTask,
+  type BuiltBase,
+} from "./build.ts";
 
 export type Snapshot = BuiltBase & { readonly folder: string };
 type SnapshotLookup = Snapshot | SandboxOutcome | null;
@@ -33,19 +38,6 @@ export interface Request extends Omit<BuildTask, "tree"> {
 }
 
 const recordFile = "snapshot.json";
-const record = z.object({
-  sourcesAtMs: z.number(),
-  endedAtMs: z.number(),
-  output: z.string(),
-  ms: z.number(),
-  isWhole: z.boolean(),
-  rewritten: z.array(z.string()),
-  caches: z.array(z.number()),
-  isListed: z.boolean(),
-  usedTests: z.array(z.string()).nullable().default(null),
-  emitsTests: z.boolean().default(true),
-  unusedFolders: z.array(z.string()).default([]),
-});
 const dayMs = 24 * 60 * 60_000;
 const rememberedMax = 1000;
 
@@ -117,7 +109,7 @@ export function openStore(builder: Builder, settings: InstallSettings) {
 
 const readRecord = (folder: string) =>
   readFile(join(folder, recordFile), "utf8")
-    .then((text) => record.parse(JSON.parse(text)))
+    .then((text) => builtBaseShape.parse(JSON.parse(text)))
     .catch(() => null);
 
 /** Null also if this machine's clock is behind it, because an edit would then look old. */

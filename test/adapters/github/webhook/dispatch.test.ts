@@ -5,9 +5,11 @@ import {
   makeDispatcher,
   makeReceiver,
   nextDeliveryTryAt,
-  type WebhookEvent,
 } from "../../../../src/adapters/github/webhook/dispatch.ts";
-import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.ts";
+import {
+  defaultLabels,
+  type WebhookEvent,
+} from "../../../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../../../src/adapters/sqlite/inbox.ts";
 import { OutsideError } from "../../../../src/engine/ports.ts";
 import { appId, host, jumpingClock, privateKey, silence, standingClock } from "../world.ts";
