@@ -21,8 +21,8 @@ export const replyProblem = (question: Question, text: string): string | null =>
 export function askOnTerminal(
   question: Question,
   stop: AbortSignal,
-  input: NodeJS.ReadableStream = process.stdin,
-  output: NodeJS.WritableStream = process.stderr,
+  input?: NodeJS.ReadableStream,
+  output?: NodeJS.WritableStream,
 ): Promise<string | null> {
   const how = question.options.length > 0 ? "A letter or your own words" : "Your answer";
   const prompt = `${how} (Enter alone to answer later): `;
@@ -34,8 +34,8 @@ export function askOnTerminal(
 export async function confirmOnTerminal(
   wanted: Package,
   stop: AbortSignal,
-  input: NodeJS.ReadableStream = process.stdin,
-  output: NodeJS.WritableStream = process.stderr,
+  input?: NodeJS.ReadableStream,
+  output?: NodeJS.WritableStream,
 ): Promise<boolean | null> {
   const asked: TerminalQuestion = {
     text: `New package: ${visible(formatPackage(wanted))}\nA model chose it: check the registry.`,
@@ -51,13 +51,11 @@ export async function approveOnTerminal(
   text: string,
   name: string,
   stop: AbortSignal,
-  input: NodeJS.ReadableStream = process.stdin,
-  output: NodeJS.WritableStream = process.stderr,
 ): Promise<boolean> {
   const prompt = `Type ${name} to approve (Enter alone to decide later): `;
   const problemOf = (line: string) =>
     [name, "no"].includes(line.trim()) ? null : `it is not ${name}`;
-  return (await readAnswer({ text, prompt, problemOf }, stop, input, output)) === name;
+  return (await readAnswer({ text, prompt, problemOf }, stop)) === name;
 }
 
 interface TerminalQuestion {
@@ -69,8 +67,8 @@ interface TerminalQuestion {
 async function readAnswer(
   { text, prompt, problemOf }: TerminalQuestion,
   stop: AbortSignal,
-  input: NodeJS.ReadableStream,
-  output: NodeJS.WritableStream,
+  input: NodeJS.ReadableStream = process.stdin,
+  output: NodeJS.WritableStream = process.stderr,
 ): Promise<string | null> {
   // Without raw mode Ctrl-C stays a signal, which ends the run in order.
   const lines = createInterface({ input, terminal: false, signal: stop });

@@ -1,5 +1,5 @@
 // An answer book ready to be drawn from: right and wrong answers to each question, and their odds.
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { Unit } from "../../core/brief/brief.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Prompt } from "../../core/prompts/prompt.ts";
@@ -84,9 +84,7 @@ export type Chance = (of: string) => number;
 /** @param name what the numbers depend on; its parts are kept apart whatever they contain. */
 export function chanceOf(name: readonly (string | number)[]): Chance {
   return (of) => {
-    const bytes = createHash("sha256")
-      .update(JSON.stringify([...name, of]))
-      .digest();
+    const bytes = hash("sha256", JSON.stringify([...name, of]), "buffer");
     return bytes.readUIntBE(0, 6) / 2 ** 48;
   };
 }

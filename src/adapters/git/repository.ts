@@ -1,6 +1,7 @@
 // The Repository port on a bare git repository. Every write is safe to repeat after a crash.
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import pLimit from "p-limit";
 import { z } from "zod";
 import { noRules } from "../../core/gate/branch-rules.ts";
 import { nothingUpcoming } from "../../core/gate/ci-passed-or-failed.ts";
@@ -31,12 +32,7 @@ import { readTree, writeTree } from "./trees.ts";
  */
 export function gitRepository(dir: string): Repository {
   const entries = new Map<string, Entry>();
-  let last: Promise<unknown> = Promise.resolve();
-  const serially = <T>(job: () => T | Promise<T>): Promise<T> => {
-    const result = last.then(job);
-    last = result.catch(() => undefined);
-    return result;
-  };
+  const serially = pLimit(1);
   return {
     ...withoutBranchRules,
     head: (branch) => readHead(dir, branch),

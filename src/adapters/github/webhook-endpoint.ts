@@ -1,5 +1,5 @@
 // The webhook endpoint: checks size and signature, stores the delivery, then responds with 202.
-import { createHash, createHmac, timingSafeEqual } from "node:crypto";
+import { createHmac, hash, timingSafeEqual } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { z } from "zod";
@@ -111,10 +111,7 @@ async function receiveDelivery(
   const body = parseObject(payload);
   if (!headers.success || body === null) return 400;
   const delivery = headers.data["x-github-delivery"];
-  const signed = identifyDelivery(
-    parsePayload(body),
-    createHash("sha256").update(raw).digest("hex"),
-  );
+  const signed = identifyDelivery(parsePayload(body), hash("sha256", raw));
   const event = signed.event ?? headers.data["x-github-event"];
   const at = parts.clock.now();
   const kept = await parts.inbox.put({ delivery, event, semanticKey: signed.key, payload, at });

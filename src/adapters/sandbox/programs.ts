@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire, stripTypeScriptTypes } from "node:module";
 import { dirname, join } from "node:path";
+import { memoizeByText } from "../../core/kernel.ts";
 import { packageFile } from "../../core/package-files.ts";
 import type { PrepareFailure, SandboxJob } from "../../core/verify/sandbox-port.ts";
 import { withFiles } from "../../languages/supervisor.ts";
@@ -10,10 +11,8 @@ import { supportedLanguages } from "../../languages/table.ts";
 import type { Install } from "../../languages/tooling.ts";
 import type { Provision } from "./provision.ts";
 
-const programsByLanguage = new Map<string, readonly (readonly [path: string, text: string])[]>();
-
 /** A `.cts` file becomes a `.cjs` file, because the repository's Node may not read types. */
-function readPrograms(name: string) {
+const readPrograms = memoizeByText((name) => {
   const folder = join(packageFile("src/languages"), name, "programs");
   const files = readdirSync(folder, { withFileTypes: true }).filter((one) => one.isFile());
   return files.map((file) => {
@@ -23,7 +22,7 @@ function readPrograms(name: string) {
       ? ([path.replace(/cts$/u, "cjs"), withoutTypes(text)] as const)
       : ([path, text] as const);
   });
-}
+});
 
 /** Node would warn the user's terminal that this function is experimental. */
 function withoutTypes(text: string): string {
@@ -38,10 +37,7 @@ function withoutTypes(text: string): string {
 
 /** They are added here, so that they never travel to another worker. */
 export function withPrograms(job: SandboxJob): SandboxJob {
-  const files = (job.programs ?? []).flatMap((name) => {
-    if (!programsByLanguage.has(name)) programsByLanguage.set(name, readPrograms(name));
-    return programsByLanguage.get(name) ?? [];
-  });
+  const files = (job.programs ?? []).flatMap(readPrograms);
   return job.programs ? { ...job, tree: withFiles(job.tree, Object.fromEntries(files)) } : job;
 }
 

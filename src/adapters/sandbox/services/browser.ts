@@ -1,6 +1,7 @@
 // Lets the browser tests of a project find and start the host's Chromium.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { memoizeWeakly } from "../../../core/kernel.ts";
 import { decodeText } from "../../../core/text/encoding.ts";
 import type { Tree } from "../../../core/tree.ts";
 import type { PreparedNotes, SandboxProject } from "../../../core/verify/sandbox-port.ts";
@@ -103,21 +104,15 @@ const env = {
   SE_OFFLINE: "true",
 };
 
-const launchersByTree = new WeakMap<Tree, readonly string[]>();
-
 /** Asked for every job, so each tree is read once. */
-function findLaunchers(tree: Tree): readonly string[] {
-  const known = launchersByTree.get(tree);
-  if (known !== undefined) return known;
+const findLaunchers = memoizeWeakly((tree: Tree): readonly string[] => {
   const texts = [...tree]
     .filter(([path]) => manifestNames.some((name) => name.test(path)))
     .map(([, { content }]) => decodeText(content));
-  const names = [...launchers, ...driverPackages].filter((name) =>
+  return [...launchers, ...driverPackages].filter((name) =>
     texts.some((one) => one.includes(name)),
   );
-  launchersByTree.set(tree, names);
-  return names;
-}
+});
 
 const noBrowser: Browser = { provision: {}, installEnv: {}, lines: [], warnings: [] };
 
