@@ -7,7 +7,10 @@ import { oddsText } from "../lab/odds/text.ts";
 import { dashboardVariables } from "../src/adapters/dashboard/settings.ts";
 import { githubVariables } from "../src/adapters/github/settings.ts";
 import { variables as ofModels } from "../src/adapters/models/settings.ts";
-import { metricTable } from "../src/adapters/monitoring/metric-definitions.ts";
+import {
+  metricDefinitions,
+  type MetricRow,
+} from "../src/adapters/monitoring/metric-definitions.ts";
 import { variables as ofTraces } from "../src/adapters/monitoring/trace-settings.ts";
 import { variables as ofInstalls } from "../src/adapters/sandbox/install/registries.ts";
 import { verb as check } from "../src/cli/verbs/check.ts";
@@ -179,4 +182,18 @@ describe("the documentation", () => {
 
 function inPages(pattern: RegExp): readonly string[] {
   return [...new Set(pages.flatMap((page) => read(page).match(pattern) ?? []))];
+}
+
+/** The table as the manual shows it. Long lists of values are left out. */
+function metricTable(): string {
+  const rows = Object.entries<MetricRow>(metricDefinitions).map(
+    ([name, { type, labels, help }]) => {
+      const shown = Object.entries(labels).map(([label, values]) =>
+        values && values.length <= 10 ? `\`${label}\`: ${values.join(", ")}` : `\`${label}\``,
+      );
+      const word = type === "shared" ? "shared gauge" : type;
+      return `| \`${name}\` | ${word} | ${shown.join("<br>")} | ${help} |`;
+    },
+  );
+  return ["| metric | type | labels | meaning |", "|---|---|---|---|", ...rows].join("\n");
 }

@@ -121,20 +121,6 @@ export const metricDefinitions = {
   }),
 } satisfies Record<string, MetricRow>;
 
-/** The table as the manual shows it. Long lists of values are left out. */
-export function metricTable(): string {
-  const rows = Object.entries<MetricRow>(metricDefinitions).map(
-    ([name, { type, labels, help }]) => {
-      const shown = Object.entries(labels).map(([label, values]) =>
-        values && values.length <= 10 ? `\`${label}\`: ${values.join(", ")}` : `\`${label}\``,
-      );
-      const word = type === "shared" ? "shared gauge" : type;
-      return `| \`${name}\` | ${word} | ${shown.join("<br>")} | ${help} |`;
-    },
-  );
-  return ["| metric | type | labels | meaning |", "|---|---|---|---|", ...rows].join("\n");
-}
-
 // Makes the metrics from their table, and records values only under the labels that it allows.
 
 type Table = typeof metricDefinitions;
