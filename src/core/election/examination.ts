@@ -74,6 +74,8 @@ export interface Examination {
   readonly remote: readonly Claim[];
   /** Of the other versions. Each call has the result of this patch. */
   readonly faultsOfRivals?: readonly Claim[];
+  /** The issue's own case, for a person who chooses among the versions. */
+  readonly example?: Claim;
   /** The objections so far whose calls still give the same result. */
   readonly dismissed: readonly Objection[];
   /** All so far, the most doubtful first. */

@@ -92,6 +92,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     comparePatch(patch, { ...examining, probes, claims: [...claims, ...objected] }),
   ]);
   const worse = of("worse").filter(isSound).map(bareClaim);
+  const example = of("asked").find(isSound);
   const hasRows = comparison.changed.length + comparison.unchanged > 0;
   const examination: Examination = {
     taken: taken.key,
@@ -100,6 +101,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     hasUnshownFault: unshown.length > 0,
     remote: of("remote").filter(isSound).map(bareClaim),
     ...(worse.length > 0 && { faultsOfRivals: worse }),
+    ...(example && { example: bareClaim(example) }),
     dismissed,
     decisions,
     probes: probes.slice(0, probesMax),

@@ -10,8 +10,13 @@ choose: >-
 
 chooseForm: |-
   First, for the maintainer who chooses:
-  summary: one plain sentence on why the version that you take is best. Write others as `version B`.
-  For each other version with a fault that yours lacks, the gravest one, without its letter:
+  summary: one plain sentence on why the version that you take is best. Write others as `version B`,
+  and say so if one would do as well.
+  The issue's own case, with a call that shows it:
+  asked: A duration may have a fraction.
+  call: parse("0.5s")
+  For each other version, its gravest fault that yours lacks, without its letter. That refuses it,
+  so leave out a fault that is remote:
   worse: A number without a unit counts as seconds.
   call: parse("5")
   Choose a call on which only versions with that fault differ from yours.
@@ -61,8 +66,9 @@ regressions: >-
 onlyRegressions: Report nothing but regressions.
 
 listOnly: >-
-  State the reading that the change takes. Where there is nothing to decide and it takes the wrong
-  one, report a fault.
+  State the reading that the change takes. Before you list a decision, read its result against its
+  quote: if it goes against the plain words, or a user would file it as a bug, it is a fault, even
+  where older code explains it.
 
 acceptedForm: |-
   Then, for each way in which a call that works today changes and that you accept:

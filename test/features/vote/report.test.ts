@@ -53,6 +53,7 @@ it("shows where long results differ, keeps their spaces", () => {
 
     a is refused:
       pad('a  b') is wrong
+      second fault
     gone is left out:
       it changes no code
     b wins.

@@ -172,14 +172,15 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
 
   it("names the candidate that the examiner takes, with only the rows that decide", async () => {
     const unshown = "worse: The example fails.\ncall: round(-2.5)";
+    const asked = "asked: A half rounds down.\ncall: round(-2.5)";
     const { agent, prompts } = examining(
-      `take: C\nsummary: Versions A and B know one half.\n${claim("worse")}\n${unshown}`,
+      `take: C\nsummary: Versions A and B know one half.\n${claim("worse")}\n${unshown}\n${asked}`,
     );
     const result = await vote({ ann: narrow, bob: twin, carol: right }, agent);
     expect(result).toMatchObject({
       standings: ["refused", "refused", "winner"],
       why: "ann and bob know one half.",
-      rows: [{ says: "Other halves still round up." }],
+      rows: [{ says: "Asked for: A half rounds down." }, { says: "Other halves still round up." }],
       offer: null,
     });
     expect(voteText(result)).toMatch(/round\(-1\.5\) +-1 +✗ -1 +✗ -1 +-2$/mu);
@@ -196,7 +197,7 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     );
     const result = await vote(twins, agent);
     expect(prompts[2]?.turns?.at(-1)?.feedback).toContain("Existing tests fail");
-    expect(voteText(result)).toMatch(/\nWinner: a, which has a fault$/u);
+    expect(voteText(result)).toMatch(/corrected: -2\n.*\nWinner: a, which has a fault$/su);
     expect(result).toMatchObject({
       standings: ["winner", "behind"],
       offer: {

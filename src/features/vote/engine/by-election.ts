@@ -78,7 +78,7 @@ async function notesOnElection({ won, first, taken }: Elected): Promise<readonly
       : []),
     ...(hasLostVote(won) ? [`No correction of ${name} won the vote.`] : []),
     ...won.objections.map((one) => `A voter objects: ${one}`),
-    ...(won.examined?.remote ?? []).map((one) => `A remote fault stays: ${claimLine(one)}`),
+    ...(won.examined?.remote ?? []).map((one) => `Unlikely, so left in ${name}: ${claimLine(one)}`),
     ...(outdated?.[0] ? [`The issue outdates these tests: ${shortList(outdated)}.`] : []),
     ...(first.examination?.isUncompared ? ["The model ran no call on the candidates."] : []),
   ];
@@ -89,14 +89,17 @@ const withNames = (text: string, versions: readonly Contender[]): string =>
     letters.replace(/[A-J]/gu, (one) => versions.find((__, i) => letterOf(i) === one)?.name ?? one),
   );
 
-/** Each claimed fault on every candidate. One that none of them shows has no row. */
-async function claimRows(versions: readonly Contender[], { won, first, hearing, taken }: Elected) {
+/** The issue's case and each claimed fault on every candidate. A fault that none shows has no row. */
+async function claimRows(
+  versions: readonly Contender[],
+  { won, first, hearing, taken, last }: Elected,
+) {
   const prober = hearing.openProber([]);
   async function rowOf({ says, call }: Claim, isWrong: (text: string, ofTaken: string) => boolean) {
     if (call === null) return [];
-    const trees = [hearing.tree, taken.code, ...versions.map(({ code }) => code)];
+    const trees = [hearing.tree, taken.code, last.code, ...versions.map(({ code }) => code)];
     const runs = await Promise.all(trees.map((tree) => prober.run(call, tree)));
-    const [today = "", ofTaken = "", ...texts] = runs.map(({ result }) => result);
+    const [today = "", ofTaken = "", corrected = "", ...texts] = runs.map(({ result }) => result);
     const results = resultsBy(versions, (_, i) => {
       const text = texts[i] ?? unsteady;
       return text === unsteady ? null : { text, isWrong: isWrong(text, ofTaken) };
@@ -106,9 +109,10 @@ async function claimRows(versions: readonly Contender[], { won, first, hearing, 
       setup: call.setup,
       call: call.input,
       today,
+      ...(!hasLostVote(won) && !texts.includes(corrected) && { corrected }),
       results,
     };
-    return [...results.values()].some((one) => one?.isWrong) ? [row] : [];
+    return [row];
   }
   const { faults = [], dismissed = [] } = won.examined ?? {};
   const rows = await Promise.all([
@@ -120,5 +124,14 @@ async function claimRows(versions: readonly Contender[], { won, first, hearing, 
       rowOf(one, (text) => text === one.call?.result),
     ),
   ]);
-  return rows.flat();
+  const shown = rows
+    .flat()
+    .filter(({ results }) => [...results.values()].some((one) => one?.isWrong));
+  const { example } = first.examination ?? {};
+  const isShown = !example || shown.some(({ call }) => call === example.call?.input);
+  const asked = isShown ? [] : await rowOf(example, () => false);
+  return [
+    ...asked.map((row) => ({ ...row, says: `Asked for: ${row.says}`, isExample: true })),
+    ...shown,
+  ];
 }

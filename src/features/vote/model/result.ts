@@ -23,12 +23,14 @@ export interface RankedCandidate {
 
 /** A call or a test, with what each version makes of it. */
 export interface VoteRow {
-  /** The fault that it shows, in the words of an agent. */
+  /** What it shows, in the words of an agent. */
   readonly says?: string;
   /** The lines that must run before the call. */
   readonly setup: readonly string[];
   readonly call: string;
   readonly today: string;
+  /** The result with the offered corrections, if no candidate has it. */
+  readonly corrected?: string;
   /** In the order of the candidates; null for one that is left out, or has no steady result. */
   readonly results: readonly ({ readonly text: string; readonly isWrong: boolean } | null)[];
 }

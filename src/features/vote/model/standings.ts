@@ -13,6 +13,8 @@ export interface Row extends Omit<VoteRow, "results"> {
   readonly test?: "existing" | "brought";
   /** It replaces an existing test that its author breaks. Only the issue can say which is right. */
   readonly isRewritten?: boolean;
+  /** The issue's own case, which comes first. */
+  readonly isExample?: boolean;
 }
 
 export type Column =
@@ -67,7 +69,10 @@ function chooseRows(rows: readonly Row[]): readonly Row[] {
   );
   return [...Map.groupBy(telling, patternOf).values()]
     .flatMap((same) => same.slice(0, 1))
-    .toSorted((a, b) => Number(isWrong(b)) - Number(isWrong(a)))
+    .toSorted(
+      (a, b) =>
+        Number(!!b.isExample) - Number(!!a.isExample) || Number(isWrong(b)) - Number(isWrong(a)),
+    )
     .slice(0, rowsMax);
 }
 
@@ -101,11 +106,12 @@ export function standingsOf(
   return {
     winner,
     candidates: columns.map(rank),
-    rows: chooseRows(rows).map(({ says, setup, call, today, results }) => ({
+    rows: chooseRows(rows).map(({ says, setup, call, today, corrected, results }) => ({
       ...(says && { says }),
       setup,
       call,
       today,
+      ...(corrected && { corrected }),
       results: columns.map((one) => ("key" in one ? (results.get(one.key) ?? null) : null)),
     })),
   };

@@ -1,6 +1,7 @@
 // What the terminal and the comment on GitHub say alike about a vote. The texts are not escaped.
 import { many } from "../../../core/report/numbers.ts";
 import { clipAround } from "../../../core/text/clip.ts";
+import { shortList } from "../../../core/verify/compare-reports.ts";
 import type { Offer, RankedCandidate, VoteResult, VoteRow } from "../model/result.ts";
 
 /** Where the texts of a row begin to differ, less some characters that lead up to it. */
@@ -46,7 +47,7 @@ export function tableOf(
   const names = shown.map(([, { name }]) => name);
   /** Those of the numbered rows. */
   const setups: (readonly string[])[] = [];
-  function rowOf({ says = "", setup, call, today, results }: VoteRow): TableRow {
+  function rowOf({ says = "", setup, call, today, corrected, results }: VoteRow): TableRow {
     const own = shown.map(([i]) => results[i] ?? null);
     const texts = [today, ...own.flatMap((one) => one?.text ?? [])];
     const isCut = texts.some((one) => one.length > chars.cell);
@@ -70,6 +71,7 @@ export function tableOf(
         ? []
         : `${same.map(([, name]) => name).join(", ")}: ${clipAround(text, texts, wholeCharsMax)}`,
     );
+    const right = corrected ? [`corrected: ${clipAround(corrected, texts, wholeCharsMax)}`] : [];
     const earlier =
       setup.length > 1
         ? setups.findIndex((one) => setup.every((line) => one.includes(line))) + 1
@@ -83,7 +85,7 @@ export function tableOf(
       cells: own.map(
         (one) => one && { ...one, text: isCut && one.text === today ? "as today" : cut(one.text) },
       ),
-      whole: { call: [...before, call].join("\n"), results: isCut ? whole : [] },
+      whole: { call: [...before, call].join("\n"), results: [...(isCut ? whole : []), ...right] },
     };
   }
   return { names, rows: rows.map(rowOf) };
@@ -93,17 +95,17 @@ const standings: Readonly<Record<RankedCandidate["standing"], string>> = {
   winner: "wins",
   equal: "has the same code as the winner",
   open: "could win",
-  behind: "is behind",
+  behind: "is not chosen",
   refused: "is refused",
   "left out": "is left out",
 };
 
-/** What follows a candidate's name, and the points below it. One fault explains a loss. */
+/** What follows a candidate's name, and the points below it. */
 export function standingOf(candidate: RankedCandidate) {
   const { standing, reasons, flags, lines } = candidate;
   const isGood = ["winner", "equal", "open"].includes(standing);
   const points = [
-    ...(isGood ? reasons : reasons.slice(0, 1)),
+    ...(standing === "equal" ? [] : reasons),
     ...(flags.length > 0 ? [`red flags: ${flags.join(", ")}`] : []),
   ];
   const end = points.length === 0 ? "." : isGood ? ", but:" : ":";
@@ -130,11 +132,12 @@ export const faultWords = ({ candidates }: VoteResult): string =>
     : "";
 
 /** @param show escapes a name. */
-export function offerWords({ on, repairs, testsOf }: Offer, show: (name: string) => string) {
-  const own =
-    repairs.length > 0 ? `${many(repairs.length, "fault")} corrected` : "the examiner's changes";
+export function offerWords({ on, repairs, testsOf, diff }: Offer, show: (name: string) => string) {
+  const files = (diff.match(/(?<=^\+\+\+ b\/).+/gmu) ?? []).map((path) => show(path));
+  const edits = files[0] ? `edits of ${shortList(files)}` : "edits";
+  const own = repairs.length > 0 ? `${many(repairs.length, "fault")} corrected` : edits;
   const added = testsOf[0]
     ? `the tests of ${testsOf.map((one) => show(one)).join(" and ")}`
-    : `${own}, which passed the tests and a vote`;
+    : `${own}, which passed the tests and the vote of other agents`;
   return `${show(on)} with ${added}`;
 }
