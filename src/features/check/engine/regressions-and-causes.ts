@@ -6,6 +6,7 @@ import { addedLines, type Hunk } from "../../../core/comparison/undo-one-edit.ts
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { findCauses } from "../../../engine/agents/probes.ts";
+import { requireRan } from "../../../engine/verification/sandbox.ts";
 import { needsAttention, type CheckFinding } from "../model.ts";
 import type { CheckContext } from "./context.ts";
 import { runWatched, type CheckRuling, type SeenDifference } from "./observe.ts";
@@ -93,11 +94,25 @@ export async function buildFindings(
 
 /** In a change with more hunks, the first findings are traced one by one. */
 const [hunksMax, tracedMax] = [10, 4];
+const tracingMsMax = 30_000;
+
+/** Each job has a tree of its own, and may need a build. Once the time is spent, none starts. */
+function withTracingLimit(context: CheckContext): CheckContext {
+  let spentMs = 0;
+  const command: CheckContext["head"]["sandbox"]["command"] = async (...job) => {
+    if (spentMs > tracingMsMax) return { kind: "limit", which: "wall", output: "", ms: spentMs };
+    const outcome = requireRan(await context.head.sandbox.command(...job));
+    spentMs += outcome.ms - (outcome.savedMs ?? 0);
+    return outcome;
+  };
+  return { ...context, head: { ...context.head, sandbox: { ...context.head.sandbox, command } } };
+}
 
 async function locateCauses(
   open: readonly (CheckRuling & { readonly shown: SeenDifference })[],
-  context: CheckContext,
+  unlimited: CheckContext,
 ): Promise<ReadonlyMap<SeenDifference, CheckFinding["cause"]>> {
+  const context = withTracingLimit(unlimited);
   const hunks = rankHunks(context);
   const traces = new Map<SeenDifference, Awaited<ReturnType<typeof traceCall>>>();
   for (const { shown } of hunks.length > hunksMax ? open.slice(0, tracedMax) : []) {

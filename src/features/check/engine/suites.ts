@@ -156,7 +156,8 @@ async function searchTests(
     if (isHopeless && found.kind !== "found" && !needsAgent) return found;
     if (!isInstalled) break;
   }
-  return search(undefined, setup);
+  const whole = await search(undefined, setup);
+  return whole.kind === "unusable" && spentMs > partsMsMax ? { ...whole, isSlow: true } : whole;
 }
 
 /** Each `prepare` repeats an install that lacks a download, which a wider search does not cure. */

@@ -126,7 +126,7 @@ const loadsOnBase = (path: Path, survey: Survey): boolean =>
 const lackOf = (search: Search): string =>
   search.hasRunChange()
     ? "The tests that run it use names that the base lacks, or look at no steady result."
-    : "No test near it ran a changed line.";
+    : "No test near it ran a changed line after the code was loaded.";
 
 /** Each round learns from the last. The first always runs, however long a runner takes to start. */
 async function runSearch(
