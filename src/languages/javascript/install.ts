@@ -143,7 +143,13 @@ function installSteps(
   packages: readonly WorkspacePackage[],
   { scripts, filters }: { readonly scripts: boolean; readonly filters: readonly string[] },
 ): readonly string[] {
-  const call = (one: PackageManager): string => installCommand(one, scripts) + filters.join("");
+  // The author of a lockfile may have had this setting outside the repository.
+  const lacksPeers =
+    manager.program === "pnpm" &&
+    /^ {2}autoInstallPeers: false/mu.test(readText(tree, "pnpm-lock.yaml") ?? "");
+  const peers = lacksPeers ? " --config.auto-install-peers=false" : "";
+  const call = (one: PackageManager): string =>
+    installCommand(one, scripts) + peers + filters.join("");
   const usual = call(manager);
   // The lockfile still decides the versions, but need not agree with the manifests.
   const unfrozen = call({ ...manager, lockfile: null }).replace(" --no-lockfile", "");

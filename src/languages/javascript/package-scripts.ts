@@ -307,10 +307,11 @@ const tap: Rewrite = (args, packages) => {
   const [range = ""] = packages.flatMap(({ manifest }) =>
     stringsOf(field(manifest, "devDependencies", "tap")),
   );
+  const version = Number(/\d+/u.exec(range)?.[0] ?? 18);
   return [
     "--reporter=tap",
-    Number(/\d+/u.exec(range)?.[0] ?? 18) < 18
-      ? "--no-coverage --no-check-coverage --jobs=1"
+    version < 18
+      ? `--no-coverage ${version < 13 ? "" : "--no-check-coverage "}--jobs=1`
       : "--disable-coverage --allow-empty-coverage",
     ...withoutOptions(
       args,

@@ -62,7 +62,9 @@ export function testCandidates(
       ? [needed?.build ?? build, build, null]
       : [null, build];
   const all = [...own, ...others.slice(0, 2), ...hinted.slice(0, 2)].flatMap((one) =>
-    one.build === null ? buildsFor(one).map((step) => ({ ...one, build: step })) : [one],
+    one.build === null
+      ? buildsFor(one).map((step) => ({ ...one, build: step }))
+      : [one, ...afterPrepare(one, one.build, workspace, build)],
   );
   const keys = all.map((one) => `${one.build?.command}\n${one.command}`);
   const distinct = all.filter((_, i) => keys.indexOf(keys[i] ?? "") === i);
@@ -88,6 +90,19 @@ export function testCandidates(
       ...(script && { script: { ...mapScript(script, placed), whole: script.whole } }),
     };
   });
+}
+
+/** An install by hand runs `prepare`, so the steps before the tests may rely on its build. */
+function afterPrepare(
+  test: TestCandidate,
+  own: FoundCommand,
+  { root }: Workspace,
+  build: FoundCommand | null,
+): readonly TestCandidate[] {
+  const isPrepared = build && root.scripts.get("prepare")?.includes("build");
+  if (!isPrepared || own.command.includes(build.command)) return [];
+  const shown = [build, own].map((one) => one.shown ?? one.command).join("; ");
+  return [{ ...test, build: { ...own, shown, command: `(${build.command}) && ${own.command}` } }];
 }
 
 /** Without settings, Mocha looks only at the top of `test`. */

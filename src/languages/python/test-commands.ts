@@ -72,7 +72,10 @@ export function testCandidates(
     ...(pytest === undefined ? discoveryArguments(tree) : []).flatMap((words) =>
       candidate("runner settings", "the test files", ["unittest", ...words]),
     ),
-    ...hints.flatMap(({ command, source }) => candidate("hint", source, wordsOf(command))),
+    // Guides also show how to run a single test.
+    ...hints
+      .filter(({ command }) => !/test \S+\.py::/.test(command))
+      .flatMap(({ command, source }) => candidate("hint", source, wordsOf(command))),
   ];
   const distinct = all.filter(
     (one, i) => all.findIndex(({ command }) => command === one.command) === i,

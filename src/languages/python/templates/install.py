@@ -295,6 +295,9 @@ def install_own():
         done = try_install(["-e ./" + folder], "--no-deps")
         own = re.search(r"Failed to build .([\w.-]+) @ file:.*\s+.* is disabled", done.stderr)
         if own: done = try_install(["-e ./" + folder], "--no-deps", "--no-binary", own[1])
+        # Poetry's backend writes such metadata for ranges with `||`. Its lockfile is enough.
+        if (plan["manager"], folder) == ("poetry", ".") and "invalid metadata" in done.stderr:
+            continue
         # An application often has a [project] table without being a package that can be built.
         if done.returncode and "discovered in a flat-layout" not in done.stderr:
             sys.exit(done.stderr)
