@@ -213,3 +213,25 @@ describe("Bun and Deno", () => {
     expect(tooling.testCandidates?.(tree, [])[0]?.command).toBe(command);
   });
 });
+
+it.each([
+  ["^12.6.0", "tap --reporter=tap --no-coverage --jobs=1"],
+  ["^16.0.0", "tap --reporter=tap --no-coverage --no-check-coverage --jobs=1"],
+])("gives tap %s only options that it knows", (tap, command) => {
+  expect(best({ scripts: { test: "tap --100" }, devDependencies: { tap } })?.command).toBe(command);
+});
+
+it("tries the steps before the tests again after the build that an install would run", () => {
+  const scripts = { prepare: "npm run build", build: "rollup", test: "cp a dist && ava" };
+  const [first, second] = testCandidates(repository({ scripts }), []);
+  expect(first?.build?.command).toBe("cp a dist");
+  expect(second).toMatchObject({
+    command: "ava --tap",
+    build: { command: "(npm run build) && cp a dist" },
+  });
+});
+
+it("installs no peers where pnpm's lockfile has none", () => {
+  const lock = { "pnpm-lock.yaml": "lockfileVersion: '6.1'\nsettings:\n  autoInstallPeers: false" };
+  expect(planNodeInstalls(repository({}, lock), off)[0]?.command).toContain("install-peers=false");
+});

@@ -128,3 +128,8 @@ it.each<[Files, string]>([
 ])("%j asks for Python %s", (files, range) => {
   expect(tooling.toolchains?.(repository(files))[0]?.version?.range).toBe(range);
 });
+
+it("does not try a guide's example of a single test", () => {
+  const hint = { command: "pytest tests/test_a.py::test_one", source: "CONTRIBUTING.md" };
+  expect(tooling.testCandidates?.(repository({}), [hint])).toEqual(candidates({}));
+});
