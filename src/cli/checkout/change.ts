@@ -20,9 +20,14 @@ const sharedBranch = /^[^/]+\/(dev(?:el(?:op(?:ment)?)?)?|next|trunk|staging|rel
 const allBranches = "origin '+refs/heads/*:refs/remotes/origin/*'";
 
 /** A branch tracks the one that it left until it is pushed. Any other name may be its own work. */
-function trackedBase(path: string): readonly string[] {
-  const [own, tracked = ""] = gitFields(path, "rev-parse", "--abbrev-ref", "HEAD", "@{upstream}");
-  return (sharedBranch.exec(tracked)?.[1] ?? own) === own ? [] : [tracked];
+function trackedBases(path: string, head: string): readonly string[] {
+  const format = "--format=%(refname:short) %(upstream:short)";
+  return gitFields(path, "for-each-ref", `--points-at=${head}`, format, "refs/heads").flatMap(
+    (line) => {
+      const [own, tracked = ""] = line.split(" ");
+      return (sharedBranch.exec(tracked)?.[1] ?? own) === own ? [] : tracked;
+    },
+  );
 }
 
 /** Without `--base`, the remote that is nearest counts, because another may be stale. */
@@ -31,11 +36,9 @@ export function findMergeBase({ path, head }: Checkout, given: string | null) {
     const tip = git(path, "rev-parse", "--verify", "--end-of-options", `${name}^{commit}`);
     return tip.ok ? { name, tip: tip.value.trim() } : [];
   };
-  const bases = [...remoteBases, trackedBase(path)];
+  const bases = [...remoteBases, trackedBases(path, head)];
   const remotes = given === null ? bases.flatMap((all) => all.flatMap(tipOf).slice(0, 1)) : [];
-  const local = (given === null ? ["main", "master"] : [given, `origin/${given}`])
-    .flatMap(tipOf)
-    .slice(0, 1);
+  const local = (given === null ? ["main", "master"] : [given]).flatMap(tipOf).slice(0, 1);
   // A branch may have left the local one after commits that are not pushed yet.
   const ahead = local.filter(
     ({ tip }) =>
@@ -60,10 +63,11 @@ export function findMergeBase({ path, head }: Checkout, given: string | null) {
   const fetch = git(path, "remote", "get-url", "origin").ok
     ? ` If only the remote has it, run \`git fetch --tags ${allBranches}\`.`
     : "";
+  const rename = fetch && !given?.startsWith("origin/") ? ` Then name origin/${given}.` : "";
   throw new Refusal(
     given === null
       ? `There is no branch main or master.${fetch} ${adviceOnBase(path)}`
-      : `--base ${given} is no branch, tag or commit here.${fetch}`,
+      : `--base ${given} is no branch, tag or commit here.${fetch}${rename}`,
   );
 }
 
@@ -85,13 +89,14 @@ function adviceOnBase(path: string): string {
 /** Names another branch that has only the older commits of a change, which may be others' work. */
 export function stackedNotes({ path, head }: Checkout, base: string): readonly string[] {
   const oldest = gitFields(path, "rev-list", "--first-parent", `${base}..${head}`).at(-1) ?? head;
-  const [own] = gitFields(path, "branch", "--show-current");
+  const [own = "HEAD"] = gitFields(path, "branch", "--show-current");
   const which = [`--contains=${oldest}`, `--no-contains=${head}`, "--sort=-committerdate"];
   return gitFields(path, "branch", "--all", ...which, "--format=%(refname:short)")
     .filter((name) => !name.endsWith(`/${own}`))
     .slice(0, 1)
     .map(
-      (name) => `Commits of ${name} count too. To leave them out, add --base ${shellWord(name)}.`,
+      (name) =>
+        `Commits of ${name} count too. If they are not yours, add --base ${shellWord(name)}.`,
     );
 }
 

@@ -68,7 +68,9 @@ it.each([null, "main"])(
       .then(() => findMergeBase(clone, given))
       .then(() => "", String);
     execSync(/`(git fetch.*?)`/u.exec(advice)?.[1] ?? "false", { cwd: clone.path, stdio: "pipe" });
-    expect(findMergeBase(clone, given).name).toMatch(/^origin/u);
+    expect(findMergeBase(clone, /Then name (\S+)\./u.exec(advice)?.[1] ?? null).name).toMatch(
+      /^origin/u,
+    );
   },
 );
 
