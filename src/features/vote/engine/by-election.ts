@@ -6,6 +6,7 @@ import { claimLine, type Claim } from "../../../core/election/examination.ts";
 import { hasLostVote } from "../../../core/election/winner.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
+import { wholeCommand } from "../../../core/verify/test-report.ts";
 import { allRefused, type HeldVote, type VoteResult } from "../model/result.ts";
 import { noWorseThan, standingsOf, type Row } from "../model/standings.ts";
 import { notesOn, type Contender, type Field } from "./admit.ts";
@@ -26,8 +27,7 @@ export async function resultOfElection(field: Field, elected: Elected): Promise<
   const versions = field.versions.map((one) =>
     one.solution.key === key ? taken : (tries.find(one.context.head.tree) ?? one),
   );
-  const isExcused = (name: string): boolean =>
-    !hasLostVote(won) && isOutdated(name, won.outdated ?? []);
+  const isExcused = await findExcused(taken, elected);
   const rows = [...(await claimRows(versions, elected)), ...brokenRows(versions, isExcused)];
   const breaks = ({ broken }: Contender) => broken.some(({ name }) => !isExcused(name));
   const isUnsolved = first.stated?.["unsolved"] && first.examination?.faults[0];
@@ -55,6 +55,14 @@ export async function resultOfElection(field: Field, elected: Elected): Promise<
     notes: [...(await notesOnElection(elected)), ...versions.flatMap(notesOn)],
   };
   return { result, ...(fix && { commits: fix.commits }) };
+}
+
+/** A command without test names is outdated only if the winner passes its rewritten tests. */
+async function findExcused(taken: Contender, { won, last }: Elected) {
+  const outdated = hasLostVote(won) ? [] : (won.outdated ?? []);
+  const failsWhole =
+    isOutdated(wholeCommand, outdated) && (await runOwnTests(last, taken.code)).length > 0;
+  return (name: string) => isOutdated(name, outdated) && !(failsWhole && name === wholeCommand);
 }
 
 /** Why the candidate that the examiner took is not named as the winner. */
@@ -95,21 +103,24 @@ async function claimRows(
   { won, first, hearing, taken, last }: Elected,
 ) {
   const prober = hearing.openProber([]);
-  async function rowOf({ says, call }: Claim, isWrong: (text: string, ofTaken: string) => boolean) {
+  async function rowOf(
+    { says, call }: Claim,
+    isWrong: (text: string, ofTaken: string, today: string) => boolean,
+  ) {
     if (call === null) return [];
     const trees = [hearing.tree, taken.code, last.code, ...versions.map(({ code }) => code)];
     const runs = await Promise.all(trees.map((tree) => prober.run(call, tree)));
     const [today = "", ofTaken = "", corrected = "", ...texts] = runs.map(({ result }) => result);
     const results = resultsBy(versions, (_, i) => {
       const text = texts[i] ?? unsteady;
-      return text === unsteady ? null : { text, isWrong: isWrong(text, ofTaken) };
+      return text === unsteady ? null : { text, isWrong: isWrong(text, ofTaken, today) };
     });
     const row: Row = {
       says: withNames(says, versions),
       setup: call.setup,
       call: call.input,
       today,
-      ...(!hasLostVote(won) && !texts.includes(corrected) && { corrected }),
+      ...(!hasLostVote(won) && ![...texts, unsteady].includes(corrected) && { corrected }),
       results,
     };
     return [row];
@@ -129,7 +140,9 @@ async function claimRows(
     .filter(({ results }) => [...results.values()].some((one) => one?.isWrong));
   const { example } = first.examination ?? {};
   const isShown = !example || shown.some(({ call }) => call === example.call?.input);
-  const asked = isShown ? [] : await rowOf(example, () => false);
+  const asked = isShown
+    ? []
+    : await rowOf(example, (text, ofTaken, today) => text === today && text !== ofTaken);
   return [
     ...asked.map((row) => ({ ...row, says: `Asked for: ${row.says}`, isExample: true })),
     ...shown,

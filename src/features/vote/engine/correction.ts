@@ -7,7 +7,6 @@ import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-pr
 import { flat } from "../../../core/report/markdown.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
 import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
-import { wholeCommand } from "../../../core/verify/test-report.ts";
 import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../../engine/agents/conversation.ts";
@@ -123,10 +122,7 @@ export function openCorrection(
     if (problem === null) return { answer };
     // A candidate may be the best although it fails a test. A correction may fail none.
     if (edits.length > 0) return refuse(problem);
-    // Only a run that passes can show that a command without test names failed for outdated ones.
-    const named = outdated.filter((one) => !isOutdated(wholeCommand, [one]));
-    const asItIs = { ...answer, ...(outdated[0] && { outdated: named }) };
-    return { ...(mode !== "as it is" && refuse(problem)), answer: asItIs };
+    return mode === "as it is" ? { answer } : { ...refuse(problem), answer };
   }
   return { ...question, version, draft, effort: 1, memory: { draft: draft.memory, said }, check };
 }

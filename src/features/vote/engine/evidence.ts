@@ -79,7 +79,7 @@ const inputOf = ({ setup, call }: SeenDifference): string => `${setup}\n${call}`
 
 /** Each version's search is short, because what any of them finds runs on all. */
 async function findDifferences(finder: Contender) {
-  const context = { ...finder.context, isQuick: true };
+  const context = { ...finder.context, isQuick: true, agent: null };
   const { gone, reachable } = await comparePublicNames(context);
   const { seen, expected } = await varyTests(context, reachable);
   const calls = [...gone, ...seen]

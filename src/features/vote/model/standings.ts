@@ -29,6 +29,7 @@ const failsIn = (row: Row, key: string): boolean =>
 
 function reasonOf(row: Row, key: string): string {
   if (row.test) return `it ${row.test === "existing" ? "breaks" : "fails"} ${row.call}`;
+  if (row.isExample) return "it leaves the issue's own case as it is";
   const result = clipAround(row.results.get(key)?.text ?? "", [row.today], 160);
   return row.says ?? `\`${clipText(row.call, 100)}\` gives \`${result}\`, and works today`;
 }
@@ -65,7 +66,10 @@ function chooseRows(rows: readonly Row[]): readonly Row[] {
   const patternOf = (row: Row): string =>
     row.says ?? [isWrong(row), textsOf(row).map((text, _, all) => all.indexOf(text))].join();
   const telling = rows.filter(
-    (row) => isWrong(row) || textsOf(row).some((text) => text !== undefined && text !== row.today),
+    (row) =>
+      row.isExample === true ||
+      isWrong(row) ||
+      textsOf(row).some((text) => text !== undefined && text !== row.today),
   );
   return [...Map.groupBy(telling, patternOf).values()]
     .flatMap((same) => same.slice(0, 1))
