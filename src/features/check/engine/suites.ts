@@ -136,7 +136,9 @@ async function searchTests(
       means,
     );
     if (found.kind === "unavailable") throw new OutsideError(found.because, { outcome: "none" });
-    return found;
+    return found.kind === "unusable" && spentMs > partsMsMax
+      ? { ...found, isSlow: true as const }
+      : found;
   }
 
   const first = (change.firstTests ?? firstTestsOf(change)).filter((path) => all.includes(path));
@@ -156,8 +158,7 @@ async function searchTests(
     if (isHopeless && found.kind !== "found" && !needsAgent) return found;
     if (!isInstalled) break;
   }
-  const whole = await search(undefined, setup);
-  return whole.kind === "unusable" && spentMs > partsMsMax ? { ...whole, isSlow: true } : whole;
+  return search(undefined, setup);
 }
 
 /** Each `prepare` repeats an install that lacks a download, which a wider search does not cure. */

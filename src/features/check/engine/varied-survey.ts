@@ -79,15 +79,13 @@ async function runSurvey(sides: VariedSides, context: CheckContext, run: typeof 
   // Even without any such file, the tests run that cannot be left out, such as plain scripts.
   await add(nearest);
   // An examiner is told which lines are left, and reaches them sooner than slow tests would.
-  const isEnough = context.agent !== null && ms > surveyMs / 2;
-  if (!isEnough && ms > surveyMs / 2 && !reachesAll(survey.after, context)) {
+  if (!context.agent && ms > surveyMs / 2 && !reachesAll(survey.after, context)) {
     const { files, places } = chooseLikely(sides, own, context);
     if (files.length > 0) await add(files, places);
   }
   const isComplete = reachesAll(survey.after, context);
   const hasTime = ms <= surveyMs / (isComplete ? 4 : 2) && !(context.isQuick && isComplete);
-  if (!isEnough && others.length > 0 && (hasTime || !reachesChange(survey.after, context)))
-    await add(others);
+  if (others.length > 0 && (hasTime || !reachesChange(survey.after, context))) await add(others);
   const failure = "The tests did not run once Quorum had rewritten them. Their output ends with:";
   const lack = noise.trim() || nearest.length > 0 ? `${failure}\n${noise.slice(-800)}\n` : noTests;
   return { survey, lack: own.size > 0 ? null : lack, ms, files: surveyed };
