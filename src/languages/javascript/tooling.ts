@@ -163,6 +163,7 @@ export function nodeNeeds(tree: Tree): readonly ToolchainNeed[] {
     ["devEngines in package.json", runtimeIn(field(manifest, "devEngines", "runtime"))],
     ["engines.runtime in package.json", runtimeIn(field(manifest, "engines", "runtime"))],
     ["the version of pnpm", needsNewNode(tree) ? ">=22.13" : undefined],
+    ["the test runner's loader", loadsWithEsm(manifest) ? "14 - 20" : undefined],
     [engines, field(manifest, "engines", "node")],
     ["a workflow", oldestInWorkflows(tree)],
   ] as const;
@@ -182,6 +183,16 @@ const runtimeIn = (runtimes: unknown): unknown =>
     [runtimes].flat().find((one) => field(one, "name") === "node"),
     "version",
   );
+
+/** These use the package `esm`, which does not start on Node 22 or later. */
+function loadsWithEsm(manifest: unknown): boolean {
+  const stated = (...path: readonly string[]) => stringsOf(field(manifest, ...path)).join();
+  return (
+    /^[~^]?1[2-4]\b/u.test(stated("devDependencies", "tap")) ||
+    /^[~^]?[12]\b/u.test(stated("devDependencies", "ava")) ||
+    / (?:-r|--require)[ =]esm(?!\S)/u.test(stated("scripts", "test"))
+  );
+}
 
 /** pnpm 11 does not start on the older versions that a library may still support. */
 const needsNewNode = (tree: Tree): boolean =>

@@ -23,6 +23,8 @@ it.each<[object, Files, string | undefined]>([
   [{ engines: { runtime: [{ name: "bun" }, { name: "node", version: "^24" }] } }, {}, "^24"],
   [{ packageManager: "pnpm@11.1.1", engines: { node: ">=18" } }, {}, ">=22.13"],
   [{ packageManager: "pnpm@10.1.1", engines: { node: ">=18" } }, {}, ">=18"],
+  [{ engines: { node: ">=4" }, devDependencies: { ava: "^2.2.0" } }, {}, "14 - 20"],
+  [{ engines: { node: ">=4" }, devDependencies: { tap: "^16" } }, {}, ">=4"],
   [{}, { ".node-version": "24" }, "24"],
   [{}, { ".tool-versions": "ruby 3.3\nnodejs 22.3.0" }, "22.3.0"],
   [{ volta: { node: "20.18.1" }, engines: { node: ">=18" } }, {}, "20.18.1"],
