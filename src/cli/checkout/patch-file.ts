@@ -13,6 +13,7 @@ import {
   type Hunk,
 } from "../../features/vote/model/patch-text.ts";
 import { decodeTypedText } from "../typed-text.ts";
+import { withoutMessages } from "./patch-mail.ts";
 
 const patchBytesMax = 32 * 1024 * 1024;
 
@@ -49,14 +50,15 @@ const garbled = /[\uFFFDÃ]|â€|ΓÇ|[├┬][^─]/u;
 export async function applyPatchFile(dir: string, base: string, file: string) {
   const text = readText(file);
   if (!text.ok) return no(unread(text.error));
-  const patch = splitPatch(text.value);
+  const diffs = withoutMessages(text.value);
+  const patch = splitPatch(diffs);
   if (!patch.ok) return no(unread(readable(patch.error)));
   const { files, lacks, isGitsOwn } = patch.value;
   await git(dir, ["read-tree", base]);
   const listed = await gitBytes(dir, ["ls-files", "-z"], {});
   const paths = new Set(splitFields(listed.toString("latin1")));
   const placeNew = placingOf(files, paths);
-  const isApplied = isGitsOwn && (await tryApply(dir, text.value, [])) === null;
+  const isApplied = isGitsOwn && (await tryApply(dir, diffs, [])) === null;
   for (const one of isApplied ? [] : files) {
     const found = findPath(one, paths);
     if (found === undefined && !isNew(one))

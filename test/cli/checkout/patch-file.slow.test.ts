@@ -24,6 +24,9 @@ async function read(command: string, before = "") {
   };
 }
 
+const quoting = `save "$(echo Fix; echo; git diff | sed s,src/,,g)"`;
+const mailIn = (encoding: string) => `printf 'From: a\nContent-Transfer-Encoding: ${encoding}\n\n'`;
+
 it.each([
   "git diff --no-prefix",
   "git diff -U0",
@@ -35,6 +38,10 @@ it.each([
   "git -C src diff --no-index ../out/old/src/x $PWD/src/x",
   "save fix; git format-patch -1 --stdout",
   "save fix; git show",
+  `${quoting}; git format-patch -1 --stdout`,
+  `${quoting}; git show`,
+  `${mailIn("base64")}; git diff | base64`,
+  `${mailIn("quoted-printable")}; git diff | sed 's/é/=C3=A9/; s/^+ne/&=\\n/'`,
   "diff -u out/old/src/x src/x",
   "touch -d @0 out/old/src/x src/x; diff -u out/old/src/x src/x",
   'L=\'src/x Sat Dec 26 11:39:47 2009\'; diff -u -L "$L" -L "$L" x src/x',
