@@ -28,7 +28,8 @@ function ownWorktrees(top: string): readonly string[] {
   return [top, ...others.map(realPathOf)];
 }
 
-const otherFolder = "To serve another folder, add `--repo PATH` to this server's arguments.";
+const otherFolder =
+  "To serve another folder, add `--repo PATH` to this server's arguments, without variables.";
 
 /** @param folders those on the command line. One may become a repository only later. */
 export function serveRepositories(folders: readonly string[]) {

@@ -7,10 +7,11 @@ import { openMcpServer } from "../agents/mcp-server.ts";
 import { serveRepositories } from "../agents/served-repositories.ts";
 import { onSignals } from "../interrupt.ts";
 import { callersFolder } from "../terminal.ts";
-import { numberOf, operandsOf, textOf, type Verb } from "../verb.ts";
+import { numberOf, operandsOf, Refusal, textOf, type Verb } from "../verb.ts";
 
 /** The shortest time after which a host is known to give up on a tool is 60 seconds. */
 const waitSeconds = 45;
+const tooLarge = "A request has more than 10 MiB. Start the server again, and send less.";
 
 export const verb: Verb = {
   options: {
@@ -40,13 +41,19 @@ export const verb: Verb = {
       .filter((one) => one !== "${workspaceFolder}");
     const folders = (named.length > 0 ? named : ["."]).map((one) => resolve(callersFolder(), one));
     const serving = { jobs: openJobs(), repositories: serveRepositories(folders), patienceMs };
-    const connection = serveStdio(() => openMcpServer(serving));
     const ended = Promise.withResolvers<unknown>();
+    const connection = serveStdio(() => openMcpServer(serving), {
+      onerror({ message }) {
+        // The transport closes, without the request's id to answer.
+        if (message.includes("exceeded maximum size")) ended.resolve(new Refusal(tooLarge));
+      },
+    });
     const stopListening = onSignals(["SIGINT", "SIGTERM", "SIGHUP"], ended.resolve, true);
     finished(process.stdin).then(ended.resolve, ended.resolve);
-    await ended.promise;
+    const cause = await ended.promise;
     await Promise.all([connection.close(), serving.jobs.close()]);
     stopListening();
+    if (cause instanceof Refusal) throw cause;
     return 0;
   },
 };

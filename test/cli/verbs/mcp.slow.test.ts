@@ -1,11 +1,12 @@
 // `quorum mcp` and `--probe`, as a coding agent and a person use them.
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
+import { packageFile } from "../../../src/core/package-files.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import { top } from "../../tidy/source.ts";
 import { bare, quorum } from "../quorum.ts";
@@ -161,3 +162,13 @@ it("refuses every folder and file that the server was not started for", async ()
     expect(refused).toEqual({ isError: true, text: expect.stringContaining("is outside what") });
   }
 }, 60_000);
+
+it("names the limit when a request is too large for its transport", () => {
+  const options = { input: "a".repeat(11_000_000), env: bare, encoding: "utf8" } as const;
+  const { status, stderr } = spawnSync(
+    process.execPath,
+    [packageFile("bin/quorum.js"), "mcp"],
+    options,
+  );
+  expect([status, stderr]).toEqual([1, expect.stringContaining("more than 10 MiB")]);
+});
