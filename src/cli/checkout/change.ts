@@ -37,7 +37,13 @@ export function findMergeBase({ path, head }: Checkout, given: string | null) {
     return tip.ok ? { name, tip: tip.value.trim() } : [];
   };
   const bases = [...remoteBases, trackedBases(path, head)];
-  const remotes = given === null ? bases.flatMap((all) => all.flatMap(tipOf).slice(0, 1)) : [];
+  // A clone does not learn that the remote's HEAD has moved from master to main.
+  const isRenamed = (name: string): boolean =>
+    gitFields(path, "symbolic-ref", `refs/remotes/${name}`)[0]?.endsWith("/master") === true &&
+    isAncestor(path, name, name.replace(/HEAD$/u, "main"));
+  const firstOf = (all: readonly string[]) =>
+    all.flatMap(tipOf).find(({ name }) => !isRenamed(name)) ?? [];
+  const remotes = given === null ? bases.flatMap(firstOf) : [];
   const local = (given === null ? ["main", "master"] : [given]).flatMap(tipOf).slice(0, 1);
   // A branch may have left the local one after commits that are not pushed yet.
   const ahead = local.filter(
@@ -84,6 +90,13 @@ function adviceOnBase(path: string): string {
     `${other && `, such as --base ${shellWord(other)}`}. ` +
     "With --base HEAD^, only the last commit and uncommitted work are checked."
   );
+}
+
+/** The base once a merge in progress is committed. Its working tree has the merged work already. */
+export function baseAfterMerge(checkout: Checkout, given: string | null, base: string): string {
+  const [head] = gitFields(checkout.path, "rev-parse", "--verify", "MERGE_HEAD");
+  if (head === undefined || !isAncestor(checkout.path, base, head)) return base;
+  return findMergeBase({ ...checkout, head }, given).commit;
 }
 
 /** Names another branch that has only the older commits of a change, which may be others' work. */

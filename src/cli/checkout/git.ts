@@ -88,7 +88,12 @@ function withoutFilters(folder: string): readonly string[] {
 /** Files that may differ from the last commit, without ignored ones. Throws Refusal. */
 export function uncommittedFiles({ path }: { readonly path: string }) {
   const said = git(path, ...withoutFilters(path), "status", "--porcelain", "-z", ...everyFile);
-  if (!said.ok) throw new Refusal(`The working tree of ${path} cannot be read: ${said.error}`);
+  if (!said.ok) {
+    const isMisset =
+      gitFields(path, "rev-parse", "--is-bare-repository", "--git-dir").join() === "true,.git";
+    const advice = isMisset ? ". It is set to be bare: run `git config core.bare false`." : "";
+    throw new Refusal(`The working tree of ${path} cannot be read: ${said.error}${advice}`);
+  }
   const entries = said.value.split("\0").filter(Boolean);
   return entries.map((entry) => ({ path: entry.slice(3), isTracked: !entry.startsWith("??") }));
 }

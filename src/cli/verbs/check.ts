@@ -9,7 +9,7 @@ import type { CheckedChange, CheckMeans } from "../../features/check/engine/cont
 import { emptyResult, type CheckResult } from "../../features/check/model.ts";
 import { checkSarif, checkText } from "../../features/check/report/result.ts";
 import { writeOffer } from "../checkout/candidates.ts";
-import { dayAfterOldCommit, readSides, stackedNotes } from "../checkout/change.ts";
+import { baseAfterMerge, dayAfterOldCommit, readSides, stackedNotes } from "../checkout/change.ts";
 import { openCheckout, type Checkout } from "../checkout/checkout.ts";
 import { withEarlierWork } from "../checkout/earlier-work.ts";
 import { uncomparedNotes } from "../checkout/elsewhere.ts";
@@ -103,7 +103,11 @@ export async function checkCheckout(
   const givenProbe = await probeOf(values, caller.script);
   const checkout = openCheckout(resolve(callersFolder(), textOf(values, "repo") ?? "."));
   const base = await findBase(checkout, textOf(values, "base"), environment(), caller.stop);
-  const [{ name, commit }, isCommitOnly] = [base, values["committed"] === true];
+  const [{ name }, isCommitOnly] = [base, values["committed"] === true];
+  const commit =
+    isCommitOnly || base.fetchInto
+      ? base.commit
+      : baseAfterMerge(checkout, textOf(values, "base"), base.commit);
   const side = isCommitOnly ? "HEAD" : "the working tree";
   printStep(`comparing ${side} with ${shortSha(commit)}${name === commit ? "" : ` (${name})`}`);
   const sides = await readSides(checkout, commit, { ...base, isCommitOnly });

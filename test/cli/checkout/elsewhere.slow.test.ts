@@ -3,9 +3,15 @@ import { execSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { readCandidates } from "../../../src/cli/checkout/candidates.ts";
-import { findMergeBase, readSides, stackedNotes } from "../../../src/cli/checkout/change.ts";
+import {
+  baseAfterMerge,
+  findMergeBase,
+  readSides,
+  stackedNotes,
+} from "../../../src/cli/checkout/change.ts";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { uncomparedNotes } from "../../../src/cli/checkout/elsewhere.ts";
+import { gitFields, uncommittedFiles } from "../../../src/cli/checkout/git.ts";
 import { repositoryAfter } from "./repository.ts";
 
 const inner = "git clone -q . inner";
@@ -85,4 +91,25 @@ it.each([
   const clone = openCheckout(join(path, "out"));
   const { commit } = findMergeBase(clone, null);
   expect([commit, stackedNotes(clone, commit)]).toEqual([findMergeBase(clone, base).commit, notes]);
+});
+
+it("follows a remote whose master has become main", () => {
+  const path = repositoryAfter(`git branch -m master; git clone -q . out
+    git branch -m main; echo 2 > a; save theirs; cd out; git fetch -q; git merge -q origin/main`);
+  const clone = openCheckout(join(path, "out"));
+  expect(findMergeBase(clone, null).commit).toBe(clone.head);
+});
+
+it("leaves out what a merge in progress brings from the base", () => {
+  const path = repositoryAfter(`git branch work; echo 2 > a; save theirs; git checkout -q work
+    echo 2 > b; save mine; git -c user.name=a -c user.email=a@b merge --no-commit main 2>&1`);
+  const checkout = openCheckout(path);
+  expect([baseAfterMerge(checkout, null, findMergeBase(checkout, null).commit)]).toEqual(
+    gitFields(path, "rev-parse", "main"),
+  );
+});
+
+it("names the setting that makes a checkout look bare", () => {
+  const path = repositoryAfter("git config core.bare true");
+  expect(() => uncommittedFiles({ path })).toThrow("git config core.bare false");
 });
