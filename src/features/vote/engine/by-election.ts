@@ -97,7 +97,7 @@ const withNames = (text: string, versions: readonly Contender[]): string =>
     letters.replace(/[A-J]/gu, (one) => versions.find((__, i) => letterOf(i) === one)?.name ?? one),
   );
 
-/** The case and each claimed fault on every candidate. A fault that none shows has no row. */
+/** The case on every candidate, and each claimed fault that one of them shows. */
 async function claimRows(
   versions: readonly Contender[],
   { won, first, hearing, taken, last }: Elected,
