@@ -1,4 +1,5 @@
 // What one probe gave on several versions, for an agent: each result once, differences first.
+import { timedOutText } from "../../languages/scripts.ts";
 import { clipAround, clipText } from "../text/clip.ts";
 import { escapeInvisible } from "../text/sanitize.ts";
 import { absentCodeResult, isSlip, notReached, readRows } from "./script-output.ts";
@@ -23,13 +24,15 @@ export function sideBySideText(today: NamedRun, versions: readonly NamedRun[]): 
       return `  ${names}${clipAround(result, [...groups.keys()], resultCharsMax)}`;
     });
     const differs = new Set(versions.map(resultIn)).size > 1;
-    const kind = differs ? "differ" : isAbsent || groups.size > 1 ? "changed" : "kept";
+    const alike = groups.has(timedOutText) ? "late" : "kept";
+    const kind = differs ? "differ" : isAbsent || groups.size > 1 ? "changed" : alike;
     return { kind, text: [clipText(input, labelCharsMax), ...lines].join("\n") };
   });
   const headings = {
     differ: "# The versions differ",
     changed: versions.length > 1 ? "# Alike in all versions, but not as today" : "# Not as today",
     kept: "# As today",
+    late: "# Not compared, because they take too long. A row in bash has more time",
   };
   const parts = Object.entries(headings).flatMap(([kind, heading]) => {
     const own = rows.filter((row) => row.kind === kind).map(({ text }) => text);

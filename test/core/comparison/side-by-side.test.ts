@@ -29,3 +29,8 @@ it("says first on which version the probe stopped", () => {
   const stopped = { ...ran("A"), ended: false, noise: "out of memory" };
   expect(sideBySideText(ran("today", "1"), [stopped])).toMatch(/^It stops early on A:\nout of/u);
 });
+
+it("does not call a row unchanged that ends on no side", () => {
+  const late = "did not end in time";
+  expect(sideBySideText(ran("today", late), [ran("A", late)])).toMatch(/^# Not compared/u);
+});
