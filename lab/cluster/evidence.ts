@@ -87,7 +87,7 @@ export async function gather(cluster: Cluster, { query, ...seen }: Observed): Pr
 }
 
 /** A delivery that repeats another is stored once, under the key that they share. */
-export async function acknowledgedIn({ github }: Cluster, query: Query) {
+async function acknowledgedIn({ github }: Cluster, query: Query) {
   const sent = github.forge.admin.deliveries().filter(({ status }) => status === "OK");
   const rows = await query<{ semantic: string; state: string }>(
     "select semantic, state from quorum.inbox",

@@ -1,6 +1,6 @@
 // Plays issues through a cluster, with or without faults, until all are finished.
 import { startCluster, type Cluster, type Shape } from "./cluster.ts";
-import { acknowledgedIn, gather } from "./evidence.ts";
+import { gather } from "./evidence.ts";
 import { inflict, type Fault, type FaultPlan } from "./faults.ts";
 import { observe } from "./observer.ts";
 import { until } from "./process.ts";
@@ -51,11 +51,16 @@ export async function play(setting: Setting, scope: Scope, say: (line: string) =
     await until(async () => (await attend()) || finished > known, stalledMs, stop);
   }
   const after = await usageOf(cluster, db.query);
-  const isHandled = async () =>
-    (await acknowledgedIn(cluster, db.query)).every(({ state }) => state !== "new");
+  const seen = { limits: setting.limits, faults, owners };
+  const look = () => gather(cluster, { ...seen, heads: [...heads.values()], query: db.query });
+  let evidence = await look();
+  // Webhooks still arrive, so the wait is for the same evidence that is judged.
+  const isHandled = async () => {
+    evidence = await look();
+    return evidence.acknowledged.every(({ state }) => state !== "new");
+  };
   await until(isHandled, stalledMs, stop);
-  const seen = { limits: setting.limits, faults, owners, heads: [...heads.values()] };
-  return { evidence: await gather(cluster, { ...seen, query: db.query }), before, after };
+  return { evidence, before, after };
 }
 
 /** The App's own sweep would ask for what an outage made it refuse, but only every five minutes. */
