@@ -39,7 +39,7 @@ it.each([
   "save fix; git format-patch -1 --stdout",
   "save fix; git show",
   `${quoting}; git format-patch -1 --stdout`,
-  `${quoting}; git show`,
+  `${quoting}; git show --no-prefix`,
   `${mailIn("base64")}; git diff | base64`,
   `${mailIn("quoted-printable")}; git diff | sed 's/é/=C3=A9/; s/^+ne/&=\\n/'`,
   "diff -u out/old/src/x src/x",
