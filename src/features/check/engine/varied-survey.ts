@@ -56,8 +56,8 @@ const reachesChange = (all: Repetitions, { coverage }: CheckContext): boolean =>
 
 /**
  * Runners have an order of their own, so the nearest files get a job to themselves. If they were
- * slow and left changed lines out, the likeliest tests that had no turn get one. The other files
- * follow if all this was quick, or did not reach the change.
+ * slow and left changed lines out, the likeliest tests that had no turn get one, unless there is a
+ * model. The other files follow if all this was quick, or did not reach the change.
  */
 async function runSurvey(sides: VariedSides, context: CheckContext, run: typeof runBoth) {
   const survey = { before: new Map<string, Repetition>(), after: new Map<string, Repetition>() };
