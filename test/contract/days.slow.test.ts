@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { postgresDays } from "../../src/adapters/postgres/daily-spending.ts";
 import { openDays } from "../../src/adapters/sqlite/daily-spending.ts";
 import { DayLedger } from "../../src/engine/budget/daily-limits.ts";
@@ -104,6 +104,17 @@ describe.skipIf(!hasPostgres)(`days on PostgreSQL${needsPostgres}`, () => {
     await ledger.reserve(money(100));
     if (ended.kind === "reserved") ended.settle(money(7));
     expect(await sumIn(days)).toBe(107);
+  });
+
+  it("grants nothing to a worker that was frozen past its lease while it asked", async () => {
+    const { db, member } = await worker(await postgres.create(), 60_000);
+    const query: typeof db.query = (...given) => {
+      const clock = vi.spyOn(performance, "now").mockReturnValue(performance.now() + 60_000);
+      onTestFinished(() => clock.mockRestore());
+      return db.query(...given);
+    };
+    const days = postgresDays({ ...db, query }, member);
+    await expect(days.reserve(day, 1, 100)).rejects.toThrow("lease has ended");
   });
 
   it("makes a refund and a reservation wait for a database that restarts", async () => {

@@ -26,9 +26,24 @@ function burstOf(instants: readonly number[], perMinute: number): number {
   return Math.max(0, Math.floor(most - transitMs * rate));
 }
 
+/** The calls that were open when the most were. */
+const mostAtOnce = (calls: Evidence["calls"]) =>
+  calls
+    .map(({ from: at }) => calls.filter(({ from, to }) => from <= at && at < to))
+    .reduce((most, open) => (open.length > most.length ? open : most), []);
+
+/** Who made those calls, and how soon after a fault of that worker. */
+function overlapText({ calls, faults }: Evidence): string {
+  const texts = mostAtOnce(calls).map(({ by, from, to }) => {
+    const fault = faults.findLast((one) => one.worker === by && one.to <= from);
+    const after = fault ? `, ${from - fault.to} ms after its ${fault.kind}` : "";
+    return `${by} for ${to - from} ms${after}`;
+  });
+  return ` (${texts.join("; ")})`;
+}
+
 /** The highest that was seen of each limit. */
 export function peaksOf({ calls, writes, limits }: Evidence) {
-  const open = (at: number) => calls.filter(({ from, to }) => from <= at && at < to).length;
   const starts = calls.map(({ from }) => from);
   const accounts = Map.groupBy(writes, ({ repository }) => repository.split("/")[0]);
   const times = [...accounts.values()].map((all) => all.map(({ at }) => at));
@@ -37,7 +52,7 @@ export function peaksOf({ calls, writes, limits }: Evidence) {
   const hour = hourWindow(defaultPacing.writesPerHourMax);
   const spaced = Math.ceil(10_000 / Math.max(limits.spacingMs, 1));
   return [
-    ["model calls at once", Math.max(0, ...starts.map(open)), limits.callsAtOnce],
+    ["model calls at once", mostAtOnce(calls).length, limits.callsAtOnce],
     [
       "model calls ahead of their rate",
       burstOf(starts, limits.callsPerMinute),
@@ -50,6 +65,8 @@ export function peaksOf({ calls, writes, limits }: Evidence) {
 }
 
 export const exceeded = (evidence: Evidence): readonly string[] =>
-  peaksOf(evidence).flatMap(([what, most, limit]) =>
-    most > limit ? `${most} ${what}; the limit is ${limit}` : [],
-  );
+  peaksOf(evidence).flatMap(([what, most, limit]) => {
+    if (most <= limit) return [];
+    const who = what === "model calls at once" ? overlapText(evidence) : "";
+    return `${most} ${what}; the limit is ${limit}${who}`;
+  });

@@ -51,6 +51,8 @@ export function postgresDays(db: Database, member: Member): DayStore {
       return inOrder(key, amount, async () => {
         const fits = await member.persist(() => run(sql.reserve, key, amount, Math.floor(limit)));
         if (!fits) await member.persist(() => run(sql.read, key));
+        // A model call follows at once. Its slot is gone if the worker was frozen meanwhile.
+        member.check();
         return fits;
       });
     },
