@@ -86,7 +86,8 @@ export function applyPersonsAnswer(run: Run, { by, text, unit }: EventOf<"chosen
   );
   // Solutions are kept only for a listed option: free text may ask for what none of them has tried.
   const option = question.options.indexOf(answer);
-  return withUnitAndStatus({ ...after, requirements, plan: { units } }, unit, (state, context) =>
+  const plan = { ...run.plan, units };
+  return withUnitAndStatus({ ...after, requirements, plan }, unit, (state, context) =>
     applyChosenOption(state, option, context),
   );
 }

@@ -91,6 +91,13 @@ it("groups failures, asks a person after three rounds, and allows one more for a
   expect(stateOf(played(answered, {}), 0).phase.kind).toBe("elected");
 });
 
+it("keeps the plan's entry files when a person answers", () => {
+  const asking = played(started(), { failing: ["a.ts one"] });
+  const run = { ...asking, plan: { ...asking.plan, entry: ["index.ts"] } };
+  const answered = plus(run, { kind: "chosen", at: 0, by: maintainer, unit: 0, text: "A" });
+  expect(answered).toMatchObject({ decisions: [{}], plan: { entry: ["index.ts"] } });
+});
+
 it("skips a fix whose cases another unit made pass", () => {
   const run = played(started(), { failing: ["a.ts one"], fixedByOthers: true });
   expect(stateOf(run, 1).skipped).toBe("another unit fixed its failures");
