@@ -55,6 +55,19 @@ it("checks on a command, comments only for a finding, and follows new commits", 
   expect([changes.length, s.engine.live(), s.logged]).toEqual([4, [], []]);
 });
 
+it.each([
+  ["Fixes #1", true],
+  ["Closes GH-1", true],
+  [`Resolves: ${name}#1`, true],
+  ["Fixes other/library#1, unlike #1", false],
+])("holds `%s` against the issue that it closes, or else itself", async (body, closes) => {
+  const { scene, changes } = checking();
+  const s = await open(scene);
+  await s.admin.createIssue(name, "ann", { title: "Slow", body: "Make it fast." });
+  await s.say((await propose(s.admin, "passed", { body })).pull, "/quorum check");
+  expect(changes[0]?.issue).toContain(closes ? "Make it fast." : body);
+});
+
 it("hands a finding's probes to later commits, until no comparison needs them", async () => {
   const { scene, changes } = checking(checksAll);
   const s = await open(scene);

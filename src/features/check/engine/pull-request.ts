@@ -18,7 +18,7 @@ import { OutsideError, type CheckDraft } from "../../../engine/ports.ts";
 import { runJob } from "../../../engine/verification/run-sandbox.ts";
 import { baseProject, noSandboxError } from "../../../engine/verification/sandbox.ts";
 import { budgetOf } from "../../child-runs/run/budget.ts";
-import { quotableText, type Material } from "../../linked-material/model/material.ts";
+import { quotableText } from "../../linked-material/model/material.ts";
 import { hasSpentShare } from "../../setup-agent/engine/agent.ts";
 import type { Setup } from "../../setup-agent/model.ts";
 import { needsAttention, type CheckResult } from "../model.ts";
@@ -41,7 +41,7 @@ export function checkPull(
       settings: { ...config, project },
       head: await trees.at(run, check.head),
       description: [own, quotableText(material)].join("\n\n"),
-      issue: closedIssuesText(own, material) || own,
+      issue: closedIssuesText(own, run.started) || own,
       trustsManifests: check.branch !== null,
       probes: check.probes ?? [],
     };
@@ -50,13 +50,16 @@ export function checkPull(
 }
 
 const closingWords =
-  /\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?):? +\S{0,200}?(?:#|issues\/)(\d+)/giu;
+  /\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?):? +(\S{0,200}?)(?:#|GH-|\/issues\/)(\d+)/giu;
 
 /** The issues that a pull request's description says it closes, as far as they were read. */
-function closedIssuesText(description: string, material: Material | undefined): string {
-  const numbers = [...description.matchAll(closingWords)].map(([, number]) => number);
+function closedIssuesText(description: string, { material, repository }: Run["started"]): string {
+  const own = `/${repository?.owner}/${repository?.name}`.toLowerCase();
+  const numbers = [...description.matchAll(closingWords)]
+    .filter(([, of = ""]) => !of.includes("/") || `/${of}`.toLowerCase().endsWith(own))
+    .map(([, , number]) => number);
   const texts = (material?.texts ?? []).filter(({ name }) =>
-    numbers.includes(/[#/](\d+)$/u.exec(name)?.[1] ?? ""),
+    numbers.includes(/#(\d+)$/u.exec(name)?.[1] ?? ""),
   );
   return quotableText(material && { ...material, texts });
 }
