@@ -61,9 +61,11 @@ regressions: >-
   if the author, on seeing it, would correct the change. It is none if it uses internals or a type
   that the interface excludes, or if the old result was an accident. A test that is rewritten to
   avoid a call does not ask for that call to fail; the description, the changelog or a test that
-  expects the failure would. Report it as a fault. You may cite a listed call as it stands.
+  expects the failure would. Report it as a fault. You may cite a listed call as it stands,
+  also one that is cut short.
 
-onlyRegressions: Report nothing but regressions.
+onlyRegressions: >-
+  Report nothing but regressions. One is remote if no real user would meet it within a year.
 
 listOnly: >-
   State the reading that the change takes. Before you list a decision, read its result against its
