@@ -28,19 +28,21 @@ export async function loadSpec(
 /** Reads one batch of sections. A second reply repeats only those that were wrong or missing. */
 export function readingAssignment(task: TaskOf<"reading">, { run }: AgentContext): AgentAssignment {
   const sections = (run.spec?.sections ?? []).filter(({ id }) => task.ids.includes(id));
-  const read = new Map<string, SectionReadings[number]>();
+  const read = { sections: [] as SectionReadings };
   return {
     task,
     asked: askReading(issueOf(run), sections),
     effort: 1 / 3,
     readsOnly: true,
+    memory: { read },
     check({ body }) {
       const { readings, problems } = readReadings(body, sections);
       if (readings.length === 0)
         return refuseMalformed("No line `section:` names a section shown.");
-      for (const one of readings) read.set(one.id, one);
-      const answer = { kind: "reading", sections: [...read.values()] } as const;
-      const missing = task.ids.filter((id) => !read.has(id)).map((id) => `§${id} is missing`);
+      const byId = new Map([...read.sections, ...readings].map((one) => [one.id, one]));
+      read.sections = [...byId.values()];
+      const answer = { kind: "reading", ...read } as const;
+      const missing = task.ids.filter((id) => !byId.has(id)).map((id) => `§${id} is missing`);
       const problem = [...missing, ...problems].join("\n");
       const next = "Reply with ANSWER and only these sections, each whole; the others are kept.";
       return problem === "" ? { answer } : { answer, feedback: { problem, next } };

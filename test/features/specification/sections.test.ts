@@ -1,6 +1,7 @@
 // Readings, outlines, the sections of a brief, and citations in test names.
 import { describe, expect, it } from "vitest";
 import { readBrief } from "../../../src/core/brief/read.ts";
+import { readingAssignment } from "../../../src/features/specification/engine.ts";
 import { sectionMistakes } from "../../../src/features/specification/model/brief.ts";
 import {
   lookUpSections,
@@ -14,6 +15,7 @@ import {
   type SpecSection,
 } from "../../../src/features/specification/model/section.ts";
 import { readReadings, wholeReading } from "../../../src/features/specification/prompts.ts";
+import { opened, planOf, unit } from "../../core/run/facts.ts";
 
 function section(id: string): SpecSection {
   const unread = { id, title: "Title", path: "a.md", line: 1, text: "Months have two digits." };
@@ -28,6 +30,18 @@ it("a requirement with an invented quote gives way to one for the whole section"
   expect(readings).toMatchObject([
     { requirements: [{ id: "1a", says: "A" }, { quote: "" }, { id: "1c", examples: true }] },
   ]);
+});
+
+it("a reader keeps the sections of its first reply through a restart", async () => {
+  const task = { role: "reading", ids: ["1", "2"] };
+  const run = { ...opened(planOf(unit("u1"))), spec: { sections: all } };
+  const open = () => readingAssignment(task as never, { run } as never);
+  const reply = (id: string) => ({ body: `section: §${id}\nmust: A\nquote: two digits` }) as never;
+  const [first, resumed] = [open(), open()];
+  await first.check(reply("1"));
+  Object.assign(resumed.memory?.["read"] ?? {}, JSON.parse(JSON.stringify(first.memory)).read);
+  const { answer } = await resumed.check(reply("2"));
+  expect(answer).toMatchObject({ sections: [{ id: "1" }, { id: "2" }] });
 });
 
 it.each([(i: number) => `${i}`, (i: number) => `1.${i}`, (i: number) => `${i >> 6}.${i}`])(
