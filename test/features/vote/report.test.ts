@@ -88,3 +88,17 @@ it("heads the columns with file names where whole paths do not fit", () => {
   const candidates = result.candidates.map((one) => ({ ...one, name: folder + one.name }));
   expect(voteText({ ...result, candidates })).toMatch(/^ +today +a +b$/mu);
 });
+
+it("says when no row puts a candidate behind the winner", () => {
+  const shared = { reasons: ["Empty carts crash."], flags: [] };
+  const candidates = [
+    { ...shared, name: "a", standing: "behind" },
+    { ...shared, name: "b", standing: "winner" },
+    { ...shared, name: "c", standing: "behind" },
+  ] as const;
+  const rows = [{ setup, call: "f()", today: "0", results: [given("1"), given("1"), given("2")] }];
+  expect(voteText({ ...result, candidates, rows })).toContain(
+    "a gives the same results as the winner in the table.\n" +
+      "b wins, but:\n  Empty carts crash.\nc is not chosen:\n  Empty carts crash.",
+  );
+});

@@ -52,8 +52,8 @@ function tableMarkdown(result: VoteResult): readonly string[] {
   return [table.join("\n"), ...details];
 }
 
-function standingMarkdown(candidate: RankedCandidate): string {
-  const { words, points } = standingOf(candidate);
+function standingMarkdown(candidate: RankedCandidate, result: VoteResult): string {
+  const { words, points } = standingOf(candidate, result);
   const below = points.map((one) => `  - ${prose(redactShapes(one), 600)}`);
   return [`- ${nameMarkdown(candidate.name)} ${words}`, ...below].join("\n");
 }
@@ -79,7 +79,7 @@ function resultMarkdown(result: VoteResult, branch: string | null): string {
     ...(why ? [prose(why, 700)] : []),
     ...(question && !decisions[0] ? [`**Question:** ${prose(question, 1000)}`] : []),
     ...tableMarkdown(result),
-    result.candidates.map(standingMarkdown).join("\n"),
+    result.candidates.map((one) => standingMarkdown(one, result)).join("\n"),
     ...(result.evidence ? [evidenceWords(result)] : []),
     ...(offer ? [offerMarkdown(offer, branch)] : []),
     ...decisions.map((one) => claimMarkdown(one)),

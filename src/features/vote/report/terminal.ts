@@ -47,8 +47,8 @@ function tableText(result: VoteResult): string {
     .join("\n\n");
 }
 
-function standingText(candidate: RankedCandidate): string {
-  const { words, points } = standingOf(candidate);
+function standingText(candidate: RankedCandidate, result: VoteResult): string {
+  const { words, points } = standingOf(candidate, result);
   return [
     `${flat(candidate.name)} ${words}`,
     ...points.map((one) => `  ${exact(clipText(one, 700))}`),
@@ -73,7 +73,7 @@ export function voteText(result: VoteResult): string {
     setup,
     ...decisions.map(without).map(claimText),
     tableText({ ...result, rows: result.rows.map(without) }),
-    result.candidates.map(standingText).join("\n"),
+    result.candidates.map((one) => standingText(one, result)).join("\n"),
     [evidenceWords(result), ...result.notes.map((note) => flat(note, 1000))].join("\n").trim(),
     offerText(result.offer),
     [

@@ -100,18 +100,34 @@ const standings: Readonly<Record<RankedCandidate["standing"], string>> = {
   "left out": "is left out",
 };
 
+/** Whether nothing that was run puts it behind the winner. */
+function isLevel(candidate: RankedCandidate, { candidates, rows }: VoteResult): boolean {
+  const own = candidates.indexOf(candidate);
+  const best = candidates.findIndex(({ standing }) => standing === "winner");
+  return (
+    candidate.standing === "behind" &&
+    candidate.reasons.join() === candidates[best]?.reasons.join() &&
+    rows.length > 0 &&
+    rows.every(({ results }) => results[own]?.text === results[best]?.text)
+  );
+}
+
 /** What follows a candidate's name, and the points below it. */
-export function standingOf(candidate: RankedCandidate) {
+export function standingOf(candidate: RankedCandidate, result: VoteResult) {
   const { standing, reasons, flags, lines } = candidate;
-  const isGood = ["winner", "equal", "open"].includes(standing);
+  const level = isLevel(candidate, result);
+  const isGood = level || ["winner", "equal", "open"].includes(standing);
   const points = [
-    ...(standing === "equal" ? [] : reasons),
+    ...(level || standing === "equal" ? [] : reasons),
     ...(flags.length > 0 ? [`red flags: ${flags.join(", ")}`] : []),
   ];
   const end = points.length === 0 ? "." : isGood ? ", but:" : ":";
   const size = lines === undefined ? "" : `(${many(lines, "line")}) `;
   return {
-    words: size + standings[standing] + end,
+    words:
+      size +
+      (level ? "gives the same results as the winner in the table" : standings[standing]) +
+      end,
     points,
   };
 }
