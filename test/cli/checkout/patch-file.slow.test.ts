@@ -121,6 +121,9 @@ it.each([
   ["git diff | gzip -n", "compressed"],
   ["git diff | sed s,src/,lib/,g", "the base has no file lib/x"],
   ["git diff | sed 's/^ 1/1/'", "has lost its mark: 1"],
+  [String.raw`printf -- '--- x\n+++ x\n@@ -1 +1,3 @@\n 1\n+a\nb\n'`, "has lost its mark: b"],
+  [String.raw`printf '*** Update File: x\n 1\n+a\n\nb\n*** End Patch\n'`, "has lost its mark: b"],
+  [String.raw`printf '*** Add File: y\nb\n+a\n*** End Patch\n'`, "has lost its mark: b"],
   ["truncate -s 600M out/patch", "larger than 32 MiB"],
 ])("names the cause for %s", async (command, cause) => {
   expect(await read(command)).toMatchObject({

@@ -45,6 +45,8 @@ const agentHeader = /^\*\*\* (Add|Update|Delete) File: (.+)/u;
 const withoutContent = /^Binary files .+ and (?!\/dev\/null)(?:b\/)?(.+) differ$/u;
 const startsHunk = (line: string): boolean => line.startsWith("@@ ");
 const strayHunk = "a hunk has no lines `---` and `+++` above it that name its file";
+const lostMark = (line = ""): string =>
+  `this line of a hunk was wrapped, or has lost its mark: ${line.slice(0, 80)}`;
 
 /** Fails with the cause. Each character of the text stands for a byte. */
 export function splitPatch(text: string): Result<PatchText, string> {
@@ -92,6 +94,8 @@ function readSection(all: readonly string[]): Result<FilePatch, string> {
   if (end > 0 && all.slice(end).some(startsHunk)) return no(strayHunk);
   const lines = end < 0 ? all : all.slice(0, end);
   const isAgents = agentHeader.test(lines[0] ?? "");
+  const unmarked = isAgents && lines.find((line) => /^(?![ +\\-]|@@|\*{3} )./u.test(line));
+  if (unmarked) return no(lostMark(unmarked));
   const groups: string[][] = [[]];
   for (const line of lines) {
     if (line.startsWith("@@")) groups.push([]);
@@ -134,9 +138,10 @@ function readHunk([header = "", ...rest]: readonly string[]): Result<Hunk, strin
   const length = met + Number(marked[met]?.[0] === "\\");
   // After an empty line, a dash and a word begin a list of remarks.
   const isExact = met > 0 && /^\s*$|^\n+- \w/u.test(rest.slice(length, end).join("\n"));
-  if (!isExact && rest.slice(end).some((line) => /^[+-]/u.test(line))) {
-    return no(`this line of a hunk was wrapped, or has lost its mark: ${rest[end]?.slice(0, 80)}`);
-  }
+  // Remarks follow an empty line, or a hunk that has all its lines.
+  const goesOn = !!rest[end] && !!rest[end - 1] && (start === undefined || oldLeft + newLeft > 0);
+  if (!isExact && (goesOn || rest.slice(end).some((line) => /^[+-]/u.test(line))))
+    return no(lostMark(rest[end]));
   const lines = marked.slice(0, isExact ? length : rest.slice(0, end).findLastIndex(Boolean) + 1);
   const isCutOff = oldLeft + newLeft > 0 && oldLeft !== newLeft && lines.at(-1)?.[0] !== " ";
   return ok({
