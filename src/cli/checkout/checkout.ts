@@ -36,9 +36,9 @@ export function openCheckout(given: string): Checkout {
           "Nothing was started.",
       );
     }
-    if (/^not a git repository: .*[\\/]worktrees[\\/]/u.test(head.error)) {
+    if (/^not a git repository: .*[\\/]worktrees[\\/]|^invalid gitfile/u.test(head.error)) {
       throw new Refusal(
-        `${folder} is a worktree whose repository has moved or is gone. In that repository, run ` +
+        `${folder} is a worktree that has lost the link to its repository. In that one, run ` +
           `\`git worktree repair ${shellWord(folder)}\`. Nothing was started.`,
       );
     }
@@ -123,6 +123,12 @@ export function requireFilesOf(folder: string, commit: string): void {
   );
   if (!objects.some((one) => one.startsWith("?"))) return;
   const which = commit === "HEAD" ? "its last commit" : `the commit ${commit.slice(0, 12)}`;
+  if (!git(folder, "config", "--get-regexp", String.raw`\.(promisor|partialclone)$`).ok) {
+    throw new Refusal(
+      `${folder} is damaged: it lacks files of ${which}. \`git fsck\` names them, and ` +
+        "`git fetch --refetch` or a new clone brings them back. Nothing was started.",
+    );
+  }
   throw new Refusal(
     `${folder} is a partial clone that lacks files of ${which}. To download them, run ` +
       `\`git diff --shortstat ${emptyTree} ${commit}\` in it. Nothing was started.`,

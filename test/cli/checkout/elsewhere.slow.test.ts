@@ -61,10 +61,19 @@ it("starts a branch after the unpushed commits of the main one", () => {
   expect(found).toBe(main);
 });
 
-it("tells a worktree whose repository has moved how to repair it", () => {
-  const path = repositoryAfter(`${inner}; git -C inner worktree add -q ../out; mv inner moved`);
-  expect(() => openCheckout(join(path, "out"))).toThrow("git worktree repair");
+it("does not call a repository that has lost a file a partial clone", () => {
+  const path = repositoryAfter(`echo 2 > a; save work
+    rm -f .git/objects/$(git rev-parse HEAD:a | sed 's,..,&/,')`);
+  expect(() => openCheckout(path)).toThrow("is damaged");
 });
+
+it.each(["mv inner moved", "echo x > out/.git"])(
+  "tells how to repair a worktree after %s",
+  (harm) => {
+    const path = repositoryAfter(`${inner}; git -C inner worktree add -q ../out; ${harm}`);
+    expect(() => openCheckout(join(path, "out"))).toThrow("git worktree repair");
+  },
+);
 
 it.each([null, "main"])(
   "gives a clone of one branch a command that brings the base %s",
