@@ -50,6 +50,15 @@ it("waits for the end that a test of tape announces", () => {
   expect(code).toMatch(/\(\$done\) => .*\{ \$done\(\); \}.*t\.end && t\.end\(\)/u);
 });
 
+it.each([
+  ["(t) => { t.plan(1); t.test('b', () => {}); }", true],
+  ["(t) => { t.plan(1); t.test('b', () => {}); t.end(); }", false],
+  ["async (t) => { t.plan(1); t.test('b', () => {}); }", false],
+])("ends the group `%s`, which loses its plan: %s", (group, isEnded) => {
+  const { code } = rewrite("javascript", `test("a", ${group});`);
+  expect([code.includes("t.plan("), code.includes("t.end && t.end()")]).toEqual([false, isEnded]);
+});
+
 it("takes a script's checks for tests, but not a helper's preparations", () => {
   const text = "function check() { assert(f()); }\nfunction prepare() {}\nprepare();\ncheck();";
   expect(rewrite("javascript", text).tests).toEqual(["check();"]);

@@ -125,7 +125,7 @@ function renderTest(call: SyntaxNode, test: SyntaxNode, scope: Scope): string {
   const around = (inner: string): string =>
     text.slice(call.start, body.start) + inner + text.slice(body.end, call.end);
   if (someNode(body, (node) => testFunctionOf(node, text) !== undefined)) {
-    return around(render(body, { ...scope, within: "group" }));
+    return around(renderGroup(test, body, scope));
   }
   const title = textOf(argumentsOf(call)[0], text);
   const id = scope.add({ kind: "test", title, ...spanOf(call) });
@@ -141,6 +141,17 @@ function renderTest(call: SyntaxNode, test: SyntaxNode, scope: Scope): string {
   const end = done ?? (isEnded ? `() => ${owner}.end && ${owner}.end()` : "null");
   const once = `${isAsync ? "async " : ""}(${done ?? (waits ? "$done" : "")}) => ${code}`;
   return around(`{ return $quorum().test(${id}, ${once}, ${end}); }`);
+}
+
+/** A plan counts assertions, which are gone, so a group that had one must say when it is over. */
+function renderGroup(test: SyntaxNode, body: SyntaxNode, scope: Scope): string {
+  const code = render(body, { ...scope, within: "group" });
+  const own = partsOf(body).map((one) => textOf(one, scope.text));
+  const owner = own.map((one) => /^([\w$]+)\.plan\(/u.exec(one)?.[1]).find(Boolean);
+  const endsItself =
+    textOf(test, scope.text).startsWith("async") ||
+    own.some((one) => one.startsWith(`${owner}.end(`));
+  return owner && !endsItself ? `{ ${code} ${owner}.end && ${owner}.end(); }` : code;
 }
 
 /** Scripts assert at their top level, and some runners let a test assert beside its subtests. */
@@ -222,7 +233,12 @@ function renderAssertion(node: SyntaxNode, operands: readonly SyntaxNode[], scop
   const isAttempt = /throw|reject/iu.test(words.replace(/"[^"\n]*"|'(?!throws)[^'\n]*'/gu, ""));
   const subjects = isAttempt ? operands.slice(0, 1) : subjectsOf(operands, text, isLiteral);
   const results = subjects.map((one) => renderResult(one, isAttempt ? "attempt" : "see", scope));
-  return `$quorum().wants(${id}) && $quorum().leave(${results.join(", ")})`;
+  const observed = `$quorum().leave(${results.join(", ")})`;
+  // A test may wait for a counter, as in `assert(calls++ < 2)`, also where that is not observed.
+  const counter = operands.find((one) => someNode(one, ({ type }) => type === "update_expression"));
+  return counter
+    ? `$quorum().wants(${id}) ? ${observed} : (${textOf(counter, text)})`
+    : `$quorum().wants(${id}) && ${observed}`;
 }
 
 const comparing =
@@ -266,10 +282,12 @@ const isInput = (node: SyntaxNode, text: string): boolean =>
   argumentsOf(node).some((one) => !isFunction(one)) &&
   (!unvaried.test(textOf(calleeOf(node), text)) || isStatusCheck(node, text));
 
+const callbackName = /^(?:done|cb|callback|next|finish(?:ed)?)\d?$|[a-z](?:Done|Cb|Callback)$/u;
+
 /** supertest asserts inside a chain, and so ends a test at the first other status. */
 const isStatusCheck = (node: SyntaxNode, text: string): boolean =>
   /\)\s*\.expect$/u.test(textOf(calleeOf(node), text)) &&
-  argumentsOf(node).every((one) => !isFunction(one) && textOf(one, text) !== "done");
+  argumentsOf(node).every((one) => !isFunction(one) && !callbackName.test(textOf(one, text)));
 
 function renderCall(node: SyntaxNode, scope: Scope): string {
   const { text } = scope;

@@ -170,6 +170,35 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(Boolean(jobs.at(-1)?.setup)).toBe(isBuilt);
   });
 
+  it.runIf(isFull)("try no further files without a build that the nearest miss", async () => {
+    const scripts = { test: "sleep 5 && cp index.js built.js && node --test" };
+    const test =
+      'require("./built.js");\nconst assert = require("assert");\nassert(require("./index.js").f());';
+    const { verdict, jobs } = await check(null, {
+      "package.json": JSON.stringify({ private: true, scripts }),
+      "index.js": "exports.f = () => «1|2 - 1»;",
+      ...Object.fromEntries([1, 2, 3, 4, 5].map((n) => [`${n}.test.js`, test])),
+    });
+    const unbuilt = jobs.filter(({ command, setup }) => command.includes(variedFolder) && !setup);
+    expect([verdict, unbuilt.length]).toEqual(["passed", 2]);
+  });
+
+  it("send a request that ends in a callback, whose assertion counts its calls", async () => {
+    const { found } = await inNode(
+      "export const f = (is) => { «if (!is) null.a;» return 1; };",
+      `const request = () => ({ expect: (status, then) => then() });
+      test("a", (t, done) => {
+        let calls = 0;
+        function cb() {
+          assert.ok(calls++ < 1);
+          if (calls === 1) { assert.equal(lib.f(true), 1); done(); }
+        }
+        request().expect(200, cb);
+      });`,
+    );
+    expect(found).toEqual(["regression: lib.f(false)"]);
+  });
+
   it("do not run if the change breaks the build", async () => {
     const scripts = { test: "node build.js && node --test" };
     const { verdict, notes, jobs } = await check(null, {

@@ -19,6 +19,7 @@ export interface VariedSides {
   readonly owner: SideName;
   readonly files: readonly Path[];
   readonly tests: RewrittenTests;
+  readonly isUnbuilt: boolean;
   trees(): Readonly<Record<SideName, Tree>>;
   /** @param code the side's tree, perhaps with markers or with an edit undone. */
   jobOn(
@@ -78,6 +79,7 @@ export function openSides(choices: SideChoices, context: CheckContext): VariedSi
     owner,
     files,
     tests,
+    isUnbuilt,
     jobOn,
     async run(name, code, wanted, plan, limitMs) {
       const job = context.coverage.watch(jobOn(name, code, wanted, plan, limitMs));

@@ -27,19 +27,29 @@ export async function surveyTests(choices: SideChoices, context: CheckContext) {
   if (context.base.buildMs >= slowBuildMs && !mayCommitOutput(context.head.tree)) {
     const sides = openSides({ ...choices, isUnbuilt: true }, context);
     const unbuilt = await runSurvey(sides, context, runBoth);
-    const own = [...unbuilt.survey[sides.owner === "head" ? "after" : "before"].values()];
-    const loaded = new Set(own.map(({ test }) => sides.tests.places.get(placeOfName(test))?.path));
-    const rewritten = new Set(sides.tests.changes.map(({ path }) => path));
-    const isWhole =
-      unbuilt.files.every((path) => loaded.has(path) || !rewritten.has(path)) &&
-      ![...unbuilt.survey.before.values(), ...unbuilt.survey.after.values()].some(({ results }) =>
-        results.some(({ text }) => missesFile.test(text)),
-      );
-    if (isWhole && reachesChange(unbuilt.survey.after, context)) return { sides, ...unbuilt };
+    if (!missesBuild(unbuilt, sides) && reachesChange(unbuilt.survey.after, context))
+      return { sides, ...unbuilt };
   }
   const sides = openSides(choices, context);
   const built = await runSurvey(sides, context, (...job) => runMarkedIfPossible(context, ...job));
   return { sides, ...built };
+}
+
+interface Surveyed {
+  readonly survey: Readonly<Record<"before" | "after", Repetitions>>;
+  readonly files: readonly Path[];
+}
+
+function missesBuild({ survey, files }: Surveyed, { owner, tests }: VariedSides): boolean {
+  const own = [...survey[owner === "head" ? "after" : "before"].values()];
+  const loaded = new Set(own.map(({ test }) => tests.places.get(placeOfName(test))?.path));
+  const rewritten = new Set(tests.changes.map(({ path }) => path));
+  return (
+    files.some((path) => rewritten.has(path) && !loaded.has(path)) ||
+    [...survey.before.values(), ...survey.after.values()].some(({ results }) =>
+      results.some(({ text }) => missesFile.test(text)),
+    )
+  );
 }
 
 /** Tests would run committed output as it is, so that no error shows it to be stale. */
@@ -78,6 +88,8 @@ async function runSurvey(sides: VariedSides, context: CheckContext, run: typeof 
   const [nearest, others] = [sides.files.slice(0, nearestMax), sides.files.slice(nearestMax)];
   // Even without any such file, the tests run that cannot be left out, such as plain scripts.
   await add(nearest);
+  if (sides.isUnbuilt && missesBuild({ survey, files: surveyed }, sides))
+    return { survey, lack: null, ms, files: surveyed };
   // An examiner is told which lines are left, and reaches them sooner than slow tests would.
   if (!context.agent && ms > surveyMs / 2 && !reachesAll(survey.after, context)) {
     const { files, places } = chooseLikely(sides, own, context);
