@@ -39,6 +39,7 @@ import { baseLimitMs, commandLimitMs, testLimitMs } from "../../core/verify/time
 import {
   causeIn,
   countsSoFar,
+  exitingFormOf,
   isAborted,
   isCutShort,
   isRed,
@@ -226,9 +227,13 @@ function jobOf(test: TestCommand, { project, settings }: Search): SandboxJob {
 
 type FailedInspection = Exclude<Inspection, { readonly kind: "found" }>;
 
-async function tryCommand(test: TestCommand, search: Search): Promise<Trial | FailedInspection> {
+async function tryCommand(
+  test: TestCommand,
+  search: Search,
+  more: Partial<SandboxJob> = {},
+): Promise<Trial | FailedInspection> {
   search.progress.trying?.(test, search.project);
-  const job = jobOf(test, search);
+  const job = { ...jobOf(test, search), ...more };
   const first = await search.sandbox.run(job);
   const mayBeStarved = !test.byExitCode && isAborted(first);
   const outcome = mayBeStarved ? await search.sandbox.run({ ...job, isExclusive: true }) : first;
@@ -237,11 +242,19 @@ async function tryCommand(test: TestCommand, search: Search): Promise<Trial | Fa
   return outcome.lasting ? { kind: "unusable", because } : outcome;
 }
 
-/** A detected suite that was still passing tests at a written limit is run again with more time. */
+/**
+ * A detected suite is run again: so that it exits, if it did not after its report, and with more
+ * time, if it was still passing tests at a written limit.
+ */
 async function tryCandidate(test: TestCommand, search: Search): Promise<Trial | FailedInspection> {
   const { settings } = search;
-  const trial = await tryCommand(test, search);
-  if ("kind" in trial || settings.limits.testSeconds === undefined) return trial;
+  const isChosen = settings.isChildRun || commandsOfPerson(settings).includes(test.command);
+  const exiting = isChosen ? null : exitingFormOf(test);
+  const trial = await tryCommand(test, search, exiting ? { lastWords: exiting.lastWords } : {});
+  if ("kind" in trial) return trial;
+  if (exiting && isTimedOut(trial) && trial.outcome.output.includes(exiting.lastWords.text))
+    return tryCommand(exiting.test, search);
+  if (settings.limits.testSeconds === undefined) return trial;
   const isFinal = test.command === settings.test || settings.isChildRun || test.isSlow || test.part;
   if (isFinal || !isCutShort(trial.outcome)) return trial;
   return tryCommand({ ...test, isSlow: true }, search);
@@ -285,7 +298,8 @@ async function tryInOrder(candidates: readonly TestCommand[], search: Search) {
     trials.push(trial);
     search.progress.tried?.(trial);
     // The other candidates are other spellings of this suite, or small parts of it.
-    if (isTimedOut(trial)) break;
+    const hasLingered = trial.test.command !== test.command && hasPassingTests(trial);
+    if (isTimedOut(trial) || hasLingered) break;
     if (isVerbose || test.byExitCode || search.settings.isChildRun) continue;
     verbose = verboseForms(trial);
     queue.splice(i + 1, 0, ...verbose);

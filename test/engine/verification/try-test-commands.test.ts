@@ -273,3 +273,23 @@ it.each([
   const failure = { because: "no lockfile", lasting: true };
   expect((await inspected([outcome], { testFiles: [...tree.keys()] }, failure)).kind).toBe(kind);
 });
+
+it.each([
+  [true, "mocha --exit --reporter=json"],
+  [false, "mocha --reporter=json"],
+])("makes Mocha exit only if it outlasts its report on the base: %s", async (lingers, command) => {
+  const own = treeOf({ "package.json": '{ "scripts": { "test": "mocha" } }', "test/a.js": "" });
+  const tests = [{ title: "a", fullTitle: "a", err: {} }];
+  const stats = { suites: 1, tests: 1, passes: 1, pending: 0, failures: 0 };
+  const output = JSON.stringify(
+    { stats, tests, pending: [], failures: [], passes: tests },
+    null,
+    2,
+  );
+  const run = async ({ lastWords }: SandboxJob): Promise<SandboxOutcome> =>
+    lingers && lastWords ? { kind: "limit", which: "wall", output, ms: 1 } : ended(output);
+  const settings = { ...defaultConfig, format: false, lint: false } as const;
+  const base = { ...project.base, tree: own };
+  const found = await inspectBase({ ...project, base, manifests: own }, settings, { run });
+  expect(found).toMatchObject({ findings: { test: { command }, counts: { passed: 1 } } });
+});
