@@ -126,6 +126,8 @@ interface RegistryProxy {
 const hostsMax = 100;
 const problemsMax = 1000;
 const connectionsMax = 512;
+/** Fewer than the forwarder lets through, so that idle connections cannot starve waiting ones. */
+const idleMax = 200;
 
 /**
  * An install opens hundreds of connections to a few hosts. A resolver that limits its rate drops
@@ -183,6 +185,7 @@ export async function openProxy(
   }
 
   const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
+    if (sockets.size > idleMax) response.shouldKeepAlive = false;
     const path = request.url ?? "";
     const url = URL.parse(path.startsWith("/") ? (tunnels.get(request.socket) ?? "") + path : path);
     if (url === null) sendAnswer(response, 400, "not a proxy request");
