@@ -153,7 +153,7 @@ export function verboseForms({ test, report }: Trial): readonly TestCommand[] {
  */
 export function exitingFormOf(test: TestCommand) {
   const { command, shown, script } = test;
-  const isOneRun = /\bmocha(?:\.js)? [^;&|\n]*--reporter=json$/u.test(command);
+  const isOneRun = /\b_?mocha(?:\.js)? [^;&|\n]*--reporter=json$/u.test(command);
   if (!isOneRun || /--reporter=json.| --exit\b/su.test(command)) return null;
   const exiting: TestCommand = {
     ...test,

@@ -250,10 +250,17 @@ async function tryCandidate(test: TestCommand, search: Search): Promise<Trial | 
   const { settings } = search;
   const isChosen = settings.isChildRun || commandsOfPerson(settings).includes(test.command);
   const exiting = isChosen ? null : exitingFormOf(test);
-  const trial = await tryCommand(test, search, exiting ? { lastWords: exiting.lastWords } : {});
+  // A run would lose what only the whole script checks, so it waits for the limit first.
+  const isHurried = exiting && (settings.testFiles !== undefined || !test.script?.whole);
+  const trial = await tryCommand(test, search, isHurried ? { lastWords: exiting.lastWords } : {});
   if ("kind" in trial) return trial;
-  if (exiting && isTimedOut(trial) && trial.outcome.output.includes(exiting.lastWords.text))
-    return tryCommand(exiting.test, search);
+  if (exiting && isTimedOut(trial) && trial.outcome.output.includes(exiting.lastWords.text)) {
+    const forced = await tryCommand(exiting.test, search);
+    const warning = "Mocha does not end by itself on the base, so it runs with `--exit`";
+    return "kind" in forced
+      ? forced
+      : { ...forced, warnings: [...(forced.warnings ?? []), warning] };
+  }
   if (settings.limits.testSeconds === undefined) return trial;
   const isFinal = test.command === settings.test || settings.isChildRun || test.isSlow || test.part;
   if (isFinal || !isCutShort(trial.outcome)) return trial;
@@ -298,8 +305,10 @@ async function tryInOrder(candidates: readonly TestCommand[], search: Search) {
     trials.push(trial);
     search.progress.tried?.(trial);
     // The other candidates are other spellings of this suite, or small parts of it.
-    const hasLingered = trial.test.command !== test.command && hasPassingTests(trial);
-    if (isTimedOut(trial) || hasLingered) break;
+    if (isTimedOut(trial)) break;
+    // It had to be made to exit, and so would they.
+    if (trial.test.command !== test.command)
+      queue.push(...queue.splice(i + 1).flatMap((one) => exitingFormOf(one)?.test ?? []));
     if (isVerbose || test.byExitCode || search.settings.isChildRun) continue;
     verbose = verboseForms(trial);
     queue.splice(i + 1, 0, ...verbose);
