@@ -100,6 +100,14 @@ it.each(["cat", String.raw`tr -d '\r'`])("keeps a file's CRLF through %s", async
   expect(files).toEqual({ "src/x": edited.replaceAll("\n", "\r\n") });
 });
 
+it.each([
+  String.raw`--- x\n+++ x\n@@ -1,3 +1,3 @@\n-1\n+a\n</patch>`,
+  String.raw`--- x\n+++ x\n@@\n-1\n+a\nEOF`,
+  String.raw`*** Update File: x\n@@\n-1\n+a\n\nThis fixes it.`,
+])("takes the last line of %s for no part of it", async (text) => {
+  expect((await read(`printf -- '${text}'`)).files).toEqual({ x: "é\n\na\n2\n" });
+});
+
 it("applies a binary file, or says that its content is missing", async () => {
   const command = String.raw`printf '\0\1' > data; chmod +x a; git add -A; git diff --cached`;
   expect(Object.keys((await read(`${command} --binary`)).files).toSorted()).toEqual([
@@ -124,6 +132,8 @@ it.each([
   [String.raw`printf -- '--- x\n+++ x\n@@ -1 +1,3 @@\n 1\n+a\nb\n'`, "has lost its mark: b"],
   [String.raw`printf '*** Update File: x\n 1\n+a\n\nb\n*** End Patch\n'`, "has lost its mark: b"],
   [String.raw`printf '*** Add File: y\nb\n+a\n*** End Patch\n'`, "has lost its mark: b"],
+  [String.raw`printf -- '--- x\n+++ x\n@@ -1 +1,4 @@\n 1\n+a\n\nb\n'`, "has lost its mark: b"],
+  [String.raw`printf -- '--- /dev/null\n+++ y\n@@ -0,0 +1,2 @@\nb\nc\n'`, "has lost its mark: b"],
   ["truncate -s 600M out/patch", "larger than 32 MiB"],
 ])("names the cause for %s", async (command, cause) => {
   expect(await read(command)).toMatchObject({

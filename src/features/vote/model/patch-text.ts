@@ -48,9 +48,22 @@ const strayHunk = "a hunk has no lines `---` and `+++` above it that name its fi
 const lostMark = (line = ""): string =>
   `this line of a hunk was wrapped, or has lost its mark: ${line.slice(0, 80)}`;
 
+/** An agent's patch that says where it ends holds no remarks. */
+function findUnmarked(lines: readonly string[]): string | undefined {
+  const own = lines
+    .join("\n")
+    .split(/^\*{3} End Patch/mu)
+    .slice(0, -1);
+  return own
+    .flatMap((one) => /^\*{3} \w+ File: [^]*/mu.exec(one)?.[0].split("\n") ?? [])
+    .find((line) => /^(?![ +\\-]|@@|\*{3} )./u.test(line));
+}
+
 /** Fails with the cause. Each character of the text stands for a byte. */
 export function splitPatch(text: string): Result<PatchText, string> {
   const lines = plainLines(text);
+  const unmarked = findUnmarked(lines);
+  if (unmarked) return no(lostMark(unmarked));
   const sections: string[][] = [];
   let isInGitHeader = false;
   for (const [i, line] of lines.entries()) {
@@ -86,7 +99,8 @@ export function splitPatch(text: string): Result<PatchText, string> {
 }
 
 /** What follows the last hunk of a file in a chat, a mail or a log. */
-const afterHunks = /^(?:```|~~~|\*\*\* End|(?:From|commit) [\da-f]{40}|diff |Index: )/u;
+const afterHunks =
+  /^(?:```|~~~|\*\*\* End|(?:From|commit) [\da-f]{40}|diff |Index: |<\/(?:patch|diff)>|EOF$)/u;
 
 function readSection(all: readonly string[]): Result<FilePatch, string> {
   const isSignature = (i: number) => /^-- ?$/u.test(all[i] ?? "") && /^\w/u.test(all[i + 1] ?? "");
@@ -94,8 +108,6 @@ function readSection(all: readonly string[]): Result<FilePatch, string> {
   if (end > 0 && all.slice(end).some(startsHunk)) return no(strayHunk);
   const lines = end < 0 ? all : all.slice(0, end);
   const isAgents = agentHeader.test(lines[0] ?? "");
-  const unmarked = isAgents && lines.find((line) => /^(?![ +\\-]|@@|\*{3} )./u.test(line));
-  if (unmarked) return no(lostMark(unmarked));
   const groups: string[][] = [[]];
   for (const line of lines) {
     if (line.startsWith("@@")) groups.push([]);
@@ -138,8 +150,10 @@ function readHunk([header = "", ...rest]: readonly string[]): Result<Hunk, strin
   const length = met + Number(marked[met]?.[0] === "\\");
   // After an empty line, a dash and a word begin a list of remarks.
   const isExact = met > 0 && /^\s*$|^\n+- \w/u.test(rest.slice(length, end).join("\n"));
-  // Remarks follow an empty line, or a hunk that has all its lines.
-  const goesOn = !!rest[end] && !!rest[end - 1] && (start === undefined || oldLeft + newLeft > 0);
+  // Remarks follow a hunk that has all its lines, or an empty line. They do not fill its count.
+  const isOpen = rest[end - 1] !== "" && (start === undefined || oldLeft + newLeft > 0);
+  const fillsCount = start !== undefined && rest.findLastIndex(Boolean) + 1 - end === newLeft;
+  const goesOn = end < rest.length && (isOpen || (fillsCount && oldLeft !== newLeft));
   if (!isExact && (goesOn || rest.slice(end).some((line) => /^[+-]/u.test(line))))
     return no(lostMark(rest[end]));
   const lines = marked.slice(0, isExact ? length : rest.slice(0, end).findLastIndex(Boolean) + 1);
