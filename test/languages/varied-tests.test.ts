@@ -39,6 +39,16 @@ it.each([
   expect(rewrite("javascript", `it("a", async () => { ${body} });`).code).toContain(body);
 });
 
+it.each(["cb", "after(2, done)"])("keeps the callback %s that sends a request", (callback) => {
+  const { code } = rewrite("javascript", `it("a", (done) => { get().expect(200, ${callback}); });`);
+  expect(code).toContain(".expect(200, ");
+});
+
+it("keeps of an assertion that is skipped only its own counters", () => {
+  const body = "await assert.rejects(retry(i++, () => n++));";
+  expect(rewrite("javascript", `it("a", async () => { ${body} });`).code).toContain(" : (i++));");
+});
+
 it("keeps a runner's settings in the first comment", () => {
   const settings = "/** @runner-setting a */\n";
   const { code } = rewrite("javascript", `${settings}it("a", () => {});`);

@@ -235,10 +235,15 @@ function renderAssertion(node: SyntaxNode, operands: readonly SyntaxNode[], scop
   const results = subjects.map((one) => renderResult(one, isAttempt ? "attempt" : "see", scope));
   const observed = `$quorum().leave(${results.join(", ")})`;
   // A test may wait for a counter, as in `assert(calls++ < 2)`, also where that is not observed.
-  const counter = operands.find((one) => someNode(one, ({ type }) => type === "update_expression"));
-  return counter
-    ? `$quorum().wants(${id}) ? ${observed} : (${textOf(counter, text)})`
+  const counters = operands.flatMap(countersIn).map((one) => textOf(one, text));
+  return counters[0]
+    ? `$quorum().wants(${id}) ? ${observed} : (${counters.join(", ")})`
     : `$quorum().wants(${id}) && ${observed}`;
+}
+
+function countersIn(node: SyntaxNode): readonly SyntaxNode[] {
+  if (node.type === "update_expression") return [node];
+  return isFunction(node) ? [] : node.children.flatMap(countersIn);
 }
 
 const comparing =
@@ -282,7 +287,7 @@ const isInput = (node: SyntaxNode, text: string): boolean =>
   argumentsOf(node).some((one) => !isFunction(one)) &&
   (!unvaried.test(textOf(calleeOf(node), text)) || isStatusCheck(node, text));
 
-const callbackName = /^(?:done|cb|callback|next|finish(?:ed)?)\d?$|[a-z](?:Done|Cb|Callback)$/u;
+const callbackName = /(?:^|, )(?:done|cb|callback|next|end|finish|\w+(?:Done|Cb|Callback))\d?\)?$/u;
 
 /** supertest asserts inside a chain, and so ends a test at the first other status. */
 const isStatusCheck = (node: SyntaxNode, text: string): boolean =>
