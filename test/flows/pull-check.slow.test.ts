@@ -58,7 +58,8 @@ it("checks on a command, comments only for a finding, and follows new commits", 
 it.each([
   ["Fixes #1", true],
   ["Closes GH-1", true],
-  [`Resolves: ${name}#1`, true],
+  [`Resolves: (${name}#1)`, true],
+  ["Fix high-1, unlike #1", false],
   ["Fixes other/library#1, unlike #1", false],
 ])("holds `%s` against the issue that it closes, or else itself", async (body, closes) => {
   const { scene, changes } = checking();
