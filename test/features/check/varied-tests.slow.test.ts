@@ -173,7 +173,8 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
   it.runIf(isFull)("try no further files without a build that the nearest miss", async () => {
     const scripts = { test: "sleep 5 && cp index.js built.js && node --test" };
     const test =
-      'require("./built.js");\nconst assert = require("assert");\nassert(require("./index.js").f());';
+      'require("./built.js");\nconst assert = require("assert");\n' +
+      'assert(require("./index.js").f());';
     const { verdict, jobs } = await check(null, {
       "package.json": JSON.stringify({ private: true, scripts }),
       "index.js": "exports.f = () => «1|2 - 1»;",

@@ -50,7 +50,7 @@ export function checkPull(
 }
 
 const closingWords =
-  /\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?):? +[[(<*]{0,3}(\S{0,200}?)(?:#|\bGH-|\/issues\/)(\d+)/giu;
+  /\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?):? +[[(]?(\S{0,200}?)(?:#|\bGH-|\/issues\/)(\d+)/giu;
 
 /** The issues that a pull request's description says it closes, as far as they were read. */
 function closedIssuesText(description: string, { material, repository }: Run["started"]): string {
