@@ -19,6 +19,14 @@ import { changesBetween } from "../tree/merge.ts";
 /** Room for twice the lines that a unit is planned to have. */
 const diffCharsMax = 120_000;
 
+/** One large file, such as a lockfile, must not push the others out, so it comes last. */
+function orderedDiff(tree: Tree, changes: readonly Change[]): string {
+  const whole = numberedDiff(tree, changes);
+  if (whole.length <= diffCharsMax) return whole;
+  const files = changes.map((one) => numberedDiff(tree, [one]));
+  return files.toSorted((a, b) => a.length - b.length).join("\n");
+}
+
 /** What a version's author wrote, and the generated files that a reader is spared. */
 function readableParts({ edits, generation }: Patch, base: Tree) {
   const after = treeAfterEdits(base, edits);
@@ -32,7 +40,7 @@ function readableParts({ edits, generation }: Patch, base: Tree) {
     isOnlyMade ? isBundle(base, one) : made.includes(one.path) || isBuildOutput(base, one);
   const shown = all.filter((one) => isTestPath(one.path, base) || !isSpared(one));
   const spared = all.flatMap((one) => (shown.includes(one) ? [] : one.path));
-  const diff = movesText(moves) + numberedDiff(before, shown);
+  const diff = movesText(moves) + orderedDiff(before, shown);
   return { tree: withChanges(before, shown), diff, spared };
 }
 
@@ -46,7 +54,7 @@ export function versionSections(versions: readonly Patch[], base: Tree): readonl
     const [letter, { tree, diff, spared }] = [letterOf(i), readableParts(version, base)];
     const textOf = (shown: string) => clipText(shown, diffCharsMax) + leftOutText(spared);
     const [nearest] = whole
-      .map((one) => ({ ...one, diff: numberedDiff(one.tree, changesBetween(one.tree, tree)) }))
+      .map((one) => ({ ...one, diff: orderedDiff(one.tree, changesBetween(one.tree, tree)) }))
       .toSorted((a, b) => a.diff.length - b.diff.length);
     if (nearest && nearest.diff !== "" && nearest.diff.length < diff.length) {
       return [`version ${letter}, as a diff from version ${nearest.letter}`, textOf(nearest.diff)];
