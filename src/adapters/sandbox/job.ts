@@ -173,7 +173,6 @@ function launch(
     files,
     reports: true,
     limitMs: job.limitMs,
-    lastWords: job.lastWords,
     startLimitMs: servers?.startLimitMs,
     memoryMaxBytes: limits.memoryMaxMb * 1024 * 1024,
     ends: [end, job.signal, stop],

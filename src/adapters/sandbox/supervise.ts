@@ -4,7 +4,7 @@ import { closeSync, openSync, readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { JobSignal, SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import type { JobSignal, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { readOrEmpty } from "../read-limited.ts";
 import { inheritedDescriptors } from "./bubblewrap.ts";
 
@@ -20,7 +20,6 @@ interface Launch {
   readonly limitMs: number;
   /** If present, the limit until the first output; `limitMs` counts from then. */
   readonly startLimitMs?: number | undefined;
-  readonly lastWords?: SandboxJob["lastWords"];
   readonly memoryMaxBytes: number;
   /** Kills the program when one of them is aborted. */
   readonly ends?: readonly (JobSignal | undefined)[];
@@ -114,30 +113,6 @@ function watchChild(child: ChildProcess, launch: Launch) {
   return { status, killAll };
 }
 
-/** @returns a function that stops the clock. */
-function watchTime({ stdout }: ChildProcess, launch: Launch, onLimit: () => void): () => void {
-  const { limitMs, startLimitMs, lastWords } = launch;
-  const stopAfter = (ms: number) => setTimeout(onLimit, Math.min(ms, timerMaxMs));
-  let wall = stopAfter(startLimitMs ?? limitMs);
-  let early: NodeJS.Timeout | undefined;
-  let recent = "";
-  function restartClock(): void {
-    clearTimeout(wall);
-    wall = stopAfter(limitMs);
-  }
-  function hear(chunk: Buffer): void {
-    if (!lastWords || early) return;
-    recent = recent.slice(-lastWords.text.length) + chunk.toString();
-    if (recent.includes(lastWords.text)) early = stopAfter(lastWords.limitMs);
-  }
-  if (startLimitMs !== undefined) stdout?.once("data", restartClock);
-  stdout?.on("data", hear);
-  return () => {
-    stdout?.off("data", restartClock).off("data", hear);
-    for (const timer of [wall, early]) clearTimeout(timer);
-  };
-}
-
 /** Never rejects: a program that cannot be started ends with a complaint. */
 export function supervise(launch: Launch): Promise<ProcessEnd> {
   const began = performance.now();
@@ -158,7 +133,13 @@ export function supervise(launch: Launch): Promise<ProcessEnd> {
     });
     const complaint = captureStream(child.stderr, complaintKeptBytes);
     const { status, killAll } = watchChild(child, launch);
-    const stopClock = watchTime(child, launch, () => stop("wall"));
+    const stopAfter = (ms: number) => setTimeout(() => stop("wall"), Math.min(ms, timerMaxMs));
+    let wall = stopAfter(launch.startLimitMs ?? launch.limitMs);
+    const restartClock = (): void => {
+      clearTimeout(wall);
+      wall = stopAfter(launch.limitMs);
+    };
+    if (launch.startLimitMs !== undefined) child.stdout?.once("data", restartClock);
     const memory = setInterval(() => {
       const root = childIn(status.text()) ?? child.pid;
       if (root !== undefined && heldBytes(root) > launch.memoryMaxBytes) stop("memory");
@@ -166,7 +147,8 @@ export function supervise(launch: Launch): Promise<ProcessEnd> {
     for (const end of launch.ends ?? []) end?.addEventListener("abort", killAll);
     const stopWatching = (): void => {
       for (const end of launch.ends ?? []) end?.removeEventListener("abort", killAll);
-      stopClock();
+      child.stdout?.off("data", restartClock);
+      clearTimeout(wall);
       clearInterval(memory);
     };
     let failure = "";

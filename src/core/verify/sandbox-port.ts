@@ -38,8 +38,6 @@ export interface SandboxJob {
   readonly isTimeBoxed?: boolean;
   /** Wall time for setup and command together, in milliseconds. */
   readonly limitMs: number;
-  /** Once it has printed this text, it has at most this much of its time left. */
-  readonly lastWords?: { readonly text: string; readonly limitMs: number };
   /** Additional CI-like variables; never secrets. Names that could hold one are refused. */
   readonly env?: Readonly<Record<string, string>>;
   /** If present, the job reaches these URL prefixes and the registries of its project. */

@@ -147,24 +147,6 @@ export function verboseForms({ test, report }: Trial): readonly TestCommand[] {
   }));
 }
 
-/**
- * Mocha waits for timers and servers that a test left open, as a failing one often does.
- * @returns the end of its report and a command that exits there; null for any other command.
- */
-export function exitingFormOf(test: TestCommand) {
-  const { command, shown, script } = test;
-  const isOneRun = /\b_?mocha(?:\.js)? [^;&|\n]*--reporter=json$/u.test(command);
-  if (!isOneRun || /--reporter=json.| --exit\b/su.test(command)) return null;
-  const exiting: TestCommand = {
-    ...test,
-    command: command.replace(/--reporter=json$/u, "--exit $&"),
-    ...(shown && { shown: `${shown} --exit` }),
-    // The whole script would wait.
-    ...(script && { script: { ...script, whole: null } }),
-  };
-  return { test: exiting, lastWords: { text: '\n  "passes": [', limitMs: 15_000 } };
-}
-
 const marks = {
   passed: /^\s*(?:[✓✔√] |ok \d|--- PASS)| PASSED\b|\.{3} ok$|"Action":"pass".*"Test"/u,
   failed:

@@ -39,7 +39,6 @@ import { baseLimitMs, commandLimitMs, testLimitMs } from "../../core/verify/time
 import {
   causeIn,
   countsSoFar,
-  exitingFormOf,
   isAborted,
   isCutShort,
   isRed,
@@ -227,13 +226,9 @@ function jobOf(test: TestCommand, { project, settings }: Search): SandboxJob {
 
 type FailedInspection = Exclude<Inspection, { readonly kind: "found" }>;
 
-async function tryCommand(
-  test: TestCommand,
-  search: Search,
-  more: Partial<SandboxJob> = {},
-): Promise<Trial | FailedInspection> {
+async function tryCommand(test: TestCommand, search: Search): Promise<Trial | FailedInspection> {
   search.progress.trying?.(test, search.project);
-  const job = { ...jobOf(test, search), ...more };
+  const job = jobOf(test, search);
   const first = await search.sandbox.run(job);
   const mayBeStarved = !test.byExitCode && isAborted(first);
   const outcome = mayBeStarved ? await search.sandbox.run({ ...job, isExclusive: true }) : first;
@@ -242,26 +237,11 @@ async function tryCommand(
   return outcome.lasting ? { kind: "unusable", because } : outcome;
 }
 
-/**
- * A detected suite is run again: so that it exits, if it did not after its report, and with more
- * time, if it was still passing tests at a written limit.
- */
+/** A detected suite that was still passing tests at a written limit is run again with more time. */
 async function tryCandidate(test: TestCommand, search: Search): Promise<Trial | FailedInspection> {
   const { settings } = search;
-  const isChosen = settings.isChildRun || commandsOfPerson(settings).includes(test.command);
-  const exiting = isChosen ? null : exitingFormOf(test);
-  // A run would lose what only the whole script checks, so it waits for the limit first.
-  const isHurried = exiting && (settings.testFiles !== undefined || !test.script?.whole);
-  const trial = await tryCommand(test, search, isHurried ? { lastWords: exiting.lastWords } : {});
-  if ("kind" in trial) return trial;
-  if (exiting && isTimedOut(trial) && trial.outcome.output.includes(exiting.lastWords.text)) {
-    const forced = await tryCommand(exiting.test, search);
-    const warning = "Mocha does not end by itself on the base, so it runs with `--exit`";
-    return "kind" in forced
-      ? forced
-      : { ...forced, warnings: [...(forced.warnings ?? []), warning] };
-  }
-  if (settings.limits.testSeconds === undefined) return trial;
+  const trial = await tryCommand(test, search);
+  if ("kind" in trial || settings.limits.testSeconds === undefined) return trial;
   const isFinal = test.command === settings.test || settings.isChildRun || test.isSlow || test.part;
   if (isFinal || !isCutShort(trial.outcome)) return trial;
   return tryCommand({ ...test, isSlow: true }, search);
@@ -306,9 +286,6 @@ async function tryInOrder(candidates: readonly TestCommand[], search: Search) {
     search.progress.tried?.(trial);
     // The other candidates are other spellings of this suite, or small parts of it.
     if (isTimedOut(trial)) break;
-    // It had to be made to exit, and so would they.
-    if (trial.test.command !== test.command)
-      queue.push(...queue.splice(i + 1).flatMap((one) => exitingFormOf(one)?.test ?? []));
     if (isVerbose || test.byExitCode || search.settings.isChildRun) continue;
     verbose = verboseForms(trial);
     queue.splice(i + 1, 0, ...verbose);

@@ -194,12 +194,6 @@ describe.skipIf(!isolates).each(places)(`hostile code in $place${needsBubblewrap
     await eventually(() => expect(processesWith("86441")).toEqual([]));
   });
 
-  it("ends soon after its last words, even if they come in pieces", async () => {
-    const limits = { limitMs: 3_600_000, lastWords: { text: "over", limitMs: 100 } };
-    const outcome = await sandbox.run(job("printf ov; sleep 0.5; printf er; sleep 86442", limits));
-    expect(outcome).toMatchObject({ kind: "limit", which: "wall", output: "over" });
-  });
-
   it("cannot forge its result by writing to every descriptor", async () => {
     const lie = `'{ "exit-code": 0 }'`;
     const own = `for d in 3 4 5 6 7 8 9; do (echo ${lie} >&$d); done`;

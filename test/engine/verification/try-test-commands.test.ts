@@ -273,31 +273,3 @@ it.each([
   const failure = { because: "no lockfile", lasting: true };
   expect((await inspected([outcome], { testFiles: [...tree.keys()] }, failure)).kind).toBe(kind);
 });
-
-it.each([
-  [true, "mocha --exit --reporter=json"],
-  [false, "mocha --reporter=json"],
-])("makes Mocha exit only if it outlasts its report on the base: %s", async (lingers, command) => {
-  const scripts = { test: "mocha", build: "tsc" };
-  const own = treeOf({ "package.json": JSON.stringify({ scripts }), "test/a.js": "" });
-  async function run({ lastWords, setup }: SandboxJob): Promise<SandboxOutcome> {
-    const second = { title: "b", fullTitle: "b", err: setup ? {} : { message: "not built" } };
-    const tests = [{ title: "a", fullTitle: "a", err: {} }, second];
-    const [passes, failures] = setup ? [tests, []] : [tests.slice(0, 1), [second]];
-    const stats = {
-      suites: 1,
-      tests: 2,
-      passes: passes.length,
-      pending: 0,
-      failures: failures.length,
-    };
-    const output = JSON.stringify({ stats, tests, pending: [], failures, passes }, null, 2);
-    return lingers && lastWords
-      ? { kind: "limit", which: "wall", output, ms: 1 }
-      : ended(output, failures.length);
-  }
-  const settings = { ...defaultConfig, format: false, lint: false } as const;
-  const base = { ...project.base, tree: own };
-  const found = await inspectBase({ ...project, base, manifests: own }, settings, { run });
-  expect(found).toMatchObject({ findings: { test: { command }, counts: { passed: 2 } } });
-});
