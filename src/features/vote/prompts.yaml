@@ -6,7 +6,13 @@ choose: >-
   The version that you take is named as the winner, and may be merged without your corrections. So
   take the one that is best as it is: first by the issue's own example, run from end to end, and
   then by what else it gets right and leaves working. Its tests count last. Where the issue gives a
-  result or proposes a change, follow it to the letter.
+  result or proposes a change, follow it to the letter. A version that fails an existing test cannot
+  win, unless the issue outdates that test. Weigh other faults by how many users would meet them.
+
+  For a bug, find its cause yourself: follow the issue's example to the place where a value first goes
+  wrong, and probe that place directly and by another route. All versions may only hide it further on.
+  If it is still wrong, correct it there, though it shows today too. Go no further than that cause and
+  the issue's complaint: a maintainer must review each line that you add.
 
 chooseForm: |-
   First, for the maintainer who chooses:
