@@ -1,8 +1,7 @@
 // Checks a change: runs it beside its base, and says what is different for callers.
 import { probeDoesNotRun, stopsWorking } from "../../../core/comparison/given-probe.ts";
-import { callKey, openNewOptions } from "../../../core/comparison/pasteable-calls.ts";
+import { callKey } from "../../../core/comparison/pasteable-calls.ts";
 import { switchesOf } from "../../../core/config/settings.ts";
-import { diffOf } from "../../../core/patch/diff.ts";
 import { flagChange } from "../../../core/red-flags/raise.ts";
 import { redFlags } from "../../../core/red-flags/table.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -134,7 +133,6 @@ async function judgeChange(
 }
 
 async function compareCalls(context: CheckContext, given?: ObservedProbe, judge?: Judge) {
-  const { base, description, issue = "", onStep } = context;
   // A probe alone needs the public names only to judge a failure.
   const needsNames =
     !context.isProbeOnly || given?.seen.some((one) => stopsWorking(one.before, one.after));
@@ -153,13 +151,8 @@ async function compareCalls(context: CheckContext, given?: ObservedProbe, judge?
   const unjudged: Judged = { calls: 0, seen: known, rulings: [] };
   const judged = judge && context.changes.product[0] ? await judge(context, known) : unjudged;
   const { calls: probed, seen, rulings: cast, ...claims } = judged;
-  if (seen.length > 0) onStep?.("judging the differences and finding their causes");
-  const diff = diffOf(base.tree, context.changes.source);
-  const voted = exemptNewOptions(
-    cast,
-    seen,
-    openNewOptions(base.tree, `${description}\n${issue}`, diff),
-  );
+  if (seen.length > 0) context.onStep?.("judging the differences and finding their causes");
+  const voted = exemptNewOptions(cast, seen, context);
   const rest = judgeByRule(seen).filter((_, i) => !voted.some(({ about }) => about.includes(i)));
   const rulings = [...voted, ...rest];
   const isFault = ({ kind, reason }: CheckRuling) =>

@@ -1,8 +1,10 @@
 // Turns differences into findings: which are regressions where no model judges them, and which
 // changed line causes each.
 import { reportOf } from "../../../core/comparison/coverage.ts";
+import { openNewOptions } from "../../../core/comparison/pasteable-calls.ts";
 import { isWorkingResult, readRows } from "../../../core/comparison/script-output.ts";
 import { addedLines, type Hunk } from "../../../core/comparison/undo-one-edit.ts";
+import { diffOf } from "../../../core/patch/diff.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { findCauses } from "../../../engine/agents/probes.ts";
@@ -25,16 +27,23 @@ export const judgeByRule = (seen: readonly SeenDifference[]): readonly CheckRuli
     ...(byRule ?? { kind: "difference", reason: "" }),
   }));
 
+/** Tells whether a call passes an option that the change introduces. */
+export function usesNewOption({ base, changes, description, issue = "" }: CheckContext) {
+  const diff = diffOf(base.tree, changes.source);
+  const optionOf = openNewOptions(base.tree, `${description}\n${issue}`, diff);
+  return ({ setup, call }: SeenDifference): boolean => optionOf(`${setup}\n${call}`) !== undefined;
+}
+
 /**
  * No caller passes an option today that the change introduces. A wrong result for one is still
  * shown to people, but it is no regression.
  */
 export function exemptNewOptions(
   rulings: readonly CheckRuling[],
-  seen: readonly Pick<SeenDifference, "setup" | "call">[],
-  newOptionOf: (call: string) => string | undefined,
+  seen: readonly SeenDifference[],
+  context: CheckContext,
 ): readonly CheckRuling[] {
-  const isNew = seen.map(({ setup, call }) => newOptionOf(`${setup}\n${call}`) !== undefined);
+  const isNew = seen.map(usesNewOption(context));
   return rulings.flatMap((ruling): readonly CheckRuling[] => {
     if (ruling.kind !== "regression") return [ruling];
     return [

@@ -13,7 +13,7 @@ export const labelled = (label: string, result: string): string =>
     .replaceAll("\n", `\n${" ".repeat(label.length)}`);
 
 /** The lines to paste, and what they give. Code that is new has no earlier result worth showing. */
-function claimProof(claim: ShownClaim & { readonly should?: string }): string {
+export function claimProof(claim: ShownClaim & { readonly should?: string }): string {
   const { setup, call, before, after, should } = claim;
   if (call === "") return "(Read, not run.)";
   const isNew = before === notReached || isSlip(before) || absentCodeResult.test(before);
@@ -51,7 +51,9 @@ export function claimText(claim: AnyClaim): string {
 export function shareSetups(all: readonly { readonly setup: readonly string[] }[]) {
   const lines = new Set(all.flatMap(({ setup }) => setup));
   const byName = Map.groupBy(lines, (line) =>
-    line.replace(/^(?:const|let|var) | *[=(.[][^]*/gu, ""),
+    /^(?:import [^(]|from |use )/u.test(line) && !line.includes("\n")
+      ? line
+      : line.replace(/^(?:const|let|var) | *[=(.[][^]*/gu, ""),
   );
   const shared = [...byName.values()].filter((same) => same.length === 1).flat();
   return {
