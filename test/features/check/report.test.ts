@@ -5,7 +5,7 @@ import {
   type CheckFinding,
   type CheckResult,
 } from "../../../src/features/check/model.ts";
-import { labelled } from "../../../src/features/check/report/claims.ts";
+import { labelled, shareSetups } from "../../../src/features/check/report/claims.ts";
 import {
   annotationsOf,
   checkMarkdown,
@@ -142,4 +142,11 @@ it("aligns the lines of a result, and shows its paths from the top of the reposi
   expect(labelled("after: ", "failed\nat file:///w/bin/a.js:3")).toBe(
     "after: failed\n       at bin/a.js:3",
   );
+});
+
+it("shows imports once, although their paths start alike", () => {
+  const setup = ['import "a.b/c"', 'import "a.b/d"'];
+  const { text, without } = shareSetups([{ setup }, { setup }]);
+  expect(text).toContain(setup.join("\n  "));
+  expect(without({ setup })).toEqual({ setup: [] });
 });

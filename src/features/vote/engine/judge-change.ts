@@ -131,11 +131,8 @@ async function castVote(task: TaskOf<"vote">, sitting: Sitting): Promise<Answer>
     ["calls that now give something else", rows.join("\n")],
     ["changed lines that no compared call has run", uncomparedIn(context)],
     [
-      "faults that are reported already; do not repeat them",
-      faults
-        .filter((one) => differenceOf(one, sitting) < 0)
-        .map(claimLine)
-        .join("\n"),
+      "faults that are reported already; repeat one only if it is a regression",
+      faults.map(claimLine).join("\n"),
     ],
   ];
   const hearing: Hearing = {
