@@ -434,12 +434,15 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(found).toEqual(["regression: lib.load()"]);
   });
 
-  it.runIf(isFull)("go on after a Python test that awaits forever", async () => {
+  it.runIf(isFull).each([
+    ["a result", "assert await shop.wait()"],
+    ["an error", "with self.assertRaises(TypeError): len(await shop.wait())"],
+  ])("go on after a Python test that awaits %s forever", async (_, line) => {
     const { findings, crashes } = await inPython(
       "import asyncio, sys\nasync def wait():\n" +
         "    await asyncio.sleep(«0|99 * ('quorum_observe' in sys.modules)»)\n    return 1\n" +
         "def one():\n    return «1|2»\n",
-      "    async def test_a(self):\n        assert await shop.wait()\n" +
+      `    async def test_a(self):\n        ${line}\n` +
         "    def test_b(self):\n        import time; time.sleep(0.5)\n        assert shop.one()\n",
     );
     expect(crashes).toBeUndefined();

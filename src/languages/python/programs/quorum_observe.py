@@ -352,7 +352,8 @@ class Raises:
 
     def __exit__(self, kind, error, _):
         self.type, self.value, self.exception = kind, error, error
-        if isinstance(error, (Stop, Hang, KeyboardInterrupt)):
+        # A test that is late may be cancelled, even after its repetition has ended.
+        if isinstance(error, (Stop, Hang, KeyboardInterrupt)) or (self.run and self.run.is_late):
             return False
         if error is not None and self.run:
             if self.run.has_room():
