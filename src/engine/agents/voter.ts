@@ -38,7 +38,7 @@ import {
 import { changedRowText, testFilesText } from "./version-diffs.ts";
 
 /** Not `approve: no`. */
-export const approval =
+const approval =
   /^\W{0,4}(?:I )?approved?\b(?![* ]*[:?][* ]*(?:no|none|false)\b(?! fault| obj))/imu;
 const [rowsShownMax, testsCharsMax] = [15, 20_000];
 

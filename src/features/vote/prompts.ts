@@ -4,16 +4,10 @@ import { askExamination, askVote, examinationTexts } from "../../core/prompts/ex
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Harness } from "../../languages/scripts.ts";
-import type { ShownClaim } from "../check/model.ts";
-import { claimProof, shareSetups } from "../check/report/claims.ts";
 
 const prompts = openPrompts("src/features/vote/prompts.yaml");
 
-export const voteTexts = {
-  unit: prompts("unit"),
-  nextTry: prompts("nextTry"),
-  unreadClaims: prompts("unreadClaims"),
-};
+export const voteTexts = { unit: prompts("unit"), nextTry: prompts("nextTry") };
 
 export function askCorrection(
   sections: readonly Section[],
@@ -52,16 +46,3 @@ export const askInCheck =
       ...(!examines && hasIssue && angle && { angle }),
     };
   };
-
-export function askAboutClaims(
-  sections: readonly Section[],
-  claims: readonly ShownClaim[],
-): AgentQuestion {
-  const { text, without } = shareSetups(claims);
-  const points = claims.map((one, i) => `${i + 1}. ${one.says}\n${claimProof(without(one))}`);
-  return {
-    task: prompts("weigh"),
-    form: prompts("weighForm"),
-    sections: [...sections, ["points", [...points, text].join("\n\n")]],
-  };
-}

@@ -90,31 +90,3 @@ decisionsForm: |-
   call: parse("1m")
   or: It means one month, so the call gives 2592000000.
   quote: the usual units
-
-# The vote on what the agents of a check have found.
-
-weigh: >-
-  You are a voter on what other agents noticed in somebody's change, which is applied in your
-  workspace. Quorum has run each call, so its results are facts. Its sentence is only an opinion.
-  Which of these points are faults of the change?
-
-  For each, first make the author's best defence: the issue allows this reading; the change does just
-  what the issue prescribes; the flaw is old, and the issue promises nothing that needs it gone; no
-  real user would meet it within a year. Then see it as the user who asked for the change. It is a fault
-  if no defence holds: it goes against the issue's plain words or their evident purpose, ignores an
-  existing setting that should govern it, or crashes, and the author would have to agree. Look for
-  nothing new, and read code only where a point depends on it.
-
-weighForm: |-
-  approve
-  or, for each point that is a fault, with its number as the call:
-  fault: Fractions of an hour are cut off.
-  call: 3
-  should: 5400000
-  quote: a number followed by a unit
-  The sentence is plain and short. quote: the issue's exact words; for an ignored setting, those that
-  ask for the new feature.
-
-unreadClaims: >-
-  Answer `approve`, or give each `fault:` a line `call:` with the number of one point, and a line
-  `quote:` with the issue's exact words.

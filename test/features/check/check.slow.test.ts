@@ -318,10 +318,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
       "fault: It is too quiet.\ncall: $ sh greet a\nshould: HELLO\nquote: shout every word",
       "decision: Spaces divide names.\ncall: $ sh greet a b\nor: Commas do.",
     ];
-    const { agent } = scripted({
-      "examination 1": [probe, claims.join("\n")],
-      "round 2, vote 1": ["fault: Lost.\ncall: 1"],
-    });
+    const { agent } = scripted({ "examination 1": [probe, claims.join("\n")] });
     const terms = {
       issue: "Greet all names.",
       settings: { ...defaultConfig, pulls: { failOnFaults } },
@@ -348,38 +345,9 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     expect(checkSarif(result).runs[0]?.results.map(({ ruleId }) => ruleId)).toContain("fault");
   });
 
-  const call = "call: $ sh greet a b c";
-  const found = `fault: Found.\n${call}\nshould: a b c\nquote: Greet all names`;
-  const open = `approve\ndecision: Open.\n${call}\nor: All count.`;
-  const aye = "fault: Raised.\ncall: 1\nshould: a b c\nquote: Greet all names";
-
-  it.each([
-    ["a confirmed fault", found, [aye], ["Found."], []],
-    ["a fault that one of two confirms", found, ["approve", aye], ["Found."], []],
-    ["an outvoted fault", found, ["approve", "approve"], [], ["Found."]],
-    ["a fault without a usable vote", found, ["fault: Which?\ncall: 7"], ["Found."], []],
-    ["a confirmed decision", open, ["approve"], [], ["Open."]],
-    ["a decision that two call a fault", open, [aye, aye], ["Raised."], []],
-    ["a decision that one calls a fault", open, [aye, "approve"], [], ["Open."]],
-    ["a decision against invented words", open, [`${aye} loudly`], [], ["Open."]],
-  ])("reports %s", async (_, first, votes, faults, others) => {
-    const replies = votes.map((text, i) => [`round 2, vote ${i + 1}`, Array(9).fill(text)]);
+  it("reports a crash of a new option as a fault, and tells the next voter", async () => {
     const { agent, prompts } = scripted({
-      ...Object.fromEntries(replies),
-      "examination 1": [first],
-    });
-    const head = program("echo hello ${1:-world} $2");
-    const result = await check(greeting, head, agent, [], shared(), { issue: "Greet all names." });
-    expect(result.faults?.map(({ says }) => says)).toEqual(faults);
-    expect(checkText(result).match(/Found\.|Open\.|Raised\./gu)).toEqual([...faults, ...others]);
-    expect(prompts.at(-1)?.about?.task).toMatchObject({ round: 1, n: votes.length - 1 });
-    expect(prompts.at(-1)?.user).not.toMatch(/should: a b c|All count/u);
-  });
-
-  it("reports a crash of a new option as a fault against the issue", async () => {
-    const { agent } = scripted({
       "examination 1": ["fault: It fails.\ncall: $ sh greet --twice\nshould: as today"],
-      "round 2, vote 1": ["fault: It does.\ncall: 1"],
     });
     const head = program('[ "$1" != --twice ] && echo "hello ${1:-world}"');
     expect(
@@ -389,5 +357,6 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
       findings: [],
       faults: [{ says: "It fails." }],
     });
+    expect(prompts.at(-1)?.user).toContain("It fails: `sh greet --twice`");
   });
 });

@@ -13,7 +13,7 @@ export const labelled = (label: string, result: string): string =>
     .replaceAll("\n", `\n${" ".repeat(label.length)}`);
 
 /** The lines to paste, and what they give. Code that is new has no earlier result worth showing. */
-export function claimProof(claim: ShownClaim & { readonly should?: string }): string {
+function claimProof(claim: ShownClaim & { readonly should?: string }): string {
   const { setup, call, before, after, should } = claim;
   if (call === "") return "(Read, not run.)";
   const isNew = before === notReached || isSlip(before) || absentCodeResult.test(before);

@@ -35,7 +35,7 @@ import { voteTexts } from "../prompts.ts";
 import type { Contender } from "./admit.ts";
 
 /** A patch, with the context of a check of it. */
-export type Heard = Pick<Contender, "context" | "code">;
+type Heard = Pick<Contender, "context" | "code">;
 
 /** Runs each job once, however many agents and claims need it. */
 const remembering = memoizeWeakly((sandbox: CheckContext["base"]["sandbox"]): typeof sandbox => {

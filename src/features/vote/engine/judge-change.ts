@@ -5,7 +5,7 @@ import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { callKey } from "../../../core/comparison/pasteable-calls.ts";
 import { pasteableRow } from "../../../core/comparison/row-code.ts";
 import { decideUnchanged, smallFixLinesMax } from "../../../core/election/decide.ts";
-import type { Answer, Election, Solution, TaskOf } from "../../../core/election/election.ts";
+import type { Answer, Election, TaskOf } from "../../../core/election/election.ts";
 import {
   claimLine,
   distinctClaims,
@@ -29,7 +29,7 @@ import type { CheckRuling, Judged, SeenDifference } from "../../check/engine/obs
 import { observeProbe } from "../../check/engine/probes.ts";
 import { failsNow, usesNewOption } from "../../check/engine/regressions-and-causes.ts";
 import { askInCheck } from "../prompts.ts";
-import { patchOf } from "./admit.ts";
+import { patchOf, type Contender } from "./admit.ts";
 import { versionOf } from "./correction.ts";
 import {
   hear,
@@ -39,17 +39,14 @@ import {
   showDecisions,
   sidesOf,
   votingRulesOf,
-  type Heard,
 } from "./hearing.ts";
-import { weighClaims } from "./weigh-claims.ts";
 
 /** Agents judge no more differences than these. Fixed rules judge the others. */
 const shownMax = 60;
 
 /** What the election of a check has come to so far. */
 interface Sitting {
-  readonly heard: Heard;
-  readonly patch: Solution;
+  readonly heard: Pick<Contender, "context" | "code">;
   readonly known: readonly KnownRow[];
   readonly seen: SeenDifference[];
   /** The number of compared calls, by their script. */
@@ -74,8 +71,7 @@ const rowOf = (one: SeenDifference): KnownRow => ({
 function openSitting(context: CheckContext, known: readonly SeenDifference[]): Sitting {
   const heard = { context, code: withChanges(context.base.tree, context.changes.others) };
   const empty = { observed: new Map(), readers: new Map(), votes: [], faults: [] };
-  const patch = versionOf({ context, solution: patchOf(context.changes.others, context) });
-  return { heard, patch, known: known.map(rowOf), seen: [...known], ...empty };
+  return { heard, known: known.map(rowOf), seen: [...known], ...empty };
 }
 
 /** Adds the differences of an agent's script, and counts the lines that it compares. */
@@ -179,8 +175,9 @@ function isReadEnough(one: SeenDifference, { readers }: Sitting): boolean {
 }
 
 async function holdVotes(sitting: Sitting) {
-  const { heard, patch, seen, faults } = sitting;
+  const { heard, seen, faults } = sitting;
   const { context } = heard;
+  const patch = versionOf({ context, solution: patchOf(context.changes.others, context) });
   const rules = votingRulesOf(context.settings);
   let more = 0;
   function decide(election: Election): ReturnType<typeof decideUnchanged> {
@@ -208,25 +205,13 @@ async function holdVotes(sitting: Sitting) {
   return outcome.kind;
 }
 
-/** The faults that win their vote. One that loses is still shown to people. */
-async function settleFaults(sitting: Sitting, hearing: Hearing): Promise<readonly Objection[]> {
-  const { heard, patch, votes, faults: found } = sitting;
-  const others = votes.flatMap(({ decisions = [], remote }) => [...decisions, ...remote]);
-  const faults = await weighClaims(found, others, { heard, hearing, patch });
-  for (const one of distinctClaims(found)) {
-    if (differenceOf(one, sitting) < 0 && !faults.some((it) => isSameClaim(one, it)))
-      heard.context.notes.push(redactShapes(`Voters see no fault in this: ${claimLine(one)}`));
-  }
-  return faults;
-}
-
 /** @returns what the check reports, and what a correction starts from. */
 export async function judgeByVotes(context: CheckContext, known: readonly SeenDifference[]) {
   const sitting = openSitting(context, known);
   const outcome = await holdVotes(sitting);
   const { heard, seen, votes, observed } = sitting;
   const hearing = openHearing(context, [heard], seen.map(rowOf));
-  const faults = context.issue ? await settleFaults(sitting, hearing) : [];
+  const faults = distinctClaims(sitting.faults);
   const shown = faults.map(async (one) => ({
     ...(await showClaim(one, hearing)),
     should: redactShapes(one.should),
@@ -234,7 +219,7 @@ export async function judgeByVotes(context: CheckContext, known: readonly SeenDi
   const decisions = (votes[0]?.decisions ?? []).filter(
     (one) => !faults.some((it) => isSameClaim(one, it)),
   );
-  const rulings = rulingsOf(sitting, outcome, faults);
+  const rulings = rulingsOf(sitting, outcome);
   const judged: Judged = {
     calls: [...observed.values()].reduce((sum, calls) => sum + calls, 0),
     seen,
@@ -260,9 +245,8 @@ export async function judgeByVotes(context: CheckContext, known: readonly SeenDi
 function rulingsOf(
   sitting: Sitting,
   outcome: "approved" | "refused" | "blocked",
-  faults: readonly Claim[],
 ): readonly CheckRuling[] {
-  const { seen, votes } = sitting;
+  const { seen, votes, faults } = sitting;
   const left = new Set(seen.keys());
   const leaveToRules = (which: (one: SeenDifference) => boolean): void =>
     seen.forEach((one, i) => which(one) && left.delete(i));
@@ -283,7 +267,7 @@ function rulingsOf(
     ...votes
       .flatMap(({ objections }) => objections)
       .flatMap((one) => ruleOn(one, outcome === "refused" ? "regression" : "difference")),
-    ...[...faults, ...sitting.faults].flatMap((one) => ruleOn(one, "difference")),
+    ...faults.flatMap((one) => ruleOn(one, "difference")),
   ];
   leaveToRules((one) => outcome === "blocked" || !isReadEnough(one, sitting));
   const accepted = votes
