@@ -130,6 +130,9 @@ const missingNames = [
   /(?:undefined method|uninitialized constant|unknown keyword:) [`':]?(?:\w+::)*(\w+)/u,
 ] as const;
 
+export const missingNameIn = (error: string): string | undefined =>
+  missingNames.map((pattern) => pattern.exec(error)?.[1]).find(Boolean);
+
 /**
  * Whether a call fails today only because the change brings what it calls. An error from inside
  * the code, such as `cell.trim is not a function`, is a result of today's code.
@@ -145,14 +148,21 @@ export function callsNewCode(call: string, today: string, diff: string): boolean
         .at(-1) || undefined;
     return module === undefined || new RegExp(`^\\+\\+\\+ .*\\b${module}\\b`, "mu").test(diff);
   }
-  const name = missingNames.map((pattern) => pattern.exec(today)?.[1]).find(Boolean);
+  const name = missingNameIn(today);
   if (name === undefined || !today.startsWith("throws")) return false;
   const isNamedIn = (code: string): boolean => code.split(/[^\w$]+/u).includes(name);
   const added = diff.split("\n").filter((line) => line.startsWith("+"));
   return isNamedIn(maskStrings(call)) && added.some(isNamedIn);
 }
 
-const optionNames = /(?<![\w-])(?:--[a-z][\w-]+|[A-Za-z_]\w+(?=["']? *(?::|=(?!=))))/gu;
+/** A plain word counts only as a key or a keyword: in `"mailto:a"` it is input. */
+const optionForms = [
+  /(?<![\w-])--[a-z][\w-]+/u,
+  /(?<=[{(,]\s{0,40}|\.)[A-Za-z_]\w+(?= *(?::|=(?!=)))/u,
+  /(?<=["'])[A-Za-z_]\w+(?=["'] *(?::|=>))/u,
+  /(?<![\w-]|\b(?:const|let|var) )(?=\w+[A-Z_])\w+(?= *(?::|=(?!=)))/u,
+];
+const optionNames = new RegExp(optionForms.map(({ source }) => source).join("|"), "gu");
 
 /**
  * Finds the option of a call that the change itself introduces: its description and its added code

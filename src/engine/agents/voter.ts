@@ -140,7 +140,9 @@ async function confirmObjection(claim: Claim, wanted: string, voting: Voting) {
   const { call, quote } = claim;
   const before = call && (await voting.prober.run(call, voting.tree));
   const today = before?.result ?? notReached;
-  const should = /^as today\.?$/iu.test(wanted) ? today : wanted;
+  const should = /(?:^|, |\()(?:(?:the )?same )?as (?:today|before)\)?\.?$/iu.test(wanted)
+    ? today
+    : wanted;
   const changes = before !== null && hasResult(before) && today !== call?.result;
   const isRegression =
     changes && (should === today || isAsStated(today, should) || (succeeds(today) && quote === ""));

@@ -148,14 +148,19 @@ it.each([
   ['find({"wordMatch": "all"})', "wordMatch"],
   ["find(list, wordMatch=True)", "wordMatch"],
   ["find --every-word a", "--every-word"],
+  ["load('wordMatch = 1')", "wordMatch"],
+  ["find(list, mailto=True)", "mailto"],
+  ["find('mailto:bob')", undefined],
+  ["find mailto:bob", undefined],
+  ["const wordMatch = 1;", undefined],
   ["find('wordMatch')", undefined],
   ["find({ limit: 1 })", undefined],
   ["find({ total: 1 })", undefined],
   ["find({ planned: 1 })", undefined],
 ])("finds the option that a change introduces in %s", (call, option) => {
   const base = treeOf({ "a.js": "use(limit, wordMatches);", "README.md": "wordMatch is to come" });
-  const description = "Add `wordMatch` and `--every-word`, keep `limit`; `planned` comes later.";
-  const diff = ' use(planned);\n+use(limit, wordMatch, total, "--every-word"); // planned';
+  const description = "Add `wordMatch`, mailto and `--every-word`, keep `limit`; `planned` later.";
+  const diff = ' use(planned);\n+use(limit, wordMatch, mailto, total, "--every-word"); // planned';
   expect(openNewOptions(base, description, diff)(call)).toBe(option);
 });
 

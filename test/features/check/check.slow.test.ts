@@ -359,4 +359,29 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     });
     expect(prompts.at(-1)?.user).toContain("It fails: `sh greet --twice`");
   });
+
+  it("fails for a regression that quotes the issue, and says so in other words", async () => {
+    const quoting = bad.replace("as today", "the world, as before\nquote: Keep the default");
+    const { agent } = scripted({ "examination 1": [quoting], "vote 2": [quoting] });
+    const terms = { issue: "Keep the default name." };
+    const result = await check(greeting, program('echo "hello $1"'), agent, [], shared(), terms);
+    expect(result.verdict).toBe("regression");
+  });
+
+  it("keeps two faults that one call shows after different set-ups", async () => {
+    const about = (name: string) => [
+      `setup: $ who=${name}\nfault: ${name} is quiet.\ncall: $ sh greet $who\nquote: Shout all names`,
+    ];
+    const { agent } = scripted({ "examination 1": about("Ann"), "vote 2": about("Bob") });
+    const terms = { issue: "Shout all names." };
+    const { faults } = await check(
+      greeting,
+      program('echo "hello $1"'),
+      agent,
+      [],
+      shared(),
+      terms,
+    );
+    expect(faults?.map(({ says }) => says)).toEqual(["Ann is quiet.", "Bob is quiet."]);
+  });
 });

@@ -149,4 +149,6 @@ it("shows imports once, although their paths start alike", () => {
   const { text, without } = shareSetups([{ setup }, { setup }]);
   expect(text).toContain(setup.join("\n  "));
   expect(without({ setup })).toEqual({ setup: [] });
+  const clashing = ["a", "b"].map((file) => ({ setup: [`import parse from "./${file}.js";`] }));
+  expect(shareSetups(clashing).text).toBe("");
 });

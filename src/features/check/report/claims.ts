@@ -51,9 +51,7 @@ export function claimText(claim: AnyClaim): string {
 export function shareSetups(all: readonly { readonly setup: readonly string[] }[]) {
   const lines = new Set(all.flatMap(({ setup }) => setup));
   const byName = Map.groupBy(lines, (line) =>
-    /^(?:import [^(]|from |use )/u.test(line) && !line.includes("\n")
-      ? line
-      : line.replace(/^(?:const|let|var) | *[=(.[][^]*/gu, ""),
+    line.startsWith('import "') ? line : line.replace(/^(?:const|let|var) | *[=(.[][^]*/gu, ""),
   );
   const shared = [...byName.values()].filter((same) => same.length === 1).flat();
   return {

@@ -8,12 +8,15 @@ import { shortList } from "../../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
 import { wholeCommand } from "../../../core/verify/test-report.ts";
 import { allRefused, type HeldVote, type VoteResult } from "../model/result.ts";
-import { noWorseThan, standingsOf, type Row } from "../model/standings.ts";
+import { noWorseThan, saferThan, standingsOf, type Row } from "../model/standings.ts";
 import { notesOn, type Contender, type Field } from "./admit.ts";
 import { runOwnTests } from "./correction.ts";
 import { fixOf, type Elected } from "./election.ts";
 import { brokenRows, resultsBy } from "./evidence.ts";
 import { showDecisions } from "./hearing.ts";
+
+const crashesAlone =
+  "The examiner's choice fails a call that works today, while a rival shows no fault.";
 
 export async function resultOfElection(field: Field, elected: Elected): Promise<HeldVote> {
   const { won, first, hearing, tries, last } = elected;
@@ -32,14 +35,15 @@ export async function resultOfElection(field: Field, elected: Elected): Promise<
   const breaks = ({ broken }: Contender) => broken.some(({ name }) => !isExcused(name));
   const isUnsolved = first.stated?.["unsolved"] && first.examination?.faults[0];
   const isRefused = !!isUnsolved || versions.every(breaks);
+  const keys = versions.map(({ solution }) => solution.key);
+  const safer = saferThan(key, keys, rows);
   const doubt = breaks(taken)
     ? "The best candidate breaks an existing test."
-    : doubtOn(elected, rows);
+    : (doubtOn(elected, rows) ?? (safer[0] ? crashesAlone : null));
   const winner = isRefused || doubt ? null : taken.name;
-  const keys = versions.map(({ solution }) => solution.key);
   const count = isRefused
     ? { leaders: [], sound: [] }
-    : { leaders: [key], sound: noWorseThan(key, keys, rows) };
+    : { leaders: [key, ...safer], sound: noWorseThan(key, keys, rows) };
   const { decisions = [] } = won.examined ?? {};
   const disputed = decisions.find(({ isDisputed }) => isDisputed)?.call;
   const fix = fixOf(elected);

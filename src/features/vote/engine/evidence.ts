@@ -1,7 +1,7 @@
 // The rows of a vote that need no model: the existing tests, everybody's tests, and the calls on
 // which any candidate differs from today.
 import { harnessOfProbe, stopsWorking } from "../../../core/comparison/given-probe.ts";
-import { setupFor } from "../../../core/comparison/pasteable-calls.ts";
+import { missingNameIn, setupFor } from "../../../core/comparison/pasteable-calls.ts";
 import { isWorkingResult, notReached, unsteady } from "../../../core/comparison/script-output.ts";
 import type { Suite, SuiteRun } from "../../../core/election/election.ts";
 import { withChanges } from "../../../core/tree.ts";
@@ -188,6 +188,16 @@ export function brokenRows(
   });
 }
 
+/** Whether a test failed for lack of a name that its author made up. */
+function lacksOwnName(error: string, { solution, context }: Contender): boolean {
+  const name = missingNameIn(error);
+  const isIn = (text: string): boolean => !!name && text.split(/[^\w$]+/u).includes(name);
+  const [old, added] = [/^[- ].*/gmu, /^\+.*/gmu].map((lines) =>
+    solution.diff.match(lines)?.some(isIn),
+  );
+  return !!added && !old && !isIn(context.description);
+}
+
 /** Tests that do not load probably use a name from their author's code, and have no row. */
 export function broughtRows(versions: readonly Contender[], { author, runs, today }: SharedSuite) {
   const names = new Set([...runs.values()].flatMap(({ failed }) => failed.map(({ name }) => name)));
@@ -198,8 +208,12 @@ export function broughtRows(versions: readonly Contender[], { author, runs, toda
         ? "fails"
         : run?.passed.includes(name) && "passes";
     const results = resultsBy(versions, ({ solution }) => {
-      const text = endIn(runs.get(solution.key));
-      return text ? { text, isWrong: false } : null;
+      const run = runs.get(solution.key);
+      const { error = "" } = run?.failed.find((one) => one.name === name) ?? {};
+      const text = endIn(run);
+      return text && (solution.key === author.solution.key || !lacksOwnName(error, author))
+        ? { text, isWrong: false }
+        : null;
     });
     const call = `the new test "${name}"`;
     const isRewritten = author.broken.some((one) => one.name === name);

@@ -8,7 +8,6 @@ import { decideUnchanged, smallFixLinesMax } from "../../../core/election/decide
 import type { Answer, Election, TaskOf } from "../../../core/election/election.ts";
 import {
   claimLine,
-  distinctClaims,
   isSameClaim,
   type Claim,
   type Objection,
@@ -127,7 +126,7 @@ async function castVote(task: TaskOf<"vote">, sitting: Sitting): Promise<Answer>
     ["calls that now give something else", rows.join("\n")],
     ["changed lines that no compared call has run", uncomparedIn(context)],
     [
-      "faults that are reported already; repeat one only if it is a regression",
+      "faults that are reported already; repeat one only if it should be `as today`",
       faults.map(claimLine).join("\n"),
     ],
   ];
@@ -205,19 +204,25 @@ async function holdVotes(sitting: Sitting) {
   return outcome.kind;
 }
 
+/** After another set-up, the same call may show another point. */
+const isSamePoint = (a: Claim, b: Claim): boolean =>
+  isSameClaim(a, b) && a.call?.result === b.call?.result;
+
 /** @returns what the check reports, and what a correction starts from. */
 export async function judgeByVotes(context: CheckContext, known: readonly SeenDifference[]) {
   const sitting = openSitting(context, known);
   const outcome = await holdVotes(sitting);
   const { heard, seen, votes, observed } = sitting;
   const hearing = openHearing(context, [heard], seen.map(rowOf));
-  const faults = distinctClaims(sitting.faults);
+  const faults = sitting.faults.filter(
+    (one, i, all) => all.findIndex((it) => isSamePoint(one, it)) === i,
+  );
   const shown = faults.map(async (one) => ({
     ...(await showClaim(one, hearing)),
     should: redactShapes(one.should),
   }));
   const decisions = (votes[0]?.decisions ?? []).filter(
-    (one) => !faults.some((it) => isSameClaim(one, it)),
+    (one) => !faults.some((it) => isSamePoint(one, it)),
   );
   const rulings = rulingsOf(sitting, outcome);
   const judged: Judged = {

@@ -1,4 +1,5 @@
 // From the rows of a vote to each candidate's standing. Without a model they also decide it.
+import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import type { Patch } from "../../../core/election/election.ts";
 import { clipAround, clipText } from "../../../core/text/clip.ts";
 import type { RankedCandidate, VoteResult, VoteRow } from "./result.ts";
@@ -19,7 +20,7 @@ export interface Row extends Omit<VoteRow, "results"> {
 
 export type Column =
   | ({ readonly name: string } & Pick<Patch, "key" | "flags" | "lines">)
-  | { readonly name: string; readonly because: string };
+  | { readonly name: string; readonly because: string; readonly conflicts?: true };
 
 const [reasonsMax, rowsMax] = [3, 8];
 
@@ -124,3 +125,13 @@ export function standingsOf(
 /** Those that are wrong only where this version is too. */
 export const noWorseThan = (key: string, keys: readonly string[], rows: readonly Row[]) =>
   keys.filter((one) => rows.every((row) => !isWrongIn(row, one) || isWrongIn(row, key)));
+
+/** Those that are wrong nowhere, if this version wrongly fails a call that works today. */
+export function saferThan(key: string, keys: readonly string[], rows: readonly Row[]) {
+  const fails = (row: Row) => stopsWorking(row.today, row.results.get(key)?.text ?? row.today);
+  const crashes = rows.filter((row) => isWrongIn(row, key) && fails(row));
+  const isSafe = (one: string): boolean =>
+    crashes.every(({ results, today }) => results.get(one)?.text === today) &&
+    !rows.some((row) => isWrongIn(row, one));
+  return crashes[0] ? keys.filter(isSafe) : [];
+}
