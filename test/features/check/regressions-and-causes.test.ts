@@ -5,7 +5,8 @@ import { buildFindings } from "../../../src/features/check/engine/regressions-an
 import { contextOf } from "./contexts.ts";
 
 it("reports findings without their lines where each job needs a long build", async () => {
-  const run = vi.fn(async () => ({ kind: "finished", code: 0, output: "", ms: 80_000 }) as const);
+  const outcome = { kind: "finished", code: 0, output: "", ms: 80_000, savedMs: 79_000 } as const;
+  const run = vi.fn(async () => outcome);
   const filesOf = (n: number) =>
     Object.fromEntries(Array.from({ length: 12 }, (_, i) => [`f${i}.js`, `f(${n});`]));
   const context = await contextOf({ run }, filesOf(1), filesOf(2));

@@ -111,7 +111,8 @@ function withTracingLimit(context: CheckContext): CheckContext {
   const command: CheckContext["head"]["sandbox"]["command"] = async (...job) => {
     if (spentMs > tracingMsMax) return { kind: "limit", which: "wall", output: "", ms: spentMs };
     const outcome = requireRan(await context.head.sandbox.command(...job));
-    spentMs += outcome.ms - (outcome.savedMs ?? 0);
+    // `savedMs` counts too: the snapshot of such a tree is built for this job alone.
+    spentMs += outcome.ms;
     return outcome;
   };
   return { ...context, head: { ...context.head, sandbox: { ...context.head.sandbox, command } } };
