@@ -279,4 +279,10 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
       offer: { on: "crashing", repairs: ["Seven throws."] },
     });
   });
+
+  it.runIf(isFull)("names each candidate that has a rare fault", async () => {
+    const { agent } = examining(`summary: It is short.\n${claim("remote")}`);
+    const { notes } = await vote({ narrow, right, twin }, agent);
+    expect(notes).toContainEqual(expect.stringMatching(/^A rare fault stays in narrow and twin:/u));
+  });
 });

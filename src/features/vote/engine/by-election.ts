@@ -56,7 +56,11 @@ export async function resultOfElection(field: Field, elected: Elected): Promise<
     decisions: await showDecisions(fix || isSameCode ? decisions : [], hearing),
     evidence: { tests: taken.passed.size, isJudged: true },
     offer: fix && { on: taken.name, repairs: fix.repairs, testsOf: [], diff: fix.diff },
-    notes: [...(await notesOnElection(elected)), ...versions.flatMap(notesOn)],
+    notes: [
+      ...(await notesOnElection(elected)),
+      ...(await notesOnRemote(versions, elected)),
+      ...versions.flatMap(notesOn),
+    ],
   };
   return { result, ...(fix && { commits: fix.commits }) };
 }
@@ -90,10 +94,24 @@ async function notesOnElection({ won, first, taken }: Elected): Promise<readonly
       : []),
     ...(hasLostVote(won) ? [`No correction of ${name} won the vote.`] : []),
     ...won.objections.map((one) => `A voter objects: ${one}`),
-    ...(won.examined?.remote ?? []).map((one) => `Unlikely, so left in ${name}: ${claimLine(one)}`),
     ...(outdated?.[0] ? [`The issue outdates these tests: ${shortList(outdated)}.`] : []),
     ...(first.examination?.isUncompared ? ["The model ran no call on the candidates."] : []),
   ];
+}
+
+/** A reader would otherwise hold a fault against the winner that its rivals have too. */
+function notesOnRemote(versions: readonly Contender[], { won, hearing, taken }: Elected) {
+  const prober = hearing.openProber([]);
+  async function ownersOf({ call }: Claim): Promise<string> {
+    if (call === null) return taken.name;
+    const runs = await Promise.all(versions.map(({ code }) => prober.run(call, code)));
+    const owners = versions.filter((_, i) => runs[i]?.result === call.result);
+    return owners.map(({ name }) => name).join(" and ") || "the corrected form";
+  }
+  const { remote = [] } = won.examined ?? {};
+  return Promise.all(
+    remote.map(async (one) => `A rare fault stays in ${await ownersOf(one)}: ${claimLine(one)}`),
+  );
 }
 
 const withNames = (text: string, versions: readonly Contender[]): string =>
