@@ -146,10 +146,7 @@ export async function readCandidates(
     if (source.kind === "patch") {
       const applied = await applyPatchFile(dir, commit, source.file);
       if (applied.ok ? applied.value.lacks[0] : !applied.error.isRead) unread.push(name);
-      if (!applied.ok) {
-        const { because, isRead } = applied.error;
-        return { name, because, ...(isRead && { conflicts: true }) };
-      }
+      if (!applied.ok) return { name, because: applied.error.because };
       const { id, lacks } = applied.value;
       if (lacks[0]) {
         notes.push(

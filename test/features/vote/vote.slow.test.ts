@@ -5,7 +5,6 @@ import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert, sha } from "../../../src/core/kernel.ts";
 import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
 import type { CheckAgent } from "../../../src/features/check/engine/context.ts";
-import { entrantOf } from "../../../src/features/vote/engine/poll.ts";
 import { holdVote } from "../../../src/features/vote/engine/vote.ts";
 import { voteText } from "../../../src/features/vote/report/terminal.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
@@ -35,7 +34,6 @@ const right = code("return Math.sign(n) * Math.round(Math.abs(n));");
 const narrow = code("return n === -2.5 ? -3 : Math.round(n);");
 const twin = code("return n !== -2.5 ? Math.round(n) : -3;");
 
-/** A candidate named `stale` began at other code. */
 async function vote(
   candidates: Readonly<Record<string, Files>>,
   agent: CheckAgent | null = null,
@@ -51,13 +49,10 @@ async function vote(
     settings: defaultConfig,
     issue: { title: "Halves round away from zero", body: "round(-2.5) should be -3." },
     givenProbe: script === undefined ? undefined : { script, extension: ".js" },
-    entrants: Object.entries(candidates).map(([name, files]) =>
-      entrantOf(
-        name,
-        { base: name === "stale" ? withFiles(tree, twin) : tree, head: withFiles(tree, files) },
-        tree,
-      ),
-    ),
+    entrants: Object.entries(candidates).map(([name, files]) => ({
+      name,
+      tree: withFiles(tree, files),
+    })),
   };
   const { result, commits } = await holdVote(poll, { sandbox, syntax: await openSyntax(), agent });
   return { ...result, commits, standings: result.candidates.map(({ standing }) => standing) };
@@ -242,15 +237,6 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     const { verdict, standings, because } = await vote({ narrow, tested }, scripted({}).agent);
     expect([verdict, ...standings]).toEqual(["undecided", "behind", "open"]);
     expect(because).toContain("election has no result");
-  });
-
-  it.runIf(isFull)("elects nobody without a model because a rival conflicts", async () => {
-    const result = await vote({
-      narrow: { ...narrow, ...testOf("issue", -2.5, -3) },
-      stale: right,
-    });
-    expect([result.winner, ...result.standings]).toEqual([null, "open", "left out"]);
-    expect(result.because).toMatch(/^stale could not be tried/u);
   });
 
   it.runIf(isFull)("lets nobody win without a model by a test of its own helper", async () => {

@@ -48,8 +48,7 @@ export async function voteByTests(field: Field, failure: string | null): Promise
     shared.some(({ suite, runs }) => suite.red && runs.get(key)?.failed.length === 0) ||
     calls.some(({ today, results }) => (results.get(key)?.text ?? today) !== today);
   const dividing = findDividingRow(leaders, rows);
-  const doubt =
-    !isShown && !dividing ? unshown : leaders.length > 1 ? unproved : doubtOnUntried(field);
+  const doubt = !isShown && !dividing ? unshown : leaders.length > 1 ? unproved : null;
   const because = failure ?? (best ? doubt : allRefused);
   const winner = because === null ? best : undefined;
   const { offer = null, commits } = (winner && (await addTests(winner, shared))) ?? {};
@@ -70,13 +69,6 @@ export async function voteByTests(field: Field, failure: string | null): Promise
     notes: versions.flatMap(notesOn),
   };
   return { result, ...(commits && { commits }) };
-}
-
-function doubtOnUntried({ columns }: Field): string | null {
-  const names = columns.flatMap((one) => ("conflicts" in one ? one.name : []));
-  return names[0]
-    ? `${names.join(" and ")} could not be tried, and may be right. Rebase or omit that.`
-    : null;
 }
 
 /** Runs more of the existing tests on the best version, and on all if it breaks one of those. */

@@ -9,8 +9,6 @@ import type { HeldVote } from "../model/result.ts";
 export interface LeftOut {
   readonly name: string;
   readonly because: string;
-  /** It could not be tried, so nothing proves it wrong. */
-  readonly conflicts?: true;
 }
 
 /** A candidate's files on top of the base, or why it has none. */
@@ -28,7 +26,7 @@ export function entrantOf(
   const { tree, conflicts } = mergeTrees(sides.base, sides.head, base);
   if (conflicts.length === 0) return { name, tree };
   const paths = shortList(conflicts.map(({ path }) => path));
-  return { name, because: `it conflicts with the base in ${paths}`, conflicts: true };
+  return { name, because: `it conflicts with the base in ${paths}` };
 }
 
 export interface Poll extends Omit<

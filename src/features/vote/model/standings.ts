@@ -20,7 +20,7 @@ export interface Row extends Omit<VoteRow, "results"> {
 
 export type Column =
   | ({ readonly name: string } & Pick<Patch, "key" | "flags" | "lines">)
-  | { readonly name: string; readonly because: string; readonly conflicts?: true };
+  | { readonly name: string; readonly because: string };
 
 const [reasonsMax, rowsMax] = [3, 8];
 
