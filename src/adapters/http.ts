@@ -1,5 +1,5 @@
 // Outgoing HTTP for all adapters: through the operator's proxy, except to this machine.
-import { Agent, EnvHttpProxyAgent } from "undici";
+import { Agent, EnvHttpProxyAgent, type Dispatcher } from "undici";
 
 /** Callers set their own deadlines. The default would end every request after 300 seconds. */
 const noTimeouts = { headersTimeout: 0, bodyTimeout: 0 };
@@ -9,13 +9,53 @@ export const verifiedTls = { connect: verified, requestTls: verified, proxyTls: 
 const direct = new Agent({ ...noTimeouts, connect: verified });
 let proxied: EnvHttpProxyAgent | undefined;
 
+const fetchThrough =
+  (interceptor?: Dispatcher.DispatcherComposeInterceptor): typeof fetch =>
+  async (input, init) => {
+    const url = input instanceof Request ? input.url : String(input);
+    const agent = isLocal(url) ? direct : (proxied ??= proxyAgent());
+    // Node's types describe the dispatcher of another version of undici.
+    const route: object = { dispatcher: interceptor ? agent.compose(interceptor) : agent };
+    return await fetch(input, { ...init, ...route });
+  };
+
 /** `fetch` without a time limit. Also rejects if a proxy is needed and its address is invalid. */
-export const httpFetch: typeof fetch = async (input, init) => {
-  const url = input instanceof Request ? input.url : String(input);
-  // Node's types describe the dispatcher of another version of undici.
-  const route: object = { dispatcher: isLocal(url) ? direct : (proxied ??= proxyAgent()) };
-  return await fetch(input, { ...init, ...route });
-};
+export const httpFetch = fetchThrough();
+
+/**
+ * Like `httpFetch`, but fails the request if `check` throws. It is called before connecting, and
+ * again right before each write to the socket, because any time can pass in between.
+ */
+export const checkedFetch = (check: () => void): typeof fetch =>
+  fetchThrough((dispatch) => (options, handler) => {
+    check();
+    // `fetch` gives every body as an async iterable, which undici takes but does not declare.
+    const chunks = options.body as AsyncIterable<Uint8Array> | null;
+    const content: object = { body: chunks && checkEach(chunks, check) };
+    return dispatch({ ...options, ...content }, checkAtStart(handler, check));
+  });
+
+/** Not `for await`, whose error would wait forever for `fetch` to cancel its copy of the body. */
+async function* checkEach(chunks: AsyncIterable<Uint8Array>, check: () => void) {
+  const source = chunks[Symbol.asyncIterator]();
+  for (let next = await source.next(); !next.done; next = await source.next()) {
+    check();
+    yield next.value;
+  }
+}
+
+type Handler = Dispatcher.DispatchHandler;
+
+const checkAtStart = (handler: Handler, check: () => void): Handler => ({
+  onRequestStart(...args) {
+    handler.onRequestStart?.(...args);
+    check();
+  },
+  onResponseStart: (...args) => handler.onResponseStart?.(...args),
+  onResponseData: (...args) => handler.onResponseData?.(...args),
+  onResponseEnd: (...args) => handler.onResponseEnd?.(...args),
+  onResponseError: (...args) => handler.onResponseError?.(...args),
+});
 
 function proxyAgent(): EnvHttpProxyAgent {
   try {

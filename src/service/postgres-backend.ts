@@ -1,7 +1,7 @@
 // The App as one of many processes that share a PostgreSQL database.
 import { setTimeout as delay } from "node:timers/promises";
 import { machineClock } from "../adapters/clock.ts";
-import { httpFetch } from "../adapters/http.ts";
+import { checkedFetch, httpFetch } from "../adapters/http.ts";
 import { openModel } from "../adapters/models/model.ts";
 import { dayLimits } from "../adapters/models/settings.ts";
 import { openArchive } from "../adapters/postgres/archive.ts";
@@ -167,13 +167,14 @@ async function startWorker(service: Service, db: Database, member: Member, machi
   const days = postgresDays(db, member);
   const account = new DayLedger(days, dayLimits(models), machineClock.now);
   const limits = postgresLimits(db, member);
-  const model = openModel(models, machineClock, account, limits);
+  const leasedFetch = checkedFetch(() => member.check());
+  const model = openModel(models, machineClock, account, limits, leasedFetch);
   const jobs = await openJobs({ db, member, log }, { model, sandbox });
   const github = {
     ...service.github,
     share,
     limits,
-    fetch: fencedFetch(member, () => stores.journal.flush()),
+    fetch: fencedFetch(leasedFetch, () => stores.journal.flush()),
   };
   const parts = { ...stores, days, agents, model: model.sentTo(jobs.model), sandbox: jobs.sandbox };
   const { engine, edge, maintain } = openWork({ ...service, github }, parts);
@@ -218,17 +219,16 @@ async function startWorker(service: Service, db: Database, member: Member, machi
 }
 
 /**
- * Requests to GitHub start only under the lease, and writes only after all that the worker has
+ * Requests to GitHub are sent only under the lease, and writes only after all that the worker has
  * stored is durable. A token may always be revoked.
  */
 const fencedFetch =
-  (member: Member, flush: () => Promise<void>): typeof fetch =>
+  (leasedFetch: typeof fetch, flush: () => Promise<void>): typeof fetch =>
   async (url, init) => {
     const method = init?.method ?? "GET";
     const { pathname } = new URL(url instanceof Request ? url.url : url);
-    if (method !== "DELETE" || !pathname.endsWith("/installation/token")) {
-      if (method !== "GET") await flush();
-      member.check();
-    }
-    return await httpFetch(url, init);
+    const revokes = method === "DELETE" && pathname.endsWith("/installation/token");
+    if (revokes) return await httpFetch(url, init);
+    if (method !== "GET") await flush();
+    return await leasedFetch(url, init);
   };

@@ -45,6 +45,7 @@ export function openModel(
   clock: Clock,
   ledger: DayLedger | null,
   limits = localLimits(clock),
+  fetcher?: typeof fetch,
 ): LimitedModel {
   const servers = settings.models.map((setting) => serverOf(setting, clock, limits));
   const day = { ledger, headroom: new Headroom(), clock };
@@ -65,7 +66,7 @@ export function openModel(
       const asked = { server, prompt, draw, ended };
       const sample = await withSlot(asked, (slot) =>
         withinDayBudget(asked, slot, day, () =>
-          callModelServer(asked, wireOf(server), settings, clock),
+          callModelServer(asked, wireOf(server, fetcher), settings, clock),
         ),
       );
       if (sample.kind !== "faltered") return withSecretsRestored(sample, restore);
@@ -78,7 +79,7 @@ export function openModel(
     shutdownDate(model) {
       const server = serverFor({ model });
       const signal = AbortSignal.timeout(listingMsMax);
-      return wireOf(server)
+      return wireOf(server, fetcher)
         .shutdownDate(server.setting.name, signal)
         .catch(() => null);
     },
@@ -93,10 +94,10 @@ export function openModel(
   };
 }
 
-function wireOf(server: ModelServer): Wire {
+function wireOf(server: ModelServer, fetcher: ServerAccess["fetcher"]): Wire {
   const { access, unsupported } = server;
   const baseUrl = unsupported.has("root") ? `${access.baseUrl}/v1` : access.baseUrl;
-  return wires[apiOf(server)]({ ...access, baseUrl });
+  return wires[apiOf(server)]({ ...access, baseUrl, fetcher });
 }
 
 function withSecretsRestored(

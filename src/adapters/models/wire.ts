@@ -104,6 +104,7 @@ export interface Wire {
 
 export interface ServerAccess extends Endpoint {
   readonly apiKey: string;
+  readonly fetcher?: typeof fetch | undefined;
 }
 
 export type MessagePart =
@@ -153,7 +154,7 @@ const answerBytesMax = 1_048_576;
 const streamBytesMax = 32 * answerBytesMax;
 
 /** Quorum does the waiting and the retrying, so the clients' own limit is only a fallback. */
-export const clientOptions = ({ apiKey, baseUrl, query }: ServerAccess) =>
+export const clientOptions = ({ apiKey, baseUrl, query, fetcher = httpFetch }: ServerAccess) =>
   ({
     apiKey,
     baseURL: baseUrl,
@@ -161,12 +162,16 @@ export const clientOptions = ({ apiKey, baseUrl, query }: ServerAccess) =>
     maxRetries: 0,
     timeout: 86_400_000,
     logLevel: "off",
-    fetch: fetchWithoutRedirects,
+    fetch: fetchWithoutRedirects.bind(null, fetcher),
   }) as const;
 
 /** The clients read the body of a failed response themselves, so it is cut here. */
-async function fetchWithoutRedirects(url: string | URL | Request, init?: RequestInit) {
-  const response = await httpFetch(url, { ...init, redirect: "manual" });
+async function fetchWithoutRedirects(
+  fetcher: typeof fetch,
+  url: string | URL | Request,
+  init?: RequestInit,
+) {
+  const response = await fetcher(url, { ...init, redirect: "manual" });
   if (response.ok) return response;
   let text = "";
   await readText(response, answerBytesMax, (more) => (text += more)).catch((error: unknown) => {
