@@ -26,21 +26,33 @@ export const httpFetch = fetchThrough();
  * Like `httpFetch`, but fails the request if `check` throws. It is called before connecting, and
  * again right before each write to the socket, because any time can pass in between.
  */
-export const checkedFetch = (check: () => void): typeof fetch =>
-  fetchThrough((dispatch) => (options, handler) => {
-    check();
+export function checkedFetch(check: () => void): typeof fetch {
+  const send = fetchThrough((dispatch) => (options, handler) => {
     // `fetch` gives every body as an async iterable, which undici takes but does not declare.
     const chunks = options.body as AsyncIterable<Uint8Array> | null;
     const content: object = { body: chunks && checkEach(chunks, check) };
     return dispatch({ ...options, ...content }, checkAtStart(handler, check));
   });
+  return async (input, init) => {
+    // Not in the interceptor: `check` may abort the request, which crashes Node inside `fetch()`.
+    check();
+    return await send(input, init);
+  };
+}
+
+/** Node sends all of a write by itself, however long that takes. */
+const writeBytesMax = 65_536;
 
 /** Not `for await`, whose error would wait forever for `fetch` to cancel its copy of the body. */
 async function* checkEach(chunks: AsyncIterable<Uint8Array>, check: () => void) {
   const source = chunks[Symbol.asyncIterator]();
-  for (let next = await source.next(); !next.done; next = await source.next()) {
-    check();
-    yield next.value;
+  let next = await source.next();
+  if (next.done) check();
+  for (; !next.done; next = await source.next()) {
+    for (let at = 0; at < next.value.length; at += writeBytesMax) {
+      check();
+      yield next.value.subarray(at, at + writeBytesMax);
+    }
   }
 }
 
