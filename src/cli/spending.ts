@@ -10,7 +10,7 @@ import { openDays } from "../adapters/sqlite/daily-spending.ts";
 import { selectModels, type Config } from "../core/config/settings.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Draw, Effort } from "../core/prompts/prompt.ts";
-import { dollars } from "../core/report/numbers.ts";
+import { dollars, duration } from "../core/report/numbers.ts";
 import type { SpendSum } from "../core/run/spend.ts";
 import { tooLong, type CallModel } from "../engine/agents/agents.ts";
 import { temperatureOf } from "../engine/agents/temperature-and-reasoning.ts";
@@ -144,9 +144,9 @@ export function paidCall(
         continue;
       }
       if (isLastTry) throw new Refusal(`${who}'s model failed: ${sample.because}`);
-      await sleep(sample.retryAfterMs ?? 1000 * 2 ** tries, null, { signal: stop }).catch(() =>
-        stop.throwIfAborted(),
-      );
+      const waitMs = sample.retryAfterMs ?? 1000 * 2 ** tries;
+      if (waitMs > 0) onStep(`trying again in ${duration(waitMs)} after ${sample.because}`);
+      await sleep(waitMs, null, { signal: stop }).catch(() => stop.throwIfAborted());
     }
   };
 }

@@ -90,15 +90,18 @@ describe("the calls of a local check or vote", () => {
   });
 
   it.each([
-    [true, [0, 1, 1]],
-    [false, [0, 0, 1, 1]],
-  ])("move to the next model for good, and say so (lasting: %s)", async (lasting, expected) => {
-    const { asked, steps, call } = conversation([0], lasting);
-    await call(prompt);
-    await call(prompt);
-    expect(asked).toEqual(expected);
-    expect(steps).toEqual(["another model answers in place of gpt: down"]);
-  });
+    [true, [0, 1, 1], []],
+    [false, [0, 0, 1, 1], ["trying again in 2 s after gpt: down"]],
+  ])(
+    "move to the next model for good, and say so (lasting: %s)",
+    async (lasting, expected, retries) => {
+      const { asked, steps, call } = conversation([0], lasting);
+      await call(prompt);
+      await call(prompt);
+      expect(asked).toEqual(expected);
+      expect(steps).toEqual([...retries, "another model answers in place of gpt: down"]);
+    },
+  );
 
   it("end when no model is left", async () => {
     await expect(conversation([0, 1], true).call(prompt)).rejects.toThrow("claude: down");

@@ -155,7 +155,8 @@ export async function checkCheckout(
 function askedFor(values: OptionValues, kind: "none" | "openai"): string | undefined {
   const option = ["issue", "fix"].find((name) => values[name]);
   if (option && kind === "none") {
-    throw new Misuse(`--${option} needs a model: set OPENAI_API_KEY, and leave out --model none.`);
+    const remedy = values["model"] === "none" ? "leave out --model none" : "set OPENAI_API_KEY";
+    throw new Misuse(`--${option} needs a model: ${remedy}.`);
   }
   return textOf(values, "issue") === null ? undefined : issueText(issueOf(values));
 }

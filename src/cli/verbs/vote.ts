@@ -137,6 +137,7 @@ function requireUsable(names: readonly string[], values: OptionValues): void {
     throw new Misuse("A model judges the candidates by their issue, so add --issue FILE.");
   }
   if (values["quick"] && (!values["probe"] || hasIssue)) {
-    throw new Misuse("--quick runs only your own calls: give --probe FILE, and no --issue.");
+    const remedy = values["probe"] ? "leave out --issue" : "give --probe FILE, and no --issue";
+    throw new Misuse(`--quick runs only your own calls: ${remedy}.`);
   }
 }
