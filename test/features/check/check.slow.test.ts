@@ -156,7 +156,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     const call = () => () => Promise.reject(new Error("no credit"));
     const agent = { ...scripted({}).agent, call, isLasting: () => true };
     const { verdict, notes } = await check(library, careless, agent);
-    expect([verdict, notes[0]]).toEqual(["regression", expect.stringContaining("no credit")]);
+    expect([verdict, notes[0]]).toEqual(["regression", "The model came to no verdict: no credit."]);
   });
 
   it("uses tests that only the change makes run", async () => {

@@ -1,6 +1,6 @@
 // Which candidates tests put behind, in a vote without a model.
 import { expect, it } from "vitest";
-import { findLeaders, type Row } from "../../../src/features/vote/model/standings.ts";
+import { findLeaders, standingsOf, type Row } from "../../../src/features/vote/model/standings.ts";
 
 function rowOf(ends: Readonly<Record<string, string>>): Row {
   const results = Object.entries(ends).map(
@@ -13,4 +13,15 @@ it("counts it as no pass if a rival's tests do not load", () => {
   const rows = [rowOf({ a: "passes", b: "fails" }), rowOf({ a: "fails", b: "passes" })];
   expect(findLeaders(["a", "b", "c"], rows).leaders).toEqual(["a", "b", "c"]);
   expect(findLeaders(["a", "b", "c"], rows.slice(1)).leaders).toEqual(["b", "c"]);
+});
+
+it("shows the test that decides first, also where a call divides the candidates alike", () => {
+  const { test, ...call } = rowOf({ a: "passes", b: "fails" });
+  const rows = [
+    { ...call, call: "f()" },
+    { ...call, test, call: "the test" },
+  ];
+  const columns = ["a", "b"].map((key) => ({ key, name: key, flags: [], lines: 1 }));
+  const shown = standingsOf(columns, rows, { winner: "a", leaders: ["a"], sound: ["a", "b"] });
+  expect(shown.rows.map((row) => row.call)).toEqual(["the test", "f()"]);
 });

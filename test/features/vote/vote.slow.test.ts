@@ -234,9 +234,20 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
 
   it("elects nobody if no examination is usable, and still shows what the tests say", async () => {
     const tested = { ...right, ...testOf("other", -1.5, -2) };
-    const { verdict, standings, because } = await vote({ narrow, tested }, scripted({}).agent);
+    const { verdict, standings, because, rows } = await vote(
+      { narrow, tested },
+      scripted({}).agent,
+    );
     expect([verdict, ...standings]).toEqual(["undecided", "behind", "open"]);
-    expect(because).toContain("election has no result");
+    expect(because).toContain("election has no result: no examination was usable");
+    expect(rows.map(({ call }) => call)).toContain(`tested's new test "other"`);
+  });
+
+  it("gives the model's failure as the cause", async () => {
+    const call = () => () => Promise.reject(new Error("no credit"));
+    const agent = { ...scripted({}).agent, call, isLasting: () => true };
+    const { because } = await vote({ narrow, right }, agent);
+    expect(because).toBe("The model's election has no result: no credit");
   });
 
   it.runIf(isFull)("lets nobody win without a model by a test of its own helper", async () => {

@@ -11,7 +11,6 @@ import {
   type TaskOf,
 } from "../../../core/election/election.ts";
 import type { Objection } from "../../../core/election/examination.ts";
-import { failedCheckFlag } from "../../../core/election/stop-rule.ts";
 import { hasLostVote } from "../../../core/election/winner.ts";
 import { assert } from "../../../core/kernel.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
@@ -77,9 +76,7 @@ export async function electAmong({ versions, admit, found }: Electing) {
     if (task.role === "vote") return hear(voterAssignment(task, hearing), context, versions);
     assert(task.role === "examine", "others have written the solutions");
     const starts = await Promise.all(task.versions.map(contenderOf));
-    const given = await hear(await examinerOf(task, starts, hearing, tries), context, versions);
-    // Unlike a run's first solution, no candidate may go on without an examination.
-    return given.kind === "spoiled" ? { ...given, flag: failedCheckFlag } : given;
+    return hear(await examinerOf(task, starts, hearing, tries), context, versions);
   }
   const task: ExaminerTask = {
     role: "examine",
@@ -89,7 +86,9 @@ export async function electAmong({ versions, admit, found }: Electing) {
     objections: found?.objections ?? [],
     withTests: true,
   };
-  const decide = (own: Election) => decideAmong(own, task, votingRulesOf(context.settings), !found);
+  // Unlike a run's first solution, no candidate may go on without an examination.
+  const rules = { ...votingRulesOf(context.settings), needsExaminer: true };
+  const decide = (own: Election) => decideAmong(own, task, rules, !found);
   const { election, outcome } = await holdElection(decide, answer);
   if (outcome.kind === "blocked") return outcome;
   const [first, ...later] = examinedPatches(election);

@@ -79,7 +79,8 @@ const inputOf = ({ setup, call }: SeenDifference): string => `${setup}\n${call}`
 
 /** Each version's search is short, because what any of them finds runs on all. */
 async function findDifferences(finder: Contender) {
-  const context = { ...finder.context, isQuick: true, agent: null };
+  const onStep = (step: string) => finder.context.onStep?.(`${step} on ${finder.name}`);
+  const context = { ...finder.context, isQuick: true, agent: null, onStep };
   const { gone, reachable } = await comparePublicNames(context);
   const { seen, expected } = await varyTests(context, reachable);
   const calls = [...gone, ...seen]
@@ -215,7 +216,7 @@ export function broughtRows(versions: readonly Contender[], { author, runs, toda
         ? { text, isWrong: false }
         : null;
     });
-    const call = `the new test "${name}"`;
+    const call = `${author.name}'s new test "${name}"`;
     const isRewritten = author.broken.some((one) => one.name === name);
     return { test: "brought", isRewritten, setup: [], call, today: endIn(today) || "?", results };
   });

@@ -118,7 +118,11 @@ export async function holdElection<Outcome extends { readonly kind: string }>(
 ) {
   for (let election = emptyElection; ;) {
     const outcome = decide(election);
-    if (!isOpen(outcome)) return { election, outcome: outcome as Exclude<Outcome, OpenElection> };
+    if (!isOpen(outcome)) {
+      const ended = outcome as Exclude<Outcome, OpenElection>;
+      const cause = outcome.kind === "blocked" && modelFailureIn(election);
+      return { election, outcome: cause ? { ...ended, cause } : ended };
+    }
     const samples = outcome.tasks.map(async (task) => {
       const { role, round, n } = task;
       return { role, round, n, model: 0, answer: await answer(task) };
@@ -127,6 +131,13 @@ export async function holdElection<Outcome extends { readonly kind: string }>(
     await Promise.allSettled(samples);
     election = (await Promise.all(samples)).reduce(recordElectionEntry, election);
   }
+}
+
+const failedModelFlag = "model";
+
+function modelFailureIn({ samples }: Election): string | null {
+  const last = samples.at(-1)?.answer;
+  return last?.kind === "spoiled" && last.flag === failedModelFlag ? last.cause : null;
 }
 
 const isOpen = (outcome: { readonly kind: string }): outcome is OpenElection =>
@@ -174,7 +185,7 @@ export async function hear(
     converseIn(dialogue, { ...surroundings, room }, terms, call),
   ).catch((error: unknown) => {
     if (error instanceof Error && agent.isLasting?.(error))
-      return spoilSample("model", error.message);
+      return spoilSample(failedModelFlag, error.message);
     throw error;
   });
 }

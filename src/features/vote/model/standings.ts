@@ -58,25 +58,28 @@ export const shortestFirst = (rows: readonly Row[]): readonly Row[] =>
   rows.toSorted((a, b) => Number(!!a.test) - Number(!!b.test) || a.call.length - b.call.length);
 
 /** One for each sentence, and for each other way in which the versions differ, or from today. */
-function chooseRows(rows: readonly Row[]): readonly Row[] {
+function chooseRows(rows: readonly Row[], { leaders, sound }: Count): readonly Row[] {
   const textsOf = ({ today, results }: Row) => [
     today,
     ...[...results.values()].map((one) => one?.text),
   ];
-  const isWrong = (row: Row) => [...row.results.values()].some((one) => one?.isWrong);
+  const behind = sound.filter((key) => !leaders.includes(key));
+  const decides = (row: Row) =>
+    [...row.results.values()].some((one) => one?.isWrong) ||
+    behind.some((key) => failsIn(row, key));
   const patternOf = (row: Row): string =>
-    row.says ?? [isWrong(row), textsOf(row).map((text, _, all) => all.indexOf(text))].join();
+    row.says ?? [decides(row), textsOf(row).map((text, _, all) => all.indexOf(text))].join();
   const telling = rows.filter(
     (row) =>
       row.isExample === true ||
-      isWrong(row) ||
+      decides(row) ||
       textsOf(row).some((text) => text !== undefined && text !== row.today),
   );
   return [...Map.groupBy(telling, patternOf).values()]
     .flatMap((same) => same.slice(0, 1))
     .toSorted(
       (a, b) =>
-        Number(!!b.isExample) - Number(!!a.isExample) || Number(isWrong(b)) - Number(isWrong(a)),
+        Number(!!b.isExample) - Number(!!a.isExample) || Number(decides(b)) - Number(decides(a)),
     )
     .slice(0, rowsMax);
 }
@@ -92,8 +95,9 @@ interface Count {
 export function standingsOf(
   columns: readonly Column[],
   rows: readonly Row[],
-  { winner, leaders, sound }: Count,
+  count: Count,
 ): Pick<VoteResult, "winner" | "candidates" | "rows"> {
+  const { winner, leaders, sound } = count;
   function rank(column: Column): RankedCandidate {
     const { name } = column;
     if ("because" in column)
@@ -111,7 +115,7 @@ export function standingsOf(
   return {
     winner,
     candidates: columns.map(rank),
-    rows: chooseRows(rows).map(({ says, setup, call, today, corrected, results }) => ({
+    rows: chooseRows(rows, count).map(({ says, setup, call, today, corrected, results }) => ({
       ...(says && { says }),
       setup,
       call,
