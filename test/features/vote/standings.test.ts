@@ -16,11 +16,9 @@ it("counts it as no pass if a rival's tests do not load", () => {
 });
 
 it("shows the test that decides first, also where a call divides the candidates alike", () => {
-  const { test, ...call } = rowOf({ a: "passes", b: "fails" });
-  const rows = [
-    { ...call, call: "f()" },
-    { ...call, test, call: "the test" },
-  ];
+  const test = { ...rowOf({ a: "passes", b: "fails" }), call: "the test" };
+  const call = { setup: [], call: "f()", today: test.today, results: test.results };
+  const rows = [call, rowOf({ a: "fails", b: "fails" }), test];
   const columns = ["a", "b"].map((key) => ({ key, name: key, flags: [], lines: 1 }));
   const shown = standingsOf(columns, rows, { winner: "a", leaders: ["a"], sound: ["a", "b"] });
   expect(shown.rows.map((row) => row.call)).toEqual(["the test", "f()"]);

@@ -240,7 +240,7 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     );
     expect([verdict, ...standings]).toEqual(["undecided", "behind", "open"]);
     expect(because).toContain("election has no result: no examination was usable");
-    expect(rows.map(({ call }) => call)).toContain(`tested's new test "other"`);
+    expect(rows.map(({ call }) => call)).toContain('the new test "other" of tested');
   });
 
   it("gives the model's failure as the cause", async () => {

@@ -216,7 +216,7 @@ export function broughtRows(versions: readonly Contender[], { author, runs, toda
         ? { text, isWrong: false }
         : null;
     });
-    const call = `${author.name}'s new test "${name}"`;
+    const call = `the new test "${name}" of ${author.name}`;
     const isRewritten = author.broken.some((one) => one.name === name);
     return { test: "brought", isRewritten, setup: [], call, today: endIn(today) || "?", results };
   });

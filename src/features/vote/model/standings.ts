@@ -66,7 +66,7 @@ function chooseRows(rows: readonly Row[], { leaders, sound }: Count): readonly R
   const behind = sound.filter((key) => !leaders.includes(key));
   const decides = (row: Row) =>
     [...row.results.values()].some((one) => one?.isWrong) ||
-    behind.some((key) => failsIn(row, key));
+    (behind.some((key) => failsIn(row, key)) && leaders.some((key) => !failsIn(row, key)));
   const patternOf = (row: Row): string =>
     row.says ?? [decides(row), textsOf(row).map((text, _, all) => all.indexOf(text))].join();
   const telling = rows.filter(
