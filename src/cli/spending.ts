@@ -145,7 +145,7 @@ export function paidCall(
       }
       if (isLastTry) throw new Refusal(`${who}'s model failed: ${sample.because}`);
       const waitMs = sample.retryAfterMs ?? 1000 * 2 ** tries;
-      if (waitMs > 0) onStep(`trying again in ${duration(waitMs)} after ${sample.because}`);
+      if (waitMs > 0) onStep(`tries again in ${duration(waitMs)} after ${sample.because}`);
       await sleep(waitMs, null, { signal: stop }).catch(() => stop.throwIfAborted());
     }
   };

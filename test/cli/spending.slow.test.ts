@@ -91,7 +91,7 @@ describe("the calls of a local check or vote", () => {
 
   it.each([
     [true, [0, 1, 1], []],
-    [false, [0, 0, 1, 1], ["trying again in 2 s after gpt: down"]],
+    [false, [0, 0, 1, 1], ["tries again in 2 s after gpt: down"]],
   ])(
     "move to the next model for good, and say so (lasting: %s)",
     async (lasting, expected, retries) => {

@@ -16,10 +16,15 @@ it("counts it as no pass if a rival's tests do not load", () => {
 });
 
 it("shows the test that decides first, also where a call divides the candidates alike", () => {
-  const test = { ...rowOf({ a: "passes", b: "fails" }), call: "the test" };
+  const test = { ...rowOf({ a: "passes", b: "fails" }), call: "the test", author: "a" };
   const call = { setup: [], call: "f()", today: test.today, results: test.results };
-  const rows = [call, rowOf({ a: "fails", b: "fails" }), test];
+  const rewritten = { ...test, call: "an old test", isRewritten: true };
+  const rows = [call, rewritten, test, { ...test, author: "b" }];
   const columns = ["a", "b"].map((key) => ({ key, name: key, flags: [], lines: 1 }));
   const shown = standingsOf(columns, rows, { winner: "a", leaders: ["a"], sound: ["a", "b"] });
   expect(shown.rows.map((row) => row.call)).toEqual(["the test", "f()"]);
+  expect(shown.candidates[1]?.reasons).toEqual([
+    "it fails an old test of a",
+    "it fails the test of a",
+  ]);
 });

@@ -234,13 +234,13 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
 
   it("elects nobody if no examination is usable, and still shows what the tests say", async () => {
     const tested = { ...right, ...testOf("other", -1.5, -2) };
-    const { verdict, standings, because, rows } = await vote(
+    const { verdict, standings, because, candidates } = await vote(
       { narrow, tested },
       scripted({}).agent,
     );
     expect([verdict, ...standings]).toEqual(["undecided", "behind", "open"]);
     expect(because).toContain("election has no result: no examination was usable");
-    expect(rows.map(({ call }) => call)).toContain('the new test "other" of tested');
+    expect(candidates[0]?.reasons).toEqual(['it fails the new test "other" of tested']);
   });
 
   it("gives the model's failure as the cause", async () => {

@@ -216,8 +216,9 @@ export function broughtRows(versions: readonly Contender[], { author, runs, toda
         ? { text, isWrong: false }
         : null;
     });
-    const call = `the new test "${name}" of ${author.name}`;
+    const call = `the new test "${name}"`;
     const isRewritten = author.broken.some((one) => one.name === name);
-    return { test: "brought", isRewritten, setup: [], call, today: endIn(today) || "?", results };
+    const origin = { test: "brought", author: author.name, isRewritten } as const;
+    return { ...origin, setup: [], call, today: endIn(today) || "?", results };
   });
 }

@@ -12,6 +12,8 @@ export interface Row extends Omit<VoteRow, "results"> {
   readonly results: ReadonlyMap<string, VoteRow["results"][number]>;
   /** Present for a test. One that a candidate brought may be wrong itself. */
   readonly test?: "existing" | "brought";
+  /** The candidate that brought the test. */
+  readonly author?: string;
   /** It replaces an existing test that its author breaks. Only the issue can say which is right. */
   readonly isRewritten?: boolean;
   /** The issue's own case, which comes first. */
@@ -27,6 +29,8 @@ const [reasonsMax, rowsMax] = [3, 8];
 const isWrongIn = (row: Row, key: string): boolean => row.results.get(key)?.isWrong === true;
 const failsIn = (row: Row, key: string): boolean =>
   row.test === "brought" && row.results.get(key)?.text === "fails";
+const putsBehind = (row: Row, key: string, rival: string): boolean =>
+  failsIn(row, key) && !row.isRewritten && row.results.get(rival)?.text === "passes";
 
 function reasonOf(row: Row, key: string): string {
   if (row.test) return `it ${row.test === "existing" ? "breaks" : "fails"} ${row.call}`;
@@ -41,8 +45,7 @@ export function findLeaders(keys: readonly string[], rows: readonly Row[]) {
   const failed = (key: string) => rows.filter((row) => failsIn(row, key) && !row.isRewritten);
   // Anybody can add tests that a rival fails, so their number says nothing.
   const failsMore = (a: string, b: string): boolean =>
-    failed(a).some((row) => row.results.get(b)?.text === "passes") &&
-    failed(b).every((row) => failsIn(row, a));
+    rows.some((row) => putsBehind(row, a, b)) && failed(b).every((row) => failsIn(row, a));
   return { sound, leaders: sound.filter((a) => !sound.some((b) => failsMore(a, b))) };
 }
 
@@ -66,7 +69,7 @@ function chooseRows(rows: readonly Row[], { leaders, sound }: Count): readonly R
   const behind = sound.filter((key) => !leaders.includes(key));
   const decides = (row: Row) =>
     [...row.results.values()].some((one) => one?.isWrong) ||
-    (behind.some((key) => failsIn(row, key)) && leaders.some((key) => !failsIn(row, key)));
+    behind.some((key) => leaders.some((leader) => putsBehind(row, key, leader)));
   const patternOf = (row: Row): string =>
     row.says ?? [decides(row), textsOf(row).map((text, _, all) => all.indexOf(text))].join();
   const telling = rows.filter(
@@ -106,11 +109,13 @@ export function standingsOf(
     const atTop = winner === null ? "open" : winner === name ? "winner" : "equal";
     const standing = leaders.includes(key) ? atTop : sound.includes(key) ? "behind" : "refused";
     const isShared = (row: Row) => Number(leaders.some((one) => isWrongIn(row, one)));
-    const reasons = rows
+    const against = rows
       .filter((row) => isWrongIn(row, key) || (standing === "behind" && failsIn(row, key)))
-      .toSorted((a, b) => isShared(a) - isShared(b))
-      .map((row) => reasonOf(row, key));
-    return { name, flags, lines, standing, reasons: [...new Set(reasons)].slice(0, reasonsMax) };
+      .toSorted((a, b) => isShared(a) - isShared(b));
+    const reasons = [...Map.groupBy(against, (row) => reasonOf(row, key))].map(([text, [row]]) =>
+      row?.author ? `${text} of ${row.author}` : text,
+    );
+    return { name, flags, lines, standing, reasons: reasons.slice(0, reasonsMax) };
   }
   return {
     winner,
