@@ -102,3 +102,9 @@ it("says when no row puts a candidate behind the winner", () => {
       "b wins, but:\n  Empty carts crash.\nc is not chosen:\n  Empty carts crash.",
   );
 });
+
+it("labels a call of several lines with its last statement", () => {
+  const call = "rows = []\ntable(\n    rows, 2,\n)";
+  const rows = [{ setup: [], call, today: "0", results: [given("1"), null, given("2")] }];
+  expect(voteText({ ...result, rows })).toContain("[1] table( rows, 2, )  0");
+});

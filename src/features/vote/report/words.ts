@@ -13,19 +13,21 @@ function startOf(texts: readonly string[], charsMax: number): number {
   return isAlike || same < charsMax / 2 ? 0 : same - Math.floor(charsMax / 4);
 }
 
-/** A call's last line, from where it differs from the other calls that begin as it does. */
+const lastStatement = (call: string): string =>
+  (call.split(/\n(?![\s)\]}])/u).at(-1) ?? "").replace(/\n\s*/gu, " ");
+
+/** A call's last statement, from where it differs from the other calls that begin as it does. */
 function labelOf(call: string, rows: readonly VoteRow[], charsMax: number): string {
-  const lastLine = (text: string): string => text.split("\n").at(-1) ?? "";
-  const own = lastLine(call);
+  const own = lastStatement(call);
   const opening = own.slice(0, charsMax - 8);
-  const alike = rows.map((row) => lastLine(row.call)).filter((one) => one.startsWith(opening));
+  const alike = rows.map((row) => lastStatement(row.call)).filter((one) => one.startsWith(opening));
   const start = own.length > charsMax ? startOf(alike, charsMax) : 0;
   return start > 0 ? `…${own.slice(start)}` : own;
 }
 
 interface TableRow {
   readonly says: string;
-  /** The call, or its last line if it has a number. */
+  /** The call, or its last statement if it has a number. */
   readonly call: string;
   /** Of a row that is also given in full below the table. */
   readonly number: number | null;
