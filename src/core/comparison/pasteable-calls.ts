@@ -42,7 +42,7 @@ interface Statement {
 }
 
 /** The statements at the top of a script, and those of the `main` function of Go and Rust. */
-function statementsOf(script: string): readonly Statement[] {
+export function statementsOf(script: string): readonly Statement[] {
   const flat = script.replace(
     /^(?:func|fn) main\(\) \{\n([ \t]*)([^]*?)\n\}/mu,
     (_, indent: string, body: string) => body.replaceAll(`\n${indent}`, "\n"),
@@ -72,7 +72,7 @@ function namesDefinedBy(code: string): readonly string[] {
 }
 
 /** A function's parameters hide the script's variables of the same name. */
-function freeNamesIn(statement: string): readonly string[] {
+export function freeNamesIn(statement: string): readonly string[] {
   const head = /^(?:async )?(?:function|def|func|fn) \w+\((.*?)\)|^[^=]*= *\((.*?)\) *=>/u;
   const [, declared, arrow] = head.exec(statement) ?? [];
   const parameters = namesIn((declared ?? arrow ?? "").replace(/=[^,]*/gu, ""));

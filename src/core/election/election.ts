@@ -222,6 +222,8 @@ export interface SuiteRun {
   readonly suite: string;
   /** The names of the new cases that passed. */
   readonly passed: readonly string[];
+  /** Those that the runner skipped; absent without any. */
+  readonly skipped?: readonly string[];
   readonly failed: readonly { readonly name: string; readonly error: string }[];
 }
 

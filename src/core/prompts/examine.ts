@@ -1,5 +1,6 @@
 // The questions for examiners and voters, and how the claims in their answers are read.
 import type { Harness } from "../../languages/scripts.ts";
+import { collidingNames, withoutRedeclared } from "../comparison/shared-setup.ts";
 import type { TaskOf } from "../election/election.ts";
 import { decisionsMax, type Objection } from "../election/examination.ts";
 import { editForm } from "../patch/format.ts";
@@ -91,6 +92,8 @@ export interface WrittenClaim {
   should: string;
   quote: string;
   readonly others: string[];
+  /** Where the answer's shared setup is not this call's. */
+  setup?: readonly string[];
 }
 
 export interface WrittenClaims {
@@ -109,10 +112,27 @@ const declaration = /^(?:import|use|const|let|var) .*[^({[,]$/u;
 
 const withoutTicks = (text: string): string => text.trim().replace(/^`([^`]*)`$/u, "$1");
 
+/**
+ * Adds the lines that stand between two calls to the shared setup. If they give a name a new
+ * meaning, the calls so far keep the old one.
+ */
+function extendSetup(
+  shared: readonly string[],
+  lines: readonly string[],
+  claims: readonly WrittenClaim[],
+) {
+  const collides = collidingNames(shared, lines).length > 0;
+  if (collides) for (const claim of claims) if (claim.call) claim.setup ??= shared;
+  const all = [...(collides ? withoutRedeclared(shared, lines) : shared), ...lines];
+  // Agents repeat an import for each claim, which most languages refuse.
+  return all.filter((one, i) => !declaration.test(one) || all.indexOf(one) === i);
+}
+
 /** Takes these lines out of an answer. None is read after the first edit, which may hold any. */
 export function readClaims(body: string) {
   const end = /^[ \t]*@@\s/mu.exec(body)?.index ?? body.length;
-  const [setup, others, claims]: [string[], string[], WrittenClaim[]] = [[], [], []];
+  const [pending, others, claims]: [string[], string[], WrittenClaim[]] = [[], [], []];
+  let setup: readonly string[] = [];
   let take: string | null = null;
   for (const line of body.slice(0, end).split("\n")) {
     const [, label, text = ""] = field.exec(line) ?? [];
@@ -121,8 +141,9 @@ export function readClaims(body: string) {
     const code = withoutTicks(text).slice(0, callCharsMax);
     const kind = claimKinds.find((one) => one === name);
     others.push(name === undefined ? line : "");
+    if (name === "call" || name === "also") setup = extendSetup(setup, pending.splice(0), claims);
     if (name === "take") take = code;
-    else if (name === "setup") setup.push(text.startsWith("`") ? code : text.trimEnd());
+    else if (name === "setup") pending.push(text.startsWith("`") ? code : text.trimEnd());
     else if (kind) {
       const call = name === "also" ? code : "";
       claims.push({ kind, says, call, should: "", quote: "", others: [] });
@@ -133,8 +154,7 @@ export function readClaims(body: string) {
   }
   return {
     take,
-    // Agents repeat an import for each claim, which most languages refuse.
-    setup: setup.filter((one, i) => !declaration.test(one) || setup.indexOf(one) === i),
+    setup: extendSetup(setup, pending, claims.slice(0, -1)),
     claims: claims.filter(({ says }) => !/^(?:none\.?|-)?$/iu.test(says)).slice(0, claimsMax),
     kinds: claims.map(({ kind }) => kind),
     rest: others.join("\n") + body.slice(end),

@@ -119,6 +119,7 @@ calls: >-
   call: one line with literal arguments and a short result that shows just this point. Its reader
   sees no setup, so use the repository's own names, and a helper only if its name says what it does.
   It is the label of a row of your probes, or an expression after the setup lines, which all share.
+  A name that you define again has its new meaning for the calls below it.
   A call or setup line that starts with `$ ` is a shell command, as for a command line or a document.
 
 noCalls: >-
@@ -134,7 +135,8 @@ unprobed: >-
   No probe has run, so nothing compares the patch with today's code.
 
 unpinned: >-
-  The tests also pass without your change of the code. Add a test for each fault or answer.
+  No test that runs here fails without your change of the code. Add a test for each fault or answer.
+  If you have, and its file is skipped here, as for a missing package, leave it as it is.
 
 newFailures: |-
   These calls return today, and fail with your patch. Correct that, unless the issue asks for it:

@@ -246,11 +246,15 @@ async function findOmissions(patch: Solution, examination: Examination, confirmi
 
 /** Whether the tests would not notice if a correction or a maintainer's answer were undone. */
 async function lacksTest({ suite }: Solution, { faults }: Examination, confirming: Confirming) {
-  const { task, passes, before, after } = confirming;
+  const { task, runTests, taken, before, after } = confirming;
   const changesCode = changesBetween(before, after).some(({ path }) => !isDocument(path));
   const isOwed = changesCode && (faults.length > 0 || task.purpose === "revise");
-  if (!isOwed || !task.withTests || passes === null) return false;
-  return !suite || (await passes(suite, before));
+  if (!isOwed || !task.withTests || runTests === null) return false;
+  if (!suite) return true;
+  const { failed, skipped = [] } = (await runTests(suite, before)) ?? {};
+  // The examiner's test may be one that only the repository's CI can run.
+  const mayBeSkipped = skipped.length > 0 && suite.diff !== taken.suite?.diff;
+  return failed?.length === 0 && !mayBeSkipped;
 }
 
 const mustProbe = (patch: Solution, { task, prober, needsProbe }: Confirming): boolean =>

@@ -1,7 +1,7 @@
 // All that examiners and voters need to know of the work before them. A run makes one for each of
 // its units, and a vote or a check for other people's patches.
 import type { Example, Requirement } from "../../core/brief/brief.ts";
-import type { Cell, Patch, Solution, Suite } from "../../core/election/election.ts";
+import type { Cell, Patch, Solution, Suite, SuiteRun } from "../../core/election/election.ts";
 import type { Decision, Examination } from "../../core/election/examination.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Section } from "../../core/prompts/question.ts";
@@ -22,8 +22,9 @@ export interface Hearing {
   sections(versions: readonly Solution[]): readonly Section[];
   /** @param versions their paths choose the language of probes. */
   openProber(versions: readonly Patch[]): Prober;
-  /** Whether tests pass on this code. Null where none can run. */
-  readonly passes: ((suite: Suite, code: Tree) => Promise<boolean>) | null;
+  /** Runs an author's tests on this code. It or its result is null where none can run. */
+  readonly runTests:
+    ((suite: Suite, code: Tree) => Promise<Pick<SuiteRun, "failed" | "skipped"> | null>) | null;
   readonly brief?: {
     readonly requirements: readonly Requirement[];
     /** Those that still bind. */

@@ -1,7 +1,8 @@
 // The hearing on a unit of a run: what its examiners and voters are told, and may quote.
 import { codePathsOf } from "../../core/brief/brief.ts";
 import { openPointsOf, requirementsText } from "../../core/brief/text.ts";
-import type { Solution } from "../../core/election/election.ts";
+import type { Patch, Solution } from "../../core/election/election.ts";
+import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { buildSection } from "../../core/prompts/examine.ts";
 import type { Section } from "../../core/prompts/question.ts";
@@ -10,7 +11,7 @@ import { isGated } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import { resolvePath } from "../../core/tree.ts";
+import { resolvePath, type Path, type Tree } from "../../core/tree.ts";
 import { withContract } from "../../features/contracts/model/brief.ts";
 import { answersIn, decisionsBefore, overruledPatch } from "../../features/decisions/run/listed.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
@@ -51,18 +52,15 @@ export function hearingOfUnit(context: UnitContext): Hearing {
     openProber: (versions) =>
       openProber({
         today: tree,
-        paths: [...planned, ...versions.flatMap(({ edits }) => edits.map(({ path }) => path))],
+        paths: probedPaths(planned, versions, tree),
         isCallable: !unit.onlyTests && !isProofUnit(run.started, unit),
         sandboxFor: sandbox && (() => sandbox),
         onStep,
       }),
-    passes:
+    runTests:
       sandbox &&
-      (async (suite, code) => {
-        const edits = editsBetween(tree, code);
-        const { failed } = await runAuthorsTests({ ...context, sandbox }, unit, edits, suite);
-        return failed.length === 0;
-      }),
+      ((suite, code) =>
+        runAuthorsTests({ ...context, sandbox }, unit, editsBetween(tree, code), suite)),
     brief: {
       requirements,
       // What a maintainer has chosen since wins over the brief.
@@ -80,6 +78,19 @@ export function hearingOfUnit(context: UnitContext): Hearing {
       ),
     },
   };
+}
+
+/**
+ * The first path becomes the sample import, so those that the most versions have come first. The
+ * brief may plan a file that nobody wrote.
+ */
+function probedPaths(planned: readonly Path[], versions: readonly Patch[], today: Tree) {
+  const trees = versions.map(({ edits }) =>
+    applyEdits(today, edits).ok ? treeAfterEdits(today, edits) : today,
+  );
+  const edited = versions.flatMap(({ edits }) => edits.map(({ path }) => path));
+  const countHaving = (path: Path): number => trees.filter((one) => one.has(path)).length;
+  return [...planned, ...edited].toSorted((a, b) => countHaving(b) - countHaving(a));
 }
 
 function judgedSections(context: UnitContext, versions: readonly Solution[]): readonly Section[] {

@@ -120,11 +120,11 @@ const inputOf = ({ input, call }: Pick<ScriptRow, "input" | "call">): string =>
 
 /**
  * Finds each claim's call in the agent's probes or among known calls. The others become one script
- * in the unit's language, and one in bash.
+ * in the unit's language, and one in bash, for each setup.
  */
 export function locateCalls(
   { harness, memory, known: cited }: Prober,
-  { setup, claims }: WrittenClaims,
+  { setup: shared, claims }: WrittenClaims,
   known: readonly Claim[] = [],
 ): (claim: WrittenClaim) => Located | null {
   const isCommand = (line: string): boolean => harness === shellHarness || line.startsWith("$ ");
@@ -139,9 +139,11 @@ export function locateCalls(
   const rowOf = (call: string) =>
     rows.findLast(({ input }) => input === bare(call)) ??
     rows.findLast(({ input }) => !isCommand(call) && callKey(input) === callKey(call));
-  const own = [...new Set(claims.map(({ call }) => call))].filter((one) => one && !rowOf(one));
-  return ({ call }) => {
+  const unknown = claims.filter(({ call }) => call && !rowOf(call));
+  const bySetup = Map.groupBy(unknown, (one) => (one.setup ?? shared).join("\n"));
+  return ({ call, setup = shared }) => {
     if (harness === null || call === "") return null;
+    const own = [...new Set(bySetup.get(setup.join("\n"))?.map((one) => one.call))];
     const alike = (lines: readonly string[]) =>
       lines.filter((line) => isCommand(line) === isCommand(call)).map(bare);
     const language = isCommand(call) ? shellHarness : harness;

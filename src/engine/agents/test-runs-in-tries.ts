@@ -69,6 +69,8 @@ export interface TriedTests extends Pick<CaseChanges, "fresh" | "lost"> {
   readonly failed: SuiteRun["failed"];
   /** Tests that fail and do not count: they fail on today's code too, or pass alone. */
   readonly setAside: readonly string[];
+  /** New cases that the runner skipped. */
+  readonly skipped: readonly string[];
   /** Why the run says nothing about single cases, in a few words; null where it does. */
   readonly broken: string | null;
   /** A limit of the sandbox ended the run. */
@@ -218,6 +220,7 @@ async function compareRuns(
       ? cases.failed.map((name) => ({ name, error: tailOf(after.output, 4000) }))
       : errorsOf(after, after.output, cases.failed),
     setAside: failing.filter((name) => !cases.failed.includes(name)),
+    skipped: namesWith(after, "skipped").filter((name) => !before.tests.has(name)),
     broken:
       after.limit === null ? brokenText(unrun, unloaded, isUnclear) : stoppedText(after.limit),
     ...(after.limit !== null && { hitLimit: true }),

@@ -188,6 +188,7 @@ async function tryNewTests(
   }
   // Reviewers may ask for a change that shows no new behaviour, or for none to the tests.
   if (!red && isRevision(context)) return { answer };
+  const skipped = tried.skipped[0] && `These cases are skipped here: ${shortList(tried.skipped)}.`;
   if (!red && fresh.length === 0) {
     const cause = "the test command runs no new case, and no changed one fails on today's code";
     // A new file of tests that shows nothing is probably one that the runner does not collect.
@@ -196,11 +197,13 @@ async function tryNewTests(
     const mayStand = hasCode && isNamed && suiteFilesIn(now).length <= suiteFilesIn(old).length;
     return failTry(
       mayStand ? answer : spoilSample("check", cause),
-      `With your edits, ${cause}. ${await filesRunText(context)}`,
+      `With your edits, ${cause}. ${skipped ?? (await filesRunText(context))}`,
     );
   }
   if (!red) {
-    const problem = "All your cases pass on today's code, so none shows new behaviour.";
+    const problem = skipped
+      ? `${skipped} Your other cases pass on today's code.`
+      : "All your cases pass on today's code, so none shows new behaviour.";
     return failTry(answer, problem, unseenChange);
   }
   const slip = /^(?:Reference|Name)Error/u;
@@ -258,5 +261,5 @@ export async function runAuthorsTests(
   const isGreen =
     tried.hasSucceeded && tried.failed.length === 0 && !suite.flags.includes("test-weakened");
   const failed = isGreen ? [] : failuresIn({ ...tried, failed: leavesIn(tried.failed) });
-  return { suite: suite.key, passed, failed };
+  return { suite: suite.key, passed, failed, ...(tried.skipped[0] && { skipped: tried.skipped }) };
 }

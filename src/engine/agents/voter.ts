@@ -3,6 +3,7 @@
 import { stopsWorking, succeeds } from "../../core/comparison/given-probe.ts";
 import { callKey } from "../../core/comparison/pasteable-calls.ts";
 import { isSlip, isWorkingResult, notReached } from "../../core/comparison/script-output.ts";
+import { sharedSetupText } from "../../core/comparison/shared-setup.ts";
 import { isAsStated } from "../../core/election/departures.ts";
 import type { Solution, TaskOf } from "../../core/election/election.ts";
 import type {
@@ -98,10 +99,7 @@ function factsAbout(patch: Solution, context: Hearing): readonly Section[] {
   return [
     ["its tests", showsTests ? clipText(diff, testsCharsMax) : testFilesText(patch)],
     ["existing tests that it calls outdated; only the issue can make them so", outdated.join("\n")],
-    [
-      "what the calls rely on",
-      clipText([...new Set(rows.flatMap(({ setup = [] }) => setup))].join("\n"), 3000),
-    ],
+    ["what the calls rely on", clipText(sharedSetupText(rows), 3000)],
     ["calls that work today and now give something else", rows.map(changedRowText).join("\n")],
     ["changed lines that no probe has run", clipText(unreached.join("\n"), 1000)],
   ];

@@ -1,4 +1,5 @@
 // What a maintainer reads first: the decisions of a change, and the faults that were corrected.
+import { sharedSetupText } from "../../core/comparison/shared-setup.ts";
 import type { Claim, Fault } from "../../core/election/examination.ts";
 import {
   code,
@@ -109,7 +110,7 @@ export function examinedIn(run: Run, i?: number) {
   const faults = all.flatMap((one) => one.faults);
   const remote = all.flatMap((one) => one.remote);
   const calls = [...decisions, ...faults, ...remote].flatMap(({ call }) => call ?? []);
-  const setup = clipText(visible([...new Set(calls.flatMap((one) => one.setup))].join("\n")), 3000);
+  const setup = clipText(visible(sharedSetupText(calls)), 3000);
   return { decisions, faults, remote, setup };
 }
 

@@ -215,6 +215,8 @@ describe.skipIf(!isolates)("a claim", () => {
       hasUnshownFault: false,
     });
     expect((await examine(place, task, answering(fault, correction, pin))).told).toEqual([]);
+    const skipped = pin.replace('nearest"', 'nearest", { skip: !process.env.ONLINE }');
+    expect((await examine(place, task, answering(fault, correction, skipped))).told).toEqual([]);
   });
 
   it.each([

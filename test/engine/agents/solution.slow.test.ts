@@ -167,7 +167,7 @@ describe.skipIf(!isolates)("the try of code and tests", () => {
     const condition = '"needs a network", { skip: !process.env.ONLINE }';
     const skipped = append(testCase("x", -2.5, -3).replace('"x"', condition));
     const { answer, told } = await ask(place, solving, swap(right) + skipped, asItIs);
-    expect(told).toEqual([expect.stringMatching(/runs no new case[^]*can run here/u)]);
+    expect(told).toEqual([expect.stringMatching(/skipped here: needs a network[^]*can run here/u)]);
     expect(answer).toMatchObject({ kind: "code", suite: { red: false, cases: [] } });
   });
 

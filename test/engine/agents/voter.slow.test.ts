@@ -15,7 +15,8 @@ import {
   workplace,
 } from "./workplace.ts";
 
-const place = (await inSandbox())();
+const sandboxed = await inSandbox();
+const place = sandboxed();
 /** It misses the issue's example, and changes the result for -1.7. */
 const task = votingOn(patchOf(swap("x < 0 ? Math.ceil(x) : Math.round(x)")));
 const objecting = (lines: string) => `ANSWER\nsetup: ${setup}\nfault: It is wrong.\n${lines}`;
@@ -67,6 +68,30 @@ describe.skipIf(!isolates)("a voter", () => {
       objecting(`${lines.join("")}call: round(n)\n${quote}`),
     );
     expect(answer).toMatchObject({ objections: [{ call: { result: "2" } }] });
+  });
+
+  it.each([
+    ["const half = 0.5;", "const half = 2.5;", "half"],
+    ["function half() { return 0.5; }", "function half() { return 2.5; }", "half()"],
+    ["const all = [];\nsetup: all.push(0.5);", "const all = [2.5];", "all.at(-1)"],
+  ])("gives each call the helper above it, after %j", async (first, second, value) => {
+    const claims = [first, second].map(
+      (one) => `setup: ${one}\nremote: Rare.\ncall: round(${value})`,
+    );
+    const { answer } = await ask(
+      place,
+      task,
+      `ANSWER\napprove\nsetup: ${setup}\n${claims.join("\n")}`,
+    );
+    expect(answer).toMatchObject({
+      remote: [{ call: { result: "1" } }, { call: { result: "3" } }],
+    });
+  });
+
+  it("is shown the import of a file that exists, whatever the brief has planned", async () => {
+    const planned = sandboxed({ unit: { files: ["src/planned.mjs", source] } });
+    const { seen } = await ask(planned, task, "ANSWER\napprove");
+    expect(seen[0]).toContain(`setup: ${setup}`);
   });
 
   it("approves after a dropped objection only by saying so", async () => {

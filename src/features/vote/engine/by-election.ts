@@ -69,7 +69,7 @@ export async function resultOfElection(field: Field, elected: Elected): Promise<
 async function findExcused(taken: Contender, { won, last }: Elected) {
   const outdated = hasLostVote(won) ? [] : (won.outdated ?? []);
   const failsWhole =
-    isOutdated(wholeCommand, outdated) && (await runOwnTests(last, taken.code)).length > 0;
+    isOutdated(wholeCommand, outdated) && (await runOwnTests(last, taken.code)).failed.length > 0;
   return (name: string) => isOutdated(name, outdated) && !(failsWhole && name === wholeCommand);
 }
 
@@ -86,7 +86,7 @@ function doubtOn({ won, first, taken }: Elected, rows: readonly Row[]): string |
 
 async function notesOnElection({ won, first, taken }: Elected): Promise<readonly string[]> {
   const { name, context, code } = taken;
-  const failed = context.changes.tests[0] ? await runOwnTests(taken, code) : [];
+  const failed = context.changes.tests[0] ? (await runOwnTests(taken, code)).failed : [];
   const outdated = hasLostVote(won) ? undefined : won.outdated;
   return [
     ...(failed[0]

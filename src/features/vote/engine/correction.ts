@@ -54,14 +54,19 @@ export async function runOwnTests({ context, suites, suspectFiles }: Contender, 
     files,
     context,
   );
-  if (!trial || (trial.problem === null && trial.counts.failed === 0)) return [];
+  const skipped = trial ? namesWith(trial.report, "skipped") : [];
+  if (!trial || (trial.problem === null && trial.counts.failed + skipped.length === 0))
+    return { failed: [] };
   const today = await runTestFiles("base", suites, base.tree, files, context);
   const names = namesWith(trial.report, "failed").filter(
     (name) => today?.report.tests.get(name) !== "failed",
   );
   const isUnrun = trial.problem !== null && trial.counts.failed === 0;
   const unrun = isUnrun ? [{ name: allCases, error: causeIn(trial.outcome.output) }] : [];
-  return [...leavesIn(failuresOf(trial, names)), ...unrun];
+  return {
+    failed: [...leavesIn(failuresOf(trial, names)), ...unrun],
+    skipped: skipped.filter((name) => !today?.report.tests.has(name)),
+  };
 }
 
 /** Remembers each tree that was tried, beginning with the candidates. */
@@ -145,6 +150,6 @@ async function findProblem(tried: Contender, start: Contender, outdated: readonl
   if (flags[0])
     return `Red flags:\n${flags.map((one) => `${one.id} in ${one.path}: ${one.text}`).join("\n")}`;
   const hasTests = tried.context.changes.tests.length + tried.broken.length > 0;
-  const failed = hasTests ? await runOwnTests(tried, tried.code) : [];
+  const failed = hasTests ? (await runOwnTests(tried, tried.code)).failed : [];
   return failed[0] ? `Its own tests fail:\n${failuresText(failed)}` : null;
 }

@@ -59,9 +59,9 @@ export async function electAmong({ versions, admit, found }: Electing) {
   const tries = openCorrectionTries(versions, admit);
   const hearing: Hearing = {
     ...openHearing(context, versions, found?.known),
-    async passes({ key }, code) {
+    async runTests({ key }, code) {
       const author = tries.all().findLast((one) => versionOf(one).suite?.key === key);
-      return !!author?.suites.head && (await runOwnTests(author, code)).length === 0;
+      return author?.suites.head ? runOwnTests(author, code) : null;
     },
   };
   /** After a restart, a saved answer may stand whose try this process has not seen. */

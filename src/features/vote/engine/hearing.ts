@@ -101,7 +101,7 @@ export function openHearing(
     ],
     openProber: () =>
       openProber({ today: tree, paths, isCallable: true, sandboxFor, known, onStep }),
-    passes: null,
+    runTests: null,
   };
 }
 
