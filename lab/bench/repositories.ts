@@ -3,7 +3,8 @@
 // `--base` stops after detection, and `--file PATH` names the source file to change.
 import { basename } from "node:path";
 import { parseArgs } from "node:util";
-import { openCheckout, settingsOf } from "../../src/cli/checkout/checkout.ts";
+import { openCheckout } from "../../src/cli/checkout/checkout.ts";
+import { settingsOf } from "../../src/cli/checkout/settings.ts";
 import { readProject } from "../../src/cli/checkout/last-commit.ts";
 import { provisionsOf } from "../../src/cli/checkout/packages-and-generated-files.ts";
 import { openLocalSandbox } from "../../src/cli/checkout/project.ts";

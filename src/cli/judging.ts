@@ -17,7 +17,8 @@ import { baseProject } from "../engine/verification/sandbox.ts";
 import type { CheckAgent, CheckMeans, Suites } from "../features/check/engine/context.ts";
 import { modelOfConversation } from "../features/check/model.ts";
 import { hasSpentShare } from "../features/setup-agent/engine/agent.ts";
-import { settingsIn, type Checkout } from "./checkout/checkout.ts";
+import type { Checkout } from "./checkout/checkout.ts";
+import { settingsIn } from "./checkout/settings.ts";
 import type { Provisions } from "./checkout/packages-and-generated-files.ts";
 import {
   chooseScope,

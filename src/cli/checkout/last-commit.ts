@@ -11,7 +11,8 @@ import type { SandboxProject } from "../../core/verify/sandbox-port.ts";
 import { OutsideError } from "../../engine/ports.ts";
 import { baseProject } from "../../engine/verification/sandbox.ts";
 import { Refusal } from "../verb.ts";
-import { settingsOf, type Checkout } from "./checkout.ts";
+import type { Checkout } from "./checkout.ts";
+import { settingsOf } from "./settings.ts";
 import { chooseScope, localRef, type ProjectScope } from "./project.ts";
 
 /** Throws Refusal if the commit or its settings cannot be read. */

@@ -43,7 +43,8 @@ import type { Inspection } from "../../engine/verification/try-test-commands.ts"
 import { noCodeText } from "../../features/new-project/report.ts";
 import { setupSource } from "../../features/setup-agent/model.ts";
 import { subtree } from "../../languages/manifests.ts";
-import { openCheckout, settingsOf, type Checkout } from "../checkout/checkout.ts";
+import { openCheckout, type Checkout } from "../checkout/checkout.ts";
+import { settingsOf } from "../checkout/settings.ts";
 import { gitFields } from "../checkout/git.ts";
 import { readScoped } from "../checkout/last-commit.ts";
 import { provisionsOf } from "../checkout/packages-and-generated-files.ts";

@@ -4,12 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { startForge } from "../../../lab/forge/forge.ts";
-import {
-  copyNameOf,
-  openCheckout,
-  settingsOf,
-  type Checkout,
-} from "../../../src/cli/checkout/checkout.ts";
+import { copyNameOf, openCheckout, type Checkout } from "../../../src/cli/checkout/checkout.ts";
+import { settingsOf } from "../../../src/cli/checkout/settings.ts";
 import { git, repository } from "../halves.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-checkout-"));
