@@ -163,6 +163,17 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect([winner, because]).toEqual([null, expect.stringContaining("Voters refuse")]);
   });
 
+  it("names the shorter of two that behave alike, and says that they tie", async () => {
+    const long = code("const size = Math.round(Math.abs(n));\n  return Math.sign(n) * size;");
+    const short = {
+      ...code("return Math.sign(n) * Math.round(Math.abs(n));"),
+      ...testOf("other", -1.5, -2),
+    };
+    const result = await vote({ long, narrow, short });
+    expect([result.winner, ...result.standings]).toEqual(["short", "equal", "behind", "winner"]);
+    expect(voteText(result)).toContain("short ties with long: no test or call tells them apart.");
+  });
+
   it("elects nobody without a model for agreement alone", async () => {
     const script = 'import { round } from "./index.js";\nshow(() => round(-1.5));';
     const result = await vote({ narrow, twin, right }, null, script);

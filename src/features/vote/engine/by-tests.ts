@@ -1,4 +1,5 @@
-// A vote without a model. It names a winner only where tests or crashes prove the others wrong.
+// A vote without a model. It names a winner only where tests or crashes prove wrong all that behave
+// differently.
 import { editsBetween } from "../../../core/patch/between.ts";
 import { withChanges, type Tree } from "../../../core/tree.ts";
 import { namesWith } from "../../../core/verify/usable-test-command.ts";
@@ -36,19 +37,22 @@ export async function voteByTests(field: Field, failure: string | null): Promise
       versions.map(({ solution }) => solution.key),
       rows,
     );
-    const best = versions.find(({ solution }) => solution.key === found.leaders[0]);
-    return { ...found, rows, best, versions };
+    const [best] = versions
+      .filter(({ solution }) => found.leaders.includes(solution.key))
+      .toSorted(
+        ({ solution: a }, { solution: b }) => a.flags.length - b.flags.length || a.lines - b.lines,
+      );
+    return { ...found, rows, best, versions, dividing: findDividingRow(found.leaders, rows) };
   }
   const first = count(field.versions);
-  const isClear = first.leaders.length === 1 && failure === null;
+  const isClear = !first.dividing && failure === null;
   const counted = isClear && first.best ? count(await testBest(first.best, field.versions)) : first;
-  const { rows, best, leaders, sound, versions } = counted;
-  const [key = ""] = leaders;
+  const { rows, best, leaders, sound, versions, dividing } = counted;
+  const key = best?.solution.key ?? "";
   const isShown =
     shared.some(({ suite, runs }) => suite.red && runs.get(key)?.failed.length === 0) ||
     calls.some(({ today, results }) => (results.get(key)?.text ?? today) !== today);
-  const dividing = findDividingRow(leaders, rows);
-  const doubt = !isShown && !dividing ? unshown : leaders.length > 1 ? unproved : null;
+  const doubt = dividing ? unproved : isShown ? null : unshown;
   const because = failure ?? (best ? doubt : allRefused);
   const winner = because === null ? best : undefined;
   const { offer = null, commits } = (winner && (await addTests(winner, shared))) ?? {};
@@ -66,9 +70,20 @@ export async function voteByTests(field: Field, failure: string | null): Promise
     }),
     evidence: { tests: best?.passed.size ?? 0, isJudged: false },
     offer,
-    notes: versions.flatMap(notesOn),
+    notes: [...(winner ? tieNotes(winner, versions, leaders) : []), ...versions.flatMap(notesOn)],
   };
   return { result, ...(commits && { commits }) };
+}
+
+function tieNotes(winner: Contender, versions: readonly Contender[], leaders: readonly string[]) {
+  const tied = versions.flatMap(({ name, solution }) =>
+    name !== winner.name && leaders.includes(solution.key) ? name : [],
+  );
+  if (tied.length === 0) return [];
+  return [
+    `${winner.name} ties with ${tied.join(" and ")}: no test or call tells them apart. ` +
+      "A tie goes to the fewest red flags, then the fewest lines, then the first that was named.",
+  ];
 }
 
 /** Runs more of the existing tests on the best version, and on all if it breaks one of those. */

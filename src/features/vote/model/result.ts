@@ -9,8 +9,8 @@ export interface RankedCandidate {
   /** As it was given. */
   readonly name: string;
   /**
-   * `equal`: it has the same code as the winner. `open`: it could still win. `behind`:
-   * it would do, but another is better. `left out`: it does not apply or build.
+   * `equal`: it has the winner's code or, without a model, its results. `open`: it could still win.
+   * `behind`: it would do, but another is better. `left out`: it does not apply or build.
    */
   readonly standing: "winner" | "equal" | "open" | "behind" | "refused" | "left out";
   /** Why it is left out or behind, or what it was shown to get wrong. A winner may have faults. */

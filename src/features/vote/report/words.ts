@@ -95,7 +95,7 @@ export function tableOf(
 
 const standings: Readonly<Record<RankedCandidate["standing"], string>> = {
   winner: "wins",
-  equal: "has the same code as the winner",
+  equal: "ties with the winner",
   open: "could win",
   behind: "is not chosen",
   refused: "is refused",
