@@ -5,7 +5,6 @@ import { EventEmitter, once } from "node:events";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import pLimit from "p-limit";
-import { needsContainer } from "../container/run.ts";
 import type { Command } from "./warm-probes.ts";
 
 interface Outcome {
@@ -60,9 +59,17 @@ export function openJobs() {
   const jobs = new Map<string, Job>();
   const open = new Set<Job>();
   const inTurn = pLimit(1);
-  // A host may begin without the tools of a server that is slow to start.
   let probes: Promise<typeof import("./warm-probes.ts")> | undefined;
   let count = 0;
+
+  /** Loads what it needs only now: a host may omit the tools of a server that is slow to start. */
+  async function runJob(command: Command, stop: AbortSignal, onStep: (step: string) => void) {
+    const { needsContainer } = await import("../container/run.ts");
+    const isWarm = command.options["quick"] && !needsContainer(command.verb, command.options);
+    if (!isWarm) return runCommand(command, stop, onStep);
+    const { runProbeHere } = await (probes ??= import("./warm-probes.ts"));
+    return runProbeHere(command, { stop, onStep });
+  }
 
   function start(command: Command): Job {
     const stopper = new AbortController();
@@ -72,16 +79,9 @@ export function openJobs() {
       steps = [...steps, step].slice(-stepsMax);
       events.emit("step", step);
     }
-    const isWarm = command.options["quick"] && !needsContainer(command.verb, command.options);
     const job: Job = {
       handle: `${command.verb}-${(count += 1)}`,
-      outcome: inTurn(() =>
-        isWarm
-          ? (probes ??= import("./warm-probes.ts")).then(({ runProbeHere }) =>
-              runProbeHere(command, { stop: stopper.signal, onStep }),
-            )
-          : runCommand(command, stopper.signal, onStep),
-      ).then((output) => {
+      outcome: inTurn(() => runJob(command, stopper.signal, onStep)).then((output) => {
         open.delete(job);
         return { output, steps };
       }),
