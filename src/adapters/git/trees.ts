@@ -75,7 +75,7 @@ const writeEntry = async (dir: string, { mode, content }: Entry): Promise<string
 // Copies what a commit only points to: submodules and Git LFS files. Both are taken from the
 // checkout by their hash, so nothing is downloaded and no uncommitted change gets in.
 
-const submoduleIn = (dir: string, commit: string): string => join(dir, "modules", commit);
+export const submoduleIn = (dir: string, commit: string): string => join(dir, "modules", commit);
 const lfsFileIn = (dir: string, id: string): string => join(dir, "lfs", id);
 
 /** Reserves room within the tree limits; false if there is not enough. */

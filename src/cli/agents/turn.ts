@@ -3,17 +3,11 @@
 import { isUtf8 } from "node:buffer";
 import { hash } from "node:crypto";
 import { existsSync, lstatSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, sep } from "node:path";
 import { isDocument } from "../../core/context/documents.ts";
-import { hiddenEdits, otherCheckouts } from "../checkout/elsewhere.ts";
-import {
-  commitBelow,
-  git,
-  gitFields,
-  isAncestor,
-  neverMeant,
-  uncommittedFiles,
-} from "../checkout/git.ts";
+import { hiddenEdits, otherCheckouts, withoutSubmodules } from "../checkout/elsewhere.ts";
+import { commitBelow, git, gitFields, isAncestor, neverMeant } from "../checkout/git.ts";
+import { allUncommittedPaths } from "../checkout/submodules.ts";
 import { Refusal } from "../verb.ts";
 import { openMemory, type Turn } from "./hook-memory.ts";
 import { hosts } from "./hosts.ts";
@@ -84,7 +78,7 @@ export function digestOfCode({ top, head }: Place, base: string): string {
   const diff = git(top, "diff-tree", "-r", "-z", "--name-only", base, head, "--");
   if (!diff.ok) throw new Refusal(`The commits of ${top} cannot be read: ${diff.error}`);
   const committed = diff.value.split("\0").filter(Boolean);
-  const uncommitted = uncommittedFiles({ path: top }).map(({ path }) => path);
+  const uncommitted = allUncommittedPaths(top);
   const files = [...new Set([...committed, ...uncommitted])]
     .filter((path) => !isDocument(path) && !hostFiles.has(path))
     .toSorted()
@@ -95,6 +89,8 @@ export function digestOfCode({ top, head }: Place, base: string): string {
 function stateOf(file: string, mayRead: boolean): string {
   try {
     const stat = lstatSync(file);
+    // Git lists a submodule that stands at another commit without a final slash.
+    if (stat.isDirectory() && !file.endsWith(sep)) return findCheckout(file)?.head ?? "folder";
     const isRead = mayRead && stat.isFile() && stat.size <= readBytesMax;
     const content = isRead ? hash("sha256", readFileSync(file)) : stat.mtimeMs;
     return `${stat.mode} ${stat.size} ${content}`;
@@ -114,7 +110,10 @@ const changedElsewhere = ({ elsewhere, head }: Turn, next: Turn): readonly strin
 
 /** What changed in a turn where its check does not look. Empty if nothing did. */
 export function uncheckedText(place: Place, turn: Turn, next: Turn): string {
-  const others = [...changedElsewhere(turn, next), ...branchesLeft(place, turn)].join(", ");
+  const others = [
+    ...withoutSubmodules(place.top, changedElsewhere(turn, next)),
+    ...branchesLeft(place, turn),
+  ].join(", ");
   const hidden = Object.entries(next.hidden ?? {})
     .flatMap(([path, state]) => (turn.hidden && turn.hidden[path] !== state ? path : []))
     .join(", ");
@@ -147,10 +146,10 @@ export function takeTurn(place: Place, session: string): Turn | undefined {
 
 /** Keeps the uncommitted work for `check --turn`. A large or binary file counts as the turn's. */
 export function saveStart({ top, head }: Place, file: string): void {
-  const files = uncommittedFiles({ path: top })
-    .filter(({ path }) => !neverMeant.some((one) => one.test(path)))
+  const files = allUncommittedPaths(top)
+    .filter((path) => !neverMeant.some((one) => one.test(path)))
     .slice(0, readFilesMax)
-    .flatMap(({ path }): [string, string | null][] => {
+    .flatMap((path): [string, string | null][] => {
       if (!existsSync(join(top, path))) return [[path, null]];
       const stat = lstatSync(join(top, path));
       const bytes = stat.isFile() && stat.size <= readBytesMax && readFileSync(join(top, path));

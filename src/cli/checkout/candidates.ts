@@ -18,8 +18,9 @@ import { Misuse, Refusal } from "../verb.ts";
 import { findMergeBase, readSides } from "./change.ts";
 import { git, openCheckout, requireFilesOf, type Checkout } from "./checkout.ts";
 import { hiddenWorkIn, worktreesOf } from "./elsewhere.ts";
-import { gitFields, isAncestor, isDirty } from "./git.ts";
+import { gitFields, isAncestor } from "./git.ts";
 import { applyPatchFile } from "./patch-file.ts";
+import { hasUncommittedWork } from "./submodules.ts";
 
 type Source =
   | { readonly kind: "patch"; readonly name: string; readonly file: string }
@@ -113,7 +114,7 @@ function withNearerForks(checkout: Checkout, sources: readonly Source[]): readon
 const uncommittedNotes = ({ path: top }: Checkout, sources: readonly Source[]): string[] =>
   worktreesOf(top)
     .filter(({ branch }) => sources.some(({ kind, name }) => kind === "commit" && name === branch))
-    .filter(({ path }) => isDirty(path))
+    .filter(({ path }) => hasUncommittedWork(path))
     .map(
       ({ path, branch }) =>
         `${branch} has uncommitted work, which was not compared. ` +

@@ -1,16 +1,15 @@
 // The change in a checkout: its working tree beside the commit at which it left the base.
-import { lstatSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { copyCommit, git as gitInCopy } from "../../adapters/git/git.ts";
+import { copyCommit } from "../../adapters/git/git.ts";
 import { copyExternal, readTree } from "../../adapters/git/trees.ts";
-import type { Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
-import { requireWithinTreeLimits, treeLimits } from "../../engine/tree/size-limits.ts";
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
-import { git, requireFilesOf, uncommittedFiles, type Checkout } from "./checkout.ts";
-import { gitFields, isAncestor, isShallow, neverMeant } from "./git.ts";
+import { git, requireFilesOf, type Checkout } from "./checkout.ts";
+import { gitFields, isAncestor, isShallow } from "./git.ts";
+import { writeWorkingTree } from "./working-tree.ts";
 
 const remoteBases = ["upstream", "origin"].map((remote) =>
   ["HEAD", "main", "master"].map((branch) => `${remote}/${branch}`),
@@ -136,24 +135,17 @@ interface Reading {
   readonly fetchInto?: ((dir: string) => Promise<void>) | undefined;
   /** Leaves out the work that is not committed. */
   readonly isCommitOnly?: boolean;
+  /** Takes in the uncommitted work in submodules, as commits that exist nowhere else. */
+  readonly withSubmodules?: boolean;
 }
 
 /** Reads through a copy, so that the checkout is not written and its filters never run. */
 export async function readSides(
   checkout: Checkout,
   base: string,
-  { fetchInto, isCommitOnly = false }: Reading = {},
-): Promise<{ readonly base: Tree; readonly head: Tree; readonly notes: readonly string[] }> {
+  { fetchInto, isCommitOnly = false, withSubmodules = false }: Reading = {},
+) {
   if (!fetchInto) requireFilesOf(checkout.path, base);
-  const leftOut = new Set<string>();
-  const paths = (isCommitOnly ? [] : uncommittedFiles(checkout)).flatMap(({ path, isTracked }) => {
-    const found = isTracked ? null : neverMeant.map((one) => one.exec(path)).find(Boolean);
-    if (found) leftOut.add(path.slice(0, found.index + found[0].length));
-    return found ? [] : path;
-  });
-  const sizes = paths.map((path) => ({ path, size: sizeOf(join(checkout.path, path)) }));
-  requireWithinTreeLimits(sizes, treeLimits);
-
   const dir = mkdtempSync(join(tmpdir(), "quorum-copy-"));
   try {
     // HEAD comes first, so that a server sends only what the base has besides.
@@ -161,35 +153,17 @@ export async function readSides(
     if (fetchInto) await fetchInto(dir);
     else await copyCommit(dir, checkout.path, base, { branch: "base", shallow: true });
     for (const commit of [base, checkout.head]) await copyExternal(dir, checkout.path, commit);
-    const habits = ["core.autocrlf", "core.fileMode"].flatMap((key) => {
-      const said = git(checkout.path, "config", "--get", key);
-      return said.ok ? ["-c", `${key}=${said.value.trim()}`] : [];
-    });
-    await gitInCopy(dir, ["read-tree", checkout.head]);
-    const update = ["update-index", "--add", "--remove", "--replace", "-z", "--stdin"];
-    await gitInCopy(dir, [...habits, `--work-tree=${checkout.path}`, ...update], {
-      input: paths.map((path) => `${path}\0`).join(""),
-    });
-    const working = await gitInCopy(dir, ["write-tree"]);
-    // A submodule may stand at a commit that neither of the two commits names.
-    if (paths.length > 0) await copyExternal(dir, checkout.path, working);
+    const { id, leftOut, unread } = isCommitOnly
+      ? { id: checkout.head, leftOut: [], unread: [] }
+      : await writeWorkingTree(dir, checkout, withSubmodules);
     const known = new Map();
     return {
       base: await readTree(dir, base, known),
-      head: await readTree(dir, working, known),
-      notes:
-        leftOut.size > 0 ? [`Left out until you \`git add\` it: ${shortList([...leftOut])}`] : [],
+      head: await readTree(dir, id, known),
+      unread,
+      notes: leftOut.length > 0 ? [`Left out until you \`git add\` it: ${shortList(leftOut)}`] : [],
     };
   } finally {
     rmSync(dir, { recursive: true, force: true });
-  }
-}
-
-/** 0 for a file that is deleted. */
-function sizeOf(file: string): number {
-  try {
-    return lstatSync(file).size;
-  } catch {
-    return 0;
   }
 }

@@ -3,9 +3,10 @@ import { basename, resolve } from "node:path";
 import { decodeText } from "../../core/text/encoding.ts";
 import { shellWord } from "../../languages/manifests.ts";
 import { Refusal } from "../verb.ts";
-import { git, gitFields, isDirty } from "./git.ts";
+import { git, gitFields } from "./git.ts";
+import { hasUncommittedWork } from "./submodules.ts";
 
-export { git, uncommittedFiles } from "./git.ts";
+export { git } from "./git.ts";
 
 export interface Checkout {
   /** The top of the checkout, absolute. */
@@ -51,7 +52,7 @@ export function openCheckout(given: string): Checkout {
   return {
     path,
     head: head.value.trim(),
-    dirty: isDirty(path),
+    dirty: hasUncommittedWork(path),
     read(file) {
       const text = git(path, "cat-file", "blob", `HEAD:${file}`);
       return text.ok ? decodeText(text.bytes) : null;

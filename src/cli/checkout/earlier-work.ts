@@ -5,8 +5,8 @@ import { readLimited } from "../../adapters/read-limited.ts";
 import { Refusal } from "../verb.ts";
 import { findMergeBase, readSides } from "./change.ts";
 import type { Checkout } from "./checkout.ts";
-import { withChanges, type Tree } from "../../core/tree.ts";
-import { mergeTrees } from "../../engine/tree/merge.ts";
+import { withChanges, type Change, type Tree } from "../../core/tree.ts";
+import { changesBetween, mergeTrees } from "../../engine/tree/merge.ts";
 import { treeDigest } from "../../engine/tree/digest.ts";
 
 /** HEAD, and the uncommitted files. A deleted one is null. */
@@ -18,6 +18,28 @@ function readStart(file: string) {
   } catch {
     throw new Refusal(`${file} is no file in which the hook has noted the start of a turn.`);
   }
+}
+
+/** @param folder of the submodule that these trees are, with a final slash. */
+function withFiles(
+  tree: Tree,
+  now: Tree,
+  files: ReadonlyMap<string, string | null>,
+  folder = "",
+): Tree {
+  const changes = [...new Map([...tree, ...now])].flatMap(
+    ([path, { mode, submodule }]): Change[] => {
+      const [content, old] = [files.get(folder + path), tree.get(path)?.submodule];
+      if (content !== undefined)
+        return [{ path, entry: content === null ? null : { mode, content } }];
+      const inner = old && submodule && withFiles(old, submodule, files, `${folder}${path}/`);
+      if (!inner || inner === old) return [];
+      const isAsNow = changesBetween(inner, submodule).length === 0;
+      const earlier = { mode, content: hash("sha1", treeDigest(inner)), submodule: inner };
+      return [{ path, entry: (isAsNow && now.get(path)) || earlier }];
+    },
+  );
+  return changes.length === 0 ? tree : withChanges(tree, changes);
 }
 
 /** Throws Refusal. @param now gives the modes, which the file does not hold. */
@@ -32,13 +54,11 @@ export async function withEarlierWork(
   const sides = await readSides(then, findMergeBase(then, base.commit).commit, {
     isCommitOnly: true,
   });
-  const changes = [...new Map([...sides.head, ...now])].flatMap(([path, { mode }]) => {
-    const content = Object.hasOwn(files, path) ? files[path] : undefined;
-    return content === undefined
-      ? []
-      : { path, entry: content === null ? null : { mode, content } };
-  });
-  const { tree, conflicts } = mergeTrees(sides.base, withChanges(sides.head, changes), base.tree);
+  const { tree, conflicts } = mergeTrees(
+    sides.base,
+    withFiles(sides.head, now, new Map(Object.entries(files))),
+    base.tree,
+  );
   if (conflicts[0]) throw new Refusal("The work that the turn began with conflicts with its base.");
   // Builds are kept by their commit, and this tree has none.
   return { commit: hash("sha1", treeDigest(tree)), tree };

@@ -2,7 +2,8 @@
 // and in files that git was told not to look at.
 import { existsSync, globSync, lstatSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { git, gitFields, isAncestor, isDirty } from "./git.ts";
+import { git, gitFields, isAncestor } from "./git.ts";
+import { allSubmodulesOf, hasUncommittedWork } from "./submodules.ts";
 
 /** Each costs a `git status`. */
 const placesMax = 30;
@@ -37,11 +38,17 @@ export function otherCheckouts(top: string): readonly string[] {
     .slice(0, placesMax);
 }
 
+/** A check compares the work in submodules, unlike that in other checkouts. */
+export function withoutSubmodules(top: string, folders: readonly string[]): readonly string[] {
+  const submodules = folders.length > 0 ? allSubmodulesOf(top) : [];
+  return folders.filter((folder) => !submodules.some(({ name }) => resolve(top, name) === folder));
+}
+
 /** The places within a checkout whose uncommitted work its status does not show. */
 export function hiddenWorkIn(top: string): readonly string[] {
   const worktrees = worktreesOf(top).map(({ path }) => path);
   const inner = otherCheckouts(top).filter((path) => !worktrees.includes(path));
-  return [...inner.filter(isDirty), ...hiddenEdits(top)];
+  return [...inner.filter(hasUncommittedWork), ...hiddenEdits(top)];
 }
 
 /** Those that are edited, but marked `assume-unchanged` or `skip-worktree`. */
@@ -63,7 +70,7 @@ export function uncomparedNotes(top: string, isUnchanged: boolean): readonly str
     ? worktreesOf(top).filter((one) => !isAncestor(top, one.head, "HEAD"))
     : [];
   const places = new Set([
-    ...otherCheckouts(top).filter(isDirty),
+    ...withoutSubmodules(top, otherCheckouts(top)).filter(hasUncommittedWork),
     ...ahead.map(({ path }) => path),
   ]);
   const hidden = hiddenEdits(top).join(", ");

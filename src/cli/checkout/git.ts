@@ -86,7 +86,13 @@ function withoutFilters(folder: string): readonly string[] {
 }
 
 /** Files that may differ from the last commit, without ignored ones. Throws Refusal. */
-export function uncommittedFiles({ path }: { readonly path: string }) {
+export function uncommittedFiles({
+  path,
+  ignoresUntracked = false,
+}: {
+  readonly path: string;
+  readonly ignoresUntracked?: boolean;
+}) {
   const said = git(path, ...withoutFilters(path), "status", "--porcelain", "-z", ...everyFile);
   if (!said.ok) {
     const isMisset =
@@ -95,5 +101,7 @@ export function uncommittedFiles({ path }: { readonly path: string }) {
     throw new Refusal(`The working tree of ${path} cannot be read: ${said.error}${advice}`);
   }
   const entries = said.value.split("\0").filter(Boolean);
-  return entries.map((entry) => ({ path: entry.slice(3), isTracked: !entry.startsWith("??") }));
+  return entries
+    .map((entry) => ({ path: entry.slice(3), isTracked: !entry.startsWith("??") }))
+    .filter(({ isTracked }) => isTracked || !ignoresUntracked);
 }

@@ -110,7 +110,7 @@ export async function checkCheckout(
       : baseAfterMerge(checkout, textOf(values, "base"), base.commit);
   const side = isCommitOnly ? "HEAD" : "the working tree";
   printStep(`comparing ${side} with ${shortSha(commit)}${name === commit ? "" : ` (${name})`}`);
-  const sides = await readSides(checkout, commit, { ...base, isCommitOnly });
+  const sides = await readSides(checkout, commit, { ...base, isCommitOnly, withSubmodules: true });
   const head = withoutProbe(sides, checkout.path, givenProbe);
   const [turn, committed] = [textOf(values, "turn"), { commit, tree: sides.base }];
   const before = turn ? await withEarlierWork(checkout, committed, head, turn) : committed;
@@ -137,7 +137,7 @@ export async function checkCheckout(
   }
   if (changes.length === 0) {
     const hint = "Nothing differs from the base. To check the last commit, add --base HEAD^.";
-    return { ...emptyResult, notes: [...notes, hint] };
+    return withUnread({ ...emptyResult, notes: sides.unread[0] ? notes : [...notes, hint] }, sides);
   }
   const result = await withCheckMeans(
     { who: "The check", checkout, config: change.settings, model: kind, ...caller },
@@ -148,7 +148,16 @@ export async function checkCheckout(
   );
   const isWeak = result.verdict === "passed" && result.comparedCalls > 0 && kind === "none";
   const caveat = isWeak && !givenProbe ? [onlyVariedTests] : [];
-  return { ...result, notes: [...notes, ...result.notes, ...caveat] };
+  return withUnread({ ...result, notes: [...notes, ...result.notes, ...caveat] }, sides);
+}
+
+/** A change that was read only in part cannot pass. */
+function withUnread(result: CheckResult, { unread }: { unread: readonly string[] }): CheckResult {
+  if (unread.length === 0) return result;
+  const because = `The uncommitted work in these submodules was left out: ${unread.join(", ")}`;
+  return result.verdict === "passed"
+    ? { ...result, verdict: "unjudged", because }
+    : { ...result, notes: [...result.notes, because] };
 }
 
 /** The text of `--issue`. Throws Refusal. */

@@ -21,7 +21,6 @@ it.each([
   ["git worktree add -q out; cd out; echo 2 > a; save there", "/out"],
   ["git clone -q . out/one; echo 2 > out/one/a", "/out/one"],
   [`${inner}; echo 2 > inner/a`, "/inner"],
-  [`${inner}; save submodule 2>/dev/null; echo 2 > inner/a`, "/inner"],
   ["git update-index --assume-unchanged a b; echo 2 > b", "skip-worktree: b"],
 ])("says what is left out after %s", (script, place) => {
   expect(uncomparedNotes(repositoryAfter(script), true)).toEqual([expect.stringContaining(place)]);
