@@ -315,13 +315,11 @@ async function takeTurn(sample: AnsweredSample, talk: Conversation): Promise<Any
     return progress.usable ?? progress.last ?? checked.answer;
 
   const told = results.map((text) => quoteSection(["results", text], nonce));
-  if (checked?.feedback) {
-    const { problem, next } = checked.feedback;
-    told.push(`${quoteSection(["problem", problem], nonce)}\n${next}`);
-  }
+  if (checked?.feedback) told.push(quoteSection(["problem", checked.feedback.problem], nonce));
   const isLastChance = checked?.malformed === true && progress.malformed === malformedMax;
   if (isLastChance || assignment.mustAnswer?.(progress.used.length)) progress.repliesLeft = 1;
   const notes = [
+    checked?.feedback?.next ?? "",
     talk.news.length > 0 ? ["This has been updated:", ...talk.news.splice(0)].join("\n") : "",
     !checked && isLooping(progress) ? "You are repeating yourself." : "",
     repliesNote(progress, context),
@@ -334,7 +332,10 @@ async function takeTurn(sample: AnsweredSample, talk: Conversation): Promise<Any
   return null;
 }
 
-/** Each tool call gets its result. In a reply of text, all results are the feedback. */
+/**
+ * Each tool call gets its result. In a reply of text, all results are the feedback. Notes follow
+ * the results, because models are trained to ignore instructions inside one.
+ */
 function turnOf(sample: AnsweredSample, reply: string, told: string[], notes: string[]): Turn {
   const native = sample.kind === "answered" && sample.native && { native: sample.native };
   if (sample.kind !== "answered" || !sample.calls?.length) {
