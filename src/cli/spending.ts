@@ -11,11 +11,12 @@ import { selectModels, type Config } from "../core/config/settings.ts";
 import { no, ok, type Result } from "../core/kernel.ts";
 import type { Draw, Effort } from "../core/prompts/prompt.ts";
 import { dollars, duration } from "../core/report/numbers.ts";
+import { callWaitStep, type WaitListener } from "../core/prompts/call-waits.ts";
 import type { SpendSum } from "../core/run/spend.ts";
 import { tooLong, type CallModel } from "../engine/agents/agents.ts";
 import { temperatureOf } from "../engine/agents/temperature-and-reasoning.ts";
 import { DayLedger } from "../engine/budget/daily-limits.ts";
-import { sumOf, tokensMax } from "../engine/budget/tokens.ts";
+import { sumOf, usageMaxOf } from "../engine/budget/tokens.ts";
 import { OutsideError, type Model } from "../engine/ports.ts";
 import type { Budget } from "../features/setup-agent/engine/agent.ts";
 import { stateFolder, type Environment } from "../service/settings.ts";
@@ -116,17 +117,19 @@ export function paidCall(
   onSpent?: (cost: SpendSum) => void,
 ): CallModel {
   let draw = draws[0];
+  const onWait: WaitListener = (cause) => void (cause && onStep(callWaitStep(cause)));
   return async (prompt) => {
     for (let tries = 1; ; tries += 1) {
-      const exceedsUsd = spent.microUsd + model.costMax(prompt, draw) > runUsd * 1e6;
-      if (exceedsUsd || spent.tokens + tokensMax(prompt) > (runTokens ?? Infinity)) {
+      const most = sumOf(usageMaxOf(model, prompt, draw));
+      const exceedsUsd = spent.microUsd + most.microUsd > runUsd * 1e6;
+      if (exceedsUsd || spent.tokens + most.tokens > (runTokens ?? Infinity)) {
         throw new Refusal(
           `${who} has spent ${dollars(spent.microUsd)}, and its next call could exceed ` +
             `budget.${exceedsUsd ? "runUsd" : "runTokens"}. Raise that ` +
             (option && exceedsUsd ? `with ${option}.` : "in .github/quorum.yml."),
         );
       }
-      const sample = await model.sample(prompt, draw, stop);
+      const sample = await model.sample(prompt, draw, stop, onWait);
       if (sample.usage) {
         addCall(spent, sumOf(sample.usage));
         onSpent?.(sumOf(sample.usage));

@@ -4,7 +4,8 @@ import type { BranchRules, Deferral } from "../core/gate/branch-rules.ts";
 import type { Checks, UpcomingChecks, WorkflowAttempt } from "../core/gate/ci-passed-or-failed.ts";
 import type { Pass } from "../core/gate/gate.ts";
 import type { Instant, Result, Sha } from "../core/kernel.ts";
-import type { Draw, Prompt, Sample } from "../core/prompts/prompt.ts";
+import type { Draw, Prompt, Sample, Usage } from "../core/prompts/prompt.ts";
+import type { WaitListener } from "../core/prompts/call-waits.ts";
 import type { Button } from "../core/report/gate.ts";
 import type { Event } from "../core/run/event.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
@@ -60,6 +61,8 @@ export class OutsideError extends Error {
   readonly unit: number | null;
   /** The limit of the run that a model call would exceed. */
   readonly budget: BudgetLimit | null;
+  /** The action got a reply from its model first, so this is no failure in a row. */
+  followsProgress = false;
 
   constructor(
     message: string,
@@ -166,9 +169,11 @@ export interface Model {
    * One answer. Never rejects: what went wrong is a Sample too. Never retries by itself.
    * @param ended once it is aborted, the call returns a failed Sample at once.
    */
-  sample(prompt: Prompt, draw: Draw, ended?: AbortSignal): Promise<Sample>;
+  sample(prompt: Prompt, draw: Draw, ended?: AbortSignal, onWait?: WaitListener): Promise<Sample>;
   /** The most that one sample of this prompt can cost, in millionths of a dollar. */
   costMax(prompt: Prompt, draw: Draw): number;
+  /** The same with its tokens. Absent where only the bytes of the prompt bound those. */
+  usageMax?(prompt: Prompt, draw: Draw): Usage;
   /** Absent where no call can take more than its prompt and its output limit. */
   thinking?(draw: Draw): Thinking;
   /** The context window of the draw's model; null where it is not known. */
@@ -181,6 +186,8 @@ export interface Model {
 export interface Thinking {
   /** Reserved for each call; `costMax` includes their price. */
   readonly reservedTokens: number;
+  /** The server keeps to its limit, so a prompt with `hasNoReasoningRoom` does without them. */
+  readonly isOptional?: true;
   /** What it may take on top. Calls run concurrently only while budgets have room for that. */
   readonly headroom: SpendSum;
 }

@@ -35,6 +35,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   modelsReplaced: true,
   reserved: true,
   called: true,
+  callWaited: true,
   answered: true,
   drafted: true,
   baseTrying: true,

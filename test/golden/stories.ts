@@ -140,6 +140,16 @@ export const stories: Readonly<Record<string, Story>> = {
       },
       5000,
     ),
+  "call-waits": () =>
+    played(
+      {
+        model: (model) => ({
+          ...model,
+          sample: async () => ({ kind: "faltered", because: "429", retryAfterMs: 3_600_000 }),
+        }),
+      },
+      5000,
+    ),
   material: () => played(referring(), 22_000),
   ...tidied,
   "setup-agent": () => played(needy(undefined, { plan: parted, inner }).play),

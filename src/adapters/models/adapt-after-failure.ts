@@ -46,7 +46,8 @@ export function recoverFromFailure(
   const retry = { ...next, because };
   if (retry.everybody && retry.lasting) server.blocked = { until: now + blockMs, retry };
   else if (retry.everybody) server.limit.pause(retry.retryAfterMs ?? pauseMs);
-  const sample = sampleOf(retry);
+  const isBusy = retry.everybody && !retry.lasting;
+  const sample = { ...sampleOf(retry), ...(isBusy && { isBusy }) };
   if (retry.billed !== "unknown") return { sample, ...noCost };
   const usage = usageMax(prompt, server);
   return { sample: { ...sample, usage }, ...sumOf(usage) };

@@ -1,6 +1,12 @@
 // Tokens and money of one call: what it can cost at most, and what it did cost.
 import type { Prompt, Usage } from "../../core/prompts/prompt.ts";
-import { imageTokensMax, inputTokensMax, messagesOf } from "../../engine/budget/tokens.ts";
+import {
+  imageTokensMax,
+  inputTokensMax,
+  messagesOf,
+  newestTurnOf,
+} from "../../engine/budget/tokens.ts";
+import type { SlotRequest } from "../../engine/limits/rates-and-pauses.ts";
 import type { Clock, Thinking } from "../../engine/ports.ts";
 import type { Thought } from "../../engine/stores.ts";
 import type { ModelSetting } from "./settings.ts";
@@ -11,11 +17,27 @@ interface PricedModel {
   readonly thinking: ThinkingLog;
 }
 
+const guessTokensIn = (prompt: Prompt): number =>
+  Math.ceil(messagesOf(prompt).reduce((sum, one) => sum + one.content.length, 0) / 3.6) +
+  ((prompt.images?.length ?? 0) * imageTokensMax) / 4;
+
 /** A fair guess of all tokens of a call, for the rate limit: 3.6 characters each. */
 export const tokensGuess = (prompt: Prompt): number =>
-  Math.ceil(messagesOf(prompt).reduce((sum, one) => sum + one.content.length, 0) / 3.6) +
-  ((prompt.images?.length ?? 0) * imageTokensMax) / 4 +
-  prompt.outputTokensMax;
+  guessTokensIn(prompt) + prompt.outputTokensMax;
+
+/** A low guess of what a server counts when a call starts. If it counts more, it says so. */
+export function allowancesNeeded(prompt: Prompt): NonNullable<SlotRequest["needs"]> {
+  const uncachedTokens = guessTokensIn(prompt.turns?.length ? newestTurnOf(prompt) : prompt);
+  const fromCount = (prompt.counted?.tokens ?? Infinity) + uncachedTokens;
+  const tokens = Math.min(guessTokensIn(prompt), fromCount);
+  return { requests: 1, tokens, uncachedTokens, outputTokens: 1 };
+}
+
+/** What the call may think beyond the prompt's output limit. */
+export function thinkingTokensOf(prompt: Prompt, { thinking }: PricedModel): number {
+  const { reservedTokens, isOptional } = thinking.estimate();
+  return isOptional && prompt.hasNoReasoningRoom ? 0 : reservedTokens;
+}
 
 type Input = Pick<TokenCounts, "input" | "cacheRead" | "cacheWrite">;
 
@@ -32,24 +54,24 @@ function usageOf(counts: Input, outputTokens: number, { tiers }: ModelSetting): 
   return { inputTokens, outputTokens, microUsd, ...cached };
 }
 
-/** The most that the input can cost: as many tokens as bytes, all written to the cache. */
+/** The most that the input can cost: the cache has lost it, and all is written there again. */
 function inputMax(prompt: Prompt): Input {
   const input = inputTokensMax(prompt);
   return { input, cacheRead: 0, cacheWrite: input };
 }
 
 /** What is reserved for a call, and charged for an answer that nobody read to its end. */
-export const usageMax = (prompt: Prompt, { setting, thinking }: PricedModel): Usage =>
-  usageOf(inputMax(prompt), prompt.outputTokensMax + thinking.estimate().reservedTokens, setting);
+export const usageMax = (prompt: Prompt, model: PricedModel): Usage =>
+  usageOf(
+    inputMax(prompt),
+    prompt.outputTokensMax + thinkingTokensOf(prompt, model),
+    model.setting,
+  );
 
 /** Usage of an answer that came without a count: the input at its most, 3 characters a token. */
-export function usageGuess(
-  prompt: Prompt,
-  text: string,
-  { setting, thinking }: PricedModel,
-): Usage {
-  const output = Math.ceil(text.length / 3) + thinking.estimate().reservedTokens;
-  return usageOf(inputMax(prompt), output, setting);
+export function usageGuess(prompt: Prompt, text: string, model: PricedModel): Usage {
+  const output = Math.ceil(text.length / 3) + thinkingTokensOf(prompt, model);
+  return usageOf(inputMax(prompt), output, model.setting);
 }
 
 /** Prices what the server counted, and records its thinking. Null where it counted too little. */

@@ -1,16 +1,26 @@
 // One call of a model: wait for a slot and the day's budget, send the request, wait while the
 // answer arrives, and read what came.
+import { APIError } from "openai";
 import type { Instant } from "../../core/kernel.ts";
 import type { Draw, Prompt, Sample, Usage } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
+import type { WaitListener } from "../../core/prompts/call-waits.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
 import type { DayLedger, Reservation } from "../../engine/budget/daily-limits.ts";
 import { addSums, type Headroom } from "../../engine/budget/reasoning-headroom.ts";
 import { sumOf } from "../../engine/budget/tokens.ts";
-import type { Slot } from "../../engine/limits/rates-and-pauses.ts";
+import { refillAllowances, type Slot } from "../../engine/limits/rates-and-pauses.ts";
 import { OutsideError, type Clock } from "../../engine/ports.ts";
 import { recoverFromFailure } from "./adapt-after-failure.ts";
-import { recordUsage, tokensGuess, usageGuess, usageMax } from "./call-cost.ts";
+import { readAllowances } from "./announced-limits.ts";
+import {
+  allowancesNeeded,
+  recordUsage,
+  thinkingTokensOf,
+  tokensGuess,
+  usageGuess,
+  usageMax,
+} from "./call-cost.ts";
 import {
   callFailure,
   failureIn,
@@ -58,17 +68,19 @@ export async function callModelServer(
   patience: Patience,
   clock: Clock,
 ): Promise<CallOutcome> {
-  const { server, prompt, draw, ended } = asked;
+  const { server, prompt, draw, ended, onWait } = asked;
   const request = requestOf(server, prompt, draw);
   const truncated = server.truncation.predict(prompt);
   if (truncated) return recoverFromFailure(truncated, server, request, clock.now());
   const isCached = apiOf(server) !== "chat";
-  const releaseOthers = isCached ? await server.warming.enter(request, ended) : () => {};
+  const releaseOthers = isCached ? await server.warming.enter(request, ended, onWait) : () => {};
   const watch = watchCall(patience, clock, ended);
+  const sentAt = clock.now();
   try {
     if (ended?.aborted)
       return recoverFromFailure(callFailure(stoppedText), server, request, clock.now());
     const response = await wire.send(request, watch.signal);
+    followAnnouncedLimits(server, response.headers, clock.now() - sentAt);
     const isStreamed = isStream(response);
     let hasBegun = false;
     const onEvent = (event: unknown): void => {
@@ -82,6 +94,8 @@ export async function callModelServer(
     const received = { body, headers: response.headers, isStreamed, isDone, hasBegun };
     return outcomeOf(received, wire, server, request, clock.now());
   } catch (error) {
+    if (error instanceof APIError && error.headers)
+      followAnnouncedLimits(server, error.headers, clock.now() - sentAt);
     const failure = watch.signal.aborted
       ? callFailure(String(watch.signal.reason), { billed: "unknown" })
       : failureOf(error, clock.now());
@@ -90,6 +104,12 @@ export async function callModelServer(
     watch.close();
     releaseOthers();
   }
+}
+
+/** A server counts when a request arrives, which can be long before it sends its headers. */
+function followAnnouncedLimits({ limit }: ModelServer, headers: Headers, ageMs: number): void {
+  const allowances = readAllowances(headers);
+  if (allowances.length > 0) limit.announce(refillAllowances(allowances, ageMs));
 }
 
 /** Aborts, with the reason, a call that is silent or takes too long, or that nobody waits for. */
@@ -139,7 +159,7 @@ function outcomeOf(
     const truncated = server.truncation.check(prompt, counts?.input ?? 0);
     if (!truncated) {
       const sample = sampleOfReply(reply, request, usage, counts?.reasoning ?? 0);
-      return { sample, ...sumOf(usage) };
+      return { sample, ...sumOf(usage), ...(counts && { countedInput: counts.input }) };
     }
     const because = `${server.setting.name}: ${truncated.because}`;
     return { sample: { ...sampleOf(truncated), because, usage, completed: true }, ...sumOf(usage) };
@@ -228,6 +248,7 @@ interface PendingCall {
   readonly prompt: Prompt;
   readonly draw: Draw;
   readonly ended: AbortSignal | undefined;
+  readonly onWait: WaitListener | undefined;
 }
 
 interface DayBudget {
@@ -239,11 +260,20 @@ const stoppedText = "Quorum was stopped before an answer came";
 
 /** Waits for a slot and holds it during `work`. Its tokens return unless `work` leaves it first. */
 export async function withSlot(
-  { server, prompt, draw: { repository, slot }, ended }: PendingCall,
+  { server, prompt, draw: { repository, slot }, ended, onWait }: PendingCall,
   work: (slot: Slot) => Promise<Sample>,
 ): Promise<Sample> {
-  const tokens = tokensGuess(prompt) + server.thinking.estimate().reservedTokens;
-  const entry = await server.limit.enter({ repository, tokens, slot, signal: ended });
+  const tokens = tokensGuess(prompt) + thinkingTokensOf(prompt, server);
+  const needs = allowancesNeeded(prompt);
+  const entry = await server.limit.enter({
+    repository,
+    tokens,
+    needs,
+    slot,
+    signal: ended,
+    onWait,
+  });
+  onWait?.(null);
   if (entry.kind !== "slot") {
     return sampleOf(
       callFailure(entry.kind === "ended" && !ended?.aborted ? entry.because : stoppedText),
@@ -261,7 +291,7 @@ export async function withSlot(
  * waiting calls of one repository cannot take the day's budget from the others.
  */
 export async function withinDayBudget(
-  { server, prompt, ended }: PendingCall,
+  { server, prompt, ended, onWait }: PendingCall,
   slot: Slot,
   { ledger, headroom, clock }: DayBudget & { readonly clock: Clock },
   call: () => Promise<CallOutcome>,
@@ -269,8 +299,10 @@ export async function withinDayBudget(
   const need = () => addSums(sumOf(usageMax(prompt, server)), server.thinking.estimate().headroom);
   while (!headroom.allows(need(), leftOn(ledger))) {
     if (ended?.aborted) return sampleOf(callFailure(stoppedText));
+    onWait?.("dayBudget");
     await headroom.released(ended);
   }
+  onWait?.(null);
   const most = sumOf(usageMax(prompt, server));
   const release = headroom.hold(server.thinking.estimate().headroom);
   const reserved = ledger && (await reserveOn(ledger, most));

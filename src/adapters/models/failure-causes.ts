@@ -356,7 +356,12 @@ function waitIn(message: string): number {
   const found = /(?:try (?:again )?(?:in|after) |retryDelay\W+)((?:[\d.]+ ?[a-z]+ ?){1,3})/i.exec(
     message,
   );
-  const parts = [...(found?.[1] ?? "").matchAll(/(\d[\d.]*) ?(ms|mil|[smh])/g)];
+  return durationMsIn(found?.[1] ?? "");
+}
+
+/** "1m4.5s", "20ms"; otherwise NaN. */
+export function durationMsIn(text: string): number {
+  const parts = [...text.matchAll(/(\d[\d.]*) ?(ms|mil|[smh])/g)];
   if (parts.length === 0) return Number.NaN;
   return parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (unitMs[unit] ?? 0), 0);
 }

@@ -10,6 +10,7 @@ import { anthropicWire } from "./anthropic.ts";
 import { usageMax } from "./call-cost.ts";
 import { callModelServer, withinDayBudget, withSlot } from "./call.ts";
 import { chatWire } from "./chat-completions.ts";
+import { attachCount, dropForeignCount } from "./counted-input.ts";
 import { responsesWire } from "./openai-responses.ts";
 import type { Api } from "./providers.ts";
 import { disguiseSecrets } from "./secret-stand-ins.ts";
@@ -54,20 +55,23 @@ export function openModel(
     assert(server !== undefined, `no model ${draw.model}`);
     return server;
   };
+  const mostOf = (prompt: Prompt, draw: Draw) =>
+    usageMax(fitToServer(prompt, serverFor(draw)), serverFor(draw));
   return {
-    costMax: (prompt, draw) =>
-      usageMax(withOutputCap(prompt, serverFor(draw)), serverFor(draw)).microUsd,
+    costMax: (prompt, draw) => mostOf(prompt, draw).microUsd,
+    usageMax: mostOf,
     thinking: (draw) => serverFor(draw).thinking.estimate(),
     windowTokens: (draw) => serverFor(draw).setting.windowTokens,
     learned: (draw, other) => exchangeLearned(serverFor(draw), other),
-    async sample(given, draw, ended) {
+    async sample(given, draw, ended, onWait) {
       const server = serverFor(draw);
-      const { prompt, restore } = disguiseSecrets(withOutputCap(given, server));
-      const asked = { server, prompt, draw, ended };
+      const { prompt, restore } = disguiseSecrets(fitToServer(given, server));
+      const asked = { server, prompt, draw, ended, onWait };
       const sample = await withSlot(asked, (slot) =>
-        withinDayBudget(asked, slot, day, () =>
-          callModelServer(asked, wireOf(server, fetcher), settings, clock),
-        ),
+        withinDayBudget(asked, slot, day, async () => {
+          const outcome = await callModelServer(asked, wireOf(server, fetcher), settings, clock);
+          return attachCount(outcome, given, server);
+        }),
       );
       if (sample.kind !== "faltered") return withSecretsRestored(sample, restore);
       const because = sample.because.replace(
@@ -85,9 +89,9 @@ export function openModel(
     },
     sentTo: (remote) => ({
       ...remote,
-      sample(prompt, draw, ended) {
+      sample(prompt, draw, ended, onWait) {
         const server = serverFor(draw);
-        const asked = { server, prompt: withOutputCap(prompt, server), draw, ended };
+        const asked = { server, prompt: fitToServer(prompt, server), draw, ended, onWait };
         return withSlot(asked, ({ id }) => remote.sample(prompt, { ...draw, slot: id }, ended));
       },
     }),
@@ -110,7 +114,7 @@ function withSecretsRestored(
   return { ...sample, text, calls };
 }
 
-const withOutputCap = (prompt: Prompt, server: ModelServer): Prompt => ({
-  ...prompt,
+const fitToServer = (prompt: Prompt, server: ModelServer): Prompt => ({
+  ...dropForeignCount(prompt, server),
   outputTokensMax: Math.min(prompt.outputTokensMax, server.outputTokensMax),
 });

@@ -1,6 +1,7 @@
 // Lets the samples of one question wait until the first has written their common prefix to the
 // provider's cache.
 import { digest } from "../../core/kernel.ts";
+import type { WaitListener } from "../../core/prompts/call-waits.ts";
 import type { Clock } from "../../engine/ports.ts";
 import type { WireRequest } from "./wire.ts";
 
@@ -28,6 +29,7 @@ export class CacheWarming {
   async enter(
     { prompt, without }: WireRequest,
     ended: AbortSignal | undefined,
+    onWait?: WaitListener,
   ): Promise<() => void> {
     const { system, user, sharedChars = 0, turns = [] } = prompt;
     const isSeen = !without.has("stream") && !without.has("cache");
@@ -44,7 +46,9 @@ export class CacheWarming {
     const stop = (): void => resolve();
     const cancel = this.#clock.at(this.#clock.now() + waitMsMax, stop);
     ended?.addEventListener("abort", stop);
+    onWait?.("cache");
     await Promise.race([other, promise]);
+    onWait?.(null);
     cancel();
     ended?.removeEventListener("abort", stop);
     return () => {};

@@ -60,7 +60,11 @@ export function serverOf(setting: ModelSetting, clock: Clock, limits: Limits): M
       estimate: () =>
         apiOf(server) === "chat"
           ? log.estimate()
-          : { reservedTokens: reasoningRoomOf(server), headroom: { microUsd: 0, tokens: 0 } },
+          : {
+              reservedTokens: reasoningRoomOf(server),
+              isOptional: true,
+              headroom: { microUsd: 0, tokens: 0 },
+            },
     },
     truncation: truncationLog(clock),
     warming: new CacheWarming(clock),
@@ -95,13 +99,15 @@ export interface CallOutcome {
   readonly sample: Sample;
   readonly microUsd: number;
   readonly tokens: number;
+  /** The input tokens of an answer, if the server counted them. */
+  readonly countedInput?: number;
 }
 
 /** The request for one sample, without what the server has refused so far. */
 export function requestOf(server: ModelServer, prompt: Prompt, draw: Draw): WireRequest {
   const { setting, access, unsupported: without } = server;
   const { images = [] } = prompt;
-  const wanted = prompt.outputTokensMax + reasoningRoomOf(server);
+  const wanted = prompt.outputTokensMax + (prompt.hasNoReasoningRoom ? 0 : reasoningRoomOf(server));
   return withAcceptedTurns({
     api: apiOf(server),
     model: access.deployment ?? setting.name,

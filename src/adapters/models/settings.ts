@@ -23,8 +23,9 @@ export interface ModelSetting extends Listing {
   readonly calledAs: Readonly<Record<string, string>>;
   /** Calls in progress at the same time. */
   readonly concurrency: number;
-  readonly requestsPerMinute: number;
-  readonly tokensPerMinute: number;
+  /** The operator's own rates. Those of the server hold with or without them. */
+  readonly requestsPerMinute: number | undefined;
+  readonly tokensPerMinute: number | undefined;
 }
 
 export interface ModelSettings {
@@ -69,8 +70,10 @@ export const variables = {
   QUORUM_PRICE_OUT: "dollars per million output tokens, likewise",
   QUORUM_PRICE_CACHED: "dollars per million input tokens read from the cache, likewise",
   QUORUM_MODEL_CONCURRENCY: "calls at the same time, 1 to 1000, per model; default 8",
-  QUORUM_MODEL_REQUESTS_PER_MINUTE: "requests per minute, per model; default 300",
-  QUORUM_MODEL_TOKENS_PER_MINUTE: "input and output tokens per minute, per model; default 200000",
+  QUORUM_MODEL_REQUESTS_PER_MINUTE:
+    "requests per minute, per model; by default as the server allows",
+  QUORUM_MODEL_TOKENS_PER_MINUTE:
+    "tokens per minute, cached ones too, per model; by default as the server allows",
   QUORUM_MODEL_TIMEOUT_SECONDS:
     "longest wait for one whole answer, 1 to 3600; by default 600, or 3600 while it is arriving",
   QUORUM_DAY_USD: "dollars that may be spent on one UTC day, over all runs; default 25",
@@ -98,12 +101,14 @@ export function parseModelSettings(
   );
   const each = (name: Variable, min: number, max: number, standard: number): readonly number[] =>
     readNumbers(env, name, min, max, names.length, standard, complain);
+  const ifSet = (name: Variable, min: number, max: number): readonly number[] =>
+    env[name]?.trim() ? each(name, min, max, 0) : [];
   const [input, output, cacheRead] = (
     ["QUORUM_PRICE_IN", "QUORUM_PRICE_OUT", "QUORUM_PRICE_CACHED"] as const
-  ).map((name) => (env[name]?.trim() ? each(name, 0, 10_000, 0) : []));
+  ).map((name) => ifSet(name, 0, 10_000));
   const concurrency = each("QUORUM_MODEL_CONCURRENCY", 1, 1000, 8);
-  const requests = each("QUORUM_MODEL_REQUESTS_PER_MINUTE", 1, 1e6, 300);
-  const tokens = each("QUORUM_MODEL_TOKENS_PER_MINUTE", 1000, 1e9, 200_000);
+  const requests = ifSet("QUORUM_MODEL_REQUESTS_PER_MINUTE", 1, 1e6);
+  const tokens = ifSet("QUORUM_MODEL_TOKENS_PER_MINUTE", 1000, 1e9);
   const seconds = one("QUORUM_MODEL_TIMEOUT_SECONDS", 1, 3600, 0);
   const dayMicroUsdMax = one("QUORUM_DAY_USD", 0, 1e6, 25) * 1e6;
   const dayTokensMax = one("QUORUM_DAY_TOKENS", 0, 1e12, Infinity);
@@ -124,8 +129,8 @@ export function parseModelSettings(
       cacheRead: cacheRead?.[i],
     }),
     concurrency: Math.floor(concurrency[i] ?? 1),
-    requestsPerMinute: requests[i] ?? 1,
-    tokensPerMinute: tokens[i] ?? 1000,
+    requestsPerMinute: requests[i],
+    tokensPerMinute: tokens[i],
   }));
   if (first === undefined) return no(mistakes);
   const isPriced = Boolean(input?.length && output?.length);

@@ -7,6 +7,7 @@ import {
   limitsOf,
   Pace,
   type Admission,
+  type Allowance,
   type Limit,
   type LimitRule,
   type Limits,
@@ -76,6 +77,11 @@ class SharedLimit implements Limit {
     this.move();
   }
 
+  announce(allowances: readonly Allowance[]): void {
+    this.#own.announced = allowances;
+    this.move();
+  }
+
   view(): LimitView {
     const { name, rule, waiting, pausedUntil } = this.#own;
     const pace = new Pace({ ...this.#state }, rule, this.#now());
@@ -108,13 +114,16 @@ class SharedLimit implements Limit {
     const { waiting, heirs } = own;
     clearTimeout(this.#timer);
     try {
-      let { pausedUntil } = own;
+      let { pausedUntil, announced } = own;
       const done = await this.#member.persist(() => {
-        pausedUntil = own.pausedUntil;
-        return this.#db.transaction((query) => stepLimit(query, { ...own, pausedUntil }));
+        ({ pausedUntil, announced } = own);
+        return this.#db.transaction((query) =>
+          stepLimit(query, { ...own, pausedUntil, announced }),
+        );
       });
       this.#member.check();
       if (own.pausedUntil === pausedUntil) own.pausedUntil = 0;
+      if (own.announced === announced) own.announced = undefined;
       [this.#state, this.#offsetMs] = [done.state, done.offsetMs];
       for (const id of done.left) this.#slots.delete(id);
       for (const { waiter, id } of done.given) this.#give(waiting, waiter, id, done.now);
@@ -125,6 +134,7 @@ class SharedLimit implements Limit {
       for (const { waiter, waitMs } of done.refused) {
         waiting.dismiss(waiter, { kind: "tooFar", waitMs: Math.ceil(waitMs) });
       }
+      waiting.explain(done.cause);
       if (waiting.size + heirs.size === 0) return;
       const waitMs = Math.min(pollMs, Math.ceil(done.wakeAt - this.#now()));
       this.#timer = setTimeout(() => this.move(), Math.max(1, waitMs));
@@ -178,6 +188,8 @@ interface WorkerSide {
   readonly slots: ReadonlyMap<string, HeldSlot>;
   /** The end of a pause that this worker was asked for, by `performance.now()`. */
   pausedUntil: number;
+  /** What a server has announced to this worker since its last step. */
+  announced?: readonly Allowance[] | undefined;
 }
 
 interface LimitState extends PaceState {
@@ -219,6 +231,7 @@ async function stepLimit(query: Query, own: WorkerSide) {
   const pace = new Pace(state, rule, now);
   const isNewPause = own.pausedUntil > began;
   if (isNewPause) pace.pause(own.pausedUntil - began);
+  if (own.announced) pace.announce(own.announced);
 
   type Freed = { freed: { id: string; tokens: number }[]; before: number };
   const { freed, before } = onlyRow(await query<Freed>(sql.free, [name, worker, held]));
@@ -233,7 +246,7 @@ async function stepLimit(query: Query, own: WorkerSide) {
   const rivals = state.claims.filter((one) => one.worker !== worker && one.at > now - claimMs);
   const [rival] = rivals.toSorted((a, b) => a.since - b.since);
   const running = before - freed.length;
-  const { since, refused, againAt, admitted } = own.waiting.decide(
+  const { since, refused, againAt, admitted, cause } = own.waiting.decide(
     rule,
     pace,
     running,
@@ -247,7 +260,7 @@ async function stepLimit(query: Query, own: WorkerSide) {
   const told = isNewPause ? everybody : next;
   await query(sql.save, [name, worker, ...slots, JSON.stringify(state), told]);
   const wakeAt = Math.min(againAt, isPaused ? state.pausedUntil : Infinity);
-  return { state, now, offsetMs, left: [...left.keys()], given, inherited, refused, wakeAt };
+  return { state, now, offsetMs, left: [...left.keys()], given, inherited, refused, wakeAt, cause };
 }
 
 function onlyRow<Row>([row]: readonly Row[]): Row {

@@ -54,6 +54,13 @@ export interface Turn {
   readonly feedback: string;
 }
 
+/** The input tokens of a call, as its server counted them. */
+export interface CountedInput {
+  readonly tokens: number;
+  /** The digest of the model and the first messages, for which alone the count holds. */
+  readonly of: string;
+}
+
 export interface Prompt {
   readonly about: PromptSubject;
   readonly system: string;
@@ -70,6 +77,10 @@ export interface Prompt {
   readonly turns?: readonly Turn[];
   /** The most output tokens that an answer may take. */
   readonly outputTokensMax: number;
+  /** Of the call that the last turn replies to. Earlier turns may have been dropped since. */
+  readonly counted?: CountedInput;
+  /** Reasoning has to fit into `outputTokensMax` too, because the budget covers no more. */
+  readonly hasNoReasoningRoom?: true;
 }
 
 /** How much a model reasons before it answers. */
@@ -103,6 +114,8 @@ export type Sample =
       /** Absent for none. The next turn gives each a result, and hands `native` back. */
       readonly calls?: readonly ToolCall[];
       readonly native?: NativeReply;
+      /** For the next prompt of the conversation. */
+      readonly counted?: CountedInput;
       /** The prompt had images, and the model takes none. */
       readonly imagesLeftOut?: true;
       readonly usage: Usage;
@@ -117,6 +130,8 @@ export type Sample =
       readonly lasting?: boolean;
       /** The prompt does not fit the model's context; `lasting` too, but a shorter one may do. */
       readonly tooLong?: true;
+      /** The server is overloaded or at a rate limit, and its calls are paused. */
+      readonly isBusy?: true;
       /** The most that it may have taken all the same; absent: nothing. */
       readonly usage?: Usage;
       /** The call completed, so `usage` is the server's own count. */

@@ -3,10 +3,11 @@
 import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { Config } from "../config/settings.ts";
 import type { BranchRules, MergeMethod, RunRules } from "../gate/branch-rules.ts";
+import { callWaits, isLongWait } from "../prompts/call-waits.ts";
 import { unmetRoles } from "../run/models.ts";
 import type { Run } from "../run/state.ts";
 import { listFirst } from "../text/clip.ts";
-import { code } from "./markdown.ts";
+import { code, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
 const methodNames: Readonly<Record<MergeMethod, string>> = {
@@ -138,6 +139,19 @@ export function replacedModelsText(run: Run, show: (name: string) => string): st
 export function modelNotes(run: Run): readonly string[] {
   const replaced = replacedModelsText(run, (name) => code(name, 100));
   return [...(replaced === null ? [] : [`**Note:** ${replaced}.`]), ...rolesNote(run)];
+}
+
+/** Why the work takes longer than the model needs. */
+export function callWaitNotes({ callWaits: causes = [], phase, retries }: Run): readonly string[] {
+  if (phase.kind !== "briefing" && phase.kind !== "units") return [];
+  const words = causes.map((cause) => callWaits[cause]).join("; and for ");
+  const failure = [...retries.values()].findLast(
+    (one) => isLongWait(one) || (one.model > 0 && one.times > 1),
+  );
+  return [
+    ...(words === "" ? [] : [`**Note:** Model calls have had to wait for ${words}.`]),
+    ...(failure ? [`**Retrying after:** ${sentence(failure.because, 400)}`] : []),
+  ];
 }
 
 function rolesNote({ started }: Run): readonly string[] {

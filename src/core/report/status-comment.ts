@@ -22,7 +22,7 @@ import { flagLine } from "./gate.ts";
 import { asksOf, fileNotes, headlineSentence, retiredNote, statusLine } from "./headline.ts";
 import { folded, neutral, paragraphs, sentence } from "./markdown.ts";
 import { dollars, setupCostText } from "./numbers.ts";
-import { modelNotes, rulesMarkdown, targetMarkdown } from "./run-conditions.ts";
+import { callWaitNotes, modelNotes, rulesMarkdown, targetMarkdown } from "./run-conditions.ts";
 import { unitGraph, unitTable } from "./unit-table.ts";
 import { tokenNotes } from "./workflow-token-notes.ts";
 
@@ -64,6 +64,7 @@ const openingBlocks = (run: Run): readonly string[] => [
   ...draftMarkdown(run),
   ...questionMarkdown(run),
   ...askBlocks(run),
+  ...callWaitNotes(run),
   ...planningNotes(run),
   ...materialNotes(run),
   ...draftFolds(run, 6000),

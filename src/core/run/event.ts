@@ -26,6 +26,7 @@ import type { Usage } from "../prompts/prompt.ts";
 import type { PartRun } from "../verify/affected-tests.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { BestResult } from "./result-evidence.ts";
+import type { CallWait } from "../prompts/call-waits.ts";
 import type { BudgetAmount, BudgetLimit } from "./spend.ts";
 import type { Actor, Started } from "./started.ts";
 
@@ -124,6 +125,8 @@ type Fact =
       /** No answer arrived, so the amounts are upper bounds. */
       readonly interrupted?: boolean;
     })
+  /** Model calls have lost noticeable time to this cause. */
+  | { readonly kind: "callWaited"; readonly cause: CallWait }
   /** A sample is done, after all its look-ups and tries. */
   | (ElectionRef & {
       readonly kind: "answered";
@@ -243,6 +246,8 @@ type Fact =
       readonly unit?: number;
       /** The limit that a model call would have exceeded. */
       readonly budget?: BudgetLimit;
+      /** Its agent got further since the last failure, so the count starts again. */
+      readonly followsProgress?: true;
     }
   | ChildEvent
   | FinalPullEvent

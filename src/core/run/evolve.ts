@@ -40,7 +40,13 @@ import {
   recordBranchPoll,
   renameBaseBranch,
 } from "./run-branch.ts";
-import { applyOutcome, recordModelCall, recordObservation, recordSample } from "./samples.ts";
+import {
+  applyOutcome,
+  recordCallWait,
+  recordModelCall,
+  recordObservation,
+  recordSample,
+} from "./samples.ts";
 import { journalFormat } from "./started.ts";
 import { isOver, type Run } from "./state.ts";
 import { recordBaseTest, recordBaseTrial } from "./test-commands.ts";
@@ -121,6 +127,8 @@ function routeEvent(run: Run, event: Event): Run {
       return run;
     case "called":
       return recordModelCall(run, event);
+    case "callWaited":
+      return recordCallWait(run, event);
     case "modelsReplaced":
       return replaceModels(run, event);
     case "tested":

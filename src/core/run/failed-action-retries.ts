@@ -2,6 +2,7 @@
 import type { Instant } from "../kernel.ts";
 import { actions, isDeliveryKey, keyOf, observeKey, sampleKey, type Action } from "./action.ts";
 import { blockRun } from "./approve-stop-retry.ts";
+import { isLongWait } from "../prompts/call-waits.ts";
 import type { Event, EventOf } from "./event.ts";
 import { modelCountOf } from "./sample-origin.ts";
 import { isOver, type Retry, type Run } from "./state.ts";
@@ -16,7 +17,7 @@ export const accessKey = "access";
 /** The run after an action failed; it waits for a person after ten in a row, or at once. */
 export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
   const known = run.retries.get(event.key);
-  const times = (known?.times ?? 0) + 1;
+  const times = event.followsProgress ? 1 : (known?.times ?? 0) + 1;
   const model = (known?.model ?? 0) + (event.model === undefined ? 0 : 1);
   const retries = new Map(run.retries);
   const { at: when, because, outcome, retryAfterMs, budget } = event;
@@ -50,6 +51,7 @@ export function recordActionFailure(run: Run, event: EventOf<"faltered">): Run {
   if (event.key === "pollFinal") return after;
   // A check has no other progress to show, and may have to wait for tomorrow's budget.
   if (event.key === "checkPull" && times === 1) return markStatusStale(after);
+  if (isLongWait(event) && run.callWaits && times === 1) return markStatusStale(after);
   if (times < retriesMax) return times === 1 ? after : markStatusStale(after);
   return blockRun(after, `gave up after ${times} tries: ${because}`, budget);
 }
@@ -150,6 +152,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   modelsReplaced: null,
   reserved: null,
   called: null,
+  callWaited: null,
   tested: null,
   riskLearned: null,
   chosen: null,

@@ -41,6 +41,9 @@ export function recordModelCall(run: Run, event: EventOf<"called">): Run {
   return unit === null ? paid : withUnit(paid, unit, (s) => chargeUnit(s, { microUsd, tokens }));
 }
 
+export const recordCallWait = (run: Run, { cause }: EventOf<"callWaited">): Run =>
+  markStatusStale({ ...run, callWaits: [...new Set([...(run.callWaits ?? []), cause])] });
+
 /** A sample enters its election; one of another attempt is only counted as drawn. */
 export function recordSample(before: Run, event: EventOf<"answered">): Run {
   const { unit, attempt, sample, unseenImages } = event;

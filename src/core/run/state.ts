@@ -23,6 +23,7 @@ import type { StopRule } from "../election/stop-rule.ts";
 import type { Check, CiReading } from "../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
+import type { CallWait } from "../prompts/call-waits.ts";
 import type { BaseTrial, EarlySolution, PushedResult } from "./event.ts";
 import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
 import type { BudgetAmount, BudgetLimit, RunForecast, Spend, SpendSum } from "./spend.ts";
@@ -227,6 +228,8 @@ export interface Run {
   readonly modelsDown: readonly number[];
   /** The models that it began with, if `started.models` names their replacements. */
   readonly formerModels?: readonly string[];
+  /** What has held its model calls back noticeably. */
+  readonly callWaits?: readonly CallWait[];
   /** No merge before this instant: the outcome of an earlier one is not known yet. */
   readonly mergesHeldUntil: Instant;
   readonly resumedAt: Instant | null;

@@ -1,12 +1,10 @@
 // The actions of an election, which draw a sample, observe a version of the code or record the
 // outcome, and the paid model calls through which an agent works.
 import type { Answer } from "../../core/election/election.ts";
-import { thinkingUsedUpText } from "../../core/prompts/tools.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { continuationOf, isEarlySolutionAction } from "../../core/run/early-solutions.ts";
 import type { EarlySolution } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
-import { dueActionsIn } from "../../core/run/next.ts";
 import { withUnseenImages } from "../../core/run/samples.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
@@ -15,10 +13,8 @@ import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { dutyOf } from "../../features/whole-program/run/closing-units.ts";
 import type { CallModel } from "../agents/agents.ts";
 import { drawFor } from "../agents/draws.ts";
-import { needsRaisedLimit, withRaisedLimit } from "../agents/temperature-and-reasoning.ts";
-import { callModel, mustWaitForHeadroom } from "../budget/reserve-and-charge.ts";
-import { Aborted } from "../loop/loaded-run.ts";
-import { OutsideError } from "../ports.ts";
+import { openPaidCalls } from "../budget/paid-calls.ts";
+import { reportWaits } from "../limits/wait-reports.ts";
 import { withFiles } from "../tree/trees.ts";
 import type { ActionContext, ActionOutcome } from "./context.ts";
 
@@ -119,23 +115,14 @@ export function openCalls(
   const drawn = drawFor(loaded.run, action, agents.models, conversation);
   const name = agents.models[drawn.how.model];
   const blind = new Set<string>();
+  const onStep = (step: string): void => {
+    if (loaded.steps.has(action)) loaded.steps.set(action, step);
+  };
+  const caller = { drawn, unit, loaded, ports, spending, signal };
+  const onWait = reportWaits(context, onStep);
+  const call = openPaidCalls({ ...caller, onWait, action, modelName: name ?? "the model" });
   const paidCall: CallModel = async (prompt) => {
-    signal.throwIfAborted();
-    const sent = () => (loaded.raisedLimits.has(drawn.model) ? withRaisedLimit(prompt) : prompt);
-    // Nothing is awaited between this check and the reservation in `callModel`.
-    while (mustWaitForHeadroom(sent(), drawn.how, unit, loaded, ports)) {
-      await loaded.headroom.released(signal);
-      signal.throwIfAborted();
-    }
-    if (!dueActionsIn(loaded.run, unit ?? "run").some((one) => one.key === key))
-      throw new Aborted();
-    const wasRaised = loaded.raisedLimits.has(drawn.model);
-    const reply = await callModel(sent(), drawn, unit, loaded, ports, spending, signal);
-    if (!wasRaised && needsRaisedLimit(prompt, reply)) {
-      loaded.raisedLimits.add(drawn.model);
-      const cause = `${name ?? "the model"}: ${thinkingUsedUpText(prompt.outputTokensMax)}`;
-      throw new OutsideError(`${cause}; it is now ${sent().outputTokensMax}`, { outcome: "none" });
-    }
+    const reply = await call(prompt);
     if (reply.kind === "answered" && reply.imagesLeftOut) blind.add(name ?? "");
     return reply;
   };
@@ -145,8 +132,6 @@ export function openCalls(
     blind,
     windowTokens: ports.model.windowTokens?.(drawn.how) ?? null,
     saved: loaded.conversations.of(conversation ? `${key}/${conversation}` : savedAs),
-    onStep: (step: string): void => {
-      if (loaded.steps.has(action)) loaded.steps.set(action, step);
-    },
+    onStep,
   };
 }

@@ -3,7 +3,13 @@
 import type { Config } from "../../core/config/settings.ts";
 import type { Answer, SpoiledAnswer } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
-import type { Image, Prompt, PromptSubject, Turn } from "../../core/prompts/prompt.ts";
+import type {
+  CountedInput,
+  Image,
+  Prompt,
+  PromptSubject,
+  Turn,
+} from "../../core/prompts/prompt.ts";
 import {
   fitQuestion,
   openingMessages,
@@ -125,6 +131,7 @@ interface Progress {
   /** The first messages of an author, and the room that they were made for. */
   opening?: { readonly room: number; readonly messages: OpeningMessages };
   turns: readonly Turn[];
+  counted?: CountedInput | undefined;
   /** A reply that is paid for, and not yet carried out. */
   pending: AnsweredSample | null;
   /** What its tools gave, once only its answer is left to check. */
@@ -196,7 +203,8 @@ export async function converseIn<Result extends AnyResult>(
       if (progress.pending === null) {
         context.onStep?.("thinks");
         progress.turns = withinWindow(progress.turns, talk.free);
-        progress.pending = await call({ ...prompt, turns: progress.turns });
+        const { turns, counted } = progress;
+        progress.pending = await call({ ...prompt, turns, ...(counted && { counted }) });
         await save();
       }
       const end = await takeTurn(progress.pending, talk);
@@ -329,6 +337,7 @@ async function takeTurn(sample: AnsweredSample, talk: Conversation): Promise<Any
   const isLost = checked?.malformed && (!assignment.draft || "kind" in uses);
   const reply = isLost ? clipText(sample.text, 2000) : sample.text;
   progress.turns = [...progress.turns, turnOf(sample, reply, told, notes)];
+  progress.counted = sample.kind === "answered" ? sample.counted : undefined;
   return null;
 }
 

@@ -1,6 +1,7 @@
 // One model call: its maximum cost is reserved in every budget first, and settled afterwards.
 import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
+import type { WaitListener } from "../../core/prompts/call-waits.ts";
 import type { Event } from "../../core/run/event.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
@@ -16,7 +17,7 @@ import {
   overBudgetError,
   reserveDay,
 } from "./run-and-unit-budgets.ts";
-import { sumOf, tokensMax } from "./tokens.ts";
+import { sumOf, usageMaxOf } from "./tokens.ts";
 
 /** How actions record reservations and costs in the journal. */
 export interface Spending {
@@ -29,14 +30,23 @@ export interface Spending {
 /** Calls that one reservation pays for, so that not every call waits for a flush. */
 const blockCalls = 32;
 
+/** Who makes a call, and who pays for it. */
+export interface Caller {
+  readonly drawn: DrawnModel;
+  readonly unit: number | null;
+  readonly loaded: LoadedRun;
+  readonly ports: Ports;
+  readonly spending: Spending;
+  readonly signal: AbortSignal;
+  readonly onWait: WaitListener;
+}
+
+/** The cause of an OutsideError after which the server has to be given time. */
+export const serverIsBusy = "the model server is busy";
+
 export async function callModel(
   prompt: Prompt,
-  { how, model }: DrawnModel,
-  unit: number | null,
-  loaded: LoadedRun,
-  ports: Ports,
-  spending: Spending,
-  signal: AbortSignal,
+  { drawn: { how, model }, unit, loaded, ports, spending, signal, onWait }: Caller,
 ): Promise<AnsweredSample> {
   const most = maxCostOf(prompt, how, ports);
   const thinking = ports.model.thinking?.(how);
@@ -52,7 +62,7 @@ export async function callModel(
     signal.throwIfAborted();
     const { repository } = loaded.run.started;
     const draw = repository === null ? how : { ...how, repository: repository.id };
-    const sample = await ports.model.sample(prompt, draw, signal);
+    const sample = await ports.model.sample(prompt, draw, signal, onWait);
     if (sample.usage) {
       taken = sumOf(sample.usage);
       const interrupted = sample.kind === "faltered" && !sample.completed;
@@ -63,7 +73,7 @@ export async function callModel(
     signal.throwIfAborted();
     if (sample.isWorkerLost) throw new Aborted();
     const { because, retryAfterMs, lasting = false } = sample;
-    const cause = sample.tooLong ? tooLong : undefined;
+    const cause = sample.tooLong ? tooLong : sample.isBusy && serverIsBusy;
     throw new OutsideError(because, { outcome: "none", retryAfterMs, lasting, model, cause });
   } finally {
     addPromised(loaded, unit, {
@@ -75,19 +85,12 @@ export async function callModel(
   }
 }
 
-const maxCostOf = (prompt: Prompt, how: Draw, { model }: Ports): SpendSum => ({
-  microUsd: model.costMax(prompt, how),
-  tokens: tokensMax(prompt) + (model.thinking?.(how).reservedTokens ?? 0),
-});
+export const maxCostOf = (prompt: Prompt, how: Draw, { model }: Ports): SpendSum =>
+  sumOf(usageMaxOf(model, prompt, how));
 
 /** Whether this call and those in flight could together exceed a budget by thinking. */
-export function mustWaitForHeadroom(
-  prompt: Prompt,
-  how: Draw,
-  unit: number | null,
-  loaded: LoadedRun,
-  ports: Ports,
-) {
+export function mustWaitForHeadroom(prompt: Prompt, { drawn, unit, loaded, ports }: Caller) {
+  const { how } = drawn;
   const thinking = ports.model.thinking?.(how);
   if (!thinking) return false;
   return !hasRoom(loaded, unit, addSums(maxCostOf(prompt, how, ports), thinking.headroom), ports);

@@ -1,6 +1,7 @@
 // The most tokens that a prompt and its answer can have, whatever the tokenizer.
-import type { Prompt, Usage } from "../../core/prompts/prompt.ts";
+import type { Draw, Prompt, Usage } from "../../core/prompts/prompt.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
+import type { Model } from "../ports.ts";
 
 /** Tokens that a chat template may add around one message. */
 const templateTokens = 32;
@@ -32,7 +33,7 @@ export const messagesOf = ({ system, user, tools = [], turns = [] }: Prompt): Me
  * No more input tokens than this: a byte-level tokenizer never makes more tokens than there are
  * bytes. Ordinary text has about a quarter of it.
  */
-export function inputTokensMax(prompt: Prompt): number {
+function inputBytesOf(prompt: Prompt): number {
   const { images = [], tools = [], turns = [] } = prompt;
   const texts = messagesOf(prompt).map(
     ({ content }) => Buffer.byteLength(content) + templateTokens,
@@ -42,9 +43,32 @@ export function inputTokensMax(prompt: Prompt): number {
   return [...texts, ...reasoning].reduce((sum, tokens) => sum + tokens, others);
 }
 
-/** Input and output of one call at its most. */
-export const tokensMax = (prompt: Prompt): number =>
-  inputTokensMax(prompt) + prompt.outputTokensMax;
+/** What a prompt adds to the one before it in its conversation. */
+export const newestTurnOf = ({ about, outputTokensMax, turns = [] }: Prompt): Prompt => ({
+  about,
+  outputTokensMax,
+  system: "",
+  user: "",
+  turns: turns.slice(-1),
+});
+
+/**
+ * The server's last count, and the bytes of what is new. Earlier turns get a margin, because they
+ * are sent in another form if the server refuses them.
+ */
+export function inputTokensMax(prompt: Prompt): number {
+  const { counted, turns = [] } = prompt;
+  const added = inputBytesOf(newestTurnOf(prompt)) + turns.length * templateTokens;
+  return Math.min(inputBytesOf(prompt), (counted?.tokens ?? Infinity) + added);
+}
+
+/** Tokens and money of one call at their most. */
+export const usageMaxOf = (model: Model, prompt: Prompt, draw: Draw): Usage =>
+  model.usageMax?.(prompt, draw) ?? {
+    inputTokens: inputBytesOf(prompt),
+    outputTokens: prompt.outputTokensMax + (model.thinking?.(draw).reservedTokens ?? 0),
+    microUsd: model.costMax(prompt, draw),
+  };
 
 /** A call's usage as budgets count it. */
 export const sumOf = ({ microUsd, inputTokens, outputTokens }: Usage): SpendSum => ({

@@ -1,6 +1,7 @@
 // Limits that hold within one process, and the queue in which a process's callers wait for any
 // limit.
 import type { Instant } from "../../core/kernel.ts";
+import type { CallWait } from "../../core/prompts/call-waits.ts";
 import type { Clock } from "../ports.ts";
 import { FairQueue } from "./queues.ts";
 import {
@@ -39,13 +40,14 @@ function localLimit(name: string, rule: LimitRule, clock: Clock): Limit {
 
   function admitWaiters(): void {
     cancelWake?.();
-    const { admitted, refused, againAt } = waiting.decide(rule, pace(), held.size);
+    const { admitted, refused, againAt, cause } = waiting.decide(rule, pace(), held.size);
     cancelWake = againAt < Infinity ? clock.at(againAt, admitWaiters) : null;
     for (const { waiter, waitMs } of refused) waiting.dismiss(waiter, { kind: "tooFar", waitMs });
     for (const waiter of admitted) {
       waiting.serve(waiter);
       waiter.resolve(slotFor(waiter.tokens));
     }
+    waiting.explain(cause);
   }
 
   return {
@@ -55,6 +57,10 @@ function localLimit(name: string, rule: LimitRule, clock: Clock): Limit {
         ? Promise.resolve(slotFor(ask.tokens))
         : waiting.wait(ask, 0, admitWaiters),
     pause: (ms) => pace().pause(ms),
+    announce(allowances) {
+      pace().announce(allowances);
+      admitWaiters();
+    },
     view: () => ({ name, running: held.size, waiting: waiting.size, ...pace().view() }),
   };
 }
@@ -70,12 +76,18 @@ interface Decision {
   since: Instant | null;
   /** When time alone may change the decision; Infinity if it cannot. */
   againAt: Instant;
+  /** What holds back the next call, and so all behind it. */
+  readonly cause?: CallWait;
 }
 
 const stopped: Admission = { kind: "ended", because: "the call was stopped while it waited" };
 
 /** The callers of one process that wait for a limit. It decides which of them start. */
 export class WaitingCallers extends FairQueue<Waiter> {
+  #cause: CallWait | undefined;
+  /** Those who have not heard `#cause`. A long queue is told again only when that changes. */
+  readonly #newcomers = new Set<Waiter>();
+
   /** @param changed is called when the caller has joined the queue, and if it gives up. */
   wait(ask: SlotRequest, now: Instant, changed: () => void): Promise<Admission> {
     if (ask.signal?.aborted) return Promise.resolve(stopped);
@@ -86,19 +98,29 @@ export class WaitingCallers extends FairQueue<Waiter> {
       };
       const waiter: Waiter = {
         ...ask,
-        resolve(entry) {
+        resolve: (entry) => {
+          this.#newcomers.delete(waiter);
           ask.signal?.removeEventListener("abort", giveUp);
           resolve(entry);
         },
       };
       ask.signal?.addEventListener("abort", giveUp);
       this.add(ask.repository, waiter, now);
+      this.#newcomers.add(waiter);
       changed();
     });
   }
 
   dismiss(waiter: Waiter, entry: Admission): void {
     if (this.remove(waiter)) waiter.resolve(entry);
+  }
+
+  /** Tells those who still wait after a decision why they do. */
+  explain(cause: CallWait | undefined): void {
+    if (cause === undefined) return;
+    for (const one of cause === this.#cause ? this.#newcomers : this.all()) one.onWait?.(cause);
+    this.#cause = cause;
+    this.#newcomers.clear();
   }
 
   all(): Waiter[] {
@@ -114,7 +136,8 @@ export class WaitingCallers extends FairQueue<Waiter> {
     const { now } = pace;
     const decision: Decision = { admitted: [], refused: [], since: null, againAt: Infinity };
     for (const { item: waiter, since } of this.inTurn(now)) {
-      if (running + decision.admitted.length >= rule.atOnceMax) return { ...decision, since };
+      if (running + decision.admitted.length >= rule.atOnceMax)
+        return { ...decision, since, cause: "concurrency" };
       const shareAt = pace.shareAt(waiter);
       const readyAt = Math.max(shareAt, pace.readyAt(waiter));
       if (readyAt - now > (rule.waitMsMax ?? Infinity)) {
@@ -123,7 +146,8 @@ export class WaitingCallers extends FairQueue<Waiter> {
       }
       if (readyAt > now) decision.againAt = Math.min(decision.againAt, readyAt);
       if (shareAt > now) continue;
-      if (readyAt > now || since > rivalSince) return { ...decision, since };
+      if (readyAt > now || since > rivalSince)
+        return { ...decision, since, cause: pace.causeOfWait(waiter) ?? "queue" };
       pace.take(waiter);
       decision.admitted.push(waiter);
     }

@@ -1,6 +1,7 @@
 // The port for limits on model calls and GitHub writes, and the arithmetic of their rates and
 // pauses. Repositories wait in a fair queue.
 import type { Instant } from "../../core/kernel.ts";
+import type { CallWait, WaitListener } from "../../core/prompts/call-waits.ts";
 
 /** At most `max` starts in any `ms` milliseconds. */
 export interface RateWindow {
@@ -13,14 +14,25 @@ export interface RateWindow {
 export interface LimitRule {
   readonly atOnceMax: number;
   /** Each of these two budgets starts full and refills evenly. */
-  readonly requestsPerMinute?: number;
-  readonly tokensPerMinute?: number;
+  readonly requestsPerMinute?: number | undefined;
+  readonly tokensPerMinute?: number | undefined;
   readonly windows?: readonly RateWindow[];
   /** A caller that would wait longer than this for a rate or a pause is refused instead. */
   readonly waitMsMax?: number;
 }
 
+/** One of a server's own limits, as it announced it. It holds beside the rule. */
+export interface Allowance {
+  readonly measure: "requests" | "tokens" | "uncachedTokens" | "outputTokens";
+  readonly max: number;
+  readonly left: number;
+  readonly refillPerMs: number;
+}
+
 export interface SlotRequest {
+  /** What the call takes of each allowance when it starts. */
+  readonly needs?: Readonly<Partial<Record<Allowance["measure"], number>>>;
+  readonly onWait?: WaitListener | undefined;
   readonly repository?: number | undefined;
   /** The most that the call is expected to use. */
   readonly tokens?: number;
@@ -64,6 +76,8 @@ export interface Limit {
   enter(ask: SlotRequest): Promise<Admission>;
   /** Nothing starts for this long, in any process. */
   pause(ms: number): void;
+  /** Replaces what the server announced before, in every process. */
+  announce(allowances: readonly Allowance[]): void;
   view(): LimitView;
 }
 
@@ -93,6 +107,8 @@ export interface PaceState {
   requests: number;
   tokens: number;
   pausedUntil: Instant;
+  /** As of `at`; absent until a server has announced any. */
+  allowances?: readonly Allowance[];
   /** Within the longest window, oldest first. */
   starts: { at: Instant; repository: number }[];
 }
@@ -121,6 +137,7 @@ export class Pace {
       Math.max(0, taken - (Math.max(0, now - state.at) * perMinute) / minuteMs);
     state.requests = refilled(state.requests, rule.requestsPerMinute);
     state.tokens = refilled(state.tokens, rule.tokensPerMinute);
+    if (state.allowances) state.allowances = refillAllowances(state.allowances, now - state.at);
     state.at = now;
     const longestMs = Math.max(0, ...this.#windows.map(({ ms }) => ms));
     state.starts = state.starts.filter(({ at }) => at > now - longestMs);
@@ -128,14 +145,18 @@ export class Pace {
   }
 
   /** When the next call may start, whichever repository it is for. */
-  readyAt({ tokens = 0 }: SlotRequest): Instant {
-    const [state, rule] = [this.#state, this.#rule];
+  readyAt(ask: SlotRequest): Instant {
+    const { starts } = this.#state;
     return Math.max(
-      state.pausedUntil,
-      this.#refilledAt(state.requests, 1, rule.requestsPerMinute),
-      this.#refilledAt(state.tokens, tokens, rule.tokensPerMinute),
-      ...this.#windows.map(({ max, ms, spare = 0 }) => roomAt(state.starts, max + spare, ms)),
+      ...this.#endsOfWaits(ask).map(([, at]) => at),
+      ...this.#windows.map(({ max, ms, spare = 0 }) => roomAt(starts, max + spare, ms)),
     );
+  }
+
+  /** The pause or rate that holds the call back longest; null if none does. */
+  causeOfWait(ask: SlotRequest): CallWait | null {
+    const waits = this.#endsOfWaits(ask).filter(([, at]) => at > this.now);
+    return waits.toSorted(([, a], [, b]) => b - a)[0]?.[0] ?? null;
   }
 
   /** When this repository's next call needs no spare start, or may have one. */
@@ -150,7 +171,12 @@ export class Pace {
   }
 
   /** More tokens than a minute's worth count as a minute's worth. */
-  take({ tokens = 0, repository = 0 }: SlotRequest): void {
+  take({ tokens = 0, repository = 0, needs = {} }: SlotRequest): void {
+    const taken = this.#state.allowances?.map((one) => ({
+      ...one,
+      left: Math.max(0, one.left - (needs[one.measure] ?? 0)),
+    }));
+    if (taken) this.announce(taken);
     if (this.#rule.requestsPerMinute !== undefined) this.#state.requests += 1;
     this.#state.tokens += Math.min(tokens, this.#rule.tokensPerMinute ?? 0);
     if (this.#windows.length > 0) this.#state.starts.push({ at: this.now, repository });
@@ -171,6 +197,10 @@ export class Pace {
     this.#state.pausedUntil = Math.max(this.#state.pausedUntil, this.now + ms);
   }
 
+  announce(allowances: readonly Allowance[]): void {
+    this.#state.allowances = allowances;
+  }
+
   view() {
     return {
       atOnceMax: this.#rule.atOnceMax,
@@ -178,6 +208,21 @@ export class Pace {
       readyInMs: this.readyAt({}) - this.now,
       starts: this.#state.starts.length,
     };
+  }
+
+  /** When the pause and each rate allow the call. */
+  #endsOfWaits({ tokens = 0, needs = {} }: SlotRequest): readonly (readonly [CallWait, Instant])[] {
+    const [state, rule] = [this.#state, this.#rule];
+    const announced = (state.allowances ?? []).map(({ measure, max, left, refillPerMs }) => {
+      const missing = Math.min(needs[measure] ?? 0, max) - left;
+      return missing <= 0 ? -Infinity : this.now + Math.ceil(missing / refillPerMs);
+    });
+    return [
+      ["refused", state.pausedUntil],
+      ["requests", this.#refilledAt(state.requests, 1, rule.requestsPerMinute)],
+      ["tokens", this.#refilledAt(state.tokens, tokens, rule.tokensPerMinute)],
+      ["announced", Math.max(...announced)],
+    ];
   }
 
   #refilledAt(taken: number, amount: number, perMinute: number | undefined): Instant {
@@ -190,3 +235,9 @@ export class Pace {
 /** When a window that holds `max` starts has room again. */
 const roomAt = (starts: PaceState["starts"], max: number, ms: number): Instant =>
   (starts.at(-max)?.at ?? -Infinity) + ms;
+
+export const refillAllowances = (all: readonly Allowance[], ms: number): readonly Allowance[] =>
+  all.map((one) => ({
+    ...one,
+    left: Math.min(one.max, one.left + Math.max(0, ms) * one.refillPerMs),
+  }));

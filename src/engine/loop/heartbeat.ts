@@ -30,7 +30,9 @@ function awaitedRetries({ run, inFlight }: LoadedRun): readonly string[] {
   return allDueActions(run)
     .filter(({ key, due }) => run.retries.has(key) && due < Infinity && !inFlight.has(key))
     .filter(({ action }) => actions[action.kind].access === "compute")
-    .map(({ action }) => activityLine(run, action, "waits to try again"));
+    .map(({ action, key }) =>
+      activityLine(run, action, `waits to try again after ${run.retries.get(key)?.because ?? ""}`),
+    );
 }
 
 export function openHeartbeat(clock: Clock, log: Log, working: () => readonly WorkingRun[]) {

@@ -239,6 +239,7 @@ export function failureEvent(run: Run, key: string, error: unknown, at: Instant,
       ...(model === null ? {} : { model }),
       ...(unit === null ? {} : { unit }),
       ...(budget === null ? {} : { budget }),
+      ...(error.followsProgress && { followsProgress: true }),
     };
   }
   const because = redact(error instanceof Error ? error.message : String(error));

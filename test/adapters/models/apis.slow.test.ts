@@ -85,7 +85,9 @@ describe.each([
     ["ends in an error", [midway], "Busy"],
   ])("tries a stream again that %s, and charges its most", async (_, end, words) => {
     const { ask, model, how } = serving(api, [200, asStream([...events.slice(0, 3), ...end])]);
-    expect(await ask()).toEqual({
+    const sample = await ask();
+    expect(sample).not.toHaveProperty("lasting");
+    expect(sample).toMatchObject({
       kind: "faltered",
       because: expect.stringContaining(words),
       retryAfterMs: null,

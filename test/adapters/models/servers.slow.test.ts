@@ -73,7 +73,12 @@ describe("built, not recorded", () => {
 
   it.each(rateLimits)("%s limits the rate with %i", async (_, status, body, retryAfterMs) => {
     const sample = await serving({ status, body }).ask();
-    expect(sample).toEqual({ kind: "faltered", because: expect.any(String), retryAfterMs });
+    expect(sample).toEqual({
+      kind: "faltered",
+      because: expect.any(String),
+      retryAfterMs,
+      isBusy: true,
+    });
   });
 
   it.each(lastingFailures)("%s is not waited for after %i", async (_, status, body, text) => {

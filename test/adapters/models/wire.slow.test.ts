@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { openModel } from "../../../src/adapters/models/model.ts";
 import { dayLimits } from "../../../src/adapters/models/settings.ts";
 import { DayLedger } from "../../../src/engine/budget/daily-limits.ts";
-import { tokensMax } from "../../../src/engine/budget/tokens.ts";
+import { inputTokensMax } from "../../../src/engine/budget/tokens.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { memoryDays, type DayStore } from "../../../src/engine/stores.ts";
 import { asStream, eventStream, messageEvents } from "./exchanges/streams.ts";
@@ -222,7 +222,7 @@ describe("the day's tokens", () => {
   it("are counted beside its money, and given back where one of both does not reach", async () => {
     const days = memoryDays();
     const url = await listen(good);
-    const most = tokensMax(prompt);
+    const most = inputTokensMax(prompt) + prompt.outputTokensMax;
     const env = { QUORUM_DAY_TOKENS: String(most + 10), QUORUM_PRICE_IN: "1" };
     const account = accountOf(days, url, env);
     const model = openModel(at(url, env), manualClock(), account);

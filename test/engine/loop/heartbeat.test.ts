@@ -48,7 +48,7 @@ it("shows a wait for a busy server as work, and falls silent when the run is sto
   const busy = { kind: "faltered", because: "429", retryAfterMs: 60 * minute } as const;
   const one = stage({ model: (inner) => ({ ...inner, sample: async () => busy }) });
   await one.play(5 * minute);
-  expect(activitiesOf(one)).toEqual(["brief proposal 1: waits to try again"]);
+  expect(activitiesOf(one)).toEqual(["brief proposal 1: waits to try again after 429"]);
   expect(beatsOf(one)).toBeGreaterThanOrEqual(10);
   void one.engine().tell(one.started.run, { kind: "stopped", at: one.time.now(), by: maintainer });
   await one.play(minute);

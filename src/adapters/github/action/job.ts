@@ -161,11 +161,11 @@ function assembleJob(parts: JobParts, session: JobSession) {
   };
   const guarded = (model: Model): Model => ({
     ...model,
-    async sample(prompt, draw, ended) {
+    async sample(prompt, draw, ended, onWait) {
       for (;;) {
         const may = await maySpend().catch(() => false);
         if (isOver || ended?.aborted) return notStarted;
-        if (may) return await model.sample(prompt, draw, ended);
+        if (may) return await model.sample(prompt, draw, ended, onWait);
         await wait(clock, times.idleMs);
       }
     },

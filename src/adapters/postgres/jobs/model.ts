@@ -1,6 +1,6 @@
 // The Model port whose calls any worker makes, and the worker's side of it.
 import type { Draw, Prompt, Sample } from "../../../core/prompts/prompt.ts";
-import { inputTokensMax } from "../../../engine/budget/tokens.ts";
+import { usageMaxOf } from "../../../engine/budget/tokens.ts";
 import type { Model } from "../../../engine/ports.ts";
 import type { ServerKnowledge } from "../../../engine/stores.ts";
 import type { Member } from "../worker-lease.ts";
@@ -26,11 +26,7 @@ export function queuedModel(member: Member, ask: AskWorker, local: Model): Model
     ...local,
     async sample(given, draw, ended) {
       const prompt = { ...given, about: { ...given.about, tree: new Map() } };
-      const most = {
-        inputTokens: inputTokensMax(prompt),
-        outputTokens: prompt.outputTokensMax + (local.thinking?.(draw).reservedTokens ?? 0),
-        microUsd: local.costMax(prompt, draw),
-      };
+      const most = usageMaxOf(local, prompt, draw);
       const request: ModelRequest = { prompt, draw, learned: local.learned?.(draw) };
       const answer = await ask<ModelResponse>({ queue: "model", repository: "" }, request, ended);
       const again = !member.lost.aborted && ({ isWorkerLost: true } as const);

@@ -15,6 +15,7 @@ import type { Winner } from "../../election/outcome.ts";
 import { hasLostVote } from "../../election/winner.ts";
 import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
+import { callWaits } from "../../prompts/call-waits.ts";
 import { isCommand } from "../../run/commands.ts";
 import { isEarlySolutionAction } from "../../run/early-solutions.ts";
 import type { CommandEvent, ElectionRef, Event, EventOf } from "../../run/event.ts";
@@ -146,7 +147,9 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
 }
 
 function circumstanceLine(
-  event: EventOf<"resultProposed" | "issueEdited" | "upgraded" | "modelsReplaced" | "resumed">,
+  event: EventOf<
+    "resultProposed" | "issueEdited" | "upgraded" | "modelsReplaced" | "resumed" | "callWaited"
+  >,
   run: Run,
 ): string | null {
   switch (event.kind) {
@@ -156,6 +159,8 @@ function circumstanceLine(
       return "the issue was edited";
     case "upgraded":
       return "Quorum was updated: merged units stay, and a new brief covers what is left";
+    case "callWaited":
+      return `note: model calls have had to wait for ${callWaits[event.cause]}`;
     case "modelsReplaced":
       return replacedModelsText(run, (name) => name);
     case "resumed":
