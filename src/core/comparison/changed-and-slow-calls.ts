@@ -43,6 +43,36 @@ export const slowMsMin = 200;
 /** No call is stopped as hanging sooner than this. A stopped one may have no recorded time. */
 const hangMsMin = 1000;
 
+const nearFactor = 3;
+
+/** A call that nearly used up its time before has not begun to hang. */
+const wasNearLimit = (before: readonly number[], stopped: readonly number[]): boolean =>
+  nearFactor * Math.max(...before) > Math.max(hangMsMin, ...stopped);
+
+export const isStopped = ({ result }: ScriptRow): boolean => result === timedOutText;
+
+/** Whether a row was stopped that is slow on the base too, and ends there. */
+export const needsMoreTime = (rows: readonly ScriptRow[], base: readonly ScriptRow[]): boolean =>
+  rows
+    .filter(isStopped)
+    .some(({ input, ms = 0 }) =>
+      base.some(
+        (one) => one.input === input && !isStopped(one) && wasNearLimit([one.ms ?? 0], [ms]),
+      ),
+    );
+
+/** The same probe with so much time for each row that none on the base is near the limit. */
+export const withMoreTime = ({ harness, script }: Probe): Probe => ({
+  script,
+  harness: {
+    ...harness,
+    job(...given) {
+      const job = harness.job(...given);
+      return { ...job, command: `export QUORUM_ROW_FACTOR=${nearFactor}; ${job.command}` };
+    },
+  },
+});
+
 export function steadyRows(
   first: readonly ScriptRow[],
   second: readonly ScriptRow[],
@@ -76,9 +106,7 @@ export function findDifferences(probe: Probe, base: TwoRuns, head: TwoRuns): rea
         : [];
     }
     const slowMs = Math.max(slowMsMin, 10 * Math.max(...row.times));
-    // A call that nearly used up its time before has not begun to hang.
-    const isNearLimit = 3 * Math.max(...row.times) > Math.max(hangMsMin, ...other.times);
-    if (other.result === timedOutText && isNearLimit) return [];
+    if (other.result === timedOutText && wasNearLimit(row.times, other.times)) return [];
     if (other.result !== before) return [{ probe, label, before, after: other.result }];
     const after = "the same, but it takes over ten times as long";
     return Math.min(...other.times) > slowMs ? [{ probe, label, before, after, slowMs }] : [];

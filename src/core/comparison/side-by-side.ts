@@ -10,6 +10,9 @@ interface NamedRun extends ReturnType<typeof readRows> {
 
 const [labelCharsMax, resultCharsMax, charsMax] = [140, 500, 16_000];
 
+const stoppedNote =
+  "A row that was stopped may only be slow. Time it in your shell before you call it a hang.";
+
 /** @param today is named only where it has a result that the versions change. */
 export function sideBySideText(today: NamedRun, versions: readonly NamedRun[]): string {
   const all = [today, ...versions];
@@ -41,5 +44,7 @@ export function sideBySideText(today: NamedRun, versions: readonly NamedRun[]): 
   const stops = all.flatMap(({ name, ended, noise }) =>
     ended ? [] : `It stops early on ${name}:\n${noise.slice(-400).toWellFormed()}`,
   );
-  return clipText(escapeInvisible([...stops, ...parts].join("\n")), charsMax);
+  const mayMislead = rows.some(({ kind, text }) => kind !== "late" && text.includes(timedOutText));
+  const notes = mayMislead ? [stoppedNote] : [];
+  return clipText(escapeInvisible([...stops, ...notes, ...parts].join("\n")), charsMax);
 }

@@ -21,7 +21,7 @@ fewReplies: >-
 probe: >-
   probe runs a script of up to 60 rows on today's code, on every version and on your edits. It prints
   each result once, and names versions only where they differ. A bash script with rows such as
-  `show 'a command'` works too. A row has 3 seconds, or 10 in bash.
+  `show 'a command'` works too. A row has 3 seconds of its own work, or 10 in bash.
   As text, write a line PROBE and the fenced script.
 
 take: >-

@@ -24,7 +24,7 @@ import { fencedIn } from "../../core/prompts/tools.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Path, Tree } from "../../core/tree.ts";
 import type { ToolResult } from "./conversation.ts";
-import { observeSteadily, runProbe, type Side } from "./probes.ts";
+import { observeSteadily, runPatiently, type Side } from "./probes.ts";
 
 /** A call, and the script that has a row for it. */
 type Located = Omit<Call, "result">;
@@ -72,7 +72,7 @@ export function openProber(terms: ProberTerms) {
   async function resultsOf(script: string, tree: Tree, isSteady = true) {
     const rows = isSteady
       ? await observeSteadily(probeOf(script), sideOf(tree), sideOf(today))
-      : (await runProbe(probeOf(script), sideOf(tree))).rows;
+      : (await runPatiently(probeOf(script), sideOf(tree), sideOf(today))).rows;
     return new Map(rows.map((row) => [inputOf(row), row.result ?? unsteady]));
   }
   return {
@@ -93,7 +93,7 @@ export function openProber(terms: ProberTerms) {
       const probe = probeOf(script);
       const runOn = async ({ name, tree }: NamedTree) => ({
         name,
-        ...(await runProbe(probe, sideOf(tree))),
+        ...(await runPatiently(probe, sideOf(tree), sideOf(today))),
       });
       const [base, ...runs] = await Promise.all([
         runOn({ name: "today", tree: today }),

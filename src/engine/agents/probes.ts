@@ -2,8 +2,11 @@
 import {
   findDifferences,
   isRestored,
+  isStopped,
+  needsMoreTime,
   slowMsMin,
   steadyRows,
+  withMoreTime,
   type Difference,
   type Probe,
 } from "../../core/comparison/changed-and-slow-calls.ts";
@@ -42,6 +45,14 @@ export async function runProbe({ harness, script }: Probe, { tree, sandbox }: Si
   return { ...(read ?? readRows(output)), ms: ms - savedMs };
 }
 
+/** Repeats a run with more time if it stopped a row that is only slow. A hang gets no more. */
+export async function runPatiently(probe: Probe, version: Side, base: Side, time = 1) {
+  const run = await runProbe(probe, version, time);
+  const isCutShort =
+    run.rows.some(isStopped) && needsMoreTime(run.rows, (await runProbe(probe, base)).rows);
+  return isCutShort ? runProbe(withMoreTime(probe), version, time) : run;
+}
+
 /**
  * The base runs first and last, so that a result which depends on the clock shows as noise. Where
  * nothing differs after one run on each side, there is nothing to reproduce.
@@ -62,7 +73,10 @@ export async function compareProbe(probe: Probe, base: Side, head: Side) {
  */
 export async function observeSteadily(probe: Probe, version: Side, base: Side) {
   const runTwice = async (side: Side) =>
-    [(await runProbe(probe, side)).rows, (await runProbe(probe, side, 2)).rows] as const;
+    [
+      (await runPatiently(probe, side, base)).rows,
+      (await runPatiently(probe, side, base, 2)).rows,
+    ] as const;
   const runs = await runTwice(version);
   const rows = steadyRows(...runs);
   const isSlow = rows.some(({ times }) => Math.min(...times) > slowMsMin);

@@ -1,7 +1,14 @@
 // Runs a script. When a row hangs or crashes, the script starts again without that row.
 const { spawn } = require("node:child_process");
 const skipped = [];
-let reported = 0, timeouts = 0;
+let reported = 0, timeouts = 0, slowestMs = 0;
+
+// After two rows have hung, more are likely to. A row that took long and ended shows that this code
+// or this machine is slow, so later ones get more time.
+function rowLimitMs() {
+  const usualMs = Math.max(timeouts < 2 ? 3000 : 1000, Math.min(3 * slowestMs, 10000));
+  return usualMs * Number(process.env.QUORUM_ROW_FACTOR ?? 1);
+}
 
 // Keeps all rows together within what the sandbox keeps of the output.
 function say(kind, text) {
@@ -20,7 +27,7 @@ function run() {
   let row = 0, open = false, late = false, since = clock(child.pid);
   let rest = "", printed = "", noise = "";
   const timer = setInterval(() => {
-    const limitMs = !open ? 20000 : timeouts < 2 ? 3000 : 1000;
+    const limitMs = open ? rowLimitMs() : 20000;
     if (clock(child.pid) - since < limitMs && !isTooLarge(child.pid)) return;
     late = child.kill("SIGKILL") || late;
   }, 50);
@@ -45,7 +52,10 @@ function run() {
     const ms = clock(child.pid) - since;
     if (row <= "{{rowsMax}}") since = clock(child.pid);
     if (found[1] === "end") return say("end", "");
-    if (found[1] === "result") return finish(withPrinted(text), ms);
+    if (found[1] === "result") {
+      slowestMs = Math.max(slowestMs, ms);
+      return finish(withPrinted(text), ms);
+    }
     do row += 1; while (skipped.includes(row));
     open = true;
     printed = "";
@@ -69,9 +79,10 @@ function run() {
       if (late) console.log("The script {{timedOut}}.");
       return;
     }
-    if (late) timeouts += 1;
     const crash = code === null || /^(?:fatal error|panic): /m.test(printed);
-    finish(late ? "{{timedOut}}" : crash ? "{{crashed}}" : withPrinted("exits with code " + code));
+    if (late) finish("{{timedOut}}", rowLimitMs());
+    else finish(crash ? "{{crashed}}" : withPrinted("exits with code " + code));
+    if (late) timeouts += 1;
     skipped.push(row);
     run();
   });

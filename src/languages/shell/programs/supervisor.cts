@@ -13,9 +13,10 @@ const timedOut = "did not end in time";
 const crashed = "crashed the process";
 
 const setupLimitMs = 300_000;
-const rowLimitMs = 10_000;
+const rowFactor = Number(process.env["QUORUM_ROW_FACTOR"] ?? 1);
+const rowLimitMs = 10_000 * rowFactor;
 /** After two rows have hung, more are likely to. */
-const shortLimitMs = 4000;
+const shortLimitMs = 4000 * rowFactor;
 const outputMaxBytes = 20e6;
 const memoryMaxPages = 250_000;
 
