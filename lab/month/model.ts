@@ -47,17 +47,15 @@ function replyTo(prompt: Prompt, errs: boolean): string {
   if (unit === null) return asItIs;
   const demands = demandsOf(prompt, unit);
   switch (task.role) {
-    case "tests": {
-      if (isReviewed(prompt)) return asItIs;
-      const files = Object.entries(demands).map(([name, result]) => {
-        const path = unit.tests.find((one) => one.endsWith(`/${name}.test.js`)) ?? "";
-        return [path, testOf(name, result)] as const;
-      });
-      return editsTo(prompt, files);
-    }
+    case "tests":
+      return editsTo(prompt, testsFor(unit, demands));
     case "code":
       return editsTo(prompt, [...codeFor(prompt, unit, texts, errs), ...entryFor(prompt, demands)]);
     case "examine": {
+      if (task.purpose === "repair" || task.purpose === "review") {
+        const patched = treeAfter(tree, task.versions[0]?.edits ?? []) ?? tree;
+        return editsTo(prompt, codeFor(prompt, unit, textsOf(patched), false), patched);
+      }
       const lines = Object.keys(demands).map(
         (name) => `import { ${name} } from "./${fileOf(unit, name)}";\nshow(() => ${name}(10));\n`,
       );
@@ -101,9 +99,14 @@ function correctionOf({ about }: Prompt, version: Patch | undefined, demands: De
 
 type Files = readonly (readonly [path: string, text: string])[];
 
+const testsFor = (unit: Unit, demands: Demands): Files =>
+  Object.entries(demands).map(([name, result]) => [
+    unit.tests.find((one) => one.endsWith(`/${name}.test.js`)) ?? "",
+    testOf(name, result),
+  ]);
+
 /** The edits that give these files these texts, from what the agent is shown. */
-function editsTo(prompt: Prompt, files: Files): string {
-  const shown = prompt.about.tree;
+function editsTo(prompt: Prompt, files: Files, shown = prompt.about.tree): string {
   const known = textsOf(shown);
   const whole = files.map(
     ([path, text]) =>
@@ -133,7 +136,7 @@ function codeFor(prompt: Prompt, unit: Unit, texts: Texts, errs: boolean): Files
 function entryFor(prompt: Prompt, demands: Demands): Files {
   const path = /Create (changelog\.d\/\S+)/u.exec(section(prompt.user, "documentation"))?.[1];
   const text = `Changed ${Object.keys(demands).join(", ")}.\n`;
-  return path === undefined || isReviewed(prompt) ? [] : [[path, text]];
+  return path === undefined ? [] : [[path, text]];
 }
 
 const sentenceIn = (text: string): string | undefined =>

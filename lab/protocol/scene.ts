@@ -84,15 +84,24 @@ function answerTo({ task, unit, attempt }: ActionOf<"sample">, ballot: string): 
     const briefs = task.briefs.map(() => ({ approved: true, covered: 1, fault: "" }));
     return { kind: "approval", briefs };
   }
+  assert(unit !== null, `the model has no ${task.role} without a unit`);
+  const text = `right ${attempt}`;
+  const edits = [{ kind: "create", path: fileOf(unit), text }] as const;
+  const patch = { key: "right", edits, diff: `+${text}`, lines: 1, flags: [], warned: [] };
   if (task.role === "examine") {
-    return { ...examine(task, { overlooks: false, isAmbiguous: false, known: [] }), kind: "code" };
+    // A corrector rewrites the whole patch, so every attempt needs the model's one margin.
+    return {
+      ...examine(
+        { ...task, versions: [patch] },
+        { overlooks: false, isAmbiguous: false, known: [] },
+      ),
+      kind: "code",
+    };
   }
   if (ballot === "spoiled") return { kind: "spoiled", flag: "format", cause: `cause ${task.n}` };
   if (task.role === "vote") return voteOn(task.patch, ballot !== "forA");
-  assert(task.role === "code" && unit !== null, `the model has no sample for ${task.role}`);
-  const text = `right ${attempt}`;
-  const edits = [{ kind: "create", path: fileOf(unit), text }] as const;
-  return { kind: "code", key: "right", edits, diff: `+${text}`, lines: 1, flags: [], warned: [] };
+  assert(task.role === "code", `the model has no sample for ${task.role}`);
+  return { kind: "code", ...patch };
 }
 
 /** @param ballot what a voter says: `forA` approves, `forB` objects, or it is `spoiled`. */

@@ -9,6 +9,7 @@ import { usesSandbox } from "../../src/core/run/unit/terms.ts";
 import { textAt, type Tree } from "../../src/core/tree.ts";
 import type { Agents, CallModel, Workplace } from "../../src/engine/agents/agents.ts";
 import { decisionsBefore } from "../../src/features/decisions/run/listed.ts";
+import { openRounds } from "../../src/features/review-comments/run/remarks.ts";
 import { isRight, markOn, observation } from "./behaviour.ts";
 import { approvalOf, briefFor, newBriefFor } from "./briefs.ts";
 import { approval, examine, patchOf, voteOn, withAnswers } from "./examining.ts";
@@ -112,17 +113,8 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
       const brings = task.withTests && word !== "reworded";
       return { kind: "code", ...withAnswers(patch, run, false), flags, ...(brings && { suite }) };
     }
-    case "examine": {
-      // Some shared regressions resist correction, so that voters or a person have to stop them.
-      const resists = trouble === "regression" && word === "reworded";
-      const patch = examine(task, {
-        // Reading alone finds no error: without a sandbox, that is left to CI.
-        overlooks: errs || resists || !usesSandbox(run),
-        isAmbiguous: trouble === "ambiguous",
-        known: i === null ? [] : decisionsBefore(run, i),
-      });
-      return { ...withAnswers(patch, run, task.purpose === "revise"), kind: "code" };
-    }
+    case "examine":
+      return examinerAnswer(task, { run, i: i ?? 0, unit, trouble, word });
     case "vote":
       return usesSandbox(run) ? voteOn(task.patch, errs) : approval;
     case "script":
@@ -130,6 +122,43 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
     case "review":
       return { kind: "review", marks: task.findings.map((one) => markOn(one, errs)) };
   }
+}
+
+interface Examining {
+  readonly run: Run;
+  readonly i: number;
+  readonly unit: Unit;
+  readonly trouble: Trouble | null;
+  readonly word: string;
+}
+
+function examinerAnswer(
+  task: TaskOf<"examine">,
+  { run, i, unit, trouble, word }: Examining,
+): Answer {
+  const {
+    purpose,
+    versions: [start],
+  } = task;
+  const rewrites = purpose === "repair" || purpose === "review";
+  // Some failures defeat a corrector, so that solvers have to take over.
+  if (purpose === "repair" && word === "wrong") return failedTry;
+  const rewritten = {
+    ...patchOf(unit.files, trouble === "red in CI" ? "unportable" : word),
+    flags: trouble === "too large" ? ["large"] : [],
+    ...(start?.suite && { suite: testsOf(unit, "right") }),
+  };
+  // Some shared regressions resist correction, so that voters or a person have to stop them.
+  const resists = trouble === "regression" && word === "reworded";
+  const patch = examine(rewrites ? { ...task, versions: [rewritten] } : task, {
+    // Reading alone finds no error: without a sandbox, that is left to CI.
+    overlooks: !isRight(word) || resists || !usesSandbox(run),
+    isAmbiguous: trouble === "ambiguous",
+    known: decisionsBefore(run, i),
+    ...((rewrites || purpose === "revise") && { revisedLines: unit.files.length }),
+  });
+  const answers = openRounds(run, i).some(({ remarks }) => remarks.some((one) => one.answers));
+  return { ...withAnswers(patch, run, answers), kind: "code" };
 }
 
 function sharedText(trouble: Trouble | null, task: TaskOf<"code">): string | null {

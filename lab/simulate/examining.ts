@@ -70,11 +70,13 @@ interface Examiner {
   readonly isAmbiguous: boolean;
   /** The decisions that people have seen already. */
   readonly known: readonly Decision[];
+  /** Present if it has changed an elected patch. */
+  readonly revisedLines?: number;
 }
 
 /** Takes a version without a fault, or corrects the first. Wrong tests are corrected too. */
 export function examine(task: TaskOf<"examine">, examiner: Examiner): Solution {
-  const [{ versions }, { overlooks }] = [task, examiner];
+  const [{ versions }, { overlooks, revisedLines }] = [task, examiner];
   const taken = versions.find((one) => overlooks || !showsFault(one)) ?? versions[0];
   assert(taken !== undefined, "an examiner has no version");
   const correctsCode = !overlooks && showsFault(taken);
@@ -96,7 +98,8 @@ export function examine(task: TaskOf<"examine">, examiner: Examiner): Solution {
   const worse = overlooks ? [] : versions.filter((one) => one !== taken && showsFault(one));
   const examination = {
     taken: taken.key,
-    isCorrected: correctsCode || wrongTests !== null || task.purpose === "revise",
+    isCorrected: correctsCode || wrongTests !== null || revisedLines !== undefined,
+    ...(revisedLines !== undefined && { revisedLines }),
     faults: correctsCode ? [{ ...faultIn(patch), before: taken.key }] : [],
     hasUnshownFault: false,
     remote: [],

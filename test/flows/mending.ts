@@ -22,11 +22,13 @@ export const created = (path: string, text: string): string =>
 /** A reply of its own, or null for the usual one. */
 type Mind = (prompt: Prompt) => string | null;
 
-function usual({ about: { task, unit: of, tree }, user }: Prompt): string {
+function usual({ about: { task, unit: of, tree } }: Prompt): string {
   if (task.role === "vote") return "ANSWER\napprove";
-  if (task.role === "examine" || user.includes("<review comments ")) return "ANSWER as it is";
+  const repairs = task.role === "examine" && task.purpose === "repair";
+  if (task.role === "examine" && !repairs) return "ANSWER as it is";
   const [path = ""] = (task.role === "tests" ? of?.tests : of?.files) ?? [];
-  if (![...tree.keys()].some((one) => one === path)) return `ANSWER\n${created(path, "right")}`;
+  if (!repairs && ![...tree.keys()].some((one) => one === path))
+    return `ANSWER\n${created(path, "right")}`;
   return `ANSWER\n@@ ${path} append\n\`\`\`\nmended\n\`\`\``;
 }
 

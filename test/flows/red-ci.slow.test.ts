@@ -30,18 +30,16 @@ const noise = "ok 1 - passes\n".repeat(50_000);
 const fault = `\u001B[31mnot ok 2 - rounds half up\u001B[0m\n  want 3, with ${token}\n`;
 const output = noise + fault + noise.slice(0, 28_000);
 
-it("gives the failing job's log to a new attempt, and says why there is one", async () => {
+it("gives the failing job's log to the corrector, and says why it was needed", async () => {
   const s = await mendingStage({ plan: twoUnits, ci: onFirst(failure(output)) });
   await s.begin();
   await s.finished();
   const told = s.prompts.filter(({ user }) => user.includes("<log of the failed CI jobs "));
-  expect(new Set(told.map(({ about }) => about.task.role))).toEqual(
-    new Set(["code", "tests", "examine"]),
-  );
-  const { user = "", system } = told.find(({ about }) => about.task.role === "code") ?? {};
+  expect(new Set(told.map(({ about }) => about.task.role))).toEqual(new Set(["examine", "vote"]));
+  const { user = "", system } = told.find(({ about }) => about.task.role === "examine") ?? {};
   expect(user).toContain("\nnot ok 2 - rounds half up\n  want 3, with ghp_[redacted]\n");
-  expect(user).toMatch(/<the change that CI ran on \S+>\n[^<]*\+right/u);
-  expect(system).toContain("The change that CI ran on is not in the code");
+  expect(user).toMatch(/<the patch \S+>\n[^<]*right/u);
+  expect(system).toContain("The patch is applied in your workspace");
   expect(user).not.toMatch(/\d\dT\d\d:|Runner Image|test: failure test/u);
   expect(user.length).toBeLessThan(10_000);
   expect(JSON.stringify(s.events)).not.toContain(token);
@@ -62,8 +60,8 @@ it.each(["has expired", "may not be read"])("makes the attempt if the log %s", a
   });
   await s.begin();
   await s.finished();
-  expect(s.read("code")).toMatch(/CI was red on \w+: test: failure/u);
-  expect(s.read("code")).not.toContain("not ok");
+  expect(s.read("examine")).toMatch(/CI was red on \w+: test: failure/u);
+  expect(s.read("examine")).not.toContain("not ok");
   const asked = s.admin.requests().filter(({ path }) => path.endsWith("/logs"));
   expect(asked.map(({ status }) => status)).toEqual(why === "has expired" ? [410] : []);
 });
@@ -120,7 +118,7 @@ it("mends the final pull request with the log, but not for a base that broke", a
   await pushToMain("fix");
   await s.says("u2 is a new attempt: CI is red");
   await s.says("ready for review ·");
-  expect(s.read("code")).toMatch(/<log of the failed CI jobs \S+>\nJob test:\nRun check\na\n/u);
+  expect(s.read("examine")).toMatch(/<log of the failed CI jobs \S+>\nJob test:\nRun check\na\n/u);
 });
 
 it.each([
@@ -171,5 +169,5 @@ it("tells agents what another CI system reported, once", async () => {
   const output = { title: "autofix: failure", summary: "2 files differ" };
   await ci.check((await s.pulls())[0]?.head.sha ?? "", "autofix", "failure", output);
   await s.says("u1 needed another attempt");
-  expect(s.read("code")).toContain(": autofix: failure 2 files differ");
+  expect(s.read("examine")).toContain(": autofix: failure 2 files differ");
 });

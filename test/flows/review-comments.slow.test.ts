@@ -17,10 +17,10 @@ const path = "u1/s1.txt";
 const noHook = { webhookUrl: null, webhookSecret: "" };
 const shouted = `@@ ${path}\n<<<<<<< old\nright\n=======\nRIGHT\n>>>>>>> new`;
 
-/** Authors of code shout when asked to, answer questions, and fail at what is impossible. */
+/** Correctors shout when asked to, answer questions, and fail at what is impossible. */
 function obliging({ about, user }: Prompt): string | null {
   const comments = /<review comments \S+>\n([^]*?)\n<\//u.exec(user)?.[1]?.split("\n\n") ?? [];
-  if (about.task.role !== "code" || comments.length === 0) return null;
+  if (about.task.role !== "examine" || comments.length === 0) return null;
   if (comments.at(-1)?.includes("impossible")) return "ANSWER\n@@ nowhere.txt delete";
   const notes = comments.map(
     (one, i) => `COMMENT ${i + 1}: ${one.endsWith("?") ? "Because @octo said so." : "Shouted."}`,
@@ -65,9 +65,9 @@ it("answers the review of a unit with one attempt, and a reply to each comment",
   await s.pass(5 * minute);
 
   expect(s.run(1).units[0]?.attempt).toBe(2);
-  for (const role of ["code", "tests", "examine", "vote"] as const) {
+  for (const role of ["examine", "vote"] as const) {
     expect(s.read(role)).toContain(`${path} line 1:\n@@ -0,0 +1 @@\n+right\nann writes: Shout`);
-    expect(s.read(role)).toMatch(/<the change that was reviewed \S+>\n[^<]*\+right/u);
+    expect(s.read(role)).toMatch(/<the patch \S+>\n[^<]*right/u);
     expect(s.read(role)).not.toContain("hidden");
   }
   const head = await s.headOf();
@@ -117,8 +117,8 @@ it("addresses review comments on the final pull request in the same branch", asy
       `Shouted.\n\nThe new commit ${head.slice(0, 12)} changes \`${path}\`.`,
     ],
   ]);
-  expect(s.read("code")).toContain("Earlier, ann wrote: Why this word?");
-  expect(s.read("vote")).toMatch(/<the change that was reviewed \S+>\n[^<]*u2\/s1.txt/u);
+  expect(s.read("examine")).toContain("Earlier, ann wrote: Why this word?");
+  expect(s.read("vote")).toMatch(/<the patch \S+>\n[^<]*u2\/s1.txt/u);
   expect(JSON.stringify(s.prompts)).not.toContain("Delete everything");
   await s.says("ready for review ·");
   expect(s.run(1).remarks?.rounds).toHaveLength(2);
@@ -148,7 +148,9 @@ it("says when no attempt succeeded, and corrects that reply after /quorum fix", 
   await s.says("ready for review ·");
   await s.comment("ann", "Do the impossible.");
   await s.replied(1);
-  expect((await s.replies()).flat()).toEqual([expect.stringMatching(/^Nothing was changed: \d/u)]);
+  expect((await s.replies()).flat()).toEqual([
+    expect.stringMatching(/^Nothing was changed: no agent/u),
+  ]);
   await s.admin.comment(name, "ann", 2, "/quorum fix Shout instead.");
   await s.says("new commit");
   await s.pass(minute);
@@ -161,7 +163,7 @@ it("takes /quorum fix on the issue as a request for its open pull request", asyn
   const before = await s.headOf();
   await s.admin.comment(name, "ann", 1, "/quorum fix Shout\nthe word.");
   await s.says("1 comment by ann on #2: new commit");
-  expect(s.read("code")).toContain("by ann, on the whole change:\nShout\nthe word.");
+  expect(s.read("examine")).toContain("by ann, on the whole change:\nShout\nthe word.");
   expect(await s.headOf()).not.toBe(before);
 });
 
@@ -170,17 +172,18 @@ it("verifies the answer to a review in the sandbox, also one of tests alone", as
   const replaced = (old: string, now: string) =>
     `@@ ${own.path}\n<<<<<<< old\n${old}\n=======\n${now}\n>>>>>>> new`;
   const mind = ({ about: { task }, user }: Prompt): string | null => {
-    if (task.role === "examine" || task.role === "vote") return null;
-    const [isCode, asked] = [task.role === "code", /ann writes: (\w+)/u.exec(user)?.[1]];
+    if (task.role === "vote" || (task.role === "examine" && task.purpose === "compare"))
+      return null;
+    const [isCode, asked] = [
+      task.role === "code",
+      /<review comments [^]*ann writes: (\w+)/u.exec(user)?.[1],
+    ];
     if (!asked)
       return `ANSWER\n${isCode ? replaced(own.old, own.now) : created(own.tests, own.test)}`;
     const added = `test("${stored}", () => equal(round(1.005), 1.01));`;
     const more = created(own.tests, added).replace(" new", " append");
-    if (asked === "Test" && !isCode) return `ANSWER\nCOMMENT 1: Added a case.\n${more}`;
-    if (asked === "Explain" && isCode) {
-      return `ANSWER\nCOMMENT 1: Explained.\n${replaced("in cents.", "in cents, half up.")}`;
-    }
-    return "ANSWER as it is\nCOMMENT 1: Not mine.";
+    if (asked === "Test") return `ANSWER\nCOMMENT 1: Added a case.\n${more}`;
+    return `ANSWER\nCOMMENT 1: Explained.\n${replaced("in cents.", "in cents, half up.")}`;
   };
   const plan = planOf({ ...unit("u1"), files: [own.path], tests: [own.tests] });
   const files = { ...plainScene.files, ".github/quorum.yml": `${settings}test: npm test\n` };

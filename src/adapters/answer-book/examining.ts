@@ -52,8 +52,11 @@ function correctionOf(
   const { prompt, syntax, chance } = asking;
   const [{ tree }, { suite }] = [prompt.about, taken];
   const keepsCode = isRight(asking, entry.code, taken);
-  const keepsTests =
-    !suite || (keepsCode && [entry.tests, entry.amend].some((one) => isRight(asking, one, suite)));
+  const { task } = prompt.about;
+  const lacksTests = taken.edits.length === 0 && "withTests" in task && task.withTests;
+  const keepsTests = !suite
+    ? !lacksTests
+    : keepsCode && [entry.tests, entry.amend].some((one) => isRight(asking, one, suite));
   if (keepsCode && keepsTests) return ok("");
   const redone = [...(keepsCode ? [] : entry.code), ...(keepsTests ? [] : entry.amend)];
   let after = treeAfter(tree, keepsCode ? writtenEdits(taken) : []) ?? tree;
@@ -79,6 +82,8 @@ export function examinerReply(
   const correction = correctionOf(asking, taken, entry);
   if (!correction.ok) return correction;
   const edits = correction.value;
+  // Solvers then draw from the book again.
+  if (edits === "" && task.purpose === "repair") return no("has no correction for that failure");
   const decisions = (entry.decisions ?? []).flatMap(({ says, call, or, quote = "" }) => [
     `decision: ${says}`,
     `call: ${call}`,
@@ -125,8 +130,14 @@ export function revisionReply({ book, prompt }: BookQuestion): Result<string, st
   const edits = book.units
     .flatMap(({ decisions = [] }) => decisions)
     .flatMap(({ or, overruled }) => (overruled && comments.includes(or) ? overruled : []));
-  if (task.role === "vote" && edits.length > 0) return ok(approval);
-  if (task.role !== "examine" || task.purpose !== "revise") return null;
+  if (task.role === "vote") {
+    return edits.length > 0 || task.patch.examination?.revisedLines === 0 ? ok(approval) : null;
+  }
+  if (task.role !== "examine") return null;
+  // The book's right answer would undo what a maintainer chose.
+  if (task.purpose === "repair" && edits.length > 0)
+    return no("has no correction for that failure");
+  if (task.purpose !== "revise" && !(task.purpose === "review" && edits[0])) return null;
   if (edits.length === 0) return no("has no `overruled` edits for that answer");
   return ok(["ANSWER anew", ...edits].join("\n"));
 }

@@ -1,5 +1,6 @@
 // The election of a unit's code: solve, examine and correct the best solution, then vote on that
-// patch until approvals are ahead by k since its last correction.
+// patch until approvals are ahead by k since its last correction. A revision begins with the
+// correction.
 import { contractQuestion } from "../../features/contracts/model/breaches.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
 import {
@@ -17,19 +18,25 @@ import {
 } from "./election.ts";
 import { claimLine, distinctClaims, type Vote } from "./examination.ts";
 import { emptyCount, type Count, type UnitOutcome, type Winner } from "./outcome.ts";
+import {
+  beganWithSolvers,
+  examinersMax,
+  isSmallRevision,
+  isWithCorrector,
+  pastObjections,
+  smallFixLinesMax,
+  solutionOf,
+  type Revision,
+} from "./revision.ts";
 import { collectAnswers } from "./samples.ts";
-import { drawSolutions, solverSamples, type SolvingRules } from "./solutions.ts";
+import { drawSolutions, solutionsSoFar, solverSamples, type SolvingRules } from "./solutions.ts";
 import { failedCheckFlag, type StopRule } from "./stop-rule.ts";
-import { solutionOf, winnerFrom, type Revised } from "./winner.ts";
+import { winnerFrom, type WinnerRules } from "./winner.ts";
 
-export interface VotingRules {
+export interface VotingRules extends WinnerRules {
   readonly rule: Pick<StopRule, "lead" | "capVotes">;
   /** Approvals that every patch needs, however small; 0 where the settings name no panel. */
   readonly approvalsMin: number;
-  /** Whether a sandbox runs calls and tests. */
-  readonly observes: boolean;
-  /** A maintainer has overruled decisions, so nobody solves the unit again. */
-  readonly revises?: Revised;
 }
 
 export type ElectionRules = SolvingRules & VotingRules;
@@ -44,41 +51,63 @@ export interface CountedElection {
 
 /** The rounds whose objections go to a corrector. One that comes later is left to a person. */
 const correctionsMax = 3;
-/** Agents who are asked in turn for one examination, until an answer is usable. */
-const examinersMax = 2;
-export const smallFixLinesMax = 40;
 
 export type ExaminerTask = Extract<RoleTask, { readonly role: "examine" }>;
 
 /** What the election waits for, or what it has come to. Pure; the order of arrival is no input. */
-export function decideUnit(election: Election, rules: ElectionRules): ElectionOutcome {
-  const solved: ReturnType<typeof drawSolutions> = rules.revises
-    ? { kind: "solved", versions: [solutionOf(rules.revises)], suites: [], isComplete: false }
-    : drawSolutions(election, rules);
+export function decideUnit(election: Election, given: ElectionRules): ElectionOutcome {
+  const { revises, ...rules } = given;
+  if (revises && isWithCorrector(election, revises))
+    return decideRevision(election, revises, given);
+  const isInherited = revises !== undefined && beganWithSolvers(election);
+  const hasSolution = solverSamples(election).some(({ answer }) => answer.kind === "code");
+  const solved = (isInherited && hasSolution ? solutionsSoFar : drawSolutions)(election, rules);
   if (solved.kind !== "solved") return solved;
-  const { versions, suites } = solved;
-  const purpose = rules.revises ? "revise" : "compare";
-  const withTests = rules.withTests || rules.testAuthors > 0 || versions.some((one) => one.suite);
-  const task = { role: "examine", purpose, versions, suites, objections: [], withTests } as const;
-  return decideAmong(election, task, rules, solved.isComplete);
+  const task = { ...examinerTask("compare", solved.versions, rules), suites: solved.suites };
+  // The correctors who failed have used the first seats.
+  const firstSeat = revises && !isInherited ? examinersMax : 0;
+  return decideAmong(election, task, { ...rules, firstSeat }, solved.isComplete);
+}
+
+function examinerTask(
+  purpose: ExaminerTask["purpose"],
+  versions: readonly Solution[],
+  rules: ElectionRules,
+): ExaminerTask {
+  const hasTests =
+    versions.some(({ suite }) => suite) ||
+    (rules.revises?.merged ?? []).some(({ tests }) => tests.length > 0);
+  const withTests = rules.withTests || rules.testAuthors > 0 || hasTests;
+  return { role: "examine", purpose, versions, suites: [], objections: [], withTests };
+}
+
+function decideRevision(
+  election: Election,
+  revision: Revision,
+  rules: ElectionRules,
+): ElectionOutcome {
+  const task = examinerTask(revision.purpose, [solutionOf(revision)], rules);
+  const first = askExaminer(election, { ...task, past: pastObjections(election, 0, revision) }, 0);
+  if (first.kind === "failed") return blockElection(`no agent made the change: ${first.cause}`);
+  return first.kind === "open" ? first : voteOn(first, task, election, rules);
 }
 
 /**
- * The same from the examination on, whoever wrote the solutions.
+ * The election from the examination on, whoever wrote the solutions.
  * @param areEnough whether there are so many solutions that their agreement can spare a vote.
  */
 export function decideAmong(
   election: Election,
   task: ExaminerTask,
-  rules: VotingRules & { readonly needsExaminer?: boolean },
+  rules: VotingRules & { readonly needsExaminer?: boolean; readonly firstSeat?: number },
   areEnough: boolean,
 ): ElectionOutcome {
   const { versions } = task;
-  const first = askExaminer(election, task, 0);
+  const first = askExaminer(election, task, 0, rules.firstSeat);
   if (first.kind === "open") return first;
   if (first.kind === "failed") {
     const [patch] = versions;
-    if (rules.revises || !patch) return blockElection(`no agent made the change: ${first.cause}`);
+    if (!patch) return blockElection(`no agent made the change: ${first.cause}`);
     // An examiner who failed a try has seen a fault. One who failed the form says nothing.
     if (first.hasFailedTry)
       return blockElection(`no agent could correct the best solution: ${first.cause}`, patch.diff);
@@ -90,9 +119,9 @@ export function decideAmong(
     : voteOn(first, task, election, rules);
 }
 
-function askExaminer(election: Election, task: ExaminerTask, round: number) {
+function askExaminer(election: Election, task: ExaminerTask, round: number, firstSeat = 0) {
   const spoiled: SpoiledAnswer[] = [];
-  for (let n = 0; n < examinersMax; n += 1) {
+  for (let n = firstSeat; n < firstSeat + examinersMax; n += 1) {
     const sample = sampleAt(election, { ...task, round, n });
     if (!sample) return awaitTasks([{ ...task, round, n }]);
     const { answer: patch, model: corrector } = sample;
@@ -130,7 +159,9 @@ function voteOn(
 ): ElectionOutcome {
   let { patch, corrector } = first;
   let votes: readonly Vote[] = [];
-  const lead = Math.max(rules.rule.lead, rules.approvalsMin);
+  const fullLead = Math.max(rules.rule.lead, rules.approvalsMin);
+  const isSmall = rules.revises && isSmallRevision(rules.revises, patch);
+  let lead = isSmall ? Math.max(Math.ceil(rules.rule.lead / 2), rules.approvalsMin) : fullLead;
   const lacking = () => lead - leadOf(votes);
   for (let round = 0; votes.length + lacking() <= Math.max(rules.rule.capVotes, lead); round += 1) {
     const voting = { role: "vote", patch, corrector } as const;
@@ -143,8 +174,10 @@ function voteOn(
     const objections = distinctClaims(answers.flatMap((one) => one.objections));
     if (answers.length === 0) return blockElection(`too few usable votes: ${cause}`, patch.diff);
     if (objections.length === 0) continue;
+    lead = fullLead;
     if (round >= correctionsMax) break;
-    const task = { purpose: "correct", versions: [patch], suites: [], objections } as const;
+    const past = pastObjections(election, round + 1, rules.revises);
+    const task = { purpose: "correct", versions: [patch], suites: [], objections, past } as const;
     const next = askExaminer(election, { ...examining, ...task }, round + 1);
     if (next.kind === "open") return next;
     if (next.kind === "failed") break;

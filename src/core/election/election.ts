@@ -7,7 +7,7 @@ import type { Brief, Question } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { Generation } from "../patch/workflow-and-generated-files.ts";
 import type { FlaggedLine } from "../red-flags/flag.ts";
-import type { Examination, Objection, Vote } from "./examination.ts";
+import type { Examination, Objection, PastObjections, Vote } from "./examination.ts";
 
 /** What a sample is asked for. */
 export type Role =
@@ -338,13 +338,14 @@ export type RoleTask =
   | { readonly role: "code"; readonly withTests?: true }
   | {
       readonly role: "examine";
-      /** `revise`: carry out what a maintainer chose. `correct`: look into the objections. */
-      readonly purpose: "compare" | "revise" | "correct";
+      /** `correct`: look into the objections. The last three are those of a `Revision`. */
+      readonly purpose: "compare" | "correct" | "repair" | "review" | "revise";
       readonly versions: readonly Solution[];
       /** Tests by authors of their own that no version has. */
       readonly suites: readonly Suite[];
       readonly objections: readonly Objection[];
-      /** Whether the patch must have tests. Without, it may change none. */
+      readonly past?: PastObjections;
+      /** Whether the patch comes with tests. Without, it may change none. */
       readonly withTests: boolean;
     }
   /** `corrector`: the index of the model that examined the patch last. */

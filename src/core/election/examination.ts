@@ -34,6 +34,13 @@ export interface Fault extends Claim {
   readonly before: string;
 }
 
+/** What a corrector must know, so that it does not undo an earlier correction. */
+export interface PastObjections {
+  /** Each call has the result after its correction. */
+  readonly corrected: readonly Claim[];
+  readonly dismissed: readonly Claim[];
+}
+
 /** A point that the issue leaves open. `says` is the reading that the patch takes. */
 export interface Decision extends Claim {
   /** The other readings, which people choose by the letters from `b` on. */
@@ -65,6 +72,8 @@ export interface Examination {
   readonly taken: string;
   /** It changed that version's code or tests. */
   readonly isCorrected: boolean;
+  /** In a revision: the lines of code and tests that it changed. */
+  readonly revisedLines?: number;
   readonly faults: readonly Fault[];
   /** It claimed a fault whose call showed no correction. */
   readonly hasUnshownFault: boolean;

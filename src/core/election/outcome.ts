@@ -131,3 +131,6 @@ export interface Winner
 
 /** The flags of a winner that did not win its vote: it breaks a call, or misses the issue. */
 export const [regressionFlag, unmetFlag] = ["regression", "unmet"] as const;
+
+export const hasLostVote = ({ flags }: Winner): boolean =>
+  flags.includes(regressionFlag) || flags.includes(unmetFlag);

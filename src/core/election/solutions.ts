@@ -87,7 +87,9 @@ export function drawSolutions(
 
     const standing = standingOfTally(tallyOf(election, samples, rules), rules.rule);
     if (standing.kind !== "open" || commonCause(samples).times >= failuresMax) {
-      return solutions.length > 0 ? withTests(election, standing, rules) : blockUnsolved(samples);
+      return solutions.length > 0
+        ? solutionsSoFar(election, rules, standing)
+        : blockUnsolved(samples);
     }
     const batch = Array.from({ length: standing.short }, (_, i): Task => {
       const seat = { role: "code", round: 0, n: samples.length + i } as const;
@@ -117,16 +119,16 @@ const tallyOf = (election: Election, samples: readonly DrawnSample[], rules: Sol
   }, emptyTally);
 
 /** A solution without tests gets another author's. If there are none, one agent writes them. */
-function withTests(
+export function solutionsSoFar(
   election: Election,
-  standing: Standing,
   rules: SolvingRules,
+  standing?: Standing,
 ): OpenElection | BlockedElection | Solved {
   // An election that an earlier release began may have a repair, and more solutions than needed.
   const repairs = election.samples.filter(({ role }) => role === "repair");
   const rankOf = (one: Solution): number => {
     const own = classOf(election, one, rules);
-    return own === null ? 2 : Number(standing.kind === "elected" && standing.class !== own);
+    return own === null ? 2 : Number(standing?.kind === "elected" && standing.class !== own);
   };
   const solutions = solutionsIn([...solverSamples(election), ...repairs]).toSorted(
     (a, b) =>
@@ -146,7 +148,7 @@ function withTests(
   const versions = distinctPatches(solutions)
     .slice(0, versionsMax)
     .map((one) => ({ ...(suite && { suite }), ...one }));
-  const isComplete = standing.kind === "elected";
+  const isComplete = standing?.kind === "elected";
   return { kind: "solved", versions, suites: written.slice(1), isComplete };
 }
 

@@ -6,10 +6,12 @@ import {
   distinctClaims,
   isSameClaim,
   type Claim,
+  type Decision,
   type Objection,
   type Vote,
 } from "./examination.ts";
-import { regressionFlag, unmetFlag, type Winner } from "./outcome.ts";
+import { hasLostVote, regressionFlag, unmetFlag, type Winner } from "./outcome.ts";
+import type { Revision } from "./revision.ts";
 import { solverSamples } from "./solutions.ts";
 
 /** The votes since the patch's last correction. */
@@ -19,9 +21,13 @@ interface FinalVote {
   readonly isWon: boolean;
 }
 
-/** The winner that is changed; null where that is on the branch already. */
-export interface Revised {
-  readonly won: Winner | null;
+export interface WinnerRules {
+  /** Whether a sandbox runs calls and tests. */
+  readonly observes: boolean;
+  /** Present where an elected patch is changed. */
+  readonly revises?: Revision;
+  /** The decisions that people have seen. They keep their numbers. */
+  readonly listed?: readonly Decision[];
 }
 
 const remoteMax = 10;
@@ -31,8 +37,9 @@ export function winnerFrom(
   election: Election,
   patch: Solution,
   vote: FinalVote | null,
-  { observes, revises }: { readonly observes: boolean; readonly revises?: Revised },
+  rules: WinnerRules,
 ): Winner {
+  const { observes, revises } = rules;
   const { key, edits, diff, lines, suite, docs, withheld, summary, stated, generation } = patch;
   const {
     changed = [],
@@ -63,7 +70,7 @@ export function winnerFrom(
     ...flaggedField(patch.flagged, suite?.flagged),
     ...scoreOf(election, vote),
     ...(revises && authorsOf(revises)),
-    ...reportOf(election, lost, vote !== null, revises?.won ?? null),
+    ...reportOf(election, lost, vote !== null, rules),
     ...(departures.length > 0 && { departures }),
     ...(unreached.length > 0 && { unreached }),
     ...(summary !== undefined && { summary }),
@@ -76,9 +83,6 @@ export function winnerFrom(
     ...(patch.newCases && { code: [], tests: edits, cases: patch.newCases, read: false }),
   };
 }
-
-export const hasLostVote = ({ flags }: Winner): boolean =>
-  flags.includes(regressionFlag) || flags.includes(unmetFlag);
 
 /** Those over which the patch lost a vote. An answer to a decision does not wipe them out. */
 function standingObjections(patch: Solution, vote: FinalVote | null, revised: Winner | null) {
@@ -115,10 +119,17 @@ function reportOf(
   election: Election,
   lost: readonly Objection[],
   isVotedOn: boolean,
-  revised: Winner | null,
+  rules: WinnerRules,
 ) {
+  const revised = rules.revises?.won;
+  // Without an examination, nobody has run their calls on this patch.
+  const unchecked = (rules.listed ?? []).map((one): Decision => ({
+    ...one,
+    call: null,
+    isOutdated: true,
+  }));
   const all = examinedPatches(election).flatMap(({ examination }) => examination ?? []);
-  const { decisions = [], dismissed = [], probes = [] } = all.at(-1) ?? {};
+  const { decisions = unchecked, dismissed = [], probes = [] } = all.at(-1) ?? {};
   const reports = [...(revised?.examined ? [revised.examined] : []), ...all];
   const faults = distinctClaims(reports.flatMap((one) => one.faults).toReversed()).toReversed();
   const noted = election.samples
@@ -134,12 +145,14 @@ function reportOf(
     0,
     remoteMax,
   );
-  const isComplete = election.samples.some(
-    ({ role, round, answer }) => role === "examine" && round === 0 && answer.kind === "code",
-  );
+  const isComplete =
+    revised?.examined?.isComplete ??
+    election.samples.some(
+      ({ role, round, answer }) => role === "examine" && round === 0 && answer.kind === "code",
+    );
   const outvoted = without(dismissed, [...decisions, ...remote]);
   return {
-    repaired: all.some(({ isCorrected }) => isCorrected),
+    repaired: revised?.repaired === true || all.some(({ isCorrected }) => isCorrected),
     objections: distinctClaims([...lost, ...outvoted]).map(claimLine),
     examined: {
       isComplete,
@@ -153,25 +166,7 @@ function reportOf(
   };
 }
 
-function authorsOf({ won }: Revised) {
+function authorsOf({ won }: Revision) {
   const { samples = 1, versions = 1, agreed = [], disagreed = [], caught = [] } = won ?? {};
   return { samples, versions, agreed, disagreed, caught };
-}
-
-/** What a revision starts from. Its try works out everything else again. */
-export function solutionOf({ won }: Revised): Solution {
-  const empty = { key: "", edits: [], diff: "", lines: 0, flags: [], warned: [] };
-  if (!won) return empty;
-  const { key, code: edits, tests, cases, diff, lines, summary, outdated } = won;
-  const suite = { ...empty, kind: "tests", edits: tests, red: !won.read, cases } as const;
-  return {
-    ...empty,
-    key,
-    edits,
-    diff,
-    lines,
-    ...(tests.length > 0 && { suite }),
-    ...(summary !== undefined && { summary }),
-    ...(outdated && { outdated }),
-  };
 }

@@ -2,7 +2,7 @@
 import type { Harness } from "../../languages/scripts.ts";
 import { collidingNames, withoutRedeclared } from "../comparison/shared-setup.ts";
 import type { TaskOf } from "../election/election.ts";
-import { decisionsMax, type Objection } from "../election/examination.ts";
+import { decisionsMax, type Claim, type Objection } from "../election/examination.ts";
 import { editForm } from "../patch/format.ts";
 import { clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
@@ -35,34 +35,43 @@ const setupOf = (harness: Harness | null): string => harness?.setupExample.split
 /** @param harness null where nothing can be called. */
 export function askExamination(
   sections: readonly Section[],
-  { purpose, versions, objections }: TaskOf<"examine">,
+  { purpose, versions, objections, past }: TaskOf<"examine">,
   harness: Harness | null,
   instructions: readonly Instruction[],
 ): AgentQuestion {
   const tasks = {
-    compare: [prompts("compare"), examinationTexts.decisions],
-    correct: [prompts("correct")],
+    compare: [prompts("compare"), examinationTexts.decisions, prompts("terms")],
+    correct: [prompts("correct"), prompts("terms")],
+    repair: [prompts("repair")],
+    review: [prompts("review")],
     revise: [prompts("revise")],
   };
+  const makesClaims = purpose === "compare" || purpose === "correct";
   const form = [
     ...(versions.length > 1 ? [prompts("takeLine")] : []),
-    prompts("examinerForm", { setupExample: setupOf(harness) }),
-    claimRules(harness),
+    ...(makesClaims
+      ? [prompts("examinerForm", { setupExample: setupOf(harness) }), claimRules(harness)]
+      : [prompts("revisionForm")]),
     editForm,
   ];
   return {
-    task: [...tasks[purpose], prompts("terms"), ...instructions.map(({ rule }) => rule)].join("\n"),
+    task: [...tasks[purpose], ...instructions.map(({ rule }) => rule)].join("\n"),
     form: form.join("\n"),
     sections: [
       ...sections,
       ...instructions.flatMap(({ section }) => (section ? [section] : [])),
       ["how to write a probe", harness?.instructions ?? ""],
+      ["earlier faults, which are corrected and must stay so", pastText(past?.corrected)],
+      ["earlier objections for which the code was left as it is", pastText(past?.dismissed)],
       ["objections", objections.map(objectionText).join("\n\n")],
     ],
   };
 }
 
-const objectionText = ({ says, call, should, quote }: Objection): string =>
+const pastText = (claims: readonly Claim[] = []): string =>
+  claims.map((one) => clipText(objectionText(one), 1500)).join("\n\n");
+
+const objectionText = ({ says, call, should, quote }: Claim & Partial<Objection>): string =>
   [
     says,
     ...(call?.setup ?? []).map((line) => `setup: ${line}`),
@@ -81,6 +90,11 @@ export const askVote = (
   form: [prompts("voterForm", { setupExample: setupOf(harness) }), claimRules(harness)].join("\n"),
   sections: [...sections, ["how to write a probe", harness?.instructions ?? ""]],
 });
+
+export const askVoteOnRevision: typeof askVote = (...given) => {
+  const { form, sections } = askVote(...given);
+  return { task: prompts("voteOnRevision"), form, sections };
+};
 
 const claimKinds = ["fault", "remote", "decision", "also", "worse", "asked", "harmless"] as const;
 

@@ -40,13 +40,30 @@ revise: >-
   Pin each answer in a test, and correct the tests that pinned the old reading. Change nothing else,
   and list no new decision.
 
+repair: >-
+  You are the examiner. The patch is applied in your workspace, but it has failed a later check. Find
+  the cause of that failure, and correct it wherever it occurs. Change nothing else: the rest is
+  accepted. Never weaken a test or a check to make it pass.
+
+review: >-
+  You are the examiner. The patch is applied in your workspace. Do what the review comments ask, in
+  code, tests and documents, and pin a change of behaviour in a test. Change nothing else: the rest
+  is accepted. If they ask for no change, write `ANSWER as it is`.
+
+voteOnRevision: >-
+  You are a voter. An accepted patch had to be changed, and you judge only that correction. Both are
+  applied in your workspace, and the tests pass, so do not run them. Does the correction do what was
+  asked, and keep what the patch did? Settle a suspicion with a probe. Object only to a fault that
+  you have seen in a result: it contradicts the issue or a maintainer, whose word wins, breaks what
+  worked, or crashes. Style and missing tests are no faults.
+
 vote: >-
   You are a voter. The patch shown is applied in your workspace, and its tests pass, so do not run
   them. Would you merge it for the issue, or the part of it that the unit names? Read it against the
   issue, and settle your suspicions with a probe of many calls. Object only to a fault that you have
   seen in a result. Style, missing tests and the work of other units are no faults.
 
-# Follows every task.
+# Follows each task that looks for faults.
 terms: >-
   A fault is a call whose result contradicts a sentence of the issue, breaks what works today, or
   crashes on real input. So is new code that ignores an existing setting which should govern it, or
@@ -95,6 +112,9 @@ examinerForm: |-
   also: a call whose result changes although the issue does not ask for that, and that you accept.
   Quorum runs the tests when you answer, and each call before and after your correction.
   A person waits, so run at most the tests that you add or repair, and never a folder of them.
+
+revisionForm: >-
+  Quorum runs the tests when you answer, so run at most those that you add or repair.
 
 voterForm: |-
   approve

@@ -1,11 +1,12 @@
 // The message of a unit's commit: what it does, which requirements it serves, and its trailers.
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
-import { overruledPatch } from "../../features/decisions/run/listed.ts";
 import { requestForAnswers } from "../../features/final-pull-request/run/amendments.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { assert } from "../kernel.ts";
+import type { Winner } from "../election/outcome.ts";
 import type { Run } from "../run/state.ts";
+import { revisionOf } from "../run/unit/revision.ts";
 import { plain } from "./markdown.ts";
 
 const titleMax = 72;
@@ -42,11 +43,14 @@ export function commitMessage(run: Run, i: number): string {
 function laterSubject(run: Run, i: number): string | null {
   const { phase, pushedWon, evidence, ciEvidence } = run.units[i] ?? {};
   const won = phase?.kind === "elected" ? phase.won : null;
-  if (!won || !pushedWon || won.diff === pushedWon.diff || isAmendment(run, i)) return null;
-  if (overruledPatch(run, i)) return requestForAnswers(run).title;
+  if (!won || !pushedWon || isSamePatch(won, pushedWon) || isAmendment(run, i)) return null;
+  if (revisionOf(run, i)?.purpose === "revise") return requestForAnswers(run).title;
   if (openRounds(run, i).length > 0) return "Address review comments";
   return ciEvidence?.includes(evidence?.at(-1) ?? "") ? "Fix the failing checks" : null;
 }
+
+const isSamePatch = (a: Winner, b: Winner): boolean =>
+  a.diff === b.diff && JSON.stringify(a.tests) === JSON.stringify(b.tests);
 
 /** commitlint limits the length of lines. Indented, no line can be taken for a trailer. */
 const wrapLine = (line: string): string =>

@@ -16,7 +16,7 @@ import { environmentCause } from "../election/samples.ts";
 import { runBranch } from "./names.ts";
 import { isGated, type Run } from "./state.ts";
 import { fallBackToCi } from "./test-commands.ts";
-import { restartUnit } from "./unit/attempts.ts";
+import { restartWithNewBrief } from "./unit/attempts.ts";
 import {
   finishUnitsPhase,
   markStatusStale,
@@ -180,5 +180,5 @@ export function endRebrief(run: Run, i: number, result: BriefOutcome): Run {
   const branch = { ...run.branch, name: runBranch(run.started.run), lost: true };
   const isSplit = run.single && !run.review && units.length > 1;
   const grown = isSplit ? { ...after, single: false, branch } : after;
-  return startReadyUnits(withUnitAndStatus(grown, i, restartUnit));
+  return startReadyUnits(withUnitAndStatus(grown, i, restartWithNewBrief));
 }

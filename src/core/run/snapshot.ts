@@ -20,7 +20,7 @@ import { completingPull } from "./unit/merge-order-and-drafts.ts";
 import type { UnitState } from "./unit/state.ts";
 
 /** Raise it when a field changes, or what is due in a run. Stored snapshots are then made again. */
-const format = 2;
+const format = 3;
 
 export interface RunSnapshot {
   readonly format: typeof format;

@@ -6,10 +6,9 @@ import { continuationOf, isEarlySolutionAction } from "../../core/run/early-solu
 import type { EarlySolution } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
 import { withUnseenImages } from "../../core/run/samples.ts";
+import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
-import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
-import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { dutyOf } from "../../features/whole-program/run/closing-units.ts";
 import type { CallModel } from "../agents/agents.ts";
 import { drawFor } from "../agents/draws.ts";
@@ -62,10 +61,10 @@ function earlySolutionIn(answer: Answer): Pick<EarlySolution, "diff" | "solution
 
 async function baseFor(unit: number | null, { run, trees }: Pick<ActionContext, "run" | "trees">) {
   const hasDuty = unit !== null && dutyOf(run, run.plan.units[unit]) !== undefined;
-  // Reviewers saw the whole pull request, as it differs from the base.
-  const isReviewed = unit !== null && isAmendment(run, unit) && openRounds(run, unit).length > 0;
-  if (isReviewed) {
-    return { base: await trees.at(run, run.review?.base?.common ?? run.started.base.head) };
+  // The corrector is shown the whole pull request, as it differs from the base.
+  if (unit !== null && isFollowUp(run, unit)) {
+    const base = run.amendments?.merges?.base ?? run.review?.base?.common;
+    return { base: await trees.at(run, base ?? run.started.base.head) };
   }
   return hasDuty ? { base: await trees.at(run, run.started.base.head) } : {};
 }

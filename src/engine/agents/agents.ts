@@ -13,7 +13,7 @@ export interface Workplace {
   readonly run: Run;
   /** The tree that the action is about. */
   readonly tree: Tree;
-  /** The tree that the run started from; for a unit with a duty, or in answer to a review. */
+  /** The tree that the run started from; for a unit with a duty, or one that amends others. */
   readonly base?: Tree;
   /** Those that the issue shows. */
   readonly images?: readonly Image[];

@@ -21,6 +21,7 @@ import type { Section } from "../../core/prompts/question.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import { readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
+import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -34,6 +35,7 @@ import {
   droppedText,
   rejectionReasonsText,
 } from "../../features/plan-edits/run/what-approval-covers.ts";
+import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { isSectionRequest, lookUpSections } from "../../features/specification/model/outline.ts";
 import { allSections, specSection, unitSpecText } from "../../features/specification/run.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
@@ -193,6 +195,10 @@ export const evidenceSections = (context: UnitContext): readonly Section[] => [
   ["why earlier attempts failed", context.run.units[context.index]?.evidence.join("\n") ?? ""],
   ["log of the failed CI jobs", context.run.units[context.index]?.ciLog ?? ""],
 ];
+
+/** Whether the attempt changes a patch that exists, so that it need not show new behaviour. */
+export const isRevision = ({ run, index }: UnitContext): boolean =>
+  activeRevisionOf(run, index) !== null || openRounds(run, index).length > 0;
 
 /** Whether a unit's agents get more code to read, and more replies. */
 export const isLargeUnit = ({ lines }: Unit): boolean => lines > 40;

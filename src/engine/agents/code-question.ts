@@ -60,28 +60,20 @@ export async function withoutBrief(context: AgentContext): Promise<UnitContext> 
   return { ...context, run, index: 0, unit };
 }
 
-/**
- * @param tree with the edits that the author starts from.
- * @param isEdited whether there are any.
- */
 export async function codeQuestion(
   task: TaskOf<"code">,
   context: UnitContext,
-  { tree, isEdited }: { readonly tree: Tree; readonly isEdited: boolean },
 ): Promise<AgentQuestion> {
-  const { run, unit, index } = context;
+  const { run, unit, index, tree } = context;
   const withTests = task.withTests === true;
   const state = run.units[index];
-  const red = state?.ciLog ? (state.pushedWon?.diff ?? "") : "";
-  const { attempt, diff = "" } = state?.missed ?? {};
-  const missed = attempt === state?.attempt ? diff : "";
+  const earlier = state?.failed?.won ?? state?.pushedWon;
   const sections: readonly Section[] = [
     ...unitSections(context),
     importSection(run.plan),
     settingsSection(run.plan, context.tree),
     ...evidenceSections(context),
-    ["the change that CI ran on", red],
-    ["the change that failed", missed],
+    ["the earlier change", earlier?.diff ?? ""],
     ...(await dutySections(context)),
     ["workflows", mentionsWorkflows(issueOf(run)) ? prompts("workflows") : ""],
     proofSection(context),
@@ -89,8 +81,6 @@ export async function codeQuestion(
     ["code", await codeFor(context, tree)],
     ...(withTests ? await testSections(context, tree) : []),
   ];
-  const failure = missed ? prompts("failedInSuite") : red && prompts("failedInCi");
-  const isFirstTry = !isEdited && !failure && !state?.pushedWon;
   return askCode(sections, task, {
     filesMax: filesLimitOf(context),
     duties: withTests ? testDuties(run, unit) : null,
@@ -99,8 +89,7 @@ export async function codeQuestion(
     request: solvesWholeIssue(run, index) ? issueOf(run) : `${unit.title} ${unit.does}`,
     instructions: [
       ...documentationInstructions(context),
-      ...(failure && !isEdited ? [{ rule: failure }] : []),
-      ...(isFirstTry ? ownEarlySolution(task, context) : []),
+      ...(earlier ? [{ rule: prompts("startOver") }] : ownEarlySolution(task, context)),
     ],
   });
 }

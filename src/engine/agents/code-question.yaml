@@ -1,13 +1,10 @@
 # What an author of code is told in special cases.
 
-# Added to the task where an earlier change failed after it was elected.
+# Added to the task where an elected change was given up.
 
-failedInCi: >-
-  The change that CI ran on is not in the code: write all of it again, with the failure fixed.
-
-failedInSuite: >-
-  The change that failed passed the tests near it, but not the whole suite. It is not in the code:
-  write all of it again, with the failure fixed.
+startOver: >-
+  The earlier change was given up, and is not in the code. Take from it what is sound, and avoid
+  what made it fail.
 
 # A section for an issue that speaks of workflows.
 

@@ -22,7 +22,6 @@ import { asModuleAssignment, mayRebrief, typesControl } from "../../features/mod
 import { missingExports } from "../../features/modules/model/interface.ts";
 import { tryProofs } from "../../features/proofs/engine.ts";
 import { onlyProves } from "../../features/proofs/run.ts";
-import { reviewedEdits } from "../../features/review-comments/engine.ts";
 import { withSummary } from "../../features/summary/engine.ts";
 import { joinPatches, tryDuty } from "../../features/whole-program/engine/checks.ts";
 import { changesBetween } from "../tree/merge.ts";
@@ -69,13 +68,10 @@ export async function codeAssignment(
   const { run, unit, index } = context;
   if (unit.onlyTests) return onlyTestsAssignment(task, context);
   const withTests = task.withTests === true;
-  const start = (["code", "tests"] as const)
-    .slice(0, withTests ? 2 : 1)
-    .flatMap((role) => reviewedEdits(context, role));
-  const tries = openTries(context, start, withTests || shown !== context);
+  const tries = openTries(context, [], withTests || shown !== context);
   const assignment = {
     task,
-    asked: await codeQuestion(task, shown, { tree: tries.tree(), isEdited: start.length > 0 }),
+    asked: await codeQuestion(task, shown),
     ...(solvesWholeIssue(run, index) && { subject: issueOf(run) }),
     effort: isLargeUnit(unit) || withTests ? 1 : 2 / 3,
     ...tries,
@@ -284,7 +280,7 @@ async function onlyTestsAssignment(
   context: UnitContext,
 ): Promise<AgentAssignment> {
   const { unit, run, read } = context;
-  const patches = openTries(context, reviewedEdits(context, "tests"), true);
+  const patches = openTries(context, [], true);
   const [words, chars] = [unitWithRequirements(context), codeCharsFor(context, 10_000)];
   const shown = await read(
     patches.tree(),

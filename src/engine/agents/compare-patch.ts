@@ -62,7 +62,9 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
     ...claims.flatMap(({ kind, call }) =>
       (kind === "also" || kind === "remote") && call ? call : [],
     ),
-    ...(taken.examination?.comparison.changed ?? []).filter(({ kind }) => kind === "also"),
+    ...(taken.examination?.comparison.changed ?? comparing.shown?.changed ?? []).filter(
+      ({ kind }) => kind === "also",
+    ),
   ];
   const shown = changed.filter(
     (one) => isWorkingResult(one.today) || fresh.slice(0, newRowsMax).includes(one),

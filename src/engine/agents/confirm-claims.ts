@@ -231,6 +231,7 @@ async function findOmissions(patch: Solution, examination: Examination, confirmi
   const unseen = failing.filter(
     ({ input, after }) =>
       seen.some((rows) => stopsWorking(rows.get(input) ?? after, after)) &&
+      !confirming.shown?.answers.some(({ call }) => call === input) &&
       !examination.faults.some(({ call }) => call?.input === input),
   );
   return [

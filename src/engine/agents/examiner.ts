@@ -150,8 +150,8 @@ async function withExamination(
   const { answer: patch, feedback } = checked;
   if (patch.kind !== "code") return checked;
   const { examination, problems } = await confirmClaims(patch, progress.written, examining);
-  const { notes } = examining.taken;
-  const answer = { ...patch, ...(notes && { notes }), examination };
+  const { notes, withheld } = examining.taken;
+  const answer = { ...(withheld && { withheld }), ...patch, ...(notes && { notes }), examination };
   if (problems.length === 0 || progress.isTold) return { ...checked, answer };
   progress.isTold = true;
   const problem = [feedback?.problem ?? [], problems].flat().join("\n");

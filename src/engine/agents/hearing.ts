@@ -2,7 +2,7 @@
 // its units, and a vote or a check for other people's patches.
 import type { Example, Requirement } from "../../core/brief/brief.ts";
 import type { Cell, Patch, Solution, Suite, SuiteRun } from "../../core/election/election.ts";
-import type { Decision, Examination } from "../../core/election/examination.ts";
+import type { ChangedRow, Decision, Examination } from "../../core/election/examination.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -36,6 +36,7 @@ export interface Hearing {
   readonly shown?: {
     readonly decisions: readonly Decision[];
     readonly examined: Partial<Pick<Examination, "probes" | "dismissed">> | undefined;
+    readonly changed: readonly ChangedRow[];
     readonly answers: readonly DecisionAnswer[];
   };
 }

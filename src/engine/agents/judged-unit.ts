@@ -9,16 +9,16 @@ import type { Section } from "../../core/prompts/question.ts";
 import { readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { isGated } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
+import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Path, type Tree } from "../../core/tree.ts";
 import { withContract } from "../../features/contracts/model/brief.ts";
-import { answersIn, decisionsBefore, overruledPatch } from "../../features/decisions/run/listed.ts";
+import { answersIn, decisionsBefore } from "../../features/decisions/run/listed.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { comparableCells } from "../../features/modules/engine.ts";
 import { provedSection } from "../../features/proofs/engine.ts";
 import { isProofUnit } from "../../features/proofs/run.ts";
-import { isRevision } from "../../features/review-comments/engine.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { checkedSection } from "../../features/whole-program/engine/checks.ts";
@@ -42,6 +42,7 @@ export function hearingOfUnit(context: UnitContext): Hearing {
   const { run, index, unit, tree, syntax, sandbox, onStep } = context;
   const [hasShell, requirements] = [searchesItself(context), requirementsOf(run, index)];
   const planned = codePathsOf(unit).flatMap((one) => resolvePath(tree, one) ?? []);
+  const revised = activeRevisionOf(run, index)?.won;
   return {
     tree,
     syntax,
@@ -72,7 +73,8 @@ export function hearingOfUnit(context: UnitContext): Hearing {
     },
     shown: {
       decisions: decisionsBefore(run, index),
-      examined: overruledPatch(run, index)?.won?.examined,
+      examined: revised?.examined,
+      changed: revised?.changed ?? [],
       answers: openRounds(run, index).flatMap(({ remarks }) =>
         remarks.flatMap((one) => one.answers ?? []),
       ),
@@ -115,7 +117,8 @@ function judgedSections(context: UnitContext, versions: readonly Solution[]): re
  */
 function unitToJudge(context: UnitContext): string {
   const { run, index, unit } = context;
-  const isAskedByPerson = isGated(run) || isAmendment(run, index) || isRevision(context);
+  const isAskedByPerson =
+    isGated(run) || isAmendment(run, index) || openRounds(run, index).length > 0;
   const isReading = !isAskedByPerson && !unit.duty && !run.started.parent;
   const lines = requirementsOf(run, index).flatMap((one) => [
     requirementsText([withContract({ ...one, example: null }, null, "")]),

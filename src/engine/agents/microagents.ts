@@ -43,12 +43,11 @@ import { approvalAssignment, briefAssignment } from "./brief.ts";
 import { withoutBrief } from "./code-question.ts";
 import { codeAssignment, earlySolutionAssignment } from "./code.ts";
 import { inShrinkingRoom } from "./conversation.ts";
-import { hearingOfUnit } from "./judged-unit.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
+import { unitVoterAssignment } from "./revision.ts";
 import { runOnVersion } from "./scripts.ts";
 import { testsAssignment } from "./tests.ts";
 import { examinerAssignment } from "./unit-examiner.ts";
-import { voterAssignment } from "./voter.ts";
 
 const prompts = openPrompts("src/engine/agents/microagents.yaml");
 
@@ -148,7 +147,7 @@ function assignmentFor(
       return examinerAssignment(task, own);
     default:
       assert(task.role === "vote", `${task.role} is no role in the election of a unit's code`);
-      return voterAssignment(task, hearingOfUnit(own));
+      return unitVoterAssignment(task, own);
   }
 }
 

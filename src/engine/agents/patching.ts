@@ -42,13 +42,13 @@ import { allowancesOf } from "../../features/modules/engine.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
 import { isModular } from "../../features/modules/run.ts";
 import { proversOf } from "../../features/proofs/model/provers.ts";
-import { isRevision } from "../../features/review-comments/engine.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { isReadme } from "../../features/whole-program/model/dead-code-and-exports.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { requireRan } from "../verification/sandbox.ts";
 import {
+  isRevision,
   issueWithMaterial,
   unitWithRequirements,
   type AgentAssignment,

@@ -16,11 +16,11 @@ import { shortList } from "../../core/verify/compare-reports.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
 import { testsRule } from "../../features/modules/prompts.ts";
 import { importSection } from "../../features/new-project/prompts.ts";
-import { isRevision, reviewedEdits } from "../../features/review-comments/engine.ts";
 import { missingCitationText, testDuties } from "../../features/specification/run.ts";
 import {
   codeCharsFor,
   evidenceSections,
+  isRevision,
   isLargeUnit,
   unitSections,
   unitWithRequirements,
@@ -48,8 +48,7 @@ export async function testsAssignment(
   context: UnitContext,
 ): Promise<AgentAssignment> {
   const { unit, sandbox, run } = context;
-  const start = reviewedEdits(context, "tests");
-  const patches = openPatching(context, "tests", start, async (patch) => {
+  const patches = openPatching(context, "tests", [], async (patch) => {
     if (sandbox === null) return { answer: untriedSuite(patch) };
     const checked = await tryNewTests(patch, { ...context, sandbox });
     const owed = checked.feedback ? null : missingCitationText(run, unit, patch);

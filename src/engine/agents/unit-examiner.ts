@@ -1,17 +1,18 @@
-// The examiner of a run's unit: its question, and the try of its answer, which is that of a solver.
+// The examiner of a run's unit, who is also the corrector of an elected patch: its question, and
+// the try of its answer, which is that of a solver.
 import type { Solution, TaskOf } from "../../core/election/election.ts";
 import { assert } from "../../core/kernel.ts";
-import { applyEdits } from "../../core/patch/apply.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { testLimitsOf } from "../../core/prompts/code.ts";
 import { askExamination } from "../../core/prompts/examine.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
+import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
-import { isRevision } from "../../features/review-comments/engine.ts";
+import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { testDuties } from "../../features/specification/run.ts";
 import { withSummary } from "../../features/summary/engine.ts";
 import { dutySections } from "../../features/whole-program/engine/checks.ts";
@@ -24,6 +25,12 @@ import { hearingOfUnit } from "./judged-unit.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
 import { failTestRun, failTry } from "./patching.ts";
 import type { Prober } from "./prober.ts";
+import {
+  conflictInstructions,
+  correctorSections,
+  startOf,
+  withMeasuredChange,
+} from "./revision.ts";
 import { failuresText } from "./test-runs-in-tries.ts";
 import { runAuthorsTests } from "./tests.ts";
 
@@ -31,6 +38,17 @@ export async function examinerAssignment(
   task: TaskOf<"examine">,
   context: UnitContext,
 ): Promise<AgentAssignment> {
+  const revision = task.round === 0 && activeRevisionOf(context.run, context.index);
+  if (!revision) return openExamination(task, context);
+  const versions = [startOf(revision, context).version];
+  return withMeasuredChange(
+    await openExamination({ ...task, versions }, context),
+    revision,
+    context,
+  );
+}
+
+async function openExamination(task: TaskOf<"examine">, context: UnitContext) {
   const hearing = hearingOfUnit(context);
   const prober = hearing.openProber(task.versions);
   const asked = await questionFor(task, context, hearing, prober);
@@ -44,24 +62,31 @@ async function questionFor(
   hearing: Hearing,
   { harness }: Prober,
 ) {
-  const { run, unit, room } = context;
+  const { run, index, unit, room } = context;
+  const [revision, [version]] = [activeRevisionOf(run, index), task.versions];
   // In a small window, it reads the rest of a version in its workspace.
   const diffCharsMax = Math.floor(room / 2 / task.versions.length);
   const sections: readonly Section[] = [
     ...hearing
-      .sections(task.versions)
+      .sections(revision ? [] : task.versions)
       .map(([name, text]): Section => [
         name,
         name.startsWith("version ") ? clipText(text, diffCharsMax) : text,
       ]),
     ...aboutVersions({ ...hearing, task }),
     ["tests by other authors", task.suites.map(({ diff }) => diff).join("\n")],
-    ...evidenceSections(context),
+    ...(revision && version
+      ? await correctorSections(revision, version, context)
+      : evidenceSections(context)),
     ...(await dutySections(context)),
     ["test command", shownTestCommand(run)],
   ];
   const duties = task.withTests ? testDuties(run, unit) : null;
-  const instructions = [...testLimitsOf(unit, task.withTests), ...(duties ? [duties] : [])];
+  const instructions = [
+    ...testLimitsOf(unit, task.withTests),
+    ...(duties ? [duties] : []),
+    ...(revision && task.round === 0 ? conflictInstructions(revision, context) : []),
+  ];
   return askExamination(sections, task, harness, instructions);
 }
 
@@ -71,9 +96,7 @@ async function openCorrection(
   context: UnitContext,
 ): Promise<Correction> {
   const { withTests, purpose } = question.task;
-  const edits = combineEdits(version.edits, version.suite?.edits ?? []);
-  // The branch may have moved under a patch that is revised.
-  const start = applyEdits(context.tree, edits).ok ? edits : [];
+  const start = combineEdits(version.edits, version.suite?.edits ?? []);
   const outdated = version.suite?.outdated ?? version.outdated ?? [];
   const assignment = await withOutdatedTests({ withTests, outdated }, context, async (own) => {
     const tries = openTries(own, start, withTests);
@@ -81,7 +104,7 @@ async function openCorrection(
       const read = readEdits(reply.body, tries.tree());
       if (!read.ok || read.value.length > 0) return tries.check(reply);
       // A solution has passed its try already, and its breaches of contracts are counted.
-      const isTried = tries.draft.edits().length === 0 && purpose !== "revise";
+      const isTried = tries.draft.edits().length === 0 && ["compare", "correct"].includes(purpose);
       if (isTried && reply.mode !== "again")
         return { answer: { ...version, kind: "code", breaches: [] } };
       const checked = await tries.check(reply);
@@ -95,16 +118,26 @@ async function openCorrection(
   return { ...assignment, check, draft: assignment.draft, version };
 }
 
+/**
+ * Only a reviewer can have a patch's tests removed. Those on the branch already cover an amendment.
+ */
+function needsTests({ withTests }: TaskOf<"examine">, { run, index, unit }: UnitContext): boolean {
+  const areInCode = unit.onlyTests || unit.duty?.kind === "refactoring";
+  if (!withTests || areInCode || openRounds(run, index).length > 0) return false;
+  const revision = activeRevisionOf(run, index);
+  return revision?.won ? revision.won.tests.length > 0 : !revision?.merged?.length;
+}
+
 /** A solution counts even with tests that fail on it. The patch that may be merged does not. */
 async function requirePassingTests(
   checked: CheckedAnswer,
-  { withTests, purpose }: TaskOf<"examine">,
+  task: TaskOf<"examine">,
   context: UnitContext,
 ): Promise<CheckedAnswer> {
   const [{ answer, feedback }, { sandbox, unit }] = [checked, context];
   if (answer.kind !== "code") return checked;
   const { suite, edits, diff: draft } = answer;
-  if (!suite && withTests && purpose !== "revise" && !isRevision(context) && !unit.onlyTests) {
+  if (!suite && needsTests(task, context)) {
     const cause = "the patch has no usable tests";
     return failTry({ ...spoilSample("check", cause), draft }, feedback?.problem ?? cause);
   }

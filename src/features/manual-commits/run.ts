@@ -42,8 +42,9 @@ export function adoptManualCommits(
   // People built on the winner that was pushed, which need not be the latest one.
   const pushed = pushedWon ?? takeover.won;
   const won = manual ? pushed : (takeover.won ?? pushed);
+  const { failed: _replaced, ...kept } = rest;
   return {
-    ...rest,
+    ...kept,
     ...(manual && { manual }),
     ...(pushed && { pushedWon: pushed }),
     branch: head,

@@ -1,26 +1,15 @@
 // Reads what reviewers ask of a pull request, adds it to agents' assignments, and posts the
 // replies.
-import { applyEdits } from "../../core/patch/apply.ts";
-import { diffOf } from "../../core/patch/diff.ts";
-import type { Edit } from "../../core/patch/edit.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
-import { clipText } from "../../core/text/clip.ts";
+import { isFollowUp } from "../../core/run/unit/revision.ts";
 import type { ActionOutcome, GitHubContext } from "../../engine/actions/context.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import type { PullState } from "../../engine/ports.ts";
-import { changesBetween } from "../../engine/tree/merge.ts";
-import {
-  notesForm,
-  readNotes,
-  remarksRule,
-  remarksText,
-  revisionRule,
-  type Remark,
-} from "./prompts.ts";
+import { notesForm, readNotes, remarksRule, remarksText, type Remark } from "./prompts.ts";
 import { remarkReply, replyMarker } from "./report.ts";
-import { isRoundOpen, openRounds } from "./run/remarks.ts";
+import { openRounds } from "./run/remarks.ts";
 
 export async function readRemarks(
   { pull }: ActionOf<"readRemarks">,
@@ -69,61 +58,47 @@ export async function pollNewReviews(
 
 // The assignments of a unit whose pull request reviewers have commented on.
 
-const changeMax = 12_000;
-
-/** Whether the attempt answers remarks, so that an answer may leave everything as it is. */
-export const isRevision = ({ run, index }: UnitContext): boolean =>
-  openRounds(run, index).length > 0;
-
-/** The reviewed edits of a role, from which its authors start where they still apply. */
-export function reviewedEdits({ run, index, tree }: UnitContext, role: "code" | "tests") {
-  const edits: readonly Edit[] = openRounds(run, index)[0]?.before?.won?.[role] ?? [];
-  return applyEdits(tree, edits).ok ? edits : [];
-}
-
-/** Adds the remarks and asks authors for notes on them. Changes nothing in a unit without any. */
+/**
+ * Adds the remarks and asks the corrector for notes on them. Changes nothing in a unit without any.
+ */
 export function withRemarks(job: AgentAssignment, context: UnitContext): AgentAssignment {
-  const rounds = context.run.remarks?.rounds.filter(({ unit }) => unit === context.index) ?? [];
+  const { run, index } = context;
+  const open = openRounds(run, index);
+  const rounds = (run.remarks?.rounds ?? []).filter(
+    ({ unit, outcome }) => unit === index || (isFollowUp(run, index) && outcome?.kind === "pushed"),
+  );
   if (rounds.length === 0) return job;
-  const remarks = rounds.filter(isRoundOpen).flatMap((one) => one.remarks);
-  const earlier = rounds.filter((one) => !isRoundOpen(one)).flatMap((one) => one.remarks);
+  const remarks = open.flatMap((one) => one.remarks);
+  const earlier = rounds.filter((one) => !open.includes(one)).flatMap((one) => one.remarks);
   const { role } = job.task;
-  const answers = remarks.length > 0 && ["code", "examine", "tests", "amend"].includes(role);
+  const answers = remarks.length > 0 && role === "examine";
   const sections: readonly Section[] = [
     ["earlier review comments", remarksText(earlier, false)],
-    ["the change that was reviewed", reviewedChange(context)],
     ["review comments", remarksText(remarks, true)],
   ];
-  const isApplied = context.base !== undefined || reviewedEdits(context, "code").length > 0;
-  const revises = answers && isApplied && (role === "code" || role === "tests");
   const asked = {
     ...job.asked,
-    task: [job.asked.task, remarksRule, ...(revises ? [revisionRule] : [])].join(" "),
+    task: `${job.asked.task} ${remarksRule}`,
     form: answers ? `${notesForm}\n${job.asked.form}` : job.asked.form,
     sections: [...job.asked.sections, ...sections],
   };
   return { ...job, asked, ...(answers && collectNotes(job, remarks)) };
 }
 
-function reviewedChange({ run, index, tree, base }: UnitContext): string {
-  const own = run.units[index]?.pushedWon?.diff;
-  return clipText(own ?? (base ? diffOf(base, changesBetween(base, tree)) : ""), changeMax);
-}
-
-/** An author of code who leaves a comment without a note is asked for it once. */
+/** A corrector who leaves a comment without a note is asked for it once. */
 function collectNotes(
   job: AgentAssignment,
   remarks: readonly Remark[],
 ): Pick<AgentAssignment, "check" | "memory"> {
   const noted = {
     notes: {} as Readonly<Record<string, string>>,
-    mayAsk: job.task.role === "code",
+    mayAsk: job.task.role === "examine" && job.task.purpose === "review",
   };
   const check: AgentAssignment["check"] = async (reply) => {
     noted.notes = { ...noted.notes, ...readNotes(reply.body, remarks) };
     const { notes, mayAsk } = noted;
     const checked = await job.check(reply);
-    if (checked.answer.kind !== "code" && checked.answer.kind !== "tests") return checked;
+    if (checked.answer.kind !== "code") return checked;
     const answer = { ...checked.answer, notes: { ...checked.answer.notes, ...notes } };
     const missing = remarks.flatMap(({ key }, i) => (key in notes ? [] : `COMMENT ${i + 1}`));
     if (checked.feedback || missing.length === 0 || !mayAsk) return { ...checked, answer };

@@ -32,8 +32,6 @@ const noteMax = 600;
 
 export const remarksRule = prompts("remarksRule");
 
-export const revisionRule = prompts("revisionRule");
-
 export const notesForm = prompts("notesForm");
 
 /** @param isNumbered whether authors answer them. */

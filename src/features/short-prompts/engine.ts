@@ -8,11 +8,11 @@ import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import {
   evidenceSections,
+  isRevision,
   type AgentAssignment,
   type UnitContext,
 } from "../../engine/agents/assignment.ts";
 import { refuseMalformed } from "../../engine/agents/conversation.ts";
-import { isRevision } from "../review-comments/engine.ts";
 import { declarationEdits, declarationsIn } from "./model.ts";
 import { codeIn, shortForm, shortOpening, shortWanted } from "./prompts.ts";
 

@@ -1,19 +1,17 @@
 // Asks an author of code for a summary and its choices, and keeps them with the answer.
 import type { Patch } from "../../core/election/election.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
-import { openRounds } from "../review-comments/run/remarks.ts";
 import { features } from "../table.ts";
 import { accountOf, accountText, keepAccountRule, readAccount } from "./prompts.ts";
 
-/** A correction and an answer to a review start from the account of their change. */
+/** A correction starts from the account of its patch. */
 export function withSummary(
   assignment: AgentAssignment,
-  { run, index }: UnitContext,
+  { run }: UnitContext,
   corrected?: Patch,
 ): AgentAssignment {
   const { asked } = assignment;
-  const before = corrected ?? openRounds(run, index)[0]?.before?.won;
-  const account = { ...accountOf(before ?? {}) };
+  const account = { ...accountOf(corrected ?? {}) };
   const known = accountText(account);
   const fields = features.flatMap((feature) => feature.authorFields?.(run) ?? []);
   const names = fields.map(({ name }) => name);
@@ -29,11 +27,7 @@ export function withSummary(
   return {
     ...assignment,
     memory: { ...assignment.memory, account },
-    asked: {
-      ...asked,
-      form,
-      sections: [...asked.sections, ["summary so far", corrected ? "" : known]],
-    },
+    asked: { ...asked, form },
     async check(reply) {
       const read = readAccount(reply.body, names);
       const stated = read.account.stated && { ...account.stated, ...read.account.stated };

@@ -5,7 +5,7 @@ import { fitLines, flat, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
-import { isFollowUp } from "../decisions/run/listed.ts";
+import { isFollowUp } from "../../core/run/unit/revision.ts";
 import type { Feature } from "../feature.ts";
 import { summaryFields } from "./prompts.ts";
 

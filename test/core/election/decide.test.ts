@@ -236,33 +236,3 @@ describe("a winner", () => {
     expect(winner({ code: [text], rules: { withTests: false } }).read).toBe(read);
   });
 });
-
-describe("the revision of a winner", () => {
-  const won = winner({ code: ["new crash"], repair: "new" });
-  const revising = { code: [], rules: { revises: { won } } };
-
-  it("takes one agent and a vote, and keeps the tests and the corrected faults", () => {
-    const world = { ...revising, repair: "other" };
-    expect(rolesIn(world)).toBe("examine vote vote");
-    expect(winner(world)).toMatchObject({
-      key: "other",
-      samples: 2,
-      tests: won.tests,
-      examined: { faults: [{ before: "crash" }] },
-    });
-  });
-
-  it("keeps the flag of a lost vote while its objection stands", () => {
-    const lost = winner({ code: ["new crash"], repair: "new crash" });
-    const world = { code: [], rules: { revises: { won: lost } }, repair: "other" };
-    const found = { dismissed: lost.examined?.dismissed ?? [] };
-    expect(winner({ ...world, found })).toMatchObject({ votes: 2, flags: ["regression"] });
-    expect(winner(world).flags).toEqual([]);
-    expect(winner({ ...world, ...revising, found }).flags).toEqual([]);
-  });
-
-  it("that nobody makes does not elect the old patch again", () => {
-    const { end } = play({ ...revising, repair: "-no form" });
-    expect(end).toMatchObject({ cause: "no agent made the change: no form" });
-  });
-});

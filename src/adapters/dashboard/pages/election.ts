@@ -205,9 +205,7 @@ function codeSections(run: Run, index: number, poll: Poll): HtmlValue {
   const none = decided ? "There were none." : "None has arrived yet.";
   const isRevision =
     samples.length > 0 && samples.every(({ role }) => role === "examine" || role === "vote");
-  const unsolved = isRevision
-    ? "None was needed: one agent carries out a maintainer's answers."
-    : none;
+  const unsolved = isRevision ? "None was needed: one agent changes the elected patch." : none;
   const unvoted =
     decided?.outcome.kind === "elected"
       ? "A small fix on which the solutions agree needs none."

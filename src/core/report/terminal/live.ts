@@ -12,7 +12,7 @@ import { isBranchVersion } from "../../../features/whole-program/model/conforman
 import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts";
 import type { Examination } from "../../election/examination.ts";
 import type { Winner } from "../../election/outcome.ts";
-import { hasLostVote } from "../../election/winner.ts";
+import { hasLostVote } from "../../election/outcome.ts";
 import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { callWaits } from "../../prompts/call-waits.ts";

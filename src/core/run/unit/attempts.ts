@@ -15,6 +15,7 @@ import type { BudgetLimit, SpendSum } from "../spend.ts";
 import {
   blockedPhase,
   electedPhase,
+  winnerOf,
   type TransitionContext,
   type UnitPhase,
   type UnitState,
@@ -68,14 +69,15 @@ export function startNextAttempt(
   context: TransitionContext,
   evidence: string,
 ): UnitState {
-  const known = withEvidence(state, evidence);
+  const won = winnerOf(state);
+  const known = { ...withEvidence(state, evidence), ...(won && { failed: { won } }) };
   if (hasManualCommits(state)) return blockUntilBranchRead(known, evidence);
   if (isChild(context.unit)) return giveUpChild(known, evidence);
   if (state.attempt < state.attemptsMax && context.target !== null) {
     return openVoting({ ...known, attempt: state.attempt + 1 }, context.target);
   }
   const cause = `attempt ${state.attempt} of ${state.attemptsMax} failed: ${evidence}`;
-  const draft = state.phase.kind === "elected" ? (state.phase.won?.diff ?? null) : null;
+  const draft = won?.diff ?? null;
   const inCi = state.ciEvidence?.includes(evidence) && ({ failedInCi: true } as const);
   const phase = { ...blockedPhase(cause), draft, ...inCi };
   return startRebrief({ ...known, phase }, cause, context);
@@ -127,7 +129,11 @@ export function endElection(
  * A winner above the size limit needs a review. The only unit of a run is reviewed anyway, so there
  * its size is a mere warning.
  */
-function acceptWinner(state: UnitState, won: Winner, { single }: TransitionContext): UnitState {
+function acceptWinner(
+  { failed: _replaced, ...state }: UnitState,
+  won: Winner,
+  { single }: TransitionContext,
+): UnitState {
   if (!single || !won.flags.includes("large")) return { ...state, phase: electedPhase(won) };
   const flags = won.flags.filter((flag) => flag !== "large");
   return { ...state, phase: electedPhase({ ...won, flags, warned: [...won.warned, "large"] }) };
@@ -140,6 +146,13 @@ export function restartUnit(state: UnitState, context: TransitionContext): UnitS
   return openVoting({ ...state, ...attempts }, context.target);
 }
 
+/** A new brief is for solvers, who are only shown the patch that failed. */
+export const restartWithNewBrief = (state: UnitState, context: TransitionContext): UnitState =>
+  restartUnit(
+    state.failed ? { ...state, failed: { ...state.failed, isGivenUp: true } } : state,
+    context,
+  );
+
 /** A verification of the elected code and tests came in. */
 export function recordVerification(
   state: UnitState,
@@ -151,7 +164,7 @@ export function recordVerification(
   const { verdict, because, onto, tests, own, red, part, provers } = event;
   if (verdict === "inconclusive") return countInconclusive(state, event, context);
   if (verdict === "failed") {
-    const known = event.missed && phase.won ? withMissedFailure(state, phase.won) : state;
+    const known = event.missed && phase.won ? withMissedFailure(state) : state;
     return startNextAttempt(known, context, `verification on ${shortSha(onto)}: ${because}`);
   }
   // A slow verification on an older head must not replace the one on the current head.
@@ -171,13 +184,12 @@ export function recordVerification(
 
 /**
  * The winner failed a test that runs only in the whole suite, so its authors could not have seen
- * the failure. The next authors are shown its diff, and the first time the unit gets an extra
- * attempt.
+ * the failure. The first time, the unit gets an extra attempt.
  */
-const withMissedFailure = (state: UnitState, { diff }: Winner): UnitState => ({
+const withMissedFailure = (state: UnitState): UnitState => ({
   ...state,
   attemptsMax: state.attemptsMax + (state.missed ? 0 : 1),
-  missed: { diff, attempt: state.attempt + 1 },
+  missed: true,
 });
 
 function countInconclusive(
@@ -204,7 +216,7 @@ export function blockKeepingWinner(
   return { ...blockedPhase(cause), resumes: { ...phase, status: null, isResumed: true } };
 }
 
-/** A person asked for another try: a blocked unit starts afresh, unless a budget blocked it. */
+/** A person asked for another try: a new attempt starts, unless a budget blocked the unit. */
 export function retryUnit(before: UnitState, context: TransitionContext): UnitState {
   if (before.phase.kind !== "blocked") return before;
   const state = requestBranchRead(before);

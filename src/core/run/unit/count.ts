@@ -1,6 +1,6 @@
 // Counts a unit's open election under the current rules. That says what is due: more samples, or
 // the record of the outcome. The fold never counts, so these rules can change between releases.
-import { overruledPatch } from "../../../features/decisions/run/listed.ts";
+import { decisionsBefore } from "../../../features/decisions/run/listed.ts";
 import { proofRules } from "../../../features/proofs/run.ts";
 import { countDutyElection } from "../../../features/whole-program/run/election.ts";
 import { decideBrief } from "../../election/briefs.ts";
@@ -10,6 +10,7 @@ import { majorityOf } from "../../election/samples.ts";
 import { writesEarlySolutions } from "../early-solutions.ts";
 import { originOf } from "../sample-origin.ts";
 import type { Run } from "../state.ts";
+import { revisionOf } from "./revision.ts";
 import { testWriters, unitContext, usesSandbox } from "./terms.ts";
 import { electionPhaseOf } from "./state.ts";
 
@@ -20,7 +21,7 @@ export function electionRulesOf(run: Run, i: number): ElectionRules {
   // A brief that was written beside the base's tests may name tests that nothing can run.
   const areUnrunnable = solvesIndependently && run.findings?.test.isBuildOnly;
   const hasTests = unit.tests.length > 0 && !areUnrunnable;
-  const revises = overruledPatch(run, i);
+  const revises = revisionOf(run, i);
   return {
     rule: run.rule,
     ...(hasTests ? testWriters(config) : { testAuthors: 0, withTests: false }),
@@ -28,6 +29,7 @@ export function electionRulesOf(run: Run, i: number): ElectionRules {
     approvalsMin: config.vote.ballots === null ? 0 : majorityOf(config.vote.ballots),
     observes,
     originOf: (sample) => originOf(run.started, sample),
+    listed: decisionsBefore(run, i),
     ...(revises && { revises }),
     ...proofRules(run, unit),
   };

@@ -31,8 +31,14 @@ export interface UnitState {
   readonly ciEvidence?: readonly string[];
   /** What ballots refused in its earlier elections, newest last; goes into the prompts. */
   readonly faults?: readonly string[];
-  /** The last winner that failed only in the whole suite, and the attempt whose authors see it. */
-  readonly missed?: { readonly diff: string; readonly attempt: number };
+  /** The winner that failed last, until another is elected. The next attempt starts from it. */
+  readonly failed?: {
+    readonly won: Winner;
+    /** The unit has a new brief, so solvers start again. */
+    readonly isGivenUp?: true;
+  };
+  /** A winner has failed a test that its tries had not run. */
+  readonly missed?: true;
   /** Absent until a contract has refused an answer, or held for a winner. */
   readonly contracts?: ContractRecord;
   /** What the logs said when CI was red last; goes into the prompts. */

@@ -1,10 +1,9 @@
 // The decisions that a pull request lists. People answer by number, so a decision keeps its place.
 import { decisionsMax, type Decision } from "../../../core/election/examination.ts";
-import type { Revised } from "../../../core/election/winner.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { activeRevisionOf, isFollowUp } from "../../../core/run/unit/revision.ts";
 import { winnerOf, type UnitState } from "../../../core/run/unit/state.ts";
-import { isAmendment } from "../../final-pull-request/run/begin.ts";
-import { openRounds, type RemarkRound } from "../../review-comments/run/remarks.ts";
+import type { RemarkRound } from "../../review-comments/run/remarks.ts";
 
 export interface ListedDecision extends Decision {
   /** The latest answer that was carried out, and who gave it. */
@@ -24,17 +23,6 @@ export const answersIn = ({ remarks }: Run) =>
       ({ unit, outcome }) => unit !== undefined && outcome?.kind !== "declined",
     ),
   );
-
-/** Present while all that unit `i` has to do is to carry out answers. */
-export function overruledPatch(run: Run, i: number): Revised | null {
-  const rounds = openRounds(run, i);
-  const areAnswers = rounds.every(({ remarks }) => remarks.every(({ answers }) => answers));
-  return rounds[0] && areAnswers ? { won: rounds[0].before?.won ?? null } : null;
-}
-
-/** Whether unit `i` changes the finished work of the others. */
-export const isFollowUp = (run: Run, i: number): boolean =>
-  isAmendment(run, i) || run.plan.units[i]?.carriesAnswers === true;
 
 /** While a unit is elected again, its pull request still shows the last winner. */
 function decisionsOfUnit(state: UnitState | undefined): readonly Decision[] {
@@ -76,11 +64,11 @@ export function listedDecisions(
   });
 }
 
-/** The decisions that people have seen of the work which unit `i` now changes. */
-export const decisionsBefore = (run: Run, i: number): readonly Decision[] =>
-  isFollowUp(run, i)
-    ? decisionsOfRun(run)
-    : (openRounds(run, i)[0]?.before?.won?.examined?.decisions ?? []);
+/** The decisions of the work that unit `i` now changes or replaces. */
+export function decisionsBefore(run: Run, i: number): readonly Decision[] {
+  const won = activeRevisionOf(run, i)?.won ?? run.units[i]?.pushedWon;
+  return won?.examined?.decisions ?? (isFollowUp(run, i) ? decisionsOfRun(run) : []);
+}
 
 /** Quorum does not merge these into the base branch by itself. */
 export function disputedDecisions(run: Run, i: number): readonly Decision[] {

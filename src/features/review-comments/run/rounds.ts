@@ -170,7 +170,7 @@ function startRound(run: Run, i: number): Run {
   if (run.phase.kind !== "units" || !(isPushed || isBlocked)) return run;
   const before = { won: state.pushedWon ?? null, phase: isPushed ? phase : null };
   // A new brief would lose what the reviewers have accepted.
-  const after = withUnit(run, unit, ({ ciLog: _over, ...own }, context) =>
+  const after = withUnit(run, unit, ({ ciLog: _over, failed: _unseen, ...own }, context) =>
     (isPushed ? restartUnit : retryUnit)({ ...own, rebriefed: true, spend: noSpend }, context),
   );
   return updateRounds(after, joinsRound(i, round), (one) => ({ ...one, unit, before }));

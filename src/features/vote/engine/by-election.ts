@@ -3,7 +3,7 @@
 import { letterOf } from "../../../core/brief/brief.ts";
 import { unsteady } from "../../../core/comparison/script-output.ts";
 import { claimLine, type Claim } from "../../../core/election/examination.ts";
-import { hasLostVote } from "../../../core/election/winner.ts";
+import { hasLostVote } from "../../../core/election/outcome.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
 import { wholeCommand } from "../../../core/verify/test-report.ts";

@@ -11,7 +11,7 @@ import {
   type TaskOf,
 } from "../../../core/election/election.ts";
 import type { Objection } from "../../../core/election/examination.ts";
-import { hasLostVote } from "../../../core/election/winner.ts";
+import { hasLostVote } from "../../../core/election/outcome.ts";
 import { assert } from "../../../core/kernel.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import { diffOf } from "../../../core/patch/diff.ts";

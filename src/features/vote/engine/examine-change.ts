@@ -1,6 +1,6 @@
 // A check with a model, and the election that corrects what it found.
 import { claimLine } from "../../../core/election/examination.ts";
-import { hasLostVote } from "../../../core/election/winner.ts";
+import { hasLostVote } from "../../../core/election/outcome.ts";
 import { no, ok } from "../../../core/kernel.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { checkChange } from "../../check/engine/check.ts";

@@ -4,7 +4,8 @@ import { unreachedText } from "../../../core/comparison/coverage.ts";
 import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { callKey } from "../../../core/comparison/pasteable-calls.ts";
 import { pasteableRow } from "../../../core/comparison/row-code.ts";
-import { decideUnchanged, smallFixLinesMax } from "../../../core/election/decide.ts";
+import { decideUnchanged } from "../../../core/election/decide.ts";
+import { smallFixLinesMax } from "../../../core/election/revision.ts";
 import type { Answer, Election, TaskOf } from "../../../core/election/election.ts";
 import {
   claimLine,

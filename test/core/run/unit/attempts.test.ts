@@ -106,7 +106,7 @@ describe("an attempt", () => {
     const run = plus(opened(one), ...red(1));
     expect(stateOf(run, 0)).toMatchObject({ attempt: 2, phase: { kind: "voting" } });
     expect(stateOf(run, 0).evidence[0]).toMatch(/CI was red on aaaaaaaaaaaa: test: failure boom/);
-    expect(keys(run)).toContain("sample/0/2/code.0/0");
+    expect(keys(run)).toContain("sample/0/2/examine.0/0");
   });
 
   it("keeps branch and pull request of the one before", () => {

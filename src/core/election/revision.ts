@@ -1,0 +1,95 @@
+// A revision is a later change of an elected patch. One corrector makes it, and the vote is on that
+// change. These rules say what it starts from, what it must remember, and how much voting it needs.
+import { examinedPatches, sampleAt, type Election, type Solution } from "./election.ts";
+import { distinctClaims, isSameClaim, type Claim, type PastObjections } from "./examination.ts";
+import { hasLostVote, type Winner } from "./outcome.ts";
+
+export interface Revision {
+  /** The winner that is changed; null where the patch is on the branch already. */
+  readonly won: Winner | null;
+  /** `repair` a failure, answer a `review`, or `revise` decisions that were overruled. */
+  readonly purpose: "repair" | "review" | "revise";
+  /**
+   * Whether solvers take over if no corrector succeeds. They would lose what reviewers accepted.
+   */
+  readonly mayStartOver: boolean;
+  /** The winners on the branch that it builds on. */
+  readonly merged?: readonly Winner[];
+}
+
+/** Agents who are asked in turn for one examination or correction, until an answer is usable. */
+export const examinersMax = 2;
+export const smallFixLinesMax = 40;
+
+/** Earlier releases gave most revisions to solvers. Such an election goes on with their work. */
+export const beganWithSolvers = ({ samples: [first] }: Election): boolean =>
+  first !== undefined && first.role !== "examine";
+
+/** False once solvers have the unit. */
+export function isWithCorrector(election: Election, { mayStartOver }: Revision): boolean {
+  const last = sampleAt(election, { role: "examine", round: 0, n: examinersMax - 1 });
+  return !beganWithSolvers(election) && !(mayStartOver && last?.answer.kind === "spoiled");
+}
+
+/** What a revision starts from. Its try works out everything else again. */
+export function solutionOf({ won }: Revision): Solution {
+  const empty = { key: "", edits: [], diff: "", lines: 0, flags: [], warned: [] };
+  if (!won) return empty;
+  const { key, code: edits, tests, cases, diff, lines } = won;
+  const { summary, stated, outdated, notes, withheld, generation } = won;
+  const suite = { ...empty, kind: "tests", edits: tests, red: !won.read, cases } as const;
+  return {
+    ...empty,
+    key,
+    edits,
+    diff,
+    lines,
+    ...(tests.length > 0 && { suite }),
+    ...(summary !== undefined && { summary }),
+    ...(stated && { stated }),
+    ...(outdated && { outdated }),
+    ...(notes && { notes: { ...notes.tests, ...notes.code } }),
+    ...(withheld !== undefined && { withheld }),
+    ...(generation && { generation }),
+  };
+}
+
+/**
+ * Whether the earlier vote still covers what the corrector left alone. It does not if the patch
+ * lost that vote, or if a failure was repaired by giving up tests.
+ */
+export function keepsApproval({ won, purpose }: Revision, patch: Solution): boolean {
+  if (won && hasLostVote(won)) return false;
+  if (purpose !== "repair") return true;
+  const { suite, newCases: cases = suite?.cases ?? [], outdated = [] } = patch;
+  const keepsCases = (won?.cases ?? []).every((name) => cases.includes(name));
+  return keepsCases && outdated.every((name) => won?.outdated?.includes(name));
+}
+
+/** Such a change needs only half the lead, as long as no voter objects. */
+export const isSmallRevision = (revision: Revision, patch: Solution): boolean =>
+  keepsApproval(revision, patch) &&
+  (patch.examination?.revisedLines ?? Infinity) <= smallFixLinesMax;
+
+/** What was held against the patch before the objections that this round's corrector gets. */
+export function pastObjections(
+  { samples, observations }: Election,
+  round: number,
+  revision?: Revision,
+): PastObjections {
+  const before = samples
+    .filter((one) => one.round < (one.role === "vote" ? round - 1 : round))
+    .toSorted((a, b) => a.round - b.round || a.n - b.n);
+  const reports = [
+    ...[...(revision?.merged ?? []), revision?.won].map((won) => won?.examined),
+    ...examinedPatches({ samples: before, observations }).map((one) => one.examination),
+  ].flatMap((one) => one ?? []);
+  const without = (claims: readonly Claim[], others: readonly Claim[]) =>
+    distinctClaims(claims).filter((one) => !others.some((other) => isSameClaim(one, other)));
+  const faults = reports.flatMap((one) => one.faults).toReversed();
+  const declined = reports.flatMap((one) => one.dismissed ?? []);
+  const dismissed = without(declined, faults);
+  // A corrected objection without a call is not among the faults, because nothing confirms it.
+  const raised = before.flatMap(({ answer }) => (answer.kind === "vote" ? answer.objections : []));
+  return { corrected: without([...faults, ...raised], dismissed), dismissed };
+}

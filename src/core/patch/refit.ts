@@ -1,0 +1,34 @@
+// Fits a patch to a branch that has moved: the edits that still apply stay, and an agent is shown
+// the others.
+import { withChanges, type Path, type Tree } from "../tree.ts";
+import { applyEdits } from "./apply.ts";
+import type { Edit } from "./edit.ts";
+import { writeEdits } from "./format.ts";
+
+export function refitEdits(tree: Tree, edits: readonly Edit[]) {
+  if (applyEdits(tree, edits).ok) return { kept: edits, rejected: [] };
+  const [kept, rejected]: [Edit[], Edit[]] = [[], []];
+  // After a failed move or creation, later edits would hit somebody else's file, or delete the
+  // source.
+  const foreign = new Set<Path>();
+  let after = tree;
+  for (const edit of edits) {
+    const paths = edit.kind === "copy" ? [edit.path, edit.from] : [edit.path];
+    const changes = applyEdits(after, [edit]);
+    if (changes.ok && !paths.some((path) => foreign.has(path))) {
+      kept.push(edit);
+      after = withChanges(after, changes.value);
+    } else {
+      rejected.push(edit);
+      if (edit.kind !== "replace") for (const path of paths) foreign.add(path);
+    }
+  }
+  return { kept, rejected };
+}
+
+export const rejectedText = (edits: readonly Edit[]): string =>
+  edits
+    .map((edit) =>
+      edit.kind === "put" ? `${edit.path} was replaced as a whole.` : writeEdits([edit]),
+    )
+    .join("\n");

@@ -1,0 +1,35 @@
+// Whether a unit's attempt changes a patch that exists, and why. Every cause leads to one
+// corrector: a failed verification, red CI, a conflict, a review and an overruled decision.
+import { isAmendment } from "../../../features/final-pull-request/run/begin.ts";
+import { openRounds } from "../../../features/review-comments/run/remarks.ts";
+import { isWithCorrector, type Revision } from "../../election/revision.ts";
+import type { Run } from "../state.ts";
+import { electionPhaseOf, winnerOf } from "./state.ts";
+
+/** Whether unit `i` changes the finished work of the others. */
+export const isFollowUp = (run: Run, i: number): boolean =>
+  isAmendment(run, i) || run.plan.units[i]?.carriesAnswers === true;
+
+/** Null where the attempt begins with solvers. */
+export function revisionOf(run: Run, i: number): Revision | null {
+  const [failed, rounds] = [run.units[i]?.failed, openRounds(run, i)];
+  if (failed?.isGivenUp || run.plan.units[i]?.duty?.kind === "conformance") return null;
+  const earlier = isFollowUp(run, i) ? run.units.slice(0, i) : [];
+  const merged = earlier.flatMap((state) => winnerOf(state) ?? []);
+  const terms = { merged, mayStartOver: rounds.length === 0 };
+  if (failed) return { ...terms, purpose: "repair", won: failed.won };
+  if (rounds[0]) {
+    const areAnswers = rounds.every(({ remarks }) => remarks.every(({ answers }) => answers));
+    const purpose = areAnswers ? "revise" : "review";
+    return { ...terms, purpose, won: rounds[0].before?.won ?? null };
+  }
+  return isAmendment(run, i) ? { ...terms, purpose: "repair", won: null } : null;
+}
+
+/** The same, but null once solvers have taken over. */
+export function activeRevisionOf(run: Run, i: number): Revision | null {
+  const [revision, phase] = [revisionOf(run, i), electionPhaseOf(run.units[i])];
+  return revision && phase?.kind === "voting" && isWithCorrector(phase.election, revision)
+    ? revision
+    : null;
+}

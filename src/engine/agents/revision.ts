@@ -1,0 +1,207 @@
+// The agents of a revision: what its corrector and its voters are shown, and what its answer owes.
+import { numberedDiff } from "../../core/comparison/readable-diff.ts";
+import type { Solution, TaskOf } from "../../core/election/election.ts";
+import { keepsApproval, solutionOf, type Revision } from "../../core/election/revision.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
+import { editsBetween } from "../../core/patch/between.ts";
+import { changedLines } from "../../core/patch/diff.ts";
+import { refitEdits, rejectedText } from "../../core/patch/refit.ts";
+import type { Instruction } from "../../core/prompts/code.ts";
+import { askVoteOnRevision } from "../../core/prompts/examine.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
+import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
+import { clipText } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+import type { Tree } from "../../core/tree.ts";
+import { combineEdits, regeneratedIn } from "../../features/generated-files/model.ts";
+import { remarksText } from "../../features/review-comments/prompts.ts";
+import { openRounds } from "../../features/review-comments/run/remarks.ts";
+import { changesBetween } from "../tree/merge.ts";
+import {
+  codeCharsFor,
+  codeOf,
+  searchesItself,
+  type AgentAssignment,
+  type UnitContext,
+} from "./assignment.ts";
+import { hearingOfUnit } from "./judged-unit.ts";
+import { failTestRun, failTry } from "./patching.ts";
+import { versionSections } from "./version-diffs.ts";
+import { voterAssignment } from "./voter.ts";
+
+const prompts = openPrompts("src/engine/agents/revision.yaml");
+
+/** A longer patch is shown only in the files that the cause names, to an agent with a shell. */
+const wholePatchCharsMax = 4000;
+
+const wholeTreeOf = (tree: Tree, { edits, suite }: Solution): Tree =>
+  treeAfterEdits(tree, combineEdits(edits, suite?.edits ?? []));
+
+/** The patch as far as it fits the branch, which may have moved, and the edits that do not. */
+export function startOf(revision: Revision, { tree }: UnitContext) {
+  const { suite, ...patch } = solutionOf(revision);
+  const [code, tests] = [refitEdits(tree, patch.edits), refitEdits(tree, suite?.edits ?? [])];
+  const version: Solution = {
+    ...patch,
+    edits: code.kept,
+    ...(suite && { suite: { ...suite, edits: tests.kept } }),
+  };
+  // The try runs the generators again.
+  const generated = regeneratedIn(patch.generation);
+  const rejected = [...code.rejected, ...tests.rejected].filter(
+    ({ path }) => !generated.includes(path),
+  );
+  return { version, rejected };
+}
+
+/** Why the patch is changed. `withRemarks` adds what reviewers wrote. */
+function causeSections(revision: Revision, context: UnitContext): readonly Section[] {
+  const { evidence = [], ciEvidence = [], ciLog = "" } = context.run.units[context.index] ?? {};
+  const failure = (revision.purpose === "repair" && evidence.at(-1)) || "";
+  const rejected = rejectedText(startOf(revision, context).rejected);
+  return [
+    ["the failure", failure],
+    ["log of the failed CI jobs", failure === "" || ciEvidence.includes(failure) ? ciLog : ""],
+    ["edits that no longer apply", clipText(rejected, codeCharsFor(context, 60_000))],
+  ];
+}
+
+/** @param version what the corrector's workspace holds. */
+export async function correctorSections(
+  revision: Revision,
+  version: Solution,
+  context: UnitContext,
+): Promise<readonly Section[]> {
+  const { run, index, tree } = context;
+  const whole = wholeTreeOf(tree, version);
+  const cause = causeSections(revision, context);
+  const remarks = openRounds(run, index).flatMap((one) => one.remarks);
+  const words = [...cause.map(([, text]) => text), remarksText(remarks, false)].join("\n");
+  const failures = run.units
+    .slice(isFollowUp(run, index) ? 0 : index, index + 1)
+    .flatMap(({ evidence }) => evidence)
+    .filter((one) => !words.includes(one));
+  const { conflicts = [] } = run.units[index] ?? {};
+  const rejected = startOf(revision, context).rejected.map(({ path }) => path);
+  const refs = { files: [...new Set([...conflicts, ...rejected])], context: [] };
+  const code =
+    refs.files[0] &&
+    (await context.read(whole, (sources) =>
+      codeOf(refs, sources, words, codeCharsFor(context, 12_000)),
+    ));
+  return [
+    ["the patch", patchText(whole, words, context)],
+    ["code", code ?? ""],
+    [
+      "earlier failures, which must not come back",
+      failures.map((one) => clipText(one, 1500)).join("\n"),
+    ],
+    ...cause,
+  ];
+}
+
+function patchText(whole: Tree, cause: string, context: UnitContext): string {
+  const { run, index, tree, base = tree } = context;
+  const before = isFollowUp(run, index) ? base : tree;
+  const files = changesBetween(before, whole).map((one) => ({
+    path: one.path,
+    diff: numberedDiff(before, [one]),
+  }));
+  // Tools that run in a package's folder print shorter paths.
+  const hasPaths = files.some(({ path }) => cause.includes(path));
+  const isNamed = ({ path }: { readonly path: string }) =>
+    cause.includes(hasPaths ? path : path.slice(path.lastIndexOf("/") + 1));
+  const isLong = files.reduce((sum, { diff }) => sum + diff.length, 0) > wholePatchCharsMax;
+  const shown = isLong && searchesItself(context) ? files.filter(isNamed) : files;
+  const diffs = shown
+    .toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)))
+    .map(({ diff }) => diff);
+  const paths = files.flatMap((one) => (shown.includes(one) ? [] : one.path)).join(", ");
+  return [
+    clipText(diffs.join("\n"), codeCharsFor(context, 40_000)),
+    paths && prompts("partOfPatch", { paths: clipText(paths, 4000) }),
+  ]
+    .join("\n")
+    .trim();
+}
+
+export const conflictInstructions = (
+  revision: Revision,
+  context: UnitContext,
+): readonly Instruction[] =>
+  startOf(revision, context).rejected.length > 0 ? [{ rule: prompts("conflicts") }] : [];
+
+/** Measures the corrector's change. A failure needs one, unless the corrector calls it chance. */
+export function withMeasuredChange(
+  assignment: AgentAssignment,
+  revision: Revision,
+  context: UnitContext,
+): AgentAssignment {
+  const { version, rejected } = startOf(revision, context);
+  const before = wholeTreeOf(context.tree, version);
+  return {
+    ...assignment,
+    async check(reply) {
+      const checked = await assignment.check(reply);
+      const { answer } = checked;
+      if (answer.kind !== "code" || !answer.examination) return checked;
+      const changes = changesBetween(before, wholeTreeOf(context.tree, answer));
+      const mayRepeat = revision.won !== null && rejected.length === 0;
+      const isEmpty = answer.edits.length === 0 && !answer.suite;
+      const isUnchanged = changes.length === 0 && !(mayRepeat && reply.mode === "again");
+      const needsChange = revision.purpose === "repair" || rejected.length > 0;
+      if ((needsChange && isUnchanged) || (isEmpty && revision.mayStartOver)) {
+        const spoiled = spoilSample("check", "the correction changes nothing");
+        return (mayRepeat ? failTestRun : failTry)(spoiled, prompts("unchanged"));
+      }
+      // Dropping a part of the patch is no small change, though it takes no line.
+      if (!rejected.every(({ path }) => changes.some((one) => one.path === path))) return checked;
+      const written = changes.filter(
+        ({ path }) => !regeneratedIn(answer.generation).includes(path),
+      );
+      const examination = { ...answer.examination, revisedLines: changedLines(before, written) };
+      return { ...checked, answer: { ...answer, examination } };
+    },
+  };
+}
+
+/** A unit's voter judges the whole patch, or only what a revision changes in an approved one. */
+export function unitVoterAssignment(task: TaskOf<"vote">, context: UnitContext): AgentAssignment {
+  const [hearing, revision] = [
+    hearingOfUnit(context),
+    activeRevisionOf(context.run, context.index),
+  ];
+  if (!revision) return voterAssignment(task, hearing);
+  const before = wholeTreeOf(context.tree, startOf(revision, context).version);
+  const edits = editsBetween(before, wholeTreeOf(context.tree, task.patch));
+  const diff = versionSections([{ ...task.patch, edits }], before)[0]?.[1];
+  const isWhole = !keepsApproval(revision, task.patch);
+  const sections = (versions: readonly Solution[]): readonly Section[] => [
+    ...hearing.sections(isWhole ? versions : []),
+    ["the patch", isWhole && revision.won ? "" : patchText(before, "", context)],
+    ...causeSections(revision, context),
+    ["the correction", diff || "Nothing was changed."],
+  ];
+  if (isWhole) return voterAssignment(task, { ...hearing, sections });
+  const patch = withoutApprovedFacts(task.patch, revision);
+  return {
+    ...voterAssignment({ ...task, patch }, { ...hearing, sections }, askVoteOnRevision),
+    task,
+  };
+}
+
+/** Earlier voters have seen the patch's tests, and the results that it had then. */
+function withoutApprovedFacts(patch: Solution, { won }: Revision): Solution {
+  const { suite, examination } = patch;
+  if (!examination) return patch;
+  const changed = examination.comparison.changed.filter(
+    ({ input, after }) => !won?.changed.some((one) => one.input === input && one.after === after),
+  );
+  const comparison = { ...examination.comparison, changed, unreached: [] };
+  return {
+    ...patch,
+    ...(suite && { suite: { ...suite, diff: "" } }),
+    examination: { ...examination, comparison },
+  };
+}

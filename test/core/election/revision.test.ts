@@ -1,0 +1,139 @@
+// The election that changes an elected patch: one corrector, and a vote in proportion.
+import { describe, expect, it } from "vitest";
+import { decideUnit } from "../../../src/core/election/decide.ts";
+import type { Task } from "../../../src/core/election/election.ts";
+import type { Revision } from "../../../src/core/election/revision.ts";
+import { code, decision, examined, spoiled, tests } from "../run/answers.ts";
+import { play, rolesIn, rules, spoiling, winner, type World } from "./world.ts";
+
+const won = winner({ code: ["new crash"], repair: "new" });
+const lost = winner({ code: ["new crash"], repair: "new crash" });
+const repair: Revision = { won, purpose: "repair", mayStartOver: true };
+const small = { revisedLines: 2 };
+
+const revising = (revision: Partial<Revision> = {}, more: Partial<World> = {}): World => ({
+  code: ["new"],
+  repair: "other",
+  found: small,
+  ...more,
+  rules: { ...more.rules, revises: { ...repair, ...revision } },
+});
+
+/** The corrector of each round writes the version with that index. */
+const inRounds =
+  (...versions: readonly string[]) =>
+  (task: Task) =>
+    task.role === "examine"
+      ? examined(
+          { ...task.versions[0], ...code(versions[task.round] ?? "") },
+          { ...small, isCorrected: true },
+        )
+      : undefined;
+
+describe("a revision", () => {
+  it.each(["repair", "review", "revise"] as const)(
+    "to %s keeps the tests and the faults",
+    (purpose) => {
+      expect(rolesIn(revising({ purpose }))).toBe("examine vote");
+      expect(winner(revising({ purpose }))).toMatchObject({
+        key: "other",
+        samples: 2,
+        tests: won.tests,
+        examined: { faults: [{ before: "crash" }] },
+      });
+    },
+  );
+
+  it.each([
+    ["it is large", revising({}, { found: { revisedLines: 41 } })],
+    ["its size is unknown", revising({}, { found: {} })],
+    ["the patch had lost its vote", revising({ won: lost })],
+    ["the settings name a panel", revising({}, { rules: { approvalsMin: 2 } })],
+    ["a voter has objected", revising({}, { answer: inRounds("wrong", "other") })],
+    [
+      "it gives up a test",
+      revising(
+        { won: { ...won, cases: ["hard"] } },
+        {
+          answer: ({ role }) =>
+            role === "examine"
+              ? examined({ ...code("other"), suite: tests("easy") }, small)
+              : undefined,
+        },
+      ),
+    ],
+  ])("needs the full lead if %s", (_, world) => {
+    expect(winner(world)).toMatchObject({ key: "other", votes: 2 });
+  });
+
+  it("keeps the flag of a lost vote while its objection stands", () => {
+    const found = { dismissed: lost.examined?.dismissed ?? [] };
+    expect(winner(revising({ won: lost }, { found })).flags).toEqual(["regression"]);
+    expect(winner(revising({ won: lost })).flags).toEqual([]);
+    expect(winner(revising({}, { found })).flags).toEqual([]);
+  });
+
+  it("that a reviewer asked for and nobody makes does not elect the old patch again", () => {
+    const { end } = play(revising({ mayStartOver: false }, { repair: "-no form" }));
+    expect(end).toMatchObject({ cause: "no agent made the change: no form" });
+  });
+
+  it("goes to solvers after two correctors have failed", () => {
+    const world = revising({}, { repair: "-no form" });
+    expect(rolesIn(world)).toBe("examine examine code code examine");
+    expect(winner(world)).toMatchObject({ key: "new", examined: { faults: [] } });
+  });
+
+  it("keeps the listed decisions even if nobody examines the new solutions", () => {
+    const listed = [decision("It rounds up.")];
+    const world = revising({}, { answer: spoiling("examine"), rules: { listed } });
+    expect(winner(world).examined?.decisions).toMatchObject([
+      { says: "It rounds up.", isOutdated: true },
+    ]);
+  });
+});
+
+describe("a corrector", () => {
+  const pastOf = (world: World) =>
+    play(world)
+      .asked("examine")
+      .map(({ past }) => past?.corrected.map(({ call }) => call?.input));
+
+  it("is told the objections of all earlier rounds", () => {
+    const answer = inRounds("wrong", "new wrong", "new new wrong", "new");
+    expect(pastOf({ code: ["wrong"], answer })).toEqual([
+      undefined,
+      [],
+      ["f(0)"],
+      ["f(0)", "f(1)"],
+    ]);
+  });
+
+  it.each([{ won }, { won: null, merged: [won] }])(
+    "is told those of earlier elections",
+    (revision) => {
+      expect(pastOf(revising(revision))).toEqual([["f(1)"]]);
+    },
+  );
+});
+
+describe("an attempt that an earlier release gave to solvers", () => {
+  const unexamined = (task: Task) => (task.role === "examine" ? spoiled("no form") : undefined);
+
+  it.each([{ repair: "new" }, { code: ["new"], answer: unexamined }])(
+    "goes on from each of its samples",
+    (more) => {
+      const { election, end, tasks } = play({ code: ["new crash"], ...more });
+      const after = (count: number) =>
+        decideUnit(
+          { ...election, samples: election.samples.slice(0, count) },
+          { ...rules, revises: repair },
+        );
+      expect(after(1)).toMatchObject({ tasks: [{ purpose: "compare", n: 0 }] });
+      for (let count = 2; count < tasks.length; count += 1) {
+        expect(after(count)).toMatchObject({ tasks: expect.arrayContaining([tasks[count]]) });
+      }
+      expect(after(tasks.length)).toEqual(end);
+    },
+  );
+});

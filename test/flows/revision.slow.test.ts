@@ -1,0 +1,184 @@
+// Later changes of an elected patch, on the forge and in a real sandbox: the rest of the patch
+// stays, and they cost a fraction of the run. The sample's issue is one unit, and each agent takes
+// one look before it answers.
+import { afterEach, describe, expect, it, onTestFinished } from "vitest";
+import { probeText } from "../../lab/probing.ts";
+import { completeSample } from "../../src/adapters/answer-book/model.ts";
+import { differingPaths, editsBetween, treeAfter } from "../../src/adapters/answer-book/patches.ts";
+import { machineTimeSlices } from "../../src/adapters/clock.ts";
+import { openSyntax } from "../../src/adapters/syntax/open.ts";
+import { assert } from "../../src/core/kernel.ts";
+import { packageText } from "../../src/core/package-files.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { blockedUnits } from "../../src/core/run/next.ts";
+import { textAt, type Tree } from "../../src/core/tree.ts";
+import { openAgents } from "../../src/engine/agents/microagents.ts";
+import { readFolder } from "../../lab/demo/folder.ts";
+import { bookOf, sample } from "../adapters/answer-book/stage.ts";
+import { isolates, opened } from "../adapters/sandbox/opened.ts";
+import { pathAt } from "../core/patch/trees.ts";
+import { until } from "../until.ts";
+import { edit } from "./scripted.ts";
+import { name, stage, tearDown } from "./stage.ts";
+
+afterEach(tearDown);
+
+const base = sample.tree;
+const { units } = bookOf(packageText("sample/answers.yaml"));
+const [decision] = units[1]?.decisions ?? [];
+const probe = probeText(units[1]?.scripts[0] ?? "");
+
+const withEdits = (start: Tree, ...answers: readonly string[]): Tree =>
+  answers.reduce((tree, edits) => {
+    const after = treeAfter(tree, edits);
+    assert(after !== null, `these edits apply: ${edits}`);
+    return after;
+  }, start);
+
+const solved = withEdits(
+  base,
+  ...units.flatMap(({ code, tests }) => [...code, ...tests].map((one) => one.right[0]?.text ?? "")),
+);
+const under = (folder: string) =>
+  differingPaths(base, solved)
+    .filter((path) => path.startsWith(folder))
+    .join(", ");
+const brief = `ANSWER
+kind: change
+unit: Add joins and keys
+does: Add all six.
+lines: 80
+files: ${under("src")}
+tests: ${under("test")}
+outdated: every spelling is its own group
+must: Two tables can be joined.
+quote: Add a module \`src/join.js\``;
+
+function replyTo({ about: { task }, turns = [] }: Prompt, correction: string): string {
+  const compares = task.role === "examine" && task.purpose === "compare";
+  if (task.role === "approval") return "ANSWER\napprove: A";
+  if (turns.length === 0) return compares || task.role === "vote" ? probe : "READ src/index.js";
+  if (task.role === "brief") return brief;
+  if (task.role === "code") return `ANSWER\n${editsBetween(base, solved)}`;
+  if (task.role === "vote") return "ANSWER\napprove";
+  if (!compares) return `ANSWER\n${correction}`;
+  return `ANSWER as it is\ndecision: ${decision?.says}\ncall: ${decision?.call}\nor: ${decision?.or}`;
+}
+
+interface Story {
+  readonly correction: string;
+  /** What CI says against a tree; empty where it passes. */
+  readonly complaint?: (tree: Tree) => string;
+}
+
+async function begin({ correction, complaint }: Story) {
+  const sandbox = await opened();
+  onTestFinished(() => sandbox.close());
+  const [prompts, checked]: [Prompt[], Tree[]] = [[], []];
+  const textsOf = (tree: Tree, paths = [...tree.keys()]) =>
+    Object.fromEntries(paths.map((path) => [path, textAt(tree, path) ?? ""]));
+  const s = await stage({
+    bare: true,
+    files: textsOf(base),
+    speed: 20,
+    sandbox,
+    hasSetupAgent: true,
+    agents: openAgents(await openSyntax(), machineTimeSlices(), ["scripted"]),
+    model: {
+      costMax: () => 0,
+      async sample(prompt) {
+        prompts.push(prompt);
+        return completeSample(prompt, replyTo(prompt, correction));
+      },
+    },
+    async ci({ dir, branch }) {
+      const tree = readFolder(dir);
+      if (branch !== "main") checked.push(tree);
+      const output = (branch !== "main" && complaint?.(tree)) || "";
+      return { conclusion: output ? "failure" : "success", output };
+    },
+  });
+  const { admin } = s.forge;
+  function push(edits: string): Promise<unknown> {
+    const tree = withEdits(base, edits);
+    const files = textsOf(tree, [...differingPaths(base, tree)]);
+    return admin.pushCommit(name, "ann", { branch: "main", message: "Other work" }, files);
+  }
+  await admin.labelIssue(
+    name,
+    "ann",
+    await admin.createIssue(name, "ann", sample.issue),
+    "quorum:auto",
+  );
+  await until("the run starts", () => s.events.length > 0);
+  return { ...s, admin, push, prompts, checked };
+}
+
+type Begun = Awaited<ReturnType<typeof begin>>;
+
+const ready = (s: Begun, elections: number) =>
+  until("the pull request is ready", () => {
+    const run = s.run(1);
+    expect(blockedUnits(run)).toEqual([]);
+    const isGreen = run.branchCi?.head === run.branch.head && run.branchCi.ci === "green";
+    const decided = s.events.filter((one) => one.kind === "decided" && one.of === "code");
+    return run.phase.kind === "review" && isGreen && decided.length >= elections;
+  });
+
+/** @param told what the corrector must have read. */
+async function expectRevised(s: Begun, wanted: Tree, told: string): Promise<void> {
+  await ready(s, 2);
+  expect(differingPaths(s.checked.at(-1) ?? base, wanted)).toEqual([]);
+  expect((await s.pulls())[0]?.body).toMatch(/\*\*1\. .*An unknown kind of join/u);
+  const end = s.events.findIndex((one) => one.kind === "decided" && one.of === "code");
+  const [first = [], later = []] = [s.events.slice(0, end), s.events.slice(end)].map((events) =>
+    events.flatMap((one) => (one.kind === "called" ? one.inputTokens + one.outputTokens : [])),
+  );
+  const asked = s.prompts.slice(first.length);
+  const sum = (tokens: readonly number[]) => tokens.reduce((a, b) => a + b, 0);
+  expect(asked.map(({ about }) => about.task.role)).toEqual(["examine", "examine", "vote", "vote"]);
+  expect(asked[0]?.user).toContain(told);
+  expect(sum(later) / sum(first)).toBeLessThanOrEqual(1 / 5);
+}
+
+describe.runIf(isolates)("one corrector and one voter", () => {
+  it("add the line that CI asks for", async () => {
+    const correction = edit("src/join.js", "// Joins:", "// Licence: MIT\n// Joins:");
+    const complaint = (tree: Tree) =>
+      textAt(tree, pathAt("src/join.js"))?.includes("MIT")
+        ? ""
+        : "Error: src/join.js has no licence";
+    const s = await begin({ correction, complaint });
+    await expectRevised(s, withEdits(solved, correction), "has no licence");
+  });
+
+  it("resolve a conflict", async () => {
+    const theirs = edit("src/index.js", "compareCells, ", "compareCells, compareCells as order, ");
+    const s = await begin({
+      correction: edit("src/index.js", "isNumeric, ", "isNumeric, keyOf, "),
+    });
+    await ready(s, 1);
+    await s.push(theirs);
+    await expectRevised(s, withEdits(solved, theirs), "compareCells as order");
+  });
+
+  it("rename what a reviewer asks for", async () => {
+    const renamed =
+      edit("src/join.js", "const unmatched", "const blanks") +
+      edit("src/join.js", "?? unmatched", "?? blanks");
+    const s = await begin({ correction: `COMMENT 1: Renamed it.\n${renamed}` });
+    await ready(s, 1);
+    await s.admin.reviewLines(name, "ann", 2, {
+      comments: [{ path: "src/join.js", body: "Call it `blanks`." }],
+    });
+    await expectRevised(s, withEdits(solved, renamed), "Call it `blanks`.");
+  });
+
+  it("carry out an overruled decision", async () => {
+    const correction = decision?.overruled ?? "";
+    const s = await begin({ correction });
+    await ready(s, 1);
+    await s.admin.comment(name, "ann", 2, "/quorum choose 1b");
+    await expectRevised(s, withEdits(solved, correction), "It throws a RangeError.");
+  });
+});
