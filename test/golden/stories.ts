@@ -2,7 +2,7 @@
 import { unit } from "../../lab/simulate/plans.ts";
 import { defaultConfig, type Config } from "../../src/core/config/settings.ts";
 import { noRules } from "../../src/core/gate/branch-rules.ts";
-import { no } from "../../src/core/kernel.ts";
+import { no, sha } from "../../src/core/kernel.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -418,6 +418,18 @@ export const stories: Readonly<Record<string, Story>> = {
   "line-is-red": () => onLine(false),
   "github-is-down": () => played(ports.githubIsDown()),
   "missed-by-tries": () => played(ports.missedByTries()),
+  "corrected-pull": () =>
+    played({
+      config: { vote: defaultConfig.vote },
+      terms: {
+        solvesIndependently: true,
+        corrects: {
+          base: sha("e3b0c44298fc1c149afbf4c87b0cafbc00000001"),
+          files: ["u1/s1.txt"],
+          tests: [],
+        },
+      },
+    }),
   "long-suite": () => played(ports.longSuite()),
   "without-tests": () => played(ports.withoutTests),
   summarized: () => played(ports.summarized),

@@ -51,7 +51,7 @@ review: >-
   is accepted. If they ask for no change, write `ANSWER as it is`.
 
 voteOnRevision: >-
-  You are a voter. An accepted patch had to be changed, and you judge only that correction. Both are
+  You are a voter. A finished patch had to be changed, and you judge only that correction. Both are
   applied in your workspace, and the tests pass, so do not run them. Does the correction do what was
   asked, and keep what the patch did? Settle a suspicion with a probe. Object only to a fault that
   you have seen in a result: it contradicts the issue or a maintainer, whose word wins, breaks what

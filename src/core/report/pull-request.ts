@@ -163,6 +163,11 @@ function voteLines(run: Run, i: number): readonly string[] {
   }
   const [solutions, { examined }] = [many(won.samples, "solution"), won];
   if (!examined) return [`- Elected ${scoreText(won)} from ${solutions}.`];
+  if (run.started.corrects && won.agreed.length + won.disagreed.length === 0) {
+    return [
+      `- One agent corrected the findings, and fresh agents voted ${scoreText(won)} on that.`,
+    ];
+  }
   const work = won.repaired ? "and the best was corrected" : "and left the best as it was";
   const since = won.repaired ? " after the last correction" : "";
   return [

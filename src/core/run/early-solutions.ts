@@ -37,6 +37,7 @@ export const solvesWholeIssue = (run: Run, i: number): boolean =>
 /** Whether solvers start beside the run's brief. A question is not worth their cost. */
 export const writesEarlySolutions = (run: Run): boolean =>
   !followsPlan(run) &&
+  !run.started.corrects &&
   usesSandbox(run) &&
   testWriters(run.started.config).withTests &&
   !asksQuestion(run.started.issue);

@@ -10,6 +10,7 @@ import { mustLoadSpec, readingActions } from "../../features/specification/run.t
 import type { Sha } from "../kernel.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
+import { briefToCorrect, correctedPullOf } from "./corrected-pull.ts";
 import { deliveryActions, isDelivering } from "./delivery.ts";
 import { earlySolutionActions } from "./early-solutions.ts";
 import { heldUntil } from "./failed-action-retries.ts";
@@ -73,7 +74,9 @@ function runActions(run: Run): TimedAction[] {
 function briefingActions(run: Run, mayAsk: boolean): TimedAction[] {
   const { attempt, election } = run.briefing;
   const ref = { unit: null, attempt };
-  const outcome = countBrief(run, election);
+  const corrected = correctedPullOf(run);
+  if (corrected && run.baseTests === "due") return [];
+  const outcome = corrected ? briefToCorrect(corrected, run) : countBrief(run, election);
   if (outcome.kind !== "open") return [[{ kind: "decide", ...ref, of: "brief", outcome }, 0]];
   if (!mayAsk) return [];
   if (run.spec?.unread?.length) return readingActions(run);

@@ -64,6 +64,15 @@ export interface CheckedPull {
   readonly pulls?: readonly VotedPull[];
 }
 
+/** A checked pull request whose findings a run corrects. Its code is the run's base. */
+export interface CorrectedPull {
+  /** The merge base of its check. */
+  readonly base: Sha;
+  /** The code that it changes, and the tests nearest to that. */
+  readonly files: readonly string[];
+  readonly tests: readonly string[];
+}
+
 export interface VotedPull {
   readonly number: number;
   readonly head: Sha;
@@ -86,6 +95,8 @@ export interface Started {
   readonly issue: IssueSnapshot;
   /** Present if the run changes nothing, and checks the pull request that `issue` describes. */
   readonly check?: CheckedPull;
+  /** Present if `/quorum fix` made the issue from the findings of a check. */
+  readonly corrects?: CorrectedPull;
   /** What the issue refers to; a child run has that of the top issue. Absent for nothing. */
   readonly material?: Material;
   readonly by: Actor;

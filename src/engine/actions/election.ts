@@ -66,6 +66,8 @@ async function baseFor(unit: number | null, { run, trees }: Pick<ActionContext, 
     const base = run.amendments?.merges?.base ?? run.review?.base?.common;
     return { base: await trees.at(run, base ?? run.started.base.head) };
   }
+  if (run.started.corrects && !hasDuty)
+    return { base: await trees.at(run, run.started.corrects.base) };
   return hasDuty ? { base: await trees.at(run, run.started.base.head) } : {};
 }
 

@@ -5,23 +5,38 @@ import { lintWarning, type Solution, type TaskOf } from "../../core/election/ele
 import { claimLine } from "../../core/election/examination.ts";
 import { assert } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
+import { changedLines } from "../../core/patch/diff.ts";
 import { examinationTexts, readClaims, type WrittenClaims } from "../../core/prompts/examine.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
+import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { accountText } from "../../features/summary/prompts.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { AgentAssignment } from "./assignment.ts";
 import { confirmClaims, knownDecisions, type Examining } from "./confirm-claims.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "./conversation.ts";
 import type { Hearing } from "./hearing.ts";
-import { testFilesText } from "./version-diffs.ts";
+import { testFilesText, wholeTreeOf } from "./version-diffs.ts";
 import type { AgentDraft } from "./workspace.ts";
 
+/** The draft of one version, and how its edits are tried: by a run, or by a check. */
+type OpenTry = (version: Solution, index: number) => AgentAssignment | Promise<AgentAssignment>;
+
 /** One version, with the examiner's edits of it. */
-export interface Correction extends AgentAssignment {
+interface Correction extends AgentAssignment {
   readonly version: Solution;
   readonly draft: AgentDraft;
+}
+
+async function openCorrection(
+  version: Solution,
+  index: number,
+  openTry: OpenTry,
+): Promise<Correction> {
+  const { draft, ...assignment } = await openTry(version, index);
+  assert(draft !== undefined, "a correction has a draft");
+  return { ...assignment, draft, version };
 }
 
 /** What is saved with the conversation. */
@@ -33,12 +48,12 @@ interface Progress {
   isTold: boolean;
 }
 
-/** @param all one for each version of the task. */
-export function openExaminer(
-  all: readonly Correction[],
+export async function openExaminer(
   context: Omit<Examining, "taken">,
-): AgentAssignment {
+  openTry: OpenTry,
+): Promise<AgentAssignment> {
   const { task, prober } = context;
+  const all = await Promise.all(task.versions.map((one, i) => openCorrection(one, i, openTry)));
   const progress: Progress = { taken: 0, written: { setup: [], claims: [] }, isTold: false };
   function current(): Correction {
     const correction = all[progress.taken];
@@ -142,6 +157,19 @@ function treesOf({ versions }: TaskOf<"examine">, { draft }: Correction, { tree 
   ];
 }
 
+/** The size of an election's first correction says how much voting a revision needs. */
+function measureRevision(patch: Solution, { task, taken, tree }: Examining) {
+  if (task.round > 0 || task.purpose === "compare") return {};
+  const [before, generated] = [wholeTreeOf(tree, taken), regeneratedIn(patch.generation)];
+  const changes = changesBetween(before, wholeTreeOf(tree, patch));
+  return {
+    revisedLines: changedLines(
+      before,
+      changes.filter(({ path }) => !generated.includes(path)),
+    ),
+  };
+}
+
 async function withExamination(
   checked: CheckedAnswer,
   progress: Progress,
@@ -151,7 +179,12 @@ async function withExamination(
   if (patch.kind !== "code") return checked;
   const { examination, problems } = await confirmClaims(patch, progress.written, examining);
   const { notes, withheld } = examining.taken;
-  const answer = { ...(withheld && { withheld }), ...patch, ...(notes && { notes }), examination };
+  const answer = {
+    ...(withheld && { withheld }),
+    ...patch,
+    ...(notes && { notes }),
+    examination: { ...examination, ...measureRevision(patch, examining) },
+  };
   if (problems.length === 0 || progress.isTold) return { ...checked, answer };
   progress.isTold = true;
   const problem = [feedback?.problem ?? [], problems].flat().join("\n");

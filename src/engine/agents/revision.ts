@@ -2,9 +2,6 @@
 import { numberedDiff } from "../../core/comparison/readable-diff.ts";
 import type { Solution, TaskOf } from "../../core/election/election.ts";
 import { keepsApproval, solutionOf, type Revision } from "../../core/election/revision.ts";
-import { treeAfterEdits } from "../../core/patch/apply.ts";
-import { editsBetween } from "../../core/patch/between.ts";
-import { changedLines } from "../../core/patch/diff.ts";
 import { refitEdits, rejectedText } from "../../core/patch/refit.ts";
 import type { Instruction } from "../../core/prompts/code.ts";
 import { askVoteOnRevision } from "../../core/prompts/examine.ts";
@@ -14,7 +11,7 @@ import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
-import { combineEdits, regeneratedIn } from "../../features/generated-files/model.ts";
+import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { remarksText } from "../../features/review-comments/prompts.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { changesBetween } from "../tree/merge.ts";
@@ -27,16 +24,13 @@ import {
 } from "./assignment.ts";
 import { hearingOfUnit } from "./judged-unit.ts";
 import { failTestRun, failTry } from "./patching.ts";
-import { versionSections } from "./version-diffs.ts";
+import { correctionSection, wholeTreeOf } from "./version-diffs.ts";
 import { voterAssignment } from "./voter.ts";
 
 const prompts = openPrompts("src/engine/agents/revision.yaml");
 
 /** A longer patch is shown only in the files that the cause names, to an agent with a shell. */
 const wholePatchCharsMax = 4000;
-
-const wholeTreeOf = (tree: Tree, { edits, suite }: Solution): Tree =>
-  treeAfterEdits(tree, combineEdits(edits, suite?.edits ?? []));
 
 /** The patch as far as it fits the branch, which may have moved, and the edits that do not. */
 export function startOf(revision: Revision, { tree }: UnitContext) {
@@ -77,7 +71,10 @@ export async function correctorSections(
   const whole = wholeTreeOf(tree, version);
   const cause = causeSections(revision, context);
   const remarks = openRounds(run, index).flatMap((one) => one.remarks);
-  const words = [...cause.map(([, text]) => text), remarksText(remarks, false)].join("\n");
+  const findings = run.started.corrects ? run.started.issue.body : "";
+  const words = [findings, ...cause.map(([, text]) => text), remarksText(remarks, false)].join(
+    "\n",
+  );
   const failures = run.units
     .slice(isFollowUp(run, index) ? 0 : index, index + 1)
     .flatMap(({ evidence }) => evidence)
@@ -103,7 +100,7 @@ export async function correctorSections(
 
 function patchText(whole: Tree, cause: string, context: UnitContext): string {
   const { run, index, tree, base = tree } = context;
-  const before = isFollowUp(run, index) ? base : tree;
+  const before = isFollowUp(run, index) || run.started.corrects ? base : tree;
   const files = changesBetween(before, whole).map((one) => ({
     path: one.path,
     diff: numberedDiff(before, [one]),
@@ -132,35 +129,35 @@ export const conflictInstructions = (
 ): readonly Instruction[] =>
   startOf(revision, context).rejected.length > 0 ? [{ rule: prompts("conflicts") }] : [];
 
-/** Measures the corrector's change. A failure needs one, unless the corrector calls it chance. */
-export function withMeasuredChange(
+/** A failure needs a change, unless the corrector calls it chance. */
+export function requireChange(
   assignment: AgentAssignment,
   revision: Revision,
   context: UnitContext,
 ): AgentAssignment {
   const { version, rejected } = startOf(revision, context);
   const before = wholeTreeOf(context.tree, version);
+  const failure = { isChance: false };
   return {
     ...assignment,
+    memory: { ...assignment.memory, failure },
     async check(reply) {
+      failure.isChance ||= reply.mode === "again";
       const checked = await assignment.check(reply);
       const { answer } = checked;
       if (answer.kind !== "code" || !answer.examination) return checked;
       const changes = changesBetween(before, wholeTreeOf(context.tree, answer));
-      const mayRepeat = revision.won !== null && rejected.length === 0;
+      const mayRepeat = revision.won !== null;
       const isEmpty = answer.edits.length === 0 && !answer.suite;
-      const isUnchanged = changes.length === 0 && !(mayRepeat && reply.mode === "again");
+      const isUnchanged = changes.length === 0 && !(mayRepeat && failure.isChance);
       const needsChange = revision.purpose === "repair" || rejected.length > 0;
       if ((needsChange && isUnchanged) || (isEmpty && revision.mayStartOver)) {
         const spoiled = spoilSample("check", "the correction changes nothing");
         return (mayRepeat ? failTestRun : failTry)(spoiled, prompts("unchanged"));
       }
       // Dropping a part of the patch is no small change, though it takes no line.
-      if (!rejected.every(({ path }) => changes.some((one) => one.path === path))) return checked;
-      const written = changes.filter(
-        ({ path }) => !regeneratedIn(answer.generation).includes(path),
-      );
-      const examination = { ...answer.examination, revisedLines: changedLines(before, written) };
+      if (rejected.every(({ path }) => changes.some((one) => one.path === path))) return checked;
+      const { revisedLines: _tooFew, ...examination } = answer.examination;
       return { ...checked, answer: { ...answer, examination } };
     },
   };
@@ -174,14 +171,12 @@ export function unitVoterAssignment(task: TaskOf<"vote">, context: UnitContext):
   ];
   if (!revision) return voterAssignment(task, hearing);
   const before = wholeTreeOf(context.tree, startOf(revision, context).version);
-  const edits = editsBetween(before, wholeTreeOf(context.tree, task.patch));
-  const diff = versionSections([{ ...task.patch, edits }], before)[0]?.[1];
   const isWhole = !keepsApproval(revision, task.patch);
   const sections = (versions: readonly Solution[]): readonly Section[] => [
     ...hearing.sections(isWhole ? versions : []),
     ["the patch", isWhole && revision.won ? "" : patchText(before, "", context)],
     ...causeSections(revision, context),
-    ["the correction", diff || "Nothing was changed."],
+    correctionSection(before, task.patch, context.tree),
   ];
   if (isWhole) return voterAssignment(task, { ...hearing, sections });
   const patch = withoutApprovedFacts(task.patch, revision);

@@ -1,7 +1,6 @@
 // The examiner of a run's unit, who is also the corrector of an elected patch: its question, and
 // the try of its answer, which is that of a solver.
 import type { Solution, TaskOf } from "../../core/election/election.ts";
-import { assert } from "../../core/kernel.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { testLimitsOf } from "../../core/prompts/code.ts";
 import { askExamination } from "../../core/prompts/examine.ts";
@@ -19,18 +18,13 @@ import { dutySections } from "../../features/whole-program/engine/checks.ts";
 import { evidenceSections, type AgentAssignment, type UnitContext } from "./assignment.ts";
 import { openTries } from "./code.ts";
 import type { CheckedAnswer } from "./conversation.ts";
-import { aboutVersions, openExaminer, type Correction } from "./examiner.ts";
+import { aboutVersions, openExaminer } from "./examiner.ts";
 import type { Hearing } from "./hearing.ts";
 import { hearingOfUnit } from "./judged-unit.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
 import { failTestRun, failTry } from "./patching.ts";
 import type { Prober } from "./prober.ts";
-import {
-  conflictInstructions,
-  correctorSections,
-  startOf,
-  withMeasuredChange,
-} from "./revision.ts";
+import { conflictInstructions, correctorSections, startOf, requireChange } from "./revision.ts";
 import { failuresText } from "./test-runs-in-tries.ts";
 import { runAuthorsTests } from "./tests.ts";
 
@@ -41,19 +35,16 @@ export async function examinerAssignment(
   const revision = task.round === 0 && activeRevisionOf(context.run, context.index);
   if (!revision) return openExamination(task, context);
   const versions = [startOf(revision, context).version];
-  return withMeasuredChange(
-    await openExamination({ ...task, versions }, context),
-    revision,
-    context,
-  );
+  return requireChange(await openExamination({ ...task, versions }, context), revision, context);
 }
 
 async function openExamination(task: TaskOf<"examine">, context: UnitContext) {
   const hearing = hearingOfUnit(context);
   const prober = hearing.openProber(task.versions);
   const asked = await questionFor(task, context, hearing, prober);
-  const all = task.versions.map((one) => openCorrection(one, { task, asked }, context));
-  return openExaminer(await Promise.all(all), { ...hearing, task, prober });
+  return openExaminer({ ...hearing, task, prober }, (one) =>
+    openUnitTry(one, { task, asked }, context),
+  );
 }
 
 async function questionFor(
@@ -90,11 +81,11 @@ async function questionFor(
   return askExamination(sections, task, harness, instructions);
 }
 
-async function openCorrection(
+async function openUnitTry(
   version: Solution,
   question: { readonly task: TaskOf<"examine">; readonly asked: AgentQuestion },
   context: UnitContext,
-): Promise<Correction> {
+): Promise<AgentAssignment> {
   const { withTests, purpose } = question.task;
   const start = combineEdits(version.edits, version.suite?.edits ?? []);
   const outdated = version.suite?.outdated ?? version.outdated ?? [];
@@ -112,10 +103,9 @@ async function openCorrection(
     };
     return withSummary({ ...question, effort: 1, ...tries, check }, own, version);
   });
-  assert(assignment.draft !== undefined, "a correction has a draft");
-  const check: Correction["check"] = async (reply) =>
+  const check: AgentAssignment["check"] = async (reply) =>
     requirePassingTests(await assignment.check(reply), question.task, context);
-  return { ...assignment, check, draft: assignment.draft, version };
+  return { ...assignment, check };
 }
 
 /**

@@ -9,11 +9,12 @@ import {
 import type { Patch, Solution } from "../../core/election/election.ts";
 import type { ChangedRow } from "../../core/election/examination.ts";
 import { movesIn, movesText, treeAfterEdits, withMoves } from "../../core/patch/apply.ts";
+import { editsBetween } from "../../core/patch/between.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { clipAround, clipText } from "../../core/text/clip.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
-import { regeneratedIn } from "../../features/generated-files/model.ts";
+import { combineEdits, regeneratedIn } from "../../features/generated-files/model.ts";
 import { changesBetween } from "../tree/merge.ts";
 
 /** Room for twice the lines that a unit is planned to have. */
@@ -62,6 +63,17 @@ export function versionSections(versions: readonly Patch[], base: Tree): readonl
     whole.push({ letter, tree });
     return [`version ${letter}`, textOf(diff)];
   });
+}
+
+/** The base with a version's code and tests. */
+export const wholeTreeOf = (base: Tree, { edits, suite }: Solution): Tree =>
+  treeAfterEdits(base, combineEdits(edits, suite?.edits ?? []));
+
+/** What correctors have changed, in code and tests, since the patch was `before`. */
+export function correctionSection(before: Tree, patch: Solution, base: Tree): Section {
+  const edits = editsBetween(before, wholeTreeOf(base, patch));
+  const diff = versionSections([{ ...patch, edits }], before)[0]?.[1];
+  return ["the correction", diff || "Nothing was changed."];
 }
 
 export const testFilesText = ({ suite }: Solution): string =>

@@ -7,7 +7,11 @@ import type { Harness } from "../../languages/scripts.ts";
 
 const prompts = openPrompts("src/features/vote/prompts.yaml");
 
-export const voteTexts = { unit: prompts("unit"), nextTry: prompts("nextTry") };
+export const voteTexts = {
+  unit: prompts("unit"),
+  nextTry: prompts("nextTry"),
+  complaints: (lines: readonly string[]) => prompts("complaints", { lines: lines.join("\n") }),
+};
 
 export function askCorrection(
   sections: readonly Section[],

@@ -34,6 +34,10 @@ outdatedForm: >-
   Before the edits, write a line `outdated: its name` for each existing test that asserts what the
   issue calls wrong, and rewrite it unless the version has.
 
+complaints: |-
+  The linter has new complaints. If they cannot be avoided, reply `ANSWER as it is`.
+  {{lines}}
+
 nextTry: >-
   Your edits stay. Correct this with further edits, or take another version, and answer again.
 

@@ -309,6 +309,26 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     });
   });
 
+  it("formats a fix, builds its committed output, and asks one voter about it", async () => {
+    const objection = 'fault: Empty text throws.\ncall: initial("")\nshould: as today';
+    const correction = [
+      edit("index.js", "text[0]", '(text[0]??"")'),
+      edit("test/a.test.js", '"A");', '"A"); assert.equal(initial(""), "");'),
+    ].join("\n");
+    const { agent, prompts } = scripted({
+      "examination 1": [objection],
+      "vote 2": [objection],
+      "fix: examination 1": [`summary: Guarded.\n${correction}`],
+    });
+    const withCopy = (files: Files) => ({ ...files, "dist/index.js": files["index.js"] ?? "" });
+    const tools = { format: "sed -i 's/]??/] ?? /' {files}", setup: "cp index.js dist/index.js" };
+    const terms = { mayFix: true, settings: { ...defaultConfig, ...tools } };
+    const { fix } = await check(withCopy(library), withCopy(throwing), agent, [], shared(), terms);
+    expect(fix?.diff).toContain("dist/index.js");
+    expect(fix?.diff.match(/^\+.*text\[0\] \?\? ""/gmu)).toHaveLength(2);
+    expect(prompts.filter(({ user }) => user.includes("<the correction "))).toHaveLength(1);
+  });
+
   it.each([
     [false, "passed"],
     [true, "regression"],

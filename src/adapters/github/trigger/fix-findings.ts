@@ -1,10 +1,14 @@
 // Turns a check's findings into an issue and a run that fixes them, for `/quorum fix`.
 import { quoteWord } from "../../../core/command/replies.ts";
 import { parseBaseBranch } from "../../../core/config/settings.ts";
-import { no, ok, type Result } from "../../../core/kernel.ts";
+import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
+import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { code, fitLines } from "../../../core/report/markdown.ts";
 import { runOfBranch } from "../../../core/run/names.ts";
-import { OutsideError } from "../../../engine/ports.ts";
+import type { CorrectedPull } from "../../../core/run/started.ts";
+import { suiteFilesIn, testsReaching } from "../../../core/verify/affected-tests.ts";
+import { OutsideError, type Repository } from "../../../engine/ports.ts";
+import { changesBetween } from "../../../engine/tree/merge.ts";
 import { claimMarkdown } from "../../../features/check/report/claims.ts";
 import type { CheckResult } from "../../../features/check/model.ts";
 import { findingMarkdown } from "../../../features/check/report/result.ts";
@@ -68,10 +72,31 @@ export async function fixFindings(
     isPull: false,
   };
   const wish = { place, issue, sender, mode: "auto", cause: key, at: Date.parse(written) } as const;
-  const started = await requestRun(context, wish);
+  const corrects = await readCorrected(
+    context.repository(place.repository),
+    check.started.base.head,
+    pull.head,
+  );
+  const started = await requestRun(context, { ...wish, ...(corrects && { corrects }) });
   return started.ok
     ? ok(`#${issue.number} has the run for this fix. Its pull request goes into ${code(branch)}.`)
     : no(`About #${issue.number}: ${started.error}`);
+}
+
+const filesMax = 20;
+
+/** Null where it changes no code that an agent may edit, so that a brief has to find the place. */
+async function readCorrected(
+  repository: Repository,
+  base: Sha,
+  head: Sha,
+): Promise<CorrectedPull | null> {
+  const [before, tree] = [await repository.tree(base), await repository.tree(head)];
+  const changed = changesBetween(before, tree).map(({ path }) => path);
+  const files = changed.filter((path) => !isTestPath(path, tree) && !isProtectedPath(path, tree));
+  if (files.length === 0) return null;
+  const tests = [...testsReaching({ base: before, tree, changed }), ...suiteFilesIn(tree)];
+  return { base, files: files.slice(0, filesMax), tests: tests.slice(0, 1) };
 }
 
 /** Without a number: the faults, and what fails the check or else what nobody judged. */

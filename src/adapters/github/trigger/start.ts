@@ -57,7 +57,7 @@ export interface TriggerContext extends ReplyContext, TargetContext {
   issue(ref: RepositoryRef, number: number): Promise<IssueNow | null>;
 }
 
-interface RunRequest {
+interface RunRequest extends Pick<Started, "corrects"> {
   readonly place: RepositoryPlace;
   readonly issue: WebhookIssue;
   readonly sender: Actor;
@@ -264,6 +264,7 @@ async function startRun(
     run,
     repository: place.repository,
     ...read,
+    ...(wish.corrects && { corrects: wish.corrects }),
     by: sender,
     base: { branch: base.branch, head: base.head },
     ...base.chosen,

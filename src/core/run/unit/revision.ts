@@ -3,6 +3,7 @@
 import { isAmendment } from "../../../features/final-pull-request/run/begin.ts";
 import { openRounds } from "../../../features/review-comments/run/remarks.ts";
 import { isWithCorrector, type Revision } from "../../election/revision.ts";
+import { correctedPullOf } from "../corrected-pull.ts";
 import type { Run } from "../state.ts";
 import { electionPhaseOf, winnerOf } from "./state.ts";
 
@@ -23,7 +24,8 @@ export function revisionOf(run: Run, i: number): Revision | null {
     const purpose = areAnswers ? "revise" : "review";
     return { ...terms, purpose, won: rounds[0].before?.won ?? null };
   }
-  return isAmendment(run, i) ? { ...terms, purpose: "repair", won: null } : null;
+  const correctsPull = i === 0 && correctedPullOf(run) !== null && !run.units[i]?.rebriefed;
+  return isAmendment(run, i) || correctsPull ? { ...terms, purpose: "repair", won: null } : null;
 }
 
 /** The same, but null once solvers have taken over. */

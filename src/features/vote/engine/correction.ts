@@ -10,7 +10,6 @@ import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
 import { causeIn, namesWith } from "../../../core/verify/usable-test-command.ts";
 import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../../engine/agents/conversation.ts";
-import type { Correction } from "../../../engine/agents/examiner.ts";
 import { outdatedOffer, readOutdated } from "../../../engine/agents/outdated-tests.ts";
 import { failuresText, leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
 import { openDraft } from "../../../engine/agents/workspace.ts";
@@ -18,11 +17,11 @@ import { treeDigest } from "../../../engine/tree/digest.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { findFlags } from "../../check/engine/check.ts";
 import { failuresOf, runTestFiles } from "../../check/engine/tests.ts";
-import { combineEdits } from "../../generated-files/model.ts";
 import { readAccount } from "../../summary/prompts.ts";
 import { allCases } from "../model/standings.ts";
 import { voteTexts } from "../prompts.ts";
 import { ownTestFiles, patchOf, testWidely, type Admit, type Contender } from "./admit.ts";
+import { formatAndGenerate } from "./format-and-generate.ts";
 import type { LeftOut } from "./poll.ts";
 
 export type Tries = ReturnType<typeof openCorrectionTries>;
@@ -39,9 +38,6 @@ export function versionOf({
     suite: { ...patchOf(tests, context), kind: "tests", red: true, cases: [] },
   };
 }
-
-export const wholeTreeOf = (base: Tree, { edits, suite }: Solution): Tree =>
-  treeAfterEdits(base, combineEdits(edits, suite?.edits ?? []));
 
 /** The failures of a contender's own test files on some code, but for those that fail today. */
 export async function runOwnTests({ context, suites, suspectFiles }: Contender, code: Tree) {
@@ -90,12 +86,12 @@ export function openCorrectionTries(contenders: readonly Contender[], admit: Adm
   };
 }
 
-export function openCorrection(
+export function openCandidateTry(
   version: Solution,
   question: Pick<AgentAssignment, "task" | "asked">,
   start: Contender,
   tries: Tries,
-): Correction {
+): AgentAssignment {
   const { head, description } = start.context;
   const draft = openDraft(head.tree, (path) =>
     isProtectedPath(path, head.tree) && !isTestPath(path, head.tree)
@@ -113,7 +109,11 @@ export function openCorrection(
     const unapplied = /^\s*@@\s/mu.test(text) ? draft.applyText(text) : null;
     if (unapplied) return refuse(unapplied);
     const edits = draft.solution(description, []);
-    const tried = await tries.widely(treeAfterEdits(head.tree, edits), start);
+    const { tree, complaints } = await formatAndGenerate(
+      treeAfterEdits(head.tree, edits),
+      start.context,
+    );
+    const tried = await tries.widely(tree, start);
     if (!("solution" in tried)) return refuse(`With your edits, ${tried.because}`);
     const { summary, outdated, isUnsolved } = said;
     const answer = {
@@ -124,12 +124,15 @@ export function openCorrection(
       ...(isUnsolved && { stated: { unsolved: "yes" } }),
     } as const;
     const problem = await findProblem(tried, start, outdated);
-    if (problem === null) return { answer };
+    if (problem === null) {
+      if (complaints.length === 0 || mode === "as it is") return { answer };
+      return { ...refuse(voteTexts.complaints(complaints.slice(0, 12))), answer };
+    }
     // A candidate may be the best although it fails a test. A correction may fail none.
     if (edits.length > 0) return refuse(problem);
     return mode === "as it is" ? { answer } : { ...refuse(problem), answer };
   }
-  return { ...question, version, draft, effort: 1, memory: { draft: draft.memory, said }, check };
+  return { ...question, draft, effort: 1, memory: { draft: draft.memory, said }, check };
 }
 
 const unsolvedLine = /^`?unsolved(?:: yes)?`?$/imu;

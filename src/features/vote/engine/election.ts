@@ -10,11 +10,12 @@ import {
   type Task,
   type TaskOf,
 } from "../../../core/election/election.ts";
-import type { Objection } from "../../../core/election/examination.ts";
+import { claimLine, type Objection } from "../../../core/election/examination.ts";
 import { hasLostVote } from "../../../core/election/outcome.ts";
 import { assert } from "../../../core/kernel.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
+import { askVoteOnRevision } from "../../../core/prompts/examine.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { flat } from "../../../core/report/markdown.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -26,17 +27,17 @@ import { aboutVersions, openExaminer } from "../../../engine/agents/examiner.ts"
 import type { Hearing } from "../../../engine/agents/hearing.ts";
 import type { KnownRow } from "../../../engine/agents/prober.ts";
 import { failuresText } from "../../../engine/agents/test-runs-in-tries.ts";
+import { correctionSection, wholeTreeOf } from "../../../engine/agents/version-diffs.ts";
 import { voterAssignment } from "../../../engine/agents/voter.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { askCorrection } from "../prompts.ts";
 import type { Admit, Contender } from "./admit.ts";
 import {
-  openCorrection,
+  openCandidateTry,
   openCorrectionTries,
   runOwnTests,
   versionOf,
-  wholeTreeOf,
   type Tries,
 } from "./correction.ts";
 import { hear, holdElection, openHearing, votingRulesOf } from "./hearing.ts";
@@ -52,9 +53,12 @@ interface Electing {
   };
 }
 
+const fixing = { won: null, purpose: "repair", mayStartOver: false } as const;
+
 export type Elected = Exclude<Awaited<ReturnType<typeof electAmong>>, BlockedElection>;
 
-export async function electAmong({ versions, admit, found }: Electing) {
+export async function electAmong(electing: Electing) {
+  const { versions, admit, found } = electing;
   const [{ context }] = versions;
   const tries = openCorrectionTries(versions, admit);
   const hearing: Hearing = {
@@ -73,7 +77,7 @@ export async function electAmong({ versions, admit, found }: Electing) {
     return own;
   }
   async function answer(task: Task): Promise<Answer> {
-    if (task.role === "vote") return hear(voterAssignment(task, hearing), context, versions);
+    if (task.role === "vote") return hear(voterOf(task, hearing, electing), context, versions);
     assert(task.role === "examine", "others have written the solutions");
     const starts = await Promise.all(task.versions.map(contenderOf));
     return hear(await examinerOf(task, starts, hearing, tries), context, versions);
@@ -87,7 +91,11 @@ export async function electAmong({ versions, admit, found }: Electing) {
     withTests: true,
   };
   // Unlike a run's first solution, no candidate may go on without an examination.
-  const rules = { ...votingRulesOf(context.settings), needsExaminer: true };
+  const rules = {
+    ...votingRulesOf(context.settings),
+    needsExaminer: true,
+    ...(found && { revises: fixing }),
+  };
   const decide = (own: Election) => decideAmong(own, task, rules, !found);
   const { election, outcome } = await holdElection(decide, answer);
   if (outcome.kind === "blocked") return outcome;
@@ -96,6 +104,21 @@ export async function electAmong({ versions, admit, found }: Electing) {
   assert(first !== undefined && taken !== undefined, "the examiner took one of the versions");
   const last = await contenderOf(later.at(-1) ?? first);
   return { ...outcome, hearing, tries, first, last, taken: await contenderOf(taken) };
+}
+
+/** A check has judged the change itself, so the voters on its fix judge only that. */
+function voterOf(task: TaskOf<"vote">, hearing: Hearing, { versions: [own], found }: Electing) {
+  if (!found) return voterAssignment(task, hearing);
+  const failures = [
+    ...found.objections.map(claimLine),
+    ...own.broken.map(({ name }) => `The test ${name} failed.`),
+  ];
+  const sections: Hearing["sections"] = (shown) => [
+    ...hearing.sections(shown),
+    ["what had to be corrected", failures.join("\n")],
+    correctionSection(own.context.head.tree, task.patch, hearing.tree),
+  ];
+  return voterAssignment(task, { ...hearing, sections }, askVoteOnRevision);
 }
 
 async function examinerOf(
@@ -124,10 +147,10 @@ async function examinerOf(
     ["test command", starts[0]?.suites.head?.findings.test.command ?? ""],
   ];
   const question = { task, asked: askCorrection(sections, task, prober.harness) };
-  const all = task.versions.flatMap((version, i) =>
-    starts[i] ? openCorrection(version, question, starts[i], tries) : [],
-  );
-  return openExaminer(all, { ...hearing, task, prober });
+  return openExaminer({ ...hearing, task, prober }, (version, i) => {
+    assert(starts[i] !== undefined, "each version has been admitted");
+    return openCandidateTry(version, question, starts[i], tries);
+  });
 }
 
 const diffCharsMax = 20_000;

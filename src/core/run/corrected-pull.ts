@@ -1,0 +1,38 @@
+// A run that corrects what a check found in another's pull request. The findings say what is to be
+// done, so it needs neither an agent's brief nor solvers.
+import { emptyLists } from "../brief/brief.ts";
+import type { BriefOutcome } from "../election/outcome.ts";
+import type { CorrectedPull } from "./started.ts";
+import type { Run } from "./state.ts";
+
+/**
+ * Null once a person has asked for another plan, and with an answer book, which knows only the
+ * units of its own briefs.
+ */
+export function correctedPullOf({ started, briefing }: Run): CorrectedPull | null {
+  return (started.solvesIndependently && briefing.attempt === 1 && started.corrects) || null;
+}
+
+export function briefToCorrect({ files, tests }: CorrectedPull, { started }: Run): BriefOutcome {
+  const { title } = started.issue;
+  const says = "Each finding is corrected, and the rest of the pull request stays.";
+  const plain = { quote: title, example: null, read: false, measure: null };
+  const requirements = [{ id: "R1", kind: "must", says, ...plain }] as const;
+  const does = "Correct the findings that the issue lists, and nothing else.";
+  const unit = {
+    ...emptyLists,
+    id: "u1",
+    title,
+    does,
+    requirements: ["R1"],
+    files,
+    tests,
+    lines: 30,
+  };
+  return {
+    kind: "elected",
+    brief: { kind: "change", units: [unit], requirements },
+    round: 0,
+    index: 0,
+  };
+}

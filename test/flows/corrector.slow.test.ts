@@ -1,0 +1,138 @@
+// What the corrector starts from on the forge, and what happens when it cannot help.
+import { afterEach, expect, it, onTestFinished } from "vitest";
+import type { CiJob } from "../../lab/forge/forge.ts";
+import { unit } from "../../lab/simulate/plans.ts";
+import { completeSample } from "../../src/adapters/answer-book/model.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { winnerOf } from "../../src/core/run/unit/state.ts";
+import { isolates, opened } from "../adapters/sandbox/opened.ts";
+import { planOf } from "../core/run/facts.ts";
+import {
+  agents,
+  append,
+  imports,
+  setup,
+  source,
+  suite,
+  swap,
+  testCase,
+} from "../engine/agents/workplace.ts";
+import { until } from "../until.ts";
+import { reports } from "./checking.ts";
+import { created, failure, mendingStage } from "./mending.ts";
+import { edit, rounding } from "./scripted.ts";
+import { name, stage, tearDown } from "./stage.ts";
+
+afterEach(tearDown);
+
+const purposeOf = ({ about: { task } }: Prompt) =>
+  task.role === "examine" ? task.purpose : task.role;
+
+function redAtFirst() {
+  let first: string | undefined;
+  return async ({ sha }: CiJob) =>
+    sha === (first ??= sha)
+      ? failure("Error: not so")
+      : ({ conclusion: "success", output: "" } as const);
+}
+
+it("keeps a unit's edits that do not conflict with another's, and shows the rest", async () => {
+  const sharing = (id: string) => ({ ...unit(id), files: [`${id}.txt`] });
+  function mind(prompt: Prompt): string | null {
+    const id = prompt.about.unit?.id ?? "";
+    if (purposeOf(prompt) === "repair") return `ANSWER\n${edit("list.txt", ".", ` and ${id}.`)}`;
+    if (purposeOf(prompt) !== "code") return null;
+    return `ANSWER\n${edit("list.txt", "nothing", id)}${created(`${id}.txt`, "right")}`;
+  }
+  const plan = planOf(sharing("u1"), sharing("u2"));
+  const s = await mendingStage({ plan, files: { "list.txt": "We have nothing.\n" } }, mind);
+  await s.begin();
+  await s.finished();
+  expect(winnerOf(s.run(1).units.find(({ attempt }) => attempt === 2))?.diff).toMatch(
+    /\+right[^]*\+We have u\d and u\d\./u,
+  );
+  for (const role of ["examine", "vote"] as const) {
+    expect(s.read(role)).toMatch(/<edits that no longer apply \S+>\n@@ list.txt\n<+ old\nnothing/u);
+  }
+  expect(s.prompts.map(purposeOf).filter((one) => one === "code")).toHaveLength(4);
+});
+
+it("solves afresh if no corrector changes anything, and keeps the decisions' numbers", async () => {
+  const decisions = ["It is short.", "It is English."];
+  function mind(prompt: Prompt): string | null {
+    if (purposeOf(prompt) === "repair") return "ANSWER as it is";
+    if (purposeOf(prompt) === "compare")
+      return `ANSWER as it is\ndecision: ${decisions.shift()}\nor: It is not.`;
+    return prompt.user.includes("<the earlier change ")
+      ? `ANSWER\n${created("u1/s1.txt", "better")}`
+      : null;
+  }
+  // Without this permission, there is no log of the job.
+  const s = await mendingStage({ ci: redAtFirst(), permissions: { actions: undefined } }, mind);
+  await s.begin();
+  await s.says("ready for review ·");
+  expect(s.read("code")).toMatch(/<the earlier change \S+>\n[^<]*\+right/u);
+  expect(s.read("code")).not.toContain("<log of");
+  expect((await s.pulls())[0]?.body).toMatch(/1\. It is short\.[^]*2\. It is English\./u);
+  expect(s.run(1).units[0]?.attempt).toBe(2);
+});
+
+it("tries the same patch again if the corrector calls the failure chance", async () => {
+  const s = await mendingStage({ ci: redAtFirst() }, (prompt) =>
+    purposeOf(prompt) === "repair" ? "ANSWER again" : null,
+  );
+  await s.begin();
+  await s.says("ready for review ·");
+  expect(s.prompts.slice(-3).map(purposeOf)).toEqual(["repair", "vote", "vote"]);
+  expect(s.run(1).units[0]?.attempt).toBe(2);
+});
+
+it.runIf(isolates)("corrects another's pull request without a brief or solvers", async () => {
+  const sandbox = await opened();
+  onTestFinished(() => sandbox.close());
+  const prompts: Prompt[] = [];
+  function replyTo(prompt: Prompt): string {
+    if (prompt.about.unit === null)
+      return `setup: ${setup}\nfault: It rounds up.\ncall: round(2.1)\nshould: as today`;
+    if (purposeOf(prompt) === "vote") return "approve";
+    return swap("Math.round(+x)", "Math.ceil(+x)") + append(testCase("rounds down", 2.1, 2));
+  }
+  const files = {
+    ".github/quorum.yml": "test: node --test\n",
+    [source]: rounding,
+    [suite]: imports + testCase("rounds halves up", 2.5, 3),
+  };
+  async function sample(prompt: Prompt) {
+    prompts.push(prompt);
+    return completeSample(prompt, `ANSWER\n${replyTo(prompt)}`);
+  }
+  const model = { costMax: () => 0, sample };
+  const s = await stage({
+    bare: true,
+    files,
+    speed: 20,
+    sandbox,
+    hasSetupAgent: true,
+    agents,
+    model,
+  });
+  const { admin } = s.forge;
+  const change = { [source]: rounding.replace("Math.round(x)", "Math.ceil(+x)") };
+  await admin.pushCommit(name, "ann", { branch: "feature", message: "Take text" }, change);
+  await admin.openPull(name, "ann", {
+    title: "Take text",
+    body: "",
+    head: "feature",
+    base: "main",
+  });
+  await admin.comment(name, "ann", 1, "/quorum check");
+  await until("the check reports", async () => (await reports(admin, 1)).length > 0);
+  prompts.length = 0;
+  await admin.comment(name, "ann", 1, "/quorum fix");
+  await until("the fix is proposed", async () => (await s.pulls()).length === 2);
+  expect(prompts.map(purposeOf)).toEqual(["repair", "vote"]);
+  expect(prompts[0]?.user).toMatch(/round\(2\.1\)[^]*<the patch \S+>\n[^<]*Math\.ceil/u);
+  expect((await s.pulls())[1]).toMatchObject({ draft: false, base: { ref: "feature" } });
+  expect(winnerOf(s.run(2).units[0])).toMatchObject({ cases: ["rounds down"], flags: [] });
+  expect((await s.pulls())[1]?.body).toContain("One agent corrected");
+});
