@@ -30,6 +30,10 @@ import { openView, takeFitting, type ExcerptView } from "./view.ts";
 const filesMax = 10;
 const wholeFilesMax = 4;
 const symbolsMax = 8;
+const guessedFilesMax = 5;
+/** Of a longer file that is only a guess, an author reads parts. */
+const guessedFileCharsMax = 20_000;
+const testStartCharsMax = 1500;
 /** With less room, a symbol that is not among the two likeliest is shown whole or not at all. */
 const excerptCharsMin = 2400;
 /** A symbol that scores less than this part of the best is not worth its tokens. */
@@ -44,13 +48,14 @@ const outsideWeight = 0.1;
  * @param folder of a project: files elsewhere count less, unless the issue names them.
  * @param hasShell the agent reads files itself, and would read again one of which it got fragments.
  * It is shown the likeliest files whole where they fit, and otherwise only outlines.
+ * @param isForAuthor it has to read the code before it can edit, so an outline would cost a reply.
  * @returns at most `charsMax` of text, and up to 10 source files, the likeliest first.
  */
 export function repositoryOverview(
   sources: Sources,
   words: string,
   charsMax: number,
-  { folder = "", hasShell = false } = {},
+  { folder = "", hasShell = false, isForAuthor = false } = {},
 ): { readonly text: string; readonly paths: readonly string[] } {
   const query = withoutFillerWords(`${words.split("\n", 1).join("")}\n${words}`);
   const weight = (path: string) =>
@@ -67,8 +72,10 @@ export function repositoryOverview(
   const view = openView(charsMax - map.length - 1);
   const documents = namedDocuments(sources, words);
   const meant = hasShell ? [...filesMeant(files, symbols, words), ...documents] : [];
+  const readsAll = hasShell && isForAuthor;
+  const wanted = readsAll ? [...filesToRead(sources, files, symbols, words), ...documents] : meant;
   // A tenth of the room is kept for outlines and the names of tests.
-  const whole = meant.filter((file) => view.add(file, [file], view.room() - charsMax * 0.1));
+  const whole = wanted.filter((file) => view.add(file, [file], view.room() - charsMax * 0.1));
   const outlined = new Set([
     ...meant,
     ...(symbols.length > 0 ? symbols.map(({ file }) => file) : ordered),
@@ -77,15 +84,21 @@ export function repositoryOverview(
     view.note(outlineOf(file, query, (charsMax * 0.14) / Math.min(4, outlined.size + 1)));
   }
   const others = files.filter(
-    ({ file, score }) => !outlined.has(file) && score > (files[0]?.score ?? 0) / 2,
+    ({ file, score }) =>
+      !outlined.has(file) && !whole.includes(file) && score > (files[0]?.score ?? 0) / 2,
   );
   const related = others
     .slice(0, 4)
     .map(({ file }) => file.path)
     .join(", ");
   view.note(related && `Possibly related: ${related}`);
-  for (const file of likelyTests(sources, scores, symbols)) {
-    view.note(testNames(file, query, charsMax * 0.035));
+  const tests = likelyTests(sources, scores, symbols);
+  for (const file of tests) view.note(testNames(file, query, charsMax * 0.035));
+  if (readsAll) {
+    const isNamed = ({ symbol }: LikelySymbol) =>
+      (names.get(lastPart(symbol.name)) ?? 0) >= namedMin;
+    for (const { file, symbol } of symbols.filter(isNamed)) view.add(file, [symbol]);
+    if (tests[0]) view.addStart(tests[0], tests[0], testStartCharsMax);
   }
   if (!hasShell) {
     for (const file of documents) addRelevant(view, file, file, query, view.room() / 4);
@@ -110,6 +123,30 @@ function filesMeant(
   const favourite = files.slice(0, 1).filter(({ score }) => score > 2 * (files[1]?.score ?? 0));
   const all = [...named, ...favourite, ...symbols.filter(({ isNamed }) => isNamed)];
   return [...new Set(all.map(({ file }) => file))].slice(0, wholeFilesMax);
+}
+
+/** What an author would open first: the files that are surely meant, and then the likely ones. */
+function filesToRead(
+  sources: Sources,
+  files: readonly ScoredFile[],
+  symbols: readonly LikelySymbol[],
+  words: string,
+): readonly SourceFile[] {
+  // New code, such as `cart.discount`, is in no file yet, but its owner often has one.
+  const owners = new Set(words.match(/(?<=`)\w+(?=\.\w)/g));
+  const folders = files.map(({ file }) => file.path.split("/").slice(0, -2).join("/"));
+  const owning = [...sources.tree.keys()]
+    .filter((path) => owners.has(stemOf(path)) && tierOf(path, sources) === 0)
+    .filter((path) => folders.some((folder) => isInFolder(folder, path)))
+    .slice(0, wholeFilesMax)
+    .flatMap((path) => fileAt(path, sources) ?? []);
+  const likely = files
+    .slice(0, guessedFilesMax)
+    .filter(({ score }) => score > (files[0]?.score ?? 0) / 2);
+  const guessed = [...owning, ...[...symbols, ...likely].map(({ file }) => file)].filter(
+    (file) => textIn(file, file).length <= guessedFileCharsMax,
+  );
+  return [...filesMeant(files, [], words), ...guessed];
 }
 
 type Scores = ReadonlyMap<string, number>;

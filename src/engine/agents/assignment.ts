@@ -217,9 +217,17 @@ export const codeCharsFor = ({ room, run, unit }: AgentContext, wanted: number):
 /**
  * Characters for the overview of a repository. With a shell, a short issue gets a short one: for a
  * small fix, it would otherwise cost more than all the work.
+ * @param isForAuthor it gets more, because it would fetch that code with its first reply.
  */
-export function overviewChars(context: AgentContext, withoutShell: number): number {
-  const byIssue = Math.min(24_000, Math.max(8000, 8 * issueOf(context.run).length));
+export function overviewChars(
+  context: AgentContext,
+  withoutShell: number,
+  isForAuthor = false,
+): number {
+  const { length } = issueOf(context.run);
+  const byIssue = isForAuthor
+    ? Math.min(80_000, Math.max(16_000, 64 * length))
+    : Math.min(24_000, Math.max(8000, 8 * length));
   return codeCharsFor(context, searchesItself(context) ? byIssue : withoutShell);
 }
 

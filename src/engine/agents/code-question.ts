@@ -47,10 +47,16 @@ const likelyFilesMax = 3;
 
 const overviewOf = (context: AgentContext, tree: Tree) =>
   context.read(tree, (sources) =>
-    repositoryOverview(sources, issueWithMaterial(context.run), overviewChars(context, 20_000), {
-      hasShell: searchesItself(context),
-      folder: context.run.started.project?.path,
-    }),
+    repositoryOverview(
+      sources,
+      issueWithMaterial(context.run),
+      overviewChars(context, 20_000, true),
+      {
+        isForAuthor: true,
+        hasShell: searchesItself(context),
+        folder: context.run.started.project?.path,
+      },
+    ),
   );
 
 /** What the author of an early solution knows, and what it is shown again when it goes on. */

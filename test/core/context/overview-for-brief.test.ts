@@ -71,3 +71,20 @@ it("names source files without a matching word or a grammar", () => {
 it.each([0, 50, 400, 1500])("stays within %i characters", (size) => {
   expect(repositoryOverview(shop, "total, tax, step7", size).text.length).toBeLessThanOrEqual(size);
 });
+
+it("shows an author the likely files whole, the named part of a long one, and how tests begin", () => {
+  const sources = repository({
+    "src/cart.js": `${rows(2000, (i) => `const rate${i} = ${i};`)}${total}`,
+    "src/till.js": "export default { isOpen: true };\n",
+    "src/other.js": "export const unrelated = 1;\n",
+    "test/cart.test.js": 'import { total } from "../src/cart.js";\n',
+  });
+  const issue = "Refunds\n`till.refund` lowers the `total`.";
+  const { text } = repositoryOverview(sources, issue, 16_000, {
+    hasShell: true,
+    isForAuthor: true,
+  });
+  for (const part of ["isOpen: true", total.trim(), "import { total }"])
+    expect(text).toContain(part);
+  expect(text).not.toMatch(/unrelated|rate900 =/);
+});
