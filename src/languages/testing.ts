@@ -37,6 +37,12 @@ export interface Testing {
    * @param n differs for each file, for unique names.
    */
   readonly withFailingTest?: (text: string, n: number) => string | null;
+  /** Packages without which the code still loads, and tests are skipped. */
+  readonly optionalPackages?: {
+    readonly namesIn: (tree: Tree) => readonly string[];
+    /** A command that prints those which are not installed, one on each line. */
+    readonly printMissing: (names: readonly string[]) => string;
+  };
   /** For languages whose test runs do not check types. */
   readonly typeCheck?: TypeCheck;
   /** Turns a line of a machine-readable report into text, and leaves other lines as they are. */

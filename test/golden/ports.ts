@@ -86,3 +86,16 @@ export function missedByTries(): Play {
     }),
   };
 }
+
+/** Authors and voters state limitations. */
+export const limited: Play = {
+  plan: { units: [unit("u1")] },
+  agents: (usual) => ({
+    ...usual,
+    async sample(...given) {
+      const answer = await usual.sample(...given);
+      const mayState = answer.kind === "code" || answer.kind === "vote";
+      return mayState ? { ...answer, limitations: ["Weeks are still refused."] } : answer;
+    },
+  }),
+};

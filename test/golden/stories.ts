@@ -433,5 +433,6 @@ export const stories: Readonly<Record<string, Story>> = {
   "long-suite": () => played(ports.longSuite()),
   "without-tests": () => played(ports.withoutTests),
   summarized: () => played(ports.summarized),
+  limitations: () => played(ports.limited),
   bug: () => played(ports.bug),
 };

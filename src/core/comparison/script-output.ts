@@ -135,3 +135,18 @@ export const isWorkingResult = (result: string): boolean =>
 export const isSlip = (result: string): boolean =>
   /^throws (?:Reference|Name|Import|ModuleNotFound)Error/u.test(result) ||
   /^does not compile|^exits with code 12[67]\b|Cannot find (?:module|package)/u.test(result);
+
+const errorForms = [
+  /^(?:exits with code [1-9]|HTTP [45]\d\d\b|Err\()/u,
+  // A helper's exit code, followed by a message.
+  /^[([] ?[1-9]\d{0,2}, .{0,80}(?:error|usage:|unknown|unrecognized)/iu,
+  /^.{0,40}\b(?:status\W{1,8}(?:error|fail)|(?:ok|success)\W{1,8}false|returncode=[1-9])/iu,
+  /^(?:prints )?\W{0,8}(?:\w*(?:error|exception)[\\"']{0,3}[:(,] ?(?! |null|none|undefined|false)|Traceback \()/iu,
+];
+
+/**
+ * Whether a call came back with an error as its result, as from a command or a helper that catches
+ * it. This is a guess, which only orders what agents are shown.
+ */
+export const reportsError = (result: string): boolean =>
+  errorForms.some((form) => form.test(result));

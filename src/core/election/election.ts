@@ -56,6 +56,8 @@ export interface Patch {
   readonly summary?: string;
   /** What its author decided where the issue leaves it open. */
   readonly choices?: readonly string[];
+  /** What users will meet, although it is no fault. Agents state it, and nothing confirms it. */
+  readonly limitations?: readonly string[];
   /** Existing tests that its author calls outdated, although the brief does not. */
   readonly outdated?: readonly string[];
   /** What its author wrote in the fields that other features ask for, by their names. */

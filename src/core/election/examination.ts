@@ -98,6 +98,7 @@ export interface Vote {
   readonly kind: "vote";
   readonly objections: readonly Objection[];
   readonly remote: readonly Claim[];
+  readonly limitations?: readonly string[];
   /** From an examiner who may not correct the patch. */
   readonly decisions?: readonly Decision[];
   readonly accepted?: readonly (Claim & { readonly kind: "asked" | "harmless" })[];

@@ -76,7 +76,7 @@ export interface Behaviour {
 }
 
 export interface Winner
-  extends Behaviour, Pick<Patch, "summary" | "choices" | "stated" | "outdated"> {
+  extends Behaviour, Pick<Patch, "summary" | "choices" | "limitations" | "stated" | "outdated"> {
   readonly key: string;
   readonly code: readonly Edit[];
   readonly diff: string;

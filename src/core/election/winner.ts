@@ -1,4 +1,5 @@
 // The record of the patch with which an election ends: its edits, its votes, and what was found.
+import { distinctLimitations } from "../prompts/limitations.ts";
 import { flaggedField } from "../red-flags/flag.ts";
 import { examinedPatches, type Election, type Solution } from "./election.ts";
 import {
@@ -75,6 +76,7 @@ export function winnerFrom(
     ...(unreached.length > 0 && { unreached }),
     ...(summary !== undefined && { summary }),
     ...(stated && { stated }),
+    ...limitationsOf(election, patch),
     ...(outdated && { outdated }),
     ...(patch.notes && { notes: { code: patch.notes, tests: suite?.notes } }),
     ...(withheld !== undefined && { withheld }),
@@ -82,6 +84,15 @@ export function winnerFrom(
     ...(generation && { generation }),
     ...(patch.newCases && { code: [], tests: edits, cases: patch.newCases, read: false }),
   };
+}
+
+/** Those of the patch's authors, and then those of its voters. */
+function limitationsOf({ samples }: Election, patch: Solution): Pick<Winner, "limitations"> {
+  const noted = samples
+    .toSorted((a, b) => a.round - b.round || a.n - b.n)
+    .flatMap(({ answer }) => (answer.kind === "vote" && answer.limitations) || []);
+  const limitations = distinctLimitations([...(patch.limitations ?? []), ...noted]);
+  return limitations.length > 0 ? { limitations } : {};
 }
 
 /** Those over which the patch lost a vote. An answer to a decision does not wipe them out. */

@@ -7,6 +7,7 @@ import { editForm } from "../patch/format.ts";
 import { clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
 import type { Instruction } from "./code.ts";
+import { isLimitationLine, limitationNotes } from "./limitations.ts";
 import type { AgentQuestion, Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/examine.yaml");
@@ -30,6 +31,8 @@ export const examinationTexts = {
 const claimRules = (harness: Harness | null): string =>
   `${prompts("claims")} ${harness ? prompts("calls") : prompts("noCalls")}`;
 
+const setupNotes = (harness: Harness | null) => (harness ? [prompts("redefinedNames")] : []);
+
 const setupOf = (harness: Harness | null): string => harness?.setupExample.split("\n").at(-1) ?? "";
 
 /** @param harness null where nothing can be called. */
@@ -39,8 +42,9 @@ export function askExamination(
   harness: Harness | null,
   instructions: readonly Instruction[],
 ): AgentQuestion {
+  const settle = harness ? prompts("settleByProbes") : prompts("settleByReading");
   const tasks = {
-    compare: [prompts("compare"), examinationTexts.decisions, prompts("terms")],
+    compare: [prompts("compare", { settle }), examinationTexts.decisions, prompts("terms")],
     correct: [prompts("correct"), prompts("terms")],
     repair: [prompts("repair")],
     review: [prompts("review")],
@@ -57,6 +61,7 @@ export function askExamination(
   return {
     task: [...tasks[purpose], ...instructions.map(({ rule }) => rule)].join("\n"),
     form: form.join("\n"),
+    formNotes: makesClaims ? setupNotes(harness) : [],
     sections: [
       ...sections,
       ...instructions.flatMap(({ section }) => (section ? [section] : [])),
@@ -85,9 +90,10 @@ export const askVote = (
   { n }: TaskOf<"vote">,
   harness: Harness | null,
 ): AgentQuestion => ({
-  task: `${prompts("vote")}\n${prompts("terms")}`,
+  task: `${harness ? prompts("vote") : prompts("voteByReading")}\n${prompts("terms")}`,
   angle: n % 2 === 0 ? prompts("angleIssue") : prompts("angleCallers"),
   form: [prompts("voterForm", { setupExample: setupOf(harness) }), claimRules(harness)].join("\n"),
+  formNotes: [...setupNotes(harness), limitationNotes.state],
   sections: [...sections, ["how to write a probe", harness?.instructions ?? ""]],
 });
 
@@ -147,10 +153,13 @@ export function readClaims(body: string) {
   const end = /^[ \t]*@@\s/mu.exec(body)?.index ?? body.length;
   const [pending, others, claims]: [string[], string[], WrittenClaim[]] = [[], [], []];
   let setup: readonly string[] = [];
+  let last: WrittenClaim | undefined;
   let take: string | null = null;
   for (const line of body.slice(0, end).split("\n")) {
     const [, label, text = ""] = field.exec(line) ?? [];
-    const [name, last] = [label?.toLowerCase(), claims.at(-1)];
+    // A call or a quote below a limitation is not that of the claim above it.
+    if (isLimitationLine(line)) last = undefined;
+    const name = label?.toLowerCase();
     const says = clipText(text.trim(), sentenceCharsMax);
     const code = withoutTicks(text).slice(0, callCharsMax);
     const kind = claimKinds.find((one) => one === name);
@@ -160,7 +169,8 @@ export function readClaims(body: string) {
     else if (name === "setup") pending.push(text.startsWith("`") ? code : text.trimEnd());
     else if (kind) {
       const call = name === "also" ? code : "";
-      claims.push({ kind, says, call, should: "", quote: "", others: [] });
+      last = { kind, says, call, should: "", quote: "", others: [] };
+      claims.push(last);
     } else if (last && (name === "call" || name === "should")) last[name] ||= code;
     else if (last && name === "quote") last.quote ||= says.replace(/^["“](.*)["”]$/u, "$1");
     else if (last && name === "or" && says && last.others.length < othersMax)

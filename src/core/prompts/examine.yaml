@@ -9,13 +9,7 @@ compare: >-
   they differ, what all of them missed, and which existing features, options and entry points meet
   the new code.
 
-  2. Settle your suspicions with probes: many calls at once, with input as real users have it. Use
-  the feature from end to end, through the entry that they use, and try what works today near the
-  changed lines. The authors have tried small, tidy input. So hold each promise of a large change
-  against its purpose: at default settings, at real size (such as on the repository's own files),
-  and in the step that a user takes next. If that finds nothing, read the code around the change and
-  aim a second probe there. Judge by the issue's words and the repository's habits, never by how
-  many versions agree. Run at least one probe.
+  2. {{settle}}
 
   3. Take the best version. You now answer for it. Bring in whatever another handles better, error
   messages included. Correct each fault at its cause, and add a test for it that reads like its
@@ -24,6 +18,19 @@ compare: >-
 
   4. List the decisions. Build the most likely reading of each: the plain sense of the issue's words,
   then the repository's own code and data, and only then your taste.
+
+settleByProbes: >-
+  Settle your suspicions with probes: many calls at once, with input as real users have it. Use
+  the feature from end to end, through the entry that they use, and try what works today near the
+  changed lines. The authors have tried small, tidy input. So hold each promise of a large change
+  against its purpose: at default settings, at real size (such as on the repository's own files),
+  and in the step that a user takes next. If that finds nothing, read the code around the change and
+  aim a second probe there. Judge by the issue's words and the repository's habits, never by how
+  many versions agree. Run at least one probe.
+
+settleByReading: >-
+  Settle your suspicions by following input, as real users have it, through each version and the code
+  around it. Judge by the issue's words and the repository's habits, never by how many versions agree.
 
 correct: >-
   You are the examiner. Voters object to the patch, which is applied in your workspace, and Quorum
@@ -62,6 +69,11 @@ vote: >-
   them. Would you merge it for the issue, or the part of it that the unit names? Read it against the
   issue, and settle your suspicions with a probe of many calls. Object only to a fault that you have
   seen in a result. Style, missing tests and the work of other units are no faults.
+
+voteByReading: >-
+  You are a voter. Would you merge the patch for the issue, or the part of it that the unit names?
+  Read it against the issue. Object only to a fault for which you can name the input and the wrong
+  result. Style, missing tests and the work of other units are no faults.
 
 # Follows each task that looks for faults.
 terms: >-
@@ -139,8 +151,10 @@ calls: >-
   call: one line with literal arguments and a short result that shows just this point. Its reader
   sees no setup, so use the repository's own names, and a helper only if its name says what it does.
   It is the label of a row of your probes, or an expression after the setup lines, which all share.
-  A name that you define again has its new meaning for the calls below it.
   A call or setup line that starts with `$ ` is a shell command, as for a command line or a document.
+
+redefinedNames: >-
+  A name that a setup line defines again has its new meaning for the calls below that line.
 
 noCalls: >-
   No probe can run here, and the tests may not have run. So judge by reading, name the input in your

@@ -20,6 +20,8 @@ export interface AgentQuestion {
   readonly sections: readonly Section[];
   /** What follows the line `ANSWER`, with a filled-in example. */
   readonly form: string;
+  /** Optional parts of the form. An author's saved conversation goes on even if they change. */
+  readonly formNotes?: readonly string[];
 }
 
 /** Each sample gets the next of these ways of working, so that samples err less alike. */
@@ -93,7 +95,7 @@ export function openingMessages(
   asked: AgentQuestion,
   { nonce, variant, replies, tools }: OpeningTerms,
 ) {
-  const { task, angle, sections, form } = asked;
+  const { task, angle, sections, form, formNotes = [] } = asked;
   const means = tools.length > 0 ? toolsText(tools) : prompts("lookUps", { requestForm });
   const limit = replies === null ? "" : `You have up to ${replies} replies. `;
   const how = tools.length > 0 ? "call answer, or write" : "write";
@@ -101,7 +103,7 @@ export function openingMessages(
     task,
     prompts("quotedMaterial", { nonce }),
     replies === 1 ? prompts("oneReply") : limit + means,
-    prompts("howToAnswer", { how, form }),
+    prompts("howToAnswer", { how, form: [form, ...formNotes].join("\n") }),
   ];
   const shown = sections.filter(([, text]) => text.trim() !== "");
   const habit = variant === null ? undefined : habits[variant % variantCount];

@@ -8,6 +8,7 @@ import {
 } from "../../features/whole-program/run/closing-units.ts";
 import { callKey, callsNewCode, isCode } from "../comparison/pasteable-calls.ts";
 import { absentCodeResult } from "../comparison/script-output.ts";
+import { sharedSetupText } from "../comparison/shared-setup.ts";
 import { isWrongGuess } from "../election/departures.ts";
 import type { Behaviour, ChangedRow, Departure, Winner } from "../election/outcome.ts";
 import type { Run } from "../run/state.ts";
@@ -72,8 +73,10 @@ export function changesMarkdown(view: Overview | null): readonly string[] {
     of: (row: ChangedRow) =>
       row.kind === "asked" ? "yes" : isNewCodeRow(row) ? "left open" : "no",
   };
-  const setupBlock = (rows: readonly Pick<ChangedRow, "setup">[]): readonly string[] =>
-    setupOf(rows) === "" ? [] : [`${setupHeading}:\n${fenced(setupOf(rows), setupCharsMax)}`];
+  const setupBlock = (rows: readonly Pick<ChangedRow, "input" | "setup">[]): readonly string[] =>
+    sharedSetupText(rows) === ""
+      ? []
+      : [`${setupHeading}:\n${fenced(sharedSetupText(rows), setupCharsMax)}`];
   const blocks = [
     ...tableBlocks(asked, 2800),
     ...titledBlocks(headings.added, tableBlocks(added, 1400)),
@@ -94,10 +97,6 @@ const shownRows = ({ disputed, asked, also, added, open }: Overview) => [
   ...added,
   ...open.slice(0, choicesMax),
 ];
-
-/** The lines that these rows need, each once. */
-const setupOf = (rows: readonly Pick<ChangedRow, "setup">[]): string =>
-  [...new Set(rows.flatMap(({ setup = [] }) => setup))].join("\n");
 
 /** What was observed comes before what authors say. */
 function choiceLines({ open, choices }: Overview): readonly string[] {
@@ -169,7 +168,7 @@ export function changesText(view: Overview | null, file: string): readonly strin
     ...(caught.length > 0 ? [`${many(caught.length, "fault")} caught in other versions`] : []),
   ];
   const notes = [...(filed.length > 0 ? [`${filed.join("; ")}: ${file}`] : []), ...view.notes];
-  const setup = clipText(setupOf(shownRows(view)), setupCharsMax);
+  const setup = clipText(sharedSetupText(shownRows(view)), setupCharsMax);
   return [
     headings.all,
     ...titled(headings.disputed, [...columnLines(disputed), ...list(objections)]),
@@ -219,7 +218,7 @@ export function allChangesText(run: Run): string {
         : objectionTo(row);
     return [row.input, `today  ${row.today}`, `after  ${row.after}`, kind];
   });
-  const setup = setupOf([...rows, ...view.open]);
+  const setup = sharedSetupText([...rows, ...view.open]);
   const lists = [
     [`${headings.open}:`, ...choiceLines(view)],
     [`${setupHeading}:`, ...(setup === "" ? [] : setup.split("\n"))],

@@ -41,6 +41,7 @@ import { allSections, specSection, unitSpecText } from "../../features/specifica
 import type { RunSandbox } from "../verification/sandbox.ts";
 import type { CallModel, Workplace } from "./agents.ts";
 import { converseIn, type Dialogue, type OwnTerms, type Surroundings } from "./conversation.ts";
+import { conditionSections } from "./working-conditions.ts";
 
 const prompts = openPrompts("src/engine/agents/assignment.yaml");
 
@@ -248,7 +249,7 @@ export function codeOf(
 }
 
 /** The conversation of a sample in an election. */
-export function converse(
+export async function converse(
   assignment: AgentAssignment,
   context: AgentContext,
   terms: OwnTerms,
@@ -264,7 +265,15 @@ export function converse(
     images: assignment.opening || assignment.task.role === "reading" ? [] : images,
     lookUp: (lines, files, charsMax) => serveRequests(lines, files, context, charsMax),
   };
-  return converseIn<Answer>(assignment, surroundings, terms, call);
+  const { asked, draft, task, opening } = assignment;
+  const works = !opening && (draft !== undefined || task.role === "vote");
+  const sections = [...asked.sections, ...(works ? await conditionSections(context, draft) : [])];
+  return converseIn<Answer>(
+    { ...assignment, asked: { ...asked, sections } },
+    surroundings,
+    terms,
+    call,
+  );
 }
 
 const charsPerRequest = 5000;

@@ -97,7 +97,8 @@ export async function openExaminer(
   };
 }
 
-const formLine = /^[-* ]{0,4}(?:summary\b|setup:|outdated:|COMMENT \d|@@ )/imu;
+const formLine =
+  /^[-* ]{0,4}(?:summary\b|limitations?\b|lifted:|setup:|outdated:|COMMENT \d|@@ )/imu;
 
 /** What an examiner is told besides the issue and the diffs of the code. */
 export function aboutVersions(examining: Hearing & Pick<Examining, "task">): readonly Section[] {
@@ -144,6 +145,7 @@ const switchingDraft = (first: Tree, current: () => AgentDraft): AgentDraft => (
   adopt: (changes) => current().adopt(changes),
   apply: (edits) => current().apply(edits),
   applyText: (text) => current().applyText(text),
+  protectedPaths: () => current().protectedPaths(),
   withheld: () => current().withheld(),
   toolUses: () => current().toolUses(),
 });

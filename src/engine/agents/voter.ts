@@ -2,7 +2,12 @@
 // Quorum can reproduce it.
 import { stopsWorking, succeeds } from "../../core/comparison/given-probe.ts";
 import { callKey } from "../../core/comparison/pasteable-calls.ts";
-import { isSlip, isWorkingResult, notReached } from "../../core/comparison/script-output.ts";
+import {
+  isSlip,
+  isWorkingResult,
+  notReached,
+  reportsError,
+} from "../../core/comparison/script-output.ts";
 import { sharedSetupText } from "../../core/comparison/shared-setup.ts";
 import { isAsStated } from "../../core/election/departures.ts";
 import type { Solution, TaskOf } from "../../core/election/election.ts";
@@ -20,6 +25,7 @@ import {
   readClaims,
   type WrittenClaims,
 } from "../../core/prompts/examine.ts";
+import { readLimitations } from "../../core/prompts/limitations.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -41,7 +47,7 @@ import { changedRowText, testFilesText } from "./version-diffs.ts";
 /** Not `approve: no`. */
 const approval =
   /^\W{0,4}(?:I )?approved?\b(?![* ]*[:?][* ]*(?:no|none|false)\b(?! fault| obj))/imu;
-const [rowsShownMax, testsCharsMax] = [15, 20_000];
+const [workingRowsMax, failingRowsMax, testsCharsMax] = [15, 3, 20_000];
 
 /** @param ask makes the question, where that is not the usual one. */
 export function voterAssignment(
@@ -54,7 +60,7 @@ export function voterAssignment(
   const code = treeAfterEdits(context.tree, patch.edits);
   const whole = treeAfterEdits(context.tree, combineEdits(patch.edits, patch.suite?.edits ?? []));
   const sections = [...context.sections([patch]), ...factsAbout(patch, context)];
-  const told = { isTold: false };
+  const told = { isTold: false, limitations: [] as readonly string[] };
   const probe = (text: string) => prober.probe(text, [{ name: "patch", tree: code }]);
   return {
     task,
@@ -72,7 +78,10 @@ export function voterAssignment(
         return refuseMalformed("The reply has neither a line `approve` nor a line `fault:`.");
       }
       const { vote, problems } = await confirmVote(written, { ...context, prober, code, ...told });
-      if (!objects || vote.objections.length > 0) return { answer: vote };
+      const { limitations } = readLimitations(body, told.limitations);
+      told.limitations = limitations;
+      if (!objects || vote.objections.length > 0)
+        return { answer: { ...vote, ...(limitations[0] && { limitations }) } };
       const answer = spoilSample("check", "its objection did not reproduce");
       if (told.isTold) return { answer };
       told.isTold = true;
@@ -84,23 +93,39 @@ export function voterAssignment(
   };
 }
 
-/** What Quorum has measured. A voter hears no earlier agent's opinion. */
-function factsAbout(patch: Solution, context: Hearing): readonly Section[] {
-  const { suite, examination, outdated = suite?.outdated ?? [] } = patch;
-  const { changed = [], unreached = [] } = examination?.comparison ?? {};
+/** The riskiest first. Calls of a new feature all fail alike today, so one stands for them. */
+function selectChangedRows(changed: readonly ChangedRow[]) {
   const riskOf = ({ today, after, kind }: ChangedRow): number =>
     2 * Number(stopsWorking(today, after)) + Number(kind !== "asked");
   const rows = changed
     .filter(({ today }) => isWorkingResult(today))
-    .toSorted((a, b) => riskOf(b) - riskOf(a))
-    .slice(0, rowsShownMax);
+    .toSorted((a, b) => riskOf(b) - riskOf(a));
+  // A result may only look like an error, so a call that newly fails always counts as working.
+  const { working = [], failing = [] } = Object.groupBy(rows, ({ today, after }) =>
+    reportsError(today) && !stopsWorking(today, after) ? "failing" : "working",
+  );
+  const examples = [...Map.groupBy(failing, ({ today }) => today).values()].flatMap((same) =>
+    same.slice(0, 1),
+  );
+  return { working: working.slice(0, workingRowsMax), failing: examples.slice(0, failingRowsMax) };
+}
+
+/** What Quorum has measured. A voter hears no earlier agent's opinion. */
+function factsAbout(patch: Solution, context: Hearing): readonly Section[] {
+  const { suite, examination, outdated = suite?.outdated ?? [] } = patch;
+  const { changed = [], unreached = [] } = examination?.comparison ?? {};
+  const { working, failing } = selectChangedRows(changed);
   const { diff = "" } = suite ?? {};
   const showsTests = /^-(?!--)/mu.test(diff) || !context.hasShell;
   return [
     ["its tests", showsTests ? clipText(diff, testsCharsMax) : testFilesText(patch)],
     ["existing tests that it calls outdated; only the issue can make them so", outdated.join("\n")],
-    ["what the calls rely on", clipText(sharedSetupText(rows), 3000)],
-    ["calls that work today and now give something else", rows.map(changedRowText).join("\n")],
+    ["what the calls rely on", clipText(sharedSetupText([...working, ...failing]), 3000)],
+    ["calls that work today and now give something else", working.map(changedRowText).join("\n")],
+    [
+      "examples of calls that report an error today and now give something else",
+      failing.map(changedRowText).join("\n"),
+    ],
     ["changed lines that no probe has run", clipText(unreached.join("\n"), 1000)],
   ];
 }

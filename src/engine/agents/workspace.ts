@@ -6,9 +6,10 @@ import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { withheldDiff } from "../../core/patch/workflow-and-generated-files.ts";
 import { extendEdits, extendOrRestartEdits, withoutScratch } from "../../core/prompts/draft.ts";
+import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
-import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
+import { selectPaths, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { requireRan, type EndedOutcome, type RunSandbox } from "../verification/sandbox.ts";
 
 /** An agent's edits so far. The sandbox's folder adds only the files that Git ignores. */
@@ -29,11 +30,15 @@ export interface AgentDraft {
   apply(edits: readonly Edit[]): readonly string[];
   /** The same for edits in the text form. @returns the problem, if there is one. */
   applyText(text: string): string | null;
+  /** The protected files that exist, and that it may not write. */
+  protectedPaths(): readonly Path[];
   /** The diff of its latest edits of workflow files, which are never applied. */
   withheld(): string | null;
   /** Counts what its tools did to it, so that an answer can tell whether anything is new. */
   toolUses(): number;
 }
+
+const namedLikeProtected = selectPaths((path) => isProtectedPath(path));
 
 /** @param forbidden why the agent may not write a path; null where it may. */
 export function openDraft(
@@ -58,6 +63,7 @@ export function openDraft(
     tree,
     apply,
     edits: () => memory.edits,
+    protectedPaths: () => namedLikeProtected(first).filter((path) => forbidden(path) !== null),
     withheld: () => memory.withheld,
     toolUses: () => memory.toolUses,
     solution(issue, planned) {

@@ -16,6 +16,7 @@ import type { Run } from "../../core/run/state.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { changedContracts } from "../contracts/run/edits.ts";
 import { listedDecisions } from "../decisions/run/listed.ts";
+import { limitationsIn } from "../summary/report.ts";
 import { hasManualCommits, manualCommits } from "../manual-commits/run.ts";
 import { replacedDesign, revisionsFor } from "../modules/run.ts";
 import { coverageOf } from "../specification/run.ts";
@@ -134,6 +135,7 @@ export function childView(run: Run): ChildView {
   const interrupted = allInterrupted(spend);
   const shortfall = shortfallOf(run);
   const decisions = state === "done" ? listedDecisions(run) : [];
+  const limitations = state === "done" ? limitationsIn(run) : [];
   return {
     standing: standings[state],
     because: flat(doing, 300),
@@ -145,6 +147,7 @@ export function childView(run: Run): ChildView {
     ...(run.spec && state === "done" && { coverage: coverageOf(run) }),
     ...(state === "done" && { ...revisionsFor(run), ...replacedDesign(run) }),
     ...(decisions.length > 0 && { decisions }),
+    ...(limitations.length > 0 && { limitations }),
     ...changedContracts(run),
     touched,
     ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),

@@ -1,5 +1,6 @@
-// Asks an author of code for a summary and its choices, and keeps them with the answer.
+// Asks an author of code for a summary, choices and limitations, and keeps them with the answer.
 import type { Patch } from "../../core/election/election.ts";
+import { readLimitations, withLimitationNotes } from "../../core/prompts/limitations.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import { features } from "../table.ts";
 import { accountOf, accountText, keepAccountRule, readAccount } from "./prompts.ts";
@@ -27,9 +28,11 @@ export function withSummary(
   return {
     ...assignment,
     memory: { ...assignment.memory, account },
-    asked: { ...asked, form },
+    asked: { ...withLimitationNotes(asked, corrected !== undefined), form },
     async check(reply) {
-      const read = readAccount(reply.body, names);
+      const { limitations, rest } = readLimitations(reply.body, account.limitations);
+      if (account.limitations || limitations[0]) account.limitations = limitations;
+      const read = readAccount(rest, names);
       const stated = read.account.stated && { ...account.stated, ...read.account.stated };
       Object.assign(account, read.account, stated && { stated });
       const checked = await assignment.check({ ...reply, body: read.rest });

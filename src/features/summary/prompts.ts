@@ -5,7 +5,7 @@ import { openPrompts } from "../../core/text/templates.ts";
 
 const prompts = openPrompts("src/features/summary/prompts.yaml");
 
-type Account = Pick<Patch, "summary" | "choices" | "stated">;
+type Account = Pick<Patch, "summary" | "choices" | "limitations" | "stated">;
 
 const summaryCharsMax = 700;
 const choiceCharsMax = 300;
@@ -81,16 +81,23 @@ export function readAccount(
 }
 
 /** The fields of an account, from a version or a winner. */
-export const accountOf = ({ summary, choices, stated }: Account): Account => ({
+export const accountOf = ({ summary, choices, limitations, stated }: Account): Account => ({
   ...(summary !== undefined && { summary }),
   ...(choices !== undefined && { choices }),
+  ...(limitations !== undefined && { limitations }),
   ...(stated !== undefined && { stated }),
 });
 
 /** An account as its author wrote it; empty where there is none. */
-export const accountText = ({ summary, choices = [], stated = {} }: Account): string =>
+export const accountText = ({
+  summary,
+  choices = [],
+  limitations = [],
+  stated = {},
+}: Account): string =>
   [
     ...(summary ? [`summary: ${summary}`] : []),
     ...choices.map((one) => `choice: ${one}`),
+    ...limitations.map((one) => `limitation: ${one}`),
     ...Object.entries(stated).map(([name, text]) => `${name}: ${text}`),
   ].join("\n");

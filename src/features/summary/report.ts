@@ -1,6 +1,7 @@
 // The opening of a result: what was wrong and what the change does, in its authors' words.
 import type { Unit } from "../../core/brief/brief.ts";
 import type { Winner } from "../../core/election/outcome.ts";
+import { distinctLimitations } from "../../core/prompts/limitations.ts";
 import { fitLines, flat, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -50,4 +51,27 @@ export const summaryMarkdown = (run: Run, i?: number): readonly string[] =>
 export const summaryText = (run: Run): readonly string[] =>
   listSummaries(summariesOf(run).map((text) => flat(text, charsMax)));
 
-export const summaryFeature: Feature = { authorFields: () => summaryFields };
+/** What agents have stated about unit `i`, or about all units and child runs. */
+export const limitationsIn = (run: Run, i?: number): readonly string[] =>
+  distinctLimitations(
+    run.units.flatMap((state, j) =>
+      j === (i ?? j) ? (winnerOf(state)?.limitations ?? state.child?.view?.limitations ?? []) : [],
+    ),
+  );
+
+const limitationsTitle = "Limitations that the agents state";
+
+export function limitationsText(run: Run): readonly string[] {
+  const lines = limitationsIn(run).map((text) => `  - ${flat(text, charsMax)}`);
+  return lines.length > 0 ? [[`${limitationsTitle}:`, ...fitLines(lines, 4000)].join("\n")] : [];
+}
+
+export const summaryFeature: Feature = {
+  authorFields: () => summaryFields,
+  pullRequestLines(run, unit) {
+    const lines = limitationsIn(run, unit).map((text) => `- ${sentence(text, charsMax)}`);
+    return lines.length > 0
+      ? [[`**${limitationsTitle}:**`, ...fitLines(lines, 4000)].join("\n")]
+      : [];
+  },
+};

@@ -1,6 +1,7 @@
 // The questions of an election on other people's patches.
 import type { TaskOf } from "../../core/election/election.ts";
 import { askExamination, askVote, examinationTexts } from "../../core/prompts/examine.ts";
+import { withLimitationNotes } from "../../core/prompts/limitations.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Harness } from "../../languages/scripts.ts";
@@ -23,20 +24,28 @@ export function askCorrection(
     sections,
     task,
     harness,
-    chooses ? [{ rule: prompts("choose") }] : [],
+    chooses ? [{ rule: prompts("choose", { inspect: harness ? "probe" : "check" }) }] : [],
   );
   const first = chooses ? prompts("chooseForm") : prompts("summaryForm");
-  return { ...asked, form: [first, asked.form, prompts("outdatedForm")].join("\n") };
+  return {
+    ...withLimitationNotes(
+      asked,
+      task.versions.some((one) => one.limitations?.length),
+    ),
+    form: [first, asked.form, prompts("outdatedForm")].join("\n"),
+  };
 }
 
 /** The question for the first voter of a check, who examines, or for a later one. */
 export const askInCheck =
   (examines: boolean, hasIssue: boolean): typeof askVote =>
   (...given) => {
-    const { form, sections, angle } = askVote(...given);
+    const { form, formNotes = [], sections, angle } = askVote(...given);
+    const [, , harness] = given;
     const decides = examines && hasIssue;
     const task = [
       examines ? prompts("examine") : prompts("vote"),
+      harness && (examines ? prompts("probe") : prompts("judgeCalls")),
       decides && prompts("examineIssue"),
       prompts("regressions"),
       hasIssue ? examinationTexts.terms : prompts("onlyRegressions"),
@@ -46,6 +55,7 @@ export const askInCheck =
     return {
       task: task.filter(Boolean).join("\n"),
       form: forms.filter(Boolean).join("\n"),
+      formNotes,
       sections,
       ...(!examines && hasIssue && angle && { angle }),
     };

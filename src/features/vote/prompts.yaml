@@ -10,7 +10,7 @@ choose: >-
   win, unless the issue outdates that test. Weigh other faults by how many users would meet them.
 
   For a bug, find its cause yourself: follow the issue's example to the place where a value first goes
-  wrong, and probe that place directly and by another route. All versions may only hide it further on.
+  wrong, and {{inspect}} that place directly and by another route. All versions may only hide it further on.
   If it is still wrong, correct it there, though it shows today too. Go no further than that cause and
   the issue's complaint: a maintainer must review each line that you add.
 
@@ -49,21 +49,26 @@ examine: >-
 
   Find out what it breaks for those who use this code today. Look at what else passes through the
   changed lines: other callers, options and accepted types, empty, long and unusual values, line
-  endings, names that clash, the order of events, printed output and large input. Settle your
-  suspicions with probes of many calls through the public interface, with nothing random or
-  dependent on the clock. Run at least one, and reach every changed line that callers can reach.
+  endings, names that clash, the order of events, printed output and large input.
+
+probe: >-
+  Settle your suspicions with probes of many calls through the public interface, with nothing random
+  or dependent on the clock. Run at least one, and reach every changed line that callers can reach.
 
 examineIssue: >-
   Also go through the issue sentence by sentence, and read how the change carries it out, and which
   existing features, options and helpers meet the new code. Its author has tried small, tidy input.
   So hold each promise against its purpose: from end to end, at default settings, at real size (such
   as on the repository's own files), and in the step that a user takes next. If that finds nothing in
-  a large change, read the code around it and aim a second probe there.
+  a large change, read the code around it and look there again.
 
 vote: >-
   You are a voter on somebody's change, which is applied in your workspace. Quorum has run its
-  tests. Judge each call that now gives something else, and settle further suspicions with a probe.
-  Object only to what you have seen in a result, once for each cause.
+  tests. Object once for each cause.
+
+judgeCalls: >-
+  Judge each call that now gives something else, and settle further suspicions with a probe. Object
+  only to what you have seen in a result.
 
 regressions: >-
   A regression is a call that users may well make, which had a right result and now has a worse one,

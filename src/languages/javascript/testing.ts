@@ -1,6 +1,9 @@
 // How tests in JavaScript and TypeScript are found, run and read.
+import { z } from "zod";
 import { readTap, whyTap } from "../../core/test-output/tap.ts";
-import { parsePath, type Tree } from "../../core/tree.ts";
+import { jsonIn } from "../../core/text/json.ts";
+import { parsePath, type Entry, type Tree } from "../../core/tree.ts";
+import { shellWord } from "../manifests.ts";
 import { appendLines, type Testing } from "../testing.ts";
 import {
   readAva,
@@ -21,7 +24,19 @@ const typeOnlyStatement = /^(?:\/[/*]|;$|(?:export |import )?(?:type|interface) 
 const importsRunner = /(?:from |require\()["'](?:ava|node:test|tape?|uvu)["']/u;
 const exportsSomething = /^export |\bexports\b/mu;
 
+const named = z.record(z.string(), z.unknown()).optional();
+const optionalFields = z.object({ optionalDependencies: named, peerDependenciesMeta: named });
+
 export const testing: Testing = {
+  optionalPackages: {
+    namesIn(files: ReadonlyMap<string, Entry>) {
+      const { data } = optionalFields.safeParse(jsonIn(String(files.get("package.json")?.content)));
+      return Object.keys({ ...data?.optionalDependencies, ...data?.peerDependenciesMeta });
+    },
+    printMissing: (names) =>
+      `for name in ${names.map(shellWord).join(" ")}; do ` +
+      'test -e "node_modules/$name" || test -e .pnp.cjs || echo "$name"; done',
+  },
   inWorkflows: {
     commands: [
       /\b(?:p?npm|yarn|bun|deno|turbo|nx)\b[^|;]{0,80}[ :](?:t|tests?|unit|spec)(?![\w./])/u,

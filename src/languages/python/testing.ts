@@ -1,4 +1,7 @@
 // How tests in Python are found, run and read.
+import { packageText } from "../../core/package-files.ts";
+import type { Tree } from "../../core/tree.ts";
+import { shellWord } from "../manifests.ts";
 import { appendLines, type Testing } from "../testing.ts";
 import { readPytest, readUnittest, whyPytest, whyUnittest } from "./runners.ts";
 import { importsIn } from "./syntax.ts";
@@ -36,12 +39,40 @@ export const testing: Testing = {
   ],
   withFailingTest,
   importsIn,
+  optionalPackages: {
+    namesIn: optionalModulesIn,
+    printMissing(names) {
+      const program = packageText("src/languages/python/templates/missing_modules.py");
+      return ["python3", "-c", program, ...names].map(shellWord).join(" ");
+    },
+  },
   standalonePaths: /(?:[._](?:test|spec)|(?:^|\/)(?:unit)?test_[^/]*)\.py$/,
   namesStartWithFile: true,
   fileNames: [/^(?:tests?|test_.*|conftest)\.py$/i],
   ambiguousNames: /^(?!conftest\.py$)[^.]*\.py$/,
   noise: / PASSED\b|<testcase classname="[^"]*" name="[^"]*" time=/u,
 };
+
+const optionalImport =
+  /(?<=\b(?:importorskip|find_spec)\(\s{0,20}["'])\w+|(?<=\btry:.{0,40}\r?\n[ \t]{1,40}(?:import|from) )\w+/gu;
+
+/** The modules that a test or a `try` allows to be missing. */
+const optionalModulesOf = (text: string): readonly string[] =>
+  /importorskip|find_spec|ImportError|ModuleNotFoundError/u.test(text)
+    ? (text.match(optionalImport) ?? [])
+    : [];
+
+function optionalModulesIn(tree: Tree): readonly string[] {
+  return [...tree]
+    .flatMap(([path, { content }]) =>
+      path.endsWith(".py") && typeof content === "string" ? optionalModulesOf(content) : [],
+    )
+    .filter((name) => !isOwnModule(name, tree));
+}
+
+/** Only the test command may put the folder `src` on the path. */
+const isOwnModule = (name: string, files: ReadonlyMap<string, unknown>): boolean =>
+  files.has(`src/${name}/__init__.py`) || files.has(`src/${name}.py`);
 
 function withFailingTest(text: string, n: number): string | null {
   if (!/^[ \t]*(?:async )?def test/mu.test(text)) return null;

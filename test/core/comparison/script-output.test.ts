@@ -1,6 +1,6 @@
 // Rows are read from marked lines only, and stay comparable when they are cut.
 import { expect, it } from "vitest";
-import { readRows, steadyPart } from "../../../src/core/comparison/script-output.ts";
+import { readRows, reportsError, steadyPart } from "../../../src/core/comparison/script-output.ts";
 import { rowMark } from "../../../src/languages/scripts.ts";
 
 const say = (kind: string, text: string) => `${rowMark}${kind} ${JSON.stringify(text)}\n`;
@@ -44,4 +44,19 @@ it.each([
   ["item 1", "item 2", null],
 ])("keeps of the two runs %j and %j the part %j", (first, second, part) => {
   expect(steadyPart(first, second)).toBe(part);
+});
+
+it.each([
+  ['exits with code 2, prints "no"', true],
+  ["HTTP 404", true],
+  ["[ 2, 'usage: tool' ]", true],
+  [String.raw`'{\n  "status": "error"}'`, true],
+  ["{ ok: false }", true],
+  ["'ValueError: no'", true],
+  ["{ error: null, value: 1 }", false],
+  ["{ errors: [] }", false],
+  ["(0, '0 errors')", false],
+  ["[1, 2]", false],
+])("takes %s for a reported error: %s", (result, expected) => {
+  expect(reportsError(result)).toBe(expected);
 });

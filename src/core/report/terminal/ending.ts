@@ -11,7 +11,7 @@ import { awaitsProjectApproval, projectNames } from "../../../features/new-proje
 import { proofsText } from "../../../features/proofs/report.ts";
 import { riskText } from "../../../features/risk/report.ts";
 import { coverageText } from "../../../features/specification/report.ts";
-import { summaryText } from "../../../features/summary/report.ts";
+import { limitationsText, summaryText } from "../../../features/summary/report.ts";
 import { wholeText } from "../../../features/whole-program/report.ts";
 import type { Question } from "../../brief/brief.ts";
 import { needsPerson } from "../../gate/gate.ts";
@@ -60,6 +60,7 @@ export function endingText(run: Run, place: LocalRunPlace): string {
   const parts = [
     `Quorum: ${statusLine(run)}\n${usageText(run.spend)}${interruptedCost(run.spend)}`,
     ...summaryText(run),
+    ...limitationsText(run),
     ...examinedText(run),
     ...callsText(run, changesFile(place.folder)),
     ...generatedText(run),

@@ -77,6 +77,7 @@ export interface ChildView {
   readonly design?: readonly DesignNote[];
   /** What its issue left open, once it is done. */
   readonly decisions?: readonly Decision[];
+  readonly limitations?: readonly string[];
   /** Requirements that it was given, and whose contracts people changed or removed. */
   readonly contracts?: readonly Requirement[];
   /** Somebody else pushed to its run branch: a person must approve what is in it. */

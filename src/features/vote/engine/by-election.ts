@@ -9,6 +9,7 @@ import { isOutdated } from "../../../core/verify/flaky-and-outdated-tests.ts";
 import { wholeCommand } from "../../../core/verify/test-report.ts";
 import { allRefused, type HeldVote, type VoteResult } from "../model/result.ts";
 import { noWorseThan, saferThan, standingsOf, type Row } from "../model/standings.ts";
+import { limitationNote } from "../report/words.ts";
 import { notesOn, type Contender, type Field } from "./admit.ts";
 import { runOwnTests } from "./correction.ts";
 import { fixOf, type Elected } from "./election.ts";
@@ -58,6 +59,7 @@ export async function resultOfElection(field: Field, elected: Elected): Promise<
     offer: fix && { on: taken.name, repairs: fix.repairs, testsOf: [], diff: fix.diff },
     notes: [
       ...(await notesOnElection(elected)),
+      ...(won.limitations ?? []).map(limitationNote),
       ...(await notesOnRemote(versions, elected)),
       ...versions.flatMap(notesOn),
     ],

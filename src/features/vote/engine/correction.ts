@@ -2,6 +2,7 @@
 // test may fail.
 import type { Solution } from "../../../core/election/election.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
+import { readLimitations } from "../../../core/prompts/limitations.ts";
 import { spoilSample, type HandedAnswer } from "../../../core/prompts/tools.ts";
 import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { flat } from "../../../core/report/markdown.ts";
@@ -12,6 +13,7 @@ import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../../engine/agents/conversation.ts";
 import { outdatedOffer, readOutdated } from "../../../engine/agents/outdated-tests.ts";
 import { failuresText, leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
+import { protectedSection } from "../../../engine/agents/working-conditions.ts";
 import { openDraft } from "../../../engine/agents/workspace.ts";
 import { treeDigest } from "../../../engine/tree/digest.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
@@ -98,9 +100,16 @@ export function openCandidateTry(
       ? `${path} is a protected file, which a correction leaves alone.`
       : null,
   );
-  const said = { summary: "", outdated: version.outdated ?? [], isUnsolved: false };
+  const said = {
+    summary: "",
+    outdated: version.outdated ?? [],
+    isUnsolved: false,
+    limitations: version.limitations ?? [],
+  };
   async function check({ body, mode }: HandedAnswer): Promise<CheckedAnswer> {
-    const { names, rest } = readOutdated(body.replace(unsolvedLine, ""));
+    const { limitations, rest: others } = readLimitations(body, said.limitations);
+    said.limitations = limitations;
+    const { names, rest } = readOutdated(others.replace(unsolvedLine, ""));
     const { account, rest: text } = readAccount(rest, ["summary"]);
     said.summary = account.summary ?? said.summary;
     said.outdated = [...new Set([...said.outdated, ...names])];
@@ -120,6 +129,7 @@ export function openCandidateTry(
       ...versionOf(tried),
       kind: "code",
       ...(summary && { summary }),
+      ...(limitations[0] && { limitations }),
       ...(outdated[0] && { outdated }),
       ...(isUnsolved && { stated: { unsolved: "yes" } }),
     } as const;
@@ -132,7 +142,16 @@ export function openCandidateTry(
     if (edits.length > 0) return refuse(problem);
     return mode === "as it is" ? { answer } : { ...refuse(problem), answer };
   }
-  return { ...question, draft, effort: 1, memory: { draft: draft.memory, said }, check };
+  const sections = [...question.asked.sections, protectedSection(draft.protectedPaths())];
+  const asked = { ...question.asked, sections };
+  return {
+    ...question,
+    asked,
+    draft,
+    effort: 1,
+    memory: { draft: draft.memory, said },
+    check,
+  };
 }
 
 const unsolvedLine = /^`?unsolved(?:: yes)?`?$/imu;

@@ -8,6 +8,7 @@ import type { CheckedChange, CheckMeans } from "../../check/engine/context.ts";
 import type { Judge } from "../../check/engine/observe.ts";
 import type { CheckResult } from "../../check/model.ts";
 import type { HeldVote } from "../model/result.ts";
+import { limitationNote } from "../report/words.ts";
 import { openAdmission } from "./admit.ts";
 import { electAmong, fixOf } from "./election.ts";
 import { judgeByVotes } from "./judge-change.ts";
@@ -57,5 +58,12 @@ async function correct(change: CheckedChange, means: CheckMeans, found: Found) {
   if (!offered) return no(hasLostVote(won) ? "none won its vote" : "the examiner changed nothing");
   const { commits, ...fix } = offered;
   const left = won.examined?.dismissed ?? [];
-  return ok({ fix, commits, notes: left.map((one) => `The fix leaves this: ${claimLine(one)}`) });
+  return ok({
+    fix,
+    commits,
+    notes: [
+      ...left.map((one) => `The fix leaves this: ${claimLine(one)}`),
+      ...(won.limitations ?? []).map(limitationNote),
+    ],
+  });
 }

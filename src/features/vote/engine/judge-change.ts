@@ -4,6 +4,7 @@ import { unreachedText } from "../../../core/comparison/coverage.ts";
 import { stopsWorking } from "../../../core/comparison/given-probe.ts";
 import { callKey } from "../../../core/comparison/pasteable-calls.ts";
 import { pasteableRow } from "../../../core/comparison/row-code.ts";
+import { sharedSetupText } from "../../../core/comparison/shared-setup.ts";
 import { decideUnchanged } from "../../../core/election/decide.ts";
 import { smallFixLinesMax } from "../../../core/election/revision.ts";
 import type { Answer, Election, TaskOf } from "../../../core/election/election.ts";
@@ -29,6 +30,7 @@ import type { CheckRuling, Judged, SeenDifference } from "../../check/engine/obs
 import { observeProbe } from "../../check/engine/probes.ts";
 import { failsNow, usesNewOption } from "../../check/engine/regressions-and-causes.ts";
 import { askInCheck } from "../prompts.ts";
+import { limitationNote } from "../report/words.ts";
 import { patchOf, type Contender } from "./admit.ts";
 import { versionOf } from "./correction.ts";
 import {
@@ -120,10 +122,7 @@ async function castVote(task: TaskOf<"vote">, sitting: Sitting): Promise<Answer>
     changedRowText({ ...one, input: inputOf(one), today: one.before }),
   );
   const facts: readonly Section[] = [
-    [
-      "what the calls rely on",
-      clipText([...new Set(shown.map(({ setup }) => setup))].join("\n"), 6000),
-    ],
+    ["what the calls rely on", clipText(sharedSetupText(shown.map(rowOf)), 6000)],
     ["calls that now give something else", rows.join("\n")],
     ["changed lines that no compared call has run", uncomparedIn(context)],
     [
@@ -225,6 +224,7 @@ export async function judgeByVotes(context: CheckContext, known: readonly SeenDi
   const decisions = (votes[0]?.decisions ?? []).filter(
     (one) => !faults.some((it) => isSamePoint(one, it)),
   );
+  context.notes.push(...votes.flatMap((one) => one.limitations ?? []).map(limitationNote));
   const rulings = rulingsOf(sitting, outcome);
   const judged: Judged = {
     calls: [...observed.values()].reduce((sum, calls) => sum + calls, 0),

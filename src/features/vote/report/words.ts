@@ -1,4 +1,5 @@
 // What the terminal and the comment on GitHub say alike about a vote. The texts are not escaped.
+import { flat } from "../../../core/report/markdown.ts";
 import { many } from "../../../core/report/numbers.ts";
 import { clipAround } from "../../../core/text/clip.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
@@ -159,3 +160,6 @@ export function offerWords({ on, repairs, testsOf, diff }: Offer, show: (name: s
     : `${own}, which passed the tests and the vote of other agents`;
   return `${show(on)} with ${added}`;
 }
+
+export const limitationNote = (text: string): string =>
+  `An agent states a limitation: ${flat(text, 400)}`;

@@ -1,0 +1,62 @@
+// Limitations: what users of a change will meet, although it is no fault. Any agent may state one.
+import { clipText } from "../text/clip.ts";
+import { openPrompts } from "../text/templates.ts";
+import type { AgentQuestion } from "./question.ts";
+
+const prompts = openPrompts("src/core/prompts/limitations.yaml");
+
+export const limitationNotes = { state: prompts("state"), lift: prompts("lift") };
+
+/** @param mayLift the agent continues a change that can have limitations already. */
+export const withLimitationNotes = (asked: AgentQuestion, mayLift: boolean): AgentQuestion => ({
+  ...asked,
+  formNotes: [
+    ...(asked.formNotes ?? []),
+    limitationNotes.state,
+    ...(mayLift ? [limitationNotes.lift] : []),
+  ],
+});
+
+const field = /^[-*#` ]{0,6}(limitations?|lifted)(?::\*\*|\*\*:|:)(.*)/iu;
+const listItem = /^ *[-*] +(?![a-z]+:)(.*)/u;
+const editStart = /^[ \t]*(?:(?:#+ |\*\*|`)?@@\s|<{7})/mu;
+const [charsMax, limitationsMax] = [400, 20];
+
+export const isLimitationLine = (line: string): boolean => field.test(line);
+
+const wordsOf = (text: string): string =>
+  text
+    .toLowerCase()
+    .replace(/[^\p{L}\d]+/gu, " ")
+    .trim();
+
+export const distinctLimitations = (all: readonly string[]): readonly string[] =>
+  [...Map.groupBy(all, wordsOf).values()].flatMap((same) => same.slice(0, 1));
+
+/**
+ * Takes the lines `limitation:` and `lifted:` out of an answer, up to its first edit.
+ * @returns the limitations that hold afterwards, and the answer without those lines.
+ */
+export function readLimitations(body: string, earlier: readonly string[] = []) {
+  const end = editStart.exec(body)?.index ?? body.length;
+  const [stated, lifted]: [string[], string[]] = [[], []];
+  let list: string[] | null = null;
+  const others = body
+    .slice(0, end)
+    .split("\n")
+    .map((line) => {
+      const [, name, text = list && listItem.exec(line)?.[1]] = field.exec(line) ?? [];
+      if (name) list = name.toLowerCase() === "lifted" ? lifted : stated;
+      else if (!text) list = null;
+      if (text && !/^(?:none|nothing|n a)?$/u.test(wordsOf(text)))
+        list?.push(clipText(text.trim(), charsMax));
+      return list ? "" : line;
+    });
+  const kept = earlier.filter(
+    (one) => !lifted.some((text) => wordsOf(one).startsWith(wordsOf(text))),
+  );
+  return {
+    limitations: distinctLimitations([...kept, ...stated]).slice(0, limitationsMax),
+    rest: others.join("\n") + body.slice(end),
+  };
+}

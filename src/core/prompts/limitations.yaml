@@ -1,0 +1,10 @@
+# How any agent states what a change leaves undone.
+
+state: >-
+  If users will meet a limit of the change that is no fault, such as a case that it does not cover or
+  a step that they must take themselves, say so before any edits, in one sentence on one line:
+  `limitation: Durations in weeks are still refused.` A maintainer reads it. Most changes have none.
+
+lift: >-
+  The limitations of the version that you hand in stay listed, so do not repeat them. Withdraw one that
+  no longer holds with `lifted: its sentence`.

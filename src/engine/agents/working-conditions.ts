@@ -1,0 +1,78 @@
+// What an agent must know before it starts: protected files, formatters, and missing packages.
+import { takeFitting } from "../../core/context/view.ts";
+import { memoizeWeakly } from "../../core/kernel.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+import type { Tree } from "../../core/tree.ts";
+import { styleTools } from "../../features/formatting/model.ts";
+import { inFolder } from "../../languages/manifests.ts";
+import { supportedLanguages } from "../../languages/table.ts";
+import type { Workplace } from "./agents.ts";
+import type { AgentDraft } from "./workspace.ts";
+
+const prompts = openPrompts("src/engine/agents/working-conditions.yaml");
+
+const [listCharsMax, packagesMax] = [700, 200];
+
+function listText(items: readonly string[]): string {
+  const kept = takeFitting(items, listCharsMax);
+  const more = kept.length < items.length ? ` and ${items.length - kept.length} more` : "";
+  return kept.join(", ") + more;
+}
+
+/** Manifests near the top are the likeliest to be edited, so they come before hidden files. */
+export function protectedSection(paths: readonly string[]): Section {
+  const rankOf = (path: string): number =>
+    path.split("/").length + 2 * Number(/(?:^|\/)\./u.test(path));
+  const names = [...new Set(paths.map((path) => path.replace(/(?<=^\.github\/).*/su, "")))];
+  const listed = listText(names.toSorted((a, b) => rankOf(a) - rankOf(b)));
+  return ["protected files", listed && prompts("protectedPaths", { paths: listed })];
+}
+
+/** Early solvers start before the tools have been tried. */
+function styleText({ run, tree, sandbox }: Workplace): string {
+  if (sandbox === null) return "";
+  const { config, project } = run.started;
+  const tools = run.findings
+    ? (run.findings.style ?? [])
+    : styleTools(tree, { ...config, project });
+  const commands = tools.flatMap(({ format, lint, folder = "" }) =>
+    [format ?? [], lint ?? []]
+      .flat()
+      .map((one) => `\`${inFolder(folder, one.replaceAll('"$@"', "FILES"))}\``),
+  );
+  return commands[0] ? prompts("style", { commands: commands.join(", ") }) : prompts("noStyle");
+}
+
+const optionalPackagesIn = memoizeWeakly((tree: Tree) =>
+  supportedLanguages.flatMap(({ testing: { optionalPackages } }) => {
+    const names = [...new Set(optionalPackages?.namesIn(tree))].slice(0, packagesMax);
+    return optionalPackages && names[0]
+      ? { names, command: optionalPackages.printMissing(names) }
+      : [];
+  }),
+);
+
+/** Takes one job for all agents of a tree, and none where no package is optional. */
+async function missingText({ tree, sandbox }: Workplace): Promise<string> {
+  if (sandbox === null) return "";
+  const jobs = optionalPackagesIn(tree).map(async ({ names, command }) => {
+    const outcome = await sandbox.command({ tree, command, isUnbuilt: true }, 1);
+    const printed = outcome.kind === "finished" ? outcome.output.split("\n") : [];
+    return names.filter((name) => printed.includes(name));
+  });
+  const names = listText((await Promise.all(jobs)).flat());
+  return names && prompts("missing", { names });
+}
+
+/** @param draft absent for an agent that edits nothing. */
+export async function conditionSections(
+  place: Workplace,
+  draft: AgentDraft | undefined,
+): Promise<readonly Section[]> {
+  return [
+    protectedSection(draft?.protectedPaths() ?? []),
+    ["formatting", draft ? styleText(place) : ""],
+    ["missing packages", await missingText(place)],
+  ];
+}

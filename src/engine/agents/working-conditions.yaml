@@ -1,0 +1,16 @@
+# What an agent would otherwise learn only from a refusal or a failed command.
+
+protectedPaths: >-
+  You cannot change these, or add files of their kind: {{paths}}. If the work calls for such an edit,
+  do without it, and state the edit that a maintainer should make as a limitation.
+
+style: >-
+  When you answer, Quorum formats and lints the files that you changed, with those of these commands
+  that are installed: {{commands}}.
+
+noStyle: >-
+  Quorum has no formatter or linter to run here.
+
+missing: >-
+  These optional packages are not installed, and you cannot install them: {{names}}. Code that needs
+  one does not run here, and its tests are skipped.

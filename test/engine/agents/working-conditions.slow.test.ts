@@ -1,0 +1,73 @@
+// What an agent is told before it starts, so that it need not learn it from a failure.
+import { describe, expect, it } from "vitest";
+import { assert } from "../../../src/core/kernel.ts";
+import { isolates } from "../../adapters/sandbox/opened.ts";
+import { examined } from "../../core/run/answers.ts";
+import {
+  ask,
+  coding,
+  examining,
+  inSandbox,
+  patchOf,
+  right,
+  swap,
+  votingOn,
+  workplace,
+} from "./workplace.ts";
+
+const sandboxed = await inSandbox();
+const patch = patchOf(swap(right));
+const approve = "ANSWER\napprove";
+
+it.each([coding, examining(patch)])("names the protected files to the role $role", async (task) => {
+  const files = { ".github/a.yml": "", ".github/b.yml": "", "setup.cfg": "", Makefile: "" };
+  const place = workplace({ files, unit: { files: ["src/round.mjs", "Makefile"] } });
+  const { seen } = await ask(place, task, "ANSWER as it is");
+  expect(seen[0]).toContain("files of their kind: setup.cfg, .github/. If");
+});
+
+it.each([examining(patch), votingOn(patch)])(
+  "demands no probe of the role $role where none can run",
+  async (task) => {
+    const { prompts } = await ask(workplace(), task, "ANSWER as it is");
+    expect(prompts[0]?.system.match(/\w+ probes?\b/gu)).toEqual(["No probe"]);
+  },
+);
+
+it("lists no call as working today that reports an error", async () => {
+  const changed = ["-2", "exits with code 2", "(1, {'error': 'no'})", "(1, {'error': 'no'})"].map(
+    (today, i) => ({ input: `f(${i})`, today, after: "0", kind: "asked", why: "" }) as const,
+  );
+  const { examination } = examined(patch);
+  assert(examination !== undefined, "it is examined");
+  const comparison = { ...examination.comparison, changed };
+  const task = votingOn({ ...patch, examination: { ...examination, comparison } });
+  const { prompts } = await ask(workplace(), task, approve);
+  expect(prompts[0]?.user.match(/^(?:<calls that work|<examples of calls|f\(\d\))/gmu)).toEqual([
+    "<calls that work",
+    "f(0)",
+    "<examples of calls",
+    "f(1)",
+    "f(2)",
+  ]);
+});
+
+describe.skipIf(!isolates)("with a sandbox", () => {
+  it("names the formatter's command", async () => {
+    const place = sandboxed({ config: { format: "touch {files}" } });
+    const { findings: _later, ...run } = place.run;
+    const { seen } = await ask({ ...place, run }, coding, swap(right));
+    expect(seen[0]).toContain("`touch FILES`");
+  });
+
+  it("names the optional packages that are missing, and no others", async () => {
+    const files = {
+      "a.py":
+        "try:\n    import json\nexcept ImportError: pass\ntry:\n    from absent_a.b import c\n",
+      "test/test_a.py": 'pytest.importorskip("absent_b")\npytest.importorskip("a")\n',
+      "package.json": '{ "peerDependenciesMeta": { "absent-c": { "optional": true } } }',
+    };
+    const { seen } = await ask(sandboxed({ files }), votingOn(patch), approve);
+    expect(seen[0]).toContain("cannot install them: absent-c, absent_a, absent_b. Code");
+  });
+});

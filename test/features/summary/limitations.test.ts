@@ -1,0 +1,74 @@
+// A limitation that any agent states reaches the pull request and the terminal.
+import { expect, it } from "vitest";
+import { emptyElection, recordElectionEntry } from "../../../src/core/election/election.ts";
+import { winnerFrom } from "../../../src/core/election/winner.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { readClaims } from "../../../src/core/prompts/examine.ts";
+import { readLimitations } from "../../../src/core/prompts/limitations.ts";
+import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
+import { endingText } from "../../../src/core/report/terminal/ending.ts";
+import { evolve } from "../../../src/core/run/evolve.ts";
+import type { Run } from "../../../src/core/run/state.ts";
+import {
+  ask,
+  coding,
+  examining,
+  right,
+  swap,
+  votingOn,
+  workplace,
+} from "../../engine/agents/workplace.ts";
+import { eventsOf } from "../../golden/golden.ts";
+
+it.each([
+  ["limitation: No weeks.", ["No days.", "No weeks."]],
+  ["**Limitations:**\n- No weeks.\n- no days\n- choice: other", ["No days.", "No weeks."]],
+  ["limitation: none", ["No days."]],
+  ["lifted: `no days`", []],
+  ["lifted:", ["No days."]],
+  ["@@ a.yml append\nlimitation: of the file", ["No days."]],
+])("reads %j", (body, expected) => {
+  expect(readLimitations(body, ["No days."]).limitations).toEqual(expected);
+});
+
+it("gives a limitation's quote to no claim", () => {
+  const { claims } = readClaims("fault: Wrong.\ncall: f()\nlimitation: No weeks.\nquote: weeks");
+  expect(claims).toMatchObject([{ call: "f()", quote: "" }]);
+});
+
+it("gathers those of the solver, the examiner and a voter in the winner", async () => {
+  const answerOf = async (task: Parameters<typeof ask>[1], reply: string) =>
+    (await ask(workplace(), task, `ANSWER\n${reply}`)).answer;
+  const solved = await answerOf(
+    coding,
+    `limitation: No days.\nlimitation: No weeks.\n${swap(right)}`,
+  );
+  assert(solved.kind === "code", "the solution counts");
+  const patch = await answerOf(examining(solved), "lifted: No days.\nlimitation: No months.");
+  assert(patch.kind === "code", "the examination counts");
+  const answer = await answerOf(votingOn(patch), "approve\nlimitation: No years.");
+  const election = recordElectionEntry(emptyElection, {
+    role: "vote",
+    round: 0,
+    n: 0,
+    model: 0,
+    answer,
+  });
+  expect(winnerFrom(election, patch, null, { observes: false }).limitations).toEqual([
+    "No weeks.",
+    "No months.",
+    "No years.",
+  ]);
+});
+
+it("shows them unfolded in both pull requests, and in the terminal", () => {
+  const run = eventsOf("limitations").reduce<Run | null>(
+    (before, one) => evolve(before, one),
+    null,
+  );
+  assert(run !== null, "the journal has events");
+  const place = { repo: "r", git: "g", journal: "j", seed: "1", folder: "f", kept: true };
+  for (const text of [unitPull(run, 0).body, finalPull(run).body, endingText(run, place)]) {
+    expect(text.split("<details")[0]).toMatch(/Limitations.*\n *- Weeks are still refused\.\n/u);
+  }
+});
