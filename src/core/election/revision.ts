@@ -36,7 +36,7 @@ export function solutionOf({ won }: Revision): Solution {
   const empty = { key: "", edits: [], diff: "", lines: 0, flags: [], warned: [] };
   if (!won) return empty;
   const { key, code: edits, tests, cases, diff, lines } = won;
-  const { summary, stated, outdated, notes, withheld, generation } = won;
+  const { summary, limitations, stated, outdated, notes, withheld, generation } = won;
   const suite = { ...empty, kind: "tests", edits: tests, red: !won.read, cases } as const;
   return {
     ...empty,
@@ -46,6 +46,7 @@ export function solutionOf({ won }: Revision): Solution {
     lines,
     ...(tests.length > 0 && { suite }),
     ...(summary !== undefined && { summary }),
+    ...(limitations && { limitations }),
     ...(stated && { stated }),
     ...(outdated && { outdated }),
     ...(notes && { notes: { ...notes.tests, ...notes.code } }),

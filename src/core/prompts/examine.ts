@@ -42,14 +42,15 @@ export function askExamination(
   harness: Harness | null,
   instructions: readonly Instruction[],
 ): AgentQuestion {
-  const settle = harness ? prompts("settleByProbes") : prompts("settleByReading");
-  const tasks = {
+  const tasksFor = (settle: string) => ({
     compare: [prompts("compare", { settle }), examinationTexts.decisions, prompts("terms")],
     correct: [prompts("correct"), prompts("terms")],
     repair: [prompts("repair")],
     review: [prompts("review")],
     revise: [prompts("revise")],
-  };
+  });
+  const taskFor = (settle: string) =>
+    [...tasksFor(settle)[purpose], ...instructions.map(({ rule }) => rule)].join("\n");
   const makesClaims = purpose === "compare" || purpose === "correct";
   const form = [
     ...(versions.length > 1 ? [prompts("takeLine")] : []),
@@ -59,7 +60,8 @@ export function askExamination(
     editForm,
   ];
   return {
-    task: [...tasks[purpose], ...instructions.map(({ rule }) => rule)].join("\n"),
+    task: taskFor(prompts("settleByProbes")),
+    taskWithoutProbes: taskFor(prompts("settleByReading")),
     form: form.join("\n"),
     formNotes: makesClaims ? setupNotes(harness) : [],
     sections: [
@@ -90,7 +92,8 @@ export const askVote = (
   { n }: TaskOf<"vote">,
   harness: Harness | null,
 ): AgentQuestion => ({
-  task: `${harness ? prompts("vote") : prompts("voteByReading")}\n${prompts("terms")}`,
+  task: `${prompts("vote")}\n${prompts("terms")}`,
+  taskWithoutProbes: `${prompts("voteByReading")}\n${prompts("terms")}`,
   angle: n % 2 === 0 ? prompts("angleIssue") : prompts("angleCallers"),
   form: [prompts("voterForm", { setupExample: setupOf(harness) }), claimRules(harness)].join("\n"),
   formNotes: [...setupNotes(harness), limitationNotes.state],
@@ -98,8 +101,14 @@ export const askVote = (
 });
 
 export const askVoteOnRevision: typeof askVote = (...given) => {
-  const { form, sections } = askVote(...given);
-  return { task: prompts("voteOnRevision"), form, sections };
+  const { form, formNotes = [], sections } = askVote(...given);
+  return {
+    task: prompts("voteOnRevision", { settle: "with a probe" }),
+    taskWithoutProbes: prompts("voteOnRevision", { settle: "by reading" }),
+    formNotes,
+    form,
+    sections,
+  };
 };
 
 const claimKinds = ["fault", "remote", "decision", "also", "worse", "asked", "harmless"] as const;

@@ -60,8 +60,8 @@ review: >-
 voteOnRevision: >-
   You are a voter. A finished patch had to be changed, and you judge only that correction. Both are
   applied in your workspace, and the tests pass, so do not run them. Does the correction do what was
-  asked, and keep what the patch did? Settle a suspicion with a probe. Object only to a fault that
-  you have seen in a result: it contradicts the issue or a maintainer, whose word wins, breaks what
+  asked, and keep what the patch did? Settle a suspicion {{settle}}. Object only to a fault that
+  shows in a result: it contradicts the issue or a maintainer, whose word wins, breaks what
   worked, or crashes. Style and missing tests are no faults.
 
 vote: >-

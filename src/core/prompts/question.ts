@@ -15,6 +15,8 @@ export type Section = readonly [name: string, text: string];
 
 export interface AgentQuestion {
   readonly task: string;
+  /** Replaces a task that asks for probes, where the agent has no such tool. */
+  readonly taskWithoutProbes?: string;
   /** The part of the task that differs between the agents of one question. */
   readonly angle?: string;
   readonly sections: readonly Section[];
@@ -95,12 +97,12 @@ export function openingMessages(
   asked: AgentQuestion,
   { nonce, variant, replies, tools }: OpeningTerms,
 ) {
-  const { task, angle, sections, form, formNotes = [] } = asked;
+  const { task, taskWithoutProbes = task, angle, sections, form, formNotes = [] } = asked;
   const means = tools.length > 0 ? toolsText(tools) : prompts("lookUps", { requestForm });
   const limit = replies === null ? "" : `You have up to ${replies} replies. `;
   const how = tools.length > 0 ? "call answer, or write" : "write";
   const system = [
-    task,
+    tools.includes("probe") ? task : taskWithoutProbes,
     prompts("quotedMaterial", { nonce }),
     replies === 1 ? prompts("oneReply") : limit + means,
     prompts("howToAnswer", { how, form: [form, ...formNotes].join("\n") }),

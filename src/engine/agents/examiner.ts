@@ -44,6 +44,8 @@ interface Progress {
   /** The index of the version in the workspace. */
   taken: number;
   written: WrittenClaims;
+  /** The sentences of the claims that Quorum has confirmed. */
+  confirmed?: readonly string[];
   /** It has heard what Quorum could not confirm, which it does only once. */
   isTold: boolean;
 }
@@ -88,13 +90,24 @@ export async function openExaminer(
       if (!isInForm && reply.mode === null && current().draft.edits().length === 0) {
         return refuseMalformed("The reply has no line of the form, not even `summary:`.");
       }
-      const kept = progress.written.claims.filter(({ kind }) => !read.kinds.includes(kind));
-      const setup = read.setup.length > 0 ? read.setup : progress.written.setup;
-      progress.written = { setup, claims: [...kept, ...read.claims] };
+      progress.written = mergeClaims(progress, read);
       const checked = await current().check({ ...reply, body: read.rest });
       return withExamination(checked, progress, { ...context, taken: current().version });
     },
   };
+}
+
+/** A new setup may repair earlier calls, but must not change the helpers of those that ran. */
+function mergeClaims(
+  { written, confirmed = [] }: Progress,
+  read: ReturnType<typeof readClaims>,
+): WrittenClaims {
+  const kept = written.claims.filter(({ kind }) => !read.kinds.includes(kind));
+  if (read.setup.length === 0) return { ...written, claims: [...kept, ...read.claims] };
+  const earlier = kept.map(({ setup = written.setup, ...claim }) =>
+    confirmed.includes(claim.says) ? { ...claim, setup } : claim,
+  );
+  return { setup: read.setup, claims: [...earlier, ...read.claims] };
 }
 
 const formLine =
@@ -180,6 +193,8 @@ async function withExamination(
   const { answer: patch, feedback } = checked;
   if (patch.kind !== "code") return checked;
   const { examination, problems } = await confirmClaims(patch, progress.written, examining);
+  const { faults, decisions, remote } = examination;
+  progress.confirmed = [...faults, ...decisions, ...remote].map(({ says }) => says);
   const { notes, withheld } = examining.taken;
   const answer = {
     ...(withheld && { withheld }),

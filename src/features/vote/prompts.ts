@@ -41,11 +41,10 @@ export const askInCheck =
   (examines: boolean, hasIssue: boolean): typeof askVote =>
   (...given) => {
     const { form, formNotes = [], sections, angle } = askVote(...given);
-    const [, , harness] = given;
     const decides = examines && hasIssue;
-    const task = [
+    const taskFor = (canProbe: boolean) => [
       examines ? prompts("examine") : prompts("vote"),
-      harness && (examines ? prompts("probe") : prompts("judgeCalls")),
+      canProbe && (examines ? prompts("probe") : prompts("judgeCalls")),
       decides && prompts("examineIssue"),
       prompts("regressions"),
       hasIssue ? examinationTexts.terms : prompts("onlyRegressions"),
@@ -53,7 +52,8 @@ export const askInCheck =
     ];
     const forms = [form, examines && prompts("acceptedForm"), decides && prompts("decisionsForm")];
     return {
-      task: task.filter(Boolean).join("\n"),
+      task: taskFor(true).filter(Boolean).join("\n"),
+      taskWithoutProbes: taskFor(false).filter(Boolean).join("\n"),
       form: forms.filter(Boolean).join("\n"),
       formNotes,
       sections,

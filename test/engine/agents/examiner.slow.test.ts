@@ -204,6 +204,25 @@ describe.skipIf(!isolates)("a probe", () => {
 });
 
 describe.skipIf(!isolates)("a claim", () => {
+  it("keeps its helper when a later answer defines another of that name", async () => {
+    const first = answering(
+      "setup: const n = 1;",
+      "remote: Rare.",
+      "call: round(n)",
+      "decision: Open.",
+    );
+    const second = answering(
+      "setup: const n = 2;",
+      "decision: Open.",
+      "call: round(+n)",
+      "or: Other.",
+    );
+    expect(await examine(place, examining(good), first, second)).toMatchObject({
+      remote: [{ call: { result: "1" } }],
+      decisions: [{ call: { result: "2" } }],
+    });
+  });
+
   it("of a fault is run before and after the correction, and needs a test", async () => {
     const task = examining({ ...faulty, suite: tests("t", patchOf(away)) });
     const pin = append(testCase("rounds to the nearest", -1.2, -1));
