@@ -141,7 +141,8 @@ const errorForms = [
   // A helper's exit code, followed by a message.
   /^[([] ?[1-9]\d{0,2}, .{0,80}(?:error|usage:|unknown|unrecognized)/iu,
   /^.{0,40}\b(?:status\W{1,8}(?:error|fail)|(?:ok|success)\W{1,8}false|returncode=[1-9])/iu,
-  /^(?:prints )?\W{0,8}(?:\w*(?:error|exception)[\\"']{0,3}[:(,] ?(?! |null|none|undefined|false)|Traceback \()/iu,
+  /^(?:prints )?\W{0,8}\w*(?:error|exception)[\\"']{0,3}[:(,] ?(?! |null|none|undefined|false)/iu,
+  /^(?:prints )?\W{0,8}Traceback \(/u,
 ];
 
 /**

@@ -1,5 +1,5 @@
 // The record of the patch with which an election ends: its edits, its votes, and what was found.
-import { distinctLimitations } from "../prompts/limitations.ts";
+import { distinctSentences } from "../text/sentences.ts";
 import { flaggedField } from "../red-flags/flag.ts";
 import { examinedPatches, type Election, type Solution } from "./election.ts";
 import {
@@ -91,7 +91,7 @@ function limitationsOf({ samples }: Election, patch: Solution): Pick<Winner, "li
   const noted = samples
     .toSorted((a, b) => a.round - b.round || a.n - b.n)
     .flatMap(({ answer }) => (answer.kind === "vote" && answer.limitations) || []);
-  const limitations = distinctLimitations([...(patch.limitations ?? []), ...noted]);
+  const limitations = distinctSentences([...(patch.limitations ?? []), ...noted]);
   return limitations.length > 0 ? { limitations } : {};
 }
 

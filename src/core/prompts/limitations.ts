@@ -1,5 +1,6 @@
 // Limitations: what users of a change will meet, although it is no fault. Any agent may state one.
 import { clipText } from "../text/clip.ts";
+import { distinctSentences, wordsOf } from "../text/sentences.ts";
 import { openPrompts } from "../text/templates.ts";
 import type { AgentQuestion } from "./question.ts";
 
@@ -24,15 +25,6 @@ const [charsMax, limitationsMax] = [400, 20];
 
 export const isLimitationLine = (line: string): boolean => field.test(line);
 
-const wordsOf = (text: string): string =>
-  text
-    .toLowerCase()
-    .replace(/[^\p{L}\d]+/gu, " ")
-    .trim();
-
-export const distinctLimitations = (all: readonly string[]): readonly string[] =>
-  [...Map.groupBy(all, wordsOf).values()].flatMap((same) => same.slice(0, 1));
-
 /**
  * Takes the lines `limitation:` and `lifted:` out of an answer, up to its first edit.
  * @returns the limitations that hold afterwards, and the answer without those lines.
@@ -56,7 +48,7 @@ export function readLimitations(body: string, earlier: readonly string[] = []) {
     (one) => !lifted.some((text) => wordsOf(one).startsWith(wordsOf(text))),
   );
   return {
-    limitations: distinctLimitations([...kept, ...stated]).slice(0, limitationsMax),
+    limitations: distinctSentences([...kept, ...stated]).slice(0, limitationsMax),
     rest: others.join("\n") + body.slice(end),
   };
 }

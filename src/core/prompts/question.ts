@@ -67,9 +67,10 @@ const isKept = (name: string): boolean => essentialSection.test(name) || judgedS
 
 /** The question with its longest other sections cut, visibly, to fit so many characters. */
 export function fitQuestion(asked: AgentQuestion, charsMax: number): AgentQuestion {
-  const { task, form, sections } = asked;
+  const { task, form, formNotes = [], sections } = asked;
   const needs = sections.map(([name, text]) => (isKept(name) ? 0 : text.length));
-  const fixed = sections.filter(([name]) => isKept(name)).join("") + task + form;
+  const fixed =
+    sections.filter(([name]) => isKept(name)).join("") + task + form + formNotes.join("\n");
   const shares = sharesOf(needs, Math.max(charsMax / 5, charsMax - fixed.length));
   const cut = sections.map(([name, text], i): Section => {
     const [need = 0, share = 0] = [needs[i], shares[i]];

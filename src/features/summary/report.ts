@@ -1,7 +1,7 @@
 // The opening of a result: what was wrong and what the change does, in its authors' words.
 import type { Unit } from "../../core/brief/brief.ts";
 import type { Winner } from "../../core/election/outcome.ts";
-import { distinctLimitations } from "../../core/prompts/limitations.ts";
+import { distinctSentences } from "../../core/text/sentences.ts";
 import { fitLines, flat, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -53,7 +53,7 @@ export const summaryText = (run: Run): readonly string[] =>
 
 /** What agents have stated about unit `i`, or about all units and child runs. */
 export const limitationsIn = (run: Run, i?: number): readonly string[] =>
-  distinctLimitations(
+  distinctSentences(
     run.units.flatMap((state, j) =>
       j === (i ?? j) ? (winnerOf(state)?.limitations ?? state.child?.view?.limitations ?? []) : [],
     ),

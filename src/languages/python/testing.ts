@@ -53,13 +53,15 @@ export const testing: Testing = {
   noise: / PASSED\b|<testcase classname="[^"]*" name="[^"]*" time=/u,
 };
 
-const optionalImport =
-  /(?<=\b(?:importorskip|find_spec)\(\s{0,20}["'])\w+|(?<=\btry:.{0,40}\r?\n[ \t]{1,40}(?:import|from) )\w+/gu;
+const optionalImports = [
+  /(?<=\b(?:importorskip|find_spec)\(\s{0,20}["'])\w+/gu,
+  /(?<=\btry:.{0,40}\r?\n[ \t]{1,40}(?:import|from) )\w+/gu,
+];
 
 /** The modules that a test or a `try` allows to be missing. */
 const optionalModulesOf = (text: string): readonly string[] =>
   /importorskip|find_spec|ImportError|ModuleNotFoundError/u.test(text)
-    ? (text.match(optionalImport) ?? [])
+    ? optionalImports.flatMap((form) => text.match(form) ?? [])
     : [];
 
 function optionalModulesIn(tree: Tree): readonly string[] {

@@ -72,9 +72,9 @@ it.each([0, 50, 400, 1500])("stays within %i characters", (size) => {
   expect(repositoryOverview(shop, "total, tax, step7", size).text.length).toBeLessThanOrEqual(size);
 });
 
-it("shows an author the likely files whole, the named part of a long one, and how tests begin", () => {
+it("shows an author likely files whole, the named part of a long one, and a test", () => {
   const sources = repository({
-    "src/cart.js": `${rows(2000, (i) => `const rate${i} = ${i};`)}${total}`,
+    "src/cart.js": `${rows(2000, (i) => `const rate${i} = ${i};`)}function ${total}`,
     "src/till.js": "export default { isOpen: true };\n",
     "src/other.js": "export const unrelated = 1;\n",
     "test/cart.test.js": 'import { total } from "../src/cart.js";\n',
