@@ -103,7 +103,7 @@ export function throughputReport(all: readonly Measured[]): string {
   return `${table(head, rows)}\n\n${limits}`;
 }
 
-/** The defaults of docs/settings.md, and GitHub's least hourly limit for an installation. */
+/** The default concurrency, a small model account, and GitHub's least hourly limit. */
 const allowed = { callsAtOnce: 8, callsPerMinute: 300, tokensPerMinute: 200_000, requests: 5000 };
 const callSeconds = 5;
 

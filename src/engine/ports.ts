@@ -5,6 +5,7 @@ import type { Checks, UpcomingChecks, WorkflowAttempt } from "../core/gate/ci-pa
 import type { Pass } from "../core/gate/gate.ts";
 import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Draw, Prompt, Sample, Usage } from "../core/prompts/prompt.ts";
+import type { TokenPrices } from "../features/cost-estimate/run/public-costs.ts";
 import type { WaitListener } from "../core/prompts/call-waits.ts";
 import type { Button } from "../core/report/gate.ts";
 import type { Event } from "../core/run/event.ts";
@@ -176,6 +177,8 @@ export interface Model {
   usageMax?(prompt: Prompt, draw: Draw): Usage;
   /** Absent where no call can take more than its prompt and its output limit. */
   thinking?(draw: Draw): Thinking;
+  /** The prices of the model with this index. Absent where no model server answers. */
+  prices?(model: number): TokenPrices;
   /** The context window of the draw's model; null where it is not known. */
   windowTokens?(draw: Draw): number | null;
   /** What it knows about the draw's server, after adding what another client knows. */

@@ -22,6 +22,7 @@ import { retryUntilLoaded } from "../engine/journal/fold.ts";
 import type { Log, Watcher } from "../engine/log.ts";
 import type { Ports } from "../engine/ports.ts";
 import { openHistory } from "../features/cost-estimate/engine.ts";
+import { solutionCostsOf } from "../features/cost-estimate/run/public-costs.ts";
 import {
   modelTerms,
   unitCostsOf,
@@ -54,6 +55,14 @@ const noSuchRun =
 /** Waits that suit GitHub: reads may lag, and people do not need an edit every second. */
 export const githubPace = { quietMs: 60_000, lookMs: 120_000, publishMs: 10_000 } satisfies Pace;
 
+function solutionCostsTerm({ ports, models }: RunsParts, names: readonly string[]) {
+  const priced = names.flatMap((name) => {
+    const prices = ports.model.prices?.(models.indexOf(name));
+    return prices ? { name, prices } : [];
+  });
+  return priced.length > 0 && { solutionCosts: solutionCostsOf(priced) };
+}
+
 export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly runs: Runs } {
   const { ports, agents, log, pace, models, pushUnverified } = frame;
   const engine = openEngine(ports, agents, log, frame.watch);
@@ -79,6 +88,7 @@ export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly 
         strata: strataOf(used.length),
         models: used,
         ...(unitCosts.length > 0 ? { unitCosts } : {}),
+        ...solutionCostsTerm(frame, names),
         seed: frame.seed ?? randomBytes(16).toString("hex"),
         pace,
       };

@@ -150,12 +150,41 @@ function rates(open: (rule: LimitRule) => Promise<Clients>): void {
   });
 }
 
+function announcements(open: (rule: LimitRule) => Promise<Clients>): void {
+  const allowance = { measure: "tokens", max: 1000, left: 600, refillPerMs: 1 / hourMs } as const;
+
+  it("shares what a server announces, until it announces more", async () => {
+    const { one, other } = await open({ atOnceMax: 9, waitMsMax: 0 });
+    const ask = { needs: { tokens: 400 } };
+    one.announce([allowance]);
+    expect([await pass(one, ask), await pass(other, ask)]).toEqual(["slot", "tooFar"]);
+    other.announce([allowance]);
+    expect(await pass(other, ask)).toBe("slot");
+  });
+
+  it.each([
+    ["concurrency", { atOnceMax: 1 }, 0],
+    ["requests", { atOnceMax: 9, requestsPerMinute: 1 }, 0],
+    ["tokens", { atOnceMax: 9, tokensPerMinute: 100 }, 100],
+    ["announced", { atOnceMax: 9 }, 400],
+  ])("tells a caller that it waits for: %s", async (cause, rule, tokens) => {
+    const { one, other } = await open(rule);
+    const [ask, stop] = [{ tokens, needs: { tokens } }, new AbortController()];
+    one.announce([allowance]);
+    await slotOf(one, ask);
+    await other.enter({ ...ask, signal: stop.signal, onWait: (told) => stop.abort(told) });
+    expect(stop.signal.reason).toBe(cause);
+  });
+}
+
 describe("limits in one process", () => {
   slots(inProcess);
   rates(inProcess);
+  announcements(inProcess);
 });
 
 describe.skipIf(!hasPostgres)(`limits on PostgreSQL${needsPostgres}`, () => {
   slots(onPostgres);
   rates(onPostgres);
+  announcements(onPostgres);
 });

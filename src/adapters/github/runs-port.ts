@@ -4,7 +4,7 @@ import type { Instant, Result } from "../../core/kernel.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
 import type { RepositoryRef, RunId } from "../../core/run/names.ts";
 import type { GitHubNews } from "../../core/run/snapshot.ts";
-import type { UnitCost } from "../../core/run/spend.ts";
+import type { SolutionCosts, UnitCost } from "../../core/run/spend.ts";
 import type { IssueSnapshot, ModelTerm, Pace, Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 
@@ -25,6 +25,8 @@ interface Terms {
   readonly strata: number;
   readonly models: readonly ModelTerm[];
   readonly unitCosts?: readonly UnitCost[];
+  /** Absent with an answer book, and in older runs. */
+  readonly solutionCosts?: SolutionCosts;
   readonly seed: string;
   readonly pace: Pace;
 }

@@ -32,6 +32,10 @@ export function anthropicWire(access: ServerAccess): Wire {
     showsPromptRead: (given) => event.safeParse(given).data?.type === "message_start",
     read: readMessage,
     count: countMessage,
+    countEarly(given) {
+      const read = event.safeParse(given).data;
+      return read?.type === "message_start" ? countMessage(read.message) : null;
+    },
     async shutdownDate(model, signal) {
       const response = await withClient(access, (client) =>
         client.get(`/models/${encodeURIComponent(model)}`, { signal }).asResponse(),

@@ -25,12 +25,13 @@ const guessTokensIn = (prompt: Prompt): number =>
 export const tokensGuess = (prompt: Prompt): number =>
   guessTokensIn(prompt) + prompt.outputTokensMax;
 
-/** A low guess of what a server counts when a call starts. If it counts more, it says so. */
+const usualReplyTokens = 1000;
+
+/** A guess of what a server counts when a call starts. If it counts more, it says so. */
 export function allowancesNeeded(prompt: Prompt): NonNullable<SlotRequest["needs"]> {
   const uncachedTokens = guessTokensIn(prompt.turns?.length ? newestTurnOf(prompt) : prompt);
-  const fromCount = (prompt.counted?.tokens ?? Infinity) + uncachedTokens;
-  const tokens = Math.min(guessTokensIn(prompt), fromCount);
-  return { requests: 1, tokens, uncachedTokens, outputTokens: 1 };
+  const tokens = prompt.counted ? prompt.counted.tokens + uncachedTokens : guessTokensIn(prompt);
+  return { requests: 1, tokens, uncachedTokens, outputTokens: usualReplyTokens };
 }
 
 /** What the call may think beyond the prompt's output limit. */
@@ -41,7 +42,7 @@ export function thinkingTokensOf(prompt: Prompt, { thinking }: PricedModel): num
 
 type Input = Pick<TokenCounts, "input" | "cacheRead" | "cacheWrite">;
 
-function usageOf(counts: Input, outputTokens: number, { tiers }: ModelSetting): Usage {
+export function usageOf(counts: Input, outputTokens: number, { tiers }: ModelSetting): Usage {
   const { input: inputTokens, cacheRead, cacheWrite } = counts;
   const prices = tiers.findLast(({ aboveTokens }) => inputTokens > aboveTokens) ?? tiers[0];
   const microUsd = Math.ceil(

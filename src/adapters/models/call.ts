@@ -20,6 +20,7 @@ import {
   tokensGuess,
   usageGuess,
   usageMax,
+  usageOf,
 } from "./call-cost.ts";
 import {
   callFailure,
@@ -42,6 +43,7 @@ import {
   isStream,
   readAnswer,
   readEvents,
+  type TokenCounts,
   type Wire,
   type WireReply,
   type WireRequest,
@@ -76,15 +78,17 @@ export async function callModelServer(
   const releaseOthers = isCached ? await server.warming.enter(request, ended, onWait) : () => {};
   const watch = watchCall(patience, clock, ended);
   const sentAt = clock.now();
+  let early: TokenCounts | null = null;
   try {
     if (ended?.aborted)
       return recoverFromFailure(callFailure(stoppedText), server, request, clock.now());
     const response = await wire.send(request, watch.signal);
-    followAnnouncedLimits(server, response.headers, clock.now() - sentAt);
     const isStreamed = isStream(response);
+    followAnnouncedLimits(server, response.headers, isStreamed ? 0 : clock.now() - sentAt);
     let hasBegun = false;
     const onEvent = (event: unknown): void => {
       watch.heard();
+      early ??= wire.countEarly?.(event) ?? null;
       hasBegun ||= wire.showsPromptRead(event);
       if (hasBegun) releaseOthers();
     };
@@ -92,21 +96,40 @@ export async function callModelServer(
     const body = isStreamed ? wire.assemble(events) : await readAnswer(response);
     const isDone = events.at(-1) === "[DONE]";
     const received = { body, headers: response.headers, isStreamed, isDone, hasBegun };
-    return outcomeOf(received, wire, server, request, clock.now());
+    return withEarlyCount(outcomeOf(received, wire, server, request, clock.now()), early, asked);
   } catch (error) {
-    if (error instanceof APIError && error.headers)
-      followAnnouncedLimits(server, error.headers, clock.now() - sentAt);
+    if (error instanceof APIError && error.headers) followAnnouncedLimits(server, error.headers, 0);
     const failure = watch.signal.aborted
       ? callFailure(String(watch.signal.reason), { billed: "unknown" })
       : failureOf(error, clock.now());
-    return recoverFromFailure(failure, server, request, clock.now());
+    return withEarlyCount(recoverFromFailure(failure, server, request, clock.now()), early, asked);
   } finally {
     watch.close();
     releaseOthers();
   }
 }
 
-/** A server counts when a request arrives, which can be long before it sends its headers. */
+/**
+ * A stream that broke after its input was counted is charged that input, and the most output. A
+ * count below that of the call before may be a gateway's placeholder.
+ */
+function withEarlyCount(
+  outcome: CallOutcome,
+  early: TokenCounts | null,
+  { prompt, server }: PendingCall,
+): CallOutcome {
+  const { sample } = outcome;
+  if (sample.kind !== "faltered" || !sample.usage || sample.completed) return outcome;
+  if (early === null || early.input < (prompt.counted?.tokens ?? Infinity)) return outcome;
+  const { cachedInputTokens: _reported, ...usage } = usageOf(
+    early,
+    sample.usage.outputTokens,
+    server.setting,
+  );
+  return { sample: { ...sample, usage }, ...sumOf(usage) };
+}
+
+/** A server counts when a request arrives, which is long before the headers of a plain answer. */
 function followAnnouncedLimits({ limit }: ModelServer, headers: Headers, ageMs: number): void {
   const allowances = readAllowances(headers);
   if (allowances.length > 0) limit.announce(refillAllowances(allowances, ageMs));

@@ -61,6 +61,7 @@ export function openModel(
     costMax: (prompt, draw) => mostOf(prompt, draw).microUsd,
     usageMax: mostOf,
     thinking: (draw) => serverFor(draw).thinking.estimate(),
+    prices: (model) => serverFor({ model }).setting.tiers[0],
     windowTokens: (draw) => serverFor(draw).setting.windowTokens,
     learned: (draw, other) => exchangeLearned(serverFor(draw), other),
     async sample(given, draw, ended, onWait) {

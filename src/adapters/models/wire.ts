@@ -98,6 +98,8 @@ export interface Wire {
   /** Null where the body is no reply of this API. */
   read(body: unknown): WireReply | null;
   count(body: unknown): TokenCounts | null;
+  /** The input that an event counts before the answer, in an API that does so. */
+  countEarly?(event: unknown): TokenCounts | null;
   /** The day on which the server says that the model ends, if it does. Throws like `send`. */
   shutdownDate(model: string, signal: AbortSignal): Promise<string | null>;
 }

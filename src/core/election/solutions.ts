@@ -58,6 +58,12 @@ interface Solved {
 /** More diffs than these would crowd out the examiner's own work. */
 const versionsMax = 5;
 
+/** The flag of a solver who was stopped, so that the budget would last for another's solution. */
+export const leftOutFlag = "budget";
+
+export const isLeftOut = ({ answer }: Pick<DrawnSample, "answer">): boolean =>
+  answer.kind === "spoiled" && answer.flag === leftOutFlag;
+
 /** The samples of solvers, in the order of their numbers. */
 export const solverSamples = ({ samples }: Election): readonly DrawnSample[] =>
   samples.filter(({ role }) => role === "code").toSorted((a, b) => a.n - b.n);
@@ -86,7 +92,8 @@ export function drawSolutions(
     if (observing.length > 0) return awaitTasks([], observing);
 
     const standing = standingOfTally(tallyOf(election, samples, rules), rules.rule);
-    if (standing.kind !== "open" || commonCause(samples).times >= failuresMax) {
+    const isOutOfMoney = solutions.length > 0 && samples.some(isLeftOut);
+    if (standing.kind !== "open" || isOutOfMoney || commonCause(samples).times >= failuresMax) {
       return solutions.length > 0
         ? solutionsSoFar(election, rules, standing)
         : blockUnsolved(samples);

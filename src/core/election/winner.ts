@@ -13,7 +13,7 @@ import {
 } from "./examination.ts";
 import { hasLostVote, regressionFlag, unmetFlag, type Winner } from "./outcome.ts";
 import type { Revision } from "./revision.ts";
-import { solverSamples } from "./solutions.ts";
+import { isLeftOut, solverSamples } from "./solutions.ts";
 
 /** The votes since the patch's last correction. */
 interface FinalVote {
@@ -105,7 +105,7 @@ function standingObjections(patch: Solution, vote: FinalVote | null, revised: Wi
 }
 
 function scoreOf(election: Election, vote: FinalVote | null) {
-  const samples = solverSamples(election);
+  const samples = solverSamples(election).filter((one) => !isLeftOut(one));
   const solutions = samples.flatMap(({ answer, model }) =>
     answer.kind === "code" ? { key: answer.key, model } : [],
   );

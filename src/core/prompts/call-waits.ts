@@ -11,6 +11,7 @@ export const callWaits = {
   retry: "a later try",
   cache: "another call to fill the prompt cache",
   budget: "other calls, which have reserved the rest of the budget",
+  solver: "another solver to finish, because the budget may not cover both",
   dayBudget: "other calls, which have reserved the rest of today's budget",
 } as const;
 

@@ -116,6 +116,8 @@ export type Sample =
       readonly native?: NativeReply;
       /** For the next prompt of the conversation. */
       readonly counted?: CountedInput;
+      /** The budget covers only a few more calls, which the next turn says. */
+      readonly isHurried?: true;
       /** The prompt had images, and the model takes none. */
       readonly imagesLeftOut?: true;
       readonly usage: Usage;

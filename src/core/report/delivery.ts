@@ -1,6 +1,8 @@
 // What people read about a result that has not passed the gate: which evidence it has, what is
 // missing, and why.
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
+import { savingsOf } from "../../features/cost-estimate/report.ts";
+import { examinedPatches } from "../election/election.ts";
 import { needsPerson } from "../gate/gate.ts";
 import { bestResultOf } from "../run/best-result.ts";
 import { currentDeliveryOf, deliveryFailureOf, heldBackResults } from "../run/delivery.ts";
@@ -9,9 +11,11 @@ import { draftBranch } from "../run/names.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Evidence } from "../run/result-evidence.ts";
 import type { Run } from "../run/state.ts";
+import { unpausedPhaseOf } from "../run/unit/state.ts";
 import { unitContext, usesSandbox } from "../run/unit/terms.ts";
 import { verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
 import { readableCause } from "./blocked.ts";
+import { blockingBudget } from "./budget.ts";
 import { flagMeanings } from "./gate.ts";
 import { headlineOf } from "./headline.ts";
 import { code, fitLines, flat, plain, prose, sentence } from "./markdown.ts";
@@ -53,7 +57,7 @@ function standingOf({ parts }: Pick<PushedResult, "parts">): string {
 /** A label and its words, which are not escaped. */
 type Fact = readonly [string, string];
 
-function factsOf(run: Run, { evidence, fault, flags }: DeliveredPart): readonly Fact[] {
+function factsOf(run: Run, { unit, evidence, fault, flags }: DeliveredPart): readonly Fact[] {
   const { has, lacks } = evidenceTexts[evidence];
   const isUntried = evidence === "tried" && !usesSandbox(run);
   const doubts = flags.map(
@@ -64,7 +68,20 @@ function factsOf(run: Run, { evidence, fault, flags }: DeliveredPart): readonly 
     ...(fault === undefined ? [] : [["Found against it", readableCause(fault)] as const]),
     ...doubts.slice(0, 5).map((doubt) => ["Doubt", doubt] as const),
     ["Missing", lacks],
+    ...budgetFacts(run, unit),
   ];
+}
+
+/** How far an election got before the budget stopped it. */
+function budgetFacts(run: Run, unit: number | null): readonly Fact[] {
+  const state = unit === null ? undefined : run.units[unit];
+  const phase = state && unpausedPhaseOf(state);
+  if (phase?.kind !== "voting" || blockingBudget(run) === null) return [];
+  const reached =
+    examinedPatches(phase.election).length > 0
+      ? "It was examined, and the budget ended before the vote was decided."
+      : "The budget ended before it was examined.";
+  return [["Budget", [reached, ...savingsOf(run)].join(" ")]];
 }
 
 const mergedText = (run: Run, merged: number): string =>

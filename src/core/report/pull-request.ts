@@ -3,7 +3,7 @@ import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { contractsMarkdown } from "../../features/contracts/report.ts";
 import { documentationLines, templateAbove } from "../../features/conventions/report.ts";
 import { conventionalTitleOf } from "../../features/conventions/run.ts";
-import { costMarkdown } from "../../features/cost-estimate/report.ts";
+import { costMarkdown, savingsOf } from "../../features/cost-estimate/report.ts";
 import { examinedMarkdown } from "../../features/decisions/report.ts";
 import { omitsPartOfIssue } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { isDecidedByProver } from "../../features/proofs/run.ts";
@@ -177,6 +177,7 @@ function voteLines(run: Run, i: number): readonly string[] {
     examined.isVotedOn
       ? `- Fresh agents voted ${won.votes}–${won.runnerUp} on it${since}.`
       : "- It is small and the solutions agree, so it needed no further vote.",
+    ...savingsOf(run).map((one) => `- ${one}`),
   ];
 }
 

@@ -76,8 +76,8 @@ const changeAfterAllHint =
 
 /** The brief is expanded while it waits for approval; afterwards progress comes first. */
 function workBlocks(run: Run): readonly string[] {
-  if (run.plan.units.length === 0) return [];
   const estimate = estimateMarkdown(run);
+  if (run.plan.units.length === 0) return run.forecast ? [] : estimate;
   const graph = run.plan.units.some(({ needs }) => needs.length > 0)
     ? [folded("Graph", unitGraph(run))]
     : [];

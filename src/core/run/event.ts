@@ -27,7 +27,7 @@ import type { PartRun } from "../verify/affected-tests.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { BestResult } from "./result-evidence.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
-import type { BudgetAmount, BudgetLimit } from "./spend.ts";
+import type { BudgetAmount, BudgetLimit, SolverRef } from "./spend.ts";
 import type { Actor, Started } from "./started.ts";
 
 /** Who sent a command, and when. */
@@ -124,6 +124,9 @@ type Fact =
       readonly unit: number | null;
       /** No answer arrived, so the amounts are upper bounds. */
       readonly interrupted?: boolean;
+      readonly solver?: SolverRef;
+      /** Its examiner was then asked to finish, because the budget was nearly used up. */
+      readonly isHurried?: true;
     })
   /** Model calls have lost noticeable time to this cause. */
   | { readonly kind: "callWaited"; readonly cause: CallWait }
@@ -136,7 +139,7 @@ type Fact =
     })
   /** An election has ended. Whoever reads the journal takes this outcome, and counts nothing. */
   | (ElectionResult & { readonly kind: "decided" })
-  | (EarlySolution & { readonly kind: "drafted"; readonly n: number })
+  | (EarlySolution & { readonly kind: "drafted"; readonly n: number; readonly isLeftOut?: true })
   /** The base's tests take long, so agents begin. Null: they must wait for a setup agent. */
   | { readonly kind: "baseTrying"; readonly trial: BaseTrial | null }
   /** The test command was run on the base; `because` says why it cannot judge anything. */

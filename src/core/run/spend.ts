@@ -12,6 +12,35 @@ export interface UnitCost extends SpendSum {
   readonly units: number;
 }
 
+/** What one solution is expected to take with a run's models, before any run has shown it. */
+export type SolutionCosts = Readonly<Record<"fix" | "feature", SpendSum>>;
+
+/** The solver who made a model call. */
+export interface SolverRef {
+  readonly attempt: number;
+  readonly n: number;
+}
+
+/** Millionths of a dollar that each solver of the newest attempt has spent, by its number. */
+export interface SolverSpend {
+  readonly attempt: number;
+  readonly microUsd: Readonly<Record<number, number>>;
+}
+
+export const spentBySolver = (all: SolverSpend | undefined, { attempt, n }: SolverRef): number =>
+  all?.attempt === attempt ? (all.microUsd[n] ?? 0) : 0;
+
+export function chargeSolver(
+  all: SolverSpend | undefined,
+  solver: SolverRef,
+  cost: number,
+): SolverSpend {
+  const { attempt, n } = solver;
+  if (all && all.attempt > attempt) return all;
+  const others = all?.attempt === attempt && all.microUsd;
+  return { attempt, microUsd: { ...others, [n]: spentBySolver(all, solver) + cost } };
+}
+
 /** The settings under `budget` that a person may raise while the run is in progress. */
 export const budgetLimits = ["runUsd", "runTokens", "unitUsd", "unitTokens"] as const;
 
@@ -37,6 +66,8 @@ export interface Spend {
   readonly testRuns: number;
   readonly samples: number;
   readonly spoiled: Readonly<Record<string, number>>;
+  /** An examiner was told that the budget is nearly used up. */
+  readonly wasExaminerHurried?: true;
   readonly elections: number;
   readonly noAgreement: number;
   /** Set aside for child runs, or taken by those that are over; of it, what they took so far. */

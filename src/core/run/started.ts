@@ -13,7 +13,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { Recipe } from "../recipe/recipe.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { RepositoryRef, RunId } from "./names.ts";
-import type { UnitCost } from "./spend.ts";
+import type { SolutionCosts, UnitCost } from "./spend.ts";
 import type { TokenTerms } from "./workflow-token.ts";
 
 /** The issue as it was read at the trigger. Only edits before the approval reach the run. */
@@ -163,6 +163,8 @@ export interface Started {
   readonly models: readonly ModelTerm[];
   /** The cost per unit of finished runs with these models; absent while there is none. */
   readonly unitCosts?: readonly UnitCost[];
+  /** Absent with an answer book, and in older runs. */
+  readonly solutionCosts?: SolutionCosts;
   /** Random text that prompt markers and draws are made from; unknown to issue and repository. */
   readonly seed: string;
   /** Waits, in milliseconds, that the operator chose. */

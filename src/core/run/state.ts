@@ -26,7 +26,14 @@ import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
 import type { BaseTrial, EarlySolution, PushedResult } from "./event.ts";
 import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
-import type { BudgetAmount, BudgetLimit, RunForecast, Spend, SpendSum } from "./spend.ts";
+import type {
+  BudgetAmount,
+  BudgetLimit,
+  RunForecast,
+  SolverSpend,
+  Spend,
+  SpendSum,
+} from "./spend.ts";
 import type { Started } from "./started.ts";
 import type { UnitState } from "./unit/state.ts";
 
@@ -136,6 +143,8 @@ export interface Run {
   readonly briefing: Briefing;
   /** The newest early solution of each solver, by its number. */
   readonly drafts?: Readonly<Record<number, EarlySolution>>;
+  /** For early solutions. */
+  readonly solverSpend?: SolverSpend;
   readonly planning?: Planning;
   /** Since when the latest brief could be approved. */
   readonly briefAt?: Instant;

@@ -1,9 +1,11 @@
 // The actions of an election, which draw a sample, observe a version of the code or record the
 // outcome, and the paid model calls through which an agent works.
 import type { Answer } from "../../core/election/election.ts";
+import { isLeftOut, leftOutFlag } from "../../core/election/solutions.ts";
+import { spoilSample } from "../../core/prompts/tools.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { continuationOf, isEarlySolutionAction } from "../../core/run/early-solutions.ts";
-import type { EarlySolution } from "../../core/run/event.ts";
+import type { EventOf } from "../../core/run/event.ts";
 import { replacementsFor } from "../../core/run/models.ts";
 import { withUnseenImages } from "../../core/run/samples.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
@@ -12,7 +14,7 @@ import { preparedFiles } from "../../features/new-packages/run.ts";
 import { dutyOf } from "../../features/whole-program/run/closing-units.ts";
 import type { CallModel } from "../agents/agents.ts";
 import { drawFor } from "../agents/draws.ts";
-import { openPaidCalls } from "../budget/paid-calls.ts";
+import { LeftOut, openPaidCalls } from "../budget/paid-calls.ts";
 import { reportWaits } from "../limits/wait-reports.ts";
 import { withFiles } from "../tree/trees.ts";
 import type { ActionContext, ActionOutcome } from "./context.ts";
@@ -42,7 +44,7 @@ export async function drawSample(
     sandbox: usesSandbox(run) ? sandbox : null,
   };
   const { call, model, blind, ...own } = openCalls(action, context);
-  const answer = await agents.sample(action, { ...place, ...own }, call);
+  const answer = await agents.sample(action, { ...place, ...own }, call).catch(answerIfLeftOut);
   if (isEarlySolutionAction(action)) {
     return [
       { kind: "drafted", at: ports.clock.now(), attempt, n: task.n, ...earlySolutionIn(answer) },
@@ -53,7 +55,15 @@ export async function drawSample(
   return [{ kind: "answered", at: ports.clock.now(), unit, attempt, sample, ...unseen }];
 }
 
-function earlySolutionIn(answer: Answer): Pick<EarlySolution, "diff" | "solution"> {
+function answerIfLeftOut(error: unknown): Answer {
+  if (error instanceof LeftOut) return spoilSample(leftOutFlag, error.message);
+  throw error;
+}
+
+function earlySolutionIn(
+  answer: Answer,
+): Pick<EventOf<"drafted">, "diff" | "solution" | "isLeftOut"> {
+  if (isLeftOut({ answer })) return { diff: "", solution: null, isLeftOut: true };
   if (answer.kind !== "code")
     return { diff: ("draft" in answer && answer.draft) || "", solution: null };
   return { diff: [answer.diff, answer.suite?.diff ?? ""].join("\n").trim(), solution: answer };

@@ -52,6 +52,9 @@ const charsPerToken = 3.6;
 /** No question fits into fewer characters. */
 const roomMin = 5000;
 
+const hurryNote =
+  "The budget is nearly used up. Finish what you have begun, and answer within three replies.";
+
 /** Any result of a conversation. */
 interface AnyResult {
   readonly kind: string;
@@ -331,6 +334,7 @@ async function takeTurn(sample: AnsweredSample, talk: Conversation): Promise<Any
     talk.news.length > 0 ? ["This has been updated:", ...talk.news.splice(0)].join("\n") : "",
     !checked && isLooping(progress) ? "You are repeating yourself." : "",
     repliesNote(progress, context),
+    sample.kind === "answered" && sample.isHurried ? hurryNote : "",
     isLastChance ? `Write a line ANSWER, then:\n${assignment.asked.form}` : "",
   ].filter((note) => note !== "");
   // An author sends the same work again, so it must still see all of it.

@@ -2,22 +2,20 @@
 // the server was busy.
 import type { Prompt } from "../../core/prompts/prompt.ts";
 import { thinkingUsedUpText, type AnsweredSample } from "../../core/prompts/tools.ts";
-import { keyOf, type Action } from "../../core/run/action.ts";
+import { keyOf, type Action, type ActionOf } from "../../core/run/action.ts";
 import { isLongWait } from "../../core/prompts/call-waits.ts";
 import { dueActionsIn } from "../../core/run/next.ts";
-import { moneyLeftFor } from "../../features/cost-estimate/run/fit-to-budget.ts";
+import {
+  fitSolver,
+  moneyLeftFor,
+  mustHurry,
+} from "../../features/cost-estimate/run/fit-to-budget.ts";
 import type { CallModel } from "../agents/agents.ts";
 import { needsRaisedLimit, withRaisedLimit } from "../agents/temperature-and-reasoning.ts";
 import { recordWait } from "../limits/wait-reports.ts";
 import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
-import {
-  callModel,
-  maxCostOf,
-  mustWaitForHeadroom,
-  serverIsBusy,
-  type Caller,
-} from "./reserve-and-charge.ts";
+import { callModel, mustWaitForHeadroom, serverIsBusy, type Caller } from "./reserve-and-charge.ts";
 
 interface Agent extends Caller {
   readonly action: Action;
@@ -26,39 +24,97 @@ interface Agent extends Caller {
 
 /** With waits that double from a second, these outlast a limit per minute. */
 const refusalsMax = 6;
+/** A server that names its waits is not down, but other calls may take its room many times. */
+const namedWaits = { countMax: 100, totalMsMax: 600_000 };
+
+/** How often a solver that waits for another looks again. */
+const solverPollMs = 1000;
+/** An examiner who is hurried before so many replies has examined nothing. */
+const unhurriedReplies = 5;
+
+/** Ends a solver whose solution the budget does not cover. */
+export class LeftOut extends Error {}
+
+export function openPaidCalls(agent: Agent): CallModel {
+  const { action } = agent;
+  const costs: number[] = [];
+  return async (prompt) => {
+    try {
+      if (isSolver(action)) await awaitSolversTurn(prompt, action, agent);
+      const solver = isSolver(action) && { solver: { attempt: action.attempt, n: action.task.n } };
+      const hurry = isHurried(prompt, costs, agent) && ({ isHurried: true } as const);
+      const reply = await callUntilAdmitted(prompt, { ...agent, marks: { ...solver, ...hurry } });
+      costs.push(reply.usage.microUsd);
+      return { ...reply, ...hurry };
+    } catch (error) {
+      if (error instanceof OutsideError) {
+        if (isLongWait(error)) recordWait("retry", agent);
+        error.followsProgress = costs.length > 0 && error.model !== null;
+      }
+      throw error;
+    } finally {
+      agent.onWait(null);
+    }
+  };
+}
+
+const isSolver = (action: Action): action is ActionOf<"sample"> =>
+  action.kind === "sample" && action.task.role === "code";
+
+const leastReservationOf = (prompt: Prompt, { drawn, ports }: Agent): number =>
+  ports.model.costMax({ ...prompt, hasNoReasoningRoom: true }, drawn.how);
+
+/** Throws LeftOut. */
+async function awaitSolversTurn(prompt: Prompt, solver: ActionOf<"sample">, agent: Agent) {
+  const { loaded } = agent;
+  const reserved = leastReservationOf(prompt, agent);
+  for (;;) {
+    const working = [...loaded.steps.keys()].filter(isSolver);
+    const fit = fitSolver(loaded.run, solver, working, reserved);
+    if (fit === "goes on") return;
+    // A run that has halted may get more money, so it gives nothing up.
+    requireDue(agent);
+    if (fit === "is left out")
+      throw new LeftOut("the rest of the budget is needed to check another");
+    agent.onWait("solver");
+    await sleep(solverPollMs, agent);
+  }
+}
+
+/** Only examiners are hurried. A hasty solution would be half of one, and a hasty vote no vote. */
+function isHurried(prompt: Prompt, costs: readonly number[], agent: Agent): boolean {
+  const { action, loaded, unit } = agent;
+  if (action.kind !== "sample" || action.task.role !== "examine") return false;
+  if ((prompt.turns?.length ?? 0) < unhurriedReplies) return false;
+  // The median of the latest calls, because one that missed the cache costs ten times as much.
+  const [, cost = 0] = costs.slice(-3).toSorted((a, b) => b - a);
+  return mustHurry(loaded.run, unit, { cost, reserved: leastReservationOf(prompt, agent) });
+}
 
 /**
  * A failed action loses its workspace, and after two failures its model and cache. So an agent that
  * is under way waits for a busy server here.
  */
-export function openPaidCalls(agent: Agent): CallModel {
-  let hasProgressed = false;
-  return async (prompt) => {
-    for (let refusals = 0; ; refusals += 1) {
-      try {
-        const reply = await callWithinBudget(prompt, agent);
-        hasProgressed = true;
-        return reply;
-      } catch (error) {
-        if (!(error instanceof OutsideError)) throw error;
-        const isBusy = error.cause === serverIsBusy;
-        if (isLongWait(error)) recordWait("retry", agent);
-        if (!isBusy || !prompt.turns?.length || refusals >= refusalsMax || isLongWait(error)) {
-          error.followsProgress = hasProgressed && error.model !== null;
-          throw error;
-        }
-        // The model's limit holds calls back for as long as the server asked, in their order.
-        if (error.retryAfterMs !== null) continue;
-        agent.onWait("refused");
-        await sleep(1000 * 2 ** refusals, agent);
-      } finally {
-        agent.onWait(null);
-      }
+async function callUntilAdmitted(prompt: Prompt, agent: Agent): Promise<AnsweredSample> {
+  const { clock } = agent.ports;
+  const giveUpAt = clock.now() + namedWaits.totalMsMax;
+  for (let refusals = 0; ; refusals += 1) {
+    try {
+      return await callWithinBudget(prompt, agent);
+    } catch (error) {
+      if (!(error instanceof OutsideError) || error.cause !== serverIsBusy) throw error;
+      const countMax = error.retryAfterMs ? namedWaits.countMax : refusalsMax;
+      const hasWaitedEnough = refusals >= countMax || clock.now() > giveUpAt;
+      if (!prompt.turns?.length || hasWaitedEnough || isLongWait(error)) throw error;
+      // The model's limit holds calls back for as long as the server asked, in their order.
+      if (error.retryAfterMs !== null) continue;
+      agent.onWait("refused");
+      await sleep(1000 * 2 ** refusals, agent);
     }
-  };
+  }
 }
 
-/** @param maySqueeze whether the call may do without room for reasoning, if only that fits. */
+/** @param maySqueeze whether the call may get a lower output limit, if only that fits. */
 async function callWithinBudget(
   prompt: Prompt,
   agent: Agent,
@@ -75,8 +131,9 @@ async function callWithinBudget(
   }
   agent.onWait(null);
   requireDue(agent);
-  if (maySqueeze && lacksReasoningRoom(sent(), agent)) {
-    const reply = await callModel({ ...sent(), hasNoReasoningRoom: true }, agent);
+  const squeezed = maySqueeze && squeezePrompt(sent(), agent);
+  if (squeezed) {
+    const reply = await callModel(squeezed, agent);
     // That is no fault of the agent. The full call stops the run, and is made after a raise.
     const isCutOff = reply.kind === "answered" && reply.finish === "length";
     return isCutOff ? callWithinBudget(prompt, agent, false) : reply;
@@ -94,9 +151,21 @@ function requireDue({ action, loaded, unit }: Agent): void {
   if (!dueActionsIn(loaded.run, unit ?? "run").some((one) => one.key === key)) throw new Aborted();
 }
 
-const lacksReasoningRoom = (prompt: Prompt, { drawn, ports, loaded, unit }: Agent): boolean =>
-  ports.model.thinking?.(drawn.how).isOptional === true &&
-  maxCostOf(prompt, drawn.how, ports).microUsd > moneyLeftFor(loaded.run, unit);
+/**
+ * The prompt with the highest output limit that the budget covers; null if its own fits, or none.
+ * The room for reasoning goes first. Later steps of a conversation can do with less still.
+ */
+function squeezePrompt(prompt: Prompt, { drawn, ports, loaded, unit }: Agent): Prompt | null {
+  const left = moneyLeftFor(loaded.run, unit);
+  const fits = (one: Prompt): boolean => ports.model.costMax(one, drawn.how) <= left;
+  if (fits(prompt)) return null;
+  const squeezed = (prompt.counted ? [1, 2, 4] : [1]).map((divisor): Prompt => ({
+    ...prompt,
+    hasNoReasoningRoom: true,
+    outputTokensMax: Math.ceil(prompt.outputTokensMax / divisor),
+  }));
+  return squeezed.find(fits) ?? null;
+}
 
 async function sleep(ms: number, { ports: { clock }, signal }: Agent): Promise<void> {
   signal.throwIfAborted();

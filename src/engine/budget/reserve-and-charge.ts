@@ -2,7 +2,7 @@
 import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
 import type { WaitListener } from "../../core/prompts/call-waits.ts";
-import type { Event } from "../../core/run/event.ts";
+import type { Event, EventOf } from "../../core/run/event.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { tooLong } from "../agents/agents.ts";
@@ -39,6 +39,8 @@ export interface Caller {
   readonly spending: Spending;
   readonly signal: AbortSignal;
   readonly onWait: WaitListener;
+  /** What the journal records beside the cost. */
+  readonly marks?: Pick<EventOf<"called">, "solver" | "isHurried">;
 }
 
 /** The cause of an OutsideError after which the server has to be given time. */
@@ -46,7 +48,7 @@ export const serverIsBusy = "the model server is busy";
 
 export async function callModel(
   prompt: Prompt,
-  { drawn: { how, model }, unit, loaded, ports, spending, signal, onWait }: Caller,
+  { drawn: { how, model }, unit, loaded, ports, spending, signal, onWait, marks }: Caller,
 ): Promise<AnsweredSample> {
   const most = maxCostOf(prompt, how, ports);
   const thinking = ports.model.thinking?.(how);
@@ -67,7 +69,7 @@ export async function callModel(
       taken = sumOf(sample.usage);
       const interrupted = sample.kind === "faltered" && !sample.completed;
       const usage = { ...sample.usage, ...(interrupted && { interrupted }) };
-      spending.charge(loaded, { kind: "called", at: ports.clock.now(), unit, ...usage });
+      spending.charge(loaded, { kind: "called", at: ports.clock.now(), unit, ...usage, ...marks });
     }
     if (sample.kind !== "faltered") return sample;
     signal.throwIfAborted();
@@ -85,7 +87,7 @@ export async function callModel(
   }
 }
 
-export const maxCostOf = (prompt: Prompt, how: Draw, { model }: Ports): SpendSum =>
+const maxCostOf = (prompt: Prompt, how: Draw, { model }: Ports): SpendSum =>
   sumOf(usageMaxOf(model, prompt, how));
 
 /** Whether this call and those in flight could together exceed a budget by thinking. */

@@ -1,4 +1,5 @@
 // What a run is expected to cost and what it did cost, its brief and child runs included.
+import { leftOutFlag } from "../../core/election/solutions.ts";
 import { interruptedCost } from "../../core/report/budget.ts";
 import { dollars, many } from "../../core/report/numbers.ts";
 import {
@@ -9,26 +10,30 @@ import {
 } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
 import { budgetOf } from "../child-runs/run/budget.ts";
+import { firstEstimateOf, publicCostsOf } from "./run/forecast.ts";
 
 const tokensText = (n: number): string => `${n.toLocaleString("en-US")} tokens`;
 const roughTokensText = (n: number): string => tokensText(Number(n.toPrecision(2)));
 
-/** Paragraphs for the status comment; none before there is a brief. */
+/** Paragraphs for the status comment; only warnings before there is a brief. */
 export function estimateMarkdown(run: Run): readonly string[] {
-  if (run.forecast === null) return [];
-  if (isOver(run)) return [costMarkdown(run)];
+  if (run.forecast === null) return firstWarnings(run).map((one) => `**Warning:** ${one}`);
+  const savings = savingsOf(run).map((one) => `**Note:** ${one}`);
+  if (isOver(run)) return [costMarkdown(run), ...savings];
   return [
-    `**Estimated cost:** ${forecastText(run.forecast)} So far: ${actualCostText(run)}.`,
+    `**Estimated cost:** ${forecastText(run, run.forecast)} So far: ${actualCostText(run)}.`,
     ...budgetWarnings(run, run.forecast).map((warning) => `**Warning:** ${warning}`),
+    ...savings,
   ];
 }
 
-/** Lines for the terminal; none before there is a brief. */
+/** Lines for the terminal; only warnings before there is a brief. */
 export function estimateLines(run: Run): readonly string[] {
-  if (run.forecast === null) return [];
+  if (run.forecast === null) return firstWarnings(run).map((one) => `warning: ${one}`);
   return [
-    `estimated cost: ${forecastText(run.forecast)}`,
+    `estimated cost: ${forecastText(run, run.forecast)}`,
     ...budgetWarnings(run, run.forecast).map((warning) => `warning: ${warning}`),
+    ...savingsOf(run).map((one) => `note: ${one}`),
   ];
 }
 
@@ -44,16 +49,48 @@ function rangeText(forecast: RunForecast): string {
   return `usually ${shown(median)}, at most ${shown(p90)} in nine of ten runs`;
 }
 
-function forecastText(forecast: RunForecast): string {
+function forecastText(run: Run, forecast: RunForecast): string {
+  const source = publicCostsOf(run) ? "public benchmarks" : "Quorum's evaluation";
   const { children, unitsPerChild, runs, microUsd } = forecast;
   return [
     `${rangeText(forecast)}.`,
     runs > 0
       ? `Based on ${many(runs, "finished run")} with the same models.`
-      : "This is a rough default from Quorum's evaluation: no run with these models is on record.",
+      : `This is a rough default from ${source}: no run with these models is on record.`,
     ...(children > 0 ? [`Assumes ${many(children, "child run")} of ${unitsPerChild} units.`] : []),
     ...(microUsd ? [] : ["The model counts as free, so only a budget in tokens limits it."]),
   ].join(" ");
+}
+
+/** They are known when the run starts, before it has spent anything. */
+function firstWarnings(run: Run): readonly string[] {
+  if (run.phase.kind !== "briefing" || run.started.parent) return [];
+  const { runUsd, runTokens } = budgetOf(run);
+  const above = (key: keyof SpendSum, limit: number, shown: typeof dollars) => {
+    const { fix = 0, feature = null } = firstEstimateOf(run, key) ?? {};
+    if ((feature ?? fix) <= limit) return [];
+    const large = feature === null ? "" : `, and a large feature ${shown(feature)}`;
+    const purpose = fix > limit ? "" : " for a large feature";
+    return [
+      `the budget of ${shown(limit)} will probably not do${purpose}. ` +
+        `With these models, a fix usually takes about ${shown(fix)}${large}.`,
+    ];
+  };
+  return [
+    ...above("microUsd", runUsd * 1e6, dollars),
+    ...above("tokens", runTokens ?? Infinity, roughTokensText),
+  ];
+}
+
+/** Sentences about what the run did without, so that its budget would last. */
+export function savingsOf({ spend }: Run): readonly string[] {
+  const leftOut = spend.spoiled[leftOutFlag] ?? 0;
+  return [
+    ...(leftOut > 0 ? [`To fit the budget, this run left out ${many(leftOut, "solution")}.`] : []),
+    ...(spend.wasExaminerHurried
+      ? ["To fit the budget, an examiner was asked to finish early."]
+      : []),
+  ];
 }
 
 function budgetWarnings(run: Run, forecast: RunForecast): readonly string[] {

@@ -234,6 +234,8 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     cachedInputTokens: n,
     outputTokens: n,
     interrupted: fc.boolean(),
+    solver: fc.option(fc.record({ attempt: n, n }), { nil: undefined }),
+    isHurried: fc.constantFrom(undefined, true),
   }),
   record("chosen", {
     issue: fc.constantFrom(undefined, 7, 12),

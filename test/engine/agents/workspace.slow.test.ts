@@ -47,7 +47,20 @@ describe.skipIf(!isolates)("an author with a workspace", () => {
     expect(resultsIn(asked)).toEqual([containing(`[Changed: ${source}]`)]);
   });
 
-  it("does the same in plain text", async () => {
+  it("is told what to do next after the results of its calls, and not in one", async () => {
+    const asked = await ask(
+      place,
+      coding,
+      calling({ answer: swap(right, "no such line") }),
+      shell(fix),
+      done,
+    );
+    const [turn] = asked.prompts.at(-1)?.turns ?? [];
+    expect(turn?.calls?.[0]?.result).toMatch(/^<problem (\w+)>[^]*<\/\1>$/);
+    expect(turn?.feedback).toMatch(/answer|send/i);
+  });
+
+  it("uses its tools in plain text", async () => {
     const { answer, told } = await ask(place, coding, `SHELL\n${fenced(fix)}`, "ANSWER\nDone.");
     expect(answer).toMatchObject(fixed);
     expect(told).toEqual([containing(`[Changed: ${source}]`)]);

@@ -1,5 +1,6 @@
 // The engine says what each run is doing, and logs that at least every 30 s while it works.
 import { expect, it } from "vitest";
+import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { registerSecrets } from "../../../src/engine/secrets.ts";
 import { maintainer } from "../../core/run/facts.ts";
 import { minute, stage, type Stage } from "../stage.ts";
@@ -49,6 +50,8 @@ it("shows a wait for a busy server as work, and falls silent when the run is sto
   const one = stage({ model: (inner) => ({ ...inner, sample: async () => busy }) });
   await one.play(5 * minute);
   expect(activitiesOf(one)).toEqual(["brief proposal 1: waits to try again after 429"]);
+  expect(statusComment(one.run())).toContain("**Retrying after:** 429");
+  expect(one.run().published?.revision).toBe(one.run().revision);
   expect(beatsOf(one)).toBeGreaterThanOrEqual(10);
   void one.engine().tell(one.started.run, { kind: "stopped", at: one.time.now(), by: maintainer });
   await one.play(minute);

@@ -13,6 +13,7 @@ import { todayKey, type Answer, type AnswerOf } from "../../election/election.ts
 import type { Examination } from "../../election/examination.ts";
 import type { Winner } from "../../election/outcome.ts";
 import { hasLostVote } from "../../election/outcome.ts";
+import { leftOutFlag } from "../../election/solutions.ts";
 import { shortSha, unreachable } from "../../kernel.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { callWaits } from "../../prompts/call-waits.ts";
@@ -314,7 +315,8 @@ function answeredLine(event: EventOf<"answered">, run: Run): string {
   return electionLine(event, run, `${name}: ${flat(answerSummary(answer), 160)}`);
 }
 
-function earlySolutionLine({ n, diff, solution }: EventOf<"drafted">): string {
+function earlySolutionLine({ n, diff, solution, isLeftOut }: EventOf<"drafted">): string {
+  if (isLeftOut) return `solution ${n + 1}: set aside, because the budget is short`;
   const size = solution ? `, ${many(solution.lines, "changed line")}` : "";
   return `solution ${n + 1}: ${diff === "" ? "nothing written yet" : `written${size}`}`;
 }
@@ -409,6 +411,7 @@ export function answerSummary(answer: Answer): string {
       return against.length === 0 ? "no objection" : many(against.length, "objection");
     }
     case "spoiled":
+      if (answer.flag === leftOutFlag) return `left out, because ${answer.cause}`;
       return `spoiled (${answer.flag}): ${answer.cause}`;
   }
 }

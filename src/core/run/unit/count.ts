@@ -22,11 +22,13 @@ export function electionRulesOf(run: Run, i: number): ElectionRules {
   const areUnrunnable = solvesIndependently && run.findings?.test.isBuildOnly;
   const hasTests = unit.tests.length > 0 && !areUnrunnable;
   const revises = revisionOf(run, i);
+  // An examiner who found nothing may have been in a hurry, so that spares no vote.
+  const approvalsMin = run.spend.wasExaminerHurried ? 1 : 0;
   return {
     rule: run.rule,
     ...(hasTests ? testWriters(config) : { testAuthors: 0, withTests: false }),
     countsAnswers: observes && config.shortPrompts === true,
-    approvalsMin: config.vote.ballots === null ? 0 : majorityOf(config.vote.ballots),
+    approvalsMin: config.vote.ballots === null ? approvalsMin : majorityOf(config.vote.ballots),
     observes,
     originOf: (sample) => originOf(run.started, sample),
     listed: decisionsBefore(run, i),

@@ -14,7 +14,7 @@ import type { Instant, Sha } from "../../kernel.ts";
 import type { Edit } from "../../patch/edit.ts";
 import type { PartRun } from "../../verify/affected-tests.ts";
 import type { BestResult } from "../result-evidence.ts";
-import type { BudgetLimit, SpendSum } from "../spend.ts";
+import type { BudgetLimit, SolverSpend, SpendSum } from "../spend.ts";
 
 export interface UnitState {
   readonly attempt: number;
@@ -73,6 +73,7 @@ export interface UnitState {
   readonly deferred?: Deferral & { readonly head: Sha; readonly at: Instant };
   /** What its samples took since it began, or since a person asked for another try. */
   readonly spend: SpendSum;
+  readonly solverSpend?: SolverSpend;
   /** It had a new brief once; the next time a person is asked. */
   readonly rebriefed: boolean;
   /** Inconclusive verifications in a row, and when the last one came. */

@@ -1,6 +1,23 @@
-// Fits a run's work to what is left of its budget.
+// Fits a run's work to what is left of its budget. One solution that is finished and examined is
+// worth more than two halves, so the others wait for it, and are left out if money stays short.
+import { solverSamples } from "../../../core/election/solutions.ts";
+import type { ActionOf } from "../../../core/run/action.ts";
+import { continuesEarlySolution } from "../../../core/run/early-solutions.ts";
+import { spentBySolver } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { electionPhaseOf } from "../../../core/run/unit/state.ts";
 import { budgetOf } from "../../child-runs/run/budget.ts";
+import { firstEstimateOf } from "./forecast.ts";
+import { costShares } from "./public-costs.ts";
+
+type Solver = ActionOf<"sample">;
+
+/** Doing without a solution that costs less than this share of the budget would not save a run. */
+const budgetShareMin = 0.05;
+/** A solver whose spending is within this share of a finished solution's is probably about done. */
+const nearlyDoneShare = 0.2;
+/** An examiner is told to finish when about so many more calls can be paid for. */
+const lastCalls = 8;
 
 /**
  * What the run, or this unit of it, can still spend, in millionths of a dollar. A child run's own
@@ -13,3 +30,81 @@ export function moneyLeftFor(run: Run, unit: number | null): number {
   const state = unit === null ? undefined : run.units[unit];
   return state && unitUsd !== null ? Math.min(ofRun, unitUsd * 1e6 - state.spend.microUsd) : ofRun;
 }
+
+/**
+ * Whether a solver makes its next call. None is left out on an estimate alone: another must have
+ * finished, and so have shown what a solution costs.
+ * @param working the solvers that are in progress.
+ * @param reserved the most that the call can cost. About that much of a budget cannot be spent.
+ */
+export function fitSolver(
+  run: Run,
+  solver: Solver,
+  working: readonly Solver[],
+  reserved: number,
+): "goes on" | "waits" | "is left out" {
+  const { unit, task } = solver;
+  const { runUsd, unitUsd } = budgetOf(run);
+  const left = moneyLeftFor(run, unit) - reserved;
+  if (run.started.config.shortPrompts || left === Infinity) return "goes on";
+  const costMin = budgetShareMin * Math.min(runUsd, unitUsd ?? Infinity) * 1e6;
+  const own = spentBy(run, solver, task.n);
+  const afterSolving = costShares.examination + costShares.vote;
+
+  const finished = finishedRivals(run, solver).map((n) => spentBy(run, solver, n));
+  if (finished.length > 0) {
+    const cost = Math.max(...finished);
+    const isNearlyDone = Math.abs(cost - own) < nearlyDoneShare * cost;
+    const rest = cost * (isNearlyDone ? costShares.examination : afterSolving);
+    const fits = Math.max(0, cost - own) + rest <= left;
+    return fits || Math.max(cost, own) < costMin ? "goes on" : "is left out";
+  }
+
+  if (own < costMin || !working.some((other) => goesFirst(run, other, solver))) return "goes on";
+  return own * afterSolving > left || expectedCostOf(run) > runUsd * 1e6 ? "waits" : "goes on";
+}
+
+/** Of a run that has, or may get, a single unit. Among several, only spending so far counts. */
+function expectedCostOf(run: Run): number {
+  if (run.plan.units.length > 1) return 0;
+  if (run.forecast) return run.forecast.microUsd?.median ?? 0;
+  const { fix = 0, feature = null } = firstEstimateOf(run, "microUsd") ?? {};
+  return (fix + (feature ?? fix)) / 2;
+}
+
+/** What solver `n` of the same election has spent, with the early solution that it continues. */
+function spentBy(run: Run, { unit, attempt, task }: Solver, n: number): number {
+  const early = spentBySolver(run.solverSpend, { attempt: run.briefing.attempt, n });
+  if (unit === null) return early;
+  const own = spentBySolver(run.units[unit]?.solverSpend, { attempt, n });
+  return own + (continuesEarlySolution(run, unit, { ...task, n }) ? early : 0);
+}
+
+/** The numbers of the solvers who have a solution. */
+function finishedRivals(run: Run, { unit, attempt }: Solver): readonly number[] {
+  if (unit === null) {
+    return Object.entries(run.drafts ?? {}).flatMap(([n, one]) =>
+      one.solution && one.attempt === attempt ? Number(n) : [],
+    );
+  }
+  const phase = electionPhaseOf(run.units[unit]);
+  const samples = phase ? solverSamples(phase.election) : [];
+  return samples.flatMap(({ n, answer }) => (answer.kind === "code" ? n : []));
+}
+
+/** One who has written an early solution goes first, and otherwise the lower number. */
+function goesFirst(run: Run, other: Solver, solver: Solver): boolean {
+  if (other.unit !== solver.unit || other.attempt !== solver.attempt) return false;
+  const lacksSolution = ({ task }: Solver): number => Number(!run.drafts?.[task.n]?.solution);
+  return (lacksSolution(other) - lacksSolution(solver) || other.task.n - solver.task.n) < 0;
+}
+
+/**
+ * Whether the budget is about to stop an examiner, whose work would then be in no result.
+ * @param call what its calls usually cost, and the least that the next one reserves.
+ */
+export const mustHurry = (
+  run: Run,
+  unit: number | null,
+  call: { readonly cost: number; readonly reserved: number },
+): boolean => moneyLeftFor(run, unit) < call.reserved + lastCalls * call.cost;

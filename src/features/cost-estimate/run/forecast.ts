@@ -8,10 +8,11 @@ import {
   type SpendSum,
 } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { costShares, solutionsPerUnit, unitCostAt } from "./public-costs.ts";
 
 /**
- * With separate authors of tests, the median unit sent 40,000 tokens to nine agents. Solutions that
- * bring their tests do the work of six of those.
+ * For runs without `solutionCosts`, and short prompts, whose agents answer in a step or two. With
+ * separate authors of tests, the median unit sent 40,000 tokens to nine such agents.
  */
 const defaultInputTokensPerUnit = ({ started }: Run): number =>
   started.config.vote.testAuthors > 0 ? 40_000 : 27_000;
@@ -57,7 +58,8 @@ export function forecastOf(run: Run): RunForecast {
   const costs = withPrices(basis, spend, defaultInputTokensPerUnit(run));
   const total = (key: keyof SpendSum): Forecast => {
     const values = costs.map((cost) => cost[key]);
-    const each = percentiles(values, ranks);
+    const published = basis.length === 0 ? publishedCostOf(run, left, key) : null;
+    const each = percentiles(published === null ? values : [published / (size || 1)], ranks);
     const fixed = before[key] * (1 + children * briefShare) + spend.children[key];
     return {
       median: Math.round(fixed + size * each.median),
@@ -74,6 +76,38 @@ export function forecastOf(run: Run): RunForecast {
     runs: basis.length,
     before,
   };
+}
+
+/** Public figures are of agents that explore, which those with short prompts do not. */
+export const publicCostsOf = ({ started }: Run) =>
+  started.config.shortPrompts ? undefined : started.solutionCosts;
+
+/** What these units have yet to cost by public figures; null where those do not apply. */
+function publishedCostOf(run: Run, units: readonly Unit[], key: keyof SpendSum): number | null {
+  const solutionCosts = publicCostsOf(run);
+  if (!solutionCosts) return null;
+  const whole = units.reduce((sum, unit) => {
+    const count = isChild(unit) ? expectedUnits(unit) : 1;
+    return sum + count * unitCostAt(unit.lines / count, solutionCosts, key);
+  }, 0);
+  // The solvers of a single unit have done part of their work beside the brief.
+  const isBegun = key === "microUsd" && run.plan.units.length === 1;
+  const early = Object.values((isBegun && run.solverSpend?.microUsd) || {}).reduce(
+    (a, b) => a + b,
+    0,
+  );
+  return whole - Math.min(early, (whole * costShares.solutions) / solutionsPerUnit);
+}
+
+/** What a run of one unit usually costs, before its brief says how large that is. */
+export function firstEstimateOf(run: Run, key: keyof SpendSum) {
+  const [costs, { unitCosts = [] }] = [publicCostsOf(run), run.started];
+  if (!costs || costs.fix[key] === 0) return null;
+  if (unitCosts.length > 0) {
+    return { fix: percentiles(unitCosts.map((cost) => cost[key])).median, feature: null };
+  }
+  const solutions = costShares.brief + solutionsPerUnit;
+  return { fix: solutions * costs.fix[key], feature: solutions * costs.feature[key] };
 }
 
 /** The costs of a unit, or a default if none is known. Missing prices come from this run so far. */
