@@ -136,7 +136,7 @@ function portsOf({
   };
 }
 
-function baseTree(): Tree {
+export function baseTree(): Tree {
   const files = { "src/m0.mjs": codeOf(0), "test/m0.test.mjs": testOf(0, "src/m0.mjs") };
   return new Map(
     Object.entries(files).map(([name, content]) => {
@@ -147,7 +147,7 @@ function baseTree(): Tree {
   );
 }
 
-function startedOn(head: Sha, { units, seed }: Setting): Started {
+export function startedOn(head: Sha, { units, seed }: Pick<Setting, "units" | "seed">): Started {
   const repository = { installation: 1, id: 1, owner: "o", name: "n" };
   // About twice the cost, so that parts run out of their first share.
   const budget = { ...defaultConfig.budget, runUsd: 0.2 + units * 0.025 };

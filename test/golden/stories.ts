@@ -1,4 +1,5 @@
 // Runs worth keeping: played in virtual time, recorded once, folded for ever.
+import { runWithProvider } from "../../lab/provider/run.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { defaultConfig, type Config } from "../../src/core/config/settings.ts";
 import { noRules } from "../../src/core/gate/branch-rules.ts";
@@ -7,6 +8,7 @@ import type { Event } from "../../src/core/run/event.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { awaitedPackages } from "../../src/features/new-packages/run.ts";
+import { syntax } from "../core/context/repository.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { wanted } from "../core/run/answers.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
@@ -33,7 +35,7 @@ import { takenUp } from "./taken-up.ts";
 import { tidied } from "./tidied.ts";
 
 /** A run with the settings of its story changed, as far as it came. */
-type Story = () => Promise<Stage>;
+type Story = () => Promise<Pick<Stage, "journal" | "started">>;
 
 const usual = stage().started.config;
 const voting = (vote: Partial<Config["vote"]>): Pick<Config, "vote"> => ({
@@ -150,6 +152,11 @@ export const stories: Readonly<Record<string, Story>> = {
       },
       5000,
     ),
+  "short-of-money"() {
+    const workload = { steps: 16, readTokens: 2000, outputTokens: 7000 };
+    const provider = { api: "responses", tokensPerMinute: 1e7, atLimit: "announces" } as const;
+    return runWithProvider({ ...provider, workload, budgetUsd: 3.6 }, syntax);
+  },
   material: () => played(referring(), 22_000),
   ...tidied,
   "setup-agent": () => played(needy(undefined, { plan: parted, inner }).play),

@@ -1,0 +1,128 @@
+// Whole runs against the scripted provider, on a simulated clock: its limits, and the budget.
+import { describe, expect, it } from "vitest";
+import { runWithProvider, type Scenario } from "../../../lab/provider/run.ts";
+import { apis } from "../../../src/adapters/models/providers.ts";
+import { draftText } from "../../../src/core/report/delivery.ts";
+import { unitPull } from "../../../src/core/report/pull-request.ts";
+import { statusComment } from "../../../src/core/report/status-comment.ts";
+import { estimateLines } from "../../../src/features/cost-estimate/report.ts";
+import { syntax } from "../../core/context/repository.ts";
+import { maintainer } from "../../core/run/facts.ts";
+
+/** Few steps keep the tests quick. A solution costs about $0.35, or $1.30 with `costly`. */
+const workload = { steps: 14, readTokens: 2000, outputTokens: 1500 };
+const costly = { steps: 16, readTokens: 2000, outputTokens: 7000 };
+
+async function play(own: Partial<Scenario>) {
+  const [comments, lines, failures] = [new Set<string>(), [] as string[], [] as string[]];
+  const watch: Scenario["watch"] = (event, run) => {
+    if (event.kind === "published") comments.add(statusComment(run));
+    if (event.kind === "started") lines.push(...estimateLines(run));
+    if (event.kind === "faltered") failures.push(event.because);
+  };
+  const usual = { api: "responses", tokensPerMinute: 1e7, atLimit: "announces" } as const;
+  const ended = await runWithProvider({ ...usual, workload, budgetUsd: 20, watch, ...own }, syntax);
+  const shown = { terminal: [...ended.activities].join("\n"), comment: [...comments].join("\n") };
+  return { ...ended, ...shown, firstLines: lines, failures };
+}
+
+describe.each(apis)("a run over %s", (api) => {
+  const tokensPerMinute = api === "anthropic" ? 30_000 : 60_000;
+
+  it.each(["announces", "refuses"] as const)("keeps up with a server that %s", async (atLimit) => {
+    const best = await play({ api, tokensPerMinute, atLimit: "queues" });
+    const { run, minutes, bill, terminal, comment } = await play({ api, tokensPerMinute, atLimit });
+    expect(run.phase.kind).toBe("done");
+    expect(bill.calls).toBe(best.bill.calls);
+    expect(minutes / best.minutes).toBeLessThanOrEqual(1.2);
+    const cause = atLimit === "refuses" ? "is refusing calls" : "that the model server announces";
+    for (const text of [terminal, comment]) expect(text).toContain(cause);
+  });
+
+  it.each([{}, { missShare: 1 }, { breakShare: 0.2 }])(
+    "uses but keeps its budget with %o",
+    async (faults) => {
+      const { run, bill } = await play({ api, workload: costly, budgetUsd: 3, ...faults });
+      expect(run.phase).toMatchObject({ kind: "blocked", budget: "runUsd" });
+      expect(bill.microUsd).toBeLessThanOrEqual(run.spend.spent);
+      expect(run.spend.spent).toBeLessThanOrEqual(3e6);
+      expect(run.spend.spent).toBeGreaterThanOrEqual(0.85 * 3e6);
+    },
+  );
+});
+
+it("holds the user's limit below the server's, and names it", async () => {
+  const env = { QUORUM_MODEL_TOKENS_PER_MINUTE: "60000" };
+  const { run, minutes, terminal, comment } = await play({ env });
+  expect(run.spend.tokens).toBeLessThanOrEqual(60_000 * (minutes + 1));
+  for (const text of [terminal, comment])
+    expect(text).toContain("the limit in QUORUM_MODEL_TOKENS_PER_MINUTE");
+});
+
+it("outlasts any number of broken streams between replies", async () => {
+  const long = { steps: 40, readTokens: 10, outputTokens: 10 };
+  const { run, failures } = await play({ workload: long, breakShare: 0.3, budgetUsd: 100 });
+  expect(failures.length).toBeGreaterThan(60);
+  expect(run.phase.kind).toBe("done");
+});
+
+it("charges a broken stream the input that Anthropic counted, and the most output", async () => {
+  const inputPrices: number[] = [];
+  const watch: Scenario["watch"] = (event) => {
+    if (event.kind === "called" && event.interrupted && event.inputTokens > 15_000)
+      inputPrices.push((event.microUsd - 24_000 * 10) / event.inputTokens);
+  };
+  await play({ api: "anthropic", breakShare: 0.2, watch });
+  expect(inputPrices).not.toEqual([]);
+  expect(inputPrices.filter((price) => price < 0.1 || price > 0.5)).toEqual([]);
+});
+
+describe("the budget", () => {
+  it("changes nothing while it is enough", async () => {
+    const [enough, plenty] = [await play({ budgetUsd: 5 }), await play({ budgetUsd: 1000 })];
+    expect([enough.bill, enough.minutes]).toEqual([plenty.bill, plenty.minutes]);
+    expect(enough.firstLines).toEqual([]);
+    expect(enough.comment).not.toMatch(/To fit|had to wait/);
+  });
+
+  it.each([
+    [
+      "responses",
+      1,
+      "$1.00 will probably not do. With these models, a fix usually takes about $1.38",
+    ],
+    ["anthropic", 5, "$5.00 will probably not do for a large feature."],
+  ] as const)("is doubted before the first call over %s", async (api, budgetUsd, words) => {
+    const { firstLines, comment } = await play({
+      api,
+      budgetUsd,
+      workload: { ...workload, steps: 2 },
+    });
+    expect(firstLines).toEqual([expect.stringContaining(words)]);
+    expect(comment).toContain(words);
+  });
+
+  it("costs no solution where only the estimate was too high", async () => {
+    const { run, terminal } = await play({ api: "anthropic", budgetUsd: 5 });
+    expect(terminal).toContain("solution 2: waits for another solver");
+    expect(run.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 2 } });
+  });
+
+  it("goes to one examined solution, which stays a draft until it is voted on", async () => {
+    const one = await play({ workload: costly, budgetUsd: 3.6 });
+    const { run } = one;
+    expect(run.units[0]?.phase.kind).toBe("voting");
+    expect(run.delivery && draftText(run, run.delivery)).toContain(
+      "It was examined, and the budget ended before the vote was decided. " +
+        "To fit the budget, this run left out 1 solution. " +
+        "To fit the budget, an examiner was asked to finish early.",
+    );
+    const raise = { kind: "budgetRaised", limit: "runUsd", amount: 8 } as const;
+    await one.engine.tell(run.started.run, { ...raise, at: run.at, by: maintainer, key: "raise" });
+    const { run: after } = await one.play();
+    expect(after.units[0]?.phase).toMatchObject({
+      won: { samples: 1, votes: 2, examined: { isVotedOn: true } },
+    });
+    expect(unitPull(after, 0).body).toContain("left out 1 solution");
+  });
+});
