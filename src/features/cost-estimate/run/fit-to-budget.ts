@@ -7,7 +7,7 @@ import { spentBySolver } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { electionPhaseOf } from "../../../core/run/unit/state.ts";
 import { budgetOf } from "../../child-runs/run/budget.ts";
-import { firstEstimateOf } from "./forecast.ts";
+import { firstEstimateOf, publicCostsOf } from "./forecast.ts";
 import { costShares } from "./public-costs.ts";
 
 type Solver = ActionOf<"sample">;
@@ -46,7 +46,8 @@ export function fitSolver(
   const { unit, task } = solver;
   const { runUsd, unitUsd } = budgetOf(run);
   const left = moneyLeftFor(run, unit) - reserved;
-  if (run.started.config.shortPrompts || left === Infinity) return "goes on";
+  // `costShares` are those of agents that explore. Runs of earlier releases keep all solvers.
+  if (!publicCostsOf(run) || left === Infinity) return "goes on";
   const costMin = budgetShareMin * Math.min(runUsd, unitUsd ?? Infinity) * 1e6;
   const own = spentBy(run, solver, task.n);
   const afterSolving = costShares.examination + costShares.vote;
