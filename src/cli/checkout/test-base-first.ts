@@ -14,8 +14,8 @@ import type {
   SandboxOutcome,
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
+import { shareJobs } from "../../engine/verification/job-outcomes.ts";
 import { trialPatienceMs, watchLongTrials } from "../../engine/verification/long-trial.ts";
-import { jobKey } from "../../engine/verification/sandbox.ts";
 import { findVerifiers, orWeakerEvidence } from "../../engine/verification/tests-or-provers.ts";
 import { openCacheFile, openLocalSetups } from "../setup-agent.ts";
 import { Refusal } from "../verb.ts";
@@ -99,24 +99,18 @@ export async function preflight(
  * that are still running. After `handOver`, `recording` starts nothing.
  */
 function openReplay(sandbox: Sandbox, searching: Sandbox) {
-  const outcomes = new Map<string, Promise<SandboxOutcome>>();
+  const share = shareJobs();
+  const [before, during] = [share(searching), share(sandbox)];
   const handedOver = new AbortController();
   const failures = new Map<string, PrepareFailure>();
   const keyOf = ({ recipe, folder }: SandboxProject): string => JSON.stringify([recipe, folder]);
   const prepare = async (by: Sandbox, project: SandboxProject, signal?: JobSignal) =>
     (await by.prepare?.(project, signal)) ?? ok({ lines: [], warnings: [] });
-  function take<T>(from: Map<string, T>, key: string): T | undefined {
-    const known = from.get(key);
-    from.delete(key);
-    return known;
-  }
   const recording: Sandbox = {
     ...sandbox,
     async run(job) {
       handedOver.signal.throwIfAborted();
-      const outcome = searching.run({ ...job, mayReuseOutcome: true });
-      outcomes.set(jobKey(job), outcome);
-      return outcome;
+      return before.run({ ...job, mayReuseOutcome: true });
     },
     async prepare(project, signal) {
       handedOver.signal.throwIfAborted();
@@ -127,13 +121,10 @@ function openReplay(sandbox: Sandbox, searching: Sandbox) {
   };
   const replaying: Sandbox = {
     ...sandbox,
-    async run(job) {
-      const key = outcomes.size === 0 || job.workspace ? "" : jobKey(job);
-      const known = take(outcomes, key);
-      return known ? untilAborted(known, job.signal) : sandbox.run(job);
-    },
+    run: (job) => untilAborted(during.run(job), job.signal),
     async prepare(project, signal) {
-      const failure = take(failures, keyOf(project));
+      const failure = failures.get(keyOf(project));
+      failures.delete(keyOf(project));
       return failure ? no(failure) : prepare(sandbox, project, signal);
     },
   };

@@ -18,13 +18,12 @@ import {
   testLimitMs,
 } from "../../core/verify/time-limits.ts";
 import { Aborted } from "../loop/loaded-run.ts";
-import { secretFingerprint } from "../tree/digest.ts";
 import { manifestsFor, type Trees } from "../tree/trees.ts";
+import { openJobOutcomes, processKey } from "./job-outcomes.ts";
 import { withoutMachineFaults } from "./machine-faults.ts";
 import {
   baseProject,
   isAlone,
-  jobKey,
   noSandboxError,
   withoutInstall,
   type RunSandbox,
@@ -34,7 +33,9 @@ import {
 
 const isPart = (scope: TestScope): boolean => scope === "part" || scope === "part alone";
 
-interface JobUse extends Pick<KeptOutcome, "owner"> {
+interface JobUse {
+  /** The id of the repository that the job belongs to. */
+  readonly owner: number | null;
   readonly scope: TestScope;
   readonly tested: () => void;
 }
@@ -68,7 +69,7 @@ export function openRunSandboxes(
   sandbox: Sandbox | null,
   projectOf?: (run: Run, tree: Tree) => Promise<SandboxProject>,
 ): (run: Run, tested: () => void, signal?: AbortSignal) => ActionSandbox {
-  const outcomes = openOutcomes();
+  const outcomes = openJobOutcomes();
 
   /** Repositories whose base needed more than its time on this machine. */
   const slow = new Set<JobUse["owner"]>();
@@ -84,20 +85,19 @@ export function openRunSandboxes(
   ): Promise<SandboxOutcome> {
     if (sandbox === null) return Promise.reject(noSandboxError());
     if (job.signal?.aborted) return Promise.reject(new Aborted());
-    const [key, isBase] = [`${time} ${job.isExclusive} ${ownKey(job)}`, use.scope === "base"];
-    const known = outcomes.find(key, isBase);
-    if (known) {
-      // The job may belong to another run, whose stop does not concern this one.
-      return known.catch((error: unknown) => {
-        if (error instanceof Aborted) return runOnce(job, time, use, start);
-        throw error;
-      });
-    }
-    const mayReuseOutcome = isBase && time === 1 && !doubted.has(use.owner);
-    const outcome = start(sandbox, mayReuseOutcome ? { ...job, mayReuseOutcome } : job);
-    outcomes.keep(key, { outcome, owner: use.owner }, isBase);
-    if (!isPart(use.scope)) use.tested();
-    return outcome;
+    const [isBase, { owner }] = [use.scope === "base", use];
+    const mayReuseOutcome = isBase && time === 1 && !doubted.has(owner);
+    let isOwn = false;
+    const outcome = outcomes.once(job, { time, isBase, owner }, () => {
+      isOwn = true;
+      if (!isPart(use.scope)) use.tested();
+      return start(sandbox, mayReuseOutcome ? { ...job, mayReuseOutcome } : job);
+    });
+    return outcome.catch((error: unknown) => {
+      // The job may belong to other work, whose end does not concern this caller.
+      if (error instanceof Aborted && !isOwn) return runOnce(job, time, use, start);
+      throw error;
+    });
   }
 
   /** Like `runOnce`, but what is remembered is the outcome without faults of the machine. */
@@ -111,7 +111,7 @@ export function openRunSandboxes(
         else slow.delete(use.owner);
         return outcome;
       };
-      const isBase = ownKey(job) === ownKey(base);
+      const isBase = processKey(job) === processKey(base);
       const limitMs = (slow.has(use.owner) ? slowMachineFactor : 1) * usualMs;
       return withoutMachineFaults({
         outcome: await runJob(box, { ...first, limitMs }),
@@ -240,76 +240,11 @@ function withSampledSuite(tree: Tree, { findings, started }: Run): Tree {
   return withChanges(tree, samplePart(tree, suite).deletions);
 }
 
-/** A quicker key, which holds only within this process. */
-const ownKey = (job: SandboxJob): string => jobKey(job, secretFingerprint);
-
 /** Throws Aborted for a job that its signal ended, which says nothing about the tree. */
 export async function runJob(sandbox: Sandbox, job: SandboxJob): Promise<SandboxOutcome> {
   const outcome = await sandbox.run(job);
   if (outcome.kind === "unavailable" && job.signal?.aborted) throw new Aborted();
   return outcome;
-}
-
-interface KeptOutcome {
-  readonly outcome: Promise<SandboxOutcome>;
-  /** The id of the repository that the job belongs to. */
-  readonly owner: number | null;
-}
-
-const othersMax = 128;
-const basesMax = 4096;
-const baseCharsMax = 32_000_000;
-
-/**
- * The outcomes of recent jobs; the least recently used go first. Those of base commits are kept
- * apart, so that no number of changes pushes them out. A job that threw or had no sandbox is not
- * kept.
- */
-function openOutcomes() {
-  const [bases, others] = [new Map<string, KeptOutcome>(), new Map<string, KeptOutcome>()];
-  const chars = new WeakMap<KeptOutcome, number>();
-
-  function drop(key: string, kept: KeptOutcome): void {
-    for (const shelf of [bases, others]) if (shelf.get(key) === kept) shelf.delete(key);
-  }
-
-  function trim(): void {
-    for (const key of others.keys()) if (others.size > othersMax) others.delete(key);
-    let size = [...bases.values()].reduce((sum, kept) => sum + (chars.get(kept) ?? 0), 0);
-    for (const [key, kept] of bases) {
-      if (bases.size <= 1 || (bases.size <= basesMax && size <= baseCharsMax)) return;
-      bases.delete(key);
-      size -= chars.get(kept) ?? 0;
-    }
-  }
-
-  function touch(key: string, kept: KeptOutcome, isBase: boolean): void {
-    const shelf = isBase || bases.has(key) ? bases : others;
-    drop(key, kept);
-    shelf.set(key, kept);
-  }
-
-  return {
-    /** A change that was merged is asked for as a base, and is kept as one from then on. */
-    find(key: string, isBase: boolean): KeptOutcome["outcome"] | undefined {
-      const kept = bases.get(key) ?? others.get(key);
-      if (kept) touch(key, kept, isBase);
-      return kept?.outcome;
-    },
-    keep(key: string, kept: KeptOutcome, isBase: boolean): void {
-      touch(key, kept, isBase);
-      const ended = (outcome: SandboxOutcome): void => {
-        if (outcome.kind === "unavailable") return drop(key, kept);
-        chars.set(kept, outcome.output.length);
-        trim();
-      };
-      kept.outcome.then(ended, () => drop(key, kept));
-    },
-    forget(owner: KeptOutcome["owner"], which?: "changes"): void {
-      const all = which === "changes" ? [...others] : [...bases, ...others];
-      for (const [key, kept] of all) if (kept.owner === owner) drop(key, kept);
-    },
-  };
 }
 
 /** The project of every job that a run starts on a tree. */

@@ -26,6 +26,7 @@ import type { CallModel } from "../../../engine/agents/agents.ts";
 import type { SavedConversation } from "../../../engine/loop/conversations.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import type { SetupMeans } from "../../../engine/verification/find-tests.ts";
+import { openJobOutcomes } from "../../../engine/verification/job-outcomes.ts";
 import type { ComparedChange, ProbeJob } from "../../../languages/scripts.ts";
 import { supportAt } from "../../../languages/table.ts";
 import type { FoundTests } from "../../setup-agent/engine/check.ts";
@@ -171,7 +172,7 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
   const updated: readonly UpdatedPackage[] = findUpdatedPackages(base, head, changes.manifests);
   const compared = compareTrees(base, head, [...sources, ...findReaders(data, head)], moves);
 
-  const report = openReport();
+  const [report, outcomes] = [openReport(), openJobOutcomes()];
   function openSide(tree: Tree, manifests: Tree, own: FoundTests | null) {
     // Without tests of its own, a side still needs a recipe and a build for its probes.
     const found = own ?? suites.base ?? suites.head;
@@ -182,23 +183,27 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
     const terms = { project: { ...project, manifests }, setup: found?.job.setup ?? settings.setup };
     const buildMs = found?.findings.buildMs ?? 0;
     const limitMs = settings.limits.scriptSeconds * 1000 + 2 * buildMs;
-    async function command({ isUnbuilt, ...job }: CheckJob, _time = 1, isPatient = false) {
-      const outcome = await means.sandbox.run({
-        ...job,
-        ...terms,
-        ...(isUnbuilt && { setup: null }),
-        buildsOnDemand: true,
-        limitMs: isPatient ? slowMachineFactor * limitMs : limitMs,
-      });
+    const jobOf = ({ isUnbuilt, ...job }: CheckJob, isPatient: boolean): SandboxJob => ({
+      ...job,
+      ...terms,
+      ...(isUnbuilt && { setup: null }),
+      buildsOnDemand: true,
+      limitMs: isPatient ? slowMachineFactor * limitMs : limitMs,
+    });
+    async function command(job: CheckJob, _time = 1, isPatient = false) {
+      const outcome = await means.sandbox.run(jobOf(job, isPatient));
       if (outcome.kind !== "unavailable") report.noteCrash(outcome.output);
       return outcome;
     }
+    /** Runs each job once, however many agents and claims need it. */
+    const once: typeof command = (job, time = 1, isPatient = false) =>
+      outcomes.once(jobOf(job, isPatient), { time }, () => command(job, time, isPatient));
     const tests: SideTests | null = own && {
       command: own.job.command,
       limitMs: testLimitMs(settings.limits, own.findings.test),
       setAside: own.findings.test.setAside ?? [],
     };
-    return { tree, terms, tests, buildMs, sandbox: { command } };
+    return { tree, terms, tests, buildMs, sandbox: { command }, remembering: { command: once } };
   }
   return {
     ...change,

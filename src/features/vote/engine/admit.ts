@@ -10,6 +10,7 @@ import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
+import { shareJobs } from "../../../engine/verification/job-outcomes.ts";
 import type { Inspection } from "../../../engine/verification/try-test-commands.ts";
 import { findFlags } from "../../check/engine/check.ts";
 import {
@@ -30,7 +31,6 @@ import { testChange } from "../../check/engine/tests.ts";
 import { findScratch } from "../model/scratch.ts";
 import type { Column } from "../model/standings.ts";
 import type { Entrant, LeftOut } from "./poll.ts";
-import { shareJobs } from "./shared-jobs.ts";
 
 interface TestedCode {
   /** The existing tests that it breaks. */
@@ -118,11 +118,11 @@ export function openAdmission(
     "tree" in one ? firstTestsOf(readChange(one).change) : [],
   );
   const firstTests = [...new Set(nearest)].filter((path) => base.has(path));
-  const sandboxOfStep = shareJobs(means.sandbox);
+  const share = shareJobs();
   let search: Promise<Inspection> | undefined;
   const admission: Admission = {
     firstTests,
-    means: () => ({ ...means, sandbox: sandboxOfStep() }),
+    means: () => ({ ...means, sandbox: share(means.sandbox) }),
     baseTests: (change) => (search ??= findBaseTests(change, means)),
   };
 

@@ -26,7 +26,6 @@ import type { Hearing } from "../../../engine/agents/hearing.ts";
 import { openProber, type KnownRow } from "../../../engine/agents/prober.ts";
 import { versionSections } from "../../../engine/agents/version-diffs.ts";
 import type { Shell } from "../../../engine/agents/workspace.ts";
-import { treeDigest } from "../../../engine/tree/digest.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import type { CheckContext } from "../../check/engine/context.ts";
 import { subjectsOf } from "../../check/engine/probes.ts";
@@ -37,26 +36,13 @@ import type { Contender } from "./admit.ts";
 /** A patch, with the context of a check of it. */
 type Heard = Pick<Contender, "context" | "code">;
 
-/** Runs each job once, however many agents and claims need it. */
-const remembering = memoizeWeakly((sandbox: CheckContext["base"]["sandbox"]): typeof sandbox => {
-  const outcomes = new Map<string, ReturnType<typeof sandbox.command>>();
-  return {
-    command(job, time = 1, isPatient = false) {
-      const key = JSON.stringify([{ ...job, tree: treeDigest(job.tree) }, time, isPatient]);
-      const outcome = outcomes.get(key) ?? sandbox.command(job, time, isPatient);
-      outcomes.set(key, outcome);
-      return outcome;
-    },
-  };
-});
-
 /** Today's code and the patch without its tests, as probes see them. */
 export const sidesOf = ({
   context: { base, head },
   code,
 }: Heard): Pick<CheckContext, "base" | "head"> => ({
-  base: { ...base, sandbox: remembering(base.sandbox) },
-  head: { ...head, tree: code, sandbox: remembering(head.sandbox) },
+  base: { ...base, sandbox: base.remembering },
+  head: { ...head, tree: code, sandbox: head.remembering },
 });
 
 /** A patch may bring packages of its own, so a tree runs like the one that it is nearest to. */

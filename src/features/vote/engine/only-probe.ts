@@ -2,6 +2,7 @@
 import { issueText } from "../../../core/brief/issue.ts";
 import { probeDoesNotRun, type GivenProbe } from "../../../core/comparison/given-probe.ts";
 import { notReached, type ScriptRow } from "../../../core/comparison/script-output.ts";
+import { shareJobs } from "../../../engine/verification/job-outcomes.ts";
 import {
   openCheckContext,
   type CheckedChange,
@@ -11,7 +12,6 @@ import { observeGivenProbe } from "../../check/engine/given-probe.ts";
 import { findSuitesOnce, probeWithoutSetup } from "../../check/engine/quick-probe.ts";
 import { undecided, type VoteResult, type VoteRow } from "../model/result.ts";
 import type { Poll } from "./poll.ts";
-import { shareJobs } from "./shared-jobs.ts";
 
 async function runOn(change: CheckedChange, probe: GivenProbe, means: CheckMeans) {
   const bare = await probeWithoutSetup(change, means);
@@ -27,11 +27,11 @@ export async function probeCandidates(
   means: CheckMeans,
 ): Promise<VoteResult> {
   const { issue, entrants, ...terms } = poll;
-  const sandboxOfStep = shareJobs(means.sandbox);
+  const share = shareJobs();
   const runs: (Awaited<ReturnType<typeof runOn>> | null)[] = [];
   for (const one of entrants) {
     const own = { ...terms, description: issueText(issue), trustsManifests: !one.isForeign };
-    const shared = { ...means, sandbox: sandboxOfStep() };
+    const shared = { ...means, sandbox: share(means.sandbox) };
     runs.push("tree" in one ? await runOn({ ...own, head: one.tree }, probe, shared) : null);
   }
   const ran = runs.flatMap((one) => one?.given ?? []);
