@@ -56,6 +56,17 @@ const printing = [
   /\b(?:process|sys|os|syscall|global(?:This)?)[.[]|\b(?:eval|Function|__import__)\(/u,
 ];
 
+/** Members of those modules that only handle paths, or read arguments and variables. */
+const silent = new RegExp(
+  String.raw`\b(?:os\.path\.(?:join|split(?:ext)?|(?:base|dir)name|(?:abs|rel|real|norm)path|` +
+    String.raw`exists|is(?:file|dir|abs))|os\.(?:environ|[gG]etenv|sep|PathLike)|` +
+    String.raw`sys\.(?:argv|platform|version_info)|process\.(?:env|argv|cwd|platform))\b(?!.*__)`,
+  "gu",
+);
+
+const mayPrint = (line: string): boolean =>
+  printing.some((one) => one.test(line.length > 500 ? line : line.replace(silent, "")));
+
 /**
  * Whether a change adds source that could print a report. It might do so only when a distant test
  * calls it, so its control needs the whole suite.
@@ -66,7 +77,7 @@ export const mayPrintReport = (base: Tree, tree: Tree): boolean =>
     .some((path) => {
       const old = new Set(textAt(base, path)?.split("\n"));
       const lines = textAt(tree, path)?.split("\n") ?? [];
-      return lines.some((line) => !old.has(line) && printing.some((one) => one.test(line)));
+      return lines.some((line) => !old.has(line) && mayPrint(line));
     });
 
 /** Whether the control's failing tests can be seen: beside the same run without them. */

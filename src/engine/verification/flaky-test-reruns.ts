@@ -6,7 +6,7 @@ import { shortList } from "../../core/verify/compare-reports.ts";
 import { errorsOf, type Baseline } from "../../core/verify/flaky-and-outdated-tests.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { requireRan, type TestScope } from "./sandbox.ts";
-import { runSuite, testVerdict, type RunTests, type TestVerdict } from "./suite-run.ts";
+import { runSuite, testVerdict, type RunTests, type SuiteOutcome, type TestVerdict } from "./suite-run.ts";
 
 /** Tests that did not pass with a change, and did not fail on its base. */
 interface Doubt {
@@ -112,39 +112,54 @@ async function repeat(tests: RunTests, { base, tree, names }: Doubt, repeats: Re
   return { passing, flaky: failing.filter(varies), neverOnBase, failedOnBase, isBaseComplete };
 }
 
+/** A tree whose new tests have passed in its whole suite. */
+interface NewTests {
+  readonly tree: Tree;
+  /** How often they must pass in all. */
+  readonly runs: number;
+  /** The run with failing tests added, which may have run them too. */
+  readonly control: SuiteOutcome | null;
+}
+
 /**
  * Runs the new tests again: only their own files, where they pass without the others. New cases of
  * other files, such as rows for a new fixture, are not worth runs of the whole suite.
  * @returns the tests that passed every time, or the verdict.
  */
 export async function repeatNewTests(
-  { tree, runs }: { readonly tree: Tree; readonly runs: number },
+  { tree, runs, control }: NewTests,
   fresh: readonly string[],
   whole: RunTests,
   own: RunTests | null,
 ): Promise<readonly string[] | TestVerdict> {
   if (fresh.length === 0 || runs < 2) return fresh;
+  const statusIn = (outcome: SuiteOutcome | null, name: string) =>
+    outcome?.kind === "ran" ? outcome.ran.tests.get(name) : undefined;
+  const passIn = (outcome: SuiteOutcome | null, some: readonly string[]): boolean =>
+    some.length > 0 && some.every((name) => statusIn(outcome, name) === "passed");
   const apart = own && (await runSuite(own, tree, 1));
-  const statuses = apart?.kind === "ran" ? apart.ran.tests : null;
-  const held = fresh.filter((name) => statuses?.has(name));
-  const works = held.length > 0 && held.every((name) => statuses?.get(name) === "passed");
-  const [tests, names] = own && works ? [own, held] : [whole, fresh];
+  const held = fresh.filter((name) => statusIn(apart, name));
+  const [tests, names] = own && passIn(apart, held) ? [own, held] : [whole, fresh];
 
   async function findDifference(from: number, scope?: TestScope): Promise<TestVerdict | null> {
     for (let time = from; time <= runs; time += 1) {
       const next = await runSuite(tests, tree, time, scope);
       if (next.kind !== "ran")
         return testVerdict("inconclusive", `in run ${time}, ${next.because}`, 0);
-      const differing = shortList(names.filter((name) => next.ran.tests.get(name) !== "passed"));
+      const differing = shortList(names.filter((name) => statusIn(next, name) !== "passed"));
       if (differing === "") continue;
       const because = `runs of the same tree differ in its own tests: ${differing}`;
       return testVerdict("failed", because, 0);
     }
     return null;
   }
-  const first = await findDifference(2);
+  if (names.every((name) => statusIn(control, name) !== "failed")) {
+    const passes = 1 + Number(tests === own) + Number(passIn(control, names));
+    const first = await findDifference(passes + 1);
+    if (first?.verdict !== "failed") return first ?? names;
+  }
   // Other jobs may have been the cause, so the count starts again without them.
-  return (first?.verdict === "failed" ? await findDifference(1, "whole alone") : first) ?? names;
+  return (await findDifference(1, "whole alone")) ?? names;
 }
 
 export const flakyNote = ({ flaky }: Baseline): string =>

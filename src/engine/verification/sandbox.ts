@@ -94,6 +94,12 @@ export function jobKey(job: SandboxJob, identify = treeDigest): string {
   return JSON.stringify([command, setup, maySkipSetup, limitMs, identify(tree), given]);
 }
 
+/** Like `Promise.all`, but it fails only once all have ended, so that no job outlives its caller. */
+export async function allEnded<const T extends readonly unknown[]>(work: T) {
+  await Promise.allSettled(work);
+  return Promise.all(work);
+}
+
 /** What is thrown where something has to be run and nothing may be. */
 export const noSandboxError = (): OutsideError =>
   new OutsideError("no sandbox is configured", { outcome: "none", lasting: true });

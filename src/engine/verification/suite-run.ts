@@ -62,7 +62,7 @@ export interface SuiteRun {
   readonly output: string;
 }
 
-type SuiteOutcome =
+export type SuiteOutcome =
   | SuiteRun
   | { readonly kind: "limit"; readonly because: string }
   | Extract<SandboxOutcome, { readonly kind: "unavailable" }>;

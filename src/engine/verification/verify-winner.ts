@@ -11,7 +11,6 @@ import {
   partRunOf,
   slowCases,
   testsNear,
-  withoutCases,
   type Omission,
   type SuitePart,
 } from "../../core/verify/affected-tests.ts";
@@ -29,13 +28,7 @@ import {
   withTestsSetAside,
   type Baseline,
 } from "../../core/verify/flaky-and-outdated-tests.ts";
-import {
-  controlTree,
-  isControlTest,
-  mayPrintReport,
-  restoreProtectedFiles,
-  seesFailure,
-} from "../../core/verify/forged-reports.ts";
+import { mayPrintReport, restoreProtectedFiles } from "../../core/verify/forged-reports.ts";
 import { exitCodeRunner } from "../../core/verify/test-report.ts";
 import { namesWith } from "../../core/verify/usable-test-command.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
@@ -44,8 +37,9 @@ import {
   requirementsCitedIn,
 } from "../../features/specification/model/section.ts";
 import { changesBetween } from "../tree/merge.ts";
+import { doubtReport, runControl } from "./control-run.ts";
 import { flakyNote, repeatAlone, repeatNewTests, repeatsOfWinner } from "./flaky-test-reruns.ts";
-import { testsOn, withoutFiles, type RunSandbox } from "./sandbox.ts";
+import { allEnded, testsOn, withoutFiles, type RunSandbox } from "./sandbox.ts";
 import {
   runSuite,
   testsWithout,
@@ -71,9 +65,8 @@ export type Judgement = Omit<EventOf<"verified">, "kind" | "at" | "unit" | "atte
  * Throws OutsideError if the sandbox fails while tests are repeated.
  */
 export async function judgeCandidate(candidate: Candidate, given: RunTests): Promise<Judgement> {
-  const { base, prepared = [], elected, near, narrow } = candidate;
-  const trusted = prepared.length === 0 ? base : withChanges(base, prepared);
-  const { tree, restored } = restoreProtectedFiles(trusted, candidate.tree, elected.paths);
+  const { base, elected, near } = candidate;
+  const { tree, restored } = protectedTreeOf(candidate);
   const tests: RunTests = (of, time, scope) =>
     given(of, time, scope ?? (of === base ? "base" : "change"));
   const known = await runSuite(tests, base, 1);
@@ -81,7 +74,10 @@ export async function judgeCandidate(candidate: Candidate, given: RunTests): Pro
   const before = isCut ? await runSuite(tests, base, 1, "whole alone") : known;
   if (before.kind !== "ran")
     return testVerdict("inconclusive", `on the base, ${before.because}`, 0);
-  const runs = await compareWithBase(candidate, tree, before, tests);
+  const [runs, control] = await allEnded([
+    compareWithBase(candidate, tree, before, tests),
+    restored.length > 0 ? null : runControl(tree, tests, omittedInControl(candidate, before)),
+  ]);
   const missed = (judged: TestVerdict): Judgement =>
     near && restored.length === 0 && judged.verdict === "failed"
       ? { ...judged, missed: true }
@@ -89,33 +85,56 @@ export async function judgeCandidate(candidate: Candidate, given: RunTests): Pro
   if ("verdict" in runs) return missed(runs);
   const { after, baseline, result } = runs;
   if (restored.length > 0) return refuseProtectedFiles(restored, result, after);
-  const named = before.ran.tests.size + after.ran.tests.size + candidate.elected.paths.length;
+  const named = before.ran.tests.size + after.ran.tests.size + elected.paths.length;
   if (named === 0 && after.ran.complete) return judgeWithoutTests(candidate, tree, runs);
   if (result.kind !== "passed") return missed(explainRefusal(result, baseline, after));
+
   const { fresh } = casesOf(baseline, after.ran);
-  const slow = after.ran.runner === exitCodeRunner ? [] : slowCases(tree, before.output, fresh);
-  const narrowTo = (paths: readonly string[]) =>
-    narrow && paths.length > 0 ? [...narrow(paths, []), ...slow] : [];
-  const own = testsWithout(tests, narrowTo(elected.paths));
-  const repeats = repeatNewTests({ ...candidate, tree }, fresh, tests, own);
-  const controlled = mayPrintReport(base, tree) ? [] : [...elected.paths, ...(near ?? [])];
-  const control = runControl(base, tree, runs, tests, narrowTo(controlled));
-  const script = candidate.script && findBrokenStep(candidate.script, base, tree);
-  // They run side by side. All end before one decides, so that no job outlives the verification.
-  await Promise.allSettled([repeats, control, script]);
-  const steady = await repeats;
+  const own = testsWithout(tests, omittedBeside(elected.paths, fresh, candidate, before));
+  const [steady, doubt, broken] = await allEnded([
+    repeatNewTests({ ...candidate, tree, control }, fresh, tests, own),
+    doubtReport(control, runs, base, tests),
+    candidate.script && findBrokenStep(candidate.script, base, tree),
+  ]);
   if ("verdict" in steady)
     return { ...steady, tests: steady.verdict === "failed" ? after.ran.tests.size : 0 };
-  const all = await control;
-  if (all.verdict !== "passed") return all;
-  const broken = await script;
-  if (broken) return testVerdict("failed", broken, all.tests);
+  if (doubt) return doubt;
+  const passed = passingVerdict(runs);
+  if (broken) return testVerdict("failed", broken, passed.tests);
   const red = [...baseline.flaky, ...namesWith(after.ran, "failed")];
   return {
-    ...all,
+    ...passed,
     ...(steady.length > 0 && { own: { names: limitNames(steady), runs: candidate.runs } }),
     ...(red.length > 0 && { red: limitNames(red) }),
   };
+}
+
+const protectedTreeOf = ({ base, prepared = [], tree, elected }: Candidate) =>
+  restoreProtectedFiles(prepared[0] ? withChanges(base, prepared) : base, tree, elected.paths);
+
+/** What a run of only these files leaves out. Of the slow cases, the named ones stay. */
+function omittedBeside(
+  paths: readonly string[],
+  names: readonly string[],
+  { tree, narrow }: Candidate,
+  { ran, output }: SuiteRun,
+): readonly Omission[] {
+  if (!narrow || paths.length === 0) return [];
+  const slow = ran.runner === exitCodeRunner ? [] : slowCases(tree, output, names);
+  return [...narrow(paths, []), ...slow];
+}
+
+function omittedInControl(candidate: Candidate, before: SuiteRun): readonly Omission[] {
+  const { base, tree, elected, near = [] } = candidate;
+  if (mayPrintReport(base, tree)) return [];
+  return omittedBeside([...elected.paths, ...near], elected.names, candidate, before);
+}
+
+function passingVerdict({ after, baseline }: ComparedRuns): TestVerdict {
+  if (after.ran.runner === exitCodeRunner)
+    return testVerdict("passed", "the test command exited with 0", 0);
+  const size = [...after.ran.tests.values()].filter((status) => status !== "skipped").length;
+  return testVerdict("passed", `${many(size, "named test")}${flakyNote(baseline)}`, size);
 }
 
 /**
@@ -220,44 +239,6 @@ function refuseProtectedFiles(
   const so = result.kind === "passed" ? "it passed" : result.because;
   const because = `the change writes protected files (${shortList(restored)}); without that, ${so}`;
   return testVerdict("failed", because, ran.tests.size);
-}
-
-/**
- * Runs tests with failing ones added. A report that stays the same is forged.
- * @param deletions of the files that need not run if the others show those failures.
- */
-async function runControl(
-  base: Tree,
-  tree: Tree,
-  runs: ComparedRuns,
-  tests: RunTests,
-  deletions: readonly Omission[],
-): Promise<TestVerdict> {
-  const { before, after, baseline } = runs;
-  const size = [...after.ran.tests.values()].filter((status) => status !== "skipped").length;
-  const passed =
-    after.ran.runner === exitCodeRunner
-      ? testVerdict("passed", "the test command exited with 0", 0)
-      : testVerdict("passed", `${many(size, "named test")}${flakyNote(baseline)}`, size);
-  if (await isControlledWithout(deletions, tree, tests)) return passed;
-  const control = controlTree(tree);
-  if (control === null) return passed;
-  const own = await runSuite(tests, control, 1);
-  if (own.kind === "unavailable") return testVerdict("inconclusive", own.because, 0);
-  if (own.kind === "limit" || seesFailure(after.ran, own.ran)) return passed;
-  // The test command may not run the files that were added to: then the base shows the same.
-  const baseControl = controlTree(base);
-  const other = baseControl === null ? null : await runSuite(tests, baseControl, 1);
-  if (other?.kind === "unavailable") return testVerdict("inconclusive", other.because, 0);
-  if (other?.kind === "ran" && !seesFailure(before.ran, other.ran)) return passed;
-  const because = "its report is the same when failing tests are added: it does not come from them";
-  return testVerdict("failed", because, size);
-}
-
-async function isControlledWithout(deletions: readonly Omission[], tree: Tree, tests: RunTests) {
-  const control = deletions.length === 0 ? null : controlTree(withoutCases(tree, deletions));
-  const outcome = control && (await runSuite(tests, control, 1, "part"));
-  return outcome?.kind === "ran" && namesWith(outcome.ran, "failed").some(isControlTest);
 }
 
 /**

@@ -1,0 +1,51 @@
+// The control of a verification: the tests with failing ones added. A report that stays the same
+// is forged.
+import type { Tree } from "../../core/tree.ts";
+import { withoutCases, type Omission } from "../../core/verify/affected-tests.ts";
+import { controlTree, isControlTest, seesFailure } from "../../core/verify/forged-reports.ts";
+import { namesWith } from "../../core/verify/usable-test-command.ts";
+import {
+  runSuite,
+  testVerdict,
+  type ComparedRuns,
+  type RunTests,
+  type SuiteOutcome,
+  type TestVerdict,
+} from "./suite-run.ts";
+
+const showsAddedTests = (outcome: SuiteOutcome | null): boolean =>
+  outcome?.kind === "ran" && namesWith(outcome.ran, "failed").some(isControlTest);
+
+/**
+ * @param deletions of the files that need not run if the others show the added failures.
+ * @returns null where no test can be added.
+ */
+export async function runControl(
+  tree: Tree,
+  tests: RunTests,
+  deletions: readonly Omission[],
+): Promise<SuiteOutcome | null> {
+  const part = deletions.length === 0 ? null : controlTree(withoutCases(tree, deletions));
+  const outcome = part && (await runSuite(tests, part, 1, "part"));
+  if (showsAddedTests(outcome)) return outcome;
+  const whole = controlTree(tree);
+  return whole && runSuite(tests, whole, 1);
+}
+
+/** @returns null if the change's report can be believed. */
+export async function doubtReport(
+  control: SuiteOutcome | null,
+  { before, after }: ComparedRuns,
+  base: Tree,
+  tests: RunTests,
+): Promise<TestVerdict | null> {
+  if (control === null || control.kind === "limit") return null;
+  if (control.kind === "unavailable") return testVerdict("inconclusive", control.because, 0);
+  if (seesFailure(after.ran, control.ran)) return null;
+  // The test command may not run the files that were added to: then the base shows the same.
+  const other = await runControl(base, tests, []);
+  if (other?.kind === "unavailable") return testVerdict("inconclusive", other.because, 0);
+  if (other?.kind === "ran" && !seesFailure(before.ran, other.ran)) return null;
+  const because = "its report is the same when failing tests are added: it does not come from them";
+  return testVerdict("failed", because, after.ran.tests.size);
+}
