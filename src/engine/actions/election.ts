@@ -18,6 +18,7 @@ import { LeftOut, openPaidCalls } from "../budget/paid-calls.ts";
 import { reportWaits } from "../limits/wait-reports.ts";
 import { withFiles } from "../tree/trees.ts";
 import type { ActionContext, ActionOutcome } from "./context.ts";
+import { testBesideVote } from "./tests-beside-vote.ts";
 
 /**
  * Draws one sample. Throws Aborted where the run or the process stopped, and OutsideError when the
@@ -44,7 +45,10 @@ export async function drawSample(
     sandbox: usesSandbox(run) ? sandbox : null,
   };
   const { call, model, blind, ...own } = openCalls(action, context);
-  const answer = await agents.sample(action, { ...place, ...own }, call).catch(answerIfLeftOut);
+  const ask = () => agents.sample(action, { ...place, ...own }, call).catch(answerIfLeftOut);
+  const answer = await (task.role === "vote" && unit !== null && place.sandbox
+    ? testBesideVote({ unit, base: tree, patch: task.patch }, context, ask)
+    : ask());
   if (isEarlySolutionAction(action)) {
     return [
       { kind: "drafted", at: ports.clock.now(), attempt, n: task.n, ...earlySolutionIn(answer) },

@@ -113,12 +113,15 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
   ): ActionOutcome<K> => {
     let github: Repository | undefined;
     if (actions[action.kind].flush) await ports.journal.flush();
+    const tested = () => spending.charge(loaded, { kind: "tested", at: now() });
+    const sandboxUntil = (end: AbortSignal) => sandboxOf(run, tested, end);
     const context = {
       ...shared,
       run,
       loaded,
       signal,
-      sandbox: sandboxOf(run, () => spending.charge(loaded, { kind: "tested", at: now() }), signal),
+      sandbox: sandboxUntil(signal),
+      sandboxUntil,
       get github() {
         const { repository } = run.started;
         assert(repository !== null, `${action.kind} without a repository`);
