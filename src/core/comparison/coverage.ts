@@ -32,7 +32,7 @@ export interface UnreachedLines {
 export const unreachedText = ({ path, lines }: UnreachedLines): string =>
   `${path}:${lineRanges(lines)}`;
 
-interface MarkedLines {
+export interface MarkedLines {
   /** The head with markers. Every line keeps its number. */
   readonly tree: Tree;
   /** The changed lines that can run, and that markers can observe. */

@@ -1,7 +1,7 @@
 // The comparison of an examined patch with today's code and with its rivals, on the brief's
 // examples, the examiner's probes and the calls of its claims.
 import type { Example } from "../../core/brief/brief.ts";
-import { unreachedText } from "../../core/comparison/coverage.ts";
+import { markLines, unreachedText } from "../../core/comparison/coverage.ts";
 import { callKey, setupFor } from "../../core/comparison/pasteable-calls.ts";
 import {
   isSlip,
@@ -95,11 +95,16 @@ async function rowsOf(script: string, patch: Solution, comparing: Comparing): Pr
     return new Map((brief?.comparable(cells) ?? cells).map((one) => [one.input, one.result]));
   }
   const versions = task.versions.length > 1 ? task.versions : [];
-  const [before, now, ...others] = await Promise.all([
-    resultsOn([], true),
+  const [first, now, ...others] = await Promise.all([
+    resultsOn([], false),
     resultsOn(patch.edits, true),
     ...versions.map(({ edits }) => resultsOn(edits, false)),
   ]);
+  // Noise in today's results matters only where it could read as a change of what works.
+  const mayBeNoise = [...first].some(
+    ([input, result]) => now.get(input) !== result && isWorkingResult(result),
+  );
+  const before = mayBeNoise ? await resultsOn([], true) : first;
   return [...new Set([...now.keys(), ...before.keys()])].flatMap((input) => {
     const [today, after] = [before.get(input) ?? notReached, now.get(input) ?? notReached];
     if (after === unsteady && !isWorkingResult(today)) return [];
@@ -131,17 +136,19 @@ function findWorseRivals(
   });
 }
 
-/** The lines that the patch's authors wrote and no script runs. */
-async function unreachedBy(scripts: readonly string[], patch: Solution, comparing: Comparing) {
-  const { tree, syntax, prober } = comparing;
-  if (scripts.length === 0) return [];
+/** Marks the lines that the patch's authors wrote. Call it before any probe of the patch. */
+export function markPatch(patch: Solution, { tree, syntax }: Hearing, prober: Prober): void {
+  if (!prober.harness) return;
   const version = treeAfterEdits(tree, patch.edits);
   const written = changesBetween(tree, version)
     .map(({ path }) => path)
     .filter((path) => !isTestPath(path, tree) && !regeneratedIn(patch.generation).includes(path));
-  const { sandbox } = prober.sideOf(version);
-  const change = compareTrees(tree, version, written);
-  return (await findUnreached(scripts.map(prober.probeOf), change, sandbox, syntax)).map(
-    unreachedText,
-  );
+  prober.mark(version, markLines(compareTrees(tree, version, written), syntax));
+}
+
+async function unreachedBy(scripts: readonly string[], patch: Solution, comparing: Comparing) {
+  const { tree, prober } = comparing;
+  if (scripts.length === 0) return [];
+  const version = prober.sideOf(treeAfterEdits(tree, patch.edits));
+  return (await findUnreached(scripts.map(prober.probeOf), version)).map(unreachedText);
 }

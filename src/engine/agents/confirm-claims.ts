@@ -25,7 +25,8 @@ import {
 import type { Tree } from "../../core/tree.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { changesBetween } from "../tree/merge.ts";
-import { comparePatch } from "./compare-patch.ts";
+import { allEnded } from "../verification/sandbox.ts";
+import { comparePatch, markPatch } from "./compare-patch.ts";
 import type { Hearing } from "./hearing.ts";
 import {
   hasResult,
@@ -68,6 +69,18 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   const confirming = withTrees(patch, examining);
   const locate = locateCalls(prober, written, task.objections);
   const terms = { prober, tree: confirming.after, demands: examining.demands };
+  const ofDecisions = knownDecisions(examining).flatMap(({ call }) => call?.script ?? []);
+  const own = prober.memory.probes.map(({ script }) => script).slice(-2 * probesMax);
+  const probes = [...new Set([...(earlierOf(examining)?.probes ?? ofDecisions), ...own])];
+  markPatch(patch, examining, prober);
+  // The steps below need these one after another, so they all start now.
+  const needed = [
+    ...[...written.claims.map(locate), ...task.objections.map(({ call }) => call)].flatMap(
+      (call) => call?.script ?? [],
+    ),
+    ...(prober.harness ? probes : []),
+  ];
+  await allEnded([...new Set(needed)].map((one) => prober.resultsOf(one, confirming.after)));
   const claims = await Promise.all(
     written.claims.map(async (one) => ({
       ...(await runClaim(one, locate(one), terms)),
@@ -78,16 +91,14 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   const isSound = (one: RunClaim): boolean =>
     isShown(one, prober) && (one.kind !== "decision" || one.others.length > 0);
   const of = (kind: RunClaim["kind"]) => claims.filter((one) => one.kind === kind);
-  const ofDecisions = knownDecisions(examining).flatMap(({ call }) => call?.script ?? []);
-  const own = prober.memory.probes.map(({ script }) => script).slice(-2 * probesMax);
-  const probes = [...new Set([...(earlierOf(examining)?.probes ?? ofDecisions), ...own])];
   const { faults, unshown, dismissed } = await confirmFaults(of("fault"), confirming);
   // The next voters see what the calls of objections give now.
   const objected = [
     ...faults.map((one) => ({ ...one, kind: "fault" }) as const),
     ...dismissed.map((one) => ({ ...one, kind: "also" }) as const),
   ];
-  const [decisions, comparison] = await Promise.all([
+  const [isUnpinned, decisions, comparison] = await allEnded([
+    lacksTest(patch, faults, confirming),
     confirmDecisions(of("decision").filter(isSound), dismissed, confirming),
     comparePatch(patch, { ...examining, probes, claims: [...claims, ...objected] }),
   ]);
@@ -115,6 +126,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
       of("decision").filter((one) => !isSound(one)),
     ),
     ...(await findOmissions(patch, { ...examination, probes }, confirming)),
+    ...(isUnpinned ? [examinationTexts.unpinned] : []),
   ];
   return { examination, problems };
 }
@@ -220,13 +232,13 @@ async function confirmDecisions(
     );
 }
 
-/** A missing probe, a missing test, and failures that the examiner has not seen. */
+/** A missing probe, and failures that the examiner has not seen. */
 async function findOmissions(patch: Solution, examination: Examination, confirming: Confirming) {
   const { prober } = confirming;
   const { probes, comparison } = examination;
   const failing = comparison.changed.filter(({ today, after }) => stopsWorking(today, after));
   const seen = await Promise.all(
-    probes.map((one) => prober.resultsOf(one, confirming.before, false)),
+    (failing[0] ? probes : []).map((one) => prober.resultsOf(one, confirming.before, false)),
   );
   const unseen = failing.filter(
     ({ input, after }) =>
@@ -241,12 +253,11 @@ async function findOmissions(patch: Solution, examination: Examination, confirmi
       "These were overruled, but their calls give the same:",
       unmetAnswers(examination, confirming),
     ),
-    ...((await lacksTest(patch, examination, confirming)) ? [examinationTexts.unpinned] : []),
   ];
 }
 
 /** Whether the tests would not notice if a correction or a maintainer's answer were undone. */
-async function lacksTest({ suite }: Solution, { faults }: Examination, confirming: Confirming) {
+async function lacksTest({ suite }: Solution, faults: readonly Fault[], confirming: Confirming) {
   const { task, runTests, taken, before, after } = confirming;
   const changesCode = changesBetween(before, after).some(({ path }) => !isDocument(path));
   const isOwed = changesCode && (faults.length > 0 || task.purpose === "revise");

@@ -2,6 +2,7 @@
 // the calls that its answer names. Each runs in a fresh sandbox, never in the agent's workspace.
 import { isQuoted } from "../../core/brief/issue.ts";
 import type { Probe } from "../../core/comparison/changed-and-slow-calls.ts";
+import type { MarkedLines } from "../../core/comparison/coverage.ts";
 import {
   findProbeFailure,
   harnessOfProbe,
@@ -23,6 +24,7 @@ import type { WrittenClaim, WrittenClaims } from "../../core/prompts/examine.ts"
 import { fencedIn } from "../../core/prompts/tools.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Path, Tree } from "../../core/tree.ts";
+import { secretFingerprint } from "../tree/digest.ts";
 import type { ToolResult } from "./conversation.ts";
 import { observeSteadily, runPatiently, type Side } from "./probes.ts";
 
@@ -64,9 +66,10 @@ export function openProber(terms: ProberTerms) {
   const harnessOf = (script: string) => harnessOfProbe({ extension: "", script }, today, paths);
   const probeOf = (script: string): Probe =>
     knownIn(script)[0]?.probe ?? { script, harness: harnessOf(script) };
+  const marks = new Map<string, MarkedLines>();
   function sideOf(tree: Tree): Side {
     assert(sandboxFor !== null, "a call is run without a sandbox");
-    return { tree, sandbox: sandboxFor(tree) };
+    return { tree, sandbox: sandboxFor(tree), marked: marks.get(secretFingerprint(tree)) };
   }
   /** By input. With `isSteady`, a result counts only if a second run gives it too. */
   async function resultsOf(script: string, tree: Tree, isSteady = true) {
@@ -84,6 +87,8 @@ export function openProber(terms: ProberTerms) {
     probeOf,
     sideOf,
     resultsOf,
+    /** From now on, probes of this tree also show which of the marked lines they run. */
+    mark: (tree: Tree, lines: MarkedLines): void => void marks.set(secretFingerprint(tree), lines),
     async probe(text: string, trees: readonly NamedTree[]): Promise<ToolResult> {
       const script = (text.trimStart().startsWith("```") && fencedIn(text)) || text;
       if (script.length > scriptCharsMax) {

@@ -10,7 +10,7 @@ import {
   type Difference,
   type Probe,
 } from "../../core/comparison/changed-and-slow-calls.ts";
-import { markLines, type UnreachedLines } from "../../core/comparison/coverage.ts";
+import type { MarkedLines, UnreachedLines } from "../../core/comparison/coverage.ts";
 import {
   isWorkingResult,
   readRows,
@@ -18,15 +18,15 @@ import {
   type ScriptRow,
 } from "../../core/comparison/script-output.ts";
 import { undoHunk, type Hunk } from "../../core/comparison/undo-one-edit.ts";
-import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Tree } from "../../core/tree.ts";
-import type { ComparedChange } from "../../languages/scripts.ts";
 import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
 
 /** A version of the code, and the sandbox that has its dependencies. */
 export interface Side {
   readonly tree: Tree;
   readonly sandbox: Pick<RunSandbox, "command">;
+  /** The same code with markers, where somebody will ask which of its lines ran. */
+  readonly marked?: MarkedLines | undefined;
 }
 
 /** What a probe prints. Throws OutsideError where the sandbox cannot run it. */
@@ -72,15 +72,15 @@ export async function compareProbe(probe: Probe, base: Side, head: Side) {
  * base runs only if a row is slow enough to be one.
  */
 export async function observeSteadily(probe: Probe, version: Side, base: Side) {
-  const runTwice = async (side: Side) =>
-    [
-      (await runPatiently(probe, side, base)).rows,
-      (await runPatiently(probe, side, base, 2)).rows,
-    ] as const;
-  const runs = await runTwice(version);
+  const rowsOn = async (side: Side, time: number) =>
+    (await runPatiently(probe, side, base, time)).rows;
+  const first = await rowsOn(version, 1);
+  const today = first.some(({ ms = 0 }) => ms > slowMsMin) ? await rowsOn(base, 1) : [];
+  const isSlower = findDifferences(probe, [today, today], [first, first]).some((one) => one.slowMs);
+  const isConfirmed = !isSlower && (await repeatsWithMarkers(first, probe, version));
+  const runs = [first, isConfirmed ? first : await rowsOn(version, 2)] as const;
   const rows = steadyRows(...runs);
-  const isSlow = rows.some(({ times }) => Math.min(...times) > slowMsMin);
-  const differences = isSlow ? findDifferences(probe, await runTwice(base), runs) : [];
+  const differences = isSlower ? findDifferences(probe, [today, await rowsOn(base, 2)], runs) : [];
   return rows.map(({ input, result }) => {
     const slowdown = differences.find(({ label, slowMs }) => slowMs && label === input);
     const call = runs[0].flatMap((row) => (row.input === input && wholeCallOf(row)) || [])[0];
@@ -88,24 +88,34 @@ export async function observeSteadily(probe: Probe, version: Side, base: Side) {
   });
 }
 
-/** The changed lines that none of the probes runs; none if the code fails with the markers. */
+async function runMarked({ harness, script }: Probe, marked: MarkedLines, { sandbox }: Side) {
+  const job = marked.watch(harness.job(marked.tree, script));
+  const { kind, output } = requireRan(await sandbox.command(job, 1));
+  return { hasEnded: kind === "finished", output, rows: readRows(output).rows };
+}
+
+/** A run with markers is needed anyway, so it serves as the second if it gives the same. */
+async function repeatsWithMarkers(first: readonly ScriptRow[], probe: Probe, version: Side) {
+  if (!version.marked || version.marked.lines.size === 0 || first.some(isStopped)) return false;
+  const { rows } = await runMarked(probe, version.marked, version);
+  return first.every(({ input, result }, i) => rows[i]?.input === input && rows[i].result === result);
+}
+
+/** The marked lines that none of the probes runs; none if the code fails with the markers. */
 export async function findUnreached(
   probes: readonly Probe[],
-  change: ComparedChange,
-  sandbox: Side["sandbox"],
-  syntax: Syntax,
+  version: Side,
 ): Promise<readonly UnreachedLines[]> {
-  const marked = markLines(change, syntax);
+  const { marked } = version;
+  if (!marked) return [];
   const countValues = (rows: readonly ScriptRow[]) =>
     rows.filter(({ result }) => isWorkingResult(result)).length;
   let outputs = "";
   for (const probe of probes) {
     if (marked.unreached(outputs).length === 0) break;
-    const job = marked.watch(probe.harness.job(marked.tree, probe.script));
-    const { kind, output } = requireRan(await sandbox.command(job, 1));
-    const { rows } = await runProbe(probe, { tree: change.head, sandbox });
-    if (kind !== "finished" || 2 * countValues(readRows(output).rows) < countValues(rows))
-      return [];
+    const { hasEnded, output, rows } = await runMarked(probe, marked, version);
+    const plain = await runProbe(probe, version);
+    if (!hasEnded || 2 * countValues(rows) < countValues(plain.rows)) return [];
     outputs += `\n${output}`;
   }
   return marked.unreached(outputs);
