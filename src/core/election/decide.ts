@@ -111,8 +111,10 @@ export function decideAmong(
     // An examiner who failed a try has seen a fault. One who failed the form says nothing.
     if (first.hasFailedTry)
       return blockElection(`no agent could correct the best solution: ${first.cause}`, patch.diff);
-    if (rules.needsExaminer) return blockElection(`no examination was usable: ${first.cause}`);
-    return voteOn({ patch, corrector: null }, task, election, rules);
+    const tried = versions.find(({ suite }) => !suite?.isPostponed);
+    if (rules.needsExaminer || !tried)
+      return blockElection(`no examination was usable: ${first.cause}`);
+    return voteOn({ patch: tried, corrector: null }, task, election, rules);
   }
   return areEnough && isSmallAndAgreed(first.patch, versions) && rules.approvalsMin === 0
     ? { kind: "elected", won: winnerFrom(election, first.patch, null, rules) }

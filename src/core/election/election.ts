@@ -84,6 +84,8 @@ export interface Suite extends Patch {
   readonly cases: readonly string[];
   /** How many of `cases` fail on today's code; absent where that is not known. */
   readonly redCases?: number;
+  /** Only their author has run them, so a solution with them is tried if an examiner takes it. */
+  readonly isPostponed?: true;
 }
 
 /** Code, whose edits never include tests, and the usable tests that its author wrote with it. */

@@ -81,7 +81,7 @@ function bestInElection(election: Election, onto: Sha, count: Count): BestResult
 }
 
 const triedResult = ({ key, edits, suite, summary, flags }: Solution, onto: Sha): BestResult => ({
-  evidence: "tried",
+  evidence: suite?.isPostponed ? "untried" : "tried",
   onto,
   key,
   code: edits,

@@ -8,11 +8,11 @@ import type { Sha } from "../kernel.ts";
  * - elected: it won the vote
  * - tried: it is a solution, so it got through its try
  * - refuted: a later check found a fault in a solution or a winner
+ * - untried: it was written beside the brief, or its try was left to the examination
  * - refused: it is an answer that failed its try, or the code of one whose tests a red flag
  *   refused. What a red flag refused is no result.
- * - untried: it was written beside the brief, and no unit has tried it
  */
-export const evidences = ["verified", "elected", "tried", "refuted", "refused", "untried"] as const;
+export const evidences = ["verified", "elected", "tried", "refuted", "untried", "refused"] as const;
 
 export type Evidence = (typeof evidences)[number];
 

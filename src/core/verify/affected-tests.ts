@@ -472,7 +472,25 @@ export function testsNear(
   const charsMax = Math.min(tryShareMax, Math.max(tryShareMin, tryMs / baseMs)) * allChars;
   // A file whose cases can be left out costs nothing where it stays only for its helpers.
   const inseparable = all.filter((path) => !supportAt(path)?.testing.cases);
-  return firstThatFit(ranked, [], { all: inseparable, tree, charsMax }, sizeOf);
+  return firstThatFit(
+    inChangedPackages(ranked, change),
+    [],
+    { all: inseparable, tree, charsMax },
+    sizeOf,
+  );
+}
+
+/**
+ * The tests of the packages whose code changes, if those have any. Other packages often use that
+ * code through a build, so their tests are left to the whole suite.
+ */
+function inChangedPackages(tests: readonly Path[], { tree, changed }: ChangedTree) {
+  const packages = new Set(manifestsIn(tree).map(folderOf));
+  const packageOf = (path: string): string =>
+    path === "" || packages.has(path) ? path : packageOf(folderOf(path));
+  const touched = new Set(changed.filter((path) => !isDocument(path)).map(packageOf));
+  const own = tests.filter((path) => touched.has(packageOf(path)));
+  return own.length > 0 ? own : tests;
 }
 
 /** All test files that may reach a change: those that it edits, and then the nearest first. */

@@ -6,8 +6,9 @@ import { applyEdits } from "../../core/patch/apply.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
-import { openKeyedLock } from "../limits/queues.ts";
+import { openKeyedLock, type KeyedLock } from "../limits/queues.ts";
 import { Aborted } from "../loop/loaded-run.ts";
+import type { Ports } from "../ports.ts";
 import type { ActionSandbox } from "../verification/run-sandbox.ts";
 import { isAlone } from "../verification/sandbox.ts";
 import { judgeWithinLimit } from "../verification/verify-winner.ts";
@@ -31,7 +32,7 @@ export async function testBesideVote(
   const objection = objectionTo(voted.patch);
   const sandbox = context.sandboxUntil(AbortSignal.any([context.signal, objection.signal]));
   let isVoting = true;
-  const background = inBackground(sandbox, () => isVoting);
+  const background = inBackground(sandbox, lockOf(context.ports), () => isVoting);
   // Whatever fails here fails again in the verification, which reports it.
   runVerificationJobs(voted, background, context).catch(() => {});
   const answer = await vote().finally(() => (isVoting = false));
@@ -39,9 +40,14 @@ export async function testBesideVote(
   return answer;
 }
 
-/** Voters need the sandbox too, so it gets one job at a time, and none that must run alone. */
-function inBackground(sandbox: ActionSandbox, mayStart: () => boolean): ActionSandbox {
-  const withLock = openKeyedLock();
+const lockOf = memoizeWeakly((_: Ports) => openKeyedLock());
+
+/** Agents need the sandbox too, so all runs together get one job, and none that must run alone. */
+function inBackground(
+  sandbox: ActionSandbox,
+  withLock: KeyedLock,
+  mayStart: () => boolean,
+): ActionSandbox {
   const inTurn = <T>(start: () => Promise<T>, isExclusive = false): Promise<T> =>
     withLock("", () => (mayStart() && !isExclusive ? start() : Promise.reject(new Aborted())));
   return {

@@ -16,16 +16,18 @@ import { shortList } from "../../core/verify/compare-reports.ts";
 import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
 import { plantedFault } from "../../core/verify/test-report.ts";
 import { newTypeErrors, typeCommand } from "../../core/verify/type-check.ts";
+import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { contractTries } from "../../features/contracts/engine.ts";
 import { tryDocumentation } from "../../features/conventions/engine.ts";
 import { asModuleAssignment, mayRebrief, typesControl } from "../../features/modules/engine.ts";
 import { missingExports } from "../../features/modules/model/interface.ts";
 import { tryProofs } from "../../features/proofs/engine.ts";
 import { onlyProves } from "../../features/proofs/run.ts";
+import { hasSpentShare } from "../../features/setup-agent/engine/agent.ts";
 import { withSummary } from "../../features/summary/engine.ts";
 import { joinPatches, tryDuty } from "../../features/whole-program/engine/checks.ts";
 import { changesBetween } from "../tree/merge.ts";
-import { requireRan, type RunSandbox } from "../verification/sandbox.ts";
+import { allEnded, requireRan, type RunSandbox } from "../verification/sandbox.ts";
 import {
   codeCharsFor,
   codeOf,
@@ -52,7 +54,7 @@ import {
   tryTests,
 } from "./test-runs-in-tries.ts";
 import { testFilesFor } from "./tests-of-a-try.ts";
-import { trySuite } from "./tests.ts";
+import { startSuite, trySuite, untriedSuite } from "./tests.ts";
 
 type LaterCheck = (
   checked: CheckedAnswer,
@@ -68,7 +70,7 @@ export async function codeAssignment(
   const { run, unit, index } = context;
   if (unit.onlyTests) return onlyTestsAssignment(task, context);
   const withTests = task.withTests === true;
-  const tries = openTries(context, [], withTests || shown !== context);
+  const tries = openTries(context, [], withTests || shown !== context, mayPostponeTry(context));
   const assignment = {
     task,
     asked: await codeQuestion(task, shown),
@@ -79,11 +81,25 @@ export async function codeAssignment(
   return asModuleAssignment(withSummary(assignment, context), context);
 }
 
-/** The draft of a solver or an examiner, and the try of each answer that it hands in. */
+/**
+ * After a failed attempt, each solver gets its own try. So it does when the money may not last for
+ * an examination, because only a tried solution is pushed as a draft.
+ */
+function mayPostponeTry({ run, index, unit, sandbox, mayNameOutdated }: UnitContext): boolean {
+  const isOrdinary = sandbox !== null && mayNameOutdated === true && !unit.duty && !unit.interface;
+  const spent = { microUsd: run.spend.spent, tokens: run.spend.tokens };
+  return isOrdinary && run.units[index]?.attempt === 1 && !hasSpentShare(spent, budgetOf(run));
+}
+
+/**
+ * The draft of a solver or an examiner, and the try of each answer that it hands in.
+ * @param mayPostpone leaves out the tests and the type check if the author has run tests itself.
+ */
 export function openTries(
   context: UnitContext,
   start: readonly Edit[],
   withTests: boolean,
+  mayPostpone = false,
 ): ReturnType<typeof openPatching> & Pick<AgentAssignment, "finish"> {
   const { unit } = context;
   if (unit.onlyTests) {
@@ -94,15 +110,19 @@ export function openTries(
   const writes = withTests || refactors ? "both" : "code";
   const patches = openPatching(context, writes, start, async (own, added) => {
     const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
+    const isPostponed = mayPostpone && tests !== undefined && patches.draft.isTested();
+    const ownTests = isPostponed ? undefined : tests;
     // Once a check has spoiled the answer, the later ones return it as it is.
     const checks: readonly LaterCheck[] = [
       tryContracts,
       tryProofs,
       tryDuty,
       tryDocumentation,
-      (checked) => trySuite(checked, tests, context),
+      (checked) => trySuite(checked, ownTests, context),
     ];
-    let checked = await tryCode(patch, context, tests);
+    let [checked]: [CheckedAnswer, unknown?] = isPostponed
+      ? [{ answer: { kind: "code", ...patch, suite: { ...untriedSuite(tests), isPostponed } } }]
+      : await allEnded([tryCode(patch, context, tests), startSuite(patch, tests, context)]);
     for (const check of checks) checked = await check(checked, context);
     return checked;
   });

@@ -102,7 +102,7 @@ async function rowsOf(script: string, patch: Solution, comparing: Comparing): Pr
   ]);
   // Noise in today's results matters only where it could read as a change of what works.
   const mayBeNoise = [...first].some(
-    ([input, result]) => now.get(input) !== result && isWorkingResult(result),
+    ([input, result]) => now.get(input) !== result && isWorkingResult(result ?? unsteady),
   );
   const before = mayBeNoise ? await resultsOn([], true) : first;
   return [...new Set([...now.keys(), ...before.keys()])].flatMap((input) => {

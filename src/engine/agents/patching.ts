@@ -35,7 +35,7 @@ import { openPrompts } from "../../core/text/templates.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
-import { applyStyle } from "../../features/formatting/model.ts";
+import { applyStyle, type StyleResult } from "../../features/formatting/model.ts";
 import { regenerateEdits, showGenerated } from "../../features/generated-files/engine.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { allowancesOf } from "../../features/modules/engine.ts";
@@ -46,7 +46,7 @@ import { unitSpecText } from "../../features/specification/run.ts";
 import { isReadme } from "../../features/whole-program/model/dead-code-and-exports.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
 import { changesBetween } from "../tree/merge.ts";
-import { requireRan } from "../verification/sandbox.ts";
+import { allEnded, requireRan } from "../verification/sandbox.ts";
 import {
   isRevision,
   issueWithMaterial,
@@ -213,13 +213,16 @@ async function tryEdits(
   const patch = await patchOf(coding, mainRole, main);
   if ("answer" in patch) return patch;
   const written = withoutGenerated(tests, regeneratedIn(patch.generation));
-  if (written.length === 0) return tryStyled(coding, mainRole, patch, (styled) => attempt(styled));
+  if (written.length === 0)
+    return tryStyled(await styleEdits(coding, mainRole, patch), (styled) => attempt(styled));
   const testing = { ...context, beside: patch.edits };
   const suite = await patchOf(testing, "tests", written);
   if ("answer" in suite) return patch.edits.length > 0 ? withLastTry(context, suite, patch) : suite;
-  return tryStyled(coding, "code", patch, (code) =>
-    tryStyled(testing, "tests", suite, (styled) => attempt(code, styled)),
-  );
+  const [styledCode, styledTests] = await allEnded([
+    styleEdits(coding, "code", patch),
+    styleEdits(testing, "tests", suite),
+  ]);
+  return tryStyled(styledCode, (code) => tryStyled(styledTests, (own) => attempt(code, own)));
 }
 
 /** Each half must apply alone, so a move between code and tests is a deletion and a new file. */
@@ -262,16 +265,19 @@ function withFlagsTold(checked: CheckedAnswer, tellsAll: boolean): CheckedAnswer
   );
 }
 
-/** The formatted text is what is flagged, tried and recorded. Complaints never spoil an answer. */
-async function tryStyled(
+interface StyledPatch extends Pick<StyleResult, "complaints" | "lines"> {
+  readonly patch: Patch | CheckedAnswer;
+}
+
+/** The formatted text is what is flagged, tried and recorded. */
+async function styleEdits(
   context: FlaggingContext,
   role: "code" | "tests",
   written: Patch,
-  attempt: (patch: Patch) => Promise<CheckedAnswer>,
-): Promise<CheckedAnswer> {
+): Promise<StyledPatch> {
   const { sandbox, tree: base, run } = context;
   const tools = run.findings?.style;
-  if (!sandbox || !tools) return attempt(written);
+  if (!sandbox || !tools) return { patch: written, complaints: [] };
   const made = regeneratedIn(written.generation);
   const own = written.edits.filter(({ path }) => !made.includes(path));
   const paths = own.map(({ path }) => path);
@@ -293,7 +299,7 @@ async function tryStyled(
   // The tools were probed without the build, which is often slow. It may settle a complaint.
   const quick = await styled(true);
   const needsBuild = quick.complaints.length > 0 && Boolean(run.findings?.test.build);
-  const { edits, complaints, lines } = needsBuild ? await styled(false) : quick;
+  const { edits, ...found } = needsBuild ? await styled(false) : quick;
   const all = [...own, ...edits];
   const patch =
     edits.length === 0
@@ -302,6 +308,14 @@ async function tryStyled(
           ...(await patchOf(context, role, all)),
           written: Math.min(own.length, written.written ?? own.length),
         };
+  return { patch, ...found };
+}
+
+/** Complaints never spoil an answer. */
+async function tryStyled(
+  { patch, complaints, lines }: StyledPatch,
+  attempt: (patch: Patch) => Promise<CheckedAnswer>,
+): Promise<CheckedAnswer> {
   if ("answer" in patch) return patch;
   if (complaints.length === 0) return attempt(patch);
   const flagged = flaggedField(

@@ -98,7 +98,9 @@ async function runMarked({ harness, script }: Probe, marked: MarkedLines, { sand
 async function repeatsWithMarkers(first: readonly ScriptRow[], probe: Probe, version: Side) {
   if (!version.marked || version.marked.lines.size === 0 || first.some(isStopped)) return false;
   const { rows } = await runMarked(probe, version.marked, version);
-  return first.every(({ input, result }, i) => rows[i]?.input === input && rows[i].result === result);
+  return first.every(
+    ({ input, result }, i) => rows[i]?.input === input && rows[i].result === result,
+  );
 }
 
 /** The marked lines that none of the probes runs; none if the code fails with the markers. */

@@ -6,7 +6,7 @@ import type { Edit } from "../../core/patch/edit.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { checksSection } from "../../core/prompts/weak-evidence.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
-import type { Path, Tree } from "../../core/tree.ts";
+import { findPath, type Path, type Tree } from "../../core/tree.ts";
 import { slowCases, suiteFilesIn, withoutCases } from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import {
@@ -96,19 +96,18 @@ interface Trying {
 }
 
 /**
- * Runs the tests with code, new tests, or both, and compares them with the unchanged tree. A result
- * of only some files that would refuse the edits is replaced by that of the whole suite.
+ * The first job of a try, which is all that most tries need. Callers may start it early.
  * @param wanted the only test files to run, where those work without the others; none for all.
  * @param required test files that run even where the suite is too long for all that are wanted.
  */
-export async function tryTests(
+export async function runFirstJob(
   { run, tree, sandbox: given }: Workplace & { readonly sandbox: RunSandbox },
   { outdated, onlyTests }: Pick<Unit, "outdated" | "onlyTests">,
   code: readonly Edit[],
   tests: readonly Edit[],
   wanted: readonly string[] = tests.map(({ path }) => path),
   required: readonly Path[] = [],
-): Promise<TriedTests> {
+) {
   const changed = treeAfterEdits(tree, combineEdits(code, tests));
   const withTests = { base: tree, tree: treeAfterEdits(tree, tests) };
   const change = tests.length > 0 ? withTests : { base: tree, tree: changed };
@@ -124,13 +123,25 @@ export async function tryTests(
     workingBase(trying, sandbox),
     runToEnd(part ?? whole, changed),
   ]);
+  return { trying, part, deletions, slow, onBase, first };
+}
+
+/**
+ * Runs the tests with code, new tests, or both, and compares them with the unchanged tree. A result
+ * of only some files that would refuse the edits is replaced by that of the whole suite.
+ */
+export async function tryTests(...given: Parameters<typeof runFirstJob>): Promise<TriedTests> {
+  const { trying, part, deletions, slow, onBase, first } = await runFirstJob(...given);
+  const { base: tree, changed, code, tests, whole } = trying;
+  const [, { onlyTests }] = given;
   if (part === null) return compareRuns(trying, whole, onBase, first);
 
   const isNew = suiteFilesIn(withoutCases(tree, deletions)).length === 0;
-  const before =
-    isNew || (tests.length === 0 && endsAsOnBase(first, onBase))
-      ? restrictedTo(first, onBase)
-      : await runToEnd(part, tree);
+  const isKnown =
+    tests.length === 0
+      ? endsAsOnBase(first, onBase)
+      : keepsTestsOf(withoutCases(tree, deletions), first, onBase, trying);
+  const before = isNew || isKnown ? restrictedTo(first, onBase) : await runToEnd(part, tree);
   if (before.complete) {
     const tried = await compareRuns(trying, part, before, first);
     const mustPass = code.length > 0 || onlyTests === true;
@@ -269,6 +280,24 @@ const endsAsOnBase = (part: SuiteReport, base: SuiteReport): boolean =>
   part.tests.size > 0 &&
   [...part.tests].every(([name, status]) => base.tests.get(name) === status) &&
   (part.code === 0 || namesWith(part, "failed").length > 0);
+
+/**
+ * The same for a part with new tests: every test that its files have on the base ends as it does
+ * there. That can be seen only where each name begins with its file.
+ */
+function keepsTestsOf(kept: Tree, part: SuiteReport, whole: SuiteReport, { run, base }: Trying) {
+  const folder = run.started.project?.path ?? "";
+  const fileOf = (name: string) => {
+    const [start = ""] = name.split(/::| > /u, 1);
+    return findPath(base, `${folder}/${start}`) ?? findPath(base, start);
+  };
+  const endsAlike = [...whole.tests].every(([name, status]) => {
+    const file = fileOf(name);
+    const isLeftOut = file !== null && !kept.has(file) && !part.tests.has(name);
+    return isLeftOut || part.tests.get(name) === status;
+  });
+  return endsAlike && part.complete && (part.code === 0 || namesWith(part, "failed").length > 0);
+}
 
 /** The base's report with only the tests of a part. */
 function restrictedTo(part: SuiteReport, base: SuiteReport): SuiteReport {

@@ -17,6 +17,7 @@ import { stemOf } from "../../features/modules/model/brief.ts";
 import { testsRule } from "../../features/modules/prompts.ts";
 import { importSection } from "../../features/new-project/prompts.ts";
 import { missingCitationText, testDuties } from "../../features/specification/run.ts";
+import { allEnded } from "../verification/sandbox.ts";
 import {
   codeCharsFor,
   evidenceSections,
@@ -38,6 +39,7 @@ import {
   failuresText,
   leavesIn,
   reportOf,
+  runFirstJob,
   tryTests,
   type TriedTests,
 } from "./test-runs-in-tries.ts";
@@ -98,7 +100,21 @@ export async function testSections(
   ];
 }
 
-const untriedSuite = (patch: Patch): Suite => ({ kind: "tests", ...patch, red: false, cases: [] });
+export const untriedSuite = (patch: Patch): Suite => ({
+  kind: "tests",
+  ...patch,
+  red: false,
+  cases: [],
+});
+
+/** The first jobs of `trySuite`, so that they run beside the try of the code. */
+export async function startSuite(code: Patch, tests: Patch | undefined, context: UnitContext) {
+  const { sandbox, unit } = context;
+  if (!tests || !sandbox) return;
+  const runWith = (edits: readonly Edit[]) =>
+    runFirstJob({ ...context, sandbox }, unit, edits, tests.edits);
+  await allEnded([runWith(code.edits), runWith([])]);
+}
 
 /**
  * Continues the try of code with its author's tests, which must pass on it and fail without it.

@@ -96,7 +96,7 @@ async function openUnitTry(
       if (!read.ok || read.value.length > 0) return tries.check(reply);
       // A solution has passed its try already, and its breaches of contracts are counted.
       const isTried = tries.draft.edits().length === 0 && ["compare", "correct"].includes(purpose);
-      if (isTried && reply.mode !== "again")
+      if (isTried && !version.suite?.isPostponed && reply.mode !== "again")
         return { answer: { ...version, kind: "code", breaches: [] } };
       const checked = await tries.check(reply);
       return checked.malformed ? tries.check({ ...reply, mode: "as it is" }) : checked;

@@ -11,6 +11,7 @@ import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { selectPaths, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { requireRan, type EndedOutcome, type RunSandbox } from "../verification/sandbox.ts";
+import { changesCode, runsTests } from "./postponed-try.ts";
 
 /** An agent's edits so far. The sandbox's folder adds only the files that Git ignores. */
 export interface AgentDraft {
@@ -36,6 +37,9 @@ export interface AgentDraft {
   withheld(): string | null;
   /** Counts what its tools did to it, so that an answer can tell whether anything is new. */
   toolUses(): number;
+  /** Whether the agent has run tests with success since it last changed code. It is no evidence. */
+  isTested(): boolean;
+  noteTests(haveSucceeded: boolean): void;
 }
 
 const namedLikeProtected = selectPaths((path) => isProtectedPath(path));
@@ -45,12 +49,18 @@ export function openDraft(
   first: Tree,
   forbidden: (path: Path) => string | null = () => null,
 ): AgentDraft {
-  const memory = { edits: [] as readonly Edit[], withheld: null as string | null, toolUses: 0 };
+  const memory = {
+    edits: [] as readonly Edit[],
+    withheld: null as string | null,
+    toolUses: 0,
+    isTested: false,
+  };
   const tree = () => treeAfterEdits(first, memory.edits);
   const withhold = (edits: readonly Edit[]): void =>
     void (memory.withheld = withheldDiff(first, edits) ?? memory.withheld);
   const apply: AgentDraft["apply"] = (fresh) => {
     withhold(fresh);
+    memory.isTested &&= !changesCode(fresh, first);
     // Starting over would throw away the work of tools, which no reply repeats.
     const redraft = memory.toolUses === 0 ? extendOrRestartEdits : extendEdits;
     const draft = redraft(first, memory.edits, fresh, forbidden);
@@ -66,12 +76,15 @@ export function openDraft(
     protectedPaths: () => namedLikeProtected(first).filter((path) => forbidden(path) !== null),
     withheld: () => memory.withheld,
     toolUses: () => memory.toolUses,
+    isTested: () => memory.isTested,
+    noteTests: (haveSucceeded) => void (memory.isTested = haveSucceeded),
     solution(issue, planned) {
       const edits = withoutRewrites(first, memory.edits);
       return memory.toolUses === 0 ? edits : withoutScratch(edits, issue, planned);
     },
     clear: () => void (memory.edits = []),
     adopt(changes) {
+      memory.isTested &&= !changesCode(changes, first);
       const { allowed = [], refused = [] } = Object.groupBy(changes, ({ path }) =>
         forbidden(path) === null ? "allowed" : "refused",
       );
@@ -193,6 +206,7 @@ export async function runCommand(
   if (output.length > charsMax) workspace.cut = output.split("\n");
   const text = [cutOutput(output, charsMax), ...notes].join("\n").trim();
   const hasFailed = outcome.kind === "limit" || outcome.code !== 0;
+  if (runsTests(command)) draft.noteTests(!hasFailed && undone.length === 0);
   return { text: text || "[No output.]", hasFailed };
 }
 

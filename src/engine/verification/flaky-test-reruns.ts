@@ -6,7 +6,13 @@ import { shortList } from "../../core/verify/compare-reports.ts";
 import { errorsOf, type Baseline } from "../../core/verify/flaky-and-outdated-tests.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
 import { requireRan, type TestScope } from "./sandbox.ts";
-import { runSuite, testVerdict, type RunTests, type SuiteOutcome, type TestVerdict } from "./suite-run.ts";
+import {
+  runSuite,
+  testVerdict,
+  type RunTests,
+  type SuiteOutcome,
+  type TestVerdict,
+} from "./suite-run.ts";
 
 /** Tests that did not pass with a change, and did not fail on its base. */
 interface Doubt {

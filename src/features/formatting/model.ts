@@ -28,7 +28,7 @@ interface Draft {
   readonly isAhead: boolean;
 }
 
-interface StyleResult {
+export interface StyleResult {
   /** What the tools changed, as edits to the draft's tree. */
   readonly edits: readonly Edit[];
   readonly complaints: readonly string[];

@@ -224,10 +224,16 @@ function runnerCandidates(
       kind,
       source,
       build,
-      command: runAllCommand(tests, isBerry),
+      command: runAllCommand(tests.length > 1 ? tests.map(allowNoTests) : tests, isBerry),
       shown: shownOf(tests),
     }));
 }
+
+/** A run of only some test files may leave one of several runners without any. */
+const allowNoTests = (step: ScriptStep): ScriptStep =>
+  step.text.includes(reportFile) && !/pass-?with-?no-?tests/iu.test(step.text)
+    ? { ...step, text: `${step.text} --passWithNoTests` }
+    : step;
 
 const shownOf = (steps: readonly ScriptStep[]): string =>
   [...new Set(steps.map(({ shown }) => shown))].join("; ");

@@ -1,0 +1,23 @@
+// Of the solutions, the examiner takes one and usually changes it. So Quorum does not repeat the
+// tests that a solver has just run itself: the try is left to the version that is taken.
+import { isDocument } from "../../core/context/documents.ts";
+import { callsRunner } from "../../core/recipe/job.ts";
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import type { Path, Tree } from "../../core/tree.ts";
+
+const hereDocument = /<<-?\s*["']?(\w{1,40})\b[^\n]*\n[^]*?(?:^\t*\1$|(?![^]))/gmu;
+
+/** Whether a shell command starts a test runner. The files that it writes may only mention one. */
+export const runsTests = (command: string): boolean =>
+  command
+    .replace(hereDocument, "")
+    .split(/[\n;&|]/u)
+    .map((part) => part.trim().slice(0, 200))
+    .some(
+      (part) =>
+        !/^(?:cat|echo|find|git|grep|head|ls|rg|sed|tail)\b/u.test(part) && callsRunner(part),
+    );
+
+/** Whether an earlier run of the tests says nothing once these files have changed. */
+export const changesCode = (files: readonly { readonly path: Path }[], tree: Tree): boolean =>
+  files.some(({ path }) => !isDocument(path) && !isTestPath(path, tree));
