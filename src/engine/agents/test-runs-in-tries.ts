@@ -22,11 +22,11 @@ import {
 } from "../../core/verify/flaky-and-outdated-tests.ts";
 import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
 import { commandLimitMs } from "../../core/verify/time-limits.ts";
-import { causeIn, isAborted, namesWith } from "../../core/verify/usable-test-command.ts";
+import { causeIn, namesWith } from "../../core/verify/usable-test-command.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { pathIn } from "../../languages/manifests.ts";
 import { supportAt } from "../../languages/table.ts";
-import { repeatAlone, repeatsOfTry } from "../verification/flaky-test-reruns.ts";
+import { repeatAlone, repeatsOfTry, runToEnd } from "../verification/flaky-test-reruns.ts";
 import { machineFault } from "../verification/machine-faults.ts";
 import {
   requireRan,
@@ -121,7 +121,7 @@ export async function runFirstJob(
   const part = testsWithout(whole, deletions);
   const [onBase, first] = await Promise.all([
     workingBase(trying, sandbox),
-    runToEnd(part ?? whole, changed),
+    readTests(part ?? whole, changed),
   ]);
   return { trying, part, deletions, slow, onBase, first };
 }
@@ -141,7 +141,7 @@ export async function tryTests(...given: Parameters<typeof runFirstJob>): Promis
     tests.length === 0
       ? endsAsOnBase(first, onBase)
       : keepsTestsOf(withoutCases(tree, deletions), first, onBase, trying);
-  const before = isNew || isKnown ? restrictedTo(first, onBase) : await runToEnd(part, tree);
+  const before = isNew || isKnown ? restrictedTo(first, onBase) : await readTests(part, tree);
   if (before.complete) {
     const tried = await compareRuns(trying, part, before, first);
     const mustPass = code.length > 0 || onlyTests === true;
@@ -155,7 +155,7 @@ export async function tryTests(...given: Parameters<typeof runFirstJob>): Promis
     const isInDoubt = isRefusal || mayBeHidden || isSurprise(tried, trying, mustPass);
     if (tried.hitLimit || !isInDoubt) return tried;
   }
-  return compareRuns(trying, whole, onBase, await runToEnd(whole, changed));
+  return compareRuns(trying, whole, onBase, await readTests(whole, changed));
 }
 
 /**
@@ -184,12 +184,10 @@ async function needsOtherFiles(part: RunTests, base: Tree, first: SuiteReport, w
   return !again.complete || failingIn(again).some((name) => suspects.includes(name));
 }
 
-/** A run that its runner gave up is repeated alone, since other jobs may have starved it. */
-async function runToEnd(tests: RunTests, tree: Tree): Promise<SuiteReport> {
-  const first = await tests(tree, 1);
-  const mayBeStarved = !first.byExitCode && isAborted(first);
-  return reportIn(mayBeStarved ? await tests(tree, 1, "whole alone") : first);
-}
+const readTests = async (tests: RunTests, tree: Tree): Promise<SuiteReport> =>
+  reportIn(
+    await runToEnd(({ isExclusive }) => tests(tree, 1, isExclusive ? "whole alone" : undefined)),
+  );
 
 /** Whether a result may come from leaving files out, from a skipped build, or from a parser. */
 function isSurprise(tried: TriedTests, { tests, outdated }: Trying, mustPass: boolean): boolean {

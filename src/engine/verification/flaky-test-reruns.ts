@@ -1,11 +1,13 @@
-// Repeats the tests that are in doubt, with no other job beside them. An existing test counts
-// against a change only if it fails again and passes on the base. A new one must pass every time.
+// When tests are repeated, for runs and checks alike. An existing test counts against a change only
+// if it fails again and passes on the base. A new one must pass every time.
 import type { Tree } from "../../core/tree.ts";
 import type { TestReport } from "../../core/test-output/reader.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { errorsOf, type Baseline } from "../../core/verify/flaky-and-outdated-tests.ts";
+import type { SandboxJob } from "../../core/verify/sandbox-port.ts";
 import { readOutcome } from "../../core/verify/test-report.ts";
-import { requireRan, type TestScope } from "./sandbox.ts";
+import { isAborted } from "../../core/verify/usable-test-command.ts";
+import { requireRan, type TestOutcome, type TestScope } from "./sandbox.ts";
 import {
   runSuite,
   testVerdict,
@@ -55,40 +57,59 @@ export async function repeatAlone(doubt: Doubt, repeats: Repeats): Promise<reado
   if (names.length === 0) return [];
   if (own === null) {
     const fewer = { ...repeats, base: Math.min(2, repeats.base) };
-    return excusedBy(all, doubt, fewer);
+    return findFlaky(alone(all, doubt), doubt, fewer);
   }
-  const seen = await repeat(own, doubt, repeats);
+  const seen = await repeat(alone(own, doubt), names, repeats);
   const timed = errorsOf(report, output, seen.passing.slice(0, 200))
     .filter(({ name, error }) => repeats.trustsOwnFile || aboutTime.test(`${name}\n${error}`))
     .map(({ name }) => name);
-  const starved = await passingOnce(all, { ...doubt, names: timed }, repeats.forTimed);
+  const starved = await passingOnce(alone(all, doubt), timed, repeats.forTimed);
   // A test may need the other files, or fail only after them. Then its own file proves nothing.
   const open = [...seen.passing, ...seen.neverOnBase].filter((name) => !starved.includes(name));
-  const later = await excusedBy(all, { ...doubt, names: open }, repeatsOfTry);
+  const later = await findFlaky(alone(all, doubt), { report, names: open }, repeatsOfTry);
   return [...seen.flaky, ...starved, ...later];
 }
 
-async function reportAlone(tests: RunTests, tree: Tree, time: number): Promise<TestReport> {
-  const outcome = await tests(tree, time, "whole alone");
-  return readOutcome(requireRan(outcome), outcome.byExitCode);
+/** Runs the tests of one side again. `time` counts from 2. */
+export type Rerun = (side: "base" | "change", time: number) => Promise<TestReport>;
+
+const alone =
+  (tests: RunTests, { base, tree }: Doubt): Rerun =>
+  async (side, time) => {
+    const outcome = await tests(side === "base" ? base : tree, time, "whole alone");
+    return readOutcome(requireRan(outcome), outcome.byExitCode);
+  };
+
+/** A run that its runner gave up is repeated alone, since other jobs may have starved it. */
+export async function runToEnd<Outcome extends TestOutcome>(
+  run: (terms: Pick<SandboxJob, "isExclusive">) => Promise<Outcome>,
+  byExitCode?: boolean,
+): Promise<Outcome> {
+  const first = await run({});
+  return !(byExitCode ?? first.byExitCode) && isAborted(first) ? run({ isExclusive: true }) : first;
 }
 
 /**
  * The runner's own workers can starve a test about time, so it gets several chances. It needs one
  * pass, because a lock or a timer that the change leaves behind makes such a test fail too.
  */
-async function passingOnce(tests: RunTests, { tree, names }: Doubt, runs: number) {
+async function passingOnce(rerun: Rerun, names: readonly string[], runs: number) {
   if (runs === 0) return names;
   let failing = names;
   for (let time = 2; time <= runs + 1 && failing.length > 0; time += 1) {
-    const report = await reportAlone(tests, tree, time);
+    const report = await rerun("change", time);
     failing = failing.filter((name) => report.tests.get(name) !== "passed");
   }
   return names.filter((name) => !failing.includes(name));
 }
 
-async function excusedBy(tests: RunTests, doubt: Doubt, repeats: Repeats) {
-  const seen = await repeat(tests, doubt, repeats);
+/** Those of the doubted tests that pass when they are repeated, or fail on the base too. */
+export async function findFlaky(
+  rerun: Rerun,
+  doubt: Pick<Doubt, "names" | "report">,
+  repeats: Repeats,
+): Promise<readonly string[]> {
+  const seen = await repeat(rerun, doubt.names, repeats);
   // A name may hold a time or a random value, and a test may skip itself by chance.
   const isGoneAnyway = (name: string): boolean =>
     seen.isBaseComplete && doubt.report.tests.get(name) !== "failed";
@@ -97,10 +118,10 @@ async function excusedBy(tests: RunTests, doubt: Doubt, repeats: Repeats) {
 }
 
 /** Sorts the tests by what repeats show. Those that it does not list are broken by the change. */
-async function repeat(tests: RunTests, { base, tree, names }: Doubt, repeats: Repeats) {
+async function repeat(rerun: Rerun, names: readonly string[], repeats: Repeats) {
   let passing = names;
   for (let time = 2; time <= repeats.change + 1 && passing.length > 0; time += 1) {
-    const report = await reportAlone(tests, tree, time);
+    const report = await rerun("change", time);
     passing = passing.filter((name) => report.tests.get(name) === "passed");
   }
   const failing = names.filter((name) => !passing.includes(name));
@@ -108,7 +129,7 @@ async function repeat(tests: RunTests, { base, tree, names }: Doubt, repeats: Re
   let isBaseComplete = true;
   const varies = (name: string): boolean => passedOnBase.has(name) && failedOnBase.has(name);
   for (let time = 2; time <= repeats.base + 1 && !failing.every(varies); time += 1) {
-    const report = await reportAlone(tests, base, time);
+    const report = await rerun("base", time);
     isBaseComplete &&= report.complete;
     for (const [name, status] of report.tests) {
       if (status !== "skipped") (status === "passed" ? passedOnBase : failedOnBase).add(name);

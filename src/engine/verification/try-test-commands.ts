@@ -39,7 +39,6 @@ import { baseLimitMs, commandLimitMs, testLimitMs } from "../../core/verify/time
 import {
   causeIn,
   countsSoFar,
-  isAborted,
   isCutShort,
   isRed,
   namesWith,
@@ -59,6 +58,7 @@ import { setupSource, shortfallIn } from "../../features/setup-agent/model.ts";
 import { inFolder, subtree } from "../../languages/manifests.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 import { findBlockingFiles, mayBeBlocked, searchLimitMs } from "./blocking-tests.ts";
+import { runToEnd } from "./flaky-test-reruns.ts";
 import { withoutInstall, type TrialSandbox } from "./sandbox.ts";
 
 type Unserved = Pick<PrepareFailure, "unserved">;
@@ -229,9 +229,10 @@ type FailedInspection = Exclude<Inspection, { readonly kind: "found" }>;
 async function tryCommand(test: TestCommand, search: Search): Promise<Trial | FailedInspection> {
   search.progress.trying?.(test, search.project);
   const job = jobOf(test, search);
-  const first = await search.sandbox.run(job);
-  const mayBeStarved = !test.byExitCode && isAborted(first);
-  const outcome = mayBeStarved ? await search.sandbox.run({ ...job, isExclusive: true }) : first;
+  const outcome = await runToEnd(
+    (terms) => search.sandbox.run({ ...job, ...terms }),
+    test.byExitCode,
+  );
   if (outcome.kind !== "unavailable") return trialOf(test, outcome);
   const because = `the sandbox cannot load this repository: ${outcome.because}`;
   return outcome.lasting ? { kind: "unusable", because } : outcome;

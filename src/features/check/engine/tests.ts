@@ -19,6 +19,11 @@ import {
   trialOf,
   type Trial,
 } from "../../../core/verify/usable-test-command.ts";
+import {
+  findFlaky,
+  repeatsOfTry,
+  type Rerun,
+} from "../../../engine/verification/flaky-test-reruns.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
 import type { FoundTests } from "../../setup-agent/engine/check.ts";
 import type { CheckContext, Suites } from "./context.ts";
@@ -311,8 +316,15 @@ async function confirmBroken(
 ): Promise<readonly string[]> {
   const suspects = findBroken(before, after);
   if (suspects.length === 0) return [];
-  const again = findBroken(await base.run(base.narrow(files)), await head.run(head.narrow(files)));
-  const broken = suspects.filter((name) => again.includes(name));
+  const rerun: Rerun = async (side) => {
+    const suite = side === "base" ? base : head;
+    const { report, problem } = await suite.run(suite.narrow(files));
+    // Where no single test is to blame, the command stands for all of them.
+    const status = problem === null ? "passed" : "failed";
+    return { ...report, tests: new Map(report.tests).set(shortCommandText(after.test), status) };
+  };
+  const flaky = await findFlaky(rerun, { names: suspects, report: after.report }, repeatsOfTry);
+  const broken = suspects.filter((name) => !flaky.includes(name));
   if (broken.length > 0 && after.problem) notes.push(`The tests with the change: ${after.problem}`);
   return broken;
 }
