@@ -20,6 +20,11 @@ export interface SandboxJob {
    */
   readonly buildsOnDemand?: boolean;
   /**
+   * It only describes a result, and nobody should wait for that. If its tree would need a long
+   * build, it fails without running and without output.
+   */
+  readonly isDispensable?: boolean;
+  /**
    * The `setup` of other jobs, which the command would otherwise run. If a build of this tree is
    * kept or can be, the variable QUORUM_BUILT names a folder with all files that it wrote.
    */

@@ -90,8 +90,8 @@ export async function observeSteadily(probe: Probe, version: Side, base: Side) {
 
 async function runMarked({ harness, script }: Probe, marked: MarkedLines, { sandbox }: Side) {
   const job = marked.watch(harness.job(marked.tree, script));
-  const { kind, output } = requireRan(await sandbox.command(job, 1));
-  return { hasEnded: kind === "finished", output, rows: readRows(output).rows };
+  const { kind, output } = requireRan(await sandbox.command({ ...job, isDispensable: true }, 1));
+  return { hasEnded: kind === "finished" && output !== "", output, rows: readRows(output).rows };
 }
 
 /** A run with markers is needed anyway, so it serves as the second if it gives the same. */

@@ -37,7 +37,7 @@ export interface RunSandbox {
    * @param isPatient gives it several times as long.
    */
   command(
-    job: Pick<SandboxJob, "tree" | "command" | "library" | "programs"> & {
+    job: Pick<SandboxJob, "tree" | "command" | "library" | "programs" | "isDispensable"> & {
       readonly isUnbuilt?: boolean;
     },
     time: number,

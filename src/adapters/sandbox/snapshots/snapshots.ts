@@ -2,9 +2,11 @@
 // skip `setup`. Where compilers have caches, only the base gets a snapshot: a changed tree runs
 // `setup` with the caches that are valid for it. Without a snapshot, a job does the whole build.
 import { hash } from "node:crypto";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
+import { isDocument } from "../../../core/context/documents.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../../core/tree.ts";
+import { suiteFilesIn } from "../../../core/verify/affected-tests.ts";
 import { cachesOf, isRenewedIn, isValidAfter } from "../../../core/verify/dependencies.ts";
 import type {
   SandboxJob,
@@ -24,6 +26,9 @@ import { isWholeBuild, openStore, remember, type Request, type Snapshot } from "
 
 /** Keeping or skipping a shorter build would cost more than it saves. */
 const slowBuildMs = 1000;
+/** A longer build is not made for a job that is dispensable. */
+const longBuildMs = 3000;
+const dispensed: SandboxOutcome = { kind: "finished", code: 126, output: "", ms: 0 };
 /** Linux takes no argument of 128 KiB. */
 const pathBytesMax = 100_000;
 const insideBuilt = "/opt/built";
@@ -106,6 +111,7 @@ export function openSnapshots(builder: Builder, settings: InstallSettings): RunF
     return (
       (keepsVersions ? await runOnVersion(request, snapshot, false) : null) ??
       (job.buildsOnDemand ? await runBesideNearest(request, snapshot) : null) ??
+      (keepsVersions && job.isDispensable && snapshot.ms > longBuildMs ? dispensed : null) ??
       (keepsVersions ? await runOnVersion(request, snapshot, true) : null) ??
       runPlainly()
     );
@@ -162,10 +168,8 @@ async function runBesideBuild(
     return builder.run(job, provision);
   }
   const request = requestOf(building, project, provision, scope);
-  const { base, changes, caches } = request;
-  const version = { ...request, base: withChanges(base, changes), changes: [] };
-  const isKept = caches.length === 0 && isWholeBuild(await store(request, true));
-  const found = isKept ? await store(version, true) : null;
+  const ofBase = request.caches.length === 0 ? await store(request, true) : null;
+  const found = isWholeBuild(ofBase) ? await buildForGenerator(store, request, ofBase) : null;
   if (!isWholeBuild(found)) return builder.run(job, provision);
   const release = holdFolder(found.folder);
   const from = layerIn(found.folder).tree;
@@ -175,6 +179,25 @@ async function runBesideBuild(
   return builder.run(job, combineProvisions(provision, isComplete ? shown : {})).finally(release);
 }
 
+/** A build that writes committed code gets all test files, because it may only list their names. */
+async function buildForGenerator(
+  store: ReturnType<typeof openStore>,
+  request: Request,
+  ofBase: Snapshot,
+) {
+  const { base, changes } = request;
+  const build = (some: readonly Change[]) =>
+    store({ ...request, base: withChanges(base, some), changes: [] }, true);
+  const [read = changes] = ofBase.rewritten.every((path) => isDocument(path))
+    ? versionsOf(request, ofBase, false)
+    : [];
+  const shared = await build(read);
+  const fits =
+    isWholeBuild(shared) &&
+    changes.every((one) => read.includes(one) || !mayNeed(shared, one, request));
+  return fits ? shared : build(changes);
+}
+
 /**
  * The changes with which a job's version is built, in the order in which to try them. Jobs of one
  * version differ in their test files, and share a build that does not use those. If it does use
@@ -182,15 +205,16 @@ async function runBesideBuild(
  */
 function versionsOf(
   { job, base, changes }: Request,
-  { usedTests, emitsTests, unusedFolders }: Snapshot,
+  ofBase: Snapshot,
   needsAllTests: boolean,
 ): readonly (readonly Change[])[] {
+  const { usedTests, emitsTests } = ofBase;
   // That the tests pass a type check in the build is left to the verification.
   const used = new Set(job.buildsOnDemand && !emitsTests ? [] : usedTests);
   // A new file may be the first test that the build finds, which only the verification must show.
   const mayTakeNew = used.size > 0 || !job.buildsOnDemand;
   const isUsed = (path: Path): boolean =>
-    base.has(path) ? used.has(path) : mayTakeNew && !unusedFolders.includes(topFolderOf(path));
+    base.has(path) ? used.has(path) : mayTakeNew && mayFindNewTest(ofBase, path, base);
   const read = changes.filter(({ path }) => !usedTests || !isTestPath(path, base) || isUsed(path));
   if (!job.buildsOnDemand) return [read];
   const withAllTests = read.filter(({ path, entry }) => entry || !isTestPath(path, base));
@@ -203,7 +227,15 @@ function versionsOf(
 function mayNeed(version: Snapshot, { path, entry }: Change, { job, base }: Request): boolean {
   const isUsed = version.usedTests?.includes(path) === true;
   if (job.buildsOnDemand) return isUsed && entry !== null && version.emitsTests;
-  return base.has(path) ? isUsed : !version.unusedFolders.includes(topFolderOf(path));
+  return base.has(path) ? isUsed : mayFindNewTest(version, path, base);
+}
+
+/** Not if the build leaves its whole top folder alone, or the tests of the same kind beside it. */
+function mayFindNewTest({ unusedFolders, usedTests }: Snapshot, path: Path, base: Tree): boolean {
+  if (unusedFolders.includes(topFolderOf(path))) return false;
+  const kindOf = (one: string): string => `${dirname(one)}/${basename(one).replace(/^[^.]*/u, "")}`;
+  const isAlike = (one: string): boolean => kindOf(one) === kindOf(path);
+  return usedTests === null || usedTests.some(isAlike) || !suiteFilesIn(base).some(isAlike);
 }
 
 /** @returns a function that runs a job without a build, or gives null if it cannot. */
@@ -223,7 +255,9 @@ function openOnDemand(builder: Builder) {
     const current = changes.every(({ path }) => isTestPath(path, base))
       ? snapshot.rewritten.filter((path) => !isTestPath(path, base))
       : [];
-    const key = hash("sha256", JSON.stringify([folder, job.command, deleted, current]));
+    // All probes have the same command, and only some of them read the output.
+    const script = [...job.tree].find(([path]) => path.startsWith(".quorum-script"))?.[1].content;
+    const key = hash("sha256", JSON.stringify([folder, job.command, script, deleted, current]));
     if (!isWatchable || needBuild.has(key)) return null;
     const provision = combineProvisions(provisionFor(request, snapshot, true), {
       mounts: [listMount(folder)],
