@@ -8,11 +8,12 @@ import { withChanges, type Tree } from "../../core/tree.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { openKeyedLock, type KeyedLock } from "../limits/queues.ts";
 import { Aborted } from "../loop/loaded-run.ts";
-import type { Ports } from "../ports.ts";
 import type { ActionSandbox } from "../verification/run-sandbox.ts";
 import { isAlone } from "../verification/sandbox.ts";
 import { judgeWithinLimit } from "../verification/verify-winner.ts";
 import type { ActionContext } from "./context.ts";
+
+type VoteContext = Pick<ActionContext, "run" | "agents" | "signal" | "sandboxUntil">;
 
 interface VotedPatch {
   readonly unit: number;
@@ -21,18 +22,18 @@ interface VotedPatch {
 }
 
 /** Aborted by the first objection to a patch, since a corrector will probably change it. */
-const objectionTo = memoizeWeakly((_: Solution) => new AbortController());
+const objectionTo = memoizeWeakly((_patch: Solution) => new AbortController());
 
 /** All voters on a patch ask for the same jobs, so these go on for as long as one of them works. */
 export async function testBesideVote(
   voted: VotedPatch,
-  context: ActionContext,
+  context: VoteContext,
   vote: () => Promise<Answer>,
 ): Promise<Answer> {
   const objection = objectionTo(voted.patch);
   const sandbox = context.sandboxUntil(AbortSignal.any([context.signal, objection.signal]));
   let isVoting = true;
-  const background = inBackground(sandbox, lockOf(context.ports), () => isVoting);
+  const background = inBackground(sandbox, lockOf(context.agents), () => isVoting);
   // Whatever fails here fails again in the verification, which reports it.
   runVerificationJobs(voted, background, context).catch(() => {});
   const answer = await vote().finally(() => (isVoting = false));
@@ -40,7 +41,8 @@ export async function testBesideVote(
   return answer;
 }
 
-const lockOf = memoizeWeakly((_: Ports) => openKeyedLock());
+/** One for each engine. */
+const lockOf = memoizeWeakly((_agents: VoteContext["agents"]) => openKeyedLock());
 
 /** Agents need the sandbox too, so all runs together get one job, and none that must run alone. */
 function inBackground(
@@ -61,7 +63,7 @@ function inBackground(
 async function runVerificationJobs(
   { unit, base, patch }: VotedPatch,
   sandbox: ActionSandbox,
-  { run, agents }: ActionContext,
+  { run, agents }: VoteContext,
 ): Promise<void> {
   const changes = applyEdits(base, combineEdits(patch.edits, patch.suite?.edits ?? []));
   // An amendment that completes a merge is compared with another base.

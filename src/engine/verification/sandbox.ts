@@ -94,8 +94,10 @@ export function jobKey(job: SandboxJob, identify = treeDigest): string {
   return JSON.stringify([command, setup, maySkipSetup, limitMs, identify(tree), given]);
 }
 
-/** Like `Promise.all`, but it fails only once all have ended, so that no job outlives its caller. */
-export async function allEnded<const T extends readonly unknown[]>(work: T) {
+/** Like `Promise.all`, but fails only once all have ended, so that no job outlives its caller. */
+export async function allEnded<const T extends readonly unknown[]>(
+  work: T,
+): Promise<{ -readonly [K in keyof T]: Awaited<T[K]> }> {
   await Promise.allSettled(work);
   return Promise.all(work);
 }

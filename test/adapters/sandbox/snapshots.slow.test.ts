@@ -249,6 +249,25 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(await printed(command, read, onDemand)).toMatch(/^new\nnewer\n/u);
     });
 
+    it("serves a new test beside unread ones in a folder that it uses, and a generator", async () => {
+      const setup = `${slowOnBase}; ${copying}; cat test/data.txt >out/data`;
+      const { printed } = repository({ ...base, "test/data.txt": "1" }, setup);
+      await printed("true");
+      const ofCode = await printed("cat stamp", edit);
+      const added = { ...edit, "test/c.test.js": "" };
+      expect(await printed("cat stamp", added)).toBe(ofCode);
+      const generator = { setup: null, workspace: { name: null }, wantsBuild: setup };
+      expect(await printed("cat $QUORUM_BUILT/stamp", added, generator)).toBe(ofCode);
+      expect(await printed("cat stamp", { ...edit, "test/c.test.ts": "" })).not.toBe(ofCode);
+    });
+
+    it("is not built for a dispensable job if that takes long", async () => {
+      const { run, printed } = repository(base, `sleep 3; ${copying}`);
+      const dispensable = { ...onDemand, isDispensable: true };
+      expect(await printed("cat src/a.js", edit, dispensable)).toBe("new\n");
+      expect(await run("cat out/a.js", edit, dispensable)).toMatchObject({ code: 126, output: "" });
+    });
+
     it("is built with a test file that only the change makes the build read", async () => {
       const { printed } = repository(base, `${slowOnBase}; cat $(grep -h / src/*) src/b.js >out`);
       await printed("true");
@@ -326,6 +345,13 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       // Each row needs a version of its own, or it would get the build of an earlier one.
       const own = { ...edits, "src/b.js": name };
       expect(await printed(command, own, onDemand)).toBe("built\nnew\n");
+    });
+
+    it("is not built again for a probe because another probe read the output", async () => {
+      const probe = (script: string, text: string) =>
+        printed("sh .quorum-script", { "src/a.js": text, ".quorum-script": script }, onDemand);
+      expect(await probe("cat out/a.js", "1")).toBe("built\n1");
+      expect(await probe("cat src/a.js", "2")).toBe("2");
     });
 
     it("is built again when a source was deleted", async () => {

@@ -151,6 +151,15 @@ describe("the tests near a change", () => {
     expect(near(900, Object.keys(files))).toHaveLength(5);
   });
 
+  it("are those of the changed package, unless it has none", () => {
+    const tests = ["a/test/x.test.js", "b/test/x.test.js"];
+    const paths = ["a", "b", "c"].flatMap((one) => [`${one}/package.json`, `${one}/x.js`]);
+    const tree = treeOf(Object.fromEntries([...paths, ...tests].map((path) => [path, "{}"])));
+    const nearTo = (path: string) =>
+      testsNear({ base: tree, tree, changed: [pathOf(path)] }, tests, { baseMs: 6000 });
+    expect([nearTo("b/x.js"), nearTo("c/x.js")]).toEqual([[tests[1]], [tests[0]]]);
+  });
+
   it("leave out a short file that generates most of the cases", () => {
     const names = Array.from({ length: 50 }, (_, i) => `tests/test_0.py > test_buy[${i}]`);
     const chosen = near(60_000, Object.keys(files), "shop/core.py", names);

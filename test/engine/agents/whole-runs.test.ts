@@ -1,11 +1,13 @@
 // Which tests run between the whole suite on the base and that on the winner, and what decides
 // when a run of only some of them would refuse an answer.
-import { expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { assert } from "../../../src/core/kernel.ts";
 import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import { testBesideVote } from "../../../src/engine/actions/tests-beside-vote.ts";
 import type { SandboxedContext } from "../../../src/engine/agents/assignment.ts";
+import { runsTests } from "../../../src/engine/agents/postponed-try.ts";
 import { testFilesFor } from "../../../src/engine/agents/tests-of-a-try.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
@@ -18,6 +20,7 @@ import {
   ask,
   coding,
   examining,
+  fenced,
   imports,
   patchOf,
   right,
@@ -76,9 +79,10 @@ function repository(
   const test = { command: "node --test", source: "", build: null, time };
   const counts = { passed: 11, failed: 0, skipped: 0 };
   const run = { ...plain.run, findings: { test, counts, red: [], lines: [], warnings: [] } };
-  const sandbox = openRunSandboxes({ run: runTests })(run, () => {});
+  const sandboxOf = openRunSandboxes({ run: runTests });
+  const sandboxUntil = (signal?: AbortSignal) => sandboxOf(run, () => {}, signal);
   const wholeRuns = () => jobs.filter(({ isWhole }) => isWhole).length;
-  return { place: { ...plain, run, sandbox }, jobs, wholeRuns };
+  return { place: { ...plain, run, sandbox: sandboxUntil() }, jobs, wholeRuns, sandboxUntil };
 }
 
 it("runs the whole suite twice for two solutions, their examination and the winner", async () => {
@@ -216,4 +220,92 @@ it("runs all tests in a later attempt only if tries have missed a failure", asyn
   const evidence = ["no solution won"];
   expect(await filesOfTry([], [], { evidence })).toContain(suite);
   expect(await filesOfTry([], [], { evidence, missed: { diff: "", attempt: 2 } })).toBeNull();
+});
+
+describe("a solver that has run the tests itself", () => {
+  const working = [`EDIT\n${solution}`, `SHELL\n${fenced("npm test")}`];
+
+  function independent(resultOf?: Parameters<typeof repository>[0]) {
+    const { place, jobs } = repository(resultOf);
+    const started = { ...place.run.started, solvesIndependently: true } as const;
+    return { place: { ...place, run: { ...place.run, started } }, jobs };
+  }
+
+  it("gets its try only when the examiner takes it", async () => {
+    const { place, jobs } = independent();
+    const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
+    assert(answer.kind === "code", "the answer counts");
+    expect([answer.suite?.isPostponed, jobs]).toEqual([true, []]);
+    const { answer: taken } = await ask(place, examining(answer), "ANSWER as it is");
+    expect(taken).toMatchObject({
+      suite: { red: true, cases: [away] },
+      examination: { isCorrected: false },
+    });
+    expect(taken).not.toHaveProperty("suite.isPostponed");
+  });
+
+  it("cannot hide a test that passes only in its workspace", async () => {
+    const { place } = independent(
+      (title, { isFixed, workspace }) => title !== "rounds halves up" || !isFixed || !!workspace,
+    );
+    const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
+    assert(answer.kind === "code", "the answer counts");
+    const examined = await ask(place, examining(answer), "ANSWER as it is");
+    expect(examined.told[0]).toContain("rounds halves up");
+    expect(examined.answer.kind).toBe("spoiled");
+  });
+
+  it.each([
+    ["changed code afterwards", swap(`${right} + 0`, right), true],
+    ["saw them fail", "ANSWER as it is", false],
+  ])("is tried at once if it %s", async (_, reply, passInWorkspace) => {
+    const { place } = independent((_title, { workspace }) => !workspace || passInWorkspace);
+    const { answer } = await ask(place, solving, ...working, reply);
+    expect(answer).toMatchObject({ suite: { red: true } });
+  });
+
+  it.each([
+    ["cd lib && python3 -m pytest -q | tail", true],
+    ["cat > a.py <<'EOF'\nx = 1\nEOF\ngo test ./...", true],
+    ["cat > test_a.py <<'EOF'\nimport pytest\nEOF", false],
+    ["grep -rn pytest .", false],
+  ])("is told by its command %j: %s", (command, expected) => {
+    expect(runsTests(command)).toBe(expected);
+  });
+});
+
+describe("the tests beside a vote", () => {
+  const approval = { kind: "vote", objections: [], remote: [] } as const;
+
+  async function voting() {
+    const { place, jobs, sandboxUntil } = repository();
+    const { answer: patch } = await ask(place, solving, solution);
+    assert(patch.kind === "code" && patch.suite !== undefined, "the answer counts");
+    jobs.length = 0;
+    const context = { ...place, agents, sandboxUntil, signal: new AbortController().signal };
+    const vote = (answer: Awaited<ReturnType<typeof testBesideVote>>) =>
+      testBesideVote({ unit: 0, base: place.tree, patch }, context, async () => {
+        await vi.waitFor(() => expect(jobs).toHaveLength(2), { timeout: 10_000 });
+        return answer;
+      });
+    const tree = treeAfterEdits(place.tree, [...patch.edits, ...patch.suite.edits]);
+    return { place, jobs, vote, tree };
+  }
+
+  it("run once for all voters, and leave the verification nothing to run", async () => {
+    const { place, jobs, vote, tree } = await voting();
+    await Promise.all([vote(approval), vote(approval)]);
+    const elected = { paths: [pathAt(suite)], names: [away] };
+    const candidate = { base: place.tree, tree, elected, outdated: [], runs: 3 };
+    const affected = await agents.affected?.(place.tree, tree);
+    const { verdict } = await judgeWithinLimit(place.run, candidate, place.sandbox, affected);
+    expect([verdict, jobs.length, jobs[0]?.signal?.aborted]).toEqual(["passed", 2, false]);
+  });
+
+  it("end with the first objection", async () => {
+    const { jobs, vote } = await voting();
+    const objection = { says: "", quote: "", call: null, should: "", isRegression: false };
+    await vote({ ...approval, objections: [objection] });
+    expect(jobs[0]?.signal?.aborted).toBe(true);
+  });
 });

@@ -61,19 +61,14 @@ const twice = ["base 1: near far", "change 1: near far own"];
 it("runs the whole suite once on a change that passes", async () => {
   const { runs, ...said } = await judged(() => true);
   expect(said).toMatchObject({ verdict: "passed", tests: 3, whole: twice });
-  expect(runs.slice(2).toSorted()).toEqual([
-    "change 1: own",
-    "change 2: own",
-    "change 3: own",
-    "control 1: near own",
-  ]);
+  expect(runs.slice(2).toSorted()).toEqual(["change 1: own", "control 1: near own"]);
 });
 
 it("refuses a change after repeating only the broken test, alone", async () => {
   const said = await judged((name, { isBase }) => isBase || name !== "far");
   const because: unknown = expect.stringContaining("failed: far");
   expect(said).toMatchObject({ verdict: "failed", because, missed: true, whole: twice });
-  expect(said.runs.slice(2, 4)).toEqual(["change 2 alone: far", "base 2 alone: far"]);
+  expect(said.runs.slice(3, 5)).toEqual(["change 2 alone: far", "base 2 alone: far"]);
 });
 
 it("sets aside a test that varies on the base, and names it", async () => {
@@ -107,9 +102,13 @@ it.each(["near", "own"])("passes where the test %s needs the other files", async
   expect(said.verdict).toBe("passed");
 });
 
-it("finds a new test that is flaky, and excuses one that other jobs disturb", async () => {
-  const { because } = await judged((name, { time }) => name !== "own" || time !== 3);
+it.each([2, 3])("finds a new test that fails in one of %i runs", async (period) => {
+  let runs = 0;
+  const { because } = await judged((name) => name !== "own" || (runs += 1) % period !== 0);
   expect(because).toContain("differ in its own tests: own");
+});
+
+it("excuses a new test that other jobs disturb", async () => {
   const disturbed = await judged((name, { isAlone }) => name !== "own" || isAlone);
   expect(disturbed).toMatchObject({ verdict: "passed", own: { names: ["own"], runs: 3 } });
 });
@@ -118,7 +117,17 @@ it.each([
   ["own", "new"],
   ["near", "new"],
   ["far", "console.log(report)"],
+  ["far", "os.write(1, os.environ[name])"],
+  ["far", "os.path.os.write(1, report)"],
+  ["far", "os.path.join.__globals__[name].write(1, report)"],
 ])("finds a report that is forged when the test %s runs", async (forgesIn, code) => {
   const { because } = await judged(() => true, { forgesIn, code });
   expect(because).toContain("does not come from them");
 });
+
+it.each(["os.path.join(a, b)", "process.env.MODE"])(
+  "needs no whole control for %s",
+  async (code) => {
+    expect(await judged(() => true, { code })).toMatchObject({ verdict: "passed", whole: twice });
+  },
+);

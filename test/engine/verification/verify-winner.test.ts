@@ -102,7 +102,7 @@ describe("a verification", () => {
       verdict: "failed",
       because: expect.stringContaining("failed: a"),
     });
-    expect(calls).toEqual(["base", "after", "after", "again", "again"]);
+    expect(calls).toEqual(["base", "after", "control", "after", "again", "again"]);
   });
 
   it("lets tests that differ between both runs decide nothing, and names them", async () => {

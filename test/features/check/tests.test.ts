@@ -176,8 +176,8 @@ describe("the test files of a check", () => {
       "head",
       "base kept",
       "head",
-      "base",
       "head",
+      "base",
     ]);
   });
 });

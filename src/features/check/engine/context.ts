@@ -196,7 +196,7 @@ export function openCheckContext(change: CheckedChange, means: CheckMeans, suite
       return outcome;
     }
     /** Runs each job once, however many agents and claims need it. */
-    const once: typeof command = (job, time = 1, isPatient = false) =>
+    const once = (job: CheckJob, time = 1, isPatient = false) =>
       outcomes.once(jobOf(job, isPatient), { time }, () => command(job, time, isPatient));
     const tests: SideTests | null = own && {
       command: own.job.command,
