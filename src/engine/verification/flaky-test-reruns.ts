@@ -164,7 +164,11 @@ export async function repeatNewTests(
     outcome?.kind === "ran" ? outcome.ran.tests.get(name) : undefined;
   const passIn = (outcome: SuiteOutcome | null, some: readonly string[]): boolean =>
     some.length > 0 && some.every((name) => statusIn(outcome, name) === "passed");
-  const apart = own && (await runSuite(own, tree, 1));
+  const failIn = (outcome: SuiteOutcome | null): boolean =>
+    fresh.some((name) => statusIn(outcome, name) === "failed");
+  const once = own && (await runSuite(own, tree, 1));
+  // A test that needs the other files fails every time, and a flaky one does not.
+  const apart = own && failIn(once) ? await runSuite(own, tree, 2) : once;
   const held = fresh.filter((name) => statusIn(apart, name));
   const [tests, names] = own && passIn(apart, held) ? [own, held] : [whole, fresh];
 
@@ -180,7 +184,8 @@ export async function repeatNewTests(
     }
     return null;
   }
-  if (names.every((name) => statusIn(control, name) !== "failed")) {
+  const hasVaried = failIn(once) ? tests === own : failIn(control);
+  if (!hasVaried) {
     const passes = 1 + Number(tests === own) + Number(passIn(control, names));
     const first = await findDifference(passes + 1);
     if (first?.verdict !== "failed") return first ?? names;

@@ -249,7 +249,7 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
       expect(await printed(command, read, onDemand)).toMatch(/^new\nnewer\n/u);
     });
 
-    it("serves a new test beside unread ones in a folder that it uses, and a generator", async () => {
+    it("serves a new test beside unread ones in a used folder, and a generator", async () => {
       const setup = `${slowOnBase}; ${copying}; cat test/data.txt >out/data`;
       const { printed } = repository({ ...base, "test/data.txt": "1" }, setup);
       await printed("true");

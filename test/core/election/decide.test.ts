@@ -166,7 +166,7 @@ describe("unusable answers", () => {
           ? spoiled()
           : undefined;
     const { end } = play({ code: ["new"], answer });
-    expect(end).toMatchObject({ cause: "no examination was usable: no form" });
+    expect(end).toMatchObject({ cause: "no examination was usable: it is malformed" });
   });
 
   it("of two examiners are not hidden by a later correction", () => {
