@@ -315,7 +315,12 @@ describe.skipIf(!isolates)("a reviser", () => {
   const found = { decisions: [decision("Floored.", floored)], dismissed: [regression] };
   const { remarks } = choose(single(found), "1b");
   assert(remarks !== undefined, "the answer is recorded");
-  const overruled = { ...place, run: { ...place.run, remarks } };
+  const rounds = remarks.rounds.map(({ before, ...round }) => {
+    assert(!!before?.won, "the round starts from the pushed winner");
+    const won = { ...before.won, code: faulty.edits, tests: faulty.suite?.edits ?? [] };
+    return { ...round, before: { ...before, won } };
+  });
+  const overruled = { ...place, run: { ...place.run, remarks: { ...remarks, rounds } } };
   const task = { ...examining(faulty), purpose: "revise" } as const;
 
   it("is told of an answer that it has not carried out, and keeps old objections", async () => {
