@@ -51,7 +51,7 @@ describe.skipIf(!isolates).each(inRotation([1, 2], 0))(`with %i units${needsBubb
     expect(second.out).toMatch(/1\. maintainer chose: Text is no number\.\s+\S+ gives `NaN`/u);
     expect(second.out).toContain("2. Null counts as zero.");
     expect(second.out).not.toContain("2 calls that were tried give the same as today");
-    expect(callsIn(second) - callsIn(first)).toBe(3);
+    expect(callsIn(second) - callsIn(first)).toBe(2);
 
     const repeated = await choose("1b");
     expect([repeated.code, callsIn(repeated)]).toEqual([0, callsIn(second)]);

@@ -151,8 +151,9 @@ export async function openServer() {
 const usage = { inputTokens: 1, outputTokens: 1, microUsd: 1 };
 export const modelOf = (answer: (place: string) => string): Model => ({
   costMax: () => 1,
-  async sample({ about, user }) {
-    const text = about.task.role === "code" ? answer(user) : "right";
+  async sample({ about: { task }, user }) {
+    const writes = task.role === "code" || (task.role === "examine" && task.purpose === "repair");
+    const text = writes ? answer(user) : "right";
     return { kind: "answered", text, finish: "stop", usage };
   },
 });

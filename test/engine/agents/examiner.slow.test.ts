@@ -317,7 +317,7 @@ describe.skipIf(!isolates)("a reviser", () => {
   assert(remarks !== undefined, "the answer is recorded");
   const rounds = remarks.rounds.map(({ before, ...round }) => {
     assert(!!before?.won, "the round starts from the pushed winner");
-    const won = { ...before.won, code: faulty.edits, tests: faulty.suite?.edits ?? [] };
+    const won = { ...before.won, code: faulty.edits, tests: [] };
     return { ...round, before: { ...before, won } };
   });
   const overruled = { ...place, run: { ...place.run, remarks: { ...remarks, rounds } } };
