@@ -14,7 +14,7 @@ import type {
   SandboxOutcome,
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
-import { shareJobs } from "../../engine/verification/job-outcomes.ts";
+import { processKey, shareJobs } from "../../engine/verification/job-outcomes.ts";
 import { trialPatienceMs, watchLongTrials } from "../../engine/verification/long-trial.ts";
 import { findVerifiers, orWeakerEvidence } from "../../engine/verification/tests-or-provers.ts";
 import { openCacheFile, openLocalSetups } from "../setup-agent.ts";
@@ -101,6 +101,7 @@ export async function preflight(
 function openReplay(sandbox: Sandbox, searching: Sandbox) {
   const share = shareJobs();
   const [before, during] = [share(searching), share(sandbox)];
+  const recorded = new Set<string>();
   const handedOver = new AbortController();
   const failures = new Map<string, PrepareFailure>();
   const keyOf = ({ recipe, folder }: SandboxProject): string => JSON.stringify([recipe, folder]);
@@ -110,6 +111,7 @@ function openReplay(sandbox: Sandbox, searching: Sandbox) {
     ...sandbox,
     async run(job) {
       handedOver.signal.throwIfAborted();
+      recorded.add(processKey(job));
       return before.run({ ...job, mayReuseOutcome: true });
     },
     async prepare(project, signal) {
@@ -121,7 +123,10 @@ function openReplay(sandbox: Sandbox, searching: Sandbox) {
   };
   const replaying: Sandbox = {
     ...sandbox,
-    run: (job) => untilAborted(during.run(job), job.signal),
+    run: (job) =>
+      recorded.delete(processKey(job))
+        ? untilAborted(during.run(job), job.signal)
+        : sandbox.run(job),
     async prepare(project, signal) {
       const failure = failures.get(keyOf(project));
       failures.delete(keyOf(project));

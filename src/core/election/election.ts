@@ -86,6 +86,8 @@ export interface Suite extends Patch {
   readonly redCases?: number;
   /** Only their author has run them, so a solution with them is tried if an examiner takes it. */
   readonly isPostponed?: true;
+  /** The existing test files that their author has named for that try. */
+  readonly affects?: readonly string[];
 }
 
 /** Code, whose edits never include tests, and the usable tests that its author wrote with it. */

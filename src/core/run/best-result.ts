@@ -39,7 +39,8 @@ export function bestResultOf(
   if (phase.kind !== "voting") return best ?? null;
   const latest = bestInElection(phase.election, phase.onto, count);
   // Writing the same code again does not undo what was found against it.
-  return strongestOf([latest?.key === best?.key ? null : latest, best]);
+  const isRepeated = latest?.key === best?.key && best?.evidence !== "untried";
+  return strongestOf([isRepeated ? null : latest, best]);
 }
 
 /** The newest of what solvers wrote beside the run's brief; a refused one only if all are. */
@@ -62,7 +63,12 @@ function bestInElection(election: Election, onto: Sha, count: Count): BestResult
     )
     .map(({ answer }) => answer);
   const solutions = answers.filter((answer) => answer.kind === "code");
+  const failedExaminations = election.samples.flatMap(({ role, answer }) =>
+    role === "examine" && answer.kind === "spoiled" && answer.lastTry && solutions[0] ? answer : [],
+  );
   const unjudged = solutions
+    // The try that an examiner has failed may have been theirs.
+    .filter(({ suite }) => !suite?.isPostponed || failedExaminations.length === 0)
     .filter(({ key }) => !count.versions.some((one) => one.key === key))
     .toSorted((a, b) => a.flags.length - b.flags.length || Number(!a.suite) - Number(!b.suite));
   const leader = count.versions.find(({ key }) => key === count.leader);
@@ -74,7 +80,7 @@ function bestInElection(election: Election, onto: Sha, count: Count): BestResult
       ...(leader?.fault !== undefined && { fault: leader.fault }),
     },
     ...unjudged.map((one) => triedResult(one, onto)),
-    ...answers.map((one) =>
+    ...[...failedExaminations, ...answers].map((one) =>
       one.kind === "spoiled" && one.lastTry ? refusedResult(one.lastTry, onto) : null,
     ),
   ]);

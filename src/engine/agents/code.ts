@@ -3,6 +3,7 @@
 import { testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import { isDocument } from "../../core/context/documents.ts";
 import type { Patch, TaskOf } from "../../core/election/election.ts";
+import { smallFixLinesMax } from "../../core/election/revision.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
@@ -110,7 +111,11 @@ export function openTries(
   const writes = withTests || refactors ? "both" : "code";
   const patches = openPatching(context, writes, start, async (own, added) => {
     const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
-    const isPostponed = mayPostpone && tests !== undefined && patches.draft.isTested();
+    const isTested =
+      (patches.draft.failuresSeen() ?? Infinity) <= (context.run.findings?.counts.failed ?? 0);
+    // Small solutions that pass their tries and agree spare a vote, which costs more than a try.
+    const isPostponed =
+      mayPostpone && tests !== undefined && isTested && patch.lines > smallFixLinesMax;
     const ownTests = isPostponed ? undefined : tests;
     // Once a check has spoiled the answer, the later ones return it as it is.
     const checks: readonly LaterCheck[] = [
@@ -120,8 +125,9 @@ export function openTries(
       tryDocumentation,
       (checked) => trySuite(checked, ownTests, context),
     ];
+    const postponed = { isPostponed: true, affects: [...(context.namedTests ?? [])] } as const;
     let [checked]: [CheckedAnswer, unknown?] = isPostponed
-      ? [{ answer: { kind: "code", ...patch, suite: { ...untriedSuite(tests), isPostponed } } }]
+      ? [{ answer: { kind: "code", ...patch, suite: { ...untriedSuite(tests), ...postponed } } }]
       : await allEnded([tryCode(patch, context, tests), startSuite(patch, tests, context)]);
     for (const check of checks) checked = await check(checked, context);
     return checked;

@@ -161,8 +161,8 @@ const switchingDraft = (first: Tree, current: () => AgentDraft): AgentDraft => (
   protectedPaths: () => current().protectedPaths(),
   withheld: () => current().withheld(),
   toolUses: () => current().toolUses(),
-  isTested: () => current().isTested(),
-  noteTests: (haveSucceeded) => current().noteTests(haveSucceeded),
+  failuresSeen: () => current().failuresSeen(),
+  noteFailures: (count) => current().noteFailures(count),
 });
 
 /** Versions are probed without their tests, so that later runs find these results and builds. */

@@ -2,7 +2,7 @@
 // answer, and may then rewrite that test. Voters judge the change, and a person is told of it.
 // It may also name the test files that its change can affect, which its tries then run.
 import type { Unit } from "../../core/brief/brief.ts";
-import type { Answer, Patch } from "../../core/election/election.ts";
+import type { Answer, Patch, Suite } from "../../core/election/election.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { isOutdated } from "../../core/verify/flaky-and-outdated-tests.ts";
@@ -42,13 +42,17 @@ function withNames(answer: Answer, outdated: readonly string[]): Answer {
 
 /** @param open makes the assignment, whose tries then count the named tests as outdated. */
 export async function withOutdatedTests(
-  { withTests, outdated: known = [] }: Pick<Patch, "outdated"> & { readonly withTests?: boolean },
+  {
+    withTests,
+    outdated: known = [],
+    affects = [],
+  }: Pick<Suite, "outdated" | "affects"> & { readonly withTests?: boolean },
   context: UnitContext,
   open: (context: UnitContext) => Promise<AgentAssignment>,
 ): Promise<AgentAssignment> {
   // An answer book names none, and relies on a new brief.
   const mayName = Boolean(context.run.started.solvesIndependently && withTests);
-  const named = { tests: known, files: [] as readonly string[] };
+  const named = { tests: known, files: affects };
   if (!mayName && named.tests.length === 0) return open(context);
   const planned = context.unit.outdated;
   // The assignment's tries read these lists, so they grow in place.

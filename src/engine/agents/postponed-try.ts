@@ -2,8 +2,7 @@
 // tests that a solver has just run itself: the try is left to the version that is taken.
 import { isDocument } from "../../core/context/documents.ts";
 import { callsRunner } from "../../core/recipe/job.ts";
-import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
-import type { Path, Tree } from "../../core/tree.ts";
+import type { Path } from "../../core/tree.ts";
 
 const hereDocument = /<<-?\s*["']?(\w{1,40})\b[^\n]*\n[^]*?(?:^\t*\1$|(?![^]))/gmu;
 
@@ -18,6 +17,13 @@ export const runsTests = (command: string): boolean =>
         !/^(?:cat|echo|find|git|grep|head|ls|rg|sed|tail)\b/u.test(part) && callsRunner(part),
     );
 
+/** Agents cut a runner's output with `tail`, which hides its exit code and leaves its summary. */
+export function countFailures(output: string): number {
+  const summaries = output.matchAll(/\b(\d{1,6}) (?:fail|error)|\bfail(?:ures)?[ =:]+(\d{1,6})/giu);
+  const counts = Array.from(summaries, ([, before, after]) => Number(before ?? after));
+  return counts.reduce((a, b) => Math.max(a, b), Number(/\bFAIL/u.test(output)));
+}
+
 /** Whether an earlier run of the tests says nothing once these files have changed. */
-export const changesCode = (files: readonly { readonly path: Path }[], tree: Tree): boolean =>
-  files.some(({ path }) => !isDocument(path) && !isTestPath(path, tree));
+export const outdatesTests = (files: readonly { readonly path: Path }[]): boolean =>
+  files.some(({ path }) => !isDocument(path));

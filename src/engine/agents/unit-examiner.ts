@@ -89,7 +89,8 @@ async function openUnitTry(
   const { withTests, purpose } = question.task;
   const start = combineEdits(version.edits, version.suite?.edits ?? []);
   const outdated = version.suite?.outdated ?? version.outdated ?? [];
-  const assignment = await withOutdatedTests({ withTests, outdated }, context, async (own) => {
+  const named = { withTests, outdated, affects: version.suite?.affects ?? [] };
+  const assignment = await withOutdatedTests(named, context, async (own) => {
     const tries = openTries(own, start, withTests);
     const check: AgentAssignment["check"] = async (reply) => {
       const read = readEdits(reply.body, tries.tree());

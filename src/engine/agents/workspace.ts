@@ -11,7 +11,7 @@ import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { selectPaths, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { requireRan, type EndedOutcome, type RunSandbox } from "../verification/sandbox.ts";
-import { changesCode, runsTests } from "./postponed-try.ts";
+import { countFailures, outdatesTests, runsTests } from "./postponed-try.ts";
 
 /** An agent's edits so far. The sandbox's folder adds only the files that Git ignores. */
 export interface AgentDraft {
@@ -37,9 +37,9 @@ export interface AgentDraft {
   withheld(): string | null;
   /** Counts what its tools did to it, so that an answer can tell whether anything is new. */
   toolUses(): number;
-  /** Whether the agent has run tests with success since it last changed code. It is no evidence. */
-  isTested(): boolean;
-  noteTests(haveSucceeded: boolean): void;
+  /** How many tests the agent saw fail since its last edit; null if that is not known. */
+  failuresSeen(): number | null;
+  noteFailures(count: number | null): void;
 }
 
 const namedLikeProtected = selectPaths((path) => isProtectedPath(path));
@@ -53,14 +53,14 @@ export function openDraft(
     edits: [] as readonly Edit[],
     withheld: null as string | null,
     toolUses: 0,
-    isTested: false,
+    failures: null as number | null,
   };
   const tree = () => treeAfterEdits(first, memory.edits);
   const withhold = (edits: readonly Edit[]): void =>
     void (memory.withheld = withheldDiff(first, edits) ?? memory.withheld);
   const apply: AgentDraft["apply"] = (fresh) => {
     withhold(fresh);
-    memory.isTested &&= !changesCode(fresh, first);
+    if (outdatesTests(fresh)) memory.failures = null;
     // Starting over would throw away the work of tools, which no reply repeats.
     const redraft = memory.toolUses === 0 ? extendOrRestartEdits : extendEdits;
     const draft = redraft(first, memory.edits, fresh, forbidden);
@@ -76,15 +76,15 @@ export function openDraft(
     protectedPaths: () => namedLikeProtected(first).filter((path) => forbidden(path) !== null),
     withheld: () => memory.withheld,
     toolUses: () => memory.toolUses,
-    isTested: () => memory.isTested,
-    noteTests: (haveSucceeded) => void (memory.isTested = haveSucceeded),
+    failuresSeen: () => memory.failures,
+    noteFailures: (count) => void (memory.failures = count),
     solution(issue, planned) {
       const edits = withoutRewrites(first, memory.edits);
       return memory.toolUses === 0 ? edits : withoutScratch(edits, issue, planned);
     },
     clear: () => void (memory.edits = []),
     adopt(changes) {
-      memory.isTested &&= !changesCode(changes, first);
+      if (outdatesTests(changes)) memory.failures = null;
       const { allowed = [], refused = [] } = Object.groupBy(changes, ({ path }) =>
         forbidden(path) === null ? "allowed" : "refused",
       );
@@ -206,7 +206,7 @@ export async function runCommand(
   if (output.length > charsMax) workspace.cut = output.split("\n");
   const text = [cutOutput(output, charsMax), ...notes].join("\n").trim();
   const hasFailed = outcome.kind === "limit" || outcome.code !== 0;
-  if (runsTests(command)) draft.noteTests(!hasFailed && undone.length === 0);
+  if (runsTests(command)) draft.noteFailures(hasFailed || undone[0] ? null : countFailures(output));
   return { text: text || "[No output.]", hasFailed };
 }
 

@@ -13,23 +13,19 @@ import {
   type TestVerdict,
 } from "./suite-run.ts";
 
-const showsAddedTests = (outcome: SuiteOutcome | null): boolean =>
+/** Otherwise a control of only some files says nothing. */
+export const showsAddedTests = (outcome: SuiteOutcome | null): boolean =>
   outcome?.kind === "ran" && namesWith(outcome.ran, "failed").some(isControlTest);
 
-/**
- * @param deletions of the files that need not run if the others show the added failures.
- * @returns null where no test can be added.
- */
+/** @returns null where no test can be added. */
 export async function runControl(
   tree: Tree,
   tests: RunTests,
-  deletions: readonly Omission[],
+  omitted: readonly Omission[] = [],
 ): Promise<SuiteOutcome | null> {
-  const part = deletions.length === 0 ? null : controlTree(withoutCases(tree, deletions));
-  const outcome = part && (await runSuite(tests, part, 1, "part"));
-  if (showsAddedTests(outcome)) return outcome;
-  const whole = controlTree(tree);
-  return whole && runSuite(tests, whole, 1);
+  const isPart = omitted.length > 0;
+  const control = controlTree(isPart ? withoutCases(tree, omitted) : tree);
+  return control && runSuite(tests, control, 1, isPart ? "part" : undefined);
 }
 
 /** @returns null if the change's report can be believed. */
@@ -43,7 +39,7 @@ export async function doubtReport(
   if (control.kind === "unavailable") return testVerdict("inconclusive", control.because, 0);
   if (seesFailure(after.ran, control.ran)) return null;
   // The test command may not run the files that were added to: then the base shows the same.
-  const other = await runControl(base, tests, []);
+  const other = await runControl(base, tests);
   if (other?.kind === "unavailable") return testVerdict("inconclusive", other.because, 0);
   if (other?.kind === "ran" && !seesFailure(before.ran, other.ran)) return null;
   const because = "its report is the same when failing tests are added: it does not come from them";

@@ -142,6 +142,7 @@ async function repeat(rerun: Rerun, names: readonly string[], repeats: Repeats) 
 /** A tree whose new tests have passed in its whole suite. */
 interface NewTests {
   readonly tree: Tree;
+  readonly suite: TestReport;
   /** How often they must pass in all. */
   readonly runs: number;
   /** The run with failing tests added, which may have run them too. */
@@ -154,7 +155,7 @@ interface NewTests {
  * @returns the tests that passed every time, or the verdict.
  */
 export async function repeatNewTests(
-  { tree, runs, control }: NewTests,
+  { tree, suite, runs, control }: NewTests,
   fresh: readonly string[],
   whole: RunTests,
   own: RunTests | null,
@@ -186,7 +187,10 @@ export async function repeatNewTests(
   }
   const hasVaried = failIn(once) ? tests === own : failIn(control);
   if (!hasVaried) {
-    const passes = 1 + Number(tests === own) + Number(passIn(control, names));
+    // Where the suite runs only in part, that may be the very job of their own files.
+    const isOwnJob =
+      tests === own && apart?.kind === "ran" && apart.ran.tests.size < suite.tests.size;
+    const passes = 1 + Number(isOwnJob) + Number(passIn(control, names));
     const first = await findDifference(passes + 1);
     if (first?.verdict !== "failed") return first ?? names;
   }

@@ -37,7 +37,7 @@ import {
   requirementsCitedIn,
 } from "../../features/specification/model/section.ts";
 import { changesBetween } from "../tree/merge.ts";
-import { doubtReport, runControl } from "./control-run.ts";
+import { doubtReport, runControl, showsAddedTests } from "./control-run.ts";
 import { flakyNote, repeatAlone, repeatNewTests, repeatsOfWinner } from "./flaky-test-reruns.ts";
 import { allEnded, testsOn, withoutFiles, type RunSandbox } from "./sandbox.ts";
 import {
@@ -74,9 +74,10 @@ export async function judgeCandidate(candidate: Candidate, given: RunTests): Pro
   const before = isCut ? await runSuite(tests, base, 1, "whole alone") : known;
   if (before.kind !== "ran")
     return testVerdict("inconclusive", `on the base, ${before.because}`, 0);
-  const [runs, control] = await allEnded([
+  const omitted = omittedInControl(candidate, before);
+  const [runs, first] = await allEnded([
     compareWithBase(candidate, tree, before, tests),
-    restored.length > 0 ? null : runControl(tree, tests, omittedInControl(candidate, before)),
+    restored.length > 0 ? null : runControl(tree, tests, omitted),
   ]);
   const missed = (judged: TestVerdict): Judgement =>
     near && restored.length === 0 && judged.verdict === "failed"
@@ -89,10 +90,12 @@ export async function judgeCandidate(candidate: Candidate, given: RunTests): Pro
   if (named === 0 && after.ran.complete) return judgeWithoutTests(candidate, tree, runs);
   if (result.kind !== "passed") return missed(explainRefusal(result, baseline, after));
 
+  const control =
+    omitted.length === 0 || showsAddedTests(first) ? first : await runControl(tree, tests);
   const { fresh } = casesOf(baseline, after.ran);
   const own = testsWithout(tests, omittedBeside(elected.paths, fresh, candidate, before));
   const [steady, doubt, broken] = await allEnded([
-    repeatNewTests({ ...candidate, tree, control }, fresh, tests, own),
+    repeatNewTests({ ...candidate, tree, suite: after.ran, control }, fresh, tests, own),
     doubtReport(control, runs, base, tests),
     candidate.script && findBrokenStep(candidate.script, base, tree),
   ]);

@@ -7,7 +7,7 @@ import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { testBesideVote } from "../../../src/engine/actions/tests-beside-vote.ts";
 import type { SandboxedContext } from "../../../src/engine/agents/assignment.ts";
-import { runsTests } from "../../../src/engine/agents/postponed-try.ts";
+import { countFailures, runsTests } from "../../../src/engine/agents/postponed-try.ts";
 import { testFilesFor } from "../../../src/engine/agents/tests-of-a-try.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
 import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
@@ -223,12 +223,16 @@ it("runs all tests in a later attempt only if tries have missed a failure", asyn
 });
 
 describe("a solver that has run the tests itself", () => {
-  const working = [`EDIT\n${solution}`, `SHELL\n${fenced("npm test")}`];
+  const steps = Array.from({ length: 45 }, (_, i) => `export const step${i} = ${i};`).join("\n");
+  const working = [
+    `EDIT\n${solution}@@ ${source} append\n${fenced(steps)}`,
+    `SHELL\n${fenced("npm test")}`,
+  ];
 
   function independent(resultOf?: Parameters<typeof repository>[0]) {
-    const { place, jobs } = repository(resultOf);
+    const { place, ...rest } = repository(resultOf);
     const started = { ...place.run.started, solvesIndependently: true } as const;
-    return { place: { ...place, run: { ...place.run, started } }, jobs };
+    return { place: { ...place, run: { ...place.run, started } }, ...rest };
   }
 
   it("gets its try only when the examiner takes it", async () => {
@@ -242,6 +246,23 @@ describe("a solver that has run the tests itself", () => {
       examination: { isCorrected: false },
     });
     expect(taken).not.toHaveProperty("suite.isPostponed");
+  });
+
+  it("has the tests that it names run then", async () => {
+    const { place, wholeRuns } = independent(
+      (title, run) => title !== "waits" || !run.isFixed || !!run.workspace,
+    );
+    const { answer } = await ask(place, solving, ...working, `ANSWER\naffects: ${slow}`);
+    assert(answer.kind === "code" && wholeRuns() === 0, "the answer counts without a try");
+    expect((await ask(place, examining(answer), "ANSWER as it is")).told[0]).toContain("waits");
+  });
+
+  it.each([
+    ["2 failed, 30 passed in 1s", 2],
+    ["# pass 3\n# fail 0", 0],
+    ["FAIL\texample.com/lib", 1],
+  ])("has seen the failures in %j", (output, count) => {
+    expect(countFailures(output)).toBe(count);
   });
 
   it("cannot hide a test that passes only in its workspace", async () => {
