@@ -268,8 +268,13 @@ export async function converse(
   const { asked, draft, task, opening } = assignment;
   const works = !opening && (draft !== undefined || task.role === "vote");
   const sections = [...asked.sections, ...(works ? await conditionSections(context, draft) : [])];
+  const survivesRewording = ["brief", "examine", "vote"].includes(task.role);
   return converseIn<Answer>(
-    { ...assignment, asked: { ...asked, sections } },
+    {
+      ...assignment,
+      asked: { ...asked, sections },
+      ...(survivesRewording && { survivesRewording }),
+    },
     surroundings,
     terms,
     call,

@@ -52,6 +52,9 @@ const charsPerToken = 3.6;
 /** No question fits into fewer characters. */
 const roomMin = 5000;
 
+/** Raise it in a release that rewords questions, whose saved subjects then no longer match. */
+const promptVersion = 2;
+
 const hurryNote =
   "The budget is nearly used up. Finish what you have begun, and answer within three replies.";
 
@@ -91,6 +94,8 @@ export interface Dialogue<Result = AnyResult> {
   readonly opening?: (variant: number) => { readonly system: string; readonly user: string };
   /** Identifies a conversation that goes on under another question; by default, task and form. */
   readonly subject?: string;
+  /** The journal fixes what it is about, so it goes on even if an upgrade rewords its question. */
+  readonly survivesRewording?: true;
   /** The share that it gets of the answers that an agent may hand in, and of `repliesMax`. */
   readonly effort: number;
   /** What the agent sees, where that is not the context's tree. */
@@ -131,6 +136,8 @@ type OpeningMessages = Pick<Prompt, "system" | "user" | "sharedChars">;
 interface Progress {
   /** The digest of what it is about. It is continued only with the same. */
   readonly subject: string;
+  /** Absent in version 1. */
+  readonly promptVersion?: number;
   /** The first messages of an author, and the room that they were made for. */
   opening?: { readonly room: number; readonly messages: OpeningMessages };
   turns: readonly Turn[];
@@ -247,6 +254,7 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
     : first.system + first.user;
   const fresh: Progress = {
     subject: digest(publicFingerprint(draft.first) + question),
+    promptVersion,
     turns: [],
     pending: null,
     last: null,
@@ -258,7 +266,7 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
     hasRun: false,
     memory: { draft: draft.memory, ...assignment.memory },
   };
-  const progress = restoreProgress(fresh, (await context.saved?.load()) ?? null, mayRun);
+  const progress = restoreProgress(fresh, await loadProgress(context, assignment, fresh), mayRun);
   const { nonce } = terms;
   const { messages, news } =
     assignment.subject !== undefined && mayRun
@@ -299,10 +307,17 @@ function keepOpening(
 const saveProgress = ({ context, progress }: Conversation) =>
   context.saved?.save(JSON.stringify(progress));
 
-/** Continues from what was saved, if that is about the same. */
-function restoreProgress(fresh: Progress, json: string | null, hasTools: boolean): Progress {
-  const saved = JSON.parse(json ?? "null") as Progress | null;
-  if (saved?.subject !== fresh.subject) return fresh;
+/** What was saved, if that is about the same. */
+async function loadProgress(context: Surroundings, dialogue: Dialogue, { subject }: Progress) {
+  const saved = JSON.parse((await context.saved?.load()) ?? "null") as Progress | null;
+  if (saved === null) return null;
+  if (saved.subject === subject) return { ...saved, promptVersion };
+  const isReworded = dialogue.survivesRewording && saved.promptVersion !== promptVersion;
+  return isReworded ? { ...saved, subject, promptVersion, counted: undefined } : null;
+}
+
+function restoreProgress(fresh: Progress, saved: Progress | null, hasTools: boolean): Progress {
+  if (saved === null) return fresh;
   // A run that falls back to CI loses its tools, and no call of one could be read or sent back.
   const hasCalls = [...saved.turns, saved.pending].some(
     (one) => one && "calls" in one && one.calls?.length,

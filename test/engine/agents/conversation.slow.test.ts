@@ -264,8 +264,14 @@ describe("a conversation", () => {
 
   it("starts over in half the room where the prompt does not fit the model", async () => {
     const { answer, seen } = await ask(small, coding, overflow, swap(right));
-    const [first = 0, second = 0] = seen.map((text) => text.split("goes on").length);
-    expect(second / first).toBeCloseTo(0.5, 1);
+    const half = workplace({
+      files: { "a.txt": long },
+      unit: { context: ["a.txt 1-900"], lines: 99 },
+      limits: { contextTokensMax: 2000 },
+    });
+    expect(seen[1]).toBe((await ask(half, coding, swap(right))).seen[0]);
+    expect(seen[1]).toContain("goes on");
+    expect(seen[1]).not.toBe(seen[0]);
     expect(answer.kind).toBe("code");
   });
 

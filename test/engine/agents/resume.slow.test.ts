@@ -67,7 +67,8 @@ describe("after a crash", () => {
       `ANSWER\nCOMMENT 1: First.\n${swap(right)}`,
       "ANSWER as it is\nCOMMENT 2: Second.",
     ] as const;
-    expect(await askBothWays({ ...place, run }, coding, ...replies)).toMatchObject({
+    const task = { ...examining(patchOf(swap("Math.round(x) + 0"))), purpose: "review" } as const;
+    expect(await askBothWays({ ...place, run }, task, ...replies)).toMatchObject({
       notes: { a: "First.", b: "Second." },
     });
   });
@@ -132,4 +133,26 @@ it("keeps an author's edits when a full window makes its first message shorter",
   const { answer, prompts } = await ask(place, coding, swap("(x +"), overflow, swap(right, "(x +"));
   expect(prompts[2]?.user.length).toBeLessThan(prompts[0]?.user.length ?? 0);
   expect(answer).toMatchObject({ kind: "code", diff: expect.stringContaining(right) });
+});
+
+describe.each([
+  votingOn(patchOf(swap(right))),
+  examining(patchOf(swap(right))),
+  { role: "brief", faults: [] } as const,
+])("a conversation of the role $role that was saved under another question", (task) => {
+  async function turnsAfter(changes: object) {
+    const place = withStore(workplace());
+    await expect(ask(place, task, "Hm.", new Error("killed"))).rejects.toThrow("killed");
+    const saved = JSON.parse((await place.saved?.load()) ?? "") as object;
+    await place.saved?.save(JSON.stringify({ ...saved, subject: "other", ...changes }));
+    return (await ask(place, task)).prompts[0]?.turns;
+  }
+
+  it("goes on after an upgrade", async () => {
+    expect(await turnsAfter({ promptVersion: undefined })).toMatchObject([{ reply: "Hm." }]);
+  });
+
+  it("starts over within one release", async () => {
+    expect(await turnsAfter({})).toEqual([]);
+  });
 });

@@ -18,6 +18,7 @@ import {
 import { assert } from "../../../core/kernel.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { clipText } from "../../../core/text/clip.ts";
+import { distinctSentences } from "../../../core/text/sentences.ts";
 import { redactShapes } from "../../../core/text/redact.ts";
 import { withChanges } from "../../../core/tree.ts";
 import type { Hearing } from "../../../engine/agents/hearing.ts";
@@ -137,7 +138,7 @@ async function castVote(task: TaskOf<"vote">, sitting: Sitting): Promise<Answer>
   };
   const [examines, before] = [votes.length === 0, seen.length];
   const assignment = voterAssignment(task, hearing, askInCheck(examines, !!context.issue));
-  const given = await hear(assignment, context, [heard], examines);
+  const given = await hear({ ...assignment, survivesRewording: true }, context, [heard], examines);
   await observeAll(prober.memory.probes);
   if (given.kind !== "vote") return given;
   await observeAll(
@@ -224,7 +225,8 @@ export async function judgeByVotes(context: CheckContext, known: readonly SeenDi
   const decisions = (votes[0]?.decisions ?? []).filter(
     (one) => !faults.some((it) => isSamePoint(one, it)),
   );
-  context.notes.push(...votes.flatMap((one) => one.limitations ?? []).map(limitationNote));
+  const limitations = distinctSentences(votes.flatMap((one) => one.limitations ?? []));
+  context.notes.push(...limitations.map(limitationNote));
   const rulings = rulingsOf(sitting, outcome);
   const judged: Judged = {
     calls: [...observed.values()].reduce((sum, calls) => sum + calls, 0),
