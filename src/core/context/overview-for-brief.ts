@@ -31,6 +31,8 @@ const filesMax = 10;
 const wholeFilesMax = 4;
 const symbolsMax = 8;
 const guessedFilesMax = 5;
+/** A short issue seldom needs many files, and each is paid for with every reply. */
+const issueCharsPerGuess = 200;
 /** Of a longer file that is only a guess, an author reads parts. */
 const guessedFileCharsMax = 20_000;
 const testStartCharsMax = 1500;
@@ -143,10 +145,27 @@ function filesToRead(
   const likely = files
     .slice(0, guessedFilesMax)
     .filter(({ score }) => score > (files[0]?.score ?? 0) / 2);
-  const guessed = [...owning, ...[...symbols, ...likely].map(({ file }) => file)].filter(
+  const ranked = [...new Set([...symbols, ...likely].map(({ file }) => file))];
+  const best = ranked.slice(0, Math.ceil(words.length / issueCharsPerGuess));
+  const guessed = [...filesNamedInWords(sources, words), ...owning, ...best].filter(
     (file) => textIn(file, file).length <= guessedFileCharsMax,
   );
   return [...filesMeant(files, [], words), ...guessed];
+}
+
+const plainWords = (text: string): string =>
+  text.replace(/(?<=[a-z])(?=[A-Z])|[\s_-]+/g, " ").toLowerCase();
+
+/** Such as `price_list.py` for "the price list". A name of one word would match by chance. */
+function filesNamedInWords(sources: Sources, words: string): readonly SourceFile[] {
+  const said = ` ${plainWords(words).replace(/[^\w ]/g, " . ")} `;
+  return [...sources.tree.keys()]
+    .filter((path) => {
+      const name = plainWords(path.replace(/^.*\/|\.[^/]*$/g, "")).trim();
+      return name.includes(" ") && said.includes(` ${name} `) && tierOf(path, sources) === 0;
+    })
+    .slice(0, wholeFilesMax)
+    .flatMap((path) => fileAt(path, sources) ?? []);
 }
 
 type Scores = ReadonlyMap<string, number>;

@@ -88,3 +88,24 @@ it("shows an author likely files whole, the named part of a long one, and a test
     expect(text).toContain(part);
   expect(text).not.toMatch(/unrelated|rate900 =/);
 });
+
+const forAuthor = (files: Record<string, string>, issue: string): string =>
+  repositoryOverview(repository(files), issue, 16_000, { hasShell: true, isForAuthor: true }).text;
+
+it.each(["price_list", "price-list", "PriceList"])("finds %s by the issue's words", (name) => {
+  const files = { "src/cart.js": total, [`src/${name}.js`]: "export default { pears: 3 };\n" };
+  expect(forAuthor(files, "`total` is wrong\nSee the price list.")).toContain("pears: 3");
+  expect(forAuthor(files, "`total` is wrong\nSee the price. List it.")).not.toContain("pears: 3");
+});
+
+it("guesses fewer files for a short issue than for a long one", () => {
+  const files = Object.fromEntries(
+    ["a", "b", "c"].map((name) => [
+      `src/${name}.js`,
+      `function ${name}() {\n  return refund + 17;\n}\n`,
+    ]),
+  );
+  const shown = (times: number) =>
+    forAuthor(files, "A refund is lost. ".repeat(times)).match(/\+ 17/g)?.length;
+  expect([shown(1), shown(30)]).toEqual([1, 3]);
+});
