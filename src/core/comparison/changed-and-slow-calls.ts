@@ -4,8 +4,8 @@ import { timedOutText, type Harness } from "../../languages/scripts.ts";
 import {
   isWorkingResult,
   notReached,
+  matchesSteady,
   steadyPart,
-  withoutIds,
   type ScriptRow,
 } from "./script-output.ts";
 
@@ -120,7 +120,7 @@ export const isRestored = (
 ): boolean =>
   rows.some(
     ({ input, result, ms = 0 }) =>
-      input === label && [result, withoutIds(result)].includes(before) && ms < (slowMs ?? Infinity),
+      input === label && matchesSteady(result, before) && ms < (slowMs ?? Infinity),
   );
 
 /** `3-5, 9` for ascending line numbers. */

@@ -102,8 +102,8 @@ function shorten(text: string, max: number): string {
 }
 
 /**
- * What two runs of one call have in common: the result, without object ids and timestamps where
- * only those differ, or the type of an error. Null where they have nothing.
+ * What two runs of one call have in common: the result, without object ids, timestamps and names of
+ * temporary files where only those differ, or the type of an error. Null where they have nothing.
  */
 export function steadyPart(first: string, second: string): string | null {
   const views: readonly ((text: string) => string | undefined)[] = [
@@ -117,7 +117,12 @@ export function steadyPart(first: string, second: string): string | null {
   return same?.(first) ?? null;
 }
 
-export const withoutIds = (text: string): string => text.replace(/0x[\da-f]{4,}|\d{9,}/giu, "…");
+const withoutIds = (text: string): string =>
+  text.replace(/0x[\da-f]{4,}|\d{9,}|(?<=\/tmp\/)[\w.-]{6,}/giu, "…");
+
+/** Whether the result of a single run is the one that two other runs had in common. */
+export const matchesSteady = (single: string, steady: string | undefined): boolean =>
+  single === steady || withoutIds(single) === steady;
 
 export const notReached = "(the script did not get this far)";
 export const unsteady = "(differs from run to run)";

@@ -22,7 +22,7 @@ export const examinationTexts = {
   terms: prompts("terms"),
   decisions: prompts("decisions", { decisionsMax }),
   unprobed: prompts("unprobed"),
-  unpinned: prompts("unpinned"),
+  unpinned: (paths: readonly string[]) => prompts("unpinned", { paths: paths.join(", ") }),
   newFailures: (rows: readonly string[]) => prompts("newFailures", { rows: rows.join("\n") }),
   nextExamination: prompts("nextExamination"),
   nextVote: prompts("nextVote"),

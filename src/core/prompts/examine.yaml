@@ -169,11 +169,12 @@ unprobed: >-
   No probe has run, so nothing compares the patch with today's code.
 
 unpinned: >-
-  No test that runs here fails without your change of the code. Add a test for each fault or answer.
+  No test that runs here fails when your own edits of {{paths}} are undone.
+  Add a test for each fault or answer.
   If you have, and its file is skipped here, as for a missing package, leave it as it is.
 
 newFailures: |-
-  These calls return today, and fail with your patch. Correct that, unless the issue asks for it:
+  These calls return today, and fail or vary with your patch. Correct that, unless the issue asks for it:
   {{rows}}
 
 nextExamination: >-

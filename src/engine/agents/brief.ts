@@ -74,6 +74,7 @@ import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import { runProbe } from "./probes.ts";
 import { examplesScript, harnessOf } from "./scripts.ts";
 import { checksSectionOf, reportOf } from "./test-runs-in-tries.ts";
+import { offLimitsSection } from "./working-conditions.ts";
 
 const prompts = openPrompts("src/engine/agents/brief.yaml");
 
@@ -104,6 +105,7 @@ export async function briefAssignment(
   const sections = [
     ...situationSections(context),
     docsSection(context),
+    offLimitsSection(context.tree),
     faults,
     ["repository", text] as const,
   ];

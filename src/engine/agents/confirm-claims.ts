@@ -2,6 +2,7 @@
 // correction, and keeps what that confirms.
 import { stopsWorking } from "../../core/comparison/given-probe.ts";
 import { setupFor } from "../../core/comparison/pasteable-calls.ts";
+import { matchesSteady } from "../../core/comparison/script-output.ts";
 import { isDocument } from "../../core/context/documents.ts";
 import type { Solution, TaskOf } from "../../core/election/election.ts";
 import {
@@ -126,7 +127,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
       of("decision").filter((one) => !isSound(one)),
     ),
     ...(await findOmissions(patch, { ...examination, probes }, confirming)),
-    ...(isUnpinned ? [examinationTexts.unpinned] : []),
+    ...(isUnpinned ? [examinationTexts.unpinned(correctedCode(confirming))] : []),
   ];
   return { examination, problems };
 }
@@ -155,7 +156,7 @@ async function confirmFaults(claimed: readonly Claim[], confirming: Confirming) 
   async function asCorrected(claim: Claim): Promise<Fault | null> {
     if (!isCorrected || !isShown(claim, prober)) return null;
     const was = claim.call ? (await prober.run(claim.call, before, false)).result : "";
-    return was === claim.call?.result ? null : { ...bareClaim(claim), before: was };
+    return matchesSteady(was, claim.call?.result) ? null : { ...bareClaim(claim), before: was };
   }
   for (const claim of claimed) {
     const call = claim.call ?? (claimed.length === 1 ? await findCorrectedRow(confirming) : null);
@@ -187,7 +188,11 @@ async function findCorrectedRow({ prober, before, after }: Confirming): Promise<
     const was = await prober.resultsOf(script, before, false);
     for (const [input, result] of await prober.resultsOf(script, after)) {
       const call = { input, result, script, setup: setupFor(input, script) };
-      if (hasResult(call) && result !== was.get(input) && !result.startsWith("throws TypeError"))
+      if (
+        hasResult(call) &&
+        !matchesSteady(was.get(input) ?? "", result) &&
+        !result.startsWith("throws TypeError")
+      )
         return call;
     }
   }
@@ -215,7 +220,9 @@ async function confirmDecisions(
     const runs = rivals.flatMap(({ edits }) =>
       call ? prober.run(call, treeAfterEdits(tree, edits), false) : [],
     );
-    const results = (await Promise.all(runs)).filter(hasResult).map(({ result }) => result);
+    const results = (await Promise.all(runs))
+      .filter(hasResult)
+      .map(({ result }) => (matchesSteady(result, call?.result) ? call?.result : result));
     return { ...bareClaim(one), others, isDisputed: new Set(results).size > 1 };
   });
   const [old, added] = await Promise.all([Promise.all(known), Promise.all(fresh)]);
@@ -256,10 +263,13 @@ async function findOmissions(patch: Solution, examination: Examination, confirmi
   ];
 }
 
+const correctedCode = ({ before, after }: Confirming): readonly string[] =>
+  changesBetween(before, after).flatMap(({ path }) => (isDocument(path) ? [] : path));
+
 /** Whether the tests would not notice if a correction or a maintainer's answer were undone. */
 async function lacksTest({ suite }: Solution, faults: readonly Fault[], confirming: Confirming) {
-  const { task, runTests, taken, before, after } = confirming;
-  const changesCode = changesBetween(before, after).some(({ path }) => !isDocument(path));
+  const { task, runTests, taken, before } = confirming;
+  const changesCode = correctedCode(confirming).length > 0;
   const isOwed = changesCode && (faults.length > 0 || task.purpose === "revise");
   if (!isOwed || !task.withTests || runTests === null) return false;
   if (!suite) return true;

@@ -14,6 +14,7 @@ import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { resolvePath, type Path, type Tree } from "../../core/tree.ts";
 import { withContract } from "../../features/contracts/model/brief.ts";
+import { documentationInstructions } from "../../features/conventions/engine.ts";
 import { answersIn, decisionsBefore } from "../../features/decisions/run/listed.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { comparableCells } from "../../features/modules/engine.ts";
@@ -96,7 +97,9 @@ function probedPaths(planned: readonly Path[], versions: readonly Patch[], today
 }
 
 function judgedSections(context: UnitContext, versions: readonly Solution[]): readonly Section[] {
-  const hasDocs = versions.some(({ docs }) => docs?.brought.length);
+  const hasDocs =
+    versions.some(({ docs }) => docs?.brought.length) &&
+    documentationInstructions(context).length > 0;
   // The issue says all that a brief of one unit could, and carries nobody's reading.
   const words = solvesWholeIssue(context.run, context.index)
     ? [unitForAuthors(context), ...openPointsOf(context.unit)].join("\n")

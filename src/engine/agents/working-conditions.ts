@@ -1,7 +1,9 @@
-// What an agent must know before it starts: protected files, formatters, and missing packages.
+// What an agent must know before it starts: protected files, formatters, failing tests, and
+// missing packages.
 import { takeFitting } from "../../core/context/view.ts";
 import { memoizeWeakly } from "../../core/kernel.ts";
 import type { Section } from "../../core/prompts/question.ts";
+import { isOffLimits } from "../../core/red-flags/test-and-protected-paths.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
 import { styleTools } from "../../features/formatting/model.ts";
@@ -21,12 +23,30 @@ function listText(items: readonly string[]): string {
 }
 
 /** Manifests near the top are the likeliest to be edited, so they come before hidden files. */
-export function protectedSection(paths: readonly string[]): Section {
+function protectedList(paths: readonly string[]): string {
   const rankOf = (path: string): number =>
     path.split("/").length + 2 * Number(/(?:^|\/)\./u.test(path));
   const names = [...new Set(paths.map((path) => path.replace(/(?<=^\.github\/).*/su, "")))];
-  const listed = listText(names.toSorted((a, b) => rankOf(a) - rankOf(b)));
-  return ["protected files", listed && prompts("protectedPaths", { paths: listed })];
+  return listText(names.toSorted((a, b) => rankOf(a) - rankOf(b)));
+}
+
+export function protectedSection(all: readonly string[]): Section {
+  const paths = protectedList(all);
+  return ["protected files", paths && prompts("protectedPaths", { paths })];
+}
+
+/** The files that no author may write, even if the brief names them. */
+export const offLimitsSection = memoizeWeakly((tree: Tree): Section => {
+  const paths = protectedList([...tree.keys()].filter((path) => isOffLimits(path, [path], tree)));
+  return ["protected files", paths && prompts("offLimits", { paths })];
+});
+
+/** Early solvers start before the base's tests have ended. */
+function failingTestsText({ run: { findings, baseTrial } }: Workplace): string {
+  if (!findings) return baseTrial ? prompts("untestedBase") : "";
+  const { red, counts } = findings;
+  const more = counts.failed > red.length ? [`and ${counts.failed - red.length} more`] : [];
+  return red.length > 0 ? [prompts("failingTests"), ...red, ...more].join("\n") : "";
 }
 
 /** Early solvers start before the tools have been tried. */
@@ -73,6 +93,7 @@ export async function conditionSections(
   return [
     protectedSection(draft?.protectedPaths() ?? []),
     ["formatting", draft ? styleText(place) : ""],
+    ["tests that fail already", failingTestsText(place)],
     ["missing packages", await missingText(place)],
   ];
 }

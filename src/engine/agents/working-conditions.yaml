@@ -4,6 +4,15 @@ protectedPaths: >-
   You cannot change these, or add files of their kind: {{paths}}. If the work calls for such an edit,
   do without it, and state the edit that a maintainer should make as a limitation.
 
+offLimits: >-
+  Authors cannot edit these, or add files of their kind: {{paths}}.
+
+failingTests: >-
+  These failed before any change. They need no repair, unless the issue is about them:
+
+untestedBase: >-
+  Quorum is still finding out which. A test that also fails on today's code does not count against you.
+
 style: >-
   When you answer, Quorum formats and lints the files that you changed, with those of these commands
   that are installed: {{commands}}.

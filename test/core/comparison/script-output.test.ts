@@ -38,6 +38,8 @@ it.each([
   ["<Token at 0x7f01ab>", "<Token at 0x7f02cd>", "<Token at …>"],
   ["throws KeyError: 1400000001", "throws KeyError: 1400000002", "throws KeyError: …"],
   ["throws os.Error: /tmp/a", "throws os.Error: /tmp/b", "throws os.Error"],
+  ["prints /tmp/tmpab_12x.py:1", "prints /tmp/tmp9zk3q0.py:1", "prints /tmp/…:1"],
+  ["1, prints /tmp/tmpab_12x", "2, prints /tmp/tmp9zk3q0", null],
   ["panics: a", "panics: b", "panics"],
   ["throws TypeError: a", "throws RangeError: a", null],
   ["1700000000001", "1700000000002", null],

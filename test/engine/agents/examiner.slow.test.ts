@@ -228,7 +228,7 @@ describe.skipIf(!isolates)("a claim", () => {
     const pin = append(testCase("rounds to the nearest", -1.2, -1));
     expect(await examine(place, task, answering(fault, correction), pin)).toMatchObject({
       answer: { suite: { cases: ["goes away from zero", "rounds to the nearest"] } },
-      told: [containing(examinationTexts.unpinned)],
+      told: [containing("your own edits of src/round.mjs are undone")],
       faults: [corrected],
       isCorrected: true,
       hasUnshownFault: false,

@@ -52,6 +52,27 @@ it("lists no call as working today that reports an error", async () => {
   ]);
 });
 
+it("names to the brief's author only the files that no brief can release", async () => {
+  const place = workplace({ files: { "setup.cfg": "", Makefile: "" } });
+  const { seen } = await ask(place, { role: "brief", faults: [] });
+  expect(seen[0]).toContain("files of their kind: setup.cfg.\n");
+});
+
+it("names the tests that fail on the base", async () => {
+  const place = workplace();
+  const test = { command: "npm test", source: "package.json", build: null };
+  const counts = { passed: 1, failed: 3, skipped: 0 };
+  const findings = { test, counts, red: ["needs a network"], lines: [], warnings: [] };
+  const { seen } = await ask({ ...place, run: { ...place.run, findings } }, coding, swap(right));
+  expect(seen[0]).toMatch(/<tests that fail already.*\n.*\nneeds a network\nand 2 more\n/u);
+});
+
+it("does not take an author's own comments for a rule of the repository", async () => {
+  const docs = { adds: true, brought: ["comments"], lacks: [], ran: 0, unrun: 0 } as const;
+  const { seen } = await ask(workplace(), votingOn({ ...patch, docs }), approve);
+  expect(seen[0]).not.toContain("expects documentation");
+});
+
 describe.skipIf(!isolates)("with a sandbox", () => {
   it("names the formatter's command", async () => {
     const place = sandboxed({ config: { format: "touch {files}" } });

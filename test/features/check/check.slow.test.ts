@@ -309,6 +309,23 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     });
   });
 
+  it("shows each limitation of its voters and its corrector once", async () => {
+    const objection = 'fault: Empty text throws.\ncall: initial("")\nlimitation: No emoji.';
+    const { agent } = scripted({
+      "examination 1": [objection],
+      "vote 2": [objection],
+      "fix: examination 1": [
+        `summary: Guarded.\nlimitation: No null.\n${edit("index.js", "text[0]", '(text[0] ?? "")')}`,
+        "ANSWER as it is",
+      ],
+    });
+    const result = await check(library, careless, agent, [], shared(), { mayFix: true });
+    expect(result.notes.filter((one) => one.includes("limitation"))).toEqual([
+      "An agent states a limitation: No emoji.",
+      "An agent states a limitation: No null.",
+    ]);
+  });
+
   it("formats a fix, builds its committed output, and asks one voter about it", async () => {
     const objection = 'fault: Empty text throws.\ncall: initial("")\nshould: as today';
     const correction = [

@@ -10,6 +10,7 @@ import { childClosing, childView } from "../../../src/features/child-runs/report
 import type { ChildEvent, ChildView } from "../../../src/features/child-runs/run/event.ts";
 import { childRunId, childStart } from "../../../src/features/child-runs/run/parent.ts";
 import { asksPeople } from "../../../src/features/measurements/run/unit.ts";
+import { limitationsIn } from "../../../src/features/summary/report.ts";
 import {
   childPart,
   commit,
@@ -28,6 +29,7 @@ import {
   unit,
   type Settings,
 } from "../../core/run/facts.ts";
+import { eventsOf } from "../../golden/golden.ts";
 
 const [a, b] = [commit("a"), commit("b")];
 const plan = planOf(unit("u1"), childPart("u2", ["u1"]), unit("u3", ["u1"]), unit("u4", ["u2"]));
@@ -86,6 +88,12 @@ const underWay = (settings: Settings = {}): Run => {
 };
 
 describe("a child run", () => {
+  it("hands its limitations to its parent", () => {
+    const child = eventsOf("limitations").reduce<Run | null>((run, one) => evolve(run, one), null);
+    const parent = plus(underWay(), seen(child ? childView(child) : {}));
+    expect(limitationsIn(parent)).toEqual(["Weeks are still refused."]);
+  });
+
   it("gets its issue once what it needs is merged, then begins, then is looked at", () => {
     expect(keys(opened(plan))).toEqual([]);
     expect(keys(ready())).toEqual(["openChild/1/1"]);

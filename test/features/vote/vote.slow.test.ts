@@ -198,6 +198,13 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect(prompts.map(({ system, user }) => system + user).join()).not.toContain("carol");
   });
 
+  it("shows the limitations that its examiner states", async () => {
+    const { agent } = examining("summary: It is best.\nlimitation: Texts are not rounded.");
+    expect(voteText(await vote({ right, narrow }, agent))).toContain(
+      "An agent states a limitation: Texts are not rounded.",
+    );
+  });
+
   const twins = { a: narrow, b: twin };
 
   it("offers the corrected form with its decisions, but none that breaks a test", async () => {
