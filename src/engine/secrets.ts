@@ -10,12 +10,15 @@ import {
 /** One for the process, like its output: no sink can be opened without it. */
 let known: KnownSecrets = new Map();
 const wholeForms = new Set<string>();
+/** Texts in which nothing that is known now was found, by the object that holds them. */
+let cleanTexts = new WeakMap<object, readonly string[]>();
 
 /** From now on these values are redacted, also in base64, in a URL and in JSON. */
 export function registerSecrets(values: readonly string[]): void {
   const secrets = values.filter((value) => value.length >= secretCharsMin);
   const forms = secrets.flatMap(formsOf);
   known = withValues(known, forms);
+  cleanTexts = new WeakMap();
   for (const form of forms) if (form.length >= secretCharsMin) wholeForms.add(form);
 }
 
@@ -26,9 +29,25 @@ export const holdsOwnSecret = (text: string): boolean =>
 /** The text with `[redacted]` in place of each secret. Apply it before a text is cut. */
 export const redact = (text: string): string => redactWith(text, known);
 
-/** The text with each secret replaced by what the function makes of it. */
-export const mapSecrets = (text: string, replacement: (secret: string) => string): string =>
-  replaceSecrets(text, known, replacement);
+/**
+ * The text with each secret replaced by what the function makes of it.
+ * @param holder as long as it lives, a text without secrets is not searched again.
+ */
+export function mapSecrets(
+  text: string,
+  replacement: (secret: string) => string,
+  holder: object,
+): string {
+  const clean = cleanTexts.get(holder) ?? [];
+  if (clean.includes(text)) return text;
+  let isClean = true;
+  const mapped = replaceSecrets(text, known, (secret) => {
+    isClean = false;
+    return replacement(secret);
+  });
+  if (isClean) cleanTexts.set(holder, [...clean, text]);
+  return mapped;
+}
 
 /** As JSON, with every text in it redacted, except the values of the fields in `kept`. */
 export const redactedJson = (value: unknown, kept: readonly string[] = []): string =>

@@ -13,31 +13,33 @@ interface Disguised {
 
 export function disguiseSecrets(prompt: Prompt): Disguised {
   const originals = new Map<string, string>();
-  const hide = (text: string): string =>
-    mapSecrets(text, (secret) => {
-      const standIn = standInFor(secret);
-      for (let at = 0; at + secretCharsMin <= secret.length; at += 1) {
-        originals.set(partOf(standIn, at), partOf(secret, at));
-      }
-      return standIn;
-    });
-  const turns = prompt.turns?.map(({ calls, ...turn }) => ({
+  const disguise = (secret: string): string => {
+    const standIn = standInFor(secret);
+    for (let at = 0; at + secretCharsMin <= secret.length; at += 1) {
+      originals.set(partOf(standIn, at), partOf(secret, at));
+    }
+    return standIn;
+  };
+  const hide = (text: string, holder: object): string => mapSecrets(text, disguise, holder);
+  const turns = prompt.turns?.map((turn) => ({
     ...turn,
-    reply: hide(turn.reply),
-    feedback: hide(turn.feedback),
-    ...(calls && {
-      calls: calls.map((one) => ({
+    reply: hide(turn.reply, turn),
+    feedback: hide(turn.feedback, turn),
+    ...(turn.calls && {
+      calls: turn.calls.map((one) => ({
         ...one,
-        arguments: hide(one.arguments),
-        result: hide(one.result),
+        arguments: hide(one.arguments, one),
+        result: hide(one.result, one),
       })),
     }),
   }));
+  // Each step of a conversation has a new prompt, but the same oldest turn.
+  const conversation = prompt.turns?.[0] ?? prompt;
   return {
     prompt: {
       ...prompt,
-      system: hide(prompt.system),
-      user: hide(prompt.user),
+      system: hide(prompt.system, conversation),
+      user: hide(prompt.user, conversation),
       ...(turns && { turns }),
     },
     restore(answer) {

@@ -3,7 +3,9 @@ import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
 import { machineClock } from "../../../src/adapters/clock.ts";
 import { openModel } from "../../../src/adapters/models/model.ts";
+import { disguiseSecrets } from "../../../src/adapters/models/secret-stand-ins.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import { registerSecrets } from "../../../src/engine/secrets.ts";
 import { nock } from "../../nock.ts";
 import { leaked, personalToken, shaped } from "../../secrets.ts";
 import { completion, draw, host, key, prompt, saying, settings } from "./questions.ts";
@@ -49,4 +51,31 @@ it("keeps a token's format, and restores one that the answer splits", async () =
 it("gives no secret to an answer whose own prompt did not hold it", async () => {
   const [, standIn = ""] = (await ask({ user: personalToken }, () => "Done.")).seen;
   expect((await ask({}, () => standIn)).text).toBe(standIn);
+});
+
+function conversationWith(text: string): Prompt {
+  const calls = [{ id: "1", name: "shell", arguments: text, result: text }];
+  return { ...prompt, system: text, user: text, turns: [{ reply: text, feedback: text, calls }] };
+}
+
+it("hides and restores the secret of an earlier turn at every step", () => {
+  const given = conversationWith(personalToken);
+  for (const step of [disguiseSecrets(given), disguiseSecrets(given)]) {
+    expect(JSON.stringify(step.prompt)).not.toContain(personalToken);
+    expect(step.restore(step.prompt.user)).toBe(personalToken);
+  }
+});
+
+it("searches earlier turns again for a secret that is registered later", () => {
+  const secret = "plain-words-until-they-are-registered";
+  const given = conversationWith(secret);
+  expect(disguiseSecrets(given).prompt).toEqual(given);
+  registerSecrets([secret]);
+  expect(leaked(JSON.stringify(disguiseSecrets(given).prompt), secret)).toEqual([]);
+});
+
+it("searches a new question that keeps the same turns", () => {
+  const given = conversationWith("Nothing here is secret.");
+  disguiseSecrets(given);
+  expect(disguiseSecrets({ ...given, user: personalToken }).prompt.user).not.toBe(personalToken);
 });
