@@ -68,7 +68,8 @@ function resultOf({ phase, units, spend, delivery }: Run): string {
   return [
     phase.kind === "done" ? "done" : delivery ? draft : "no result",
     ...(spend.spoiled[leftOutFlag] ? ["one solution"] : []),
-    ...(spend.wasExaminerHurried ? ["hurried"] : []),
+    ...(spend.wasSolverHurried ? ["solver hurried"] : []),
+    ...(spend.wasExaminerHurried ? ["examiner hurried"] : []),
   ].join(", ");
 }
 

@@ -26,6 +26,8 @@ export interface Scenario extends ProviderTerms {
   readonly budgetUsd: number;
   readonly env?: Readonly<Record<string, string>>;
   readonly watch?: Watcher;
+  /** The first play ends once the progress line shows these words. */
+  readonly pausesAt?: string;
 }
 
 const log = { debug() {}, info() {}, warn() {}, error: console.error };
@@ -82,10 +84,11 @@ export async function runWithProvider(scenario: Scenario, syntax: Syntax) {
 
   /** What the progress line has shown. */
   const activities = new Set<string>();
-  async function play() {
+  async function play(pausesAt?: string) {
     await clock.run(
       () => {
         for (const line of engine.working()[0]?.activities ?? []) activities.add(line);
+        if (pausesAt && [...activities].some((line) => line.includes(pausesAt))) return true;
         return engine.live().every(isOver);
       },
       clock.now() - usual.at + limitMs,
@@ -94,5 +97,13 @@ export async function runWithProvider(scenario: Scenario, syntax: Syntax) {
     assert(run !== null, "the run is in the journal");
     return { run, minutes: (run.at - usual.at) / 60_000 };
   }
-  return { ...(await play()), bill, activities, engine, play, started, journal: ports.journal };
+  return {
+    ...(await play(scenario.pausesAt)),
+    bill,
+    activities,
+    engine,
+    play,
+    started,
+    journal: ports.journal,
+  };
 }

@@ -16,6 +16,8 @@ export interface ProviderTerms {
    * first moment that they allow, which no client can beat.
    */
   readonly atLimit: "announces" | "refuses" | "queues";
+  /** What each refusal names in place of the true wait. */
+  readonly retryAfterSeconds?: number;
   /** The shares of calls that miss the cache, and whose stream breaks off. */
   readonly missShare?: number;
   readonly breakShare?: number;
@@ -83,7 +85,8 @@ export function openProvider(terms: ProviderTerms, clock: Clock) {
   function refuse(waitMs: number): Response {
     bill.refusals += 1;
     const error = { type: "rate_limit_error", message: "Too many tokens per minute." };
-    const headers = { ...announced(), "retry-after": String(Math.ceil(waitMs / 1000)) };
+    const seconds = terms.retryAfterSeconds ?? Math.ceil(waitMs / 1000);
+    const headers = { ...announced(), "retry-after": String(seconds) };
     return Response.json({ error }, { status: 429, headers });
   }
 

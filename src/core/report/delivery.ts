@@ -72,8 +72,13 @@ function factsOf(run: Run, { unit, evidence, fault, flags }: DeliveredPart): rea
   ];
 }
 
-/** How far an election got before the budget stopped it. */
 function budgetFacts(run: Run, unit: number | null): readonly Fact[] {
+  const sentences = [...describeBudgetStop(run, unit), ...savingsOf(run)];
+  return sentences.length === 0 ? [] : [["Budget", sentences.join(" ")]];
+}
+
+/** How far an election got before the budget stopped it. */
+function describeBudgetStop(run: Run, unit: number | null): readonly string[] {
   const state = unit === null ? undefined : run.units[unit];
   const phase = state && unpausedPhaseOf(state);
   if (phase?.kind !== "voting" || blockingBudget(run) === null) return [];
@@ -81,7 +86,7 @@ function budgetFacts(run: Run, unit: number | null): readonly Fact[] {
     examinedPatches(phase.election).length > 0
       ? "It was examined, and the budget ended before the vote was decided."
       : "The budget ended before it was examined.";
-  return [["Budget", [reached, ...savingsOf(run)].join(" ")]];
+  return [reached];
 }
 
 const mergedText = (run: Run, merged: number): string =>

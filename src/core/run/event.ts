@@ -125,7 +125,7 @@ type Fact =
       /** No answer arrived, so the amounts are upper bounds. */
       readonly interrupted?: boolean;
       readonly solver?: SolverRef;
-      /** Its examiner was then asked to finish, because the budget was nearly used up. */
+      /** Its solver or examiner was then asked to finish, because the budget was nearly used up. */
       readonly isHurried?: true;
     })
   /** Model calls have lost noticeable time to this cause. */

@@ -26,7 +26,10 @@ export function recordModelCall(run: Run, event: EventOf<"called">): Run {
     inputTokens: run.spend.inputTokens + inputTokens,
     ...(cached && { cachedInputTokens: (run.spend.cachedInputTokens ?? 0) + cached }),
     calls: run.spend.calls + 1,
-    ...(event.isHurried && { wasExaminerHurried: event.isHurried }),
+    ...(event.isHurried &&
+      (event.solver
+        ? { wasSolverHurried: event.isHurried }
+        : { wasExaminerHurried: event.isHurried })),
     ...(event.interrupted && {
       interrupted: addInterrupted(run.spend.interrupted, {
         microUsd,

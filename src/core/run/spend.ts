@@ -66,8 +66,9 @@ export interface Spend {
   readonly testRuns: number;
   readonly samples: number;
   readonly spoiled: Readonly<Record<string, number>>;
-  /** An examiner was told that the budget is nearly used up. */
+  /** Such an agent was told that the budget is nearly used up. */
   readonly wasExaminerHurried?: true;
+  readonly wasSolverHurried?: true;
   readonly elections: number;
   readonly noAgreement: number;
   /** Set aside for child runs, or taken by those that are over; of it, what they took so far. */

@@ -7,6 +7,7 @@ import { isLongWait } from "../../core/prompts/call-waits.ts";
 import { dueActionsIn } from "../../core/run/next.ts";
 import {
   fitSolver,
+  mayHurry,
   moneyLeftFor,
   mustHurry,
 } from "../../features/cost-estimate/run/fit-to-budget.ts";
@@ -29,7 +30,7 @@ const namedWaits = { countMax: 100, totalMsMax: 600_000 };
 
 /** How often a solver that waits for another looks again. */
 const solverPollMs = 1000;
-/** An examiner who is hurried before so many replies has examined nothing. */
+/** An agent who is hurried before so many replies has nothing to hand in. */
 const unhurriedReplies = 5;
 
 /** Ends a solver whose solution the budget does not cover. */
@@ -81,14 +82,13 @@ async function awaitSolversTurn(prompt: Prompt, solver: ActionOf<"sample">, agen
   }
 }
 
-/** Only examiners are hurried. A hasty solution would be half of one, and a hasty vote no vote. */
 function isHurried(prompt: Prompt, costs: readonly number[], agent: Agent): boolean {
-  const { action, loaded, unit } = agent;
-  if (action.kind !== "sample" || action.task.role !== "examine") return false;
+  const { action, loaded } = agent;
+  if (action.kind !== "sample" || !mayHurry(loaded.run, action)) return false;
   if ((prompt.turns?.length ?? 0) < unhurriedReplies) return false;
   // The median of the latest calls, because one that missed the cache costs ten times as much.
   const [, cost = 0] = costs.slice(-3).toSorted((a, b) => b - a);
-  return mustHurry(loaded.run, unit, { cost, reserved: leastReservationOf(prompt, agent) });
+  return mustHurry(loaded.run, action, { cost, reserved: leastReservationOf(prompt, agent) });
 }
 
 /**
@@ -107,7 +107,7 @@ async function callUntilAdmitted(prompt: Prompt, agent: Agent): Promise<Answered
       const hasWaitedEnough = refusals >= countMax || clock.now() > giveUpAt;
       if (!prompt.turns?.length || hasWaitedEnough || isLongWait(error)) throw error;
       // The model's limit holds calls back for as long as the server asked, in their order.
-      if (error.retryAfterMs !== null) continue;
+      if (error.retryAfterMs) continue;
       agent.onWait("refused");
       await sleep(1000 * 2 ** refusals, agent);
     }

@@ -87,6 +87,9 @@ export function savingsOf({ spend }: Run): readonly string[] {
   const leftOut = spend.spoiled[leftOutFlag] ?? 0;
   return [
     ...(leftOut > 0 ? [`To fit the budget, this run left out ${many(leftOut, "solution")}.`] : []),
+    ...(spend.wasSolverHurried
+      ? ["To fit the budget, a solver was asked to finish early, so its work may be incomplete."]
+      : []),
     ...(spend.wasExaminerHurried
       ? ["To fit the budget, an examiner was asked to finish early."]
       : []),

@@ -59,6 +59,14 @@ it("holds the user's limit below the server's, and names it", async () => {
     expect(text).toContain("the limit in QUORUM_MODEL_TOKENS_PER_MINUTE");
 });
 
+it("backs off from a server whose refusals name a wait of zero", async () => {
+  const limit = { tokensPerMinute: 60_000, atLimit: "refuses", retryAfterSeconds: 0 } as const;
+  const { run, bill, terminal } = await play(limit);
+  expect(run.phase.kind).toBe("done");
+  expect(bill.refusals).toBeLessThan(3 * bill.calls);
+  expect(terminal).toContain("is refusing calls");
+});
+
 it("outlasts any number of broken streams between replies", async () => {
   const long = { steps: 40, readTokens: 10, outputTokens: 10 };
   const { run, failures } = await play({ workload: long, breakShare: 0.3, budgetUsd: 100 });
@@ -108,6 +116,19 @@ describe("the budget", () => {
     expect(run.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 2 } });
   });
 
+  it("gives a draft if it covers no whole solution, and both after a raise", async () => {
+    const one = await play({ workload: costly, budgetUsd: 1.6 });
+    const { run } = one;
+    expect(run.phase).toMatchObject({ kind: "blocked", budget: "runUsd" });
+    expect(run.delivery && draftText(run, run.delivery)).toContain(
+      "a solver was asked to finish early, so its work may be incomplete",
+    );
+    const raise = { kind: "budgetRaised", limit: "runUsd", amount: 8 } as const;
+    await one.engine.tell(run.started.run, { ...raise, at: run.at, by: maintainer, key: "raise" });
+    const { run: after } = await one.play();
+    expect(after.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 2 } });
+  });
+
   it("goes to one examined solution, which stays a draft until it is voted on", async () => {
     const one = await play({ workload: costly, budgetUsd: 3.6 });
     const { run } = one;
@@ -124,5 +145,28 @@ describe("the budget", () => {
       won: { samples: 1, votes: 2, examined: { isVotedOn: true } },
     });
     expect(unitPull(after, 0).body).toContain("left out 1 solution");
+  });
+});
+
+describe("a solver who waits for another", () => {
+  const scenario = { workload: costly, budgetUsd: 3.6, pausesAt: "waits for another solver" };
+  const raise = { kind: "budgetRaised", limit: "runUsd", amount: 20, key: "raise" } as const;
+
+  it("goes on after a raise", async () => {
+    const { run, engine, play: goOn } = await play(scenario);
+    await engine.tell(run.started.run, { ...raise, at: run.at, by: maintainer });
+    expect((await goOn()).run.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 2 } });
+  });
+
+  it("ends its wait at a stop, and is not left out for that", async () => {
+    const { run, engine, play: goOn } = await play(scenario);
+    const [id, by] = [run.started.run, maintainer];
+    await engine.tell(id, { kind: "stopped", at: run.at, by, key: "stop" });
+    const { phase, at } = (await goOn()).run;
+    expect(phase.kind).toBe("stopped");
+    expect(engine.working().flatMap(({ activities }) => activities)).toEqual([]);
+    await engine.tell(id, { ...raise, at, by });
+    await engine.tell(id, { kind: "retried", at, by, key: "retry" });
+    expect((await goOn()).run.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 2 } });
   });
 });

@@ -22,8 +22,8 @@ export function electionRulesOf(run: Run, i: number): ElectionRules {
   const areUnrunnable = solvesIndependently && run.findings?.test.isBuildOnly;
   const hasTests = unit.tests.length > 0 && !areUnrunnable;
   const revises = revisionOf(run, i);
-  // An examiner who found nothing may have been in a hurry, so that spares no vote.
-  const approvalsMin = run.spend.wasExaminerHurried ? 1 : 0;
+  // Work that was done in a hurry always gets a vote, however small it is.
+  const approvalsMin = run.spend.wasExaminerHurried || run.spend.wasSolverHurried ? 1 : 0;
   return {
     rule: run.rule,
     ...(hasTests ? testWriters(config) : { testAuthors: 0, withTests: false }),

@@ -2,6 +2,7 @@
 // worth more than two halves, so the others wait for it, and are left out if money stays short.
 import { solverSamples } from "../../../core/election/solutions.ts";
 import type { ActionOf } from "../../../core/run/action.ts";
+import { bestEarlySolution } from "../../../core/run/best-result.ts";
 import { continuesEarlySolution } from "../../../core/run/early-solutions.ts";
 import { spentBySolver } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
@@ -16,8 +17,11 @@ type Solver = ActionOf<"sample">;
 const budgetShareMin = 0.05;
 /** A solver whose spending is within this share of a finished solution's is probably about done. */
 const nearlyDoneShare = 0.2;
-/** An examiner is told to finish when about so many more calls can be paid for. */
-const lastCalls = 8;
+/**
+ * An agent is told to finish when about so many more calls can be paid for. A solver is told as
+ * late as possible, because only a solution that it finished by itself saves the others' cost.
+ */
+const lastCalls = { examiner: 8, solver: 4 };
 
 /**
  * What the run, or this unit of it, can still spend, in millionths of a dollar. A child run's own
@@ -54,6 +58,8 @@ export function fitSolver(
 
   const finished = finishedRivals(run, solver).map((n) => spentBy(run, solver, n));
   if (finished.length > 0) {
+    // A hurried solution may be half of one, so a higher budget has to continue the others.
+    if (run.spend.wasSolverHurried) return "goes on";
     const cost = Math.max(...finished);
     const isNearlyDone = Math.abs(cost - own) < nearlyDoneShare * cost;
     const rest = cost * (isNearlyDone ? costShares.examination : afterSolving);
@@ -100,12 +106,27 @@ function goesFirst(run: Run, other: Solver, solver: Solver): boolean {
   return (lacksSolution(other) - lacksSolution(solver) || other.task.n - solver.task.n) < 0;
 }
 
+/** A solver is hurried only while there is no solution. A voter never is: that would be no vote. */
+export function mayHurry(run: Run, agent: ActionOf<"sample">): boolean {
+  if (agent.task.role !== "code") return agent.task.role === "examine";
+  return (
+    publicCostsOf(run) !== undefined &&
+    finishedRivals(run, agent).length === 0 &&
+    !hasEarlyResult(run)
+  );
+}
+
+const hasEarlyResult = (run: Run): boolean =>
+  run.plan.units.length <= 1 && bestEarlySolution(run) !== null;
+
 /**
- * Whether the budget is about to stop an examiner, whose work would then be in no result.
+ * Whether the budget is about to stop an agent, whose work would then be in no result.
  * @param call what its calls usually cost, and the least that the next one reserves.
  */
 export const mustHurry = (
   run: Run,
-  unit: number | null,
+  { unit, task }: ActionOf<"sample">,
   call: { readonly cost: number; readonly reserved: number },
-): boolean => moneyLeftFor(run, unit) < call.reserved + lastCalls * call.cost;
+): boolean =>
+  moneyLeftFor(run, unit) <
+  call.reserved + lastCalls[task.role === "code" ? "solver" : "examiner"] * call.cost;
