@@ -48,10 +48,14 @@ export async function voteByTests(field: Field, failure: string | null): Promise
   const isClear = !first.dividing && failure === null;
   const counted = isClear && first.best ? count(await testBest(first.best, field.versions)) : first;
   const { rows, best, leaders, sound, versions, dividing } = counted;
-  const key = best?.solution.key ?? "";
+  // Patches tie only if the same test or call shows what all of them change.
   const isShown =
-    shared.some(({ suite, runs }) => suite.red && runs.get(key)?.failed.length === 0) ||
-    calls.some(({ today, results }) => (results.get(key)?.text ?? today) !== today);
+    shared.some(
+      ({ suite, runs }) => suite.red && leaders.every((key) => runs.get(key)?.failed.length === 0),
+    ) ||
+    calls.some(({ today, results }) =>
+      leaders.every((key) => (results.get(key)?.text ?? today) !== today),
+    );
   const doubt = dividing ? unproved : isShown ? null : unshown;
   const because = failure ?? (best ? doubt : allRefused);
   const winner = because === null ? best : undefined;
