@@ -85,7 +85,7 @@ const observer: RunObserver = {
     sample(prompt, ...rest) {
       const { role } = prompt.about.task;
       const objection = objectionIn(prompt);
-      if (role === "code") toldAuthors.push(objection);
+      if (role === "code" || role === "examine") toldAuthors.push(objection);
       const reply = replyTo(prompt, known);
       const { system, user, turns = [] } = prompt;
       const opening = turns.length === 0 && { system, user };
