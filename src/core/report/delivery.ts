@@ -11,6 +11,7 @@ import { draftBranch } from "../run/names.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Evidence } from "../run/result-evidence.ts";
 import type { Run } from "../run/state.ts";
+import { activeRevisionOf } from "../run/unit/revision.ts";
 import { unpausedPhaseOf } from "../run/unit/state.ts";
 import { unitContext, usesSandbox } from "../run/unit/terms.ts";
 import { verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
@@ -79,13 +80,15 @@ function budgetFacts(run: Run, unit: number | null): readonly Fact[] {
 
 /** How far an election got before the budget stopped it. */
 function describeBudgetStop(run: Run, unit: number | null): readonly string[] {
-  const state = unit === null ? undefined : run.units[unit];
+  if (unit === null) return [];
+  const state = run.units[unit];
   const phase = state && unpausedPhaseOf(state);
   if (phase?.kind !== "voting" || blockingBudget(run) === null) return [];
+  const step = activeRevisionOf(run, unit) ? "a correction was made" : "it was examined";
   const reached =
     examinedPatches(phase.election).length > 0
       ? "It was examined, and the budget ended before the vote was decided."
-      : "The budget ended before it was examined.";
+      : `The budget ended before ${step}.`;
   return [reached];
 }
 

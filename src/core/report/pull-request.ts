@@ -166,6 +166,7 @@ function voteLines(run: Run, i: number): readonly string[] {
   if (run.started.corrects && won.agreed.length + won.disagreed.length === 0) {
     return [
       `- One agent corrected the findings, and fresh agents voted ${scoreText(won)} on that.`,
+      ...savingsOf(run).map((one) => `- ${one}`),
     ];
   }
   const work = won.repaired ? "and the best was corrected" : "and left the best as it was";

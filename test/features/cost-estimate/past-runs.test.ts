@@ -1,5 +1,7 @@
 // What ended runs teach: the weights of models, and what a unit takes.
 import { describe, expect, it } from "vitest";
+import { evolve } from "../../../src/core/run/evolve.ts";
+import { firstEstimateOf } from "../../../src/features/cost-estimate/run/forecast.ts";
 import {
   modelTerms,
   pastOf,
@@ -39,6 +41,25 @@ const unmerged = facts
   .map(([event]) => event);
 const events = [...unmerged, facts.merged(0, head, commit("b"))];
 const past = pastOf([events]);
+
+describe("a run that corrects the findings of a check", () => {
+  it("teaches nothing about the cost of a unit", () => {
+    expect(pastOf([eventsOf("corrected-pull")])).toMatchObject([{ unitCost: null }]);
+  });
+
+  it("is not warned of what solving would cost", () => {
+    const cost = { microUsd: 1e6, tokens: 1e6 };
+    const terms = {
+      solvesIndependently: true,
+      solutionCosts: { fix: cost, feature: cost },
+    } as const;
+    const corrects = { base: head, files: ["a.js"], tests: [] };
+    const estimates = [terms, { ...terms, corrects }].map((one) =>
+      firstEstimateOf(evolve(null, facts.startedWith(one)), "microUsd"),
+    );
+    expect(estimates).toEqual([{ fix: 4.5e6, feature: 4.5e6 }, null]);
+  });
+});
 
 describe("the past", () => {
   it("counts votes for and against what was merged, by the model that answered", () => {

@@ -1,5 +1,6 @@
 // A run's expected cost, worked out once when its brief is elected (docs/models-and-cost.md).
 import { isChild, type Unit } from "../../../core/brief/brief.ts";
+import { correctedPullOf } from "../../../core/run/corrected-pull.ts";
 import {
   actualSpend,
   type Forecast,
@@ -19,6 +20,9 @@ const defaultInputTokensPerUnit = ({ started }: Run): number =>
 
 /** The 90th percentile as a multiple of the median, while there are too few runs to rank. */
 const defaultSpread = 2.5;
+
+/** The share of a unit's cost that is left without solvers. */
+const correctionShare = 1 - costShares.solutions / solutionsPerUnit;
 
 /** The fewest values whose largest covers nine of ten new ones. */
 const rankedMin = 9;
@@ -56,14 +60,15 @@ export function forecastOf(run: Run): RunForecast {
   const ranks = alike.length >= rankedMin;
   const basis = ranks ? alike : all;
   const costs = withPrices(basis, spend, defaultInputTokensPerUnit(run));
+  const paidUnits = size * (correctedPullOf(run) ? correctionShare : 1);
   const total = (key: keyof SpendSum): Forecast => {
     const values = costs.map((cost) => cost[key]);
     const published = basis.length === 0 ? publishedCostOf(run, left, key) : null;
     const each = percentiles(published === null ? values : [published / (size || 1)], ranks);
     const fixed = before[key] * (1 + children * briefShare) + spend.children[key];
     return {
-      median: Math.round(fixed + size * each.median),
-      p90: Math.round(fixed + size * each.p90),
+      median: Math.round(fixed + paidUnits * each.median),
+      p90: Math.round(fixed + paidUnits * each.p90),
     };
   };
   return {
@@ -102,7 +107,7 @@ function publishedCostOf(run: Run, units: readonly Unit[], key: keyof SpendSum):
 /** What a run of one unit usually costs, before its brief says how large that is. */
 export function firstEstimateOf(run: Run, key: keyof SpendSum) {
   const [costs, { unitCosts = [] }] = [publicCostsOf(run), run.started];
-  if (!costs || costs.fix[key] === 0) return null;
+  if (!costs || costs.fix[key] === 0 || correctedPullOf(run)) return null;
   if (unitCosts.length > 0) {
     return { fix: percentiles(unitCosts.map((cost) => cost[key])).median, feature: null };
   }
