@@ -57,6 +57,40 @@ it("keeps a unit's edits that do not conflict with another's, and shows the rest
   expect(s.prompts.map(purposeOf).filter((one) => one === "code")).toHaveLength(4);
 });
 
+it("has the whole patch judged if the corrector drops most of a conflicting edit", async () => {
+  const sharing = (id: string) => ({ ...unit(id), files: [`${id}.txt`] });
+  function mind(prompt: Prompt): string | null {
+    if (purposeOf(prompt) === "repair") return `ANSWER\n${edit("list.txt", ".", "!")}`;
+    const lines = `${prompt.about.unit?.id}\n`.repeat(9);
+    return purposeOf(prompt) === "code" ? `ANSWER\n${edit("list.txt", "nothing", lines)}` : null;
+  }
+  const plan = planOf(sharing("u1"), sharing("u2"));
+  const s = await mendingStage({ plan, files: { "list.txt": "We have nothing.\n" } }, mind);
+  await s.begin();
+  await s.finished();
+  expect(s.prompts.at(-1)?.system).toContain("Would you merge");
+});
+
+it.each([
+  ["expect(f('a')).toBe(2);", "Would you merge"],
+  ["expect(f('a')).not.toBe(1);", "Would you merge"],
+  ["f('a');", "Would you merge"],
+  ['expect(\n  f("a"),\n).toBe(1);', "you judge only that correction"],
+])("a repair that turns an assertion into %j asks voters: %s", async (line, question) => {
+  const [path, assertion] = ["test/f.test.js", "expect(f('a')).toBe(1);"];
+  const text = `it("gives one", () => {\n${assertion}\nexpect(f("")).toBe(0);\n});`;
+  function mind(prompt: Prompt): string | null {
+    if (purposeOf(prompt) === "repair") return `ANSWER\n${edit(path, assertion, line)}`;
+    return purposeOf(prompt) === "tests" ? `ANSWER\n${created(path, text)}` : null;
+  }
+  const plan = planOf({ ...unit("u1"), tests: [path] });
+  const s = await mendingStage({ plan, ci: redAtFirst() }, mind);
+  await s.begin();
+  await s.says("ready for review ·");
+  expect(s.read("vote")).toContain("<the correction ");
+  expect(s.prompts.at(-1)?.system).toContain(question);
+});
+
 it("solves afresh if no corrector changes anything, and keeps the decisions' numbers", async () => {
   const decisions = ["It is short.", "It is English."];
   function mind(prompt: Prompt): string | null {
@@ -95,7 +129,12 @@ it.runIf(isolates)("corrects another's pull request without a brief or solvers",
     if (prompt.about.unit === null)
       return `setup: ${setup}\nfault: It rounds up.\ncall: round(2.1)\nshould: as today`;
     if (purposeOf(prompt) === "vote") return "approve";
-    return swap("Math.round(+x)", "Math.ceil(+x)") + append(testCase("rounds down", 2.1, 2));
+    const tries = [
+      append(testCase("keeps whole numbers", 2, 2)),
+      swap("Math.round(+x)", "Math.ceil(+x)"),
+      append(testCase("rounds down", 2.1, 2)),
+    ];
+    return tries[prompt.turns?.length ?? 0] ?? "";
   }
   const files = {
     ".github/quorum.yml": "test: node --test\n",
@@ -130,9 +169,16 @@ it.runIf(isolates)("corrects another's pull request without a brief or solvers",
   prompts.length = 0;
   await admin.comment(name, "ann", 1, "/quorum fix");
   await until("the fix is proposed", async () => (await s.pulls()).length === 2);
-  expect(prompts.map(purposeOf)).toEqual(["repair", "vote"]);
+  expect(prompts.map(purposeOf)).toEqual(["repair", "repair", "repair", "vote"]);
+  expect(prompts[2]?.turns?.map(({ feedback }) => feedback)).toEqual([
+    expect.stringContaining("change only tests"),
+    expect.stringContaining("none shows new behaviour"),
+  ]);
   expect(prompts[0]?.user).toMatch(/round\(2\.1\)[^]*<the patch \S+>\n[^<]*Math\.ceil/u);
   expect((await s.pulls())[1]).toMatchObject({ draft: false, base: { ref: "feature" } });
-  expect(winnerOf(s.run(2).units[0])).toMatchObject({ cases: ["rounds down"], flags: [] });
+  expect(winnerOf(s.run(2).units[0])).toMatchObject({
+    cases: ["keeps whole numbers", "rounds down"],
+    flags: [],
+  });
   expect((await s.pulls())[1]?.body).toContain("One agent corrected");
 });

@@ -74,6 +74,8 @@ export interface Examination {
   readonly isCorrected: boolean;
   /** In a revision: the lines of code and tests that it changed. */
   readonly revisedLines?: number;
+  /** In a revision: an assertion or a conflicting edit is gone, though nobody asked. */
+  readonly dropsWork?: true;
   readonly faults: readonly Fault[];
   /** It claimed a fault whose call showed no correction. */
   readonly hasUnshownFault: boolean;

@@ -57,10 +57,11 @@ export function solutionOf({ won }: Revision): Solution {
 
 /**
  * Whether the earlier vote still covers what the corrector left alone. It does not if the patch
- * lost that vote, or if a failure was repaired by giving up tests.
+ * lost that vote, outgrows the size that spared it one, or gives up tests or edits.
  */
 export function keepsApproval({ won, purpose }: Revision, patch: Solution): boolean {
-  if (won && hasLostVote(won)) return false;
+  if (patch.examination?.dropsWork || (won && hasLostVote(won))) return false;
+  if (won?.examined?.isVotedOn === false && patch.lines > smallFixLinesMax) return false;
   if (purpose !== "repair") return true;
   const { suite, newCases: cases = suite?.cases ?? [], outdated = [] } = patch;
   const keepsCases = (won?.cases ?? []).every((name) => cases.includes(name));

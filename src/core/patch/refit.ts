@@ -1,7 +1,8 @@
 // Fits a patch to a branch that has moved: the edits that still apply stay, and an agent is shown
 // the others.
-import { withChanges, type Path, type Tree } from "../tree.ts";
+import { withChanges, type Change, type Path, type Tree } from "../tree.ts";
 import { applyEdits } from "./apply.ts";
+import { changedLines, compareLines, linesOf } from "./diff.ts";
 import type { Edit } from "./edit.ts";
 import { writeEdits } from "./format.ts";
 
@@ -25,6 +26,22 @@ export function refitEdits(tree: Tree, edits: readonly Edit[]) {
   }
   return { kept, rejected };
 }
+
+function sizeOf(edit: Edit): number {
+  if (edit.kind === "replace") {
+    const rows = compareLines(linesOf(edit.old), linesOf(edit.new));
+    return rows.filter(({ sign }) => sign !== " ").length;
+  }
+  const text = edit.kind === "put" ? edit.content : "text" in edit && edit.text;
+  return typeof text === "string" ? linesOf(text).length : 1;
+}
+
+/** Whether a file's changes are too short to hold its rejected edits: under half of their lines. */
+export const omitsEdits = (tree: Tree, changes: readonly Change[], rejected: readonly Edit[]) =>
+  [...Map.groupBy(rejected, ({ path }) => path)].some(([path, edits]) => {
+    const own = changes.filter((one) => one.path === path);
+    return 2 * changedLines(tree, own) < edits.reduce((sum, edit) => sum + sizeOf(edit), 0);
+  });
 
 export const rejectedText = (edits: readonly Edit[]): string =>
   edits

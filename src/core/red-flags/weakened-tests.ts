@@ -17,7 +17,8 @@ import {
 } from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, supportAt, type Language } from "../../languages/table.ts";
 import type { Span } from "../patch/edit.ts";
-import { parsedAt, testNamesIn, type ParsedText } from "../patch/syntax-port.ts";
+import { parsedAt, testNamesIn, type ParsedText, type Syntax } from "../patch/syntax-port.ts";
+import { textAt, type Path, type Tree } from "../tree.ts";
 import {
   codeBefore,
   codeOnly,
@@ -252,6 +253,25 @@ function demandsIn(parsed: ParsedText): readonly Span[] {
     return true;
   });
   return found;
+}
+
+/**
+ * Whether an assertion of a test file is gone or reads differently, apart from its formatting. In a
+ * file without any, such as a snapshot, each line counts as one.
+ */
+export function changesAssertion(before: Tree, after: Tree, path: Path, syntax: Syntax): boolean {
+  function assertionsAt(tree: Tree) {
+    const [parsed, text] = [parsedAt(tree, path, syntax), textAt(tree, path) ?? ""];
+    const spans = parsed
+      ? [...nodesOf(parsed, parsed.root, (node) => isAssertion(node, parsed)), ...demandsIn(parsed)]
+      : [];
+    const all = spans[0] ? spans.map(({ start, end }) => text.slice(start, end)) : text.split("\n");
+    return Map.groupBy(all, (one) => one.replace(/\s|,(?=\s*[)\]}])/gu, "").replaceAll("'", '"'));
+  }
+  const kept = assertionsAt(after);
+  return [...assertionsAt(before)].some(
+    ([key, same]) => key !== "" && (kept.get(key)?.length ?? 0) < same.length,
+  );
 }
 
 // Where a file declares its tests, and which of them the brief lets test authors rewrite or remove.

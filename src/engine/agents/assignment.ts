@@ -21,7 +21,7 @@ import type { Section } from "../../core/prompts/question.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import { readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
-import { activeRevisionOf } from "../../core/run/unit/revision.ts";
+import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -197,9 +197,19 @@ export const evidenceSections = (context: UnitContext): readonly Section[] => [
   ["log of the failed CI jobs", context.run.units[context.index]?.ciLog ?? ""],
 ];
 
-/** Whether the attempt changes a patch that exists, so that it need not show new behaviour. */
+/** Whether the attempt changes a patch that exists. */
 export const isRevision = ({ run, index }: UnitContext): boolean =>
   activeRevisionOf(run, index) !== null || openRounds(run, index).length > 0;
+
+/**
+ * Whether the answer needs code, and tests that fail without it. A reviewer may ask for neither,
+ * an amendment has them on its branch, and a repair owes what the patch had.
+ */
+export function owesNewBehaviour({ run, index }: UnitContext): boolean {
+  if (openRounds(run, index).length > 0) return false;
+  const revision = activeRevisionOf(run, index);
+  return !revision || !(isFollowUp(run, index) || revision.won?.read);
+}
 
 /** Whether a unit's agents get more code to read, and more replies. */
 export const isLargeUnit = ({ lines }: Unit): boolean => lines > 40;

@@ -50,6 +50,7 @@ import { allEnded, requireRan } from "../verification/sandbox.ts";
 import {
   isRevision,
   issueWithMaterial,
+  owesNewBehaviour,
   unitWithRequirements,
   type AgentAssignment,
   type UnitContext,
@@ -204,7 +205,12 @@ async function tryEdits(
 ): Promise<CheckedAnswer> {
   const isTest = (path: Path): boolean => role === "both" && isTestPath(path, context.tree);
   const { main, tests } = splitEdits(context.tree, edits, isTest);
-  if (main.length === 0 && tests.length > 0 && !isRevision(context) && !context.unit.generate) {
+  if (
+    main.length === 0 &&
+    tests.length > 0 &&
+    owesNewBehaviour(context) &&
+    !context.unit.generate
+  ) {
     const cause = "the edits change only tests, and the unit needs its code too";
     return failTry(spoilSample("format", cause), cause);
   }

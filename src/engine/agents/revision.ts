@@ -2,11 +2,13 @@
 import { numberedDiff } from "../../core/comparison/readable-diff.ts";
 import type { Solution, TaskOf } from "../../core/election/election.ts";
 import { keepsApproval, solutionOf, type Revision } from "../../core/election/revision.ts";
-import { refitEdits, rejectedText } from "../../core/patch/refit.ts";
+import { omitsEdits, refitEdits, rejectedText } from "../../core/patch/refit.ts";
 import type { Instruction } from "../../core/prompts/code.ts";
 import { askVoteOnRevision } from "../../core/prompts/examine.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
+import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { changesAssertion } from "../../core/red-flags/weakened-tests.ts";
 import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
@@ -155,9 +157,38 @@ export function requireChange(
         const spoiled = spoilSample("check", "the correction changes nothing");
         return (mayRepeat ? failTestRun : failTry)(spoiled, prompts("unchanged"));
       }
-      // Dropping a part of the patch is no small change, though it takes no line.
-      if (rejected.every(({ path }) => changes.some((one) => one.path === path))) return checked;
-      const { revisedLines: _tooFew, ...examination } = answer.examination;
+      return checked;
+    },
+  };
+}
+
+/** Giving up a part of the patch is no small change, though it takes few lines or none. */
+export function markDroppedWork(
+  assignment: AgentAssignment,
+  revision: Revision,
+  context: UnitContext,
+): AgentAssignment {
+  const { tree, syntax } = context;
+  const { version, rejected } = startOf(revision, context);
+  const before = wholeTreeOf(tree, version);
+  function dropsWork(after: Tree): boolean {
+    const changes = changesBetween(before, after);
+    if (omitsEdits(before, changes, rejected)) return true;
+    return (
+      revision.purpose === "repair" &&
+      changes.some(
+        ({ path }) => isTestPath(path, tree) && changesAssertion(before, after, path, syntax),
+      )
+    );
+  }
+  return {
+    ...assignment,
+    async check(reply) {
+      const checked = await assignment.check(reply);
+      const { answer } = checked;
+      if (answer.kind !== "code" || !answer.examination) return checked;
+      if (!dropsWork(wholeTreeOf(tree, answer))) return checked;
+      const examination = { ...answer.examination, dropsWork: true } as const;
       return { ...checked, answer: { ...answer, examination } };
     },
   };

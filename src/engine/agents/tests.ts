@@ -21,8 +21,8 @@ import { allEnded } from "../verification/sandbox.ts";
 import {
   codeCharsFor,
   evidenceSections,
-  isRevision,
   isLargeUnit,
+  owesNewBehaviour,
   unitSections,
   unitWithRequirements,
   type AgentAssignment,
@@ -201,8 +201,7 @@ async function tryNewTests(
     const cause = `existing tests no longer run: ${shortList(lost)}`;
     return failTry(spoilSample("check", cause), `With your edits, ${cause}`);
   }
-  // Reviewers may ask for a change that shows no new behaviour, or for none to the tests.
-  if (!red && isRevision(context)) return { answer };
+  if (!red && !owesNewBehaviour(context)) return { answer };
   const skipped = tried.skipped[0] && `These cases are skipped here: ${shortList(tried.skipped)}.`;
   if (!red && fresh.length === 0) {
     const cause = "the test command runs no new case, and no changed one fails on today's code";

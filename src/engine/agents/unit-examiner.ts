@@ -24,7 +24,13 @@ import { hearingOfUnit } from "./judged-unit.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
 import { failTestRun, failTry } from "./patching.ts";
 import type { Prober } from "./prober.ts";
-import { conflictInstructions, correctorSections, startOf, requireChange } from "./revision.ts";
+import {
+  conflictInstructions,
+  correctorSections,
+  markDroppedWork,
+  requireChange,
+  startOf,
+} from "./revision.ts";
 import { failuresText } from "./test-runs-in-tries.ts";
 import { runAuthorsTests } from "./tests.ts";
 
@@ -32,10 +38,13 @@ export async function examinerAssignment(
   task: TaskOf<"examine">,
   context: UnitContext,
 ): Promise<AgentAssignment> {
-  const revision = task.round === 0 && activeRevisionOf(context.run, context.index);
+  const revision = activeRevisionOf(context.run, context.index);
   if (!revision) return openExamination(task, context);
-  const versions = [startOf(revision, context).version];
-  return requireChange(await openExamination({ ...task, versions }, context), revision, context);
+  const isFirst = task.round === 0;
+  const versions = isFirst ? [startOf(revision, context).version] : task.versions;
+  const opened = await openExamination({ ...task, versions }, context);
+  const assignment = markDroppedWork(opened, revision, context);
+  return isFirst ? requireChange(assignment, revision, context) : assignment;
 }
 
 async function openExamination(task: TaskOf<"examine">, context: UnitContext) {

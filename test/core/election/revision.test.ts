@@ -48,6 +48,7 @@ describe("a revision", () => {
     ["it is large", revising({}, { found: { revisedLines: 41 } })],
     ["its size is unknown", revising({}, { found: {} })],
     ["the patch had lost its vote", revising({ won: lost })],
+    ["it drops work", revising({}, { found: { ...small, dropsWork: true } })],
     ["the settings name a panel", revising({}, { rules: { approvalsMin: 2 } })],
     ["a voter has objected", revising({}, { answer: inRounds("wrong", "other") })],
     [
@@ -64,6 +65,19 @@ describe("a revision", () => {
     ],
   ])("needs the full lead if %s", (_, world) => {
     expect(winner(world)).toMatchObject({ key: "other", votes: 2 });
+  });
+
+  it.each([
+    [40, 1],
+    [41, 2],
+  ])("that takes an unvoted patch to %i lines needs %i approvals", (lines, votes) => {
+    const unvoted = winner({ code: ["new"] });
+    expect(unvoted.examined?.isVotedOn).toBe(false);
+    const answer = (task: Task) =>
+      task.role === "examine"
+        ? examined({ ...task.versions[0], ...code("other"), lines }, small)
+        : undefined;
+    expect(winner(revising({ won: unvoted }, { answer })).votes).toBe(votes);
   });
 
   it("keeps the flag of a lost vote while its objection stands", () => {
