@@ -114,16 +114,14 @@ class SharedLimit implements Limit {
     const { waiting, heirs } = own;
     clearTimeout(this.#timer);
     try {
-      let { pausedUntil, announced } = own;
+      let { pausedUntil } = own;
       const done = await this.#member.persist(() => {
-        ({ pausedUntil, announced } = own);
-        return this.#db.transaction((query) =>
-          stepLimit(query, { ...own, pausedUntil, announced }),
-        );
+        pausedUntil = own.pausedUntil;
+        return this.#db.transaction((query) => stepLimit(query, own, pausedUntil));
       });
       this.#member.check();
       if (own.pausedUntil === pausedUntil) own.pausedUntil = 0;
-      if (own.announced === announced) own.announced = undefined;
+      if (own.announced === done.announced) own.announced = undefined;
       [this.#state, this.#offsetMs] = [done.state, done.offsetMs];
       for (const id of done.left) this.#slots.delete(id);
       for (const { waiter, id } of done.given) this.#give(waiting, waiter, id, done.now);
@@ -218,7 +216,7 @@ const sql = {
     select pg_notify('${limitChannel}', $6::text || ' ' || $1) where $6 is not null`,
 };
 
-async function stepLimit(query: Query, own: WorkerSide) {
+async function stepLimit(query: Query, own: WorkerSide, pausedUntil: number) {
   const { name, rule, worker } = own;
   const began = performance.now();
   const left = new Map([...own.slots].filter(([, slot]) => slot.usedTokens !== undefined));
@@ -229,9 +227,8 @@ async function stepLimit(query: Query, own: WorkerSide) {
   );
   const offsetMs = now - performance.now();
   const pace = new Pace(state, rule, now);
-  const isNewPause = own.pausedUntil > began;
-  if (isNewPause) pace.pause(own.pausedUntil - began);
-  if (own.announced) pace.announce(own.announced);
+  const isNewPause = pausedUntil > began;
+  if (isNewPause) pace.pause(pausedUntil - began);
 
   type Freed = { freed: { id: string; tokens: number }[]; before: number };
   const { freed, before } = onlyRow(await query<Freed>(sql.free, [name, worker, held]));
@@ -246,6 +243,9 @@ async function stepLimit(query: Query, own: WorkerSide) {
   const rivals = state.claims.filter((one) => one.worker !== worker && one.at > now - claimMs);
   const [rival] = rivals.toSorted((a, b) => a.since - b.since);
   const running = before - freed.length;
+  // A call that arrived during the queries above may have come with an announcement.
+  const { announced } = own;
+  if (announced) pace.announce(announced);
   const { since, refused, againAt, admitted, cause } = own.waiting.decide(
     rule,
     pace,
@@ -260,7 +260,8 @@ async function stepLimit(query: Query, own: WorkerSide) {
   const told = isNewPause ? everybody : next;
   await query(sql.save, [name, worker, ...slots, JSON.stringify(state), told]);
   const wakeAt = Math.min(againAt, isPaused ? state.pausedUntil : Infinity);
-  return { state, now, offsetMs, left: [...left.keys()], given, inherited, refused, wakeAt, cause };
+  const slotChanges = { left: [...left.keys()], given, inherited, refused };
+  return { ...slotChanges, state, now, offsetMs, wakeAt, cause, announced };
 }
 
 function onlyRow<Row>([row]: readonly Row[]): Row {
