@@ -164,7 +164,7 @@ const mended: Story = {
     await people.until("the comment is addressed", isDone);
     expect(await replies()).toHaveLength(1);
   },
-  planned: /no agent wrote usable tests|answers failed/,
+  planned: /no agent made the change/,
   pulls: ["run → main open"],
   runs: 1,
 };
