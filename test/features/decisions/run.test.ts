@@ -89,6 +89,13 @@ describe("an answer", () => {
     expect(commitMessage(elected, 0)).toMatch(/^Change the decisions that were overruled\n/u);
   });
 
+  it("is not reported as carried out if the unit's merge overtook it", () => {
+    const asked = choose(propose(opened(two), 0, { decisions: [minute] }), "1b");
+    const run = plus(asked, revision(asked, 0).slice(0, -1), merged(0, commit("2"), commit("2")));
+    const because: unknown = expect.stringContaining("it was merged first");
+    expect(run.remarks?.rounds).toMatchObject([{ outcome: { kind: "declined", because } }]);
+  });
+
   it("that is delivered twice starts one round", () => {
     const read = readOverruling(single(), choice("1b"));
     expect(read?.ok && plus(working, read.value)).toBe(working);

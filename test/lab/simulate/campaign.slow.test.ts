@@ -79,13 +79,6 @@ describe("a campaign of 60 worlds", () => {
     expect(report.violations).toEqual([]);
   });
 
-  it("does not report an answer as carried out if the unit's merge overtook it", async () => {
-    const report = await campaign([12], null, () => performance.now());
-    expect(report.faults["person overruled"]).toBe(1);
-    expect(report.paths["overruled"]).toBeUndefined();
-    expect(report.violations).toEqual([]);
-  });
-
   it("names the seed of a violation", async () => {
     const report = await campaign([3], "comment without a look", () => performance.now());
     expect(report.violations[0]).toMatchObject({ seed: 3 });
