@@ -11,7 +11,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import { textAt } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { UnitContext } from "../../src/engine/agents/assignment.ts";
-import { ownEarlySolution } from "../../src/engine/agents/code-question.ts";
+import { ownEarlySolution } from "../../src/engine/agents/reuse-early-solution.ts";
 import { rowMark } from "../../src/languages/scripts.ts";
 import { treeOf } from "../core/patch/trees.ts";
 import { maintainer } from "../core/run/facts.ts";
@@ -117,7 +117,8 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
       async sample(prompt) {
         prompts.push(prompt);
         await sleep(scene.thinksMs?.[prompt.about.task.role] ?? 1000);
-        const text = `ANSWER\n${replyTo(prompt)}`;
+        const written = replyTo(prompt);
+        const text = written.startsWith("REUSE") ? written : `ANSWER\n${written}`;
         const calls = [{ id: "1", name: "answer", arguments: JSON.stringify({ answer: text }) }];
         const reply = scene.callsTools && prompt.tools ? { text: "", calls } : { text };
         return { kind: "answered", ...reply, finish: "stop", usage };
@@ -228,6 +229,40 @@ describe("an early solution", () => {
     // Units must fit together, but what the brief makes of the issue stays with the voters.
     expect(inUnit("u1")[0]).toContain("beyond the issue: The table is called HALVES");
     expect(inUnit("u1")[0]).not.toMatch(/also filtered|minus zero/u);
+  });
+
+  /** The solvers of the first of two units reply with this. */
+  const reusing = (reply: string) =>
+    playing({
+      brief: () => twoUnits,
+      code(n, { about, tools }) {
+        const currency = swap("euro", "zloty", "src/money.mjs");
+        if (!tools?.some(({ name }) => name === "reuse")) return solution(n) + currency;
+        return about.unit?.id === "u1" ? reply : currency;
+      },
+    });
+
+  it.each([
+    `${source} ${suite}`,
+    `\`${source}\`, \`${suite}\``,
+    ["```text", source, suite, "```"].join("\n"),
+  ])("need not be written again for a unit, whose solver names %j", async (paths) => {
+    const { one, of } = reusing(`REUSE\n${paths}\nANSWER\nsummary: Halves round outwards.`);
+    await one.play(10 * minute);
+    const examined = textOf(of("examine").find(({ about }) => about.unit?.id === "u1"));
+    expect(examined).toMatch(/solver 0[^]*rounds negative halves/u);
+    expect(examined).not.toContain("euro");
+    expect(one.run().units[0]?.phase.kind).toBe("merged");
+  });
+
+  it.each([
+    [`REUSE\n${source} src/other.mjs`, `Name files of your draft: ${source}, src/money.mjs`],
+    [`REUSE\n${suite}\nREUSE\n${suite}`, `You have changed ${suite} already.`],
+  ])("is not applied for %j", async (reply, cause) => {
+    const { one, of } = reusing(reply);
+    await one.play(minute);
+    const next = of("code").find(({ about, turns }) => about.unit?.id === "u1" && turns?.[0]);
+    expect(next?.turns?.[0]?.feedback).toContain(`Nothing was applied. ${cause}`);
   });
 
   it.each([

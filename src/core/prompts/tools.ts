@@ -16,13 +16,14 @@ const tools = {
   try: { parameter: "recipe", description: "Installs and runs the tests by a recipe in YAML." },
   probe: { parameter: "script", description: "Runs a script on every version and compares them." },
   take: { parameter: "letter", description: "Switches your workspace to that version." },
+  reuse: { parameter: "paths", description: "Applies your draft's changes of these files." },
   answer: { parameter: "answer", description: "Hands in your answer." },
 } as const;
 
 export type ToolName = keyof typeof tools;
 
 /** The tools that an assignment brings itself. */
-export const ownTools = ["try", "probe", "take"] as const;
+export const ownTools = ["try", "probe", "take", "reuse"] as const;
 export type OwnTool = (typeof ownTools)[number];
 
 export const describeTools = (names: readonly ToolName[]): NonNullable<Prompt["tools"]> =>
@@ -43,6 +44,7 @@ export function toolsText(names: readonly ToolName[]): string {
     edits ? prompts("writtenShellOrEdit") : prompts("writtenShell"),
     ...(names.includes("probe") ? [prompts("probe")] : []),
     ...(names.includes("take") ? [prompts("take")] : []),
+    ...(names.includes("reuse") ? [prompts("reuse")] : []),
   ].join(" ");
 }
 
@@ -97,6 +99,7 @@ function useOf(tool: ToolName, text: string): ToolUse {
     case "try":
     case "probe":
     case "take":
+    case "reuse":
       return { kind: tool, text };
     case "answer": {
       const hasHead = /^\W*ANSWER\b/u.test(text);
@@ -112,7 +115,7 @@ function readWritten(reply: string, offered: readonly ToolName[]): readonly Tool
   const preamble: string[] = [];
   let closer: RegExp | null = null;
   for (const line of reply.split(/\r?\n/u)) {
-    const head = /^[#*` ]{0,8}(?:(SHELL|EDIT|TRY|PROBE|TAKE)[:*` ]*$|(ANSWER)\b)/u.exec(line);
+    const head = /^[#*` ]{0,8}(?:(SHELL|EDIT|TRY|PROBE|TAKE|REUSE)[:*` ]*$|(ANSWER)\b)/u.exec(line);
     const tool = offered.find((one) => one === (head?.[1] ?? head?.[2])?.toLowerCase());
     const isInside = closer !== null || parts.at(-1)?.tool === "answer";
     if (tool && !isInside) parts.push({ tool, lines: tool === "answer" ? [line] : [] });

@@ -28,6 +28,10 @@ take: >-
   take puts another version into your workspace; do that before you edit. As text, write a line TAKE
   and a line with its letter.
 
+reuse: >-
+  reuse applies your draft's changes of the files that you name. Never write those again: reuse
+  them, and then move or correct only what must differ. As text, write a line REUSE and the paths.
+
 writtenShell: >-
   Without tool calls, write a line SHELL and a fenced command.
 

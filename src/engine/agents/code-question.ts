@@ -1,22 +1,19 @@
 // What an author of code is asked and shown: the issue, its unit, the code, and what earlier work
 // of its own or earlier failures have taught.
-import { ownsPath, pathsOf, type Unit } from "../../core/brief/brief.ts";
 import { fileAt, type Sources } from "../../core/context/file.ts";
 import { parseRef, rangesOf } from "../../core/context/parts.ts";
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import type { TaskOf } from "../../core/election/election.ts";
 import { mentionsWorkflows } from "../../core/patch/workflow-and-generated-files.ts";
-import { askCode, type Instruction } from "../../core/prompts/code.ts";
+import { askCode } from "../../core/prompts/code.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { readsIssue, solvesWholeIssue, withIssueAsPlan } from "../../core/run/early-solutions.ts";
-import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
 import {
   documentationInstructions,
   withNamedDocuments,
 } from "../../features/conventions/engine.ts";
-import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { importSection, settingsSection } from "../../features/new-project/prompts.ts";
 import { proofSection, refsWithTheorems, withProverChecks } from "../../features/proofs/engine.ts";
 import { testDuties } from "../../features/specification/run.ts";
@@ -36,12 +33,12 @@ import {
   type UnitContext,
 } from "./assignment.ts";
 import { filesLimitOf } from "./patching.ts";
+import { ownEarlySolution } from "./reuse-early-solution.ts";
 import { checksSectionOf } from "./test-runs-in-tries.ts";
 import { testSections } from "./tests.ts";
 
 const prompts = openPrompts("src/engine/agents/code-question.yaml");
 
-const earlySolutionCharsMax = 60_000;
 /** The likeliest files, whose instructions and conventions an early solver is told. */
 const likelyFilesMax = 3;
 
@@ -122,41 +119,3 @@ const existingOf = (refs: readonly string[], sources: Sources): readonly string[
     if (!file) return [];
     return rangesOf(file, ref).length > 0 ? written : ref.path;
   });
-
-/** A file's changed mode is a part of its own, before its changed lines. */
-const partStart = /\n(?=diff --git |--- (?:a\/|\/dev\/null).*\n\+\+\+ )/u;
-
-const pathInDiff = (part: string): string =>
-  /^(?:diff --git .* b|--- a|\+\+\+ b)\/(.*)/mu.exec(part)?.[1] ?? "";
-
-/**
- * The units to which a file of an early solution belongs. Its author chose new files without the
- * plan, so one that no unit names goes to those that work in its folder, or else to the first.
- */
-function unitsFor(path: string, units: readonly Unit[]): readonly Unit[] {
-  const naming = units.filter((one) => ownsPath(pathsOf(one), path));
-  if (naming.length > 0) return naming;
-  const near = units.filter((one) => pathsOf(one).map(folderOf).includes(folderOf(path)));
-  return near.length > 0 ? near : units.slice(0, 1);
-}
-
-const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
-
-/**
- * The early solution with this solver's number, as far as it concerns the unit. No solver sees
- * another's, so votes stay independent.
- */
-export function ownEarlySolution(
-  task: TaskOf<"code">,
-  { run, unit, index }: UnitContext,
-): readonly Instruction[] {
-  // An amendment changes code that has replaced the early solution.
-  const isFirstWork = !unit.duty && !isAmendment(run, index);
-  const { diff = "" } = (isFirstWork && run.drafts?.[task.n]) || {};
-  const concerns = (part: string): boolean =>
-    unitsFor(pathInDiff(part), run.plan.units).some(({ id }) => id === unit.id);
-  const own = diff.split(partStart).filter(concerns).join("\n");
-  if (own === "") return [];
-  const section = ["your draft", clipText(own, earlySolutionCharsMax)] as const;
-  return [{ rule: prompts("earlySolution"), section }];
-}

@@ -41,10 +41,11 @@ import {
   type SandboxedContext,
   type UnitContext,
 } from "./assignment.ts";
-import { codeQuestion, ownEarlySolution } from "./code-question.ts";
+import { codeQuestion } from "./code-question.ts";
 import type { CheckedAnswer } from "./conversation.ts";
 import { outdatedOffer } from "./outdated-tests.ts";
 import { failTestRun, failTry, openPatching } from "./patching.ts";
+import { ownEarlySolution, reuseTool } from "./reuse-early-solution.ts";
 import {
   brokenRunText,
   checksSectionOf,
@@ -79,7 +80,8 @@ export async function codeAssignment(
     effort: isLargeUnit(unit) || withTests ? 1 : 2 / 3,
     ...tries,
   };
-  return asModuleAssignment(withSummary(assignment, context), context);
+  const tools = reuseTool(task, shown, assignment);
+  return asModuleAssignment(withSummary({ ...assignment, ...tools }, context), context);
 }
 
 /**
@@ -324,7 +326,8 @@ async function onlyTestsAssignment(
     ...shown,
   ] as const;
   const asked = askOnlyTests(sections, ownEarlySolution(task, context));
-  return withSummary({ task, asked, effort: 2 / 3, ...patches }, context);
+  const tools = reuseTool(task, context, { asked, ...patches });
+  return withSummary({ task, asked, effort: 2 / 3, ...patches, ...tools }, context);
 }
 
 async function tryOnToday(patch: Patch, context: UnitContext): Promise<CheckedAnswer> {

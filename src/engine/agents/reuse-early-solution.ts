@@ -1,0 +1,91 @@
+// A plan of several units, or a person's answer, sends solvers back to an empty workspace. They are
+// shown their own early solution, and can take its files over without writing them again.
+import { ownsPath, pathsOf, type Unit } from "../../core/brief/brief.ts";
+import type { Solution, TaskOf } from "../../core/election/election.ts";
+import { applyEdits } from "../../core/patch/apply.ts";
+import type { Instruction } from "../../core/prompts/code.ts";
+import { clipText } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import { combineEdits } from "../../features/generated-files/model.ts";
+import type { UnitContext } from "./assignment.ts";
+import type { Dialogue, ToolResult } from "./conversation.ts";
+import type { AgentDraft } from "./workspace.ts";
+
+const prompts = openPrompts("src/engine/agents/code-question.yaml");
+
+const earlySolutionCharsMax = 60_000;
+const sectionName = "your draft";
+
+/** A file's changed mode is a part of its own, before its changed lines. */
+const partStart = /\n(?=diff --git |--- (?:a\/|\/dev\/null).*\n\+\+\+ )/u;
+
+const pathInDiff = (part: string): string =>
+  /^(?:diff --git .* b|--- a|\+\+\+ b)\/(.*)/mu.exec(part)?.[1] ?? "";
+
+/**
+ * The units to which a file of an early solution belongs. Its author chose new files without the
+ * plan, so one that no unit names goes to those that work in its folder, or else to the first.
+ */
+function unitsFor(path: string, units: readonly Unit[]): readonly Unit[] {
+  const naming = units.filter((one) => ownsPath(pathsOf(one), path));
+  if (naming.length > 0) return naming;
+  const near = units.filter((one) => pathsOf(one).map(folderOf).includes(folderOf(path)));
+  return near.length > 0 ? near : units.slice(0, 1);
+}
+
+const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
+
+/**
+ * The early solution with this solver's number, as far as it concerns the unit. No solver sees
+ * another's, so votes stay independent.
+ */
+export function ownEarlySolution(
+  task: TaskOf<"code">,
+  { run, unit, index }: UnitContext,
+): readonly Instruction[] {
+  // An amendment changes code that has replaced the early solution.
+  const isFirstWork = !unit.duty && !isAmendment(run, index);
+  const { diff = "" } = (isFirstWork && run.drafts?.[task.n]) || {};
+  const concerns = (part: string): boolean =>
+    unitsFor(pathInDiff(part), run.plan.units).some(({ id }) => id === unit.id);
+  const own = diff.split(partStart).filter(concerns).join("\n");
+  if (own === "") return [];
+  const section = [sectionName, clipText(own, earlySolutionCharsMax)] as const;
+  return [{ rule: prompts("earlySolution"), section }];
+}
+
+/** For a solver whose question shows its early solution. */
+export function reuseTool(
+  task: TaskOf<"code">,
+  { run }: UnitContext,
+  { asked, draft }: Required<Pick<Dialogue, "asked" | "draft">>,
+): Pick<Dialogue, "tools"> {
+  const early = run.drafts?.[task.n]?.solution;
+  const isShown = asked.sections.some(([name]) => name === sectionName);
+  return early && isShown ? { tools: { reuse: (text) => reuseFiles(text, early, draft) } } : {};
+}
+
+/** @param text paths, one on each line or with spaces or commas between them. */
+function reuseFiles(text: string, early: Solution, draft: AgentDraft): ToolResult {
+  const edits = combineEdits(early.edits, early.suite?.edits ?? []);
+  const known = new Set<string>(edits.map(({ path }) => path));
+  const named = text
+    .split("\n")
+    .filter((line) => !line.startsWith("```"))
+    .flatMap((line) => (known.has(line.trim()) ? line.trim() : (line.match(/[^\s,`]+/gu) ?? [])));
+  const refuse = (cause: string) => ({ text: `Nothing was applied. ${cause}`, hasFailed: true });
+  if (named.length === 0 || !named.every((path) => known.has(path)))
+    return refuse(`Name files of your draft: ${[...known].join(", ")}`);
+  const edited = draft.edits().find(({ path }) => named.includes(path));
+  if (edited) return refuse(`You have changed ${edited.path} already.`);
+  const changes = applyEdits(
+    draft.tree(),
+    edits.filter(({ path }) => named.includes(path)),
+  );
+  if (!changes.ok) return refuse(`The code has changed since your draft: ${changes.error}`);
+  const undone = draft.adopt(changes.value);
+  return undone.length === 0
+    ? { text: "Applied.", hasFailed: false }
+    : { text: `Applied, except: ${undone.join(" ")}`, hasFailed: true };
+}
