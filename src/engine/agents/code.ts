@@ -43,6 +43,7 @@ import {
 } from "./assignment.ts";
 import { codeQuestion } from "./code-question.ts";
 import type { CheckedAnswer } from "./conversation.ts";
+import type { BesideTry } from "./examiner.ts";
 import { outdatedOffer } from "./outdated-tests.ts";
 import { failTestRun, failTry, openPatching } from "./patching.ts";
 import { ownEarlySolution, reuseTool } from "./reuse-early-solution.ts";
@@ -72,7 +73,9 @@ export async function codeAssignment(
   const { run, unit, index } = context;
   if (unit.onlyTests) return onlyTestsAssignment(task, context);
   const withTests = task.withTests === true;
-  const tries = openTries(context, [], withTests || shown !== context, mayPostponeTry(context));
+  const tries = openTries(context, [], withTests || shown !== context, {
+    mayPostpone: mayPostponeTry(context),
+  });
   const assignment = {
     task,
     asked: await codeQuestion(task, shown),
@@ -94,15 +97,18 @@ function mayPostponeTry({ run, index, unit, sandbox, mayNameOutdated }: UnitCont
   return isOrdinary && run.units[index]?.attempt === 1 && !hasSpentShare(spent, budgetOf(run));
 }
 
-/**
- * The draft of a solver or an examiner, and the try of each answer that it hands in.
- * @param mayPostpone leaves out the tests and the type check if the author has run tests itself.
- */
+interface TryTerms {
+  /** Leaves out the tests and the type check if the author has run tests itself. */
+  readonly mayPostpone?: boolean;
+  readonly beside?: BesideTry;
+}
+
+/** The draft of a solver or an examiner, and the try of each answer that it hands in. */
 export function openTries(
   context: UnitContext,
   start: readonly Edit[],
   withTests: boolean,
-  mayPostpone = false,
+  { mayPostpone = false, beside }: TryTerms = {},
 ): ReturnType<typeof openPatching> & Pick<AgentAssignment, "finish"> {
   const { unit } = context;
   if (unit.onlyTests) {
@@ -128,9 +134,13 @@ export function openTries(
       (checked) => trySuite(checked, ownTests, context),
     ];
     const postponed = { isPostponed: true, affects: [...(context.namedTests ?? [])] } as const;
-    let [checked]: [CheckedAnswer, unknown?] = isPostponed
+    let [checked]: [CheckedAnswer, ...unknown[]] = isPostponed
       ? [{ answer: { kind: "code", ...patch, suite: { ...untriedSuite(tests), ...postponed } } }]
-      : await allEnded([tryCode(patch, context, tests), startSuite(patch, tests, context)]);
+      : await allEnded([
+          tryCode(patch, context, tests),
+          startSuite(patch, tests, context),
+          beside?.(patch),
+        ]);
     for (const check of checks) checked = await check(checked, context);
     return checked;
   });

@@ -11,7 +11,7 @@ import {
 } from "../../core/comparison/script-output.ts";
 import { compareTrees } from "../../core/comparison/undo-one-edit.ts";
 import { departuresOf, isAsStated } from "../../core/election/departures.ts";
-import type { Solution, TaskOf } from "../../core/election/election.ts";
+import type { Patch, Solution, TaskOf } from "../../core/election/election.ts";
 import type { ChangedRow, Claim, Comparison } from "../../core/election/examination.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
@@ -137,7 +137,7 @@ function findWorseRivals(
 }
 
 /** Marks the lines that the patch's authors wrote. Call it before any probe of the patch. */
-export function markPatch(patch: Solution, { tree, syntax }: Hearing, prober: Prober): void {
+export function markPatch(patch: Patch, { tree, syntax }: Hearing, prober: Prober): void {
   if (!prober.harness) return;
   const version = treeAfterEdits(tree, patch.edits);
   const written = changesBetween(tree, version)

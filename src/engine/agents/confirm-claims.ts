@@ -4,7 +4,7 @@ import { stopsWorking } from "../../core/comparison/given-probe.ts";
 import { setupFor } from "../../core/comparison/pasteable-calls.ts";
 import { matchesSteady } from "../../core/comparison/script-output.ts";
 import { isDocument } from "../../core/context/documents.ts";
-import type { Solution, TaskOf } from "../../core/election/election.ts";
+import type { Patch, Solution, TaskOf } from "../../core/election/election.ts";
 import {
   decisionsMax,
   distinctClaims,
@@ -64,24 +64,39 @@ export const knownDecisions = ({
 }: Pick<Examining, "task" | "shown">): readonly Decision[] =>
   task.versions[0]?.examination?.decisions ?? shown?.decisions ?? [];
 
+function probesOf(examining: Examining): readonly string[] {
+  const ofDecisions = knownDecisions(examining).flatMap(({ call }) => call?.script ?? []);
+  const own = examining.prober.memory.probes.map(({ script }) => script).slice(-2 * probesMax);
+  return [...new Set([...(earlierOf(examining)?.probes ?? ofDecisions), ...own])];
+}
+
+/** Runs side by side what the steps of `confirmClaims` need. Callers may start it early. */
+export async function runCalls(patch: Patch, written: WrittenClaims, examining: Examining) {
+  const { task, prober, tree } = examining;
+  const locate = locateCalls(prober, written, task.objections);
+  const calls = [...written.claims.map(locate), ...task.objections.map(({ call }) => call)];
+  const scripts = new Set([
+    ...calls.flatMap((call) => call?.script ?? []),
+    ...(prober.harness ? probesOf(examining) : []),
+  ]);
+  const after = treeOf(tree, patch.edits);
+  markPatch(patch, examining, prober);
+  await allEnded(
+    [...scripts].flatMap((one) => [
+      prober.resultsOf(one, after),
+      prober.resultsOf(one, tree, false),
+    ]),
+  );
+}
+
 /** @returns the examination, and what its author should hear about the rest of its answer. */
 export async function confirmClaims(patch: Solution, written: WrittenClaims, examining: Examining) {
   const { task, prober, taken } = examining;
   const confirming = withTrees(patch, examining);
   const locate = locateCalls(prober, written, task.objections);
   const terms = { prober, tree: confirming.after, demands: examining.demands };
-  const ofDecisions = knownDecisions(examining).flatMap(({ call }) => call?.script ?? []);
-  const own = prober.memory.probes.map(({ script }) => script).slice(-2 * probesMax);
-  const probes = [...new Set([...(earlierOf(examining)?.probes ?? ofDecisions), ...own])];
-  markPatch(patch, examining, prober);
-  // The steps below need these one after another, so they all start now.
-  const needed = [
-    ...[...written.claims.map(locate), ...task.objections.map(({ call }) => call)].flatMap(
-      (call) => call?.script ?? [],
-    ),
-    ...(prober.harness ? probes : []),
-  ];
-  await allEnded([...new Set(needed)].map((one) => prober.resultsOf(one, confirming.after)));
+  const probes = probesOf(examining);
+  await runCalls(patch, written, examining);
   const claims = await Promise.all(
     written.claims.map(async (one) => ({
       ...(await runClaim(one, locate(one), terms)),
@@ -132,13 +147,16 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   return { examination, problems };
 }
 
+const treeOf = (tree: Tree, edits: readonly Edit[]): Tree =>
+  applyEdits(tree, edits).ok ? treeAfterEdits(tree, edits) : tree;
+
 function withTrees(patch: Solution, examining: Examining): Confirming {
   const { taken, tree } = examining;
-  const treeOf = (edits: readonly Edit[]) =>
-    applyEdits(tree, edits).ok ? treeAfterEdits(tree, edits) : tree;
-  const wholeOf = ({ edits, suite }: Solution) => treeOf(combineEdits(edits, suite?.edits ?? []));
+  const wholeOf = ({ edits, suite }: Solution) =>
+    treeOf(tree, combineEdits(edits, suite?.edits ?? []));
   const isCorrected = changesBetween(wholeOf(taken), wholeOf(patch)).length > 0;
-  return { ...examining, before: treeOf(taken.edits), after: treeOf(patch.edits), isCorrected };
+  const [before, after] = [treeOf(tree, taken.edits), treeOf(tree, patch.edits)];
+  return { ...examining, before, after, isCorrected };
 }
 
 /** What the last examination of this patch left, also where that was in an earlier election. */

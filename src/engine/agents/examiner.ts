@@ -1,7 +1,12 @@
 // The assignment of an examiner: it takes one version and corrects it. Its answer is tried, and
 // then Quorum confirms what it claims.
 import { letterOf } from "../../core/brief/brief.ts";
-import { lintWarning, type Solution, type TaskOf } from "../../core/election/election.ts";
+import {
+  lintWarning,
+  type Patch,
+  type Solution,
+  type TaskOf,
+} from "../../core/election/election.ts";
 import { claimLine } from "../../core/election/examination.ts";
 import { assert } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
@@ -14,14 +19,21 @@ import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { accountText } from "../../features/summary/prompts.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { AgentAssignment } from "./assignment.ts";
-import { confirmClaims, knownDecisions, type Examining } from "./confirm-claims.ts";
+import { confirmClaims, knownDecisions, runCalls, type Examining } from "./confirm-claims.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "./conversation.ts";
 import type { Hearing } from "./hearing.ts";
 import { testFilesText, wholeTreeOf } from "./version-diffs.ts";
 import type { AgentDraft } from "./workspace.ts";
 
+/** Jobs that a patch needs if it passes its try, and that can run beside it. */
+export type BesideTry = (patch: Patch) => Promise<void>;
+
 /** The draft of one version, and how its edits are tried: by a run, or by a check. */
-type OpenTry = (version: Solution, index: number) => AgentAssignment | Promise<AgentAssignment>;
+type OpenTry = (
+  version: Solution,
+  index: number,
+  beside: BesideTry,
+) => AgentAssignment | Promise<AgentAssignment>;
 
 /** One version, with the examiner's edits of it. */
 interface Correction extends AgentAssignment {
@@ -29,12 +41,7 @@ interface Correction extends AgentAssignment {
   readonly draft: AgentDraft;
 }
 
-async function openCorrection(
-  version: Solution,
-  index: number,
-  openTry: OpenTry,
-): Promise<Correction> {
-  const { draft, ...assignment } = await openTry(version, index);
+function correctionOf(version: Solution, { draft, ...assignment }: AgentAssignment): Correction {
   assert(draft !== undefined, "a correction has a draft");
   return { ...assignment, draft, version };
 }
@@ -55,8 +62,12 @@ export async function openExaminer(
   openTry: OpenTry,
 ): Promise<AgentAssignment> {
   const { task, prober } = context;
-  const all = await Promise.all(task.versions.map((one, i) => openCorrection(one, i, openTry)));
   const progress: Progress = { taken: 0, written: { setup: [], claims: [] }, isTold: false };
+  const beside: BesideTry = (patch) =>
+    runCalls(patch, progress.written, { ...context, taken: current().version });
+  const all = await Promise.all(
+    task.versions.map(async (one, i) => correctionOf(one, await openTry(one, i, beside))),
+  );
   function current(): Correction {
     const correction = all[progress.taken];
     assert(correction !== undefined, "an examiner has no version");

@@ -138,9 +138,8 @@ export async function tryTests(...given: Parameters<typeof runFirstJob>): Promis
 
   const isNew = suiteFilesIn(withoutCases(tree, deletions)).length === 0;
   const isKnown =
-    tests.length === 0
-      ? endsAsOnBase(first, onBase)
-      : keepsTestsOf(withoutCases(tree, deletions), first, onBase, trying);
+    (tests.length === 0 && endsAsOnBase(first, onBase)) ||
+    keepsTestsOf(withoutCases(tree, deletions), first, onBase, trying);
   const before = isNew || isKnown ? restrictedTo(first, onBase) : await readTests(part, tree);
   if (before.complete) {
     const tried = await compareRuns(trying, part, before, first);

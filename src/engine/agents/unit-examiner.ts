@@ -18,7 +18,7 @@ import { dutySections } from "../../features/whole-program/engine/checks.ts";
 import { evidenceSections, type AgentAssignment, type UnitContext } from "./assignment.ts";
 import { openTries } from "./code.ts";
 import type { CheckedAnswer } from "./conversation.ts";
-import { aboutVersions, openExaminer } from "./examiner.ts";
+import { aboutVersions, openExaminer, type BesideTry } from "./examiner.ts";
 import type { Hearing } from "./hearing.ts";
 import { hearingOfUnit } from "./judged-unit.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
@@ -51,8 +51,8 @@ async function openExamination(task: TaskOf<"examine">, context: UnitContext) {
   const hearing = hearingOfUnit(context);
   const prober = hearing.openProber(task.versions);
   const asked = await questionFor(task, context, hearing, prober);
-  return openExaminer({ ...hearing, task, prober }, (one) =>
-    openUnitTry(one, { task, asked }, context),
+  return openExaminer({ ...hearing, task, prober }, (one, _, beside) =>
+    openUnitTry(one, { task, asked }, context, beside),
   );
 }
 
@@ -94,13 +94,14 @@ async function openUnitTry(
   version: Solution,
   question: { readonly task: TaskOf<"examine">; readonly asked: AgentQuestion },
   context: UnitContext,
+  beside: BesideTry,
 ): Promise<AgentAssignment> {
   const { withTests, purpose } = question.task;
   const start = combineEdits(version.edits, version.suite?.edits ?? []);
   const outdated = version.suite?.outdated ?? version.outdated ?? [];
   const named = { withTests, outdated, affects: version.suite?.affects ?? [] };
   const assignment = await withOutdatedTests(named, context, async (own) => {
-    const tries = openTries(own, start, withTests);
+    const tries = openTries(own, start, withTests, { beside });
     const check: AgentAssignment["check"] = async (reply) => {
       const read = readEdits(reply.body, tries.tree());
       if (!read.ok || read.value.length > 0) return tries.check(reply);

@@ -31,6 +31,7 @@ import { spoilSample } from "../../core/prompts/tools.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
+import { allEnded } from "../verification/sandbox.ts";
 import type { AgentAssignment } from "./assignment.ts";
 import { refuseMalformed } from "./conversation.ts";
 import type { Hearing } from "./hearing.ts";
@@ -142,6 +143,13 @@ async function confirmVote(written: WrittenClaims, voting: Voting) {
   const locate = locateCalls(prober, written);
   const [objections, remote, problems]: [Objection[], Claim[], string[]] = [[], [], []];
   const [decisions, accepted]: [Decision[], NonNullable<Vote["accepted"]>[number][]] = [[], []];
+  // The loop below needs these one after another, so they all start now.
+  await allEnded(
+    written.claims.flatMap((one) => {
+      const [call, trees] = [locate(one), one.kind === "fault" ? [code, voting.tree] : [code]];
+      return call ? trees.map((tree) => prober.run(call, tree)) : [];
+    }),
+  );
   for (const one of written.claims) {
     const claim = await runClaim(one, locate(one), { prober, tree: code, demands });
     const { kind, others } = one;

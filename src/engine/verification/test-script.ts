@@ -5,7 +5,7 @@ import type { SandboxOutcome } from "../../core/verify/sandbox-port.ts";
 import { shortCommandText } from "../../core/verify/usable-test-command.ts";
 import type { FoundCommand, TestScript } from "../../languages/tooling.ts";
 import { changesBetween } from "../tree/merge.ts";
-import { requireRan } from "./sandbox.ts";
+import { allEnded, requireRan } from "./sandbox.ts";
 
 export interface ScriptCheck extends TestScript {
   /** Runs a command on a tree, for the first time (1) or again; see `RunSandbox.tests`. */
@@ -25,14 +25,16 @@ export async function findBrokenStep(
   tree: Tree,
 ): Promise<string | null> {
   const { builds, run } = script;
-  const broken = await findFirstBroken(script, base, tree);
-  if (broken !== null || builds === undefined) return broken;
   const changes = changesBetween(base, tree);
   // The folders start at the project, which may lie below the top of the tree.
-  const steps = builds.steps.filter(({ folder }) =>
+  const steps = (builds?.steps ?? []).filter(({ folder }) =>
     changes.some(({ path }) => `/${path}`.includes(`/${folder}`)),
   );
-  return findFirstBroken({ whole: builds.whole, steps, run }, base, tree);
+  const [ofScript, ofBuild] = await allEnded([
+    findFirstBroken(script, base, tree),
+    builds ? findFirstBroken({ whole: builds.whole, steps, run }, base, tree) : null,
+  ]);
+  return ofScript ?? ofBuild;
 }
 
 /** The whole decides if it passes on either tree; otherwise each step does. */

@@ -248,6 +248,21 @@ describe("a solver that has run the tests itself", () => {
     expect(taken).not.toHaveProperty("suite.isPostponed");
   });
 
+  it("gets that try beside the examiner's calls", async () => {
+    const { place } = independent();
+    const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
+    assert(answer.kind === "code", "the answer counts");
+    const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
+    const tests: typeof place.sandbox.tests = async (...job) => {
+      await vi.waitFor(() => expect(command).toHaveBeenCalled(), { timeout: 10_000 });
+      return place.sandbox.tests(...job);
+    };
+    const waiting = { ...place, sandbox: { ...place.sandbox, command, tests } };
+    const replies = ["ANSWER\nalso: Math.round(-0.5)", "ANSWER as it is"];
+    const { answer: taken } = await ask(waiting, examining(answer), ...replies);
+    expect(taken).toMatchObject({ suite: { red: true } });
+  });
+
   it("has the tests that it names run then", async () => {
     const { place, wholeRuns } = independent(
       (title, run) => title !== "waits" || !run.isFixed || !!run.workspace,
