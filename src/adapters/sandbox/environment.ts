@@ -49,8 +49,9 @@ export function variableRefusalOf(env: Readonly<Record<string, string>>): string
 // /etc holds only the settings that toolchains need to start.
 
 const ownFiles = {
-  passwd: "user:x:1000:1000:user:/home/u:/bin/sh\n",
-  group: "user:x:1000:\n",
+  // Tests take the name `root` for granted.
+  passwd: "root:x:0:0:root:/root:/bin/sh\nuser:x:1000:1000:user:/home/u:/bin/sh\n",
+  group: "root:x:0:\nuser:x:1000:\n",
   // Java and many Django settings look up the machine's own name.
   hosts: "127.0.0.1 localhost sandbox\n::1 localhost\n",
   npmrc: "",

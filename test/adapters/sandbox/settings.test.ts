@@ -35,6 +35,7 @@ it("jobs see the settings of toolchains without their credentials", () =>
       .filter((entry) => entry.isFile())
       .map((entry) => readFileSync(join(entry.parentPath, entry.name), "utf8"));
     expect(texts).toEqual(expect.arrayContaining(["a=1", "extension=tokenizer"]));
+    expect(texts.filter((text) => text.startsWith("root:x:0:"))).toHaveLength(2);
     expect(texts.join()).not.toContain("canary");
     expect(mounts.at(-1)?.at).toBe(join(root, "usr/local/cargo/credentials.toml"));
   }));
