@@ -21,6 +21,8 @@ export interface LanguageSupport<Name extends string = string> {
   readonly errors?: (root: SyntaxNode, text: string) => readonly string[];
   /** Runs comparison scripts about a file. Without it, they are shell scripts. */
   readonly harness?: (path: Path, tree: Tree) => Harness | null;
+  /** Code for which it has no harness is a program, which a shell script can build and run. */
+  readonly fallsBackToShell?: true;
   /** Lets a change be compared on the repository's tests, with other arguments. */
   readonly variation?: Variation;
   /** Lists the names that users of a library can reach. */

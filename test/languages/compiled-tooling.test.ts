@@ -81,6 +81,13 @@ describe("Cargo", () => {
     expect(first).toBe(`cargo test --no-fail-fast${scope}`);
   });
 
+  it("checks the dependencies once where Clippy would do so in every job", () => {
+    const precompiled = (manifest: string) =>
+      detect(rust, { "Cargo.toml": manifest, "src/main.rs": "" }).install?.precompile;
+    expect(precompiled("[lints.clippy]")).toMatch(/=env cargo check .*; cargo clean/u);
+    expect(precompiled("")).not.toContain("cargo check");
+  });
+
   it("keeps to the lockfile, and installs again only when a manifest changes", () => {
     const files = { "Cargo.toml": "", "Cargo.lock": "", "a/Cargo.toml": "" };
     expect(detect(rust, { ...files, "a/src/lib.rs": "" }).install).toMatchObject({

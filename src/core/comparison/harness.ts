@@ -22,7 +22,7 @@ export function harnessFor(tree: Tree, paths: readonly string[]): Harness | null
 export function harnessOrShellFor(tree: Tree, paths: readonly string[]): Harness | null {
   const needsShell = (path: Path): boolean => {
     const support = supportAt(path);
-    if (support) return !support.harness;
+    if (support) return !support.harness || support.fallsBackToShell === true;
     return /\.(?:ba)?sh$/u.test(path) || (textAt(tree, path) ?? "").startsWith("#!");
   };
   const resolved = paths.flatMap((text) => resolvePath(tree, text) ?? []);

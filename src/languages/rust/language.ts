@@ -12,6 +12,7 @@ export const rust: LanguageSupport<"rust"> = {
   },
   rules,
   harness: rustHarness,
+  fallsBackToShell: true,
   navigation: {
     calls: { call_expression: "function", macro_invocation: "macro" },
     importLine: /^use\b/,

@@ -11,7 +11,7 @@ import {
   stringsOf,
 } from "../manifests.ts";
 import { filesAbove, lockedInToml, type Packaging } from "../packages.ts";
-import { fileLike, fileWith, type StyleRow } from "../style.ts";
+import { fileLike, fileWith, usedTools, type StyleRow } from "../style.ts";
 import { helperNode } from "../supervisor.ts";
 import { foldersWith, type BuildCache } from "../testing.ts";
 import {
@@ -70,9 +70,16 @@ function installs(tree: Tree): readonly Install[] {
   if (!hasFile(tree, manifest)) return [];
   const isLocked = hasFile(tree, "Cargo.lock");
   // A wrapper changes the members' hashes, so no job reuses them even if cleaning is cut short.
-  const compile = scopesOf(tree).map(
-    (scope) => `RUSTC_WORKSPACE_WRAPPER=env cargo test --no-run${scope}`,
-  );
+  const cargo = "RUSTC_WORKSPACE_WRAPPER=env cargo";
+  const hasClippy = usedTools(style, tree).some(({ row }) => row.name === "clippy");
+  // Probes and Clippy need the dependencies in other forms than tests do.
+  const compile = [
+    scopesOf(tree)
+      .map((scope) => `${cargo} test --no-run${scope}`)
+      .join(" || "),
+    `${cargo} build`,
+    ...(hasClippy ? [`${cargo} check --workspace --all-targets`] : []),
+  ];
   return [
     {
       manager: "cargo",
@@ -81,7 +88,7 @@ function installs(tree: Tree): readonly Install[] {
       command: isLocked
         ? "cargo fetch --locked"
         : "CARGO_RESOLVER_INCOMPATIBLE_RUST_VERSIONS=fallback cargo fetch",
-      precompile: `${compile.join(" || ")}; ${cleanOwnPackages}`,
+      precompile: [...compile, cleanOwnPackages].join("; "),
       inputs: [...tree.keys()].filter((path) =>
         /(?:^|\/)(?:Cargo\.(?:toml|lock)|(?:\.cargo\/config|rust-toolchain)(?:\.toml)?)$/u.test(
           path,

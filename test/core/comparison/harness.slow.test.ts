@@ -57,6 +57,7 @@ it("chooses the first path that has a harness, and keeps scripts out of the comm
 
 it.each([
   [["A.java"], "shell"],
+  [["src/main.rs"], "shell"],
   [["README.md", "bin/tool"], "shell"],
   [["a.c", "a.py"], "Python"],
   [["README.md", "pom.xml", "a.d.ts"], undefined],
