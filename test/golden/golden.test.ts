@@ -36,6 +36,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   reserved: true,
   called: true,
   callWaited: true,
+  solversResumed: true,
   answered: true,
   drafted: true,
   baseTrying: true,

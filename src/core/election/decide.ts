@@ -61,7 +61,8 @@ export function decideUnit(election: Election, given: ElectionRules): ElectionOu
     return decideRevision(election, revises, given);
   const isInherited = revises !== undefined && beganWithSolvers(election);
   const hasSolution = solverSamples(election).some(({ answer }) => answer.kind === "code");
-  const solved = (isInherited && hasSolution ? solutionsSoFar : drawSolutions)(election, rules);
+  const isSolved = isInherited && hasSolution && !election.resumesSolvers;
+  const solved = (isSolved ? solutionsSoFar : drawSolutions)(election, rules);
   if (solved.kind !== "solved") return solved;
   const task = { ...examinerTask("compare", solved.versions, rules), suites: solved.suites };
   // The correctors who failed have used the first seats.

@@ -22,8 +22,8 @@ export const examinersMax = 2;
 export const smallFixLinesMax = 40;
 
 /** Earlier releases gave most revisions to solvers. Such an election goes on with their work. */
-export const beganWithSolvers = ({ samples: [first] }: Election): boolean =>
-  first !== undefined && first.role !== "examine";
+export const beganWithSolvers = ({ samples: [first], resumesSolvers }: Election): boolean =>
+  resumesSolvers ?? (first !== undefined && first.role !== "examine");
 
 /** False once solvers have the unit. */
 export function isWithCorrector(election: Election, { mayStartOver }: Revision): boolean {

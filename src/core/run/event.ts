@@ -128,6 +128,8 @@ type Fact =
       /** Its solver or examiner was then asked to finish, because the budget was nearly used up. */
       readonly isHurried?: true;
     })
+  /** An earlier release gave this revision to solvers, whose saved conversations go on. */
+  | { readonly kind: "solversResumed"; readonly unit: number; readonly attempt: number }
   /** Model calls have lost noticeable time to this cause. */
   | { readonly kind: "callWaited"; readonly cause: CallWait }
   /** A sample is done, after all its look-ups and tries. */

@@ -46,6 +46,7 @@ import {
   recordModelCall,
   recordObservation,
   recordSample,
+  resumeSolvers,
 } from "./samples.ts";
 import { journalFormat } from "./started.ts";
 import { isOver, type Run } from "./state.ts";
@@ -216,6 +217,7 @@ type UnitEventKind =
   | "measured"
   | "pushed"
   | "displaced"
+  | "solversResumed"
   | "takenOver"
   | "opened"
   | "looked"
@@ -228,6 +230,8 @@ type UnitEventKind =
 
 function applyUnitEvent(run: Run, event: EventOf<UnitEventKind>): Run {
   switch (event.kind) {
+    case "solversResumed":
+      return resumeSolvers(run, event);
     case "verified":
       return withUnitAndStatus(run, event.unit, (s, c) => recordVerification(s, event, c));
     case "measured":

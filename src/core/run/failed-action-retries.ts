@@ -153,6 +153,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   reserved: null,
   called: null,
   callWaited: null,
+  solversResumed: null,
   tested: null,
   riskLearned: null,
   chosen: null,

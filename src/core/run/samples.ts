@@ -109,6 +109,15 @@ function enterElection(
   );
 }
 
+export function resumeSolvers(run: Run, { unit, attempt }: EventOf<"solversResumed">): Run {
+  const phase = electionPhaseOf(run.units[unit]);
+  if (!phase || run.units[unit]?.attempt !== attempt) return run;
+  const election = { ...phase.election, resumesSolvers: true } as const;
+  return enterEvenIfPaused(run, unit, (open) =>
+    withUnit(open, unit, (state) => ({ ...state, phase: { ...phase, election } })),
+  );
+}
+
 /** What finishes after a unit's budget blocked it is paid for, so it still enters the election. */
 function enterEvenIfPaused(run: Run, unit: number, enter: (run: Run) => Run): Run {
   const phase = run.units[unit]?.phase;

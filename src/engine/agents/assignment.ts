@@ -19,7 +19,11 @@ import type { Answer, Task } from "../../core/election/election.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
-import { readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
+import {
+  readsIssue,
+  solvesWholeIssue,
+  writesEarlySolutions,
+} from "../../core/run/early-solutions.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
 import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
@@ -278,7 +282,10 @@ export async function converse(
   const { asked, draft, task, opening } = assignment;
   const works = !opening && (draft !== undefined || task.role === "vote");
   const sections = [...asked.sections, ...(works ? await conditionSections(context, draft) : [])];
-  const survivesRewording = ["brief", "examine", "vote"].includes(task.role);
+  // An early solution is saved in the seat of the first unit's solver, who may get other work.
+  const isFirstSolver =
+    task.role === "code" && !context.index && (run.units[0]?.attempt ?? 1) === 1;
+  const survivesRewording = !(isFirstSolver && writesEarlySolutions(run));
   return converseIn<Answer>(
     {
       ...assignment,

@@ -4,6 +4,8 @@ import { fileAt, type Sources } from "../../core/context/file.ts";
 import { parseRef, rangesOf } from "../../core/context/parts.ts";
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import type { TaskOf } from "../../core/election/election.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
+import type { Edit } from "../../core/patch/edit.ts";
 import { mentionsWorkflows } from "../../core/patch/workflow-and-generated-files.ts";
 import { askCode } from "../../core/prompts/code.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
@@ -63,11 +65,14 @@ export async function withoutBrief(context: AgentContext): Promise<UnitContext> 
   return { ...context, run, index: 0, unit };
 }
 
+/** @param start the edits that are in the author's workspace already. */
 export async function codeQuestion(
   task: TaskOf<"code">,
   context: UnitContext,
+  start: readonly Edit[],
 ): Promise<AgentQuestion> {
-  const { run, unit, index, tree } = context;
+  const { run, unit, index } = context;
+  const tree = start[0] ? treeAfterEdits(context.tree, start) : context.tree;
   const withTests = task.withTests === true;
   const state = run.units[index];
   const earlier = state?.failed?.won ?? state?.pushedWon;
@@ -92,7 +97,9 @@ export async function codeQuestion(
     request: solvesWholeIssue(run, index) ? issueOf(run) : `${unit.title} ${unit.does}`,
     instructions: [
       ...documentationInstructions(context),
-      ...(earlier ? [{ rule: prompts("startOver") }] : ownEarlySolution(task, context)),
+      ...(earlier
+        ? [{ rule: start[0] ? prompts("reviewed") : prompts("startOver") }]
+        : ownEarlySolution(task, context)),
     ],
   });
 }

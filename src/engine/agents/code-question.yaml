@@ -6,6 +6,12 @@ startOver: >-
   The earlier change was given up, and is not in the code. Take from it what is sound, and avoid
   what made it fail.
 
+# The same for a solver whom an earlier release asked to answer a review.
+
+reviewed: >-
+  The earlier change is already in the code. Edit only what the review comments ask; if that is
+  nothing, write `ANSWER as it is`.
+
 # A section for an issue that speaks of workflows.
 
 workflows: >-

@@ -24,6 +24,7 @@ import { asModuleAssignment, mayRebrief, typesControl } from "../../features/mod
 import { missingExports } from "../../features/modules/model/interface.ts";
 import { tryProofs } from "../../features/proofs/engine.ts";
 import { onlyProves } from "../../features/proofs/run.ts";
+import { reviewedEdits } from "../../features/review-comments/engine.ts";
 import { hasSpentShare } from "../../features/setup-agent/engine/agent.ts";
 import { withSummary } from "../../features/summary/engine.ts";
 import { joinPatches, tryDuty } from "../../features/whole-program/engine/checks.ts";
@@ -73,12 +74,16 @@ export async function codeAssignment(
   const { run, unit, index } = context;
   if (unit.onlyTests) return onlyTestsAssignment(task, context);
   const withTests = task.withTests === true;
-  const tries = openTries(context, [], withTests || shown !== context, {
+  const start = [
+    ...reviewedEdits(context, "code"),
+    ...(withTests ? reviewedEdits(context, "tests") : []),
+  ];
+  const tries = openTries(context, start, withTests || shown !== context, {
     mayPostpone: mayPostponeTry(context),
   });
   const assignment = {
     task,
-    asked: await codeQuestion(task, shown),
+    asked: await codeQuestion(task, shown, start),
     ...(solvesWholeIssue(run, index) && { subject: issueOf(run) }),
     effort: isLargeUnit(unit) || withTests ? 1 : 2 / 3,
     ...tries,
@@ -318,7 +323,7 @@ async function onlyTestsAssignment(
   context: UnitContext,
 ): Promise<AgentAssignment> {
   const { unit, run, read } = context;
-  const patches = openTries(context, [], true);
+  const patches = openTries(context, reviewedEdits(context, "tests"), true);
   const [words, chars] = [unitWithRequirements(context), codeCharsFor(context, 10_000)];
   const shown = await read(
     patches.tree(),

@@ -16,6 +16,7 @@ import { shortList } from "../../core/verify/compare-reports.ts";
 import { stemOf } from "../../features/modules/model/brief.ts";
 import { testsRule } from "../../features/modules/prompts.ts";
 import { importSection } from "../../features/new-project/prompts.ts";
+import { reviewedEdits } from "../../features/review-comments/engine.ts";
 import { missingCitationText, testDuties } from "../../features/specification/run.ts";
 import { allEnded } from "../verification/sandbox.ts";
 import {
@@ -50,7 +51,7 @@ export async function testsAssignment(
   context: UnitContext,
 ): Promise<AgentAssignment> {
   const { unit, sandbox, run } = context;
-  const patches = openPatching(context, "tests", [], async (patch) => {
+  const patches = openPatching(context, "tests", reviewedEdits(context, "tests"), async (patch) => {
     if (sandbox === null) return { answer: untriedSuite(patch) };
     const checked = await tryNewTests(patch, { ...context, sandbox });
     const owed = checked.feedback ? null : missingCitationText(run, unit, patch);

@@ -2,6 +2,7 @@
 // process buys no reply again, and removed when nobody can continue them. They lie in the journal's
 // store, so that a reply is never durable before its cost. They are no events, because they are
 // large and no state depends on them.
+import type { Instant } from "../../core/kernel.ts";
 import { sampleKey } from "../../core/run/action.ts";
 import { isEarlySolutionConversation } from "../../core/run/early-solutions.ts";
 import type { Event } from "../../core/run/event.ts";
@@ -9,6 +10,7 @@ import { unitOfKey } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allDueActions } from "../../core/run/next.ts";
 import type { Run } from "../../core/run/state.ts";
+import { mayResumeSolvers } from "../../core/run/unit/revision.ts";
 import { causeOf, type Log } from "../log.ts";
 import { OutsideError, type ConversationStore } from "../ports.ts";
 import { holdsOwnSecret } from "../secrets.ts";
@@ -23,6 +25,8 @@ export interface SavedConversation {
 export interface Conversations {
   /** @param key of the sample's action. */
   of(key: string): SavedConversation;
+  /** At the first call: the events that keep an earlier release's solvers at work on a revision. */
+  resumeSolvers(run: Run, at: Instant): readonly Event[];
   /** Call it once the event is appended, so that no removal outlives its answer in a crash. */
   removeAnswered(event: Event): void;
   /** Removes those of samples that are neither in progress nor due, nor waiting for a person. */
@@ -70,6 +74,7 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
   }
 
   useStore(() => store.keys(id).forEach((key) => known.set(key, null)));
+  const inherited = [...known.keys()];
   return {
     of: (key) => ({
       load: () => load(key),
@@ -80,6 +85,7 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
         useStore(() => store.save(id, key, json));
       },
     }),
+    resumeSolvers: (run, at) => resumeSolvers(run, inherited.splice(0), at),
     removeAnswered(event) {
       if (event.kind === "answered" && known.size > 0) remove(sampleKey(event, event.sample));
     },
@@ -93,6 +99,17 @@ export function openConversations(store: ConversationStore, id: RunId, log: Log)
     },
     close: () => void (isOpen = false),
   };
+}
+
+function resumeSolvers(run: Run, keys: readonly string[], at: Instant): readonly Event[] {
+  const authors = keys.filter((key) => /\/(?:code|tests)\.0\//u.test(key));
+  return run.active.flatMap((unit) => {
+    const attempt = run.units[unit]?.attempt ?? 0;
+    const isAtWork = authors.some((key) => key.startsWith(`sample/${unit}/${attempt}/`));
+    return isAtWork && mayResumeSolvers(run, unit)
+      ? { kind: "solversResumed", at, unit, attempt }
+      : [];
+  });
 }
 
 /** After a retry, a higher budget or the election of the brief, the sample is due again. */

@@ -1,5 +1,6 @@
 // Reads what reviewers ask of a pull request, adds it to agents' assignments, and posts the
 // replies.
+import { applyEdits } from "../../core/patch/apply.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
@@ -57,6 +58,12 @@ export async function pollNewReviews(
 }
 
 // The assignments of a unit whose pull request reviewers have commented on.
+
+/** Earlier releases had solvers answer a review. Their saved edits build on the reviewed ones. */
+export function reviewedEdits({ run, index, tree }: UnitContext, role: "code" | "tests") {
+  const edits = openRounds(run, index)[0]?.before?.won?.[role] ?? [];
+  return applyEdits(tree, edits).ok ? edits : [];
+}
 
 /**
  * Adds the remarks and asks the corrector for notes on them. Changes nothing in a unit without any.

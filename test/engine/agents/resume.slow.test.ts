@@ -1,8 +1,11 @@
 // A conversation that is interrupted comes to the same answer, and buys no reply twice.
 import { describe, expect, it } from "vitest";
+import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
+import { winnerOf } from "../../../src/core/run/unit/state.ts";
 import { tooLong, type Workplace } from "../../../src/engine/agents/agents.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
+import { elect, opened, planOf, plus, unit } from "../../core/run/facts.ts";
 import {
   ask,
   coding,
@@ -155,4 +158,26 @@ describe.each([
   it("starts over within one release", async () => {
     expect(await turnsAfter({})).toEqual([]);
   });
+});
+
+it("an earlier release's solver keeps the edits that it made to a reviewed patch", async () => {
+  const place = withStore(workplace());
+  const elected = winnerOf(plus(opened(planOf(unit("u1"))), elect(0)).units[0]);
+  const won = elected && { ...elected, code: patchOf(swap("Math.ceil(x)")).edits, tests: [] };
+  const tree = treeAfterEdits(place.tree, won?.code ?? []);
+  const edit =
+    swap(right, "Math.ceil(x)") + `@@ .github/workflows/ci.yml new\n${fenced("on: push")}`;
+  await expect(ask({ ...place, tree }, coding, edit, new Error("killed"))).rejects.toThrow(
+    "killed",
+  );
+  const saved = JSON.parse((await place.saved?.load()) ?? "") as object;
+  await place.saved?.save(JSON.stringify({ ...saved, promptVersion: undefined }));
+
+  const remarks = [{ key: "a", by: "ann", text: "Why?" }];
+  const rounds = [{ pull: 8, unit: 0, remarks, replied: 0, before: { won, phase: null } }];
+  const units = place.run.units.map((one) => ({ ...one, attempt: 2 }));
+  const run = { ...place.run, units, remarks: { seen: [], gathering: [], rounds } };
+  const { answer, prompts } = await ask({ ...place, run }, coding, "ANSWER as it is");
+  expect(prompts[0]?.turns).toHaveLength(1);
+  expect(answer).toMatchObject({ kind: "code", diff: expect.stringContaining(right) });
 });

@@ -71,6 +71,27 @@ const correction = (text = "Math.sign(n) * Math.round(Math.abs(n))") =>
 const examining = (...answers: string[]) => scripted({ "examination 1": [probe, ...answers] });
 
 describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () => {
+  it("continues an examination whose question an upgrade has reworded", async () => {
+    const stored = new Map<string, string>();
+    const saved = (name: string) => ({
+      load: async () => stored.get(name) ?? null,
+      async save(json: string) {
+        const older = { ...JSON.parse(json), subject: "other", promptVersion: undefined };
+        stored.set(name, JSON.stringify(older));
+      },
+    });
+    const { agent } = examining();
+    const turns: number[] = [];
+    const call: CheckAgent["call"] = (name) => (prompt) =>
+      turns.push(prompt.turns?.length ?? 0) > 1
+        ? Promise.reject(new Error("killed"))
+        : agent.call(name)(prompt);
+    const hold = () => vote({ right, narrow }, { ...agent, saved, call });
+    await expect(hold()).rejects.toThrow("killed");
+    await expect(hold()).rejects.toThrow("killed");
+    expect(turns).toEqual([0, 1, 1]);
+  });
+
   it("asks about the call that divides the most candidates", async () => {
     const { question } = await vote(
       {

@@ -82,6 +82,7 @@ const silentKinds = [
   "riskLearned",
   "checked",
   "formatRaised",
+  "solversResumed",
 ] as const;
 
 const isSilent = (event: Event): event is EventOf<(typeof silentKinds)[number]> =>

@@ -165,7 +165,11 @@ export async function hear(
     sandbox: shell,
     lookUp: () => Promise.resolve("Read files with the shell."),
   };
-  const dialogue = { ...assignment, mustAnswer: () => agent.isShortOfMoney() };
+  const dialogue = {
+    ...assignment,
+    survivesRewording: true as const,
+    mustAnswer: () => agent.isShortOfMoney(),
+  };
   const tokens = conversationTokens(settings, agent.windowTokens);
   return await inShrinkingRoom(tokens, agent.call(name), (room, call) =>
     converseIn(dialogue, { ...surroundings, room }, terms, call),

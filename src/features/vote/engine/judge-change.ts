@@ -138,7 +138,7 @@ async function castVote(task: TaskOf<"vote">, sitting: Sitting): Promise<Answer>
   };
   const [examines, before] = [votes.length === 0, seen.length];
   const assignment = voterAssignment(task, hearing, askInCheck(examines, !!context.issue));
-  const given = await hear({ ...assignment, survivesRewording: true }, context, [heard], examines);
+  const given = await hear(assignment, context, [heard], examines);
   await observeAll(prober.memory.probes);
   if (given.kind !== "vote") return given;
   await observeAll(
