@@ -72,6 +72,28 @@ it("has the whole patch judged if the corrector drops most of a conflicting edit
 });
 
 it.each([
+  [1, "Would you merge"],
+  [9, "you judge only that correction"],
+])("a merge of the base that restores %i of 9 lines asks voters: %s", async (count, question) => {
+  const [ours, middle] = ["ours\n", "a\nb\nc\nd\n"];
+  function mind(prompt: Prompt): string | null {
+    if (purposeOf(prompt) === "repair")
+      return `ANSWER\n${edit("list.txt", "theirs", `${ours.repeat(count)}theirs`)}`;
+    const edits =
+      edit("list.txt", "first", ours.repeat(9)) + edit("list.txt", "last", "kept\n".repeat(20));
+    return purposeOf(prompt) === "code" ? `ANSWER\n${edits}` : null;
+  }
+  const plan = planOf({ ...unit("u1"), files: ["list.txt"], lines: 30 });
+  const s = await mendingStage({ plan, files: { "list.txt": `first\n${middle}last\n` } }, mind);
+  await s.begin();
+  await s.says("ready for review ·");
+  const theirs = { "list.txt": `theirs\n${middle}last\n` };
+  await s.admin.pushCommit(name, "ann", { branch: "main", message: "By hand" }, theirs);
+  await s.within(3_600_000, () => Boolean(winnerOf(s.run(1).units[1])));
+  expect(s.prompts.at(-1)?.system).toContain(question);
+});
+
+it.each([
   ["expect(f('a')).toBe(2);", "Would you merge"],
   ["expect(f('a')).not.toBe(1);", "Would you merge"],
   ["f('a');", "Would you merge"],

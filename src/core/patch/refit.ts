@@ -36,11 +36,19 @@ function sizeOf(edit: Edit): number {
   return typeof text === "string" ? linesOf(text).length : 1;
 }
 
-/** Whether a file's changes are too short to hold its rejected edits: under half of their lines. */
-export const omitsEdits = (tree: Tree, changes: readonly Change[], rejected: readonly Edit[]) =>
-  [...Map.groupBy(rejected, ({ path }) => path)].some(([path, edits]) => {
+/** Changed lines of a patch that a conflict has taken out of a file. */
+export interface LostLines {
+  readonly path: Path;
+  readonly lines: number;
+}
+
+export const lostLinesOf = (edit: Edit): LostLines => ({ path: edit.path, lines: sizeOf(edit) });
+
+/** Whether a file's changes are too short to restore what it lost: under half of those lines. */
+export const omitsEdits = (tree: Tree, changes: readonly Change[], lost: readonly LostLines[]) =>
+  [...Map.groupBy(lost, ({ path }) => path)].some(([path, edits]) => {
     const own = changes.filter((one) => one.path === path);
-    return 2 * changedLines(tree, own) < edits.reduce((sum, edit) => sum + sizeOf(edit), 0);
+    return 2 * changedLines(tree, own) < edits.reduce((sum, edit) => sum + edit.lines, 0);
   });
 
 export const rejectedText = (edits: readonly Edit[]): string =>

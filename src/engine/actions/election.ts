@@ -10,6 +10,7 @@ import { replacementsFor } from "../../core/run/models.ts";
 import { withUnseenImages } from "../../core/run/samples.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
+import { findLostLines } from "../../features/final-pull-request/engine.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import { dutyOf } from "../../features/whole-program/run/closing-units.ts";
 import type { CallModel } from "../agents/agents.ts";
@@ -41,6 +42,7 @@ export async function drawSample(
     run: withUnseenImages(run, { models: [], lost }),
     tree,
     ...base,
+    lostInMerge: await findLostLines(action.onto, context),
     images: shown,
     sandbox: usesSandbox(run) ? sandbox : null,
   };

@@ -1,5 +1,6 @@
 // What the engine asks of agents: samples and observations. A simulation puts its own in place.
 import type { Answer, Observation } from "../../core/election/election.ts";
+import type { LostLines } from "../../core/patch/refit.ts";
 import type { Image, Prompt } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
 import type { RaisedFlag } from "../../core/red-flags/flag.ts";
@@ -15,6 +16,8 @@ export interface Workplace {
   readonly tree: Tree;
   /** The tree that the run started from; for a unit with a duty, or one that amends others. */
   readonly base?: Tree;
+  /** For an amendment that resolves conflicts with the base: what it has to restore. */
+  readonly lostInMerge?: readonly LostLines[];
   /** Those that the issue shows. */
   readonly images?: readonly Image[];
   /** Null where nothing may be run. */

@@ -2,7 +2,7 @@
 import { numberedDiff } from "../../core/comparison/readable-diff.ts";
 import type { Solution, TaskOf } from "../../core/election/election.ts";
 import { keepsApproval, solutionOf, type Revision } from "../../core/election/revision.ts";
-import { omitsEdits, refitEdits, rejectedText } from "../../core/patch/refit.ts";
+import { lostLinesOf, omitsEdits, refitEdits, rejectedText } from "../../core/patch/refit.ts";
 import type { Instruction } from "../../core/prompts/code.ts";
 import { askVoteOnRevision } from "../../core/prompts/examine.ts";
 import type { Section } from "../../core/prompts/question.ts";
@@ -168,12 +168,13 @@ export function markDroppedWork(
   revision: Revision,
   context: UnitContext,
 ): AgentAssignment {
-  const { tree, syntax } = context;
+  const { tree, syntax, lostInMerge = [] } = context;
   const { version, rejected } = startOf(revision, context);
   const before = wholeTreeOf(tree, version);
   function dropsWork(after: Tree): boolean {
     const changes = changesBetween(before, after);
-    if (omitsEdits(before, changes, rejected)) return true;
+    if (omitsEdits(before, changes, rejected.map(lostLinesOf))) return true;
+    if (omitsEdits(tree, changesBetween(tree, after), lostInMerge)) return true;
     return (
       revision.purpose === "repair" &&
       changes.some(

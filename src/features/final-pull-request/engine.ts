@@ -1,7 +1,7 @@
 // The actions that poll the final pull request and keep it up to date, verified and open.
 import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
-import { diffOf } from "../../core/patch/diff.ts";
+import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
 import { finalPull, unitPull } from "../../core/report/pull-request.ts";
@@ -85,6 +85,23 @@ async function conflictsOf(
   );
   const diff = clipText(diffOf(common, changes), 8000);
   return { conflicts, because: `What the change for the issue did there before:\n${diff}` };
+}
+
+/** What an amendment's merge leaves out of the pull request, as the base wins each conflict. */
+export async function findLostLines(head: Sha, { run, trees }: Pick<TreeContext, "run" | "trees">) {
+  const merge = run.amendments?.merges;
+  if (!merge) return [];
+  const { tree, conflicts } = await trees.merged(run, head, merge);
+  const [common, own] = [await trees.at(run, merge.common), await trees.at(run, head)];
+  const base = await trees.at(run, merge.base);
+  return conflicts.map(({ path }) => {
+    const linesBetween = (before: Tree, after: Tree) =>
+      changedLines(
+        before,
+        changesBetween(before, after).filter((one) => one.path === path),
+      );
+    return { path, lines: linesBetween(common, own) - linesBetween(base, tree) };
+  });
 }
 
 export async function pushFinal(
