@@ -112,7 +112,7 @@ export function decideAmong(
     // An examiner who failed a try has seen a fault. One who failed the form says nothing.
     if (first.hasFailedTry)
       return blockElection(`no agent could correct the best solution: ${first.cause}`, patch.diff);
-    const tried = versions.find(({ suite }) => !suite?.isPostponed);
+    const tried = first.fallback ?? versions.find(({ suite }) => !suite?.isPostponed);
     if (rules.needsExaminer || !tried)
       return blockElection(`no examination was usable: ${first.cause}`);
     return voteOn({ patch: tried, corrector: null }, task, election, rules);
@@ -133,7 +133,12 @@ function askExaminer(election: Election, task: ExaminerTask, round: number, firs
   }
   const tried = spoiled.findLast(({ flag }) => flag === failedCheckFlag);
   const { cause = "" } = tried ?? spoiled.at(-1) ?? {};
-  return { kind: "failed", cause, hasFailedTry: tried !== undefined } as const;
+  return {
+    kind: "failed",
+    cause,
+    hasFailedTry: tried !== undefined,
+    fallback: spoiled.at(-1)?.tried,
+  } as const;
 }
 
 /** Effort follows evidence: such a patch needs no vote. */

@@ -165,6 +165,8 @@ export interface SpoiledAnswer {
   readonly draft?: string;
   /** Its last answer that was tried, or only its code if a red flag refused its tests. */
   readonly lastTry?: FailedTry;
+  /** Of the last examiner: a solution that has now passed its postponed try. */
+  readonly tried?: Solution;
   /** Its author says that the unit cannot be built with the interfaces or tests of the plan. */
   readonly objects?: true;
   /** Its author says, in `cause`, that the test command or the environment is wrong. */

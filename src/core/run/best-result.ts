@@ -57,6 +57,8 @@ export function bestEarlySolution(run: Run): BestResult | null {
 function bestInElection(election: Election, onto: Sha, count: Count): BestResult | null {
   const examined = examinedPatches(election).at(-1);
   if (examined) return triedResult(examined, onto);
+  for (const { answer } of election.samples)
+    if (answer.kind === "spoiled" && answer.tried) return triedResult(answer.tried, onto);
   const answers = ["code", "repair"]
     .flatMap((role) =>
       election.samples.filter((one) => one.role === role).sort((a, b) => a.n - b.n),

@@ -47,7 +47,7 @@ import { withOutdatedTests } from "./outdated-tests.ts";
 import { unitVoterAssignment } from "./revision.ts";
 import { runOnVersion } from "./scripts.ts";
 import { testsAssignment } from "./tests.ts";
-import { examinerAssignment } from "./unit-examiner.ts";
+import { examinerAssignment, tryPostponed } from "./unit-examiner.ts";
 
 const prompts = openPrompts("src/engine/agents/microagents.yaml");
 
@@ -103,7 +103,8 @@ export function openAgents(
         const usual = await assignmentFor(task, context, own, shown);
         if (usual === null) return { kind: "script", text: "" };
         const assignment = withEnvironmentComplaint(own ? withRemarks(usual, own) : usual, context);
-        const answer = await converse(assignment, shown ?? context, terms, measured);
+        const given = await converse(assignment, shown ?? context, terms, measured);
+        const answer = own ? await tryPostponed(given, assignment, own) : given;
         return assignment.finish?.(answer) ?? answer;
       });
     },

@@ -1,6 +1,8 @@
 // The examiner of a run's unit, who is also the corrector of an elected patch: its question, and
 // the try of its answer, which is that of a solver.
-import type { Solution, TaskOf } from "../../core/election/election.ts";
+import type { Answer, Solution, TaskOf } from "../../core/election/election.ts";
+import { examinersMax } from "../../core/election/revision.ts";
+import { failedCheckFlag } from "../../core/election/stop-rule.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { testLimitsOf } from "../../core/prompts/code.ts";
 import { askExamination } from "../../core/prompts/examine.ts";
@@ -117,6 +119,28 @@ async function openUnitTry(
   const check: AgentAssignment["check"] = async (reply) =>
     requirePassingTests(await assignment.check(reply), question.task, context);
   return { ...assignment, check };
+}
+
+/**
+ * If the last examiner fails the form too, the vote is on a solution as it is, which needs a try.
+ * @returns its answer with the first solution that passes, or else the first failure.
+ */
+export async function tryPostponed(
+  answer: Answer,
+  { task, asked }: AgentAssignment,
+  context: UnitContext,
+): Promise<Answer> {
+  if (task.role !== "examine" || (task.n + 1) % examinersMax !== 0) return answer;
+  if (answer.kind !== "spoiled" || answer.flag === failedCheckFlag) return answer;
+  if (!task.versions.every(({ suite }) => suite?.isPostponed)) return answer;
+  const failures: Answer[] = [];
+  for (const version of task.versions) {
+    const opened = await openUnitTry(version, { task, asked }, context, async () => {});
+    const { answer: tried } = await opened.check({ kind: "answer", body: "", mode: "as it is" });
+    if (tried.kind === "code") return { ...answer, tried: { ...version, ...tried } };
+    failures.push(tried);
+  }
+  return failures[0] ?? answer;
 }
 
 /**

@@ -167,6 +167,17 @@ describe("unusable answers", () => {
           : undefined;
     const { end } = play({ code: ["new"], answer });
     expect(end).toMatchObject({ cause: "no examination was usable: it is malformed" });
+
+    const tried = { ...patch, key: "tried" };
+    const withTry: World["answer"] = (task, ...rest) =>
+      task.role === "examine" && task.n === 1
+        ? { kind: "spoiled", flag: "format", cause: "", tried }
+        : answer(task, ...rest);
+    expect(winner({ code: ["new"], answer: withTry })).toMatchObject({
+      key: "tried",
+      votes: 2,
+      examined: { isComplete: false },
+    });
   });
 
   it("of two examiners are not hidden by a later correction", () => {

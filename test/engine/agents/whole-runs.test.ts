@@ -263,6 +263,23 @@ describe("a solver that has run the tests itself", () => {
     expect(taken).toMatchObject({ suite: { red: true } });
   });
 
+  it.each([
+    [true, { flag: "format", tried: { suite: { red: true, cases: [away] } } }],
+    [false, { flag: "check", cause: expect.stringContaining("rounds halves up") }],
+  ])(
+    "gets its try once both examiners have failed the form; it passes: %s",
+    async (passes, last) => {
+      const { place, jobs } = independent(
+        (title, run) => passes || title !== "rounds halves up" || !run.isFixed || !!run.workspace,
+      );
+      const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
+      assert(answer.kind === "code", "the answer counts");
+      await ask(place, examining(answer), "Hm.");
+      expect(jobs).toEqual([]);
+      expect((await ask(place, { ...examining(answer), n: 1 }, "Hm.")).answer).toMatchObject(last);
+    },
+  );
+
   it("has the tests that it names run then", async () => {
     const { place, wholeRuns } = independent(
       (title, run) => title !== "waits" || !run.isFixed || !!run.workspace,
