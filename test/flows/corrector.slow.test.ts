@@ -143,6 +143,26 @@ it("tries the same patch again if the corrector calls the failure chance", async
   expect(s.run(1).units[0]?.attempt).toBe(2);
 });
 
+it("starts from the elected patch when a closed pull request is retried", async () => {
+  function mind(prompt: Prompt): string | null {
+    if (purposeOf(prompt) === "repair") return "ANSWER as it is";
+    // The red flag keeps the pull request waiting for a review.
+    return purposeOf(prompt) === "code" ? `ANSWER\n${created("a.py", "x = 1  # noqa")}` : null;
+  }
+  const plan = planOf({ ...unit("u1"), files: ["a.py"] }, unit("u2", ["u1"]));
+  const s = await mendingStage({ plan }, mind);
+  await s.begin();
+  await s.within(600_000, () => s.run(1).units[0]?.pull === 2);
+  const [won, asked] = [winnerOf(s.run(1).units[0]), s.prompts.length];
+  await s.admin.closePull(name, "ann", 2);
+  await s.says("pull closed");
+  await s.admin.comment(name, "ann", 1, "/quorum retry");
+  await s.within(600_000, () => s.run(1).units[0]?.describedAttempt === 2);
+  expect(s.prompts.slice(asked).map(purposeOf)).toEqual(["repair", "vote", "vote"]);
+  expect(s.read("examine")).toContain("somebody closed #2");
+  expect(winnerOf(s.run(1).units[0])?.diff).toBe(won?.diff);
+});
+
 it.runIf(isolates)("corrects another's pull request without a brief or solvers", async () => {
   const sandbox = await opened();
   onTestFinished(() => sandbox.close());

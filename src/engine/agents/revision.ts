@@ -53,8 +53,13 @@ export function startOf(revision: Revision, { tree }: UnitContext) {
 
 /** Why the patch is changed. `withRemarks` adds what reviewers wrote. */
 function causeSections(revision: Revision, context: UnitContext): readonly Section[] {
-  const { evidence = [], ciEvidence = [], ciLog = "" } = context.run.units[context.index] ?? {};
-  const failure = (revision.purpose === "repair" && evidence.at(-1)) || "";
+  const {
+    evidence = [],
+    ciEvidence = [],
+    ciLog = "",
+    failed,
+  } = context.run.units[context.index] ?? {};
+  const failure = failed?.displacedBy ?? ((revision.purpose === "repair" && evidence.at(-1)) || "");
   const rejected = rejectedText(startOf(revision, context).rejected);
   return [
     ["the failure", failure],
@@ -125,11 +130,16 @@ function patchText(whole: Tree, cause: string, context: UnitContext): string {
     .trim();
 }
 
-export const conflictInstructions = (
+const isDisplaced = ({ run, index }: UnitContext): boolean =>
+  run.units[index]?.failed?.displacedBy !== undefined;
+
+export const correctorInstructions = (
   revision: Revision,
   context: UnitContext,
-): readonly Instruction[] =>
-  startOf(revision, context).rejected.length > 0 ? [{ rule: prompts("conflicts") }] : [];
+): readonly Instruction[] => [
+  ...(startOf(revision, context).rejected.length > 0 ? [{ rule: prompts("conflicts") }] : []),
+  ...(isDisplaced(context) ? [{ rule: prompts("displaced") }] : []),
+];
 
 /** A failure needs a change, unless the corrector calls it chance. */
 export function requireChange(
@@ -152,7 +162,8 @@ export function requireChange(
       const mayRepeat = revision.won !== null;
       const isEmpty = answer.edits.length === 0 && !answer.suite;
       const isUnchanged = changes.length === 0 && !(mayRepeat && failure.isChance);
-      const needsChange = revision.purpose === "repair" || rejected.length > 0;
+      const needsChange =
+        (revision.purpose === "repair" && !isDisplaced(context)) || rejected.length > 0;
       if ((needsChange && isUnchanged) || (isEmpty && revision.mayStartOver)) {
         const spoiled = spoilSample("check", "the correction changes nothing");
         return (mayRepeat ? failTestRun : failTry)(spoiled, prompts("unchanged"));

@@ -4,6 +4,9 @@ conflicts: >-
   The branch has moved, and the edits that no longer apply are missing from your workspace. Make them
   again, so that both the patch and the newer work of others hold.
 
+displaced: >-
+  This failure need not be the patch's fault. If the patch needs no change, write `ANSWER as it is`.
+
 unchanged: >-
   You changed nothing, so the failure would come back.
 

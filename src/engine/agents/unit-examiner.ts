@@ -27,7 +27,7 @@ import { withOutdatedTests } from "./outdated-tests.ts";
 import { failTestRun, failTry } from "./patching.ts";
 import type { Prober } from "./prober.ts";
 import {
-  conflictInstructions,
+  correctorInstructions,
   correctorSections,
   markDroppedWork,
   requireChange,
@@ -87,7 +87,7 @@ async function questionFor(
   const instructions = [
     ...testLimitsOf(unit, task.withTests),
     ...(duties ? [duties] : []),
-    ...(revision && task.round === 0 ? conflictInstructions(revision, context) : []),
+    ...(revision && task.round === 0 ? correctorInstructions(revision, context) : []),
   ];
   return askExamination(sections, task, harness, instructions);
 }

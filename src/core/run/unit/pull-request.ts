@@ -11,7 +11,7 @@ import { withMergeCommit, type Run } from "../state.ts";
 import { blockKeepingWinner, evidenceMax, startNextAttempt } from "./attempts.ts";
 import { completesRun } from "./merge-order-and-drafts.ts";
 import { markStatusStale, releaseDependents, withUnit, withUnitAndStatus } from "./plan.ts";
-import { blockedPhase, type TransitionContext, type UnitState } from "./state.ts";
+import { blockedPhase, winnerOf, type TransitionContext, type UnitState } from "./state.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
 export function recordUnitPush(state: UnitState, event: EventOf<"pushed">): UnitState {
@@ -40,7 +40,9 @@ export function displaceUnit(
   const pull = gone || event.because === "pull closed" ? null : state.pull;
   const moved = event.because === "branch moved" || (!gone && branch !== state.branch);
   if (moved) return blockUntilBranchRead({ ...state, branch, pull }, cause);
-  return { ...state, branch, pull, phase: blockedPhase(cause) };
+  const won = winnerOf(state);
+  const kept = won && { failed: { won, displacedBy: cause } };
+  return { ...state, ...kept, branch, pull, phase: blockedPhase(cause) };
 }
 
 /**

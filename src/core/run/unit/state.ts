@@ -34,6 +34,8 @@ export interface UnitState {
   /** The winner that failed last, until another is elected. The next attempt starts from it. */
   readonly failed?: {
     readonly won: Winner;
+    /** Why it lost its pull request or its place in the queue. It may be without fault. */
+    readonly displacedBy?: string;
     /** The unit has a new brief, so solvers start again. */
     readonly isGivenUp?: true;
   };
