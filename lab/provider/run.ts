@@ -24,6 +24,7 @@ import { openProvider, type ProviderTerms } from "./server.ts";
 
 export interface Scenario extends ProviderTerms {
   readonly budgetUsd: number;
+  readonly budgetTokens?: number;
   readonly env?: Readonly<Record<string, string>>;
   readonly watch?: Watcher;
   /** The first play ends once the progress line shows these words. */
@@ -75,10 +76,10 @@ export async function runWithProvider(scenario: Scenario, syntax: Syntax) {
   const name = scenario.api === "anthropic" ? defaultModels.anthropic : defaultModels.openai;
   const { ports, bill } = portsOf(scenario, name, github, clock);
   const agents = openAgents(syntax, withoutPauses, [name]);
-  const { watch = () => {}, budgetUsd: runUsd } = scenario;
+  const { watch = () => {}, budgetUsd: runUsd, budgetTokens: runTokens = null } = scenario;
   const terms = { pace: githubPace, models: [name], seed: "1", hasSetupAgent: true };
   const { engine, runs } = openRuns({ ports, agents, log, watch, ...terms });
-  const config = { ...usual.config, budget: { ...usual.config.budget, runUsd } };
+  const config = { ...usual.config, budget: { ...usual.config.budget, runUsd, runTokens } };
   const started = { ...usual, ...currentRules, config, ...runs.terms(config) };
   await runs.start(started);
 

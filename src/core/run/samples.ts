@@ -9,7 +9,7 @@ import type { Count, UnitOutcome } from "../election/outcome.ts";
 import { blockRun } from "./approve-stop-retry.ts";
 import { endBriefing, endRebrief } from "./elected-brief.ts";
 import type { EventOf } from "./event.ts";
-import { addInterrupted, chargeSolver, type SolverSpend } from "./spend.ts";
+import { addInterrupted, chargeSolver, type SolverSpend, type SpendSum } from "./spend.ts";
 import { isSettingUp, type Run } from "./state.ts";
 import { chargeUnit, endElection, haltUnit } from "./unit/attempts.ts";
 import { markStatusStale, withUnit } from "./unit/plan.ts";
@@ -42,15 +42,16 @@ export function recordModelCall(run: Run, event: EventOf<"called">): Run {
   const paid = { ...run, spend };
   // The status comment has to show that the setup agent has begun.
   if (isSettingUp(paid) && !isSettingUp(run)) return markStatusStale(paid);
-  if (unit === null) return withSolverCharged(paid, event);
-  return withUnit(paid, unit, (s) => withSolverCharged(chargeUnit(s, { microUsd, tokens }), event));
+  const cost = { microUsd, tokens };
+  if (unit === null) return withSolverCharged(paid, event, cost);
+  return withUnit(paid, unit, (s) => withSolverCharged(chargeUnit(s, cost), event, cost));
 }
 
 const withSolverCharged = <T extends { readonly solverSpend?: SolverSpend }>(
   payer: T,
-  { solver, microUsd }: EventOf<"called">,
-): T =>
-  solver ? { ...payer, solverSpend: chargeSolver(payer.solverSpend, solver, microUsd) } : payer;
+  { solver }: EventOf<"called">,
+  cost: SpendSum,
+): T => (solver ? { ...payer, solverSpend: chargeSolver(payer.solverSpend, solver, cost) } : payer);
 
 export const recordCallWait = (run: Run, { cause }: EventOf<"callWaited">): Run =>
   markStatusStale({ ...run, callWaits: [...new Set([...(run.callWaits ?? []), cause])] });

@@ -21,24 +21,31 @@ export interface SolverRef {
   readonly n: number;
 }
 
-/** Millionths of a dollar that each solver of the newest attempt has spent, by its number. */
+/** What each solver of the newest attempt has spent, by its number. */
 export interface SolverSpend {
   readonly attempt: number;
   readonly microUsd: Readonly<Record<number, number>>;
+  readonly tokens: Readonly<Record<number, number>>;
 }
 
-export const spentBySolver = (all: SolverSpend | undefined, { attempt, n }: SolverRef): number =>
-  all?.attempt === attempt ? (all.microUsd[n] ?? 0) : 0;
+export const spentBySolver = (
+  all: SolverSpend | undefined,
+  { attempt, n }: SolverRef,
+  key: keyof SpendSum,
+): number => (all?.attempt === attempt ? (all[key][n] ?? 0) : 0);
 
 export function chargeSolver(
   all: SolverSpend | undefined,
   solver: SolverRef,
-  cost: number,
+  cost: SpendSum,
 ): SolverSpend {
   const { attempt, n } = solver;
   if (all && all.attempt > attempt) return all;
-  const others = all?.attempt === attempt && all.microUsd;
-  return { attempt, microUsd: { ...others, [n]: spentBySolver(all, solver) + cost } };
+  const add = (key: keyof SpendSum) => ({
+    ...(all?.attempt === attempt && all[key]),
+    [n]: spentBySolver(all, solver, key) + cost[key],
+  });
+  return { attempt, microUsd: add("microUsd"), tokens: add("tokens") };
 }
 
 /** The settings under `budget` that a person may raise while the run is in progress. */

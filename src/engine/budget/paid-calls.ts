@@ -5,10 +5,11 @@ import { thinkingUsedUpText, type AnsweredSample } from "../../core/prompts/tool
 import { keyOf, type Action, type ActionOf } from "../../core/run/action.ts";
 import { isLongWait } from "../../core/prompts/call-waits.ts";
 import { dueActionsIn } from "../../core/run/next.ts";
+import type { SpendSum } from "../../core/run/spend.ts";
 import {
+  fitsBudget,
   fitSolver,
   mayHurry,
-  moneyLeftFor,
   mustHurry,
 } from "../../features/cost-estimate/run/fit-to-budget.ts";
 import type { CallModel } from "../agents/agents.ts";
@@ -16,7 +17,14 @@ import { needsRaisedLimit, withRaisedLimit } from "../agents/temperature-and-rea
 import { recordWait } from "../limits/wait-reports.ts";
 import { Aborted } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
-import { callModel, mustWaitForHeadroom, serverIsBusy, type Caller } from "./reserve-and-charge.ts";
+import {
+  callModel,
+  maxCostOf,
+  mustWaitForHeadroom,
+  serverIsBusy,
+  type Caller,
+} from "./reserve-and-charge.ts";
+import { sumOf } from "./tokens.ts";
 
 interface Agent extends Caller {
   readonly action: Action;
@@ -38,14 +46,14 @@ export class LeftOut extends Error {}
 
 export function openPaidCalls(agent: Agent): CallModel {
   const { action } = agent;
-  const costs: number[] = [];
+  const costs: SpendSum[] = [];
   return async (prompt) => {
     try {
       if (isSolver(action)) await awaitSolversTurn(prompt, action, agent);
       const solver = isSolver(action) && { solver: { attempt: action.attempt, n: action.task.n } };
       const hurry = isHurried(prompt, costs, agent) && ({ isHurried: true } as const);
       const reply = await callUntilAdmitted(prompt, { ...agent, marks: { ...solver, ...hurry } });
-      costs.push(reply.usage.microUsd);
+      costs.push(sumOf(reply.usage));
       return { ...reply, ...hurry };
     } catch (error) {
       if (error instanceof OutsideError) {
@@ -62,8 +70,8 @@ export function openPaidCalls(agent: Agent): CallModel {
 const isSolver = (action: Action): action is ActionOf<"sample"> =>
   action.kind === "sample" && action.task.role === "code";
 
-const leastReservationOf = (prompt: Prompt, { drawn, ports }: Agent): number =>
-  ports.model.costMax({ ...prompt, hasNoReasoningRoom: true }, drawn.how);
+const leastReservationOf = (prompt: Prompt, { drawn, ports }: Agent): SpendSum =>
+  maxCostOf({ ...prompt, hasNoReasoningRoom: true }, drawn.how, ports);
 
 /** Throws LeftOut. */
 async function awaitSolversTurn(prompt: Prompt, solver: ActionOf<"sample">, agent: Agent) {
@@ -82,13 +90,11 @@ async function awaitSolversTurn(prompt: Prompt, solver: ActionOf<"sample">, agen
   }
 }
 
-function isHurried(prompt: Prompt, costs: readonly number[], agent: Agent): boolean {
+function isHurried(prompt: Prompt, costs: readonly SpendSum[], agent: Agent): boolean {
   const { action, loaded } = agent;
   if (action.kind !== "sample" || !mayHurry(loaded.run, action)) return false;
   if ((prompt.turns?.length ?? 0) < unhurriedReplies) return false;
-  // The median of the latest calls, because one that missed the cache costs ten times as much.
-  const [, cost = 0] = costs.slice(-3).toSorted((a, b) => b - a);
-  return mustHurry(loaded.run, action, { cost, reserved: leastReservationOf(prompt, agent) });
+  return mustHurry(loaded.run, action, { costs, reserved: leastReservationOf(prompt, agent) });
 }
 
 /**
@@ -156,8 +162,8 @@ function requireDue({ action, loaded, unit }: Agent): void {
  * The room for reasoning goes first. Later steps of a conversation can do with less still.
  */
 function squeezePrompt(prompt: Prompt, { drawn, ports, loaded, unit }: Agent): Prompt | null {
-  const left = moneyLeftFor(loaded.run, unit);
-  const fits = (one: Prompt): boolean => ports.model.costMax(one, drawn.how) <= left;
+  const fits = (one: Prompt): boolean =>
+    fitsBudget(loaded.run, unit, maxCostOf(one, drawn.how, ports));
   if (fits(prompt)) return null;
   const squeezed = (prompt.counted ? [1, 2, 4] : [1]).map((divisor): Prompt => ({
     ...prompt,

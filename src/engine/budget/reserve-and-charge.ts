@@ -87,7 +87,7 @@ export async function callModel(
   }
 }
 
-const maxCostOf = (prompt: Prompt, how: Draw, { model }: Ports): SpendSum =>
+export const maxCostOf = (prompt: Prompt, how: Draw, { model }: Ports): SpendSum =>
   sumOf(usageMaxOf(model, prompt, how));
 
 /** Whether this call and those in flight could together exceed a budget by thinking. */

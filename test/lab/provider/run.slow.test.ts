@@ -129,6 +129,15 @@ describe("the budget", () => {
     expect(after.units[0]?.phase).toMatchObject({ won: { samples: 2, votes: 2 } });
   });
 
+  it("in tokens goes to one examined solution too", async () => {
+    const budgetTokens = Math.round(0.55 * (await play({ workload: costly })).run.spend.tokens);
+    const { run } = await play({ workload: costly, budgetTokens });
+    expect(run.spend.tokens).toBeLessThanOrEqual(budgetTokens);
+    expect(run.delivery && draftText(run, run.delivery)).toMatch(
+      /It was examined.*left out 1 solution/u,
+    );
+  });
+
   it("goes to one examined solution, which stays a draft until it is voted on", async () => {
     const one = await play({ workload: costly, budgetUsd: 3.6 });
     const { run } = one;

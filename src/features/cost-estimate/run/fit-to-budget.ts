@@ -4,7 +4,7 @@ import { solverSamples } from "../../../core/election/solutions.ts";
 import type { ActionOf } from "../../../core/run/action.ts";
 import { bestEarlySolution } from "../../../core/run/best-result.ts";
 import { continuesEarlySolution } from "../../../core/run/early-solutions.ts";
-import { spentBySolver } from "../../../core/run/spend.ts";
+import { spentBySolver, type SpendSum } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { electionPhaseOf } from "../../../core/run/unit/state.ts";
 import { budgetOf } from "../../child-runs/run/budget.ts";
@@ -23,17 +23,30 @@ const nearlyDoneShare = 0.2;
  */
 const lastCalls = { examiner: 8, solver: 4 };
 
-/**
- * What the run, or this unit of it, can still spend, in millionths of a dollar. A child run's own
- * budget does not count, because its parent adds to it.
- */
-export function moneyLeftFor(run: Run, unit: number | null): number {
-  const { runUsd, unitUsd } = budgetOf(run);
-  const { spent, granted } = run.spend;
-  const ofRun = run.started.parent ? Infinity : runUsd * 1e6 - spent - granted.microUsd;
-  const state = unit === null ? undefined : run.units[unit];
-  return state && unitUsd !== null ? Math.min(ofRun, unitUsd * 1e6 - state.spend.microUsd) : ofRun;
+const measures = ["microUsd", "tokens"] as const;
+type Measure = (typeof measures)[number];
+
+function limitsOf(run: Run, key: Measure) {
+  const { runUsd, unitUsd, runTokens, unitTokens } = budgetOf(run);
+  return key === "tokens"
+    ? { ofRun: runTokens ?? Infinity, ofUnit: unitTokens ?? Infinity }
+    : { ofRun: runUsd * 1e6, ofUnit: (unitUsd ?? Infinity) * 1e6 };
 }
+
+/**
+ * What the run, or this unit of it, can still spend. A child run's own budget does not count,
+ * because its parent adds to it.
+ */
+function leftFor(run: Run, unit: number | null, key: Measure): number {
+  const { ofRun, ofUnit } = limitsOf(run, key);
+  const spent = run.spend[key === "tokens" ? key : "spent"] + run.spend.granted[key];
+  const left = run.started.parent ? Infinity : ofRun - spent;
+  const state = unit === null ? undefined : run.units[unit];
+  return state ? Math.min(left, ofUnit - state.spend[key]) : left;
+}
+
+export const fitsBudget = (run: Run, unit: number | null, cost: SpendSum): boolean =>
+  measures.every((key) => cost[key] <= leftFor(run, unit, key));
 
 /**
  * Whether a solver makes its next call. None is left out on an estimate alone: another must have
@@ -45,18 +58,29 @@ export function fitSolver(
   run: Run,
   solver: Solver,
   working: readonly Solver[],
+  reserved: SpendSum,
+) {
+  const fits = measures.map((key) => fitSolverIn(key, run, solver, working, reserved[key]));
+  return fits.find((fit) => fit !== "goes on") ?? "goes on";
+}
+
+function fitSolverIn(
+  key: Measure,
+  run: Run,
+  solver: Solver,
+  working: readonly Solver[],
   reserved: number,
 ): "goes on" | "waits" | "is left out" {
   const { unit, task } = solver;
-  const { runUsd, unitUsd } = budgetOf(run);
-  const left = moneyLeftFor(run, unit) - reserved;
+  const { ofRun, ofUnit } = limitsOf(run, key);
+  const left = leftFor(run, unit, key) - reserved;
   // `costShares` are those of agents that explore. Runs of earlier releases keep all solvers.
   if (!publicCostsOf(run) || left === Infinity) return "goes on";
-  const costMin = budgetShareMin * Math.min(runUsd, unitUsd ?? Infinity) * 1e6;
-  const own = spentBy(run, solver, task.n);
+  const costMin = budgetShareMin * Math.min(ofRun, ofUnit);
+  const own = spentBy(run, solver, task.n, key);
   const afterSolving = costShares.examination + costShares.vote;
 
-  const finished = finishedRivals(run, solver).map((n) => spentBy(run, solver, n));
+  const finished = finishedRivals(run, solver).map((n) => spentBy(run, solver, n, key));
   if (finished.length > 0) {
     // A hurried solution may be half of one, so a higher budget has to continue the others.
     if (run.spend.wasSolverHurried) return "goes on";
@@ -68,22 +92,22 @@ export function fitSolver(
   }
 
   if (own < costMin || !working.some((other) => goesFirst(run, other, solver))) return "goes on";
-  return own * afterSolving > left || expectedCostOf(run) > runUsd * 1e6 ? "waits" : "goes on";
+  return own * afterSolving > left || expectedCostOf(run, key) > ofRun ? "waits" : "goes on";
 }
 
 /** Of a run that has, or may get, a single unit. Among several, only spending so far counts. */
-function expectedCostOf(run: Run): number {
+function expectedCostOf(run: Run, key: Measure): number {
   if (run.plan.units.length > 1) return 0;
-  if (run.forecast) return run.forecast.microUsd?.median ?? 0;
-  const { fix = 0, feature = null } = firstEstimateOf(run, "microUsd") ?? {};
+  if (run.forecast) return run.forecast[key]?.median ?? 0;
+  const { fix = 0, feature = null } = firstEstimateOf(run, key) ?? {};
   return (fix + (feature ?? fix)) / 2;
 }
 
 /** What solver `n` of the same election has spent, with the early solution that it continues. */
-function spentBy(run: Run, { unit, attempt, task }: Solver, n: number): number {
-  const early = spentBySolver(run.solverSpend, { attempt: run.briefing.attempt, n });
+function spentBy(run: Run, { unit, attempt, task }: Solver, n: number, key: Measure): number {
+  const early = spentBySolver(run.solverSpend, { attempt: run.briefing.attempt, n }, key);
   if (unit === null) return early;
-  const own = spentBySolver(run.units[unit]?.solverSpend, { attempt, n });
+  const own = spentBySolver(run.units[unit]?.solverSpend, { attempt, n }, key);
   return own + (continuesEarlySolution(run, unit, { ...task, n }) ? early : 0);
 }
 
@@ -121,12 +145,16 @@ const hasEarlyResult = (run: Run): boolean =>
 
 /**
  * Whether the budget is about to stop an agent, whose work would then be in no result.
- * @param call what its calls usually cost, and the least that the next one reserves.
+ * @param call what its calls have cost, and the least that the next one reserves.
  */
 export const mustHurry = (
   run: Run,
   { unit, task }: ActionOf<"sample">,
-  call: { readonly cost: number; readonly reserved: number },
+  call: { readonly costs: readonly SpendSum[]; readonly reserved: SpendSum },
 ): boolean =>
-  moneyLeftFor(run, unit) <
-  call.reserved + lastCalls[task.role === "code" ? "solver" : "examiner"] * call.cost;
+  measures.some((key) => {
+    // The median of the latest calls, because one that missed the cache costs ten times as much.
+    const [, usual] = call.costs.slice(-3).toSorted((a, b) => b[key] - a[key]);
+    const calls = lastCalls[task.role === "code" ? "solver" : "examiner"];
+    return leftFor(run, unit, key) < call.reserved[key] + calls * (usual?.[key] ?? 0);
+  });
