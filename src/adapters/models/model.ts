@@ -93,7 +93,9 @@ export function openModel(
       sample(prompt, draw, ended, onWait) {
         const server = serverFor(draw);
         const asked = { server, prompt: fitToServer(prompt, server), draw, ended, onWait };
-        return withSlot(asked, ({ id }) => remote.sample(prompt, { ...draw, slot: id }, ended));
+        return withSlot(asked, ({ id }) =>
+          remote.sample(prompt, { ...draw, slot: id }, ended, onWait),
+        );
       },
     }),
   };

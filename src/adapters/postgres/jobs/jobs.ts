@@ -55,7 +55,7 @@ export async function openJobs(
     await db.query(deleteUnusedBlobs);
   });
   const stops = [
-    serveQueue(queue, modelPerformer(local.model), pollMs),
+    serveQueue(queue, modelPerformer(place, local.model), pollMs),
     ...(local.sandbox
       ? [serveQueue(queue, sandboxPerformer(local.sandbox, trees, member.id), pollMs)]
       : []),
@@ -68,7 +68,7 @@ export async function openJobs(
   }
   member.lost.addEventListener("abort", () => void queue.close());
   return {
-    model: queuedModel(member, ask, local.model),
+    model: queuedModel(place, ask, local.model),
     sandbox: queuedSandbox(place, ask, presence),
     close,
   };

@@ -11,7 +11,7 @@ import type { Member } from "../worker-lease.ts";
 const queueNames = ["model", "sandbox"] as const;
 export type QueueName = (typeof queueNames)[number];
 
-/** Its payload is the name of a queue that has a new job, or the id of a worker that has news. */
+/** Its payload names a queue with a new job, a worker that has news, or a model call that waits. */
 export const jobChannel = "quorum_jobs";
 
 /** One worker, which both asks and performs. */

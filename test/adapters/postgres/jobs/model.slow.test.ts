@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { machineClock } from "../../../../src/adapters/clock.ts";
 import { openModel } from "../../../../src/adapters/models/model.ts";
 import type { Database } from "../../../../src/adapters/postgres/database.ts";
-import { OutsideError } from "../../../../src/engine/ports.ts";
+import { OutsideError, type Model } from "../../../../src/engine/ports.ts";
 import { nock } from "../../../nock.ts";
 import { completion, draw, host, prompt, saying, settings } from "../../models/questions.ts";
 import { hasPostgres, needsPostgres, usePostgres } from "../stage.ts";
@@ -65,6 +65,21 @@ describe.skipIf(!hasPostgres)(`a queued model call${needsPostgres}`, () => {
     calls[0]?.end(answered("b\0"));
     expect(await sample).toEqual(answered("b\0"));
     await emptied(owner.db);
+  });
+
+  it("tells its owner what it waits for on its worker", async () => {
+    const { model, calls } = heldModel();
+    const sample: Model["sample"] = (given, how, ended, onWait) => {
+      for (const cause of [null, "dayBudget", null, "cache"] as const) onWait?.(cause);
+      return model.sample(given, how, ended);
+    };
+    const { owner } = await pair({ model: { ...model, sample } });
+    await new Promise((resolve) => owner.db.listen("subscribed_last", resolve));
+    const causes: unknown[] = [];
+    const reply = owner.model.sample(prompt, draw, undefined, (cause) => causes.push(cause));
+    await until(() => expect(causes).toEqual(["dayBudget", null, "cache"]));
+    calls[0]?.end(answered("a"));
+    expect(await reply).toEqual(answered("a"));
   });
 
   it("is aborted on its worker, which reports what it has cost", async () => {
