@@ -5,6 +5,7 @@ import { deserialize, serialize } from "node:v8";
 import { PgBoss } from "pg-boss";
 import type { Sandbox } from "../../../core/verify/sandbox-port.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
+import { OutsideError } from "../../../engine/ports.ts";
 import type { Database, Query } from "../database.ts";
 import type { Member } from "../worker-lease.ts";
 
@@ -68,6 +69,8 @@ const insertAssignedJob = `
   values ($1, $2, $3, $4, $5, 0, true, (select id from quorum.worker where id = $6 for key share))
   on conflict do nothing returning pg_notify('${jobChannel}', $6)`;
 
+const lockWorker = "select from quorum.worker where id = $1 for key share";
+
 const claimJobs = `
   update quorum.job set taken = true, performer = $2
   where id = any($1) and not taken and not aborted and asker is not null returning id`;
@@ -98,6 +101,9 @@ export async function openQueue(place: QueueWorker): Promise<Queue> {
       db.transaction(async (query) => {
         const jobs = await boss.fetch(queue, { batchSize, db: bossDatabaseOf(query) });
         if (jobs.length === 0) return false;
+        // The lease may have ended since this step began. The rollback leaves the jobs to others.
+        if ((await query(lockWorker, [member.id])).length === 0)
+          throw new OutsideError("this worker's lease has ended", { outcome: "none" });
         const ids = jobs.map(({ id }) => id);
         const claimed = await query<{ id: string }>(claimJobs, [ids, member.id]);
         const unwanted = ids.filter((id) => !claimed.some((row) => row.id === id));

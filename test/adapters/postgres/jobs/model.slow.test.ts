@@ -82,6 +82,30 @@ describe.skipIf(!hasPostgres)(`a queued model call${needsPostgres}`, () => {
     expect(await reply).toEqual(answered("a"));
   });
 
+  it("goes to another worker if one leaves while it is taking the call", async () => {
+    const url = await postgres.create();
+    const through = (db: Database): Database => ({
+      ...db,
+      transaction: (work) =>
+        db.transaction((query) =>
+          work(async (sql, values) => {
+            const rows = await query<never>(sql, values);
+            if (/SKIP LOCKED/.test(sql) && rows.length > 0) await leaving.member.leave();
+            return rows;
+          }),
+        ),
+    });
+    const leaving = await jobWorker(url, { through });
+    const owner = await jobWorker(url, { through: withoutFetching });
+    const sample = owner.model.sample(prompt, draw);
+    await until(() => expect(leaving.member.lost.aborted).toBe(true));
+    const { model, calls } = heldModel();
+    await jobWorker(url, { model });
+    await until(() => expect(calls).toHaveLength(1));
+    calls[0]?.end(answered("a"));
+    expect(await sample).toEqual(answered("a"));
+  });
+
   it("is aborted on its worker, which reports what it has cost", async () => {
     const { owner, calls } = await pair({ pollMs: 3_600_000 });
     const end = new AbortController();
