@@ -17,9 +17,3 @@ reviewed: >-
 workflows: >-
   If the unit needs a change to a workflow file, send that edit with the others. It will be refused,
   and handed to a maintainer as a patch.
-
-# Added to the task of a solver whose early solution came before a plan or a person's answer.
-
-earlySolution: >-
-  Your draft was written for the whole issue, before all of this was known. It is not in the code:
-  take from it what fits.

@@ -12,7 +12,7 @@ import type { UnitContext } from "./assignment.ts";
 import type { Dialogue, ToolResult } from "./conversation.ts";
 import type { AgentDraft } from "./workspace.ts";
 
-const prompts = openPrompts("src/engine/agents/code-question.yaml");
+const prompts = openPrompts("src/engine/agents/reuse-early-solution.yaml");
 
 const earlySolutionCharsMax = 60_000;
 const sectionName = "your draft";
