@@ -435,6 +435,8 @@ interface TimedSuite {
 
 /** Tests that take this long are worth running in every try. */
 const tryMs = 5000;
+/** Agents wait for each try, while the whole suite runs beside the vote. */
+const tryMsMax = 20_000;
 const [tryShareMin, tryShareMax] = [1 / 5, 1 / 2];
 /** A part of a quick suite with so few files would take as long as all of it. */
 const undividedFilesMax = 4;
@@ -442,7 +444,7 @@ const undividedFilesMax = 4;
 /**
  * The existing test files to run between the whole suite on the base and that on the winner. In
  * many libraries every test imports all of the code, so they are only the nearest of those that the
- * change affects: up to half of a quick suite, and a fifth of a slow one.
+ * change affects: up to half of a quick suite, and a fifth of a slow one, within `tryMsMax`.
  * @param affected by imports; null where any may be.
  * @returns null for the whole suite; none where no test is near.
  */
@@ -469,7 +471,8 @@ export function testsNear(
       charsIn(tree, [path]),
       (allChars * (byFile.get(path)?.length ?? 0)) / (names.length || 1),
     );
-  const charsMax = Math.min(tryShareMax, Math.max(tryShareMin, tryMs / baseMs)) * allChars;
+  const share = Math.min(tryShareMax, Math.max(tryShareMin, tryMs / baseMs), tryMsMax / baseMs);
+  const charsMax = share * allChars;
   // A file whose cases can be left out costs nothing where it stays only for its helpers.
   const inseparable = all.filter((path) => !supportAt(path)?.testing.cases);
   return firstThatFit(

@@ -103,7 +103,7 @@ function mayPostponeTry({ run, index, unit, sandbox, mayNameOutdated }: UnitCont
 }
 
 interface TryTerms {
-  /** Leaves out the tests and the type check if the author has run tests itself. */
+  /** Leaves out linters, tests and the type check if the author has run tests itself. */
   readonly mayPostpone?: boolean;
   readonly beside?: BesideTry;
 }
@@ -122,13 +122,14 @@ export function openTries(
   const { check: tryContracts, finish, found } = contractTries(context);
   const refactors = unit.duty?.kind === "refactoring";
   const writes = withTests || refactors ? "both" : "code";
-  const patches = openPatching(context, writes, start, async (own, added) => {
-    const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
+  function postpones({ lines }: Patch): boolean {
     const isTested =
       (patches.draft.failuresSeen() ?? Infinity) <= (context.run.findings?.counts.failed ?? 0);
     // Small solutions that pass their tries and agree spare a vote, which costs more than a try.
-    const isPostponed =
-      mayPostpone && tests !== undefined && isTested && patch.lines > smallFixLinesMax;
+    return mayPostpone && isTested && lines > smallFixLinesMax;
+  }
+  async function attempt(own: Patch, added?: Patch, isPostponed = false) {
+    const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
     const ownTests = isPostponed ? undefined : tests;
     // Once a check has spoiled the answer, the later ones return it as it is.
     const checks: readonly LaterCheck[] = [
@@ -139,16 +140,18 @@ export function openTries(
       (checked) => trySuite(checked, ownTests, context),
     ];
     const postponed = { isPostponed: true, affects: [...(context.namedTests ?? [])] } as const;
-    let [checked]: [CheckedAnswer, ...unknown[]] = isPostponed
-      ? [{ answer: { kind: "code", ...patch, suite: { ...untriedSuite(tests), ...postponed } } }]
-      : await allEnded([
-          tryCode(patch, context, tests),
-          startSuite(patch, tests, context),
-          beside?.(patch),
-        ]);
+    let [checked]: [CheckedAnswer, ...unknown[]] =
+      isPostponed && tests
+        ? [{ answer: { kind: "code", ...patch, suite: { ...untriedSuite(tests), ...postponed } } }]
+        : await allEnded([
+            tryCode(patch, context, tests),
+            startSuite(patch, tests, context),
+            beside?.(patch),
+          ]);
     for (const check of checks) checked = await check(checked, context);
     return checked;
-  });
+  }
+  const patches = openPatching(context, writes, start, attempt, postpones);
   return { ...patches, memory: { ...patches.memory, found }, finish };
 }
 

@@ -35,7 +35,7 @@ import { openPrompts } from "../../core/text/templates.ts";
 import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
-import { applyStyle, type StyleResult } from "../../features/formatting/model.ts";
+import { applyStyle, formattersOf, type StyleResult } from "../../features/formatting/model.ts";
 import { regenerateEdits, showGenerated } from "../../features/generated-files/engine.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { allowancesOf } from "../../features/modules/engine.ts";
@@ -89,7 +89,10 @@ function plannedPaths({ run, unit, index }: UnitContext, changed: readonly Path[
 type Writes = "code" | "tests" | "both";
 
 /** @param tests the other half of an answer that has both; `patch` is then its code. */
-type Attempt = (patch: Patch, tests?: Patch) => Promise<CheckedAnswer>;
+type Attempt = (patch: Patch, tests?: Patch, isPostponed?: boolean) => Promise<CheckedAnswer>;
+
+/** Whether the try of this code and its tests is left for later, and with it the linters. */
+type Postpones = (code: Patch) => boolean;
 
 /**
  * The parts of an assignment whose answer is edits.
@@ -101,6 +104,7 @@ export function openPatching(
   role: Writes,
   start: readonly Edit[],
   attempt: Attempt,
+  postpones: Postpones = () => false,
 ): Required<Pick<AgentAssignment, "tree" | "check" | "draft" | "memory">> {
   const { tree, run } = context;
   const flagOn = (path: Path): string | null => {
@@ -120,9 +124,9 @@ export function openPatching(
   };
   const forbidden = (path: Path) => flagOn(path) && `${path} is not yours to change.`;
   const draft = openDraft(treeAfterEdits(tree, start), forbidden);
-  const attemptWith: Attempt = async (patch, tests) => {
+  const attemptWith: Attempt = async (patch, tests, isPostponed) => {
     const withheld = draft.withheld();
-    const checked = await attempt({ ...patch, ...(withheld && { withheld }) }, tests);
+    const checked = await attempt({ ...patch, ...(withheld && { withheld }) }, tests, isPostponed);
     const hasFailed = checked.answer.kind === "spoiled" && checked.answer.flag === "check";
     return hasFailed ? withLastTry(context, checked, patch, tests) : checked;
   };
@@ -150,7 +154,8 @@ export function openPatching(
         return refuseUnapplied(errors, flag, draft);
       }
       const own = draft.solution(issueWithMaterial(run), pathsOf(context.unit));
-      const checked = await tryEdits({ ...context, start }, role, [...start, ...own], attemptWith);
+      const edits = [...start, ...own];
+      const checked = await tryEdits({ ...context, start }, role, edits, attemptWith, postpones);
       latest.tried = checked.answer;
       return stands ? checked : withFlagsTold(checked, isModular(run));
     },
@@ -202,6 +207,7 @@ async function tryEdits(
   role: Writes,
   edits: readonly Edit[],
   attempt: Attempt,
+  postpones: Postpones,
 ): Promise<CheckedAnswer> {
   const isTest = (path: Path): boolean => role === "both" && isTestPath(path, context.tree);
   const { main, tests } = splitEdits(context.tree, edits, isTest);
@@ -224,11 +230,14 @@ async function tryEdits(
   const testing = { ...context, beside: patch.edits };
   const suite = await patchOf(testing, "tests", written);
   if ("answer" in suite) return patch.edits.length > 0 ? withLastTry(context, suite, patch) : suite;
+  const isPostponed = postpones(patch);
   const [styledCode, styledTests] = await allEnded([
-    styleEdits(coding, "code", patch),
-    styleEdits(testing, "tests", suite),
+    styleEdits(coding, "code", patch, isPostponed),
+    styleEdits(testing, "tests", suite, isPostponed),
   ]);
-  return tryStyled(styledCode, (code) => tryStyled(styledTests, (own) => attempt(code, own)));
+  return tryStyled(styledCode, (code) =>
+    tryStyled(styledTests, (own) => attempt(code, own, isPostponed)),
+  );
 }
 
 /** Each half must apply alone, so a move between code and tests is a deletion and a new file. */
@@ -280,10 +289,12 @@ async function styleEdits(
   context: FlaggingContext,
   role: "code" | "tests",
   written: Patch,
+  onlyFormats = false,
 ): Promise<StyledPatch> {
   const { sandbox, tree: base, run } = context;
-  const tools = run.findings?.style;
-  if (!sandbox || !tools) return { patch: written, complaints: [] };
+  const { style = [] } = run.findings ?? {};
+  const tools = onlyFormats ? formattersOf(style) : style;
+  if (!sandbox || tools.length === 0) return { patch: written, complaints: [] };
   const made = regeneratedIn(written.generation);
   const own = written.edits.filter(({ path }) => !made.includes(path));
   const paths = own.map(({ path }) => path);

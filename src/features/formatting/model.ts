@@ -150,6 +150,9 @@ export interface StyleTool extends StyleCommands {
   readonly folder?: string;
 }
 
+export const formattersOf = (tools: readonly StyleTool[]): readonly StyleTool[] =>
+  tools.flatMap(({ lint: _lint, ...tool }) => (tool.format ? tool : []));
+
 /** A command replaces detection, and false turns it off. */
 interface StyleSettings {
   readonly format?: string | false | null;

@@ -166,6 +166,10 @@ describe("the tests near a change", () => {
     expect(chosen).toEqual(["tests/test_z.py", "tests/test_1.py"]);
   });
 
+  it("are fewer where a fifth of the suite would take minutes", () => {
+    expect(near(600_000, Object.keys(files))).toEqual(["tests/test_z.py"]);
+  });
+
   it("are a fifth of a slow suite, first those that name the changed function", () => {
     expect(near(60_000, Object.keys(files))).toEqual(["tests/test_z.py", "tests/test_0.py"]);
     expect(near(60_000, null)).toEqual(["tests/test_z.py"]);

@@ -248,6 +248,22 @@ describe("a solver that has run the tests itself", () => {
     expect(taken).not.toHaveProperty("suite.isPostponed");
   });
 
+  it("is formatted at once, and linted with that try", async () => {
+    const { place } = independent();
+    const tool = { name: "tidy", source: "", extensions: null, probe: ":" };
+    const style = [{ ...tool, format: "tidy-format", lint: "tidy-lint" }];
+    const command = vi.fn<typeof place.sandbox.command>(place.sandbox.command);
+    const run = { ...place.run, findings: { ...place.run.findings, style } };
+    const styled = { ...place, run, sandbox: { ...place.sandbox, command } };
+    const used = () =>
+      new Set(command.mock.calls.flatMap(([job]) => job.command.match(/tidy-\w+/gu) ?? []));
+    const { answer } = await ask(styled, solving, ...working, "ANSWER as it is");
+    assert(answer.kind === "code", "the answer counts");
+    expect([...used()]).toEqual(["tidy-format"]);
+    await ask(styled, examining(answer), "ANSWER as it is");
+    expect([...used()]).toEqual(["tidy-format", "tidy-lint"]);
+  });
+
   it("gets that try beside the examiner's calls", async () => {
     const { place } = independent();
     const { answer } = await ask(place, solving, ...working, "ANSWER as it is");
