@@ -323,6 +323,14 @@ describe.skipIf(!isolates)(`a snapshot${needsBubblewrap}`, () => {
     const { run, printed } = repository(sources, `${slowOnBase}; ${copying}; echo built`);
     const [edit, onDemand] = [{ "src/a.js": "new\n" }, { buildsOnDemand: true }];
 
+    it("is built first once a much longer job has run in vain", async () => {
+      const own = repository(sources, `${slowOnBase}; ${copying}; echo made`);
+      const { savedMs = 0 } = finished(await own.run("true"));
+      const slow = `grep -q new out/a.js || sleep ${(2.5 * savedMs) / 1000}`;
+      await own.printed(slow, edit, onDemand);
+      expect(await own.printed("cat src/a.js", { "src/a.js": "x\n" }, onDemand)).toBe("made\nx\n");
+    });
+
     it("is not built again for a command that reads only sources", async () => {
       await printed("true");
       const outcome = await run("cat src/a.js; exit 4", edit, onDemand);

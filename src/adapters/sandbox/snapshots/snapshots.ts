@@ -242,6 +242,8 @@ function mayFindNewTest({ unusedFolders, usedTests }: Snapshot, path: Path, base
 function openOnDemand(builder: Builder) {
   /** The commands that need the build, by the test files left out. */
   const needBuild = new Map<string, true>();
+  /** The bases whose build takes far less time than a job that was run in vain. */
+  const buildAlways = new Map<string, true>();
 
   return async (request: Request, snapshot: Snapshot): Promise<SandboxOutcome | null> => {
     const { job, base, changes, caches } = request;
@@ -258,7 +260,9 @@ function openOnDemand(builder: Builder) {
     // All probes have the same command, and only some of them read the output.
     const script = [...job.tree].find(([path]) => path.startsWith(".quorum-script"))?.[1].content;
     const key = hash("sha256", JSON.stringify([folder, job.command, script, deleted, current]));
-    if (!isWatchable || needBuild.has(key)) return null;
+    const build = JSON.stringify([request.scope, job.setup]);
+    if (!isWatchable || needBuild.has(key) || buildAlways.has(build)) return null;
+    let ranMs = 0;
     const provision = combineProvisions(provisionFor(request, snapshot, true), {
       mounts: [listMount(folder)],
       recordsReads: true,
@@ -268,9 +272,14 @@ function openOnDemand(builder: Builder) {
       job: { ...job, tree: withoutRewritten(request, snapshot) },
       folder,
       current,
-      run: (one) => builder.run(one, provision),
+      async run(one) {
+        const ran = await builder.run(one, provision);
+        if (ran.kind === "finished") ranMs = ran.ms;
+        return ran;
+      },
     });
     if (outcome === null) remember(needBuild, key, true);
+    if (outcome === null && ranMs > 2 * snapshot.ms) remember(buildAlways, build, true);
     return outcome;
   };
 }
