@@ -9,6 +9,7 @@ import {
   type SpendSum,
 } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
+import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { budgetOf } from "../child-runs/run/budget.ts";
 import { firstEstimateOf, publicCostsOf } from "./run/forecast.ts";
 
@@ -97,6 +98,9 @@ export function savingsOf({ spend }: Run): readonly string[] {
 }
 
 function budgetWarnings(run: Run, forecast: RunForecast): readonly string[] {
+  // The forecast is mostly the cost of elections, and says nothing about a correction.
+  const areElected = run.units.every(({ phase }, i) => "won" in phase || activeRevisionOf(run, i));
+  if (run.units.length > 0 && areElected) return [];
   const { runUsd, runTokens } = budgetOf(run);
   const above = (key: keyof SpendSum, limit: number | null, shown: typeof dollars) => {
     const [cost, lost] = [forecast[key], allInterrupted(run.spend)[key]];

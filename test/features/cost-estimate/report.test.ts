@@ -7,7 +7,15 @@ import { childView } from "../../../src/features/child-runs/report.ts";
 import { estimateLines } from "../../../src/features/cost-estimate/report.ts";
 import { unitCostOf } from "../../../src/features/cost-estimate/run/past-runs.ts";
 import { childPart, planOf, unit } from "../../core/run/answers.ts";
-import { briefed, called, fold, plus, startedWith } from "../../core/run/facts.ts";
+import {
+  briefed,
+  called,
+  elect,
+  fold,
+  lineOpened,
+  plus,
+  startedWith,
+} from "../../core/run/facts.ts";
 
 const two = planOf(unit("u1"), unit("u2"));
 /** The brief takes 10,000 tokens, a fifth of them output, and costs $0.10. */
@@ -82,6 +90,16 @@ describe("the estimate", () => {
     for (const text of [statusComment(run), estimateLines(run).join("\n")]) {
       expect(/arning:\S* this run (.*) before/.exec(text)?.[1]).toBe(warning);
     }
+  });
+
+  it("warns no longer once every unit has its patch", () => {
+    const { config } = startedWith();
+    const run = after({ config: { ...config, budget: { ...config.budget, runUsd: 1 } } });
+    const warns = (...units: number[]) =>
+      estimateLines(plus(run, lineOpened, ...units.flatMap((i) => elect(i))))
+        .join()
+        .includes("warning");
+    expect([warns(0), warns(0, 1)]).toEqual([true, false]);
   });
 });
 
