@@ -51,6 +51,7 @@ export function askExamination(
   });
   const taskFor = (settle: string) =>
     [...tasksFor(settle)[purpose], ...instructions.map(({ rule }) => rule)].join("\n");
+  const unless = purpose === "revise" ? ", unless an answer changes their result" : "";
   const makesClaims = purpose === "compare" || purpose === "correct";
   const form = [
     ...(versions.length > 1 ? [prompts("takeLine")] : []),
@@ -68,7 +69,7 @@ export function askExamination(
       ...sections,
       ...instructions.flatMap(({ section }) => (section ? [section] : [])),
       ["how to write a probe", harness?.instructions ?? ""],
-      ["earlier faults, which are corrected and must stay so", pastText(past?.corrected)],
+      [`earlier faults, which are corrected and must stay so${unless}`, pastText(past?.corrected)],
       ["earlier objections for which the code was left as it is", pastText(past?.dismissed)],
       ["objections", objections.map(objectionText).join("\n\n")],
     ],

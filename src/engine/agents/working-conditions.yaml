@@ -15,7 +15,7 @@ untestedBase: >-
 
 style: >-
   When you answer, Quorum formats and lints the files that you changed, with those of these commands
-  that are installed: {{commands}}.
+  that are installed: {{commands}}. So do not run them: they can be slow, and may rewrite old code.
 
 noStyle: >-
   Quorum has no formatter or linter to run here.
