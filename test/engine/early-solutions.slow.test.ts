@@ -257,12 +257,38 @@ describe("an early solution", () => {
 
   it.each([
     [`REUSE\n${source} src/other.mjs`, `Name files of your draft: ${source}, src/money.mjs`],
-    [`REUSE\n${suite}\nREUSE\n${suite}`, `You have changed ${suite} already.`],
+    [`REUSE\n${suite}\nREUSE\n${suite}`, `${suite} has changed since your draft`],
   ])("is not applied for %j", async (reply, cause) => {
     const { one, of } = reusing(reply);
     await one.play(minute);
     const next = of("code").find(({ about, turns }) => about.unit?.id === "u1" && turns?.[0]);
     expect(next?.turns?.[0]?.feedback).toContain(`Nothing was applied. ${cause}`);
+  });
+
+  it("is applied to both ends of a move", async () => {
+    const { one, of } = playing({
+      brief: () => twoUnits,
+      code: (n, { tools }) =>
+        tools?.some(({ name }) => name === "reuse")
+          ? "REUSE\nsrc/money.mjs\nREUSE\nsrc/cash.mjs"
+          : `${solution(n)}@@ src/money.mjs move src/cash.mjs\n`,
+    });
+    await one.play(minute);
+    const next = of("code").find(({ about, turns }) => about.unit?.id === "u1" && turns?.[0]);
+    expect(next?.turns?.[0]?.feedback).toMatch(/Applied\.[^]*so edit it yourself/u);
+  });
+
+  it("is not applied again to a file that an earlier unit has taken", async () => {
+    const { one, of } = playing({
+      brief: () => twoUnits.replace("files: src/money", "after: 1\nfiles: src/money"),
+      code: (n, { tools }) =>
+        tools?.some(({ name }) => name === "reuse")
+          ? `REUSE\n${source} ${suite}\nANSWER\nsummary: Halves round outwards.`
+          : solution(n) + swap("euro", "zloty", "src/money.mjs"),
+    });
+    await one.play(10 * minute);
+    const next = of("code").find(({ about, turns }) => about.unit?.id === "u2" && turns?.[0]);
+    expect(next?.turns?.[0]?.feedback).toContain("so edit it yourself");
   });
 
   it.each([

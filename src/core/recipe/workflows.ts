@@ -12,7 +12,7 @@ import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import type { Setup } from "../../languages/testing.ts";
 import type { ToolchainNeed } from "../../languages/tooling.ts";
 import { memoizeWeakly } from "../kernel.ts";
-import { textAt, type Path, type Tree } from "../tree.ts";
+import type { Tree } from "../tree.ts";
 import { evaluateCondition, fillExpressions } from "./expressions.ts";
 import {
   readDefinition,
@@ -432,12 +432,4 @@ export function variablesOf({ env }: WorkflowStep): Readonly<Record<string, stri
       envShape.safeParse({ [name]: value }).success,
   );
   return Object.fromEntries(taken.slice(0, variablesMax));
-}
-
-/** Whether a workflow's own steps expand this variable, and no other file names it. */
-export function servesOnlyWorkflows(name: string, tree: Tree): boolean {
-  const naming = [...tree.keys()].filter((path) => textAt(tree, path)?.includes(name));
-  const expands = (path: Path): boolean =>
-    ["$", "${", "env."].some((start) => textAt(tree, path)?.includes(start + name));
-  return naming.every((path) => isWorkflowFile(path)) && naming.some(expands);
 }

@@ -431,6 +431,8 @@ interface TimedSuite {
   readonly folder?: string | undefined;
   /** Of its tests on the base. Where they start with a file, they show how much that file runs. */
   readonly names?: readonly string[];
+  /** The change edits a fixture or helper, which the whole suite will see only as edited. */
+  readonly editsFixture?: boolean;
 }
 
 /** Tests that take this long are worth running in every try. */
@@ -451,7 +453,7 @@ const undividedFilesMax = 4;
 export function testsNear(
   change: ChangedTree,
   affected: readonly string[] | null,
-  { baseMs, folder, names = [] }: TimedSuite,
+  { baseMs, folder, names = [], editsFixture }: TimedSuite,
 ): readonly string[] | null {
   if (baseMs === undefined) return affected;
   const { tree } = change;
@@ -471,12 +473,12 @@ export function testsNear(
       charsIn(tree, [path]),
       (allChars * (byFile.get(path)?.length ?? 0)) / (names.length || 1),
     );
-  const share = Math.min(tryShareMax, Math.max(tryShareMin, tryMs / baseMs), tryMsMax / baseMs);
-  const charsMax = share * allChars;
+  const share = Math.min(tryShareMax, Math.max(tryShareMin, tryMs / baseMs));
+  const charsMax = (editsFixture ? share : Math.min(share, tryMsMax / baseMs)) * allChars;
   // A file whose cases can be left out costs nothing where it stays only for its helpers.
   const inseparable = all.filter((path) => !supportAt(path)?.testing.cases);
   return firstThatFit(
-    inChangedPackages(ranked, change),
+    editsFixture ? ranked : inChangedPackages(ranked, change),
     [],
     { all: inseparable, tree, charsMax },
     sizeOf,

@@ -139,15 +139,13 @@ export function openTries(
       tryDocumentation,
       (checked) => trySuite(checked, ownTests, context),
     ];
+    // A refusal does not wait for these. If one fails, it does so again where it is read.
+    beside?.(patch).catch(() => {});
     const postponed = { isPostponed: true, affects: [...(context.namedTests ?? [])] } as const;
-    let [checked]: [CheckedAnswer, ...unknown[]] =
+    let [checked]: [CheckedAnswer, unknown?] =
       isPostponed && tests
         ? [{ answer: { kind: "code", ...patch, suite: { ...untriedSuite(tests), ...postponed } } }]
-        : await allEnded([
-            tryCode(patch, context, tests),
-            startSuite(patch, tests, context),
-            beside?.(patch),
-          ]);
+        : await allEnded([tryCode(patch, context, tests), startSuite(patch, tests, context)]);
     for (const check of checks) checked = await check(checked, context);
     return checked;
   }

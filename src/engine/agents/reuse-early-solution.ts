@@ -3,6 +3,7 @@
 import { ownsPath, pathsOf, type Unit } from "../../core/brief/brief.ts";
 import type { Solution, TaskOf } from "../../core/election/election.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
+import type { Edit } from "../../core/patch/edit.ts";
 import type { Instruction } from "../../core/prompts/code.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
@@ -63,11 +64,20 @@ export function reuseTool(
 ): Pick<Dialogue, "tools"> {
   const early = run.drafts?.[task.n]?.solution;
   const isShown = asked.sections.some(([name]) => name === sectionName);
-  return early && isShown ? { tools: { reuse: (text) => reuseFiles(text, early, draft) } } : {};
+  if (!early || !isShown) return {};
+  const merged = run.units.flatMap(({ phase }) =>
+    phase.kind === "merged" && phase.won ? [...phase.won.code, ...phase.won.tests] : [],
+  );
+  return { tools: { reuse: (text) => reuseFiles(text, early, draft, merged) } };
 }
 
 /** @param text paths, one on each line or with spaces or commas between them. */
-function reuseFiles(text: string, early: Solution, draft: AgentDraft): ToolResult {
+function reuseFiles(
+  text: string,
+  early: Solution,
+  draft: AgentDraft,
+  merged: readonly Edit[],
+): ToolResult {
   const edits = combineEdits(early.edits, early.suite?.edits ?? []);
   const known = new Set<string>(edits.map(({ path }) => path));
   const named = text
@@ -77,8 +87,16 @@ function reuseFiles(text: string, early: Solution, draft: AgentDraft): ToolResul
   const refuse = (cause: string) => ({ text: `Nothing was applied. ${cause}`, hasFailed: true });
   if (named.length === 0 || !named.every((path) => known.has(path)))
     return refuse(`Name files of your draft: ${[...known].join(", ")}`);
-  const edited = draft.edits().find(({ path }) => named.includes(path));
-  if (edited) return refuse(`You have changed ${edited.path} already.`);
+  // A move is a copy and a deletion, which belong together.
+  const moves = edits.flatMap((one) =>
+    one.kind === "copy" && edits.some(({ kind, path }) => kind === "delete" && path === one.from)
+      ? [[one.from, one.path]]
+      : [],
+  );
+  named.push(...moves.filter((ends) => ends.some((path) => named.includes(path))).flat());
+  // An insertion would apply a second time.
+  const edited = [...merged, ...draft.edits()].find(({ path }) => named.includes(path));
+  if (edited) return refuse(`${edited.path} has changed since your draft, so edit it yourself.`);
   const changes = applyEdits(
     draft.tree(),
     edits.filter(({ path }) => named.includes(path)),

@@ -24,8 +24,9 @@ export async function testFilesFor(
   const affected = await read(tree, (sources) => affectedTests(sources.index, after, changed));
   const named = namedTestFiles(context);
   if (isLong) return named.length === 0 ? affected : [...new Set([...named, ...(affected ?? [])])];
-  const near = await testsNearIn(run, { base: tree, tree: after }, affected, sandbox);
   const edited = (tests?.edits ?? []).map(({ path }) => path).filter((path) => tree.has(path));
+  const editsFixture = edited.some((path) => !suiteFilesIn(tree).includes(path));
+  const near = await testsNearIn(run, { base: tree, tree: after }, affected, sandbox, editsFixture);
   return near && [...new Set([...near, ...named, ...edited])];
 }
 

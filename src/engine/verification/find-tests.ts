@@ -1,7 +1,7 @@
 // Finds a repository's recipe and tests, by the cheapest way that works: the recipe that an agent
 // found earlier, detection, and at last a setup agent.
 import type { Recipe } from "../../core/recipe/recipe.ts";
-import { servesOnlyWorkflows, statedRecipe } from "../../core/recipe/workflows.ts";
+import { statedRecipe } from "../../core/recipe/workflows.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { installsOf } from "../../core/verify/dependencies.ts";
@@ -39,7 +39,6 @@ import { redact } from "../secrets.ts";
 import {
   causeWithoutNotes,
   inspectBase,
-  isNearlyGreen,
   isWorthRepeating,
   type Inspection,
   type InspectionProgress,
@@ -373,10 +372,6 @@ async function tryWithoutVariables(
 ): Promise<TriedRecipe> {
   const { result } = tried;
   if (!env || bench.settings.recipe?.env || !mayImprove(result, bench)) return tried;
-  // Other variables mean a second install, which can take minutes.
-  const isUnread = (name: string): boolean => servesOnlyWorkflows(name, bench.project.base.tree);
-  if (result.kind === "found" && isNearlyGreen(result.trial) && Object.keys(env).every(isUnread))
-    return tried;
   const plain = await inspectWith(recipe, bench, progress);
   if (!isBetterWithoutVariables(plain.result, result)) return tried;
   const names = shortList(Object.keys(env));

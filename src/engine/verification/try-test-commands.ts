@@ -200,7 +200,7 @@ const hasPassingTests = ({ problem, counts }: Trial): boolean =>
 const isGreen = (trial: Trial): boolean => hasPassingTests(trial) && trial.counts.failed === 0;
 
 /** Enough for a check, which compares each test with itself. A few often need the network. */
-export const isNearlyGreen = (trial: Trial): boolean =>
+const isNearlyGreen = (trial: Trial): boolean =>
   hasPassingTests(trial) && 50 * trial.counts.failed <= trial.counts.passed;
 
 const suiteOf = ({ command }: TestCommand, { folder }: SandboxProject) => ({ command, folder });

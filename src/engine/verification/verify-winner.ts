@@ -303,6 +303,7 @@ export async function testsNearIn(
   { base, tree }: TreeChange,
   affected: readonly string[] | null,
   sandbox: RunSandbox,
+  editsFixture = false,
 ) {
   if (findings?.test.byExitCode) return null;
   const baseMs = findings?.test.time?.baseMs;
@@ -313,5 +314,6 @@ export async function testsNearIn(
     baseMs,
     folder: started.project?.path,
     names,
+    editsFixture,
   });
 }

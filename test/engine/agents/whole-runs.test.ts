@@ -48,6 +48,7 @@ type Result = boolean | null | "crash";
 function repository(
   resultOf: (title: string, run: Circumstances) => Result = () => true,
   baseMs = 20_000,
+  more: Readonly<Record<string, string>> = {},
 ) {
   const jobs: Circumstances[] = [];
   async function runTests(job: SandboxJob) {
@@ -74,7 +75,7 @@ function repository(
     imports + testCase(`other ${i}`, i, i),
   ]);
   const files = { ...Object.fromEntries(others), [slow]: 'test("waits", wait);\n' };
-  const plain = workplace({ files });
+  const plain = workplace({ files: { ...files, ...more } });
   const time = { baseMs, limitMs: 600_000 };
   const test = { command: "node --test", source: "", build: null, time };
   const counts = { passed: 11, failed: 0, skipped: 0 };
@@ -209,6 +210,18 @@ function filesOfTry(tests: readonly string[], namedTests: readonly string[], sta
   const after = treeAfterEdits(place.tree, patchOf(swap(right)).edits);
   return testFilesFor(after, undefined, { ...context, namedTests });
 }
+
+it("does not shorten the try of an author who edits a fixture of a long suite", async () => {
+  const fixture = "test/fixtures/seven.json";
+  const { place } = repository(
+    (title, { isFixed, tree }) =>
+      title !== "other 0" || isFixed === (textAt(tree, pathAt(fixture)) !== "7\n"),
+    400_000,
+    { [fixture]: "7\n", "test/wide.test.mjs": "\n".repeat(1500) },
+  );
+  const reply = `${solution}@@ ${fixture} append\n${fenced("8")}`;
+  expect((await ask(place, solving, reply, "ANSWER as it is")).told[0]).toContain("other 0");
+});
 
 it("adds the existing test files that the brief or the author names", async () => {
   const near = (await filesOfTry([], [])) ?? [];

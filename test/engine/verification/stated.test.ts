@@ -109,16 +109,6 @@ describe("a workflow's variables", () => {
     expect(own.result.kind).toBe("unusable");
   });
 
-  it.each([
-    ['echo "${STAGING}"', 50, 1],
-    ['echo "${STAGING}"', 5, 2],
-    ["echo done", 50, 2],
-  ])("cost, beside `%s`, %i passing tests and a red one, %i runs", async (step, passed, runs) => {
-    const staging = job(["pytest", step], { env: { STAGING: "out" } });
-    const results = [...Array.from({ length: passed }, () => true), false];
-    expect((await find(staging, () => results, { test: "check" })).jobs).toHaveLength(runs);
-  });
-
   it("cost no second run if the tests pass", async () => {
     expect((await find(test, () => [true])).jobs).toHaveLength(1);
   });

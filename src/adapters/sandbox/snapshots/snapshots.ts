@@ -242,7 +242,7 @@ function mayFindNewTest({ unusedFolders, usedTests }: Snapshot, path: Path, base
 function openOnDemand(builder: Builder) {
   /** The commands that need the build, by the test files left out. */
   const needBuild = new Map<string, true>();
-  /** The bases whose build takes far less time than a job that was run in vain. */
+  /** The bases whose build is short, and takes far less time than a job that was run in vain. */
   const buildAlways = new Map<string, true>();
 
   return async (request: Request, snapshot: Snapshot): Promise<SandboxOutcome | null> => {
@@ -279,7 +279,8 @@ function openOnDemand(builder: Builder) {
       },
     });
     if (outcome === null) remember(needBuild, key, true);
-    if (outcome === null && ranMs > 2 * snapshot.ms) remember(buildAlways, build, true);
+    const isCheaper = snapshot.ms < Math.min(longBuildMs, ranMs / 2);
+    if (outcome === null && isCheaper) remember(buildAlways, build, true);
     return outcome;
   };
 }
