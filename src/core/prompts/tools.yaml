@@ -2,7 +2,7 @@
 
 shell: >-
   shell runs a command in your own copy of the repository, with dependencies and no network.
-  Output beyond 16,000 characters loses its middle.
+  Output beyond 10,000 characters loses its middle.
 
 changesCount: >-
   Your answer includes all that you changed there, so keep scratch files in /tmp. The answer may
@@ -16,7 +16,8 @@ thrift: >-
   you can in one, with short output.
 
 fewReplies: >-
-  Every reply costs money, so do all that you can in one, with short output.
+  Every reply costs money, so do all that you can in one. So does every line of output: read
+  only the lines that you need.
 
 probe: >-
   probe runs a script of up to 60 rows on today's code, on every version and on your edits. It prints

@@ -47,7 +47,7 @@ const malformedMax = 2;
 const repeatsMax = 3;
 /** Ends a conversation with a model that is free, and that never answers or repeats itself. */
 const repliesMaxEver = 250;
-const outputCharsMax = 16_000;
+const outputCharsMax = 10_000;
 const charsPerToken = 3.6;
 /** No question fits into fewer characters. */
 const roomMin = 5000;
