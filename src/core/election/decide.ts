@@ -31,7 +31,7 @@ import {
 import { collectAnswers } from "./samples.ts";
 import { drawSolutions, solutionsSoFar, solverSamples, type SolvingRules } from "./solutions.ts";
 import { failedCheckFlag, type StopRule } from "./stop-rule.ts";
-import { winnerFrom, type WinnerRules } from "./winner.ts";
+import { limitationsOf, winnerFrom, type WinnerRules } from "./winner.ts";
 
 export interface VotingRules extends WinnerRules {
   readonly rule: Pick<StopRule, "lead" | "capVotes">;
@@ -185,7 +185,9 @@ function voteOn(
     lead = fullLead;
     if (round >= correctionsMax) break;
     const past = pastObjections(election, round + 1, rules.revises);
-    const task = { purpose: "correct", versions: [patch], suites: [], objections, past } as const;
+    // The correction may remove what another voter took for a limitation.
+    const versions = [{ ...patch, ...limitationsOf(patch, votes) }];
+    const task = { purpose: "correct", versions, suites: [], objections, past } as const;
     const next = askExaminer(election, { ...examining, ...task }, round + 1);
     if (next.kind === "open") return next;
     if (next.kind === "failed") break;

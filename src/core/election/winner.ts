@@ -76,7 +76,7 @@ export function winnerFrom(
     ...(unreached.length > 0 && { unreached }),
     ...(summary !== undefined && { summary }),
     ...(stated && { stated }),
-    ...limitationsOf(election, patch),
+    ...limitationsOf(patch, vote?.votes ?? []),
     ...(outdated && { outdated }),
     ...(patch.notes && { notes: { code: patch.notes, tests: suite?.notes } }),
     ...(withheld !== undefined && { withheld }),
@@ -87,10 +87,11 @@ export function winnerFrom(
 }
 
 /** Those of the patch's authors, and then those of its voters. */
-function limitationsOf({ samples }: Election, patch: Solution): Pick<Winner, "limitations"> {
-  const noted = samples
-    .toSorted((a, b) => a.round - b.round || a.n - b.n)
-    .flatMap(({ answer }) => (answer.kind === "vote" && answer.limitations) || []);
+export function limitationsOf(
+  patch: Solution,
+  votes: FinalVote["votes"],
+): Pick<Winner, "limitations"> {
+  const noted = votes.flatMap((one) => one.limitations ?? []);
   const limitations = distinctSentences([...(patch.limitations ?? []), ...noted]);
   return limitations.length > 0 ? { limitations } : {};
 }

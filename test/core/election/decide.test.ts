@@ -75,6 +75,21 @@ describe("an objection", () => {
       role === "vote" && round === 0 && n === 1 ? objects("Odd.") : undefined,
   };
 
+  it("takes another voter's limitation to the corrector, who may lift it", () => {
+    const votes = [{ ...approves, limitations: ["It is odd."] }, objects("Odd.")];
+    const { end, asked: of } = play({
+      ...doubted,
+      answer({ role, round, n }) {
+        if (role === "vote" && round === 0) return votes[n];
+        const corrects = role === "examine" && round === 1;
+        return corrects ? examined(code("new safe"), { isCorrected: true }) : undefined;
+      },
+    });
+    expect(of("examine")[1]?.versions[0]?.limitations).toEqual(["It is odd."]);
+    expect(end).toMatchObject({ won: { key: "new safe" } });
+    expect(end).not.toHaveProperty("won.limitations");
+  });
+
   it("goes to a corrector once, and fresh voters judge the corrected patch", () => {
     const { end, asked, election } = play({ code: ["new crash"], repair: "new safe" });
     expect(asked("examine")).toMatchObject([

@@ -1,6 +1,6 @@
 // A limitation that any agent states reaches the pull request and the terminal.
 import { expect, it } from "vitest";
-import { emptyElection, recordElectionEntry } from "../../../src/core/election/election.ts";
+import { emptyElection } from "../../../src/core/election/election.ts";
 import { winnerFrom } from "../../../src/core/election/winner.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { readClaims } from "../../../src/core/prompts/examine.ts";
@@ -47,14 +47,9 @@ it("gathers those of the solver, the examiner and a voter in the winner", async 
   const patch = await answerOf(examining(solved), "lifted: No days.\nlimitation: No months.");
   assert(patch.kind === "code", "the examination counts");
   const answer = await answerOf(votingOn(patch), "approve\nlimitation: No years.");
-  const election = recordElectionEntry(emptyElection, {
-    role: "vote",
-    round: 0,
-    n: 0,
-    model: 0,
-    answer,
-  });
-  expect(winnerFrom(election, patch, null, { observes: false }).limitations).toEqual([
+  assert(answer.kind === "vote", "the vote counts");
+  const vote = { votes: [answer], isWon: true };
+  expect(winnerFrom(emptyElection, patch, vote, { observes: false }).limitations).toEqual([
     "No weeks.",
     "No months.",
     "No years.",
