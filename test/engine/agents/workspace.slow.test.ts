@@ -131,9 +131,9 @@ describe.skipIf(!isolates)("an author with a workspace", () => {
       swap(right),
     );
     const [result = "", rest] = resultsIn(asked);
-    expect(rest).toMatch(/\n50000\n50001\n[^]*read-on 52/u);
+    expect(rest).toMatch(/\n50000\n50001\n[^]*read-on 51/u);
     expect(result).toMatch(/\n1\n2\n[^]*\[Lines \d+-\d+ are cut[^]*\n100000\n/u);
-    expect(result.length).toBeLessThan(17_000);
+    expect(result.length).toBeLessThan(11_000);
   });
 
   it("keeps the edits of a command that hangs", async () => {
