@@ -265,6 +265,13 @@ describe("an early solution", () => {
     expect(next?.turns?.[0]?.feedback).toContain(`Nothing was applied. ${cause}`);
   });
 
+  it("is applied to the other files if one has changed", async () => {
+    const { one, of } = reusing(`REUSE\n${suite}\nREUSE\n${suite} ${source}`);
+    await one.play(minute);
+    const next = of("code").find(({ about, turns }) => about.unit?.id === "u1" && turns?.[0]);
+    expect(next?.turns?.[0]?.feedback).toContain(`Applied, except: ${suite} has changed`);
+  });
+
   it("is applied to both ends of a move", async () => {
     const { one, of } = playing({
       brief: () => twoUnits,

@@ -95,14 +95,19 @@ function reuseFiles(
   );
   named.push(...moves.filter((ends) => ends.some((path) => named.includes(path))).flat());
   // An insertion would apply a second time.
-  const edited = [...merged, ...draft.edits()].find(({ path }) => named.includes(path));
-  if (edited) return refuse(`${edited.path} has changed since your draft, so edit it yourself.`);
+  const edited = new Set<string>([...merged, ...draft.edits()].map(({ path }) => path));
+  const { stale = [], fresh = [] } = Object.groupBy(new Set(named), (path) => {
+    const ends = moves.find((some) => some.some((one) => one === path)) ?? [path];
+    return ends.some((one) => edited.has(one)) ? "stale" : "fresh";
+  });
+  const left = stale.map((path) => `${path} has changed since your draft, so edit it yourself.`);
+  if (fresh.length === 0) return refuse(left.join(" "));
   const changes = applyEdits(
     draft.tree(),
-    edits.filter(({ path }) => named.includes(path)),
+    edits.filter(({ path }) => fresh.includes(path)),
   );
   if (!changes.ok) return refuse(`The code has changed since your draft: ${changes.error}`);
-  const undone = draft.adopt(changes.value);
+  const undone = [...left, ...draft.adopt(changes.value)];
   return undone.length === 0
     ? { text: "Applied.", hasFailed: false }
     : { text: `Applied, except: ${undone.join(" ")}`, hasFailed: true };
