@@ -1,7 +1,10 @@
 // An issue in a Markdown file: the first heading or line is the title, the rest the body.
 import { readLimited, TooLarge } from "../adapters/read-limited.ts";
 import { issueRefusal, specificationHint } from "../core/brief/issue.ts";
+import { flat } from "../core/report/markdown.ts";
 import { clipText } from "../core/text/clip.ts";
+import { visibleBlocks } from "../core/text/sanitize.ts";
+import { splitSentences, wordsOf } from "../core/text/sentences.ts";
 import { decodeTypedText } from "./typed-text.ts";
 import { Misuse, Refusal, textOf, type OptionValues } from "./verb.ts";
 
@@ -21,6 +24,36 @@ export function splitIssue(text: string): { readonly title: string; readonly bod
     : { title, body: body.trimEnd() };
 }
 
+const sectionWords = (
+  "the bug feature issue problem task describe description goal goals summary overview " +
+  "background context motivation objective requirements report request statement title"
+).split(" ");
+
+const namesSection = (line: string): boolean =>
+  wordsOf(line)
+    .split(" ")
+    .every((word) => word === "" || sectionWords.includes(word));
+
+/**
+ * Where the first line names a section or is a whole paragraph, it joins the text, and the first
+ * sentence becomes the title. A kept run is recognized by what `splitIssue` gives, not by this.
+ */
+export function withTitle(issue: ReturnType<typeof splitIssue>): ReturnType<typeof splitIssue> {
+  const { title, body } = issue;
+  const isClipped = body.length > titleCharsMax && title === clipText(body, titleCharsMax);
+  const isTitle = title.length <= titleCharsMax && !namesSection(title);
+  if (isTitle && !isClipped) return issue;
+  const text = isClipped ? body : `${title}\n\n${body}`.trimEnd();
+  const paragraph = visibleBlocks(text)
+    .flatMap((block) =>
+      block.kind === "prose" ? block.text.split(/\n\s*\n|^(#+ .*)|^[-*] /mu) : [],
+    )
+    .find((one) => one && !namesSection(one));
+  const [sentence = title] = splitSentences(flat(paragraph ?? "", 1000).replace(/^#+ /u, ""));
+  const short = clipText(sentence.replace(/[.:]$/u, ""), titleCharsMax);
+  return { title: short.replace(/,? \S*…$/u, "…"), body: text };
+}
+
 /** The issue that `--issue` names. Throws Refusal. */
 export function issueOf(values: OptionValues): ReturnType<typeof splitIssue> {
   const file = textOf(values, "issue");
@@ -35,9 +68,7 @@ export function issueOf(values: OptionValues): ReturnType<typeof splitIssue> {
   }
   if (Buffer.byteLength(text) > issueBytesMax) throw tooLarge(file);
   const issue = splitIssue(text);
-  if (issue.title === "" || issue.body === "") {
-    throw new Refusal(`${file} needs a title in its first line and a text below it.`);
-  }
+  if (issue.title === "") throw new Refusal(`${file} needs a title in its first line.`);
   const refusal = issueRefusal(issue);
   if (refusal !== null) throw new Refusal(`${refusal} Shorten ${file}; nothing was started.`);
   return issue;

@@ -1,6 +1,6 @@
 // Issue files as editors and shells write them.
 import { expect, it } from "vitest";
-import { splitIssue } from "../../src/cli/issue-file.ts";
+import { splitIssue, withTitle } from "../../src/cli/issue-file.ts";
 import { decodeTypedText } from "../../src/cli/typed-text.ts";
 
 const text = "\uFEFF# Größe\r\n\r\n    code\r\nmore\r\n";
@@ -46,4 +46,18 @@ it("keeps a number sign that marks no heading", () => {
 it("takes a single paragraph as the text, and its beginning as the title", () => {
   const body = "Round halves away from zero. ".repeat(8).trim();
   expect(splitIssue(`${body}\n`)).toEqual({ title: `${body.slice(0, 99)}…`, body });
+});
+
+it.each([
+  ["# Round halves\n\nThey go up.", "Round halves"],
+  ["Round halves", "Round halves"],
+  ["## Goal\nSort by\nsize. Ties stay.\n\n## More", "Sort by size"],
+  ["# Bug report\n<!-- Be brief -->\n### Summary\n```\nlog\n```\nIt hangs.", "It hangs"],
+  [`Add \`a. b\`, e.g. here. ${"More words. ".repeat(9)}\n\nRest`, "Add `a. b`, e.g. here"],
+  ["Round halves. ".repeat(9), "Round halves"],
+  ["seventeen ".repeat(12), `${"seventeen ".repeat(9).trim()}…`],
+])("gives %j a title, and loses no word", (file, expected) => {
+  const { title, body } = withTitle(splitIssue(file));
+  expect(title).toBe(expected);
+  expect(`${title}${body}`.replace(/[\s#]/g, "")).toContain(file.replace(/[\s#]/g, ""));
 });

@@ -36,6 +36,15 @@ describe.each([
     expect(paths.map((name) => tree.get(path(name))?.content)).toEqual(contents);
   });
 
+  it("knows its own commit by the trailers, also when an upgrade words it anew", async () => {
+    const { repository, head } = await proposed();
+    const order = { branch: draft.head, parents: [head], onto: head, expected: head } as const;
+    const commit = (message: string) => repository.commit({ ...order, changes: [], message });
+    const made = value(await commit("Add b\n\nR1: b\n\nQuorum-Run: 1"));
+    expect(await commit("Add `b`\n\nIt was missing.\n\nQuorum-Run: 1")).toEqual(ok(made));
+    expect(await commit("Add b\n\nR1: b\n\nQuorum-Run: 2")).toEqual(no("moved"));
+  });
+
   it("refuses a closed pull request and a branch that has moved", async () => {
     const { repository, base, unit, head, pull } = await proposed();
     await repository.close(pull);

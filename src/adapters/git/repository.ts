@@ -8,7 +8,7 @@ import { nothingUpcoming } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Pass } from "../../core/gate/gate.ts";
 import { assert, no, ok, sha, type Sha } from "../../core/kernel.ts";
 import { plain } from "../../core/report/markdown.ts";
-import { requireOwnBranch } from "../../core/run/names.ts";
+import { requireOwnBranch, trailersOf } from "../../core/run/names.ts";
 import type { Entry } from "../../core/tree.ts";
 import {
   lastingError,
@@ -128,8 +128,9 @@ async function commitDraft(dir: string, draft: CommitDraft): ReturnType<Reposito
     return await moveBranch(dir, branch, await writeCommit(dir, tree, parents, message), head);
   }
   if (head === null) return no("moved");
-  const found = await git(dir, ["log", "-1", "--format=%T %P %B", head]);
-  return found.trim() === [tree, ...parents, message.trim()].join(" ") ? ok(head) : no("moved");
+  const found = await git(dir, ["log", "-1", "--format=%T %P%n%n%B", head]);
+  const isSame = found.startsWith(`${tree} ${parents.join(" ")}\n`);
+  return isSame && trailersOf(found) === trailersOf(message) ? ok(head) : no("moved");
 }
 
 function pullOf(dir: string, number: number): Pull {

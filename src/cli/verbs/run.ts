@@ -16,7 +16,7 @@ import { preflight } from "../checkout/test-base-first.ts";
 import { resultsFolder } from "../container/host.ts";
 import { openCostHistory } from "../cost-history.ts";
 import { runInterruptibly } from "../interrupt.ts";
-import { issueOf, type splitIssue } from "../issue-file.ts";
+import { issueOf, withTitle, type splitIssue } from "../issue-file.ts";
 import { localSources } from "../issue-sources.ts";
 import { readAhead } from "../local-engine.ts";
 import {
@@ -275,6 +275,7 @@ async function workOnIssue({ checkout, issueFile, folder, options, chosen, ...re
     approveOnTerminal(review ? `${text}\n${diffHint(review, host.dir)}` : text, name, rest.stop);
   const local: LocalWork = {
     ...rest,
+    issue: withTitle(rest.issue),
     folder,
     model: chosen.model,
     models: chosen.models,

@@ -1,57 +1,135 @@
-// The message of a unit's commit: what it does, which requirements it serves, and its trailers.
+// The message of a unit's commit: a subject, a short reason, and its trailers.
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
 import { requestForAnswers } from "../../features/final-pull-request/run/amendments.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import type { Remark } from "../../features/review-comments/prompts.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
-import { assert } from "../kernel.ts";
+import { summaryOf } from "../../features/summary/report.ts";
+import type { Unit } from "../brief/brief.ts";
 import type { Winner } from "../election/outcome.ts";
+import { smallFixLinesMax } from "../election/revision.ts";
+import { assert } from "../kernel.ts";
 import type { Run } from "../run/state.ts";
-import { revisionOf } from "../run/unit/revision.ts";
-import { plain } from "./markdown.ts";
+import { isFollowUp } from "../run/unit/revision.ts";
+import { winnerOf } from "../run/unit/state.ts";
+import { listFirst } from "../text/clip.ts";
+import { splitSentences, wordsOf } from "../text/sentences.ts";
+import { plainIn } from "./markdown.ts";
 
-const titleMax = 72;
+const subjectCharsMax = 72;
+/** Of the whole message, with its subject and trailers. */
+const wordsMax = { usual: 100, smallFix: 50 };
 
 /**
- * Subject, one line a requirement, and the trailers of the run, unit and accounts. Holds no
- * closing keyword, mention or reference: a commit must not close the issue before the last merge.
+ * Holds no closing keyword, mention or reference: a commit must not close the issue before the
+ * last merge.
  * @param i index of a unit of the plan.
  */
 export function commitMessage(run: Run, i: number): string {
   const unit = run.plan.units[i];
   assert(unit !== undefined, `unit ${i} is not in the plan`);
-  const served = unit.requirements.map((id) => {
-    const requirement = run.requirements.find((r) => r.id === id);
-    const words = requirement ? `: ${plain(requirement.says, 300)}` : "";
-    return `${plain(id, 12)}${words}`;
-  });
-  const own = [`Quorum-Run: ${run.started.run}`, `Quorum-Unit: ${plain(unit.id, 12)}`];
-  const subject = (max: number) => plain(unit.title, max) || `Unit ${plain(unit.id, 12)}`;
-  const later = laterSubject(run, i);
-  const formed = conventionalTitleOf(run, later ?? subject(120), i);
-  const lines = later === null ? served : [];
-  const body = formed === null ? lines : lines.map(wrapLine);
-  return [
-    formed ?? later ?? subject(titleMax),
-    body.join("\n"),
-    [...own, ...creditsOf(run)].join("\n"),
-  ]
-    .filter((part) => part !== "")
-    .join("\n\n");
+  const id = plainIn(run, unit.id, 12);
+  const { title, reasons } = purposeOf(run, unit, i);
+  const titleOf = (max: number) => plainIn(run, title, max) || `Unit ${id}`;
+  const subject = conventionalTitleOf(run, titleOf(120), i) ?? titleOf(subjectCharsMax);
+  const trailers = [`Quorum-Run: ${run.started.run}`, `Quorum-Unit: ${id}`, ...creditsOf(run)];
+  const isSmall = (winnerOf(run.units[i]) ?? unit).lines <= smallFixLinesMax;
+  const room = wordsMax[isSmall ? "smallFix" : "usual"] - countWords([subject, ...trailers]);
+  const paragraphs = reasons
+    .filter((text) => wordsOf(text) !== wordsOf(title))
+    .map((text) => splitSentences(plainIn(run, text, 1000)));
+  const body = fitSentences(paragraphs, room).map(wrapParagraph);
+  return [subject, ...body, trailers.join("\n")].join("\n\n");
 }
 
-/** Why a commit follows the unit's first one; null if it is the first, or only has a new base. */
-function laterSubject(run: Run, i: number): string | null {
-  const { phase, pushedWon, evidence, ciEvidence } = run.units[i] ?? {};
-  const won = phase?.kind === "elected" ? phase.won : null;
-  if (!won || !pushedWon || isSamePatch(won, pushedWon) || isAmendment(run, i)) return null;
-  if (revisionOf(run, i)?.purpose === "revise") return requestForAnswers(run).title;
-  if (openRounds(run, i).length > 0) return "Address review comments";
-  return ciEvidence?.includes(evidence?.at(-1) ?? "") ? "Fix the failing checks" : null;
+/** The first commit says what the unit does, and a later one what was asked or what failed. */
+function purposeOf(run: Run, unit: Unit, i: number) {
+  const { pushedWon, evidence, ciEvidence, conflicts = [] } = run.units[i] ?? {};
+  const won = winnerOf(run.units[i]);
+  const first = { title: unit.title, reasons: [summaryOf(unit, won)] };
+  const isRevised = won && pushedWon && !isSamePatch(won, pushedWon);
+  if (!isRevised && !isFollowUp(run, i)) return first;
+
+  const later = (title: string, reasons: readonly string[]) => ({
+    title: isAmendment(run, i) ? unit.title : title,
+    reasons,
+  });
+  const remarks = openRounds(run, i).flatMap((round) => round.remarks);
+  if (remarks.length > 0) {
+    const areAnswers = remarks.every(({ answers }) => answers);
+    const title = areAnswers ? requestForAnswers(run).title : "Address review comments";
+    return later(title, remarks.flatMap(requestsIn));
+  }
+  if (ciEvidence?.includes(evidence?.at(-1) ?? "")) {
+    return later("Fix the failing checks", [ciFailureText(run, ciEvidence.at(-1) ?? "")]);
+  }
+  if (conflicts.length > 0) {
+    return later(unit.title, [`Both branches changed ${listFirst(conflicts, 3)}.`]);
+  }
+  if (!isAmendment(run, i)) return first;
+  return later(
+    unit.title,
+    run.amendments?.merges ? ["The two branches failed the tests together."] : [],
+  );
 }
 
 const isSamePatch = (a: Winner, b: Winner): boolean =>
   a.diff === b.diff && JSON.stringify(a.tests) === JSON.stringify(b.tests);
 
-/** commitlint limits the length of lines. Indented, no line can be taken for a trailer. */
-const wrapLine = (line: string): string =>
-  line.match(/\S.{0,69}(?= |$)|\S{70}/gu)?.join("\n  ") ?? "";
+function requestsIn({ by, text, thread, answers }: Remark): readonly string[] {
+  if (answers) {
+    return answers.map(({ answer, decision }) =>
+      [`${by} decided: ${withFullStop(answer)}`, decision && `Before: ${decision}`].join(" "),
+    );
+  }
+  const words = text.replace(/^>.*|```[^]*?(?:```|(?![^]))/gmu, "").trim();
+  const place = thread ? ` in ${thread.path}` : "";
+  return [words === "" ? `${by} suggested a change${place}.` : `${by} asked${place}: ${words}`];
+}
+
+/** The run keeps only the latest red checks, which may be those of another unit. */
+function ciFailureText({ redChecks }: Run, evidence: string): string {
+  const names = redChecks.flatMap(({ name }) => (evidence.includes(name) ? `\`${name}\`` : []));
+  return `${listFirst(names, 3) || "CI"} failed on the previous commit.`;
+}
+
+const countWords = (texts: readonly string[]): number => texts.join(" ").split(" ").length;
+
+const withFullStop = (text: string): string =>
+  /[.!?…]["'”)]?$/u.test(text) ? text : `${text.replace(/:$/u, "")}.`;
+
+/**
+ * Whole sentences within `room` words. Each paragraph gets its first sentence before any gets its
+ * second. Only where not even one fits is the first one cut.
+ */
+function fitSentences(paragraphs: readonly (readonly string[])[], room: number): readonly string[] {
+  const kept = paragraphs.map((): string[] => []);
+  const ranked = paragraphs
+    .flatMap((sentences, at) => sentences.map((text, rank) => ({ text, rank, at })))
+    .toSorted((a, b) => a.rank - b.rank);
+  for (const { text, rank, at } of ranked) {
+    if (kept[at]?.length === rank && countWords([...kept.flat(), text]) <= room) {
+      kept[at].push(withFullStop(text));
+    }
+  }
+  const texts = kept.map((sentences) => sentences.join(" ")).filter((text) => text !== "");
+  if (texts.length > 0 || !ranked[0] || room <= 0) return texts;
+  return [`${ranked[0].text.split(" ", room).join(" ")}…`];
+}
+
+/** At the start of a line, git or a bot takes these for a trailer, comment, command or patch. */
+const activeStart = /^(?:[\w-]+ ?:|breaking[ -]change|diff -|[-#/*|])/iu;
+
+/** Lines of 72 columns, as commitlint wants them, which break only before a harmless word. */
+function wrapParagraph(text: string): string {
+  const lines: string[] = [];
+  for (let rest = text; rest !== "";) {
+    const line = activeStart.test(rest) ? `…${rest}` : rest;
+    const gaps = [...line.slice(0, 73).matchAll(/ /gu)].map(({ index }) => index);
+    const gap = gaps.findLast((at) => !activeStart.test(line.slice(at + 1)));
+    const end = line.length <= 72 ? 72 : (gap ?? /^.{1,72}/u.exec(line)?.[0].length ?? 72);
+    lines.push(line.slice(0, end));
+    rest = line.slice(end).trimStart();
+  }
+  return lines.join("\n");
+}

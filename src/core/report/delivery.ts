@@ -19,7 +19,7 @@ import { readableCause } from "./blocked.ts";
 import { blockingBudget } from "./budget.ts";
 import { flagMeanings } from "./gate.ts";
 import { headlineOf } from "./headline.ts";
-import { code, fitLines, flat, plain, prose, sentence } from "./markdown.ts";
+import { code, fitLines, flat, plainIn, prose, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
 const evidenceTexts: Readonly<Record<Evidence, { has: string; lacks: string }>> = {
@@ -155,8 +155,8 @@ function haltCauses(run: Run): readonly string[] {
   return [...causes, ...asked];
 }
 
-const subjectOf = ({ started: { issue } }: Run, max: number): string =>
-  plain(issue.title, max) || `Issue ${issue.number}`;
+const subjectOf = (run: Run, max: number): string =>
+  plainIn(run, run.started.issue.title, max) || `Issue ${run.started.issue.number}`;
 
 /** It closes no issue, and its title marks it where a repository has no draft pull requests. */
 export function draftPull(run: Run, draft: PushedResult) {

@@ -1,7 +1,8 @@
 // Makes text that models, people or repositories wrote harmless where GitHub renders or reads it.
+import type { Run } from "../run/state.ts";
 import { clipText } from "../text/clip.ts";
 import { redactShapes } from "../text/redact.ts";
-import { withoutCodes } from "../text/sanitize.ts";
+import { withoutCodes, withoutShellSyntax } from "../text/sanitize.ts";
 
 /** Code points that a reader does not see: controls, format characters, fillers, selectors. */
 const invisibleCharacters = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Default_Ignorable_Code_Point}\u2800]/gu;
@@ -29,32 +30,31 @@ export function flat(given: string, max = 300): string {
     : trimmed;
 }
 
-/** What sh, cmd, PowerShell and scripts that a title is put into act upon. */
-const shellCharacters = /[$;&|<>\\\s]+/gu;
-/** Their quotes, those that PowerShell takes for one included. */
-const quotes = /["'`\u2018-\u201F]/gu;
-const apostrophes = /(?<=\p{L})['\u2019](?=\p{L})/gu;
-
 /**
  * Text for the title of a pull request or issue, or a commit message, which GitHub reads but does
  * not render: no mention, reference, closing keyword, link or CI-skipping mark is left; visible
- * spaces break them. Nor anything that a shell acts upon, for workflows write titles into scripts
- * (GitHub: Security hardening for GitHub Actions, script injections), where ours run with secrets.
+ * spaces break them.
  * At most twice as long as what is kept: with 120 characters within GitHub's 256 for a title.
  * @param max characters of the text that are kept.
  */
 export function plain(text: string, max = 100): string {
   return flat(text, max)
-    .replace(apostrophes, "\u02BC")
-    .replace(quotes, "")
-    .replace(shellCharacters, " ")
     .replace(/@(?=\w)/g, "@ ")
     .replace(/#(?=\d)/g, "# ")
     .replace(/\bGH-(?=\d)/gi, (found) => `${found.slice(0, 2)} `)
     .replace(/:(?=\/\/)/g, ": ")
     .replace(/\[(?=(?:skip|no|ci|actions) (?:ci|skip|actions)\])/gi, "[ ")
+    .replace(/(?<=skip)-(?=checks ?:)/gi, " ")
     .replace(/^[-/:# ]+/, "")
     .trimEnd();
+}
+
+/**
+ * `plain` for a run's repository. If a workflow there may paste the text into a script, it also
+ * loses what a shell acts upon (GitHub: Security hardening, script injections).
+ */
+export function plainIn({ started }: Pick<Run, "started">, text: string, max = 100): string {
+  return plain(started.conventions?.pastesTitles ? withoutShellSyntax(flat(text, max)) : text, max);
 }
 
 /**

@@ -27,7 +27,7 @@ import { decisionList, requirementLists, traceTable, unitLines } from "./brief.t
 import { usageText } from "./budget.ts";
 import { evidenceLines, partLines } from "./evidence.ts";
 import { flagMeanings } from "./gate.ts";
-import { code, fenced, fitLines, folded, neutral, plain, sentence } from "./markdown.ts";
+import { code, fenced, fitLines, folded, neutral, plain, plainIn, sentence } from "./markdown.ts";
 import { many, scoreText } from "./numbers.ts";
 import { staysOpenText } from "./run-conditions.ts";
 import { inputsDigest } from "./status-comment.ts";
@@ -93,7 +93,7 @@ export function unitPull(run: Run, i: number): PullText {
     `Run ${run.started.run}. Comment \`/quorum why\` on #${issue.number} for its status.`,
   ];
   const prefix = run.single ? "" : `${plain(unit.id, 12)}: `;
-  const subject = plain(unit.title, 100);
+  const subject = plainIn(run, unit.title, 100);
   const title =
     conventionalTitleOf(run, subject || unit.id, i, run.single ? "" : ` (${plain(unit.id, 12)})`) ??
     (`${prefix}${subject}` || `Issue ${issue.number}`);
@@ -324,7 +324,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
     folded("Requirements, usage, how to undo", details.join("\n\n")),
     folded("Machine-readable summary", finalRecord(run)),
   ];
-  const subject = plain(issue.title, 120) || `Issue ${issue.number}`;
+  const subject = plainIn(run, issue.title, 120) || `Issue ${issue.number}`;
   const head = headingText(templateAbove(run, [...parts, ...summary]), summary);
   return {
     title: conventionalTitleOf(run, subject) ?? subject,

@@ -91,3 +91,9 @@ export function requireOwnBranch(branch: string): string {
   assert(own, `a write to the branch ${branch.slice(0, 100)}, which is not Quorum's own`);
   return branch;
 }
+
+/**
+ * The last paragraph of a commit's message, which names its run and unit. A repeated push knows its
+ * commit by this, because the words above it may change with an upgrade.
+ */
+export const trailersOf = (message: string): string => message.trim().split("\n\n").at(-1) ?? "";

@@ -351,3 +351,11 @@ export const escapeInvisible = (text: string): string =>
     const hex = (char.codePointAt(0) ?? 0).toString(16).padStart(4, "0");
     return hex.length > 4 ? `\\u{${hex}}` : `\\u${hex}`;
   });
+
+/** Without what sh, cmd and PowerShell act upon, including all that they take for a quote. */
+export const withoutShellSyntax = (text: string): string =>
+  text
+    .replace(/(?<=\p{L})['\u2019](?=\p{L})/gu, "\u02BC")
+    .replace(/["'`\u2018-\u201F]/gu, "")
+    .replaceAll(";", ",")
+    .replace(/[$&|<>\\]/gu, " ");

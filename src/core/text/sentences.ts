@@ -1,4 +1,4 @@
-// Compares sentences without regard to case, spacing and punctuation.
+// Splits a text into sentences, and compares them without regard to case, spacing and punctuation.
 
 export const wordsOf = (text: string): string =>
   text
@@ -8,3 +8,13 @@ export const wordsOf = (text: string): string =>
 
 export const distinctSentences = (all: readonly string[]): readonly string[] =>
   [...Map.groupBy(all, wordsOf).values()].flatMap((same) => same.slice(0, 1));
+
+/** The sentences of one line. None ends inside code, or at an abbreviation such as "e.g.". */
+export const splitSentences = (line: string): readonly string[] =>
+  line
+    .replace(
+      /(`[^`]*`|\b(?:e\.g|i\.e|etc|vs|cf)\. )|(?<=[.!?]) /giu,
+      (_, kept?: string) => kept ?? "\n",
+    )
+    .split("\n")
+    .filter((one) => one !== "");

@@ -6,7 +6,7 @@ import { assert } from "../../core/kernel.ts";
 import { blockingBudget } from "../../core/report/budget.ts";
 import { canRetry } from "../../core/report/command-replies.ts";
 import { headlineOf, waitsBelow } from "../../core/report/headline.ts";
-import { fenced, fitLines, flat, neutral, plain, sentence } from "../../core/report/markdown.ts";
+import { fenced, fitLines, flat, neutral, plainIn, sentence } from "../../core/report/markdown.ts";
 import { dollars, many } from "../../core/report/numbers.ts";
 import { unitWait } from "../../core/report/waits.ts";
 import type { RunId } from "../../core/run/names.ts";
@@ -62,7 +62,8 @@ export function childIssue(run: Run, i: number): ChildIssue {
     fenceWithinLimit(text),
     `Child run of ${id}.`,
   ];
-  const title = plain(unit.title, 120) || `${plain(unit.id, 12)} of issue ${issue.number}`;
+  const title =
+    plainIn(run, unit.title, 120) || `${plainIn(run, unit.id, 12)} of issue ${issue.number}`;
   return { title, body: body.join("\n\n"), text, marker };
 }
 

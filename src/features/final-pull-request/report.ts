@@ -2,7 +2,7 @@
 // check run `quorum/gate`, and the list of amendments.
 import { shortSha } from "../../core/kernel.ts";
 import { problemRemedy } from "../../core/report/blocked.ts";
-import { code, flat, neutral, plain } from "../../core/report/markdown.ts";
+import { code, flat, neutral, plainIn } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { approvalAsk, unstartedNote } from "../../core/report/workflow-token-notes.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -161,7 +161,7 @@ function amendmentList(run: Run): readonly string[] {
 }
 
 export const updateMessage = (run: Run): string =>
-  `Merge branch '${plain(run.started.base.branch, 100)}' into ${run.branch.name}\n\n` +
+  `Merge branch '${plainIn(run, run.started.base.branch, 100)}' into ${run.branch.name}\n\n` +
   [`Quorum-Run: ${run.started.run}`, ...creditsOf(run)].join("\n");
 
 /** The line for a terminal or a workflow job's log; null where there is nothing to tell. */

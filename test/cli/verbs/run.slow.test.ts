@@ -129,10 +129,10 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
       /^--keep .+ cannot be used \(ENOTDIR: .+mkdir .+\)\. Name .+ folder; nothing was started\.$/,
     ],
     ["no such issue", ["run", "--repo", repo, "--issue", path("no.md")], /^The issue .+ cannot be/],
-    ["an issue of one line", ["run", "--repo", repo, "--issue", path("one.md")], /a text below it/],
+    ["an issue without words", ["run", "--repo", repo, "--issue", path("one.md")], /needs a title/],
     ["an issue of 1 MB", ["run", "--repo", repo, "--issue", path("big.md")], /larger than 64 KiB/],
   ])("is refused before anything is started with %s", async (_what, argv, words) => {
-    writeFileSync(path("one.md"), "# Only a title\n");
+    writeFileSync(path("one.md"), "#\n");
     writeFileSync(path("big.md"), `# Title\n\n${"word ".repeat(200_000)}`);
     const { code, err } = await inProcess(argv);
     expect([code, err.split("\n")]).toEqual([1, [expect.stringMatching(words), ""]]);

@@ -259,26 +259,6 @@ describe("the final pull request", () => {
   });
 });
 
-describe("a commit message", () => {
-  it("names the requirement and ends with trailers", () => {
-    expect(commitMessage(story.told(story.inReview), 0)).toMatchInlineSnapshot(`
-      "Add keyOf
-
-      R1: keyOf gives a cellʼs key.
-
-      Quorum-Run: 42/7-k3fa
-      Quorum-Unit: u1"
-    `);
-  });
-
-  it("cannot be given trailers or a CI-skipping mark by a title", () => {
-    const run = retitled("Add\n\nQuorum-Unit: u9 [skip ci]", "x");
-    const lines = commitMessage(run, 0).split("\n");
-    expect(lines.filter((line) => line.startsWith("Quorum-Unit:"))).toEqual(["Quorum-Unit: u1"]);
-    expect(lines.join("\n")).not.toContain("[skip ci]");
-  });
-});
-
 describe("the gate's check", () => {
   const green = story.looked(0, story.commit("b"), "green", "test succeeded");
   const cases: readonly (readonly [string, readonly Event[], string])[] = [

@@ -1,5 +1,6 @@
 // A repository's pull request template, filled in.
 import { expect, it } from "vitest";
+import { renderWorkflow } from "../../../src/cli/init/workflow.ts";
 import { commitMessage } from "../../../src/core/report/commit-message.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import { conventionsIn } from "../../../src/features/conventions/model/find.ts";
@@ -113,13 +114,20 @@ it("keeps what a person ticked when it rewrites the description, but no claim of
   );
 });
 
-it("wraps a commit's body for commitlint", () => {
+it("gives a commit the subject that commitlint wants", () => {
   const run = runWith({ ".commitlintrc": "extends: ['@commitlint/config-conventional']" });
-  const requirements = run.requirements.map((one) => ({ ...one, says: "word ".repeat(50) }));
-  const lines = commitMessage({ ...run, requirements }, 0).split("\n");
-  expect(lines[0]).toBe("feat: add keyOf");
-  expect(lines.join(" ").match(/word/g)).toHaveLength(50);
-  expect(lines.filter(({ length }) => length > 72)).toEqual([]);
+  expect(commitMessage(run, 0).split("\n")[0]).toBe("feat: add keyOf");
+});
+
+it.each([
+  ['- run: echo "${{ github.event.pull_request.title }}"', "Export keyOf(cell)."],
+  ["TEXT: ${{\n  github.event.head_commit.message }}", "Export keyOf(cell)."],
+  ["- run: echo '${{ toJson(github.event) }}'", "Export keyOf(cell)."],
+  ["if: ${{ !contains(github.event.head_commit.message, 'wip') }}", "Export `keyOf(cell)`."],
+  [renderWorkflow({ action: "octo/quorum@v1" }), "Export `keyOf(cell)`."],
+])("leaves out what a shell runs only where a workflow may paste it: %#", (workflow, reason) => {
+  const run = runWith({ ".github/workflows/ci.yml": workflow });
+  expect(commitMessage(run, 0).split("\n")[2]).toBe(reason);
 });
 
 it("names what is wrong in the winner's documentation", () => {

@@ -3,7 +3,7 @@
 import { z } from "zod";
 import type { Pass } from "../../../core/gate/gate.ts";
 import { assert, no, ok, sha, shortSha, type Result, type Sha } from "../../../core/kernel.ts";
-import { requireOwnBranch } from "../../../core/run/names.ts";
+import { requireOwnBranch, trailersOf } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import type { Change, Entry } from "../../../core/tree.ts";
 import {
@@ -175,7 +175,7 @@ function branchRefusedError(branch: string, { status, message }: ExpectedRefusal
   return new Refused(`${what} ${remedy}, then comment \`/quorum retry\`.`, lasting);
 }
 
-/** Takes the branch's head for ours when its message, parents and tree are the draft's. */
+/** Takes the branch's head for ours when its trailers, parents and tree are the draft's. */
 async function adoptCommit(
   api: Api,
   draft: CommitDraft,
@@ -183,8 +183,8 @@ async function adoptCommit(
 ): Promise<Result<Sha, "moved">> {
   const found = await readCommit(api, current);
   const parents = found.parents.map((one) => one.sha).join(" ");
-  const message = redact(draft.message).trim();
-  const same = parents === draft.parents.join(" ") && found.message.trim() === message;
+  const trailers = trailersOf(redact(draft.message));
+  const same = parents === draft.parents.join(" ") && trailersOf(found.message) === trailers;
   if (!same) return no("moved");
   return found.tree.sha === (await writeTree(api, draft)) ? ok(current) : no("moved");
 }

@@ -10,6 +10,7 @@ import { evaluateGate, needsPerson, type GateInput, type GateVerdict } from "../
 import { isKnownSystem } from "../../gate/what-counts-as-ci.ts";
 import type { Sha } from "../../kernel.ts";
 import { isProse } from "../../red-flags/test-and-protected-paths.ts";
+import { withoutShellSyntax } from "../../text/sanitize.ts";
 import type { GateConclusion } from "../action.ts";
 import type { Run } from "../state.ts";
 import { ciRouteOf, usesSandbox } from "./terms.ts";
@@ -22,7 +23,8 @@ export function gateInputOf(run: Run, i: number): GateInput {
   const { base, parent, config } = run.started;
   const state = run.units[i];
   const phase = state?.phase.kind === "elected" ? state.phase : null;
-  const title = run.plan.units[i]?.title ?? "";
+  const planned = run.plan.units[i]?.title ?? "";
+  const title = run.started.conventions?.pastesTitles ? withoutShellSyntax(planned) : planned;
   return {
     title: conventionalTitleOf(run, title, i) ?? title,
     // GitHub's message for a squash keeps the trailers of a person's commits.

@@ -23,6 +23,7 @@ export function conventionsIn(tree: Tree, history: readonly PastCommit[], settin
   const changelog = settings.changelog === false ? null : changelogIn(tree, guidesOf(tree));
   const found: Conventions = {
     ...(titles && { titles }),
+    ...(pastesTitles(tree) && { pastesTitles: true }),
     ...(templates.length > 0 && { templates }),
     ...(changelog && { changelog }),
     ...(settings.docs !== false && { docs: true }),
@@ -48,6 +49,20 @@ const guidesOf = (tree: Tree): string =>
     .filter((path) => guide.test(path))
     .map((path) => readText(tree, path)?.slice(0, 64_000) ?? "")
     .join("\n");
+
+const titleExpression = /\$\{\{.{0,300}?(?:title|message|msg|subject|toJSON\(\s*github)/iu;
+
+/** A variable or an input can end in a script too, so only conditions and names count as safe. */
+const pastesTitles = (tree: Tree): boolean =>
+  [...tree.keys()]
+    .filter((path) => /\.ya?ml$/u.test(path) && /^\.github\/|\baction\.ya?ml$/u.test(path))
+    .flatMap(
+      (path) =>
+        readText(tree, path)
+          ?.replace(/\$\{\{\s+/gu, "$${{ ")
+          .split("\n") ?? [],
+    )
+    .some((line) => !/^[ -]*(?:if|name|run-name):/u.test(line) && titleExpression.test(line));
 
 const signOffRule =
   /Signed-off-by|--signoff|git commit -s\b|sign[ -]off (?:on )?(?:your|all|each)/iu;

@@ -44,6 +44,8 @@ const changelog = z.discriminatedUnion("kind", [
 /** An absent field asks for nothing. */
 export const conventionsShape = z.object({
   titles: titles.optional(),
+  /** A workflow may paste titles or commit messages into a script. */
+  pastesTitles: z.literal(true).optional(),
   /** `Name <address>` of who started the run. */
   coAuthor: account.optional(),
   /** `Name <address>` of the account that authors the commits. */
