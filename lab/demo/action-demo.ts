@@ -23,7 +23,7 @@ interface ActionWork extends ActionForgeOptions {
 
 /** The forge keeps running until the result is closed. Throws Refusal, or the reason of `stop`. */
 export async function workAsAction(work: ActionWork) {
-  const opened = await openActionForge(work);
+  const opened = await openActionForge({ ...work, isBrief: true });
   const { forge, runner, close } = opened;
   const interrupt = (): void => void runner.close().catch(() => undefined);
   work.stop.addEventListener("abort", interrupt);
@@ -68,5 +68,5 @@ function figuresOf({ forge, runner }: ActionForge) {
     requests: counted.length,
   };
   const writes = counted.filter(({ accepts }) => accepts?.includes("=write")).length;
-  return { action, writes, spacingMsLeast: null };
+  return { action, writes };
 }

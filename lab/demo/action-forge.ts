@@ -27,6 +27,8 @@ export interface ActionForgeOptions {
   readonly book?: string;
   /** More variables for each job. */
   readonly env?: Readonly<Record<string, string>>;
+  /** Leaves out the logs of jobs, and the end of those that succeed. */
+  readonly isBrief?: boolean;
   readonly say: (line: string) => void;
 }
 
@@ -52,9 +54,9 @@ export async function openActionForge(options: ActionForgeOptions) {
       inputs["model-key"] === bookKey ? { ...inputs, "model-key": "", book } : inputs,
     env: { ...Object.fromEntries(ofMachine), QUORUM_FORGE_SPEED: String(speed), ...options.env },
     invalid: (path, problem) => say(`${path} is not a valid workflow: ${problem}`),
-    printed: (_, line) => say(`  ${line}`),
+    ...(!options.isBrief && { printed: (_, line) => say(`  ${line}`) }),
     changed(job) {
-      if (!job.hasStarted) return;
+      if (!job.hasStarted || (options.isBrief && job.state === "success")) return;
       const number = runner.jobs.filter((one) => one.hasStarted).indexOf(job) + 1;
       const cause = isHeld(job.event)
         ? "the approval"

@@ -10,9 +10,8 @@ export interface Measured {
   /** Units whose held-back tests fail on the line, with those tests; also units not merged. */
   readonly wrong: readonly { readonly unit: string; readonly failed: readonly string[] }[];
   readonly testsPassed: boolean;
-  /** Writes to GitHub, and the least milliseconds between two; null before the second. */
+  /** Writes to GitHub. */
   readonly writes: number;
-  readonly spacingMsLeast: number | null;
   /** Those of the writes that create content. */
   readonly creating: number;
   readonly seconds: number;
@@ -30,9 +29,6 @@ export interface ActionFigures {
 }
 
 interface Remains {
-  /** `git log --graph` of everything. */
-  readonly graph: string;
-  readonly url: string;
   /** Where forge, journal and inbox are kept, and the bare repository in it. */
   readonly folder: string;
   readonly git: string;
@@ -44,27 +40,27 @@ export function conclusion(
   measured: Measured,
   remains: Remains,
 ): { readonly lines: readonly string[]; readonly good: boolean } {
-  const { testsPassed, spacingMsLeast, action } = measured;
-  const spacing = spacingMsLeast === null ? "" : `, at least ${spacingMsLeast} ms apart`;
+  const { testsPassed, action } = measured;
   const done = isFinished(run);
   const merged = run.units.length > 0 && run.merged === run.units.length;
   const missing = unmerged(run);
   const wrong = measured.wrong.filter(({ unit }) => isMerged(run, unit));
+  const good = done && merged && wrong.length === 0 && testsPassed && !action?.jobsFailed;
+  const branch = run.single ? runBranch(run.started.run) : run.branch.name;
   const lines = [
     "",
-    remains.graph,
+    ...(good ? ["Every unit passes the held-back tests, which no agent has seen."] : []),
     ...wrong.map(
       ({ unit, failed }) => `held-back tests of ${unit} fail: ${flat(failed.join("; "))}`,
     ),
     ...(missing.length > 0 ? [`not merged: ${missing.join(", ")}`] : []),
-    `forge: ${remains.url} (while this ran), its data: ${remains.folder}`,
-    `line: git -C ${remains.git} log ${run.single ? runBranch(run.started.run) : run.branch.name}`,
-    `writes to GitHub: ${measured.writes}${spacing}`,
-    `${measured.creating} of them create content; contentWrites is that number for one unit`,
+    `The commits: git -C ${remains.git} log ${branch}`,
+    ...(action
+      ? []
+      : [`Every step: npm run quorum -- replay --journal ${remains.folder}/journal.db`]),
     ...(done ? [] : outcomeText(run)),
     JSON.stringify(summary(run, { ...measured, wrong })),
   ];
-  const good = done && merged && wrong.length === 0 && testsPassed && !action?.jobsFailed;
   return { lines, good };
 }
 

@@ -17,6 +17,7 @@ import type { Tree } from "../../src/core/tree.ts";
 import { startForge, type CiJob, type CiResult, type Forge } from "../forge/forge.ts";
 import { readFolder } from "./folder.ts";
 import { openOverruling } from "./overruling.ts";
+import { storyLine } from "./story.ts";
 
 interface ForgeWork extends LocalWork {
   readonly name: string;
@@ -65,6 +66,7 @@ function forgeHost({ folder, spacingMs }: ForgeWork, { admin, url }: Forge, repo
   const server = createServer((request, response) => edge().handler(request, response));
   const host: LocalHost = {
     repository: (ref) => edge().repository(ref),
+    lineOf: storyLine,
     async start(runs, issue) {
       await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
       const address = server.address();

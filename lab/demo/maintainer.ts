@@ -5,6 +5,7 @@ import {
   workflowPath,
   type WorkflowOptions,
 } from "../../src/cli/init/workflow.ts";
+import { statusLine } from "../../src/core/report/headline.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Job } from "../forge/actions/attempt.ts";
 import { nameOf } from "../forge/actions/triggers.ts";
@@ -36,9 +37,15 @@ export async function solveIssue(
 ): Promise<Run | null> {
   const { forge, runner, say } = opened;
   const { admin } = forge;
+  let status = "";
   const settled = async (): Promise<Run | null> => {
     await runner.settled();
-    return (await opened.runs()).at(-1) ?? null;
+    const run = (await opened.runs()).at(-1) ?? null;
+    if (run && statusLine(run) !== status) {
+      status = statusLine(run);
+      say(`  Quorum: ${status}`);
+    }
+    return run;
   };
   say(`maintainer labels issue #1, “${issue.title}”, with quorum`);
   const number = await admin.createIssue(repository, maintainer, issue);

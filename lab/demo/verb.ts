@@ -10,6 +10,7 @@ import { splitIssue } from "../../src/cli/issue-file.ts";
 import { graceMs, waitAtMost } from "../../src/cli/local-run.ts";
 import { bundledBook, chooseModel, type ChosenModel } from "../../src/cli/model.ts";
 import { openProgress } from "../../src/cli/progress.ts";
+import { asInvoked } from "../../src/cli/terminal.ts";
 import { Misuse, Refusal, textOf, type Verb } from "../../src/cli/verb.ts";
 import { requireGit } from "../../src/cli/versions.ts";
 import { packageFile } from "../../src/core/package-files.ts";
@@ -102,10 +103,7 @@ interface Play {
   say(line: string): void;
 }
 
-type Played = Pick<
-  ForgeResult,
-  "run" | "forge" | "repository" | "writes" | "spacingMsLeast" | "close"
-> &
+type Played = Pick<ForgeResult, "run" | "forge" | "repository" | "writes" | "close"> &
   Pick<Measured, "action">;
 
 function play({ folder, chosen, opened, seed, stop, say, book }: Play): Promise<Played> {
@@ -161,15 +159,13 @@ async function conclude(
   folder: string,
   seconds: () => number,
 ): Promise<number> {
-  const { run, forge, repository, writes, spacingMsLeast, action } = result;
+  const { run, forge, repository, writes, action } = result;
   const git = forge.repositoryDir(repository);
   const judged = await judge(run, opened, git, folder, result.isFormat1);
-  const args = ["log", "--graph", "--oneline", "--decorate", "--branches", "-n", "60"];
-  const graph = execFileSync("git", ["-C", git, ...args], { encoding: "utf8" });
   const creating = contentWritesIn(forge.admin.requests());
-  const measured = { ...judged, writes, creating, spacingMsLeast, action, seconds: seconds() };
-  const { lines, good } = conclusion(run, measured, { graph, url: forge.url, folder, git });
-  console.log(lines.join("\n"));
+  const measured = { ...judged, writes, creating, action, seconds: seconds() };
+  const { lines, good } = conclusion(run, measured, { folder, git });
+  console.log(asInvoked(lines.join("\n")));
   return good ? 0 : 1;
 }
 

@@ -9,10 +9,9 @@ const measured: Measured = {
   testsPassed: true,
   writes: 31,
   creating: 15,
-  spacingMsLeast: 20,
   seconds: 12.345,
 };
-const remains = { graph: "* 1234567 Join\n", url: "http://127.0.0.1:1", folder: "/t", git: "/t/g" };
+const remains = { folder: "/t", git: "/t/g" };
 const ended = (events: readonly Event[], more: Partial<Measured> = {}) =>
   conclusion(story.told(events), { ...measured, ...more }, remains);
 const last = (lines: readonly string[]): unknown => JSON.parse(lines.at(-1) ?? "");
@@ -36,12 +35,9 @@ describe("the conclusion", () => {
   it("says before it where everything is", () => {
     expect(ended(story.finished).lines.slice(0, -1).join("\n")).toMatchInlineSnapshot(`
       "
-      * 1234567 Join
-
-      forge: http://127.0.0.1:1 (while this ran), its data: /t
-      line: git -C /t/g log quorum/7-k3fa
-      writes to GitHub: 31, at least 20 ms apart
-      15 of them create content; contentWrites is that number for one unit"
+      Every unit passes the held-back tests, which no agent has seen.
+      The commits: git -C /t/g log quorum/7-k3fa
+      Every step: npm run quorum -- replay --journal /t/journal.db"
     `);
   });
 
