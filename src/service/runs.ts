@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import type { LiveRun, NewsAddress, Runs, RunStanding } from "../adapters/github/runs-port.ts";
 import { selectModels } from "../core/config/settings.ts";
-import { no, ok, type Result } from "../core/kernel.ts";
+import { no, ok } from "../core/kernel.ts";
 import { commandRefusalOf } from "../core/report/command-replies.ts";
 import { statusReply } from "../core/report/status-comment.ts";
 import { explainRun } from "../core/report/why.ts";
@@ -136,12 +136,13 @@ async function deliverEvent(engine: Engine, ports: Ports, id: RunId, event: Even
   if (!isCommand(event)) return await recordEvent(engine, known, event);
   const earlier = earlierDelivery(engine, ports, known, event);
   if (!earlier) return await executeCommand(engine, known, event);
-  return earlier.refusal === null ? ok(undefined) : no(earlier.refusal);
+  return earlier.refusal === null ? ok(earlier.understood) : no(earlier.refusal);
 }
 
-async function recordEvent(engine: Engine, run: Run, event: Event): Promise<Result<void, string>> {
+async function recordEvent(engine: Engine, run: Run, event: Event) {
   const told = await engine.tell(run.started.run, event);
-  return told ? ok(undefined) : no("Nothing was done: the run is over.");
+  if (!told) return no("Nothing was done: the run is over.");
+  return ok(isCommand(event) ? event.understood : undefined);
 }
 
 /** Searches every run of the issue: another may have started since the first delivery. */

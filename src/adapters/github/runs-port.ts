@@ -63,8 +63,11 @@ export interface Runs {
   terms(config: Config): Terms;
   /** Durable when it resolves. Throws OutsideError when the store cannot take it. */
   start(started: Started): Promise<"started" | "exists">;
-  /** `error` is a sentence for the person who asked. The `unit` of `chosen` is filled in here. */
-  tell(run: RunId, event: Event): Promise<Result<void, string>>;
+  /**
+   * The `unit` of `chosen` is filled in here.
+   * @returns words for the person who asked: a command's `understood`, or why nothing was done.
+   */
+  tell(run: RunId, event: Event): Promise<Result<string | undefined, string>>;
   /** The issue from which the run would plan anew after this edit; null if it would not. */
   plansFrom(run: RunId, edit: EventOf<"issueEdited">): IssueSnapshot | null;
   wake(where: NewsAddress): void;

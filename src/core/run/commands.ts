@@ -33,7 +33,9 @@ export function applyCommandOnce(run: Run, event: CommandEvent): Run {
   const after = applyCommand(run, event);
   const refusal = event.kind === "commandRefused" ? event.reply : null;
   if (event.key === undefined || (after === run && refusal === null)) return after;
-  return { ...after, commands: [...(run.commands ?? []), { key: event.key, refusal }] };
+  const { key, understood } = event;
+  const handled = { key, refusal, ...(understood && { understood }) };
+  return { ...after, commands: [...(run.commands ?? []), handled] };
 }
 
 function applyCommand(run: Run, event: CommandEvent): Run {

@@ -38,6 +38,8 @@ export interface CommandOrigin {
   readonly key?: string;
   /** When the comment was written, by GitHub's clock. */
   readonly writtenAt?: Instant;
+  /** What Quorum says back once the command has taken effect, in Markdown. */
+  readonly understood?: string;
 }
 
 /** What a command records. */

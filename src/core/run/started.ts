@@ -127,6 +127,8 @@ export interface Started {
   readonly solvesIndependently?: true;
   /** A run that halts delivers its best result as a draft. Older runs show a diff. */
   readonly keepsResults?: true;
+  /** Edits of a pull request's description reach Quorum, so its decisions have boxes to tick. */
+  readonly hearsTicks?: true;
   readonly ciRoute: CiRoute;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];

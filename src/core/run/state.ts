@@ -114,6 +114,8 @@ export interface HandledCommand {
   readonly key: string;
   /** Why it was refused; null if it was applied. */
   readonly refusal: string | null;
+  /** As in `CommandOrigin`. */
+  readonly understood?: string;
 }
 
 /** A person's answer to a question of the run. */

@@ -199,7 +199,7 @@ async function addressRun(
   const where = isOnPull && { pull: issue.number };
   const event = { ...effect.event, ...where, writtenAt: Date.parse(comment.at) };
   const told = await context.runs.tell(run, event);
-  return told.ok ? answerWith("") : told;
+  return told.ok ? answerWith(told.value ?? "") : told;
 }
 
 /** Only its branch ties a pull request to a run: anybody can write a text or name a fork's. */
