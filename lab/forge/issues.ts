@@ -100,14 +100,21 @@ export async function editIssue(scene: Scene, issue: Issue, edit: IssueEdit): Pr
   };
   if (title !== issue.title)
     note(scene, issue, "renamed", { rename: { from: issue.title, to: title } });
-  if (body !== issue.body) issue.editedAt = scene.world.now();
   issue.title = title;
-  issue.body = body;
+  setBody(scene, issue, body);
   issue.updatedAt = scene.world.now();
   if (Object.keys(changes).length > 0) await issueEvent(scene, issue, "edited", { changes });
   if (edit.labels !== undefined) await setLabels(scene, issue, edit.labels);
   if (edit.state === "closed") await closeIssue(scene, issue, edit.stateReason ?? "completed");
   if (edit.state === "open") await reopenIssue(scene, issue);
+}
+
+export function setBody({ world, actor }: Scene, issue: Issue, body: string | null): void {
+  if (body === issue.body) return;
+  issue.editedAt = world.now();
+  issue.versions ??= [{ by: issue.author.user, at: issue.createdAt, body: issue.body ?? "" }];
+  issue.versions.push({ by: actor.user, at: issue.editedAt, body: body ?? "" });
+  issue.body = body;
 }
 
 export async function closeIssue(

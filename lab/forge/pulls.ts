@@ -2,7 +2,7 @@
 import { isAncestor } from "./ancestry.ts";
 import { mergeBase } from "./diffs.ts";
 import { pullEvent, reviewEvent, type Scene } from "./events.ts";
-import { addIssue, checkBody, closeIssue, reopenIssue } from "./issues.ts";
+import { addIssue, checkBody, closeIssue, reopenIssue, setBody } from "./issues.ts";
 import { ownersOf } from "./owners.ts";
 import { readBranch, seenRef } from "./refs.ts";
 import { invalid, Refusal, unprocessable } from "./refusal.ts";
@@ -118,7 +118,7 @@ export async function editPull(scene: Scene, pull: Pull, edit: PullEdit): Promis
       : { base: { ref: { from: pull.baseRef }, sha: { from: pull.baseSha } } }),
   };
   issue.title = title;
-  issue.body = body;
+  setBody(scene, issue, body);
   if (rebased !== null && base !== null) {
     pull.baseRef = rebased;
     pull.baseSha = base.base;

@@ -101,6 +101,8 @@ export interface Issue {
   updatedAt: number;
   /** When its body was last edited. */
   editedAt?: number;
+  /** From its first edit on: every version of its body, oldest first. */
+  versions?: { readonly by: User; readonly at: number; readonly body: string }[];
   pull: Pull | null;
   /** The issue that this one is a sub-issue of. */
   parent: Issue | null;

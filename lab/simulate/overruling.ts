@@ -5,10 +5,14 @@ import { listedDecisions } from "../../src/features/decisions/run/listed.ts";
 import { readOverruling } from "../../src/features/decisions/run/overrule.ts";
 import { chosenWord } from "./examining.ts";
 
-/** `/quorum choose 1b` as it is recorded; null if the run would refuse it, or has had one. */
+/** The later ones may find a correction in progress, or each other waiting for it. */
+const texts = ["1b", "1: Say chosen.", "1: Do say chosen."];
+
+/** The next `/quorum choose` as it is recorded; null if the run would refuse it, or has had all. */
 export function overrulingOf(run: Run, at: number) {
-  if (run.remarks?.rounds.length) return null;
-  const command = { by: run.started.by, key: `overrule ${at}`, text: "1b" };
+  const text = texts[run.commands?.filter(({ key }) => key.startsWith("overrule")).length ?? 0];
+  if (text === undefined) return null;
+  const command = { by: run.started.by, key: `overrule ${at}`, text };
   const read = readOverruling(run, { kind: "chosen", at, unit: null, ...command });
   return read?.ok ? read.value : null;
 }

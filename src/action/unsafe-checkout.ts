@@ -16,7 +16,10 @@ export function findUnsafeCheckout(env: NodeJS.ProcessEnv): string | null {
   const [path] = /\.github\/workflows\/[^/@]+(?=@)/u.exec(env["GITHUB_WORKFLOW_REF"] ?? "") ?? [];
   const workspace = env["GITHUB_WORKSPACE"];
   const workflow = path && workspace ? parseWorkflow(findText(workspace, path)) : null;
-  if (!workflow || !/"pull_request(?:_review|_target)?"/u.test(JSON.stringify(workflow.on ?? ""))) {
+  if (
+    !workflow ||
+    !/"pull_request(?:_review(?:_comment)?|_target)?"/u.test(JSON.stringify(workflow.on ?? ""))
+  ) {
     return null;
   }
   const isUnsafe = workflow.jobs[env["GITHUB_JOB"] ?? ""]?.steps.some(

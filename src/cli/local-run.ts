@@ -28,7 +28,7 @@ import { deliverableOf } from "../core/run/delivery.ts";
 import type { Event } from "../core/run/event.ts";
 import { runId, type RunId } from "../core/run/names.ts";
 import { allQuestions } from "../core/run/question.ts";
-import { currentRules, journalFormat } from "../core/run/started.ts";
+import { currentRules, journalFormat, type FollowUp } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
 import type { Engine } from "../engine/interface.ts";
 import { commitResult } from "../engine/actions/delivery.ts";
@@ -199,6 +199,7 @@ function makeEventPrinter(work: LocalWork, host: LocalHost, onIdle: (run: Run) =
     }
     work.costs?.add(run);
     if (event.kind === "started" && !event.parent) {
+      if (event.followsUp?.choice.understood) work.say(event.followsUp.choice.understood);
       for (const note of [...(event.notes ?? []), ...retiredNote(run)]) work.say(`note: ${note}`);
     }
     if (event.kind !== "resumed" && isWhole && isIdle(run)) onIdle(run);
@@ -241,19 +242,23 @@ export function writeResults(run: Run, folder: string): void {
 
 const localUser = { id: 1, login: "maintainer" };
 
-/**
- * Hosts a local run on a bare copy of the user's repository, in `dir`. Existing `--keep` folders
- * depend on its location.
- */
+/** The bare copy of the user's repository. Existing `--keep` folders depend on its location. */
+export function copyIn(folder: string, checkout: Checkout): string {
+  const { owner, name } = localRef(checkout);
+  return resolve(folder, "forge", owner, `${name}.git`);
+}
+
+/** Hosts a local run on that copy, which is in `dir`. */
 export function gitHost(
   folder: string,
   checkout: Checkout,
   project: string | null = null,
   sources?: Sources,
+  followsUp?: FollowUp,
 ): LocalHost & { readonly dir: string } {
   const ref = localRef(checkout);
   const root = resolve(folder, "forge");
-  const dir = join(root, ref.owner, `${ref.name}.git`);
+  const dir = copyIn(folder, checkout);
   const repository = { ...gitRepository(dir), ...(sources && { sources }) };
   return {
     dir,
@@ -280,6 +285,7 @@ export function gitHost(
         repository: ref,
         issue: { number: firstIssue, ...issue },
         ...material,
+        ...(followsUp && { followsUp }),
         by: localUser,
         base: { branch: baseBranch, head },
         ...chosen,

@@ -110,11 +110,16 @@ async function answerQuestion(app: LocalApp, run: Run, reply: string): Promise<v
   if (!told.ok) throw new Refusal(told.error);
 }
 
-/** @returns false where the text is not about decisions. Throws Refusal if it fits none. */
-async function overruleDecisions(app: LocalApp, run: Run, text: string): Promise<boolean> {
-  const [{ run: id, by }, at] = [run.started, machineClock.now()];
+/** `--choose` as a command about decisions. Its key ends in the digest of its text. */
+export function choiceEvent({ started: { by } }: Run, text: string) {
+  const at = machineClock.now();
   const key = `${at} ${digest(text)}`;
-  const event = { kind: "chosen", at, by, key, unit: null, text, reopens: true } as const;
+  return { kind: "chosen", at, by, key, unit: null, text, reopens: true } as const;
+}
+
+/** @returns false where the text is not about decisions. Throws Refusal if it fits none. */
+async function overruleDecisions(app: LocalApp, run: Run, text: string, person: Person) {
+  const [id, event] = [run.started.run, choiceEvent(run, text)];
   const read = readOverruling(run, event);
   if (read === null && isOver(run) && namesDecision(text) && run.decisions.length === 0) {
     throw new Refusal("--choose was not used: the run has listed no decision. Leave it out.");
@@ -130,6 +135,7 @@ async function overruleDecisions(app: LocalApp, run: Run, text: string): Promise
   app.journal.reopen(id);
   const told = await app.runs.tell(id, event);
   if (!told.ok) throw new Refusal(told.error);
+  if (told.value) person.say(told.value);
   return true;
 }
 
@@ -255,7 +261,7 @@ export async function resumeLocalRun(
   // The same command resumes a run, so it may repeat the answers to its decisions.
   const isRepeated = given !== null && run.commands?.at(-1)?.key.endsWith(digest(given));
   const choice = isRepeated ? null : given;
-  const overrules = choice !== null && (await overruleDecisions(app, run, choice));
+  const overrules = choice !== null && (await overruleDecisions(app, run, choice, person));
   if (isOver(run) && !overrules) return run;
   const raises = budget !== null && budget.amount !== budgetOf(run)[budget.limit];
   if (raises) await raiseBudget(app, run, budget);

@@ -28,6 +28,7 @@ import {
   unitCostsOf,
   type CostRecord,
 } from "../features/cost-estimate/run/past-runs.ts";
+import { withUnderstood } from "../features/decisions/report/understood.ts";
 import { readOverruling } from "../features/decisions/run/overrule.ts";
 import { applyIssueEdit } from "../features/plan-edits/run/rejections-and-edits.ts";
 
@@ -172,7 +173,7 @@ async function executeCommand(engine: Engine, run: Run, event: CommandEvent) {
 
 function routeChoice(run: Run, event: EventOf<"chosen">): EventOf<"chosen"> {
   const overruling = readOverruling(run, event);
-  return overruling?.ok ? overruling.value : routeAnswer(run, event);
+  return overruling?.ok ? withUnderstood(run, overruling.value) : routeAnswer(run, event);
 }
 
 /** Newest first. */

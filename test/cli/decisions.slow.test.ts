@@ -22,6 +22,11 @@ async function finishedRun(units: number) {
   const args = ["run", ...flags.flatMap((flag) => [`--${flag}`, join(folder, flag)])];
   return {
     args,
+    git: (command: string) =>
+      execSync(`git -c user.name=A -c user.email=a@example.org ${command}`, {
+        cwd: repo,
+        stdio: "pipe",
+      }),
     first: await inProcess(args),
     choose: (text: string) => inProcess([...args, "--choose", text]),
     /** Runs the printed commands that fetch the result and show its diff. */
@@ -56,6 +61,33 @@ describe.skipIf(!isolates).each(inRotation([1, 2], 0))(`with %i units${needsBubb
     const repeated = await choose("1b");
     expect([repeated.code, callsIn(repeated)]).toEqual([0, callsIn(second)]);
   });
+
+  it.each(inRotation(["merge --squash ", "merge --no-edit ", "cherry-pick HEAD.."], 0))(
+    "follows up after git %s",
+    async (how) => {
+      const { first, choose, fetched, git } = await finishedRun(n);
+      const merge = ({ out }: Ended): void => {
+        git(`${how}${/ merge (quorum\/\S+)/u.exec(out)?.[1]}`);
+        git("commit --allow-empty -m Later");
+      };
+      fetched(first);
+      git("commit --allow-empty -m Other");
+      expect((await choose("1b")).err).toContain("lacks the latest result");
+      merge(first);
+
+      const second = await choose("1b");
+      expect(fetched(second).match(/^[-+] .*/gmu)).toEqual([
+        '+  if (typeof x === "string") return NaN;',
+      ]);
+      expect(second.out).toContain("Understood: (1b) Text is no number. The work is merged");
+      expect([callsIn(second), callsIn(await choose("1b"))]).toEqual([2, 2]);
+      merge(second);
+      expect((await choose("1b")).err).toContain("does that already");
+      expect(fetched(await choose("2b")).match(/^[-+] .*/gmu)).toEqual([
+        "+  if (x === null) return NaN;",
+      ]);
+    },
+  );
 
   it.runIf(isFull)("survives a kill, and takes own words after an answer has failed", async () => {
     const { args, choose, fetched } = await finishedRun(n);

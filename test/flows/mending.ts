@@ -3,10 +3,12 @@ import type { CiResult } from "../../lab/forge/forge.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
+import type { Plan } from "../../src/core/brief/brief.ts";
 import type { Role } from "../../src/core/election/election.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
+import type { Model } from "../../src/engine/ports.ts";
 import { withoutPauses } from "../../src/engine/tree/indexes.ts";
 import { planOf } from "../core/run/facts.ts";
 import { name, type Scene } from "./stage.ts";
@@ -32,8 +34,7 @@ function usual({ about: { task, unit: of, tree } }: Prompt): string {
   return `ANSWER\n@@ ${path} append\n\`\`\`\nmended\n\`\`\``;
 }
 
-export async function mendingStage(scene: Scene = {}, mind: Mind = () => null) {
-  const { plan = oneUnit } = scene;
+export function scriptedAgents(plan: Plan, mind: Mind) {
   const [planners, real] = [
     simulatedAgents({ plan }),
     openAgents(syntax, withoutPauses, ["simulated"]),
@@ -44,18 +45,21 @@ export async function mendingStage(scene: Scene = {}, mind: Mind = () => null) {
   };
   const prompts: Prompt[] = [];
   const usage = { inputTokens: 1, outputTokens: 1, microUsd: 1 };
-  const s = await virtualStage({
-    ...scene,
-    agents,
-    model: {
-      costMax: () => 1,
-      async sample(prompt) {
-        prompts.push(prompt);
-        const text = prompt.about.unit === null ? "right" : (mind(prompt) ?? usual(prompt));
-        return { kind: "answered", text, finish: "stop", usage };
-      },
+  const model: Model = {
+    costMax: () => 1,
+    async sample(prompt) {
+      prompts.push(prompt);
+      const text = prompt.about.unit === null ? "right" : (mind(prompt) ?? usual(prompt));
+      return { kind: "answered", text, finish: "stop", usage };
     },
-  });
+  };
+  return { agents, model, prompts };
+}
+
+export async function mendingStage(scene: Scene = {}, mind: Mind = () => null) {
+  const { plan = oneUnit } = scene;
+  const { prompts, ...scripted } = scriptedAgents(plan, mind);
+  const s = await virtualStage({ ...scene, ...scripted });
   const { admin } = s.forge;
   const status = async (): Promise<string> => (await s.status(1))?.body ?? "";
   return {

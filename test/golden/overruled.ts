@@ -2,9 +2,12 @@
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { currentRules } from "../../src/core/run/started.ts";
+import { announceFollowUp } from "../../src/features/decisions/report/understood.ts";
+import { followUpOf } from "../../src/features/decisions/run/follow-up.ts";
 import { readOverruling } from "../../src/features/decisions/run/overrule.ts";
 import { examined } from "../core/run/answers.ts";
-import { minute, stage, type Stage } from "../engine/stage.ts";
+import { planOf, unit } from "../core/run/facts.ts";
+import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { choice } from "../features/decisions/facts.ts";
 
 export async function overruled(): Promise<Stage> {
@@ -26,6 +29,24 @@ export async function overruled(): Promise<Stage> {
   const read = readOverruling(one.run(), choice("1b", { at: one.time.now() }));
   assert(read?.ok === true, "the final pull request lists a decision");
   void one.engine().tell(one.started.run, read.value);
+  await one.play(20 * minute);
+  return one;
+}
+
+/** What starts the follow-up of a run whose only decision is overruled after the merge. */
+export async function followUpPlay(): Promise<Play> {
+  const terms = { ...currentRules, follows: true, hearsTicks: true } as const;
+  const play = { plan: planOf(unit("u1")), config: { vote: defaultConfig.vote }, terms };
+  const first = stage({ ...play, troubles: { "Unit u1": "ambiguous" } });
+  await first.play(20 * minute);
+  const [read, { head }] = [followUpOf(first.run(), [90], choice("1b")), first.run().branch];
+  const base = head && first.github.commits.get(head)?.tree;
+  assert(read.ok && !!base, "the pull request lists a decision");
+  return { ...play, base, terms: { ...terms, followsUp: announceFollowUp(read.value) } };
+}
+
+export async function followedUp(): Promise<Stage> {
+  const one = stage(await followUpPlay());
   await one.play(20 * minute);
   return one;
 }

@@ -28,7 +28,7 @@ import { contracts } from "./contracts.ts";
 import { followed } from "./followed.ts";
 import { eventsOf } from "./golden.ts";
 import { mended } from "./mended.ts";
-import { overruled } from "./overruled.ts";
+import { followedUp, overruled } from "./overruled.ts";
 import * as planning from "./planning.ts";
 import * as ports from "./ports.ts";
 import { proofs } from "./proofs.ts";
@@ -400,6 +400,7 @@ export const stories: Readonly<Record<string, Story>> = {
   notes: () => played({ terms: { notes: ["`.github/quorum.YML` is not read."] } }),
   followed,
   overruled,
+  "follow-up": followedUp,
   "pull-checked": () =>
     played({
       terms: { check: { head: stage().started.base.head, branch: "feature", isCommanded: true } },

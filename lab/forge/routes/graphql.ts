@@ -104,6 +104,22 @@ async function lastEdit(repository: Repository, { variables }: Asked): Promise<J
   return { issue: { lastEditedAt: isoOrNull(issue.editedAt ?? null) } };
 }
 
+/** Newest first. `diff` is the whole text, and the oldest entry is the text before any edit. */
+async function contentEdits(repository: Repository, { variables }: Asked): Promise<JsonObject> {
+  const issue = repository.issues.get(Number(variables["number"]));
+  if (!issue?.pull) throw new Refusal(404, "Could not resolve to a PullRequest.");
+  const nodes = (issue.versions ?? []).toReversed().map(({ by, at, body }) => ({
+    editedAt: isoOrNull(at),
+    diff: body,
+    editor: {
+      __typename: by.type,
+      login: by.login.replace("[bot]", ""),
+      ...(by.type === "User" && { databaseId: by.id }),
+    },
+  }));
+  return { pullRequest: { userContentEdits: { nodes: nodes.slice(0, 50) } } };
+}
+
 async function reviewThreads(repository: Repository, { variables }: Asked): Promise<JsonObject> {
   const pull = repository.issues.get(Number(variables["number"]))?.pull;
   if (!pull) throw new Refusal(404, "Could not resolve to a PullRequest.");
@@ -133,6 +149,7 @@ const operations: Readonly<Record<string, Operation>> = {
   isInMergeQueue: query(reads("pull_requests"), mergeState),
   reviewThreads: query(reads("pull_requests"), reviewThreads),
   closedByPullRequestsReferences: query(reads("issues"), closers),
+  userContentEdits: query(reads("pull_requests"), contentEdits),
   lastEditedAt: query(reads("issues"), lastEdit),
   ...mutation("markPullRequestReadyForReview", markReady),
   ...mutation("enqueuePullRequest", (scene, pull, { variables }) =>

@@ -39,6 +39,7 @@ export function simulatedThreads(
     writeInThread: () => Promise.reject(new Error("Nobody writes in review threads here")),
     branchOf: () => machine.read(() => null),
     closing: () => machine.read(() => []),
+    descriptions: () => machine.read(() => []),
     ownPulls: () => machine.read(() => []),
   };
 }

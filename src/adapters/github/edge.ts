@@ -73,7 +73,12 @@ export function openGithubEdge(
   const { labels, share = soleShare } = settings;
   const { places, lifecycle } = outside;
   const gates = makeNeutralGates({ ...outside, runs, clock }, settings.limits);
-  const context = makeTriggerContext(outside, { runs, clock, labels }, settings.limits);
+  const stopping = new AbortController();
+  const context = makeTriggerContext(
+    outside,
+    { runs, clock, labels, ended: stopping.signal },
+    settings.limits,
+  );
   const [{ apiUrl, relay }, { replyLimit }] = [settings, context];
   const takeovers = home ? makeTakeovers({ ...outside, home, context, log, apiUrl }) : noTakeovers;
   const checks = makePullChecks(
@@ -148,6 +153,7 @@ export function openGithubEdge(
     },
     async drain() {
       state = "draining";
+      stopping.abort();
       await Promise.all([takeovers.stop(), welcomes?.stop(), stopSweeping(), dispatcher.drain()]);
     },
     revokeTokens: outside.revokeTokens,
@@ -159,11 +165,12 @@ export function openGithubEdge(
 
 const makeTriggerContext = (
   outside: ReturnType<typeof makeOutside>,
-  given: Pick<TriggerContext, "runs" | "clock" | "labels">,
+  given: Pick<TriggerContext, "runs" | "clock" | "labels" | "ended">,
   limits: GithubSettings["limits"],
 ): TriggerContext => ({
   ...given,
   turns: openKeyedLock(),
+  hearsTicks: async () => (await outside.identity()).events?.includes("pull_request") === true,
   api: outside.api,
   replyLimit: makeReplyLimit(given.clock, limits),
   repository: outside.repository,

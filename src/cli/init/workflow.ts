@@ -11,6 +11,7 @@ import {
 import type { Config } from "../../core/config/settings.ts";
 import { complaintsOn } from "../../core/config/variables.ts";
 import { packageFile } from "../../core/package-files.ts";
+import { boxMarker } from "../../features/decisions/run/boxes.ts";
 import type { Environment } from "../../service/settings.ts";
 import { git } from "../checkout/checkout.ts";
 import { Misuse, textOf, type OptionValues } from "../verb.ts";
@@ -91,11 +92,12 @@ const pullTypes = "opened, reopened, synchronize, closed, labeled, ready_for_rev
 const triggers = [
   "issues: { types: [labeled, unlabeled, closed, deleted, transferred] }",
   "issue_comment: { types: [created] }",
-  // These two run the file of the pull request's merge commit. Agents cannot change that file, and
+  // These run the file of the pull request's merge commit. Agents cannot change that file, and
   // a fork's gets no secrets. A job refuses a checkout step that would take that commit.
   // `pull_request_target` would avoid this, but GitHub fails its runs in public repositories.
   `pull_request: { types: [${pullTypes}] }`,
-  "pull_request_review: { types: [submitted] }",
+  "pull_request_review: { types: [submitted, edited] }",
+  "pull_request_review_comment: { types: [edited] }",
   'workflow_run: { workflows: ["**"], types: [completed], branches: ["quorum/**"] }',
   "repository_dispatch: { types: [quorum] }",
   'schedule: [{ cron: "23 */6 * * *" }]',
@@ -146,15 +148,16 @@ function conditionLines(labels: Labels, hasOtherCi: boolean, usesApp: boolean): 
       isNoFork,
       "github.event.sender.login != 'dependabot[bot]'",
       anyOf("github.event.action != 'labeled'", isLabel(checkLabel)),
-      anyOf("github.event.action != 'edited'", "github.event.changes.base"),
+      anyOf("github.event.action != 'edited'", "github.event.changes.base", mayBeTick),
       anyOf("github.event.action != 'closed'", isOwnPull),
       ...(usesApp ? [isNewsToApp] : []),
     ),
     allOf(
-      isEvent("pull_request_review"),
+      "startsWith(github.event_name, 'pull_request_review')",
       isNoFork,
       isOwnPull,
       "github.event.review.user.type != 'Bot'",
+      "github.event.comment.user.type != 'Bot'",
     ),
     ...(hasOtherCi ? otherCiConditions : []),
   ]);
@@ -180,6 +183,14 @@ const anyOf = (...clauses: readonly Clause[]): Clause => group("||", clauses);
 
 const indentLines = (spaces: number, lines: readonly string[]): readonly string[] =>
   lines.map((line) => " ".repeat(spaces) + line);
+
+/** The description is only searched here. It reaches no script. */
+const mayBeTick = allOf(
+  "github.event.changes.body",
+  "github.event.sender.type != 'Bot'",
+  isOwnPull,
+  `contains(github.event.pull_request.body, '${boxMarker}')`,
+);
 
 /** An App's own pushes and pull requests are no news to the job that made them. */
 const isNewsToApp = anyOf(

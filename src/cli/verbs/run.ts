@@ -1,6 +1,6 @@
 // `run`: an issue from a file on the user's own git repository, worked on a copy of it.
 import { randomBytes } from "node:crypto";
-import { mkdtempSync } from "node:fs";
+import { mkdirSync, mkdtempSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { machineClock } from "../../adapters/clock.ts";
 import { namesIn, parseBudget } from "../../core/command/command.ts";
@@ -8,6 +8,7 @@ import { shortSha } from "../../core/kernel.ts";
 import { visible } from "../../core/report/markdown.ts";
 import { diffHint, endingText, interruptedText } from "../../core/report/terminal/ending.ts";
 import type { BudgetAmount } from "../../core/run/spend.ts";
+import type { FollowUp } from "../../core/run/started.ts";
 import { openCheckout, type Checkout } from "../checkout/checkout.ts";
 import { settingsOf } from "../checkout/settings.ts";
 import { provisionsOf, type Provisions } from "../checkout/packages-and-generated-files.ts";
@@ -15,6 +16,7 @@ import { openLocalSandbox, requireLinux } from "../checkout/project.ts";
 import { preflight } from "../checkout/test-base-first.ts";
 import { resultsFolder } from "../container/host.ts";
 import { openCostHistory } from "../cost-history.ts";
+import { findKeptRun } from "../follow-up.ts";
 import { runInterruptibly } from "../interrupt.ts";
 import { issueOf, withTitle, type splitIssue } from "../issue-file.ts";
 import { localSources } from "../issue-sources.ts";
@@ -181,13 +183,15 @@ export const verb = {
 } satisfies Verb;
 
 interface RunOptions {
-  /** What `--keep` names. */
+  /** What `--keep` names, or the folder of a follow-up in it. */
   readonly keep: string | null;
   /** As the folder says where it holds a run, and as the new one is to be otherwise. */
   readonly inputs: Omit<RunInputs, "models">;
   readonly saved: RunInputs | null;
   /** What `--choose` says. */
   readonly choice: string | null;
+  /** Present if that starts a follow-up. */
+  readonly followsUp?: FollowUp;
   readonly packages: PackageChoices;
   readonly budget: BudgetAmount | null;
 }
@@ -203,9 +207,10 @@ function optionsOf(
   },
 ): RunOptions {
   const given = textOf(values, "keep");
-  const keep = given === null ? null : resolve(given);
-  const saved = keep === null ? null : readInputs(keep);
   const choice = textOf(values, "choose");
+  const found = given === null ? null : findKeptRun(resolve(given), now.checkout, choice);
+  const keep = found?.merged ?? found?.folder ?? null;
+  const saved = keep === null ? null : readInputs(keep);
   if (choice !== null && saved === null) {
     throw new Misuse(
       "--choose answers the question or the decisions of a kept run. Give its folder with --keep.",
@@ -227,8 +232,12 @@ function optionsOf(
     judge: now.judge ?? saved?.judge ?? "the detected command",
     seed,
   };
-  if (keep !== null && saved !== null) requireSameInputs(keep, saved, inputs);
-  return { keep, inputs, saved, choice, packages, budget: amountOf(values) };
+  // A follow-up has today's commit and settings.
+  const fixed = found?.followsUp ? { ...now.issue, project: inputs.project } : inputs;
+  if (keep !== null && saved !== null) requireSameInputs(keep, saved, fixed);
+  const options = { keep, inputs, saved, choice, packages, budget: amountOf(values) };
+  if (!found?.followsUp) return options;
+  return { ...options, keep: found.folder, saved: null, followsUp: found.followsUp };
 }
 
 function amountOf(values: OptionValues): BudgetAmount | null {
@@ -246,6 +255,7 @@ function prepareFolder({ keep, inputs, saved }: RunOptions, models: readonly str
     return keep;
   }
   const folder = keep ?? mkdtempSync(join(resultsFolder(), "quorum-run-"));
+  mkdirSync(folder, { recursive: true });
   writeInputs(folder, { ...inputs, models: [...models] });
   return folder;
 }
@@ -270,7 +280,7 @@ interface Work extends Pick<LocalWork, "sandbox" | "hasShownFindings" | "reading
 async function workOnIssue({ checkout, issueFile, folder, options, chosen, ...rest }: Work) {
   const { seed } = options.inputs;
   const sources = localSources({ issueFile, checkout, folder }, process.env);
-  const host = gitHost(folder, checkout, options.inputs.project, sources);
+  const host = gitHost(folder, checkout, options.inputs.project, sources, options.followsUp);
   const approves: LocalWork["approves"] = (text, name, review) =>
     approveOnTerminal(review ? `${text}\n${diffHint(review, host.dir)}` : text, name, rest.stop);
   const local: LocalWork = {

@@ -38,6 +38,7 @@ export const solvesWholeIssue = (run: Run, i: number): boolean =>
 export const writesEarlySolutions = (run: Run): boolean =>
   !followsPlan(run) &&
   !run.started.corrects &&
+  !run.started.followsUp &&
   usesSandbox(run) &&
   testWriters(run.started.config).withTests &&
   !asksQuestion(run.started.issue);

@@ -2,6 +2,7 @@
 import { recordResult } from "../../features/check/run.ts";
 import { applyChildEvent, isChildEvent } from "../../features/child-runs/run/parent.ts";
 import { withChildContracts } from "../../features/contracts/run/edits.ts";
+import { beginFollowUp } from "../../features/decisions/run/follow-up.ts";
 import {
   applyFinalPullEvent,
   isFinalPullEvent,
@@ -88,7 +89,7 @@ function applyEvent(run: Run | null, event: Event): Run {
   }
   if (run === null) {
     assert(event.kind === "started", `a run begins with started, not ${event.kind}`);
-    return beginRun(event);
+    return event.followsUp ? beginFollowUp(beginRun(event), event.followsUp) : beginRun(event);
   }
   if (run.phase.kind === "failed" && !countsAfterFailure(event)) return run;
   const noted = clearSettledRetries("ci" in event ? withReruns(run, event) : run, event);

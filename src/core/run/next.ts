@@ -1,6 +1,7 @@
 // The actions that are due, computed from the run's state alone.
 import { checkActions } from "../../features/check/run.ts";
 import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
+import { briefToFollowUp } from "../../features/decisions/run/follow-up.ts";
 import { finalPullActions, mayBeMerged } from "../../features/final-pull-request/run/next.ts";
 import { isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
 import { fixedBaseActions, rerunActions } from "../../features/red-ci/run.ts";
@@ -75,8 +76,9 @@ function briefingActions(run: Run, mayAsk: boolean): TimedAction[] {
   const { attempt, election } = run.briefing;
   const ref = { unit: null, attempt };
   const corrected = correctedPullOf(run);
-  if (corrected && run.baseTests === "due") return [];
-  const outcome = corrected ? briefToCorrect(corrected, run) : countBrief(run, election);
+  const given = corrected ? briefToCorrect(corrected, run) : briefToFollowUp(run);
+  if (given && run.baseTests === "due") return [];
+  const outcome = given ?? countBrief(run, election);
   if (outcome.kind !== "open") return [[{ kind: "decide", ...ref, of: "brief", outcome }, 0]];
   if (!mayAsk) return [];
   if (run.spec?.unread?.length) return readingActions(run);

@@ -2,9 +2,11 @@
 import type { WrittenProbe } from "../../features/check/model.ts";
 import type { ParentRun } from "../../features/child-runs/run/event.ts";
 import type { Conventions } from "../../features/conventions/model/titles-and-scopes.ts";
+import type { DecisionAnswer, ListedDecision } from "../../features/decisions/model.ts";
 import type { Material } from "../../features/linked-material/model/material.ts";
 import type { Risk } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
+import type { Unit } from "../brief/brief.ts";
 import type { BaseChoice } from "../config/base-line-and-label.ts";
 import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { Config } from "../config/settings.ts";
@@ -73,6 +75,32 @@ export interface CorrectedPull {
   readonly tests: readonly string[];
 }
 
+/** What a run needs that carries out answers to the decisions of merged work. */
+export interface FollowUp {
+  /** The merged pull request that first listed the decisions, and its run. */
+  readonly pull: number;
+  readonly run: RunId;
+  /** As they were merged. They keep their numbers. */
+  readonly decisions: readonly ListedDecision[];
+  /** What people had answered by then, to decisions and to questions. */
+  readonly answers: readonly DecisionAnswer[];
+  readonly settled: readonly Readonly<Record<"by" | "question" | "answer", string>>[];
+  /** The command that started it, as the event `chosen` would have it. */
+  readonly choice: {
+    readonly kind: "chosen";
+    readonly at: Instant;
+    readonly by: Actor;
+    readonly key?: string;
+    readonly unit: number | null;
+    readonly text: string;
+    readonly answers?: readonly DecisionAnswer[];
+    readonly pull?: number;
+    readonly reopens?: true;
+    readonly understood?: string;
+  };
+  readonly unit: Unit;
+}
+
 export interface VotedPull {
   readonly number: number;
   readonly head: Sha;
@@ -97,6 +125,8 @@ export interface Started {
   readonly check?: CheckedPull;
   /** Present if `/quorum fix` made the issue from the findings of a check. */
   readonly corrects?: CorrectedPull;
+  /** Present if the run only carries out answers to the decisions of merged work. */
+  readonly followsUp?: FollowUp;
   /** What the issue refers to; a child run has that of the top issue. Absent for nothing. */
   readonly material?: Material;
   readonly by: Actor;

@@ -1,8 +1,10 @@
 // A person's answers to the decisions of a pull request, such as `1b 4b` or `2: round up`.
 import { letterOf } from "../../core/brief/brief.ts";
 import type { Decision } from "../../core/election/examination.ts";
-import { no, ok, type Result } from "../../core/kernel.ts";
+import { no, ok, type Instant, type Result } from "../../core/kernel.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { isCourtesy } from "../review-comments/model/thanks-and-lgtm.ts";
+import { optionsIn, phrasesIn, pointsAtList, type Phrase } from "./model/typed-answers.ts";
 
 /** Journals store it. */
 export interface DecisionAnswer {
@@ -11,87 +13,132 @@ export interface DecisionAnswer {
   /** Its call, where it has one. */
   readonly call?: string;
   readonly answer: string;
+  /** When it was given. Absent in older journals. */
+  readonly at?: Instant;
 }
 
 /** `a` is the reading that the patch took. */
 export const optionLetter = (index: number): string => letterOf(index).toLowerCase();
 
-const pick = /^[`*#(]{0,3}(\d\d?)[.:)=-]? ?\(?([a-z])[`*).!:]{0,3}(?=$|[\s,;])/iu;
-const numberedWords = /^[`*#]{0,3}(\d\d?)(?:[:)]|\.(?!\d)| -)[`*]{0,2} *(\S.*)/u;
-const separator = /^(?:[\s,;&+]|and\b|[-*] )*/iu;
-
-/** Whether a reply begins with the number of a decision. */
-export const namesDecision = (reply: string): boolean =>
-  pick.test(reply.trim()) || numberedWords.test(reply.trim());
-
-interface Item {
-  readonly number: number | null;
-  readonly letter: string | null;
-  readonly words: string;
+export interface ListedDecision extends Decision {
+  /** The latest answer that was carried out, and who gave it. */
+  readonly answer?: string;
+  readonly by?: string;
+  readonly answeredAt?: Instant;
+  /** A later answer that is not in the code yet. */
+  readonly pending?: string;
 }
 
-/** True of `1b please` and `1: b, because`, but not of `2: a list` or `1m is a month`. */
-function isOptionBeforeWords({ 0: head, 2: letter = "", input }: RegExpExecArray): boolean {
-  const isSetOff =
-    /\d[a-z]|[.)!]$/iu.test(head) ||
-    /^\s*(?:[,;(]|[-–—] |(?:please|because|thanks)\b)/iu.test(input.slice(head.length));
-  return isSetOff && /[a-d]/iu.test(letter);
+/** What holds now; null where the code has changed since the decision was described. */
+export const standingAnswer = ({ answer, isOutdated, says }: ListedDecision): string | null =>
+  answer ?? (isOutdated ? null : says);
+
+/** Whether a reply begins with something about a numbered decision, however unclear. */
+export function namesDecision(reply: string): boolean {
+  const [first] = phrasesIn(reply);
+  if (!first) return false;
+  return first.numbers.length > 0 || optionsIn(first.words).some((one) => !one.endsWith("d"));
 }
 
-/** Letters may share a line. Own words run to its end, or to the next number after a semicolon. */
-function itemsIn(line: string): readonly Item[] {
-  const text = line.replace(separator, "").trim();
-  if (text === "") return [];
-  const [picked, worded] = [pick.exec(text), numberedWords.exec(text)];
-  const rest = picked ? itemsIn(text.slice(picked[0].length)) : [];
-  if (picked && (rest[0]?.number !== null || isOptionBeforeWords(picked))) {
-    return [
-      { number: Number(picked[1]), letter: picked[2]?.toLowerCase() ?? "", words: "" },
-      ...rest,
-    ];
-  }
-  return [{ number: worded ? Number(worded[1]) : null, letter: null, words: worded?.[2] ?? text }];
+const isPolite = ({ kind, numbers, words }: Phrase): boolean =>
+  kind === "words" &&
+  numbers.length === 0 &&
+  !/^\W{0,3}1/u.test(words) &&
+  isCourtesy(words.replace(/\bplease\b/giu, ""));
+
+/** Whether a reply chooses options by number and letter, or takes them back, and says no more. */
+export function isOnlyAnswers(reply: string): boolean {
+  const phrases = phrasesIn(reply).filter((one) => !isPolite(one) && one.kind !== "keep");
+  return (
+    phrases.length > 0 &&
+    phrases.every((one) => one.letter !== undefined && one.letter < "e" && one.numbers.length > 0)
+  );
 }
+
+/** Why a reply is not used whose answers all hold already. */
+export const changesNothing = "the change does that already";
 
 /**
+ * A reply counts whole or not at all.
  * @param decisions each with the answer that it has had so far.
  * @returns the answers that change something, or why the reply cannot be used.
  */
 export function readAnswers(
   reply: string,
-  decisions: readonly (Decision & { readonly answer?: string })[],
+  decisions: readonly ListedDecision[],
 ): Result<readonly DecisionAnswer[], string> {
-  // A reply by email has the earlier comment and a signature below it.
-  const [above = ""] = reply.split(/^(?:-- ?|On .* wrote:)$/mu, 1);
-  const own = above.replace(/^>.*$/gmu, "");
-  const isBareLetter = /^\(?[a-z][.)]?$/iu.test(own.trim());
-  if (isBareLetter && decisions.length > 1) return no("a letter needs its number, as in `1b`");
-  const lines = (isBareLetter ? `1${own.trim()}` : own).split(
-    /\n|;(?= ?\d\d?(?:[a-d]\b|:))|,(?= \d[a-d](?:$|[,;]| \d))/mu,
-  );
-  const items = lines.flatMap(itemsIn);
-  const answers: DecisionAnswer[] = [];
-  for (const [i, { number, letter, words }] of items.entries()) {
-    if (number === null) continue;
-    const decision = decisions[number - 1];
-    if (!decision) return no(`there is no decision ${number}; the last is ${decisions.length}`);
-    if (items.findIndex((one) => one.number === number) < i)
-      return no(`decision ${number} is answered twice`);
-    const { says, others, call, isOutdated } = decision;
-    const answer = letter ? [says, ...others].find((_, n) => optionLetter(n) === letter) : words;
-    if (answer === undefined) {
-      return no(
-        `decision ${number} has no option ${letter}; its last is ${optionLetter(others.length)}`,
-      );
+  const phrases = phrasesIn(reply).filter((one) => !isPolite(one));
+  const unclear = phrases.find((one) => isUnclear(one, decisions));
+  if (unclear) return no(unclearText(unclear, decisions));
+  const given = new Map<ListedDecision, string | null>();
+  for (const phrase of phrases) {
+    const isBareLetter = phrase.kind === "pick" && phrase.numbers.length === 0;
+    if (isBareLetter && decisions.length > 1) return no("a letter needs its number, as in `1b`");
+    for (const number of isBareLetter ? [1] : phrase.numbers) {
+      const decision = decisions[number - 1];
+      if (!decision) return no(`there is no decision ${number}; the last is ${decisions.length}`);
+      const answer = answerIn(phrase, decision, number);
+      if (!answer.ok) return answer;
+      if (given.has(decision) && given.get(decision) !== answer.value)
+        return no(`decision ${number} is answered twice. Write only the answer that you mean`);
+      given.set(decision, answer.value);
     }
-    const standing = decision.answer ?? (isOutdated ? null : says);
-    if (answer === standing || /^(?:keep|ok|yes|fine)\.?$/iu.test(words)) continue;
-    answers.push({ decision: says, ...(call && { call: call.input }), answer });
   }
-  const free = items.flatMap(({ number, words }) => (number === null ? words : [])).join("\n");
-  if (!isCourtesy(free.replace(/\bplease\b/giu, "")))
-    answers.push({ decision: null, answer: free });
-  return answers.length > 0 ? ok(answers) : no("the change does that already");
+  const answers = [...given].flatMap(([decision, answer]): DecisionAnswer[] => {
+    const { says, call } = decision;
+    const isNew = answer !== null && answer !== standingAnswer(decision);
+    return isNew ? [{ decision: says, ...(call && { call: call.input }), answer }] : [];
+  });
+  const free = phrases.filter(({ kind, numbers }) => kind === "words" && numbers.length === 0);
+  if (free.length > 0)
+    answers.push({ decision: null, answer: free.map(({ words }) => words).join("\n") });
+  return answers.length > 0 ? ok(answers) : no(changesNothing);
+}
+
+/** Null keeps what holds. */
+function answerIn(
+  phrase: Phrase,
+  { says, others, answer, call }: ListedDecision,
+  number: number,
+): Result<string | null, string> {
+  // A decision with a call may have changed since it was described, and is kept as it is now.
+  const kept = answer ?? (call ? null : says);
+  const { kind, letter = "", words } = phrase;
+  if (kind === "keep" || kind === "words") return ok(kind === "keep" ? kept : words);
+  const option = [says, ...others].find((_, n) => optionLetter(n) === letter);
+  if (kind === "undo") {
+    const isGiven = (answer ?? says) !== says && (letter === "" || option === answer);
+    return isGiven ? ok(says) : no(`there is no answer ${number}${letter} to take back`);
+  }
+  const last = optionLetter(others.length);
+  return option === undefined
+    ? no(`decision ${number} has no option ${letter}; its last is ${last}`)
+    : ok(option);
+}
+
+const labelsOf = ({ others }: Decision, index: number): readonly string[] =>
+  ["", ...others].map((_, n) => `${index + 1}${optionLetter(n)}`);
+
+/** Own words go to an agent who sees neither numbers nor letters, so they must stand alone. */
+function isUnclear({ kind, numbers, words }: Phrase, decisions: readonly Decision[]): boolean {
+  if (kind !== "words") return kind === "unclear";
+  const labels = decisions.flatMap(labelsOf);
+  if (pointsAtList(words) || optionsIn(words).some((one) => labels.includes(one))) return true;
+  if (numbers.length === 0) return /^(?:not |change |overrule )?#?\d[\d\s,.?]*$/iu.test(words);
+  // Such as "agreed" below a quoted option, or a second answer that was taken for more words.
+  const isAssent = /\p{L}{2}|👍|\+1/u.test(words) && isCourtesy(words);
+  return isAssent || /[?？]$|(?:[,.]| and) \d: /u.test(words.replace(/`[^`]{1,200}`/gu, "code"));
+}
+
+function unclearText({ numbers, words }: Phrase, decisions: readonly Decision[]): string {
+  const named = numbers[0] ?? Number(/\d/u.exec(optionsIn(words)[0] ?? words)?.[0]);
+  const number = decisions[named - 1] ? named : 1;
+  const labels = (decisions.map(labelsOf)[number - 1] ?? []).map((one) => `\`${one}\``);
+  const quoted = clipText(words.replace(/[`<\p{C}]/gu, ""), 80);
+  return (
+    `\`${quoted}\` can be read in several ways. Which do you mean? Answer as in ` +
+    `${labels.join(" or ")}, or say on a line of its own what should happen: \`${number}: …\``
+  );
 }
 
 /** An answer as agents read it. */

@@ -20,6 +20,9 @@ export function remarkReply(remark: Remark, outcome: RoundOutcome): string | nul
     !remark.thread && quote,
     note && sentence(note, 600),
     outcomeText(remark, outcome),
+    remark.answers &&
+      outcome.kind === "declined" &&
+      "After a merge, repeat the answer with `/quorum choose` to get a follow-up.",
   ];
   return [replyMarker(remark), ...parts].filter(Boolean).join("\n\n");
 }

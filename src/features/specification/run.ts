@@ -50,6 +50,7 @@ export const mustLoadSpec = (run: Run): boolean =>
   run.phase.kind === "briefing" &&
   !run.specLoaded &&
   !run.started.parent &&
+  !run.started.followsUp &&
   !run.format1 &&
   run.spend.calls + run.spend.samples === 0 &&
   pointersOf(run).length > 0;

@@ -43,6 +43,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
         writeInThread: unused,
         branchOf: () => Promise.resolve(null),
         closing: () => Promise.resolve([]),
+        descriptions: () => Promise.resolve([]),
         ownPulls: () => Promise.resolve([]),
       }),
       permission: (_ref, { login }) =>

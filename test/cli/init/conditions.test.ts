@@ -38,6 +38,13 @@ const closed = (ref: string, id = 1) => ({
 const pushed = (id = 1) => ({ ...closed("feature", id), action: "synchronize" });
 const pullLabel = (name: string, id = 1) => ({ ...pushed(id), action: "labeled", label: { name } });
 const reviewed = (ref: string, type: string) => ({ ...closed(ref), review: { user: { type } } });
+const ticked = (ref: string, type = "User", id = 1) => ({
+  ...closed(ref),
+  action: "edited",
+  changes: { body: {} },
+  sender: { type },
+  pull_request: { head: { ref, repo: { id } }, body: "- [x] <!-- quorum:choose 1b 0a1b2c -->" },
+});
 const status = (state: string, ...names: string[]) => ({ state, branches: issue(...names).labels });
 
 it.each<[string, JsonObject, boolean]>([
@@ -62,6 +69,20 @@ it.each<[string, JsonObject, boolean]>([
   ["pull_request", pushed(), true],
   ["pull_request", { ...pushed(), action: "edited", changes: { base: {} } }, true],
   ["pull_request", { ...pushed(), action: "edited", changes: { body: {} } }, false],
+  ["pull_request", ticked("quorum/1-abcd"), true],
+  ["pull_request", ticked("quorum/1-abcd", "Bot"), false],
+  ["pull_request", ticked("quorum/1-abcd", "User", 2), false],
+  ["pull_request", ticked("feature"), false],
+  [
+    "pull_request_review_comment",
+    { ...closed("quorum/1-abcd"), comment: { user: { type: "User" } } },
+    true,
+  ],
+  [
+    "pull_request_review_comment",
+    { ...closed("quorum/1-abcd"), comment: { user: { type: "Bot" } } },
+    false,
+  ],
   ["pull_request", pushed(2), false],
   ["pull_request", { ...pushed(), sender: { login: "dependabot[bot]" } }, false],
   ["pull_request", pullLabel("quorum:check"), true],

@@ -56,7 +56,9 @@ const sampled = fc
 const record = <K extends Event["kind"]>(
   kind: K,
   model: {
-    [P in Exclude<keyof Extract<Event, { kind: K }>, "kind" | "writtenAt">]: fc.Arbitrary<unknown>;
+    [
+      P in Exclude<keyof Extract<Event, { kind: K }>, "kind" | "writtenAt" | "understood">
+    ]: fc.Arbitrary<unknown>;
   },
 ): fc.Arbitrary<Event> => fc.record({ kind: fc.constant(kind), ...model }).map(read);
 

@@ -1,6 +1,12 @@
 // Answers to decisions, as people type them.
 import { expect, it } from "vitest";
-import { answerText, readAnswers } from "../../../src/features/decisions/model.ts";
+import {
+  answerText,
+  changesNothing,
+  isOnlyAnswers,
+  readAnswers,
+} from "../../../src/features/decisions/model.ts";
+import { answersText } from "../../../src/features/decisions/report/understood.ts";
 import { decision } from "../../core/run/answers.ts";
 
 const minute = decision("minute", { others: ["month", "metre"] });
@@ -29,6 +35,29 @@ it.each([
   "1b 2b\n\nOn Monday, Quorum wrote:\n> 1c",
   "1b 2b\n-- \nAnn, 1a Main Street",
   "> 1. minute\n1b\n> 2. even\n2b",
+  "1B, 2 b",
+  "#1 -> b, #2 => b",
+  "1 → b; 2=b",
+  "option b for 1, b for decision 2",
+  "Decision 1: b. Decision 2: option B",
+  "1 and 2: b",
+  "1, 2: b",
+  "1-2: b",
+  "b for 1 and 2",
+  "1b2b",
+  "1b,2b",
+  "I'd go with 1b and 2b",
+  "Let's do 1b + 2b 👍",
+  "For 1, use b. For 2, b.",
+  "Thanks! 1b, 2b, rest is fine",
+  "1b and 2b, keep the rest as is",
+  "１Ｂ、２：ｂ",
+  "①b ②b",
+  "~~1c~~ 1b 2b",
+  "1b 2b 1b",
+  "1. 1b\n2. 2b",
+  "> 1. minute\n\nb\n\n> 2. even\n> - [ ] **2b:** up\n\nB please",
+  "- [x] **1b:** month\n- [ ] **1c:** metre\n- [x] **2b:** up",
 ])("reads two options in %j", (reply) => {
   expect(read(reply)).toEqual(["minute=month", "even=up"]);
 });
@@ -48,6 +77,24 @@ it.each([
   ["1 a month", ["=1 a month"]],
   ["2.5 gives 3", ["=2.5 gives 3"]],
   ["Round up.\nAlso below zero.", ["=Round up.\nAlso below zero."]],
+  ["keep 1, 2b", ["even=up"]],
+  ["1 is fine, but 2b", ["even=up"]],
+  ["keep 1 and 2: b", ["even=up"]],
+  ["1: 5, 2b", ["minute=5", "even=up"]],
+  ["1. 2b", ["even=up"]],
+  ["keep 2 digits", ["=keep 2 digits"]],
+  ["1: keep the sign", ["minute=keep the sign"]],
+  ["1: a.length", ["minute=a.length"]],
+  ["1: `null`", ["minute=`null`"]],
+  ["1: 0", ["minute=0"]],
+  ["1: -1", ["minute=-1"]],
+  ["2: a 2d array", ["even=a 2d array"]],
+  ["1: `size(1b)` throws", ["minute=`size(1b)` throws"]],
+  ["１：全角（Ａ）", ["minute=全角（Ａ）"]],
+  ["1 and 2: throw", ["minute=throw", "even=throw"]],
+  ["decision 2 should throw", ["even=should throw"]],
+  ["> 2. even\n\nRound down.", ["even=Round down."]],
+  ["1: b but only in cron", ["minute=month", "=but only in cron"]],
 ])("reads %j as %j", (reply, answers) => {
   expect(read(reply)).toEqual(answers);
 });
@@ -78,4 +125,63 @@ it("takes `a` once the first reading no longer holds, and no answer twice", () =
 it("tells an agent the decision, its call, and the words of the option", () => {
   const got = readAnswers("1b", both);
   expect(got.ok && got.value.map(answerText).join()).toMatch(/minute\n.*f\(0\)\n.*month$/u);
+});
+
+it.each([
+  "not 1b",
+  "1b?",
+  "1b？",
+  "1b or 1c",
+  "1b/c",
+  "1b, c",
+  "1bc",
+  "1: b or c",
+  "1: not b",
+  "maybe 1b",
+  "1b is wrong",
+  "1b: no",
+  "1b 👎",
+  "don't do 1b",
+  "anything but 1b",
+  "1b if it is cheap",
+  "1b, unless it is slow",
+  "1b, I don't want that",
+  "What does 1b mean?",
+  "1: no",
+  "2",
+  "1b, 2",
+  "2b, not 1",
+  "1: like 1b, but throw",
+  "1: why?",
+  "the second option",
+  "all b",
+  "> - [ ] **1b:** month\n\nyes",
+  "> - [ ] **1b:** month\n\nagreed",
+  "> - [ ] **1b:** month\n\nthis one",
+  "1: throw, 2: round down",
+  "1b - what would that cost?",
+])("asks what %j means, and changes nothing", (reply) => {
+  expect(read(reply)).toEqual(expect.stringContaining("Which do you mean?"));
+  expect(isOnlyAnswers(reply)).toBe(false);
+});
+
+it.each(["undo 1", "I take back 1b", "revert decision 1, please", "back to 1a"])(
+  "takes an answer back with %j",
+  (reply) => {
+    expect(read(reply, [{ ...minute, answer: "month" }])).toEqual(["minute=minute"]);
+    expect(isOnlyAnswers(reply)).toBe(true);
+  },
+);
+
+it("keeps the answer that stands, and takes back no other", () => {
+  const overruled = [{ ...minute, answer: "month" }];
+  expect(read("keep 1", overruled)).toBe(changesNothing);
+  expect(read("undo 1c", overruled)).toBe("there is no answer 1c to take back");
+});
+
+it("says back each answer with its number", () => {
+  const got = readAnswers("c for 1\n2: Round down\nAdd a test!", both);
+  expect(got.ok && answersText(got.value, both)).toBe(
+    "**1c** metre. **2** Round down. Also, in your words: Add a test!",
+  );
 });

@@ -67,6 +67,24 @@ describe("an answer", () => {
 
   const working = choose(single(), "1b");
 
+  it("shares the next correction with those that wait, unless it is taken back", () => {
+    const roundsIn = ({ remarks }: Run) =>
+      remarks?.rounds.map((round) =>
+        round.remarks.flatMap(({ answers = [] }) => answers.map((one) => one.answer)),
+      );
+    const waiting = choose(working, "2b");
+    expect(roundsIn(choose(waiting, "1: a mile"))).toEqual([
+      ["one month"],
+      ["They go up.", "a mile"],
+    ]);
+    expect(roundsIn(choose(waiting, "2: down"))).toEqual([["one month"], ["down"]]);
+    expect(roundsIn(choose(waiting, "undo 2"))).toEqual([["one month"]]);
+    expect(listedDecisions(waiting).map(({ pending }) => pending)).toEqual([
+      "one month",
+      "They go up.",
+    ]);
+  });
+
   it("holds the gate until the new commit is green", () => {
     const passes = (run: Run) =>
       next(run, 0).some((one) => one.kind === "postGate" && one.conclusion === "success");

@@ -4,6 +4,7 @@ import { causeOf, type Log } from "../../../engine/log.ts";
 import { handleComment } from "../trigger/command.ts";
 import { ageMsMax, handleLabel, type TriggerContext } from "../trigger/start.ts";
 import { handleHalt } from "../trigger/stop.ts";
+import { handleTicks } from "../trigger/ticks.ts";
 import type { WebhookOutcome } from "../webhook/payload.ts";
 import type { JournalState } from "./journal-files.ts";
 import type { Feed, FeedItem } from "./read-commands-and-labels.ts";
@@ -150,6 +151,7 @@ async function actOnOutcome(
 ) {
   if (outcome.kind === "trigger") return await handleLabel(context, outcome);
   if (outcome.kind === "comment") return await handleComment(context, outcome, unsent);
+  if (outcome.kind === "ticked") return await handleTicks(context, outcome);
   if (outcome.kind !== "halt") return outcome.kind === "ignored" ? outcome.why : "ignored";
   const result = await handleHalt(context, outcome);
   // A merge by hand closes the issue, and no event tells a job about the merge itself.

@@ -43,6 +43,7 @@ export interface JobConnection extends Pick<
   | "issue"
   | "branches"
   | "labeller"
+  | "hearsTicks"
 > {
   readonly repository: Repository;
   ownChecks(): OwnChecks;
@@ -155,6 +156,7 @@ function assembleJob(parts: JobParts, session: JobSession) {
   const { cursor, lease, load, journal, days } = session;
   const github = parts.connect(session);
   let isOver = false;
+  const stopping = new AbortController();
   const maySpend = async (): Promise<boolean> => {
     await lease.held();
     return requests.seenAt() > clock.now() - times.stopMs;
@@ -179,7 +181,15 @@ function assembleJob(parts: JobParts, session: JobSession) {
   const [turns, replyLimit, repository] = [openKeyedLock(), makeReplyLimit(clock), () => replies];
   const threads: TriggerContext["threads"] = (ref) => withSaveFirst(github.threads(ref), lease);
   const replying = { turns, replyLimit, repository, threads };
-  const context = { ...github, runs: opened.runs, clock, labels, ...replying };
+  const context = {
+    ...github,
+    runs: opened.runs,
+    clock,
+    labels,
+    load,
+    ended: stopping.signal,
+    ...replying,
+  };
   const { feed } = github;
   const requests: JobRequests = openRequests({
     feed,
@@ -208,7 +218,10 @@ function assembleJob(parts: JobParts, session: JobSession) {
     requests,
     followPulls,
     isOver: () => isOver,
-    end: () => void (isOver = true),
+    end() {
+      isOver = true;
+      stopping.abort();
+    },
   };
 }
 

@@ -20,6 +20,7 @@ import {
   type WebhookOutcome,
   type WebhookPayload,
 } from "../webhook/payload.ts";
+import { readTickItems } from "./read-ticks.ts";
 
 /** A command, or a change to an issue that starts or stops a run. */
 export interface FeedItem {
@@ -78,6 +79,7 @@ export function makeFeed(parts: Parts): Feed {
       ...events.flatMap((one) => eventItems(parts, one, one === mine ? own : null, events)),
       ...comments.flatMap((one) => commentItems(parts, one)),
       ...inThreads.flatMap((one) => (one.at < createdAt ? [] : threadItems(parts, one))),
+      ...(withEvents ? await readTickItems(parts, own, since) : []),
     ];
     const earlier = comments.filter((one) => isQuorums(one) && one.at < createdAt);
     const answered = new Set<string>();

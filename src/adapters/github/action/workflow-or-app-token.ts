@@ -21,6 +21,7 @@ import { makeTargetReads } from "../trigger/choose-base-branch.ts";
 import { makeNeutralGates } from "../trigger/neutral-gate.ts";
 import { readDiscussion } from "../trigger/start.ts";
 import { readRecentChecks } from "../trigger/terms.ts";
+import { startsOnTicks } from "../trigger/workflow-filters.ts";
 import { parsePayload, type Labels, type RepositoryPlace } from "../webhook/payload.ts";
 import { createLabels } from "../welcome.ts";
 import { endsApprovedCi, type JobConnection, type JobParts } from "./job.ts";
@@ -133,6 +134,7 @@ function connectionOver(
     ownChecks: () => repository,
     place,
     api: () => api,
+    hearsTicks: ({ tree, branch }) => Promise.resolve(startsOnTicks(tree, branch)),
     threads: () => repository.threads,
     permission: (_: RepositoryRef, actor) => readPermission(api, actor),
     discussion: (_, issue, until) => readDiscussion(api, issue, until),

@@ -164,7 +164,11 @@ export function makeAsApp({ octokit, tokens, clock, log, accounts }: Parts, appI
   return {
     async identity() {
       const self = await asApp("GET /app", {}, answers.self);
-      return { appId, login: `${self.slug ?? "unknown"}[bot]` };
+      return {
+        appId,
+        login: `${self.slug ?? "unknown"}[bot]`,
+        ...(self.events && { events: self.events }),
+      };
     },
     async attempts(cursor) {
       const { data, link } = await send(

@@ -174,4 +174,8 @@ export const permission = z.object({
   user: z.object({ id: z.number() }).nullable(),
 });
 
-export const self = z.object({ id: z.number(), slug: z.string().optional() });
+export const self = z.object({
+  id: z.number(),
+  slug: z.string().optional(),
+  events: z.array(z.string()).optional(),
+});

@@ -22,6 +22,8 @@ export interface BotIdentity {
   readonly login: string;
   /** Logins that Quorum wrote as in this repository before. Anybody may have named them. */
   readonly earlier?: readonly string[];
+  /** The webhooks that the app subscribes to. */
+  readonly events?: readonly string[];
 }
 
 /** Only the bots among the earlier logins count. No person's login has brackets. */

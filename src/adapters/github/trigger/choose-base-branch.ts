@@ -106,7 +106,7 @@ const chooseTarget: typeof readTarget = async (context, wish, main) => {
   return ok({ branch, head, tree, config, notes: main.notes ?? [], chosen });
 };
 
-async function readBranchHead(repository: Repository, name: string): Promise<Commit | null> {
+export async function readBranchHead(repository: Repository, name: string): Promise<Commit | null> {
   const branch = parseBaseBranch(name);
   const head = branch === null ? null : await repository.head(branch);
   return head === null ? null : { head, tree: await repository.tree(head) };

@@ -13,6 +13,7 @@ import { atLeast } from "../api/user-access.ts";
 import type { OwnChecks } from "../repository/ci-and-own-checks.ts";
 import type { Reaction } from "../repository/command-threads.ts";
 import { commentNumber, type WebhookOutcome } from "../webhook/payload.ts";
+import { tellChoice } from "./answers.ts";
 import { rereadIssue } from "./edited-issue.ts";
 import { fixFindings } from "./fix-findings.ts";
 import { requestCheck } from "./pull-checks-and-forks.ts";
@@ -198,7 +199,9 @@ async function addressRun(
   const isOnPull = ["fixRequested", "chosen"].includes(effect.event.kind) && issue.isPull;
   const where = isOnPull && { pull: issue.number };
   const event = { ...effect.event, ...where, writtenAt: Date.parse(comment.at) };
-  const told = await context.runs.tell(run, event);
+  const told = await (event.kind === "chosen"
+    ? tellChoice(context, comment.place, run, event)
+    : context.runs.tell(run, event));
   return told.ok ? answerWith(told.value ?? "") : told;
 }
 

@@ -5,6 +5,7 @@ import { z } from "zod";
 import { issueRefusal } from "../../../core/brief/issue.ts";
 import { quoteWord } from "../../../core/command/replies.ts";
 import { resolveSettings, type Settings } from "../../../core/config/account-presets.ts";
+import { settingsFor } from "../../../core/config/monorepo-projects.ts";
 import type { Config } from "../../../core/config/settings.ts";
 import { guideNotes } from "../../../core/context/agents-md-instructions.ts";
 import type { RunRules } from "../../../core/gate/branch-rules.ts";
@@ -15,6 +16,7 @@ import { runId, shortName, type RepositoryRef, type RunId } from "../../../core/
 import {
   currentRules,
   journalFormat,
+  type FollowUp,
   type Actor,
   type IssueSnapshot,
   type Started,
@@ -34,6 +36,7 @@ import type {
   WebhookOutcome,
 } from "../webhook/payload.ts";
 import {
+  readBranchHead,
   readTarget,
   refuseIfUnreadable,
   type RunTarget,
@@ -48,6 +51,12 @@ export interface TriggerContext extends ReplyContext, TargetContext {
   readonly runs: Runs;
   readonly clock: Clock;
   readonly labels: Labels;
+  /** Aborted when the process or job ends. */
+  readonly ended?: AbortSignal;
+  /** Where the runs of an issue that have ended must be loaded first. Throws OutsideError. */
+  readonly load?: (issue: number) => Promise<void>;
+  /** Whether edits of a pull request into this branch reach Quorum. Throws OutsideError. */
+  readonly hearsTicks?: (base: Pick<RunTarget, "branch" | "tree">) => Promise<boolean>;
   api(ref: RepositoryRef): Api;
   /** The comments that belong to an issue, up to an instant. */
   discussion(ref: RepositoryRef, issue: WebhookIssue, until: Instant): Promise<Discussion>;
@@ -57,7 +66,7 @@ export interface TriggerContext extends ReplyContext, TargetContext {
   issue(ref: RepositoryRef, number: number): Promise<IssueNow | null>;
 }
 
-interface RunRequest extends Pick<Started, "corrects"> {
+interface RunRequest extends Pick<Started, "corrects" | "followsUp"> {
   readonly place: RepositoryPlace;
   readonly issue: WebhookIssue;
   readonly sender: Actor;
@@ -156,12 +165,69 @@ async function checkAndStart(
   const snapshot = await readIssue(context, wish);
   if (!snapshot.ok) return no(snapshot.error);
   const mode = await chooseMode(context, wish, base.value);
-  // Of two requests at once, the second must see the first's run.
-  return await context.turns(`starts ${place.repository.id}`, async () => {
+  const target = { ...base.value, rules };
+  return await startWithinLimits(context, { ...wish, mode }, run, target, snapshot.value);
+}
+
+/**
+ * Starts the follow-up of a merged run, on today's head of its base branch. It takes the issue as
+ * that run knew it, since anybody may have edited it. Returns and throws like `requestRun`.
+ */
+export function startFollowUp(
+  context: TriggerContext,
+  place: RepositoryPlace,
+  { issue, material, base, baseChoice, project }: Started,
+  followsUp: FollowUp,
+): Promise<Result<string, string>> {
+  const [{ by: sender, key = "" }, { id }] = [followsUp.choice, place.repository];
+  const run = runId(place.repository, issue.number, runSuffixOf(key));
+  return context.turns(`${id}/${issue.number}`, async () => {
+    const runs = context.runs.runsOf(id, issue.number);
+    if (runs.some((one) => one.id === run)) return no("Nothing was done. Please answer again.");
+    if (runs.some(({ standing }) => standing === "live" || standing === "review"))
+      return no(
+        `Nothing was done: #${issue.number} has an open run. Answer again when it is done.`,
+      );
+    if ((await context.runs.hasRoom?.()) === false) return no(refusals.noRoom());
+    const repository = context.repository(place.repository);
+    const main = await readBase(repository, place.defaultBranch);
+    if (!main.ok) return main;
+    const branch = baseChoice?.isDefault ? place.defaultBranch : base.branch;
+    const commit = await readBranchHead(repository, branch);
+    if (commit === null) return no(refusals.noBranch(branch));
+    const isDefault = branch === place.defaultBranch;
+    const target = {
+      ...commit,
+      branch,
+      config: settingsFor(main.value.config, project ?? null),
+      notes: main.value.notes ?? [],
+      chosen: {
+        baseChoice: { by: baseChoice?.by ?? "default", isDefault },
+        ...(project && { project }),
+      },
+      rules: await readRunRules(repository, branch, run),
+    };
+    const forbidden = runRefusal(place, run, target);
+    if (forbidden) return no(refusals.byRules(forbidden));
+    const wish = { place, sender, mode: "auto", followsUp } as const;
+    return await startWithinLimits(context, wish, run, target, {
+      issue,
+      ...(material && { material }),
+    });
+  });
+}
+
+/** Of two requests at once, the second must see the first's run. */
+function startWithinLimits(
+  ...[context, wish, run, target, read]: Parameters<typeof startRun>
+): Promise<Result<string, string>> {
+  const [{ place }, { issue }] = [wish, read];
+  return context.turns(`starts ${place.repository.id}`, async () => {
     const limit = await retryUntilLoaded(() =>
-      limitRefusal(context.runs, base.value.config, wish, context.clock.now()),
+      limitRefusal(context.runs, target.config, { ...wish, issue }, context.clock.now()),
     );
     if (limit !== null) return no(limit);
+    const runs = context.runs.runsOf(place.repository.id, issue.number);
     for (const old of runs.filter((one) => one.standing !== "over")) {
       const because = `a new run was started in its place, ${shortName(run)}`;
       await context.runs.tell(old.id, {
@@ -171,8 +237,7 @@ async function checkAndStart(
         isReplaced: true,
       });
     }
-    const target = { ...base.value, rules };
-    return ok(await startRun(context, { ...wish, mode }, run, target, snapshot.value));
+    return ok(await startRun(context, wish, run, target, read));
   });
 }
 
@@ -246,7 +311,7 @@ export async function readBase(
 
 async function startRun(
   context: TriggerContext,
-  wish: RunRequest,
+  wish: Omit<RunRequest, "issue" | "cause" | "at">,
   run: RunId,
   base: RunTarget & { readonly rules: RunRules | null },
   read: IssueInputs,
@@ -265,6 +330,7 @@ async function startRun(
     repository: place.repository,
     ...read,
     ...(wish.corrects && { corrects: wish.corrects }),
+    ...(wish.followsUp && { followsUp: wish.followsUp }),
     by: sender,
     base: { branch: base.branch, head: base.head },
     ...base.chosen,
@@ -273,6 +339,7 @@ async function startRun(
     follows: true,
     notifies: true,
     announcesReady: true,
+    ...((await context.hearsTicks?.(base)) && { hearsTicks: true }),
     ...currentRules,
     ...ciTerms(place, run, base, { url, hasOtherCi: otherCi.length > 0 }),
     ...(otherCi.length > 0 && { otherCi }),

@@ -4,6 +4,7 @@ import { unreachable } from "../../../core/kernel.ts";
 import type { Event } from "../../../core/run/event.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import { closeUntouchedPull } from "../../../engine/actions/cleanup.ts";
+import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { atLeast } from "../api/user-access.ts";
 import { modeOfLabel, type WebhookOutcome } from "../webhook/payload.ts";
 import type { TriggerContext } from "./start.ts";
@@ -43,6 +44,10 @@ export const handleHalt = (context: TriggerContext, outcome: Halt): Promise<stri
   });
 
 async function tellRun(context: TriggerContext, outcome: Halt, run: RunId, event: Event) {
+  // The news that a merge has closed the issue may come after its follow-up has begun.
+  const known =
+    outcome.why === "closed" ? await retryUntilLoaded(() => context.runs.read(run)) : null;
+  if (known?.started.followsUp) return "a follow-up";
   const pull = context.runs
     .live(outcome.place.repository.id)
     .find(({ id }) => id === run)?.completingPull;

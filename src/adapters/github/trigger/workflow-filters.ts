@@ -7,6 +7,7 @@ import type { Sha } from "../../../core/kernel.ts";
 import type { CiRoute } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import { textAt, type Tree } from "../../../core/tree.ts";
+import { boxMarker } from "../../../features/decisions/run/boxes.ts";
 import { isWorkflowFile } from "../../../languages/manifests.ts";
 import type { JournalRef } from "../action/journal-ref.ts";
 
@@ -235,7 +236,10 @@ const stepShape = z.object({
 });
 const jobsShape = z.object({
   on: z.unknown(),
-  jobs: z.record(z.string(), z.object({ steps: z.array(stepShape).default([]) })),
+  jobs: z.record(
+    z.string(),
+    z.object({ if: z.unknown().optional(), steps: z.array(stepShape).default([]) }),
+  ),
 });
 
 const charsMax = 64 * 1024;
@@ -251,6 +255,20 @@ export async function commitUsesAction(git: Pick<JournalRef, "list" | "read">, c
   );
   return [...texts.values()].some(usesAction);
 }
+
+/**
+ * Whether a tick on a pull request into this branch starts Quorum's job. Conditions are not
+ * evaluated, so one that reads the event has to name the boxes, as that of `quorum init` does.
+ */
+export const startsOnTicks = (tree: Tree, branch: string): boolean =>
+  [...tree.keys()].filter(isWorkflowFile).some((path) => {
+    const text = textAt(tree, path) ?? "";
+    const own = jobsWithAction(text).indexOf(true);
+    const on = own < 0 ? undefined : filtersOf(readTriggers(text) ?? {}, "pull_request");
+    if (!on?.types?.includes("edited") || !passesBranchFilter(on, branch)) return false;
+    const condition = JSON.stringify(Object.values(parseWorkflow(text)?.jobs ?? {})[own]?.if ?? "");
+    return condition.includes(boxMarker) || !condition.includes("github.event");
+  });
 
 const usesAction = (text: string): boolean => jobsWithAction(text).includes(true);
 

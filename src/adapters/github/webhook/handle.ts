@@ -12,6 +12,7 @@ import type { NeutralGates } from "../trigger/neutral-gate.ts";
 import type { PullChecks } from "../trigger/pull-checks-and-forks.ts";
 import { handleLabel, type TriggerContext } from "../trigger/start.ts";
 import { handleHalt } from "../trigger/stop.ts";
+import { handleTicks } from "../trigger/ticks.ts";
 import { readWebhook } from "./parse.ts";
 import {
   parsePayload,
@@ -104,6 +105,8 @@ async function actOnOutcome(
       return await handleComment(parts.context, outcome, unsent);
     case "edited":
       return await handleIssueEdit(parts.context, outcome);
+    case "ticked":
+      return await handleTicks(parts.context, outcome);
     case "halt":
       return await handleHalt(parts.context, outcome);
     case "wake": {

@@ -3,7 +3,10 @@ import { hasOrders, parseCommand } from "../../../core/command/parse.ts";
 import { hasFailed } from "../../../core/gate/ci-passed-or-failed.ts";
 import { parseSha } from "../../../core/kernel.ts";
 import { parseButton } from "../../../core/report/gate.ts";
+import { runOfBranch } from "../../../core/run/names.ts";
 import type { GitHubNews } from "../../../core/run/snapshot.ts";
+import { boxesIn } from "../../../features/decisions/run/boxes.ts";
+import { changesBoxes } from "../../../features/decisions/run/ticks.ts";
 import type { NewsAddress } from "../runs-port.ts";
 import {
   appName,
@@ -37,6 +40,8 @@ export function readWebhook(
       return readThreadCommand(payload, own) ?? ignoredOutcome("no new command");
     case "pull_request_review":
       return readReview(payload, own);
+    case "pull_request":
+      return readTick(payload) ?? readWake(event, payload, own);
     case "installation":
     case "installation_repositories": {
       if (!payload.installation || !action) return ignoredOutcome("not an installation");
@@ -130,6 +135,23 @@ function readReview(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
   if (read.kind !== "comment" || parseCommand(read.body, read.app).kind === "none") return wake;
   const isCommand = review.state === "approved" || hasOrders(read.body, read.app);
   return isCommand ? { ...read, review: wake.where } : wake;
+}
+
+/** Null unless a person ticked or unticked the box of a decision, on a run's own branch. */
+function readTick(payload: WebhookPayload): WebhookOutcome | null {
+  const { changes, pull_request: pull, sender } = payload;
+  const [repository, defaultBranch] = [repositoryOf(payload), payload.repository?.default_branch];
+  if (!changes?.body || !pull?.updated_at || !repository || !defaultBranch) return null;
+  const run = pull.head.repo?.id === repository.id && runOfBranch(repository.id, pull.head.ref);
+  if (!run || sender?.id === undefined || isFromBot(payload)) return null;
+  const edit = {
+    by: { id: sender.id, login: sender.login },
+    at: Date.parse(pull.updated_at),
+    before: boxesIn(changes.body.from),
+    after: boxesIn(pull.body ?? ""),
+  };
+  const place = { repository, defaultBranch };
+  return changesBoxes(edit) ? { kind: "ticked", place, run, pull: pull.number, edit } : null;
 }
 
 /** What all events on an issue have in common; null when any of it is missing. */

@@ -3,9 +3,10 @@
 import { z } from "zod";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { ButtonVerb } from "../../../core/report/gate.ts";
-import type { RepositoryRef } from "../../../core/run/names.ts";
+import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
+import type { BoxEdit } from "../../../features/decisions/run/ticks.ts";
 import type { NewsAddress } from "../runs-port.ts";
 
 /** Undefined when absent, null when malformed: a bad field only affects the events that need it. */
@@ -56,6 +57,8 @@ const repositoryShape = z.object({
 const pullShape = z.object({
   number: id,
   state: field(text),
+  body: field(text),
+  updated_at: field(text),
   head: z.object({ ref: text, sha: text, repo: field(z.object({ id })) }),
   base: field(z.object({ ref: text })),
 });
@@ -71,7 +74,7 @@ const schema = z.object({
   pull_request: field(pullShape),
   merge_group: field(z.object({ head_sha: text, head_ref: text, base_ref: text })),
   requested_action: field(z.object({ identifier: text })),
-  changes: field(z.object({ base: z.unknown().optional() })),
+  changes: field(z.object({ base: z.unknown().optional(), body: field(z.object({ from: text })) })),
   review: field(reviewShape),
   check_run: field(ciShape.extend({ app, name: field(text), external_id: field(text) })),
   check_suite: field(ciShape.extend({ app })),
@@ -236,6 +239,14 @@ export type WebhookOutcome =
       /** Null for a bot. */
       readonly editor: Actor | null;
       readonly at: string;
+    }
+  /** Boxes on a pull request of this run may have changed. `edit` is one change that is known. */
+  | {
+      readonly kind: "ticked";
+      readonly place: RepositoryPlace;
+      readonly run: RunId;
+      readonly pull: number;
+      readonly edit?: BoxEdit;
     }
   /** The issue was closed, lost a label of Quorum's, or was deleted or transferred. */
   | {

@@ -60,6 +60,7 @@ export function makeRedeliver(parts: Parts): () => Promise<void> {
 const isNeeded = ({ event, action }: DeliveryAttempt): boolean =>
   event === "issues" ||
   event === "issue_comment" ||
+  (event === "pull_request" && action === "edited") ||
   ["rerequested", "requested_action", "checks_requested"].includes(action ?? "");
 
 const timeOf = (attempt: DeliveryAttempt): number => Date.parse(attempt.delivered_at);

@@ -17,7 +17,7 @@ export function revisionOf(run: Run, i: number): Revision | null {
   if (failed?.isGivenUp || run.plan.units[i]?.duty?.kind === "conformance") return null;
   const earlier = isFollowUp(run, i) ? run.units.slice(0, i) : [];
   const merged = earlier.flatMap((state) => winnerOf(state) ?? []);
-  const terms = { merged, mayStartOver: rounds.length === 0 };
+  const terms = { merged, mayStartOver: rounds.length === 0 && !run.started.followsUp };
   if (failed) return { ...terms, purpose: "repair", won: failed.won };
   if (rounds[0]) {
     const areAnswers = rounds.every(({ remarks }) => remarks.every(({ answers }) => answers));

@@ -31,7 +31,8 @@ export function unitContext(run: Run, i: number): TransitionContext {
     target: run.branch.head,
     ciMs: limits.ciMinutes * 60_000,
     // Of the units with a duty, only a fix may need a brief: to declare existing tests outdated.
-    rebriefs: !planUnit.starter && vote.replan && (!duty || duty.kind === "fix"),
+    rebriefs:
+      !planUnit.starter && !run.started.followsUp && vote.replan && (!duty || duty.kind === "fix"),
     keepsResults: run.started.keepsResults === true,
     single: run.single,
   };

@@ -60,7 +60,7 @@ export function forecastOf(run: Run): RunForecast {
   const ranks = alike.length >= rankedMin;
   const basis = ranks ? alike : all;
   const costs = withPrices(basis, spend, defaultInputTokensPerUnit(run));
-  const paidUnits = size * (correctedPullOf(run) ? correctionShare : 1);
+  const paidUnits = size * (correctedPullOf(run) || run.started.followsUp ? correctionShare : 1);
   const total = (key: keyof SpendSum): Forecast => {
     const values = costs.map((cost) => cost[key]);
     const published = basis.length === 0 ? publishedCostOf(run, left, key) : null;
@@ -107,7 +107,7 @@ function publishedCostOf(run: Run, units: readonly Unit[], key: keyof SpendSum):
 /** What a run of one unit usually costs, before its brief says how large that is. */
 export function firstEstimateOf(run: Run, key: keyof SpendSum) {
   const [costs, { unitCosts = [] }] = [publicCostsOf(run), run.started];
-  if (!costs || costs.fix[key] === 0 || correctedPullOf(run)) return null;
+  if (!costs || costs.fix[key] === 0 || correctedPullOf(run) || run.started.followsUp) return null;
   if (unitCosts.length > 0) {
     return { fix: percentiles(unitCosts.map((cost) => cost[key])).median, feature: null };
   }

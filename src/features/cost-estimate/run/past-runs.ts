@@ -43,11 +43,11 @@ export function pastOf(chunks: Iterable<readonly Event[]>): PastRuns {
  * What a run spent after its brief, per unit of the usual size: retries and later splits are
  * included, child runs count by themselves.
  * Null until it is done or its final pull request is ready, because abandoned work looks cheap.
- * So does a run that only corrects the findings of a check.
+ * So does a run that only corrects the findings of a check, or follows up a merge.
  */
 export function unitCostOf(run: Run): UnitCost | null {
   const { phase, review, forecast, spend, noChange } = run;
-  if (run.formerModels || run.started.corrects) return null;
+  if (run.formerModels || run.started.corrects || run.started.followsUp) return null;
   if ((phase.kind !== "done" && !review) || noChange || forecast === null || forecast.units === 0)
     return null;
   const actual = actualSpend(spend);

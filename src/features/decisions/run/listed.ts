@@ -3,13 +3,10 @@ import { decisionsMax, type Decision } from "../../../core/election/examination.
 import type { Run } from "../../../core/run/state.ts";
 import { activeRevisionOf, isFollowUp } from "../../../core/run/unit/revision.ts";
 import { winnerOf, type UnitState } from "../../../core/run/unit/state.ts";
-import type { RemarkRound } from "../../review-comments/run/remarks.ts";
+import { isRoundOpen, type RemarkRound } from "../../review-comments/run/remarks.ts";
+import type { ListedDecision } from "../model.ts";
 
-export interface ListedDecision extends Decision {
-  /** The latest answer that was carried out, and who gave it. */
-  readonly answer?: string;
-  readonly by?: string;
-}
+export type { ListedDecision };
 
 const answersOf = (rounds: readonly RemarkRound[]) =>
   rounds.flatMap(({ remarks }) =>
@@ -17,18 +14,30 @@ const answersOf = (rounds: readonly RemarkRound[]) =>
   );
 
 /** The answers on which work has begun, oldest first. */
-export const answersIn = ({ remarks }: Run) =>
-  answersOf(
+export const answersIn = ({ remarks, started }: Run) => [
+  ...(started.followsUp?.answers ?? []),
+  ...answersOf(
     (remarks?.rounds ?? []).filter(
       ({ unit, outcome }) => unit !== undefined && outcome?.kind !== "declined",
     ),
-  );
+  ),
+];
+
+/** The answers that this run has put into the code. */
+export const carriedAnswers = ({ remarks }: Run) =>
+  answersOf((remarks?.rounds ?? []).filter(({ outcome }) => outcome?.kind === "pushed"));
 
 /** While a unit is elected again, its pull request still shows the last winner. */
 function decisionsOfUnit(state: UnitState | undefined): readonly Decision[] {
   const won = state?.pushedWon ?? winnerOf(state);
   return won?.examined?.decisions ?? state?.child?.view?.decisions ?? [];
 }
+
+/** The decisions that a follow-up starts from, without their answers. */
+const mergedDecisions = ({ started }: Run): readonly Decision[] =>
+  (started.followsUp?.decisions ?? []).map(
+    ({ answer: _answer, by: _by, answeredAt: _at, pending: _pending, ...decision }) => decision,
+  );
 
 /** Each unit's most doubtful decision comes before any unit's second. */
 function decisionsOfRun(run: Run): readonly Decision[] {
@@ -39,7 +48,11 @@ function decisionsOfRun(run: Run): readonly Decision[] {
       (a, b) => a.rank - b.rank || Number(b.decision.isDisputed) - Number(a.decision.isDisputed),
     );
   const later = run.units.filter(({ phase }, i) => isFollowUp(run, i) && phase.kind === "merged");
-  const all = [...ranked.map(({ decision }) => decision), ...later.flatMap(decisionsOfUnit)];
+  const all = [
+    ...mergedDecisions(run),
+    ...ranked.map(({ decision }) => decision),
+    ...later.flatMap(decisionsOfUnit),
+  ];
   // A map keeps the first place of a key, and its last value.
   return [...new Map(all.map((one) => [one.says, one])).values()].slice(0, decisionsMax);
 }
@@ -58,21 +71,41 @@ export function listedDecisions(
       ({ outcome }) => outcome?.kind === "pushed" || (withPending && outcome?.kind !== "declined"),
     ),
   );
-  return (i === undefined ? decisionsOfRun(run) : decisionsOfUnit(run.units[i])).map((one) => {
-    const given = answers.findLast(({ decision }) => decision === one.says);
-    return given ? { ...one, answer: given.answer, by: given.by } : one;
+  const open = answersOf((run.remarks?.rounds ?? []).filter(isRoundOpen));
+  const merged = (run.started.followsUp?.decisions ?? []).flatMap(
+    ({ says, answer, by = "", answeredAt: at }) =>
+      answer ? { decision: says, answer, by, at } : [],
+  );
+  const isWhole = i === undefined || run.started.followsUp;
+  return (isWhole ? decisionsOfRun(run) : decisionsOfUnit(run.units[i])).map((one) => {
+    const given = [...merged, ...answers].findLast(({ decision }) => decision === one.says);
+    const pending = open.findLast(({ decision }) => decision === one.says)?.answer;
+    return {
+      ...one,
+      ...(given && { answer: given.answer, by: given.by }),
+      ...(given?.at !== undefined && { answeredAt: given.at }),
+      ...(pending !== undefined && { pending }),
+    };
   });
+}
+
+/** The same by the number of a pull request. */
+export function decisionsOnPull(run: Run, pull: number | undefined, withPending = false) {
+  const unit = run.single ? -1 : run.units.findIndex((one) => one.pull === pull);
+  return listedDecisions(run, unit < 0 ? undefined : unit, withPending);
 }
 
 /** The decisions of the work that unit `i` now changes or replaces. */
 export function decisionsBefore(run: Run, i: number): readonly Decision[] {
   const won = activeRevisionOf(run, i)?.won ?? run.units[i]?.pushedWon;
-  return won?.examined?.decisions ?? (isFollowUp(run, i) ? decisionsOfRun(run) : []);
+  return (
+    won?.examined?.decisions ?? (isFollowUp(run, i) ? decisionsOfRun(run) : mergedDecisions(run))
+  );
 }
 
 /** Quorum does not merge these into the base branch by itself. */
 export function disputedDecisions(run: Run, i: number): readonly Decision[] {
-  const { config, parent } = run.started;
-  if (config.merge.into !== "base" || parent || isFollowUp(run, i)) return [];
+  const { config, parent, followsUp } = run.started;
+  if (config.merge.into !== "base" || parent || followsUp || isFollowUp(run, i)) return [];
   return listedDecisions(run, i).filter(({ isDisputed, answer }) => isDisputed && !answer);
 }

@@ -7,9 +7,16 @@ import { retryUnit, unitAtStart } from "../../../core/run/unit/attempts.ts";
 import { startReadyUnits, withUnit, withUnitPlan } from "../../../core/run/unit/plan.ts";
 import { electedPhase } from "../../../core/run/unit/state.ts";
 import { amendmentUnitOf, requestForAnswers } from "../../final-pull-request/run/amendments.ts";
+import type { Remark } from "../../review-comments/prompts.ts";
 import { fixablePulls, queueRounds } from "../../review-comments/run/rounds.ts";
-import { answerText, namesDecision, readAnswers } from "../model.ts";
-import { listedDecisions } from "./listed.ts";
+import {
+  answerText,
+  namesDecision,
+  readAnswers,
+  standingAnswer,
+  type DecisionAnswer,
+} from "../model.ts";
+import { decisionsOnPull, listedDecisions, type ListedDecision } from "./listed.ts";
 
 type Choice = EventOf<"chosen">;
 
@@ -24,13 +31,13 @@ const blockedAnswersIn = ({ active, plan, units }: Run): number | undefined =>
 /** The open pull requests that have decisions, or only the one on which the command stands. */
 function pullsFor(run: Run, event: Choice) {
   const isLocal = reopensRun(run, event) || blockedAnswersIn(run) !== undefined;
-  const pulls = isLocal ? [run.final?.pull ?? 0] : fixablePulls(run);
+  const open = isLocal ? [run.final?.pull ?? 0] : fixablePulls(run);
+  // Until a follow-up has a pull request, answers wait under the number of the merged one.
+  const merged = isOver(run) || run.phase.kind === "stopped" ? undefined : run.started.followsUp;
+  const pulls = merged && open.length === 0 ? [merged.pull] : open;
   return pulls
-    .filter((pull) => pull === (event.pull ?? pull))
-    .map((pull) => {
-      const unit = run.single ? undefined : run.active.find((i) => run.units[i]?.pull === pull);
-      return { pull, decisions: listedDecisions(run, unit, true) };
-    })
+    .filter((pull) => merged || pull === (event.pull ?? pull))
+    .map((pull) => ({ pull, decisions: decisionsOnPull(run, pull, true) }))
     .filter(({ decisions }) => decisions.length > 0);
 }
 
@@ -47,8 +54,18 @@ export function readOverruling(run: Run, event: Choice): Result<Choice, string> 
     const listed = [first, ...others].map(({ pull }) => `#${pull}`).join(" or ");
     return no(`write the command on the pull request that lists the decision, ${listed}`);
   }
-  const answers = readAnswers(event.text, first.decisions);
-  return answers.ok ? ok({ ...event, pull: first.pull, answers: answers.value }) : answers;
+  return readChoice({ ...event, pull: first.pull }, first.decisions);
+}
+
+/** The command with its answers. */
+export function readChoice(
+  event: Choice,
+  decisions: readonly ListedDecision[],
+): Result<Choice, string> {
+  const read = readAnswers(event.text, decisions);
+  if (!read.ok) return read;
+  const answers = read.value.map((one) => ({ ...one, at: event.writtenAt ?? event.at }));
+  return ok({ ...event, answers });
 }
 
 function whyNoDecisions(run: Run, { reopens }: Choice): string {
@@ -59,11 +76,15 @@ function whyNoDecisions(run: Run, { reopens }: Choice): string {
     : "no open pull request lists decisions here. The final one gathers them, with its own numbers";
 }
 
-export function applyOverruling(run: Run, event: Choice): Run {
+export function remarkOf(run: Run, event: Choice): Remark {
   const { by, at, key = String(at), pull = 0, answers = [] } = event;
   const text = answers.map(answerText).join("\n");
   const commandOn = pull || run.started.issue.number;
-  const remark = { key: `choose ${key}`, by: by.login, text, commandOn, answers };
+  return { key: `choose ${key}`, by: by.login, text, commandOn, answers };
+}
+
+export function applyOverruling(run: Run, event: Choice): Run {
+  const [{ pull = 0 }, remark] = [event, remarkOf(run, event)];
   const [blocked, before] = [blockedAnswersIn(run), { won: null, phase: null }];
   if (blocked !== undefined) {
     return queueRounds(withUnit(run, blocked, retryUnit), pull, [remark], {
@@ -71,7 +92,7 @@ export function applyOverruling(run: Run, event: Choice): Run {
       before,
     });
   }
-  if (!reopensRun(run, event)) return queueRounds(run, pull, [remark]);
+  if (!reopensRun(run, event)) return queueAnswers(run, pull, remark);
   const working: Run = { ...run, phase: { kind: "units" } };
   if (run.single) return queueRounds(reopenOnlyUnit(working), pull, [remark]);
   // No gate follows a local run's branch, so the change is a unit with a gate of its own.
@@ -83,6 +104,32 @@ export function applyOverruling(run: Run, event: Choice): Run {
     unit: run.units.length,
     before,
   });
+}
+
+/**
+ * Answers that wait for a correction in progress share the next one, and one that is taken back
+ * meanwhile costs nothing. Those of older journals, which have no time, keep their own rounds.
+ */
+function queueAnswers(run: Run, pull: number, remark: Remark): Run {
+  const last = run.remarks?.rounds.at(-1);
+  const waits = last?.pull === pull && last.unit === undefined && !last.outcome;
+  const all = [...(last?.remarks ?? []), remark];
+  if (!run.remarks || !waits || all.some(({ answers }) => answers?.[0]?.at === undefined))
+    return queueRounds(run, pull, [remark]);
+  const before = { ...run, remarks: { ...run.remarks, rounds: run.remarks.rounds.slice(0, -1) } };
+  const standing = new Map(
+    decisionsOnPull(before, pull, true).map((one) => [one.says, standingAnswer(one)]),
+  );
+  const given = all.flatMap(({ answers = [] }) => answers);
+  const counts = (one: DecisionAnswer): boolean =>
+    one.decision === null ||
+    (one === given.findLast(({ decision }) => decision === one.decision) &&
+      one.answer !== standing.get(one.decision));
+  const remarks = all.flatMap((one) => {
+    const answers = one.answers?.filter(counts) ?? [];
+    return answers.length > 0 ? { ...one, answers, text: answers.map(answerText).join("\n") } : [];
+  });
+  return queueRounds(before, pull, remarks);
 }
 
 /** Puts the unit back to where it was pushed, and had yet to pass its gate. */

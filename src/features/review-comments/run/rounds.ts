@@ -5,7 +5,7 @@ import type { TimedAction } from "../../../core/run/action.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { noSpend, restartUnit, retryUnit } from "../../../core/run/unit/attempts.ts";
-import { markStatusStale, withUnit } from "../../../core/run/unit/plan.ts";
+import { markStatusStale, withUnit, withUnitPlan } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import {
   mayAmend,
@@ -153,6 +153,7 @@ function startRound(run: Run, i: number): Run {
   const decline = (why: string) =>
     updateRounds(run, (_, j) => j === i, endRoundWith(declinedOutcome(why)));
   if (isOver(run)) return decline("the run is over");
+  if (round.pull === run.started.followsUp?.pull) return moveToFollowUp(run, i);
   if (round.pull === run.final?.pull) return startOnFinal(run, i, round);
   const unit = run.units.findIndex(({ pull }) => pull === round.pull);
   const [state, planned] = [run.units[unit], run.plan.units[unit]];
@@ -174,6 +175,20 @@ function startRound(run: Run, i: number): Run {
     (isPushed ? restartUnit : retryUnit)({ ...own, rebriefed: true, spend: noSpend }, context),
   );
   return updateRounds(after, joinsRound(i, round), (one) => ({ ...one, unit, before }));
+}
+
+/** A later answer waits for the pull request of a follow-up, unless that is blocked before. */
+function moveToFollowUp(run: Run, i: number): Run {
+  const { pull, phase } = run.units[0] ?? {};
+  const move = (from: Run, to: Partial<RemarkRound>) =>
+    updateRounds(
+      from,
+      (_, j) => j === i,
+      (one) => ({ ...one, ...to }),
+    );
+  if (pull) return startRound(move(run, { pull }), i);
+  if (run.phase.kind !== "units" || phase?.kind !== "blocked" || phase.paused) return run;
+  return move(withUnit(run, 0, retryUnit), { unit: 0, before: { won: null, phase: null } });
 }
 
 /** The round itself, and those of its pull request whose attempt is blocked. */
@@ -231,6 +246,11 @@ function settleRounds(run: Run, unit: number): Run {
   if (outcome.kind !== "unchanged") return after;
   if (isAmendment(run, unit)) return withdrawAmendments(after, "no change was needed");
   if (run.plan.units[unit]?.carriesAnswers) return skipUnit(after, unit, "no change was needed");
+  if (run.started.followsUp && before.won === null) {
+    const noChange = { kind: "holds", reply: Object.values(outcome.notes).join("\n\n") } as const;
+    const empty = withUnitPlan({ ...after, active: [] }, { units: [] });
+    return { ...empty, phase: { kind: "done" }, noChange };
+  }
   // The commit stands, with all that was known about it.
   const { phase } = before;
   return withUnit(after, unit, (own) =>

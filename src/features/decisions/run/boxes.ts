@@ -1,0 +1,43 @@
+// The boxes in a pull request's description with which a person overrules a decision.
+import type { Decision } from "../../../core/election/examination.ts";
+import { digest } from "../../../core/kernel.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { optionLetter } from "../model.ts";
+import type { ListedDecision } from "./listed.ts";
+
+/** Whether a tick on the pull request of this unit, or on the final one, would be carried out. */
+export function showsBoxes({ started, single }: Run, unit?: number): boolean {
+  const isGathered = unit !== undefined && !single && started.config.merge.into !== "base";
+  return started.hearsTicks === true && !started.parent && !isGathered;
+}
+
+const optionOf = ({ says, others }: Decision, letter: string): string =>
+  [says, ...others].find((_, n) => optionLetter(n) === letter) ?? "";
+
+/** It has a digest of the option's words, so that an outdated box chooses no other. */
+export function boxName(decision: Decision, index: number, letter: string): string {
+  const id = digest(`${decision.says}\n${optionOf(decision, letter)}`).slice(0, 6);
+  return `${index + 1}${letter} ${id}`;
+}
+
+/** Workflows look for it in a description. */
+export const boxMarker = "quorum:choose";
+
+/**
+ * The start of a list item. It is ticked while its answer is being carried out.
+ * @param index of the decision in its list, from 0.
+ */
+export function boxOf(decision: ListedDecision, index: number, letter: string): string {
+  const tick = decision.pending === optionOf(decision, letter) ? "x" : " ";
+  return `[${tick}] <!-- ${boxMarker} ${boxName(decision, index, letter)} -->`;
+}
+
+/** Whether each box is ticked, by its name. */
+export type Boxes = Readonly<Record<string, boolean>>;
+
+const box = /^( {0,8}[-*+] )\[([ xX])\]( <!-- quorum:choose (\d\d?[a-z] [\da-f]{6}) -->)/gmu;
+
+export const boxesIn = (body: string): Boxes =>
+  Object.fromEntries([...body.matchAll(box)].map((one) => [one[4] ?? "", one[2] !== " "]));
+
+export const withoutTicks = (body: string): string => body.replace(box, "$1[ ]$3");
