@@ -3,7 +3,7 @@ import { flat } from "../../src/core/report/markdown.ts";
 import { outcomeText } from "../../src/core/report/terminal/ending.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { examinedIn } from "../../src/features/decisions/report.ts";
+import { examinedIn } from "../../src/core/report/review-notes.ts";
 
 /** What the demo measured beside the run itself. */
 export interface Measured {

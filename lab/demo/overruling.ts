@@ -1,6 +1,6 @@
 // The demo's maintainer reads the decisions of the final pull request, and overrules the first.
 import type { Run } from "../../src/core/run/state.ts";
-import { examinedText } from "../../src/features/decisions/report.ts";
+import { reviewNotesText } from "../../src/core/report/review-notes.ts";
 import { listedDecisions } from "../../src/features/decisions/run/listed.ts";
 import {
   finalStandingOf,
@@ -22,7 +22,7 @@ export function openOverruling(
       return !run.commands || gateDue(run) !== null || finalStandingOf(run) === "waiting";
     if (listedDecisions(run).length === 0) return false;
     hasCommented = true;
-    say(`#${run.final.pull} says:\n\n${examinedText(run).join("\n\n")}\n`);
+    say(`#${run.final.pull} says:\n\n${reviewNotesText(run).join("\n\n")}\n`);
     say("maintainer comments /quorum choose 1b");
     await admin.comment(repository, login, run.final.pull, "/quorum choose 1b");
     return true;

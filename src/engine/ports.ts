@@ -263,6 +263,8 @@ export interface CheckDraft {
   readonly conclusion: "success" | "failure" | "action_required" | "neutral" | "cancelled" | null;
   readonly title: string;
   readonly summary: string;
+  /** Markdown that GitHub shows below the summary. */
+  readonly text?: string;
   /** No branch rule is known to require it. */
   readonly isOptional?: true;
   readonly buttons?: readonly Button[];

@@ -1,6 +1,7 @@
 // Renders what Quorum would write about a run.
 import { noticesOf } from "../../src/core/report/comments-that-notify.ts";
 import { commitMessage } from "../../src/core/report/commit-message.ts";
+import { fullEvidence } from "../../src/core/report/full-evidence.ts";
 import { gateCheck } from "../../src/core/report/gate.ts";
 import { finalPull, unitPull } from "../../src/core/report/pull-request.ts";
 import { statusComment } from "../../src/core/report/status-comment.ts";
@@ -40,6 +41,7 @@ function textsOf(run: Run, { at }: Event): readonly Text[] {
     ...(notices ? [["notices", json(notices)] as const] : []),
     ...units,
     ...(run.final ? [["final pull request", pullText(finalPull(run))] as const] : []),
+    ["full evidence", fullEvidence(run)],
     ["terminal", endingText(run, place)],
   ];
 }

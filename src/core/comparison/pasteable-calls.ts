@@ -114,6 +114,18 @@ export function wholeSetupFor(label: string, script: string): readonly string[] 
     .filter((text) => own.includes(text) || (isImport.test(text) && isUsed(text)));
 }
 
+/** Whether a call and its result are short, and can be understood without a script's helpers. */
+export function explainsItself(call: {
+  readonly input: string;
+  readonly result: string;
+  readonly setup?: readonly string[];
+}): boolean {
+  const { input, result, setup = [] } = call;
+  if (input.length > 100 || result.length > 60) return false;
+  if (!isCode(input) || /^[\w./-]+ +-/u.test(input)) return false;
+  return setupFor(input, setup.join("\n")).every((one) => /^import |\brequire\(/u.test(one));
+}
+
 /** The same for labels that differ only in spacing, quotes, or the number of a repeat. */
 export const callKey = (label: string): string =>
   label

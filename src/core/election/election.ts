@@ -84,6 +84,8 @@ export interface Suite extends Patch {
   readonly cases: readonly string[];
   /** How many of `cases` fail on today's code; absent where that is not known. */
   readonly redCases?: number;
+  /** The new ones that the runner skipped; absent without any. */
+  readonly skipped?: readonly string[];
   /** Only their author has run them, so a solution with them is tried if an examiner takes it. */
   readonly isPostponed?: true;
   /** The existing test files that their author has named for that try. */

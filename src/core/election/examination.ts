@@ -32,6 +32,15 @@ export interface Objection extends Claim {
 /** A fault that is corrected. Its call has the result after the correction. */
 export interface Fault extends Claim {
   readonly before: string;
+  /** The sentence is a voter's, and so describes the fault as if it were still there. */
+  readonly isObjection?: true;
+  /** Another fault of the same correction says the same, with another call. */
+  readonly isRepeated?: true;
+}
+
+/** A change that today's callers may not expect. `before` is what its call gives today. */
+export interface Surprise extends Claim {
+  readonly before: string;
 }
 
 /** What a corrector must know, so that it does not undo an earlier correction. */
@@ -77,6 +86,8 @@ export interface Examination {
   /** In a revision: an assertion or a conflicting edit is gone, though nobody asked. */
   readonly dropsWork?: true;
   readonly faults: readonly Fault[];
+  /** All that still hold. */
+  readonly surprises?: readonly Surprise[];
   /** It claimed a fault whose call showed no correction. */
   readonly hasUnshownFault: boolean;
   /** Calls could have run, and none did. */

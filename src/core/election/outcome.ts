@@ -4,7 +4,15 @@ import type { Round } from "../../features/whole-program/model/conformance-round
 import type { Brief } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { BlockedElection, DocsStatus, Mark, Patch } from "./election.ts";
-import type { ChangedRow, Claim, Decision, Departure, Fault, Objection } from "./examination.ts";
+import type {
+  ChangedRow,
+  Claim,
+  Decision,
+  Departure,
+  Fault,
+  Objection,
+  Surprise,
+} from "./examination.ts";
 
 export type { ChangedRow, Departure };
 
@@ -86,6 +94,8 @@ export interface Winner
   readonly tests: readonly Edit[];
   /** Names of the new tests, which every verification demands. */
   readonly cases: readonly string[];
+  /** New tests that the runner skips here, as for a missing package. */
+  readonly skipped?: readonly string[];
   /** Present if it answers remarks of reviewers. */
   readonly notes?: { readonly code: Patch["notes"]; readonly tests: Patch["notes"] };
   /** Changed lines of code. */
@@ -121,6 +131,7 @@ export interface Winner
     /** False for a small fix on which all agreed. Its votes are then its solutions. */
     readonly isVotedOn: boolean;
     readonly faults: readonly Fault[];
+    readonly surprises?: readonly Surprise[];
     readonly remote: readonly Claim[];
     readonly decisions: readonly Decision[];
     readonly probes: readonly string[];

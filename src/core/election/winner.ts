@@ -76,6 +76,7 @@ export function winnerFrom(
     ...(unreached.length > 0 && { unreached }),
     ...(summary !== undefined && { summary }),
     ...(stated && { stated }),
+    ...(suite?.skipped?.[0] && { skipped: suite.skipped }),
     ...limitationsOf(patch, vote?.votes ?? []),
     ...(outdated && { outdated }),
     ...(patch.notes && { notes: { code: patch.notes, tests: suite?.notes } }),
@@ -141,7 +142,7 @@ function reportOf(
     isOutdated: true,
   }));
   const all = examinedPatches(election).flatMap(({ examination }) => examination ?? []);
-  const { decisions = unchecked, dismissed = [], probes = [] } = all.at(-1) ?? {};
+  const { decisions = unchecked, dismissed = [], probes = [], surprises } = all.at(-1) ?? {};
   const reports = [...(revised?.examined ? [revised.examined] : []), ...all];
   const faults = distinctClaims(reports.flatMap((one) => one.faults).toReversed()).toReversed();
   const noted = election.samples
@@ -173,6 +174,7 @@ function reportOf(
       remote,
       decisions,
       probes,
+      ...(surprises && { surprises }),
       ...(open[0] && { dismissed: open }),
     },
   };

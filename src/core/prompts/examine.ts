@@ -24,6 +24,7 @@ export const examinationTexts = {
   unprobed: prompts("unprobed"),
   unpinned: (paths: readonly string[]) => prompts("unpinned", { paths: paths.join(", ") }),
   newFailures: (rows: readonly string[]) => prompts("newFailures", { rows: rows.join("\n") }),
+  unexplained: (rows: readonly string[]) => prompts("unexplained", { rows: rows.join("\n") }),
   nextExamination: prompts("nextExamination"),
   nextVote: prompts("nextVote"),
 };
@@ -112,7 +113,16 @@ export const askVoteOnRevision: typeof askVote = (...given) => {
   };
 };
 
-const claimKinds = ["fault", "remote", "decision", "also", "worse", "asked", "harmless"] as const;
+const claimKinds = [
+  "fault",
+  "remote",
+  "decision",
+  "surprise",
+  "also",
+  "worse",
+  "asked",
+  "harmless",
+] as const;
 
 /** A claim as an agent wrote it. What it left out is empty. */
 export interface WrittenClaim {

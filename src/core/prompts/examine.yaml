@@ -35,7 +35,8 @@ settleByReading: >-
 correct: >-
   You are the examiner. Voters object to the patch, which is applied in your workspace, and Quorum
   has run their calls. Hold each objection against the issue. If it is a fault, correct its cause
-  wherever that occurs, and add a test that reads like its neighbours. You need not list it again.
+  wherever that occurs, and add a test that reads like its neighbours. List each cause once as a fault, with
+  the same call.
   If it is remote, or a decision, list it as that with the same call, and leave the code. If it is
   mistaken, leave the code. Any edit needs a new vote, so make none for style. State a listed
   decision again only if you change its result.
@@ -94,8 +95,9 @@ decisions: >-
   that are left open; places where the repository's own code or data suggests another answer.
   List at most {{decisionsMax}}, first those that the author would
   most likely overrule in everyday use. A small, clear issue has none. Each must be clear without
-  the others: name the actual value, order or files, never just "the default", and end each other
-  reading with what the same call would then give.
+  the others: name the actual value, order or files, never just "the default", in at most 20 words.
+  Each other reading is a whole sentence too, with its own subject and result. A reader may not see
+  the call, so do not refer to it. Leave out what a maintainer has answered.
 
 # Voters take these in turn.
 angleIssue: >-
@@ -117,16 +119,21 @@ examinerForm: |-
   call: parse("9".repeat(309) + "s")
   decision: `1m` means one minute.
   call: parse("1m")
-  or: It means one month, so the call gives 2592000000.
+  or: `1m` means a month of 30 days.
   quote: the usual units
-  also: parse(" 5s")
-  fault: one that you corrected in the version that you took. or: a line for each other reading.
-  also: a call whose result changes although the issue does not ask for that, and that you accept.
+  surprise: A duration with a leading space, which was accepted, now throws a SyntaxError.
+  call: parse(" 5s")
+  fault: in the past tense, one that you corrected in the version that you took.
+  or: a line for each other reading.
+  surprise: a change that you accept in what works today, other than the reported bug itself. Say who
+  meets it, and what happens before and after. Add a quote only if the issue asks for it.
   Quorum runs the tests when you answer, and each call before and after your correction.
   A person waits, so run at most the tests that you add or repair, and never a folder of them.
 
 revisionForm: >-
-  Quorum runs the tests when you answer, so run at most those that you add or repair.
+  Quorum runs the tests when you answer, so run at most those that you add or repair. If your edit changes
+  what worked before the patch, say how in a line `surprise: …`, with lines `setup:` and `call:` that
+  show it.
 
 voterForm: |-
   approve
@@ -175,6 +182,11 @@ unpinned: >-
 
 newFailures: |-
   These calls return today, and fail or vary with your patch. Correct that, unless the issue asks for it:
+  {{rows}}
+
+unexplained: |-
+  These calls return today and fail with your patch, and a maintainer cannot read their helpers.
+  Correct that, or add a line `surprise:` with a call for each cause:
   {{rows}}
 
 nextExamination: >-

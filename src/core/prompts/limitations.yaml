@@ -2,7 +2,8 @@
 
 state: >-
   If users will meet a limit of the change that is no fault, such as a case that it does not cover or
-  a step that they must take themselves, say so before any edits, in one sentence on one line:
+  a step that they must take themselves, or if a part of it could not be tested here, say so before any
+  edits, in at most 25 words on one line:
   `limitation: Durations in weeks are still refused.` A maintainer reads it. Most changes have none.
 
 lift: >-

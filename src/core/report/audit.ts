@@ -2,8 +2,8 @@
 import type { StoredEvent } from "../run/format1/event.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
-import { changesMarkdown, overviewOf } from "./behaviour-changes.ts";
 import { usageText } from "./budget.ts";
+import { fullEvidence } from "./full-evidence.ts";
 import { neutral } from "./markdown.ts";
 import { statusReply } from "./status-comment.ts";
 
@@ -41,7 +41,7 @@ function reportMarkdown(run: Run, steps: readonly AuditStep[]): string {
     "## Status",
     statusReply(run),
     `Usage: ${usageText(run.spend)}`,
-    ...changesMarkdown(overviewOf(run)),
+    fullEvidence(run, undefined, Infinity),
     "## History",
     history.join("\n"),
   ];

@@ -156,7 +156,7 @@ interface TraceRow {
  * whether a must is without a result.
  * @param ids of the requirements that are wanted. @param charsMax for the whole of it, above 500.
  */
-export function traceTable(run: Run, ids: readonly string[], charsMax: number): string {
+export function traceTable(run: Run, ids: readonly string[], charsMax: number, withTotals = true) {
   const wanted = run.requirements.filter((r) => ids.includes(r.id));
   const rows = wanted.map((r) => rowOf(run, r));
   if (rows.length === 0) return "There are no requirements.";
@@ -168,7 +168,7 @@ export function traceTable(run: Run, ids: readonly string[], charsMax: number): 
   const head = ["| requirement | units | result |", "|---|---|---|"];
   const rest = (left: number): string => `| … | ${many(left, "more line")} | |`;
   const table = [...head, ...fitLines(lines, charsMax - 400, rest)].join("\n");
-  return `${table}\n\n${newTestsText(run, rows)}${coverageSentence(rows)}`;
+  return withTotals ? `${table}\n\n${newTestsText(run, rows)}${coverageSentence(rows)}` : table;
 }
 
 /** Tests belong to units, not to requirements, so they are counted once. */

@@ -47,20 +47,18 @@ export function weakerEvidence(test: TestCommand, hasCi?: boolean): string | nul
   );
 }
 
-/** The same for a run, in markdown. */
-function weakerEvidenceOf(run: Run): string | null {
-  if (run.ciOnly !== undefined) return "CI only. Nothing was run in a sandbox.";
-  const text = run.findings && weakerEvidence(run.findings.test, ciRunsTheRest(run));
-  return text ? neutral(text, 400) : null;
+/** The same for a run. */
+export function weakerEvidenceOf(run: Run): string | null {
+  if (!usesSandbox(run)) return "CI only. Nothing was run in a sandbox.";
+  return run.findings ? weakerEvidence(run.findings.test, ciRunsTheRest(run)) : null;
 }
 
-/** A bullet for a pull request; none where only provers verify. */
+/** A bullet for the full evidence; none where only provers verify. */
 export function evidenceLines(run: Run): readonly string[] {
   if (onlyProves(run)) return [];
-  const usual = usesSandbox(run) ? "named tests." : "CI only. Nothing was run in a sandbox.";
   const cause = run.findings?.test.redBase;
   return [
-    `- Evidence: ${weakerEvidenceOf(run) ?? usual}`,
+    `- Evidence: ${weakerEvidenceOf(run) ?? "named tests."}`,
     ...(cause ? [`  - ${prose(cause, 500)}`] : []),
   ];
 }

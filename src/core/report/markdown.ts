@@ -126,6 +126,24 @@ export function fitLines(
   return kept;
 }
 
+/** Outside ASCII, UTF-8 needs up to three bytes for each code unit. */
+const bytesAtMost = (text: string): number =>
+  text.length + 2 * text.replace(/\p{ASCII}+/gu, "").length;
+
+/** The blocks that fit. Earlier ones matter more, and none is cut in the middle. */
+export function fitBlocks(blocks: readonly string[], bytesMax: number): readonly string[] {
+  // The reserve holds the note at the end.
+  let room = bytesMax - 100;
+  const kept = blocks.filter((block) => {
+    const bytes = bytesAtMost(block) + 2;
+    if (bytes > room) return false;
+    room -= bytes;
+    return true;
+  });
+  const left = blocks.length - kept.length;
+  return left === 0 ? kept : [...kept, `GitHub's limit on length leaves out ${left} of the parts.`];
+}
+
 // Untrusted text that holds code: inert on GitHub, with the code exactly as it was written.
 
 /** Code on one line. Spaces stay; line breaks and invisible characters are shown. */

@@ -18,3 +18,20 @@ export const splitSentences = (line: string): readonly string[] =>
     )
     .split("\n")
     .filter((one) => one !== "");
+
+const keywordsOf = (text: string): ReadonlySet<string> =>
+  new Set(
+    wordsOf(text)
+      .match(/\S{4,}/gu)
+      ?.map((word) => word.slice(0, 5)),
+  );
+
+/** Whether it probably says in other words what an earlier sentence says. This is only a guess. */
+export function repeatsEarlier(text: string, earlier: readonly string[]): boolean {
+  const own = [...keywordsOf(text)];
+  return earlier.some((one) => {
+    const theirs = keywordsOf(one);
+    const shared = own.filter((word) => theirs.has(word)).length;
+    return wordsOf(one) === wordsOf(text) || shared >= Math.max(6, own.length / 2);
+  });
+}

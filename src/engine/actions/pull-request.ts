@@ -2,6 +2,7 @@
 import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
+import { fullEvidence } from "../../core/report/full-evidence.ts";
 import { gateCheck } from "../../core/report/gate.ts";
 import { unitPull } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
@@ -247,6 +248,8 @@ export async function postGate(
     conclusion,
     ...optionalUnlessRequired(gateName, run.started.rules),
     ...gateCheck(run, unit),
+    // A child run has written its own evidence into this check.
+    ...(!run.units[unit]?.child && { text: fullEvidence(run, unit) }),
   });
   return [{ kind: "gatePosted", at: now(), unit, head, conclusion }];
 }

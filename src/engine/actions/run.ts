@@ -3,6 +3,7 @@ import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
 import { readingOf } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { noticesOf } from "../../core/report/comments-that-notify.ts";
+import { fullEvidence } from "../../core/report/full-evidence.ts";
 import { finalPull } from "../../core/report/pull-request.ts";
 import { statusComment } from "../../core/report/status-comment.ts";
 import type { ActionOf } from "../../core/run/action.ts";
@@ -122,6 +123,7 @@ async function postFinalGate({ head, draft }: ActionOf<"openFinal">, context: Gi
     externalId,
     ...optionalUnlessRequired(gateName, run.started.rules),
     ...finalGate(run, draft),
+    ...(!draft && { text: fullEvidence(run) }),
   });
 }
 

@@ -44,7 +44,6 @@ import {
 } from "./assignment.ts";
 import { codeQuestion } from "./code-question.ts";
 import type { CheckedAnswer } from "./conversation.ts";
-import type { BesideTry } from "./examiner.ts";
 import { outdatedOffer } from "./outdated-tests.ts";
 import { failTestRun, failTry, openPatching } from "./patching.ts";
 import { ownEarlySolution, reuseTool } from "./reuse-early-solution.ts";
@@ -59,6 +58,9 @@ import {
 } from "./test-runs-in-tries.ts";
 import { testFilesFor } from "./tests-of-a-try.ts";
 import { startSuite, trySuite, untriedSuite } from "./tests.ts";
+
+/** Jobs that a patch needs if it passes its try, and that can run beside it. */
+export type BesideTry = (patch: Patch) => Promise<void>;
 
 type LaterCheck = (
   checked: CheckedAnswer,

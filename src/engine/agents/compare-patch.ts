@@ -59,8 +59,8 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
   const changed = rows.filter(({ today, after }) => today !== after);
   const fresh = changed.filter((one) => !isWorkingResult(one.today) && !isSlip(one.after));
   const unasked = [
-    ...claims.flatMap(({ kind, call }) =>
-      (kind === "also" || kind === "remote") && call ? call : [],
+    ...claims.flatMap(({ kind, call, quote }) =>
+      (kind === "also" || kind === "remote" || (kind === "surprise" && !quote)) && call ? call : [],
     ),
     ...(taken.examination?.comparison.changed ?? comparing.shown?.changed ?? []).filter(
       ({ kind }) => kind === "also",

@@ -1,8 +1,8 @@
 // Nothing that an examiner says is evidence. Quorum runs each of its calls before and after the
 // correction, and keeps what that confirms.
 import { stopsWorking } from "../../core/comparison/given-probe.ts";
-import { setupFor } from "../../core/comparison/pasteable-calls.ts";
-import { matchesSteady } from "../../core/comparison/script-output.ts";
+import { explainsItself, setupFor } from "../../core/comparison/pasteable-calls.ts";
+import { isSlip, matchesSteady } from "../../core/comparison/script-output.ts";
 import { isDocument } from "../../core/context/documents.ts";
 import type { Patch, Solution, TaskOf } from "../../core/election/election.ts";
 import {
@@ -15,6 +15,7 @@ import {
   type Examination,
   type Fault,
   type Objection,
+  type Surprise,
 } from "../../core/election/examination.ts";
 import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
@@ -23,6 +24,7 @@ import {
   type WrittenClaim,
   type WrittenClaims,
 } from "../../core/prompts/examine.ts";
+import { repeatsEarlier } from "../../core/text/sentences.ts";
 import type { Tree } from "../../core/tree.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { changesBetween } from "../tree/merge.ts";
@@ -108,10 +110,14 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     isShown(one, prober) && (one.kind !== "decision" || one.others.length > 0);
   const of = (kind: RunClaim["kind"]) => claims.filter((one) => one.kind === kind);
   const { faults, unshown, dismissed } = await confirmFaults(of("fault"), confirming);
+  const { surprises, outdated } = await confirmSurprises(
+    of("surprise").filter(isSound),
+    confirming,
+  );
   // The next voters see what the calls of objections give now.
   const objected = [
     ...faults.map((one) => ({ ...one, kind: "fault" }) as const),
-    ...dismissed.map((one) => ({ ...one, kind: "also" }) as const),
+    ...[...dismissed, ...outdated].map((one) => ({ ...one, kind: "also" }) as const),
   ];
   const [isUnpinned, decisions, comparison] = await allEnded([
     lacksTest(patch, faults, confirming),
@@ -125,6 +131,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     taken: taken.key,
     isCorrected: confirming.isCorrected,
     faults,
+    ...(surprises.length > 0 && { surprises }),
     hasUnshownFault: unshown.length > 0,
     remote: of("remote").filter(isSound).map(bareClaim),
     ...(worse.length > 0 && { faultsOfRivals: worse }),
@@ -188,11 +195,37 @@ async function confirmFaults(claimed: readonly Claim[], confirming: Confirming) 
     // Without a call, only the corrector can say which objections it has met.
     const fault =
       call && !isNewFailure(objection, call) && (await asCorrected({ ...objection, call }));
-    if (fault) faults.push(fault);
+    if (fault) faults.push(markObjection(fault, faults));
     else if (call || !isCorrected || earlier.includes(objection))
       dismissed.push({ ...objection, call });
   }
   return { faults: distinctClaims(faults), unshown, dismissed };
+}
+
+function markObjection(fault: Fault, others: readonly Fault[]): Fault {
+  const sentences = others.map(({ says }) => says);
+  const isRepeated = repeatsEarlier(fault.says, sentences);
+  return { ...fault, isObjection: true, ...(isRepeated && { isRepeated }) };
+}
+
+/**
+ * A surprise holds if its call gives another result today. Earlier ones run again: where the result
+ * has changed since, the sentence is `outdated`, and only the comparison reports the call.
+ */
+async function confirmSurprises(claimed: readonly Claim[], confirming: Confirming) {
+  const { prober, tree, after } = confirming;
+  const [surprises, outdated]: [Surprise[], Claim[]] = [[], []];
+  for (const claim of claimed) {
+    const before = claim.call ? (await prober.run(claim.call, tree, false)).result : "";
+    const holds = !claim.call || (!isSlip(before) && !matchesSteady(before, claim.call.result));
+    if (holds) surprises.push({ ...bareClaim(claim), before });
+  }
+  for (const known of earlierOf(confirming)?.surprises ?? []) {
+    const call = known.call && prober.canRun ? await prober.run(known.call, after) : known.call;
+    if (call?.result === known.call?.result) surprises.push(known);
+    else outdated.push({ ...known, call });
+  }
+  return { surprises: distinctClaims(surprises), outdated };
 }
 
 /** A crash corrects nothing, unless the voter has asked for an error. */
@@ -271,7 +304,14 @@ async function findOmissions(patch: Solution, examination: Examination, confirmi
       !confirming.shown?.answers.some(({ call }) => call === input) &&
       !examination.faults.some(({ call }) => call?.input === input),
   );
+  const obscure = failing.filter(
+    (row) => row.setup && !unseen.includes(row) && !explainsItself({ ...row, result: "" }),
+  );
+  const owesSentence = confirming.brief && obscure.length > 0 && !examination.surprises;
   return [
+    ...(owesSentence
+      ? [examinationTexts.unexplained(obscure.slice(0, 5).map(changedRowText))]
+      : []),
     ...(mustProbe(patch, confirming) && probes.length === 0 ? [examinationTexts.unprobed] : []),
     ...(unseen.length > 0 ? [examinationTexts.newFailures(unseen.map(changedRowText))] : []),
     ...listClaims(

@@ -1,12 +1,7 @@
 // The assignment of an examiner: it takes one version and corrects it. Its answer is tried, and
 // then Quorum confirms what it claims.
 import { letterOf } from "../../core/brief/brief.ts";
-import {
-  lintWarning,
-  type Patch,
-  type Solution,
-  type TaskOf,
-} from "../../core/election/election.ts";
+import { lintWarning, type Solution, type TaskOf } from "../../core/election/election.ts";
 import { claimLine } from "../../core/election/examination.ts";
 import { assert } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
@@ -19,14 +14,12 @@ import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { accountText } from "../../features/summary/prompts.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { AgentAssignment } from "./assignment.ts";
+import type { BesideTry } from "./code.ts";
 import { confirmClaims, knownDecisions, runCalls, type Examining } from "./confirm-claims.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "./conversation.ts";
 import type { Hearing } from "./hearing.ts";
 import { testFilesText, wholeTreeOf } from "./version-diffs.ts";
 import type { AgentDraft } from "./workspace.ts";
-
-/** Jobs that a patch needs if it passes its try, and that can run beside it. */
-export type BesideTry = (patch: Patch) => Promise<void>;
 
 /** The draft of one version, and how its edits are tried: by a run, or by a check. */
 type OpenTry = (
@@ -151,8 +144,10 @@ export function aboutVersions(examining: Hearing & Pick<Examining, "task">): rea
   });
   const decisions = knownDecisions(examining).map(claimLine).join("\n");
   const remote = task.versions[0]?.examination?.remote.map(claimLine).join("\n") ?? "";
+  const { surprises = [] } = task.versions[0]?.examination ?? examining.shown?.examined ?? {};
   return [
     ...about,
+    ["surprises that are listed already", surprises.map(claimLine).join("\n")],
     ["decisions that are listed already", decisions],
     ["remote faults that are listed already", remote],
   ];
@@ -206,8 +201,8 @@ async function withExamination(
   const { answer: patch, feedback } = checked;
   if (patch.kind !== "code") return checked;
   const { examination, problems } = await confirmClaims(patch, progress.written, examining);
-  const { faults, decisions, remote } = examination;
-  progress.confirmed = [...faults, ...decisions, ...remote].map(({ says }) => says);
+  const { faults, decisions, remote, surprises = [] } = examination;
+  progress.confirmed = [...faults, ...decisions, ...remote, ...surprises].map(({ says }) => says);
   const { notes, withheld } = examining.taken;
   const answer = {
     ...(withheld && { withheld }),

@@ -35,7 +35,7 @@ export interface Hearing {
   /** What people have seen of the patch, and what they answered. */
   readonly shown?: {
     readonly decisions: readonly Decision[];
-    readonly examined: Partial<Pick<Examination, "probes" | "dismissed">> | undefined;
+    readonly examined: Partial<Pick<Examination, "probes" | "dismissed" | "surprises">> | undefined;
     readonly changed: readonly ChangedRow[];
     readonly answers: readonly DecisionAnswer[];
   };

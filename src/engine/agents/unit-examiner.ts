@@ -18,9 +18,9 @@ import { testDuties } from "../../features/specification/run.ts";
 import { withSummary } from "../../features/summary/engine.ts";
 import { dutySections } from "../../features/whole-program/engine/checks.ts";
 import { evidenceSections, type AgentAssignment, type UnitContext } from "./assignment.ts";
-import { openTries } from "./code.ts";
+import { openTries, type BesideTry } from "./code.ts";
 import type { CheckedAnswer } from "./conversation.ts";
-import { aboutVersions, openExaminer, type BesideTry } from "./examiner.ts";
+import { aboutVersions, openExaminer } from "./examiner.ts";
 import type { Hearing } from "./hearing.ts";
 import { hearingOfUnit } from "./judged-unit.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
@@ -167,10 +167,14 @@ async function requirePassingTests(
     return failTry({ ...spoilSample("check", cause), draft }, feedback?.problem ?? cause);
   }
   if (!suite || !sandbox) return checked;
-  const { passed, failed } = await runAuthorsTests({ ...context, sandbox }, unit, edits, suite);
+  const ran = await runAuthorsTests({ ...context, sandbox }, unit, edits, suite);
+  const { passed: cases, failed, skipped } = ran;
   // Failing on today's code, cases may have had other names, or none.
   if (failed.length === 0)
-    return { ...checked, answer: { ...answer, suite: { ...suite, cases: passed } } };
+    return {
+      ...checked,
+      answer: { ...answer, suite: { ...suite, cases, ...(skipped && { skipped }) } },
+    };
   const cause = `tests fail on the patch: ${shortList(failed.map(({ name }) => name))}`;
   return failTestRun(
     { ...spoilSample("check", cause), draft },

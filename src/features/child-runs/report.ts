@@ -13,6 +13,7 @@ import type { RunId } from "../../core/run/names.ts";
 import { allQuestions } from "../../core/run/question.ts";
 import { actualSpend, allInterrupted, type SpendSum } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
+import { surprisesIn } from "../../core/report/review-notes.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { changedContracts } from "../contracts/run/edits.ts";
 import { listedDecisions } from "../decisions/run/listed.ts";
@@ -136,6 +137,7 @@ export function childView(run: Run): ChildView {
   const interrupted = allInterrupted(spend);
   const shortfall = shortfallOf(run);
   const decisions = state === "done" ? listedDecisions(run) : [];
+  const surprises = state === "done" ? surprisesIn(run) : [];
   const limitations = state === "done" ? limitationsIn(run) : [];
   return {
     standing: standings[state],
@@ -148,6 +150,7 @@ export function childView(run: Run): ChildView {
     ...(run.spec && state === "done" && { coverage: coverageOf(run) }),
     ...(state === "done" && { ...revisionsFor(run), ...replacedDesign(run) }),
     ...(decisions.length > 0 && { decisions }),
+    ...(surprises.length > 0 && { surprises }),
     ...(limitations.length > 0 && { limitations }),
     ...changedContracts(run),
     touched,

@@ -121,8 +121,6 @@ function answersOf(run: Run, shown: ShownFacts): Record<Exclude<Topic, "issue">,
   const { units, proofs } = shown;
   const [only] = units.length === 1 ? units : [];
   const state = only && run.units[run.plan.units.indexOf(only)];
-  const served = new Set(units.flatMap((unit) => unit.requirements));
-  const musts = run.requirements.filter(({ id, kind }) => kind === "must" && served.has(id));
   const titles = list(units.map(({ title }) => `- ${prose(title, 120)}`));
   const own = proofs.flatMap((proof) => proof.own).length;
   const command = shown.command === "" ? "The tests" : code(shown.command);
@@ -130,7 +128,7 @@ function answersOf(run: Run, shown: ShownFacts): Record<Exclude<Topic, "issue">,
   return {
     description: only ? sentence(summaryOf(only, winnerOf(state)), 1000) : titles,
     why: `${prose(run.started.issue.title, 200)} (#${run.started.issue.number})`,
-    changes: list(musts.map(({ says }) => `- ${sentence(says, 300)}`)) || titles,
+    changes: titles,
     entry: titles,
     testing: proofs.length > 0 ? ran : "See this pull request's checks.",
     type: "",
@@ -247,19 +245,28 @@ const names: Readonly<Record<DocPart, string>> = {
   readme: "README",
 };
 
-/** Bullets for unit `i`, or for the whole run; none where there is nothing to say. */
+const partNames = (docs: readonly DocsStatus[], of: "brought" | "lacks"): string =>
+  [...new Set(docs.flatMap((one) => one[of]))].map((part) => names[part]).join(", ");
+
+/** Bullets on what a maintainer must add or correct in unit `i`, or in the whole run. */
+export function documentationFaults(run: Run, i?: number): readonly string[] {
+  const { docs } = factsShownBy(run, i);
+  const [lacks, wrong] = [partNames(docs, "lacks"), docs.flatMap((one) => one.wrong ?? [])];
+  return [
+    ...(lacks ? [`- **Missing**, although this repository usually has it: ${lacks}.`] : []),
+    ...wrong.slice(0, 3).map((fault) => `- **Please correct:** ${code(fault, 300)}`),
+  ];
+}
+
+/** The same, with what the change brings. */
 export function documentationLines(run: Run, i?: number): readonly string[] {
   const { docs } = factsShownBy(run, i);
-  const parts = (of: "brought" | "lacks"): string =>
-    [...new Set(docs.flatMap((one) => one[of]))].map((part) => names[part]).join(", ");
   const sum = (of: "ran" | "unrun"): number => docs.reduce((all, one) => all + one[of], 0);
-  const [ran, unrun] = [sum("ran"), sum("unrun")];
-  const wrong = docs.flatMap((one) => one.wrong ?? []);
+  const [ran, unrun, brought] = [sum("ran"), sum("unrun"), partNames(docs, "brought")];
   const rest = unrun > 0 ? `; ${unrun} could not be run` : "";
   return [
-    parts("brought") && `- Documentation: ${parts("brought")}.`,
-    parts("lacks") && `- **Missing**, although this repository usually has it: ${parts("lacks")}.`,
-    ...wrong.slice(0, 3).map((fault) => `- **Please correct:** ${code(fault, 300)}`),
+    brought && `- Documentation: ${brought}.`,
+    ...documentationFaults(run, i),
     ran + unrun > 0 ? `- ${many(ran, "example")} in the documentation ran${rest}.` : "",
   ].filter((line) => line !== "");
 }

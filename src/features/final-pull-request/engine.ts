@@ -4,6 +4,7 @@ import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
+import { fullEvidence } from "../../core/report/full-evidence.ts";
 import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName } from "../../core/run/names.ts";
@@ -177,6 +178,7 @@ export async function gateFinal(
     externalId,
     ...optionalUnlessRequired(gateName, run.started.rules),
     ...readyFinalGate(run),
+    text: fullEvidence(run),
   });
   return [{ kind: "finalGated", at: now(), gate, described }];
 }

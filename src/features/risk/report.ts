@@ -22,15 +22,9 @@ import {
 } from "./model.ts";
 import { riskOf } from "./run.ts";
 
-/** One paragraph for the pull request that people review. */
+/** One paragraph for the full evidence. */
 export const riskLine = (run: Run): string =>
   [`**Review risk:** ${historyText(run)}`, ...lookCloselyLines(run)].join(" ");
-
-/** That paragraph, divided: why the history gave no model can wait in a folded section. */
-export const riskMarkdown = (run: Run): Record<"shown" | "folded", readonly string[]> =>
-  modelOf(run) === null
-    ? { shown: lookCloselyLines(run), folded: [`**Review risk:** ${historyText(run)}`] }
-    : { shown: [riskLine(run)], folded: [] };
 
 function lookCloselyLines(run: Run): readonly string[] {
   const reasons = reasonsOf(run);

@@ -36,9 +36,15 @@ export function coverageMarkdown(run: Run, charsMax: number): readonly string[] 
     (left) => `| … | ${many(left, "more requirement")} | | | |`,
   );
   return [
-    `**Specification:** ${totalsText(rows)}`,
+    ...coverageTotals(run),
     folded("Coverage by section", [...tableHead, ...lines].join("\n")),
   ];
+}
+
+/** The line for a pull request; none without a specification. */
+export function coverageTotals(run: Run): readonly string[] {
+  const rows = run.spec ? coverageRows(run) : [];
+  return rows.length > 0 ? [`**Specification:** ${totalsText(rows)}`] : [];
 }
 
 /** The whole table with quotes, and the sections in which no requirement was found. */

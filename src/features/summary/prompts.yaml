@@ -1,11 +1,12 @@
 # What an author of code is asked to write for the pull request.
 
 summary: >-
-  what was wrong or missing and what the whole change does, in two or three plain sentences
+  what was wrong or missing, what the whole change does, and how and in which file, in at most 60 plain
+  words, or 40 for a small fix. Its reader knows the issue, but no other version
 
 choice: >-
   one line for each thing that callers notice, the issue leaves open, and you decided; usually there
   is no such line
 
 keepAccount: >-
-  The summary so far stays unless you write a new one.
+  The summary so far stays. Write a new one, of the whole change, if it is no longer true.

@@ -59,19 +59,4 @@ export const limitationsIn = (run: Run, i?: number): readonly string[] =>
     ),
   );
 
-const limitationsTitle = "Limitations that the agents state";
-
-export function limitationsText(run: Run): readonly string[] {
-  const lines = limitationsIn(run).map((text) => `  - ${flat(text, charsMax)}`);
-  return lines.length > 0 ? [[`${limitationsTitle}:`, ...fitLines(lines, 4000)].join("\n")] : [];
-}
-
-export const summaryFeature: Feature = {
-  authorFields: () => summaryFields,
-  pullRequestLines(run, unit) {
-    const lines = limitationsIn(run, unit).map((text) => `- ${sentence(text, charsMax)}`);
-    return lines.length > 0
-      ? [[`**${limitationsTitle}:**`, ...fitLines(lines, 4000)].join("\n")]
-      : [];
-  },
-};
+export const summaryFeature: Feature = { authorFields: () => summaryFields };

@@ -1,13 +1,10 @@
-// What changes for callers: few telling rows, objections first, and nothing dropped silently.
+// What changes for callers: sentences in the pull request, and every call in the full evidence.
 import { expect, it } from "vitest";
 import type { ChangedRow, Winner } from "../../../src/core/election/outcome.ts";
-import {
-  allChangesText,
-  changesMarkdown,
-  changesText,
-  overviewOf,
-  warningsMarkdown,
-} from "../../../src/core/report/behaviour-changes.ts";
+import { allChangesText, overviewOf } from "../../../src/core/report/behaviour-changes.ts";
+import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
+import { onGitHub } from "../../../src/core/report/medium.ts";
+import { reviewNotes, reviewNotesText } from "../../../src/core/report/review-notes.ts";
 import { gateCheck } from "../../../src/core/report/gate.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Run } from "../../../src/core/run/state.ts";
@@ -33,9 +30,8 @@ const row = (
   kind: ChangedRow["kind"] = "asked",
   why = "",
 ): ChangedRow => ({ input, today, after, kind, why });
-const markdown = (run: Run): string =>
-  [...warningsMarkdown(overviewOf(run)), ...changesMarkdown(overviewOf(run))].join("\n\n");
-const text = (run: Run): string => changesText(overviewOf(run), "all.txt").join("\n\n");
+const markdown = (run: Run): string => reviewNotes(run, undefined, onGitHub, "").join("\n\n");
+const text = (run: Run): string => reviewNotesText(run).join("\n\n");
 
 const mixed = won({
   changed: [
@@ -51,81 +47,37 @@ const mixed = won({
   flags: ["regression"],
 });
 
-it("shows objections and side effects, and folds the other rows, varied ones first", () => {
+it("puts objections first, then side effects, then an example of what was asked", () => {
   expect(markdown(mixed)).toMatchInlineSnapshot(`
-    "**⚠️ Check these first**
+    "### ⚠️ Check these first
 
-    | call | today | after | why |
-    |---|---|---|---|
-    | \`round(null)\` | \`0\` | \`throws TypeError\` | Refused by most agents: callers pass \`null\` |
-    | \`round("2")\` | \`2\` | \`NaN\` | Doubted by an agent: strings work today |
-
+    - \`round(null)\` throws \`TypeError\`; before, it gave \`0\`. Refused by most agents: callers pass \`null\`.
+    - \`round("2")\` gives \`NaN\`; before, it gave \`2\`. Doubted by an agent: strings work today.
     - The new test "keeps digits" fails.
 
-    **Also changes (not asked for, judged acceptable)**
+    ### What changes for callers
 
-    | call | today | after |
-    |---|---|---|
-    | \`round(-0)\` | \`0\` | \`-0\` |
+    - \`round(-0)\` gives \`-0\`; before, it gave \`0\`. The issue does not ask for this.
+    - \`round(-1.5)\` gives \`-2\`; before, it gave \`-1\`.
 
-    <details><summary>What changes for callers</summary>
+    ### Tests
 
-    | call | today | after |
-    |---|---|---|
-    | \`round(-1.5)\` | \`-1\` | \`-2\` |
-    | \`round(-2.5)\` | \`-2\` | \`-3\` |
-    | \`round(-3.5)\` | \`-3\` | \`-4\` |
-    | \`round(-4.5)\` | \`-4\` | \`-5\` |
-    | \`price(-0.005)\` | \`"$0.00"\` | \`"-$0.01"\` |
-
-    <details><summary>1 more changed call</summary>
-
-    | call | today | after | asked for |
-    |---|---|---|---|
-    | \`round(-5.5)\` | \`-5\` | \`-6\` | yes |
-
-    </details>
-
-    <details><summary>Caught in other versions, and avoided in this one</summary>
-
-    - \`round(1e21)\` gives NaN: large numbers work today.
-
-    </details>
-
-    21 other calls that were tried give the same as today.
-
-    </details>"
+    - 21 further calls give the same result before and after the change.
+    - Evidence: CI only. Nothing was run in a sandbox."
   `);
 });
 
-it("shows the same in a terminal, and every row in a file", () => {
-  expect(text(mixed)).toMatchInlineSnapshot(`
-    "What changes for callers
-
-    Check these first:
-      call          today   after
-      round(null)   0       throws TypeError
-        ! Refused by most agents: callers pass \`null\`
-      round("2")    2       NaN
-        ! Doubted by an agent: strings work today
-      - the new test "keeps digits" fails
-
-    As the issue asks:
-      call            today     after
-      round(-1.5)     -1        -2
-      round(-2.5)     -2        -3
-      round(-3.5)     -3        -4
-      round(-4.5)     -4        -5
-      price(-0.005)   "$0.00"   "-$0.01"
-
-    Also changes (not asked for, judged acceptable):
-      call        today   after
-      round(-0)   0       -0
-
-    1 more changed call; 1 fault caught in other versions: all.txt
-    21 other calls that were tried give the same as today."
-  `);
+it("shows the same in a terminal, and every row in the full evidence", () => {
+  expect(text(mixed)).toMatch(/Check these first:\n {2}- `round\(null\)` throws[^]*`round\(-0\)`/u);
+  expect(fullEvidence(mixed).match(/^\| `(?:round|price)\(/gmu)).toHaveLength(9);
   expect(allChangesText(mixed).match(/^ {2}today /gm)).toHaveLength(9);
+});
+
+it("names calls that now fail, although no agent mentions them", () => {
+  const changed = [1, 2, 3, 4, 5].map((n) => row(`f(${n})`, "1", "throws RangeError"));
+  expect(markdown(won({ changed }))).toMatch(
+    /`f\(1\)` throws `RangeError`; before, it gave `1`\.[^]*has 2 more such calls/u,
+  );
 });
 
 it("explains the flag of a regression in the pull request and at the gate", () => {
@@ -143,8 +95,7 @@ it("folds no refused row away", () => {
 it("shows where long results differ", () => {
   const long = (middle: string): string => `${"a".repeat(500)}${middle}${"z".repeat(500)}`;
   const run = won({ changed: [row("f()", long("OLD"), long("NEW"))] });
-  expect(markdown(run)).toMatch(/aOLDz.*aNEWz/);
-  expect(text(run)).toMatch(/f\(\)\n {4}today .*aOLDz.*\n {4}after .*aNEWz/);
+  expect(fullEvidence(run)).toMatch(/aOLDz.*aNEWz/);
 });
 
 it("says what was read and not run", () => {
@@ -155,13 +106,13 @@ it("says what was read and not run", () => {
 
 it("names changed lines that no compared call ran, unless another unit may have moved them", () => {
   const run = won({ unreached: ["src/a.js:3-5, 9", "src/b.js:2"] }, {});
-  expect(unitPull(run, 0).body).toContain("No compared call ran src/a.js:3-5, 9; src/b.js:2.");
-  expect(markdown(run)).not.toContain("No compared call ran");
+  expect(fullEvidence(run, 0)).toContain("No compared call ran src/a.js:3-5, 9; src/b.js:2.");
+  expect(fullEvidence(run)).not.toContain("No compared call ran");
 });
 
 it("makes one row of a call that two units change in turn", () => {
   const run = won({ changed: [row("f()", "1", "2")] }, { changed: [row("f()", "2", "3")] });
-  expect(overviewOf(run)?.asked).toEqual([row("f()", "1", "3")]);
+  expect(overviewOf(run)?.changed).toEqual([row("f()", "1", "3")]);
 });
 
 it("fits a pull request however many calls change", () => {
@@ -179,10 +130,11 @@ it("fits a pull request however many calls change", () => {
     summary: long,
   });
   expect(markdown(run).length).toBeLessThan(25_000);
+  expect(Buffer.byteLength(fullEvidence(run))).toBeLessThan(60_000);
   expect(finalPull(run).body.length).toBeLessThan(60_000);
 });
 
-it("leaves out whole sections of a body that is too long, and keeps what leads it", () => {
+it("leaves out whole parts of evidence that is too long, and keeps what leads it", () => {
   const lines = Array.from({ length: 60 }, (_, n) => `${n} ${"word ".repeat(60)}`);
   // Each invisible character is shown as eight.
   const setup = ["\u200B".repeat(700)];
@@ -203,15 +155,15 @@ it("leaves out whole sections of a body that is too long, and keeps what leads i
   const requirements = lines.flatMap((says) => story.requirements.map((one) => ({ ...one, says })));
   const planned = lines.flatMap((title) => elected.plan.units.map((one) => ({ ...one, title })));
   const units = planned.flatMap((_, i) => elected.units[Math.min(i, 1)] ?? []);
-  const { body } = finalPull({ ...elected, requirements, units, plan: { units: planned } });
+  const body = fullEvidence({ ...elected, requirements, units, plan: { units: planned } });
   expect(body.length).toBeLessThan(60_000);
-  expect(body).toMatch(/Fixes #7[^]*Check these first[^]*\*\*8\. [^]*Faults found[^]*leaves out/u);
+  expect(body).toMatch(/How it was checked[^]*\n8\. [^]*Disputed[^]*leaves out/u);
   expect(body.split("<details>").length).toBe(body.split("</details>").length);
 });
 
 it("keeps the spaces of a result that was caught", () => {
   const run = won({ changed: [row("f()", "1", "2")], caught: ['`f()` gives `"a  b"`'] });
-  expect(markdown(run)).toContain('`"a  b"`');
+  expect(fullEvidence(run)).toContain('`"a  b"`');
   expect(allChangesText(run)).toContain('`"a  b"`');
 });
 
@@ -222,33 +174,29 @@ it("shows new code without a result for today, and keeps objections to it", () =
   });
   const units = old.plan.units.map((unit) => ({ ...unit, creates: ["a.js"] }));
   const run = { ...old, plan: { ...old.plan, units } };
-  expect(markdown(run)).toMatch(
-    /Check these first[^]*f\(2\)[^]*new code\S*\s+\| call \| result \|/u,
-  );
+  expect(fullEvidence(run)).toMatch(/Disputed[^]*f\(2\)[^]*new code\S*\s+\| call \| result \|/u);
   expect(markdown(run) + text(run) + allChangesText(run)).not.toMatch(/find module|not asked/u);
-  expect(text(old)).toContain(missing);
+  expect(fullEvidence(old)).toContain(missing);
 });
 
 it("shows a new function as an example, also where the issue asks for it", () => {
   const run = won({ changed: [row("Omit(1)", "does not compile: undefined: Omit", "2")] });
-  expect(markdown(run)).toContain("**Examples of the new code**\n\n| call | result |");
+  expect(fullEvidence(run)).toContain("**Examples of the new code**\n\n| call | result |");
   expect(markdown(run) + text(run)).not.toContain("does not compile");
 });
 
-it("shows the lines that calls need, once, and only for the calls in view", () => {
-  const rows = Array.from({ length: 7 }, (_, n) => ({
-    ...row(`put(${n})`, "1", "2"),
-    setup: ["const put = (n) => f(n);", ...(n === 6 ? ["const late = 6;"] : [])],
-  }));
-  const [, shown, foldedAway] = markdown(won({ changed: rows })).split("<details>");
-  expect(shown).toContain("The calls rely on:\n```\nconst put = (n) => f(n);\n```");
-  expect(foldedAway).toContain("const late = 6;");
-  expect(text(won({ changed: rows }))).toContain("rely on:\n  const put = (n) => f(n);\n\n");
+it("shows helpers once and whole, and only in the full evidence", () => {
+  const helper = `const put = (n) => f(n, "${"a".repeat(5000)}");`;
+  const run = won({
+    changed: [1, 2].map((n) => ({ ...row(`put(${n})`, "1", "2"), setup: [helper] })),
+  });
+  expect(fullEvidence(run).split(helper)).toHaveLength(2);
+  expect(markdown(run) + text(run)).not.toContain("put");
 });
 
 it("lists a call once, however scripts spell it", () => {
   const changed = [row('f("a", 1)', "1", "2"), row("f('a',1)", "1", "2")];
-  expect(overviewOf(won({ changed }))?.asked).toHaveLength(1);
+  expect(overviewOf(won({ changed }))?.changed).toHaveLength(1);
 });
 
 it("lists what the issue left open as a choice, and not as a change that nobody asked for", () => {
@@ -258,7 +206,7 @@ it("lists what the issue left open as a choice, and not as a change that nobody 
     choices: ["Ties go to @even, fixes #3"],
   });
   expect(markdown(run)).toContain(
-    "**Left open by the issue, and decided here**\n\n" +
+    "### Left open by the issue, and decided here\n\n" +
       "- `f(0.5)` gives `0`; another solution gave `-0`.\n" +
       "- Ties go to @&#8203;even, fixes #&#8203;3.",
   );
@@ -277,7 +225,7 @@ it.each([
     departures: [{ call: "keyOf(1)", today: "1", result, expected }],
   });
   expect(markdown(run).includes("Check these first")).toBe(isChecked);
-  expect(unitPull(run, 0).body).toContain(`afterwards \`${result}\` (the brief expected`);
+  expect(fullEvidence(run, 0)).toContain(`afterwards \`${result}\` (the brief expected`);
 });
 
 it("opens with its author's summary, which stays text", () => {
@@ -300,9 +248,7 @@ it.each([{ repaired: true }, { caught: ["`f()` gives 1"] }])(
 it("shows whole calls before rows that are labelled in words", () => {
   const long = `f("${"a".repeat(280)}")`;
   const inputs = ["a case in words", long, ...[1, 2, 3, 4, 5].map((n) => `f(${n})`)];
-  const [, shown] = markdown(won({ changed: inputs.map((one) => row(one, "1", "2")) })).split(
-    "<details>",
-  );
+  const shown = markdown(won({ changed: inputs.map((one) => row(one, "1", "2", "also")) }));
   expect(shown).toContain(long);
   expect(shown).not.toContain("a case in words");
 });

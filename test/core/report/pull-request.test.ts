@@ -2,6 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { commitMessage } from "../../../src/core/report/commit-message.ts";
+import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { gateCheck } from "../../../src/core/report/gate.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Event } from "../../../src/core/run/event.ts";
@@ -12,61 +13,21 @@ import * as story from "./story.ts";
 const closing = /\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?)[\s:]+(?:[\w./-]*#\d|GH-\d|https?:)/i;
 
 describe("a unit's pull request", () => {
-  it("carries requirements, changes, votes, conditions, place, undo and a record", () => {
+  it("has its summary, its place, its tests, and a record for programs", () => {
     const { title, body } = unitPull(story.told(story.inReview), 0);
     expect(title).toBe("u1: Add keyOf");
     expect(story.undigested(body)).toMatchInlineSnapshot(`
       "Export \`keyOf(cell)\`.
 
-      Part of #7. Add keyOf: unit u1 of 2. It has no dependencies. Needed by u2.
+      Part of #7. This is unit u1 of 2. Needed by u2.
 
-      <details><summary>What changes for callers</summary>
+      ### Tests
 
-      | call | today | after |
-      |---|---|---|
-      | \`keyOf(1)\` | \`throws TypeError\` | \`"n:1"\` |
-
-      1 other call that was tried gives the same as today.
-
-      </details>
-
-      <details><summary>How it was checked</summary>
-
-      - An examiner held 2 solutions against the issue, and left the best as it was.
-      - Fresh agents voted 2–0 on it.
       - Evidence: CI only. Nothing was run in a sandbox.
 
-      </details>
+      The check \`quorum/gate\` has the full evidence. Ask \`@quorum\` for answers or changes.
 
-      <details><summary>Brief</summary>
-
-      - Files: \`src/value.js\`
-
-      **Required behavior**
-      - **R1** \`keyOf\` gives a cell's key.
-        - \`keyOf(1)\`: today \`throws TypeError\` → afterwards \`"n:1"\`
-        - From the issue: “join two tables”
-
-      </details>
-
-      <details><summary>Requirements, gate, how to undo</summary>
-
-      **Results by requirement**
-
-      | requirement | units | result |
-      |---|---|---|
-      | R1 (must) | u1 (#12) | not yet |
-
-      No result yet for: R1.
-
-      **The gate**
-      The check \`quorum/gate\` shows the current state of: built on the target's head; CI on the exact head; no changes requested.
-
-      **How to undo**
-      Revert this pull request, and the units that need it.
-
-      </details>
-
+      <!--
       <details><summary>Machine-readable summary</summary>
 
       \`\`\`json
@@ -96,17 +57,14 @@ describe("a unit's pull request", () => {
       \`\`\`
 
       </details>
-
-      Run 42/7-k3fa. Comment \`/quorum why\` on #7 for its status."
+      -->"
     `);
   });
 
-  it("of a single unit closes the issue, and says that a person merges it", () => {
+  it("of a single unit closes the issue", () => {
     const { title, body } = unitPull(story.told([...story.single, ...story.judged(0)]), 0);
     expect(title).toBe("Add keyOf");
-    expect(body).toMatch(
-      /^Export .*\n\nFixes #7\. .*does not merge this pull request into `main`.*\n\n/,
-    );
+    expect(body).toMatch(/^Export .*\n\nFixes #7\.\n\n/);
   });
 
   it("closes nothing and mentions nobody, whatever the plan says", () => {
@@ -121,9 +79,10 @@ describe("a unit's pull request", () => {
       fc.property(evil, evil, (title, words) => {
         const run = retitled(title, words);
         const { title: head, body } = unitPull(run, 0);
-        for (const shown of [head, body.replaceAll("&#8203;", "\u200B"), commitMessage(run, 0)]) {
+        const all = `${body}\n${fullEvidence(run, 0)}`;
+        for (const shown of [head, all.replaceAll("&#8203;", "\u200B"), commitMessage(run, 0)]) {
           expect(shown).not.toMatch(closing);
-          expect(shown).not.toMatch(/@\w/);
+          expect(shown).not.toMatch(/@(?!quorum`)\w/);
         }
         expect(body.split("<details>").length).toBe(body.split("</details>").length);
         expect(body.length).toBeLessThan(60_000);
@@ -156,79 +115,20 @@ describe("the final pull request", () => {
       "- Export \`keyOf(cell)\`.
       - Compare cells with \`keyOf\`.
 
-      Fixes #7. Every unit was elected, verified and merged by the gate; this brings them to main and is ready for your review.
+      Fixes #7. It was built in 2 steps: #12, #13.
 
-      **Also changes (not asked for, judged acceptable)**
+      ### What changes for callers
 
-      | call | today | after |
-      |---|---|---|
-      | \`join(a, null)\` | \`throws TypeError\` | \`[]\` |
+      - \`join(a, b).length\` gives \`2\`; before, it gave \`3\`.
 
-      **Look closely:** results change that the issue does not ask about; some of it was not run in the sandbox.
+      ### Tests
 
-      <details><summary>What changes for callers</summary>
-
-      | call | today | after |
-      |---|---|---|
-      | \`keyOf(1)\` | \`throws TypeError\` | \`"n:1"\` |
-      | \`join(a, b).length\` | \`3\` | \`2\` |
-
-      2 other calls that were tried give the same as today.
-
-      </details>
-
-      <details><summary>How it was checked</summary>
-
+      - 2 further calls give the same result before and after the change.
       - Evidence: CI only. Nothing was run in a sandbox.
 
-      **Units**
+      The check \`quorum/gate\` has the full evidence. Ask \`@quorum\` for answers or changes.
 
-      | unit | title | needs | state | votes | CI | PR |
-      |---|---|---|---|---|---|---|
-      | u1 | Add keyOf |  | merged | 2–0 | green | #12 |
-      | u2 | Join tables by key | u1 | merged | 2–0 | green | #13 |
-
-      **Cost:** $0.04 for 1,800 tokens. The estimate was: usually $1.82, at most $4.48 in nine of ten runs.
-
-      </details>
-
-      <details><summary>Brief</summary>
-
-      **Required behavior**
-      - **R1** \`keyOf\` gives a cell's key.
-        - \`keyOf(1)\`: today \`throws TypeError\` → afterwards \`"n:1"\`
-        - From the issue: “join two tables”
-      - **R2** Rows are matched by key.
-        - From the issue: “Please join”
-
-      **Must not change**
-      - **R3** Empty tables stay empty.
-        - \`join([], [])\`: stays \`[]\`
-
-      </details>
-
-      <details><summary>Requirements, usage, how to undo</summary>
-
-      **Review risk:** no model, because this run did not read the history.
-
-      **Results by requirement**
-
-      | requirement | units | result |
-      |---|---|---|
-      | R1 (must) | u1 (#12) | CI was green |
-      | R2 (must) | u2 (#13) | CI was green |
-      | R3 (stays) | u2 (#13) | CI was green |
-
-      Every required behavior has a result.
-
-      **Usage**
-      1 model call · 1,800 input tokens · 1 full test run; elections without agreement: 0.
-
-      **How to undo**
-      Revert the merge commit of this pull request; to undo one unit, revert that unit's pull request.
-
-      </details>
-
+      <!--
       <details><summary>Machine-readable summary</summary>
 
       \`\`\`json
@@ -243,7 +143,8 @@ describe("the final pull request", () => {
       }
       \`\`\`
 
-      </details>"
+      </details>
+      -->"
     `);
     expect(finalPull(run).body).toMatch(/^Fixes #7\./m);
   });

@@ -362,3 +362,50 @@ it.skipIf(!isolates)(
     expect(decisions).toMatchObject([{ call: { input: "round(-0.2)", setup: [setup] } }]);
   },
 );
+
+describe.skipIf(!isolates)("a surprise for today's callers", () => {
+  const surprising = answering(
+    "surprise: Negative fractions now round down.\ncall: round(-1.2)",
+    "surprise: Whole numbers change too.\ncall: round(4)",
+  );
+
+  it("is kept only if its call changes, and only while it does", async () => {
+    const { answer, surprises } = await examine(place, examining(faulty), surprising);
+    expect(surprises).toMatchObject([{ before: "-1", call: { result: "-2" } }]);
+    const again = { ...examining(answer), purpose: "correct" } as const;
+    expect((await examine(place, again, asItIs)).surprises).toEqual(surprises);
+    expect((await examine(place, again, correction)).surprises).toBeUndefined();
+  });
+
+  it("is asked for where a call that needs a helper now fails", async () => {
+    const throwing = patchOf(swap(`x === 7 ? x.toFixed(-1) : ${right}`));
+    const reply = answering("setup: const odd = () => round(7);", "also: odd()");
+    const stated = "ANSWER\nsurprise: Seven now throws.\ncall: odd()";
+    expect(await examine(place, examining(throwing), reply, stated)).toMatchObject({
+      told: [containing("add a line `surprise:`")],
+      surprises: [{ says: "Seven now throws.", before: "7" }],
+    });
+  });
+});
+
+it.skipIf(!isolates)("marks the second of two objections that say the same", async () => {
+  const says = "Negative fractions round towards minus infinity instead";
+  const objections = [
+    { ...regression, says },
+    { ...regression, says: `${says} of zero.`, call: callOf("round(-1.3)", "-2") },
+  ];
+  const { faults } = await examine(place, { ...correcting, objections }, correction);
+  expect(faults.map((one) => [one.isObjection, one.isRepeated])).toEqual([
+    [true, undefined],
+    [true, true],
+  ]);
+});
+
+it.skipIf(!isolates)("records the new tests that are skipped here", async () => {
+  const skipped = append(
+    'test("needs redis", { skip: !process.env.REDIS }, () => assert(round(1)));\n',
+  );
+  const task = { ...examining(good), withTests: true };
+  const { answer } = await examine(place, task, away + skipped, asItIs);
+  expect(answer.suite?.skipped).toEqual(["needs redis"]);
+});

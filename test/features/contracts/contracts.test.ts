@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { parseCommand } from "../../../src/core/command/parse.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { commandRefusalOf } from "../../../src/core/report/command-replies.ts";
-import { unitPull } from "../../../src/core/report/pull-request.ts";
+import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { explainRun } from "../../../src/core/report/why.ts";
 import { questionOf } from "../../../src/core/run/question.ts";
@@ -227,10 +227,10 @@ describe("the report", () => {
 
   it("says what was tried, and claims nothing before a verification", () => {
     const run = plus(elected, checked);
-    const { body } = unitPull(run, 0);
+    const body = fullEvidence(run, 0);
     expect(body).toContain("Held for 81 inputs (fast-check 4.10.2, seed 1).");
     expect(body).not.toMatch(/\bpro(?:ved|of)/iu);
-    expect(unitPull(elected, 0).body).toContain("Not verified yet.");
+    expect(fullEvidence(elected, 0)).toContain("Not verified yet.");
   });
 
   it("shows a terminal, which has no plan, what the contract says", () => {

@@ -1,6 +1,6 @@
 // The estimated cost of a run, and its actual cost.
 import { describe, expect, it } from "vitest";
-import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
+import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Started } from "../../../src/core/run/started.ts";
 import { childView } from "../../../src/features/child-runs/report.ts";
@@ -104,16 +104,16 @@ describe("the estimate", () => {
 });
 
 describe("the actual cost", () => {
-  it("is in the pull request of a single unit, with the brief", () => {
+  it("is in the evidence of a single unit, with the brief", () => {
     const run = plus(after({}, planOf(unit("u1"))), called(0, 34_200, 500));
-    expect(unitPull(run, 0).body).toContain("**Cost:** $0.134 for 10,500 tokens.");
-    expect(unitPull(after(), 0).body).not.toContain("**Cost:**");
+    expect(fullEvidence(run, 0)).toContain("**Cost:** $0.134 for 10,500 tokens.");
+    expect(fullEvidence(after(), 0)).not.toContain("**Cost:**");
   });
 
-  it("is in the final pull request, with child runs", () => {
+  it("is in the evidence of the whole run, with child runs", () => {
     const run = after();
     const spend = { ...run.spend, children: { microUsd: 250_000, tokens: 7000 } };
-    expect(finalPull({ ...run, spend }).body).toContain(
+    expect(fullEvidence({ ...run, spend })).toContain(
       "**Cost:** $0.35 for 17,000 tokens, including $0.25 in child runs.",
     );
   });
@@ -128,7 +128,7 @@ describe("an interrupted call", () => {
     const note = "plus up to $0.60 for 2 interrupted calls";
     expect(statusComment(run)).toContain("· $0.10 of $5.00 · ");
     expect(statusComment(run)).toContain(`spent: $0.10 for 10000 tokens, ${note}`);
-    expect(finalPull(run).body).toContain(`$0.10 for 10,000 tokens, ${note}`);
+    expect(fullEvidence(run)).toContain(`$0.10 for 10,000 tokens, ${note}`);
     expect(childView(run)).toMatchObject({ microUsd: 700_000, interrupted: { microUsd: 600_000 } });
   });
 

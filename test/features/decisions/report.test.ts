@@ -1,11 +1,11 @@
-// Decisions and corrected faults lead the pull request, and no text in them acts.
+// What examiners found reads as plain sentences in the pull request, and no text in them acts.
 import { expect, it } from "vitest";
 import { unitPull } from "../../../src/core/report/pull-request.ts";
-import {
-  examinedMarkdown,
-  examinedText,
-  overruleHint,
-} from "../../../src/features/decisions/report.ts";
+import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
+import { countUnfoldedWords, onGitHub } from "../../../src/core/report/medium.ts";
+import { reviewNotes, reviewNotesText } from "../../../src/core/report/review-notes.ts";
+import type { Run } from "../../../src/core/run/state.ts";
+import { overruleHint } from "../../../src/features/decisions/report.ts";
 import { claim, fault } from "../../core/run/answers.ts";
 import { plus } from "../../core/run/facts.ts";
 import { choose, even, minute, revision, single } from "./facts.ts";
@@ -16,51 +16,105 @@ const found = single({
   remote: [claim("Huge numbers overflow.", 'parse("1e999s")', "Infinity")],
 });
 
-it("shows decisions and corrected faults before anything that is folded", () => {
-  const [open, ...folded] = unitPull(found, 0).body.split("<details>");
-  expect(open).toContain(
-    '**1. `1m` means one minute.** `parse("1m")` gives `60000`. **b:** one month. ' +
-      "The issue says only “the usual units”.",
-  );
-  expect(open).toContain("`/quorum choose 1b`");
-  expect(open).toContain(
-    '- An empty text crashed. `parse("")` gives `NaN`; before, it threw `TypeError`.',
-  );
-  expect(folded[0]).toMatch(/1 remote fault, not corrected[^]*Huge numbers overflow/u);
+const notesOf = (run: Run): string => reviewNotes(run, undefined, onGitHub, "").join("\n\n");
+
+it("shows decisions, and folds faults behind their count", () => {
+  expect(notesOf(found)).toMatchInlineSnapshot(`
+    "### What changes for callers
+
+    - \`f()\` gives \`right\`; before, it gave \`today\`.
+
+    ### Decisions
+
+    To overrule one, comment \`/quorum choose 1b\`.
+
+    1. \`1m\` means one minute. \`parse("1m")\` gives \`60000\`.
+       - **1b:** one month.
+
+    ### Tests
+
+    - Evidence: CI only. Nothing was run in a sandbox.
+
+    <details><summary>1 fault corrected along the way</summary>
+
+    - An empty text crashed.
+
+    </details>
+
+    <details><summary>1 rare fault not corrected</summary>
+
+    - Huge numbers overflow.
+
+    </details>"
+  `);
+});
+
+it("has the calls and the issue's words in the full evidence", () => {
+  expect(fullEvidence(found)).toContain("The issue says only “the usual units”.");
+  expect(fullEvidence(found)).toContain('`parse("")` gives `NaN`; before, it threw `TypeError`.');
 });
 
 it("shows the same in a terminal", () => {
-  expect(examinedText(found).join("\n")).toMatch(
-    /1\. `1m` means[^]*b: one month[^]*An empty text[^]*Huge numbers/u,
+  expect(reviewNotesText(found).join("\n")).toMatch(
+    /1\. `1m` means[^]*1b: one month[^]*1 fault corrected[^]*1 rare fault/u,
   );
 });
 
 it("shows nothing where nothing was found", () => {
-  const run = single({});
-  expect([...examinedMarkdown(run), ...examinedText(run), ...overruleHint(run, "")]).toEqual([]);
+  expect(notesOf(single({}))).not.toMatch(/Decisions|fault/u);
+  expect(overruleHint(single({}), "")).toEqual([]);
 });
 
-it("shows an answer in its decision's place, with the new result and the way back", () => {
+it("says a surprise in a sentence, and leaves its helper and imports to the evidence", () => {
+  const says = "A second queue of the same name no longer gets messages.";
+  const setup = ["const second = () => open('q') && open('q').get();"];
+  const script = `import { open } from "./queue.js";\n${setup.join()}\nshow("second()", second);`;
+  const call = { input: "second()", result: "throws Empty", setup, script };
+  const run = single({ surprises: [{ says, quote: "", call, before: "2" }] });
+  expect(notesOf(run)).toContain(`### What changes for callers\n\n- ${says}\n`);
+  expect(notesOf(run)).not.toContain("second()");
+  expect(fullEvidence(run)).toContain(`import { open } from "./queue.js";\n${setup.join()}`);
+});
+
+it("counts a fault once that two voters found, and does not state it as present", () => {
+  const faults = [
+    { ...fault("A broken link comes first.", "f(1)"), isObjection: true },
+    { ...fault("Broken links come first.", "f(2)"), isObjection: true, isRepeated: true },
+  ] as const;
+  expect(notesOf(single({ faults }))).toMatch(/>1 fault corrected.*\s+- A voter had objected: “/u);
+});
+
+it("folds the least doubtful decisions to stay brief, and loses none", () => {
+  const words = "word ".repeat(12);
+  const decisions = Array.from({ length: 8 }, (_, n) => ({
+    ...minute,
+    says: `${words}${n}`,
+    others: [words],
+  }));
+  const { body } = unitPull(single({ decisions }), 0);
+  expect(countUnfoldedWords(body)).toBeLessThanOrEqual(200);
+  expect(body).toMatch(/\*\*3b:[^]*more decisions<[^]*\*\*8b:/u);
+});
+
+it("shows an answer in its decision's place, with its subject, result and the way back", () => {
   const run = choose(single(), "1b");
   const { call } = claim("", 'parse("1m")', "2592000000");
   const after = plus(run, revision(run, 0, [{ ...minute, call, isOutdated: true }, even]));
-  expect(examinedMarkdown(after)).toContain(
-    '**1. maintainer chose: one month.** `parse("1m")` gives `2592000000`. ' +
-      "**a:** `1m` means one minute.",
+  expect(notesOf(after)).toContain(
+    "1. Instead of “`1m` means one minute”, maintainer chose: one month. " +
+      '`parse("1m")` gives `2592000000`.\n   - **1a:** Go back to the first reading.',
   );
   expect(overruleHint(after, "").join()).toContain("--choose 2b");
 });
 
 it("says that an answer has not changed its call's result", () => {
   const run = choose(single(), "1b");
-  expect(examinedMarkdown(plus(run, revision(run, 0))).join()).toContain(
-    "gives `60000`. That call gave the same before.",
-  );
+  expect(notesOf(plus(run, revision(run, 0)))).toContain("Its example gives the same as before.");
 });
 
 it("does not state a reading whose call has changed since", () => {
   const run = single({ decisions: [{ ...minute, isOutdated: true }] });
-  expect(examinedMarkdown(run).at(-1)).toMatch(/^\*\*1\. Changed since\..*\*\*a:.*\*\*b:/u);
+  expect(notesOf(run)).toMatch(/^1\. .* may no longer hold\..*\n.*1a:.*\n.*1b:/mu);
 });
 
 /** A run with this text in every field that an agent or a call fills. */
@@ -75,6 +129,7 @@ function filledWith(text: string, setup: readonly string[] = []) {
     decisions: claims("d").map((one) => ({ ...one, others: [text, text], isDisputed: false })),
     faults: claims("f").map((one) => ({ ...one, before: `throws ${text}` })),
     remote: claims("r"),
+    surprises: claims("s").map((one) => ({ ...one, before: text })),
   });
 }
 
@@ -89,22 +144,20 @@ it.each([
   "\u001B[2J\u202E",
 ])("keeps %j from acting", (text) => {
   const run = filledWith(text);
-  const shown = examinedMarkdown(run)
-    .join("\n\n")
-    .replace(/&#x?[\da-f]+;/gu, "·");
-  expect(shown).toContain("**8. ");
+  const shown = notesOf(run).replace(/&#x?[\da-f]+;/gu, "·");
+  expect(shown).toContain("\n8. ");
   expect(shown).not.toMatch(/@\w|#\d|<img|<!--|:\/\/|^\/quorum/mu);
-  expect(shown.match(/<\/?details>/gu)).toEqual(["<details>", "</details>"]);
-  expect(shown + examinedText(run).join()).not.toMatch(/(?!\n)[\p{Cc}\p{Cf}]/u);
+  expect(shown.split("<details>").length).toBe(shown.split("</details>").length);
+  expect(shown + reviewNotesText(run).join()).not.toMatch(/(?!\n)[\p{Cc}\p{Cf}]/u);
 });
 
 it("keeps a set-up inside its fence", () => {
-  expect(examinedMarkdown(filledWith("x", ["```", "/quorum stop"])).join()).toContain(
+  expect(fullEvidence(filledWith("x", ["```", "/quorum stop"]))).toContain(
     "````\n```\n /quorum stop\n````",
   );
 });
 
 it.each(["x", "<", "\u200B"])("stays short where every text is a long run of %j", (char) => {
   const long = char.repeat(4000);
-  expect(examinedMarkdown(filledWith(long, [long])).join("\n\n").length).toBeLessThan(21_000);
+  expect(notesOf(filledWith(long, [long])).length).toBeLessThan(25_000);
 });

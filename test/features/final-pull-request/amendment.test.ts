@@ -1,7 +1,7 @@
 // A later attempt on a pull request: what its agents are told, and what its commit says.
 import { expect, it } from "vitest";
 import { commitMessage } from "../../../src/core/report/commit-message.ts";
-import { unitPull } from "../../../src/core/report/pull-request.ts";
+import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { winnerOf } from "../../../src/core/run/unit/state.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { commit, inReview, told } from "../../core/report/story.ts";
@@ -33,12 +33,12 @@ it.each([
   expect(commitMessage({ ...run, units }, 0).split("\n")[0]).toBe(subject);
 });
 
-it("keeps the sandbox's result in the description when later commits follow the unit's", () => {
+it("keeps the sandbox's result in the evidence when later commits follow the unit's", () => {
   const run = told(inReview);
   const [head, proof] = [commit("b"), { tests: 480, own: ["keeps the hash"], runs: 3 }];
   const phase = { kind: "merged", proof, measured: null, head, commit: head } as const;
   const units = run.units.map((state) => ({ ...state, phase: { ...phase, won: winnerOf(state) } }));
-  expect(unitPull({ ...run, units }, 0).body).toContain(
+  expect(fullEvidence({ ...run, units }, 0)).toContain(
     `Sandbox: 480 named tests passed, its 1 new one in 3 runs, at ${head.slice(0, 12)}.`,
   );
 });

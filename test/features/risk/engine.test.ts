@@ -1,7 +1,7 @@
 // Whatever is learned, and however mining goes, a run does the same.
 import { describe, expect, it } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
-import { finalPull } from "../../../src/core/report/pull-request.ts";
+import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { runId } from "../../../src/core/run/names.ts";
 import { OutsideError, type PastReader } from "../../../src/engine/ports.ts";
@@ -57,7 +57,7 @@ it.each<[string, PastReader["landed"]]>([
   expect(events).toEqual((await played({})).events);
   expect(one.run().phase.kind).toBe("done");
   const words = how === "never arrives" ? /still being read|limits/ : /could not be read/;
-  expect(finalPull(one.run()).body).toMatch(words);
+  expect(fullEvidence(one.run())).toMatch(words);
 });
 
 it("gives up on a history after a minute", async () => {

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import type { Winner } from "../../../src/core/election/outcome.ts";
 import { overviewOf } from "../../../src/core/report/behaviour-changes.ts";
-import { finalPull } from "../../../src/core/report/pull-request.ts";
+import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import type { NoModel } from "../../../src/features/risk/model.ts";
 import { riskLine } from "../../../src/features/risk/report.ts";
@@ -72,7 +72,7 @@ it("lists the units of the final pull request by risk", () => {
     if (phase.kind !== "merged" || !phase.won) return state;
     return { ...state, phase: { ...phase, won: { ...phase.won, ...adding(i === 0 ? 2 : 30) } } };
   });
-  const rows = (shown: Run) => finalPull(shown).body.match(/^\| u\d .*/gm);
+  const rows = (shown: Run) => fullEvidence(shown).match(/^\| u\d .*/gm);
   expect(rows({ ...done, units, risk: model })).toEqual([
     expect.stringMatching(/^\| u2 .* #13 \| 75th percentile \|$/),
     expect.stringMatching(/^\| u1 .* 25th percentile \|$/),

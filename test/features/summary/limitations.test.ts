@@ -64,6 +64,6 @@ it("shows them unfolded in both pull requests, and in the terminal", () => {
   assert(run !== null, "the journal has events");
   const place = { repo: "r", git: "g", journal: "j", seed: "1", folder: "f", kept: true };
   for (const text of [unitPull(run, 0).body, finalPull(run).body, endingText(run, place)]) {
-    expect(text.split("<details")[0]).toMatch(/Limitations.*\n *- Weeks are still refused\.\n/u);
+    expect(text.split("<details")[0]).toMatch(/Limits:?\s+- Weeks are still refused\.\n/u);
   }
 });

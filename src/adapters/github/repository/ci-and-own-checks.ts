@@ -253,6 +253,7 @@ function bodyOf(draft: CheckDraft): object {
     output: {
       title: draft.title.slice(0, 200),
       summary: withinPostedBytes(draft.summary),
+      ...(draft.text && { text: withinPostedBytes(draft.text) }),
       ...(annotations && { annotations }),
     },
     actions: draft.buttons ?? [],

@@ -2,7 +2,7 @@
 import { partsText } from "../../../features/child-runs/report.ts";
 import { branchOf } from "../../../features/child-runs/run/parent.ts";
 import { contractsText } from "../../../features/contracts/report.ts";
-import { examinedText, overruleHint } from "../../../features/decisions/report.ts";
+import { overruleHint } from "../../../features/decisions/report.ts";
 import { generatedText } from "../../../features/generated-files/report.ts";
 import { packageNamesOf } from "../../../features/new-packages/report.ts";
 import { awaitedPackages } from "../../../features/new-packages/run.ts";
@@ -11,7 +11,7 @@ import { awaitsProjectApproval, projectNames } from "../../../features/new-proje
 import { proofsText } from "../../../features/proofs/report.ts";
 import { riskText } from "../../../features/risk/report.ts";
 import { coverageText } from "../../../features/specification/report.ts";
-import { limitationsText, summaryText } from "../../../features/summary/report.ts";
+
 import { wholeText } from "../../../features/whole-program/report.ts";
 import type { Question } from "../../brief/brief.ts";
 import { needsPerson } from "../../gate/gate.ts";
@@ -21,7 +21,7 @@ import { draftBranch, runBranch, type RunId } from "../../run/names.ts";
 import { allQuestions, questionOf } from "../../run/question.ts";
 import type { Run } from "../../run/state.ts";
 import { verdictOf } from "../../run/unit/gate-and-weak-evidence.ts";
-import { changesText, overviewOf } from "../behaviour-changes.ts";
+import { reviewNotesText } from "../review-notes.ts";
 import { draftsOf, questionText, remedyOf } from "../blocked.ts";
 import { blockingBudget, doubledBudgetText, interruptedCost, usageText } from "../budget.ts";
 import { whyInapplicable } from "../command-replies.ts";
@@ -59,10 +59,7 @@ const unitsMax = 10;
 export function endingText(run: Run, place: LocalRunPlace): string {
   const parts = [
     `Quorum: ${statusLine(run)}\n${usageText(run.spend)}${interruptedCost(run.spend)}`,
-    ...summaryText(run),
-    ...limitationsText(run),
-    ...examinedText(run),
-    ...callsText(run, changesFile(place.folder)),
+    ...reviewNotesText(run),
     ...generatedText(run),
     ...contractsText(run),
     ...proofsText(run),
@@ -109,19 +106,6 @@ function resultParagraphs(run: Run, { children = [] }: ResultPlace): readonly st
 
 const pushedUnits = ({ active, units }: Run): readonly number[] =>
   active.filter((i) => units[i]?.branch).slice(0, unitsMax);
-
-/** A new program has no callers yet, so its calls are shown only where something is disputed. */
-function callsText(run: Run, file: string): readonly string[] {
-  const view = overviewOf(run);
-  // Decisions and faults bring calls of their own, which more rows would push off the screen.
-  if (view && examinedText(run).length > 0) {
-    const rest = [...view.asked, ...view.added, ...view.rest];
-    return changesText({ ...view, asked: [], added: [], rest }, file);
-  }
-  if (!view || !run.withoutCode || !run.whole) return changesText(view, file);
-  const isDisputed = view.disputed.length + view.objections.length > 0;
-  return isDisputed ? changesText(view, file) : view.notes.map(visible);
-}
 
 /** Where a local run writes a best answer that is on no branch. */
 export const draftFile = (folder: string, unit: string): string => `${folder}/draft-${unit}.diff`;

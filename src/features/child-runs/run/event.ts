@@ -1,6 +1,6 @@
 // What a run and its child runs know of each other: facts in the journals of both.
 import type { Question, Requirement } from "../../../core/brief/brief.ts";
-import type { Decision } from "../../../core/election/examination.ts";
+import type { Decision, Surprise } from "../../../core/election/examination.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import type { BudgetLimit, InterruptedCalls, SpendSum } from "../../../core/run/spend.ts";
@@ -77,6 +77,7 @@ export interface ChildView {
   readonly design?: readonly DesignNote[];
   /** What its issue left open, once it is done. */
   readonly decisions?: readonly Decision[];
+  readonly surprises?: readonly Surprise[];
   readonly limitations?: readonly string[];
   /** Requirements that it was given, and whose contracts people changed or removed. */
   readonly contracts?: readonly Requirement[];

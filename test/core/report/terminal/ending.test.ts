@@ -28,18 +28,12 @@ describe("the end of a run at the terminal", () => {
       - Export \`keyOf(cell)\`.
       - Compare cells with \`keyOf\`.
 
-      What changes for callers
+      What changes for callers:
+        - \`join(a, b).length\` gives \`2\`; before, it gave \`3\`.
 
-      As the issue asks:
-        call                today              after
-        keyOf(1)            throws TypeError   "n:1"
-        join(a, b).length   3                  2
-
-      Also changes (not asked for, judged acceptable):
-        call            today              after
-        join(a, null)   throws TypeError   []
-
-      2 other calls that were tried give the same as today.
+      Tests:
+        - 2 further calls give the same result before and after the change.
+        - Evidence: CI only. Nothing was run in a sandbox.
 
       The change is verified and ready to merge from the branch quorum/7-k3fa.
 
@@ -104,13 +98,8 @@ describe("the end of a run at the terminal", () => {
 
         Export \`keyOf(cell)\`.
 
-        What changes for callers
-
-        As the issue asks:
-          call       today              after
-          keyOf(1)   throws TypeError   "n:1"
-
-        1 other call that was tried gives the same as today.
+        Tests:
+          - Evidence: CI only. Nothing was run in a sandbox.
 
         u1 “Add keyOf” is waiting because an approving review is needed: large.
 
@@ -142,13 +131,8 @@ describe("the end of a run at the terminal", () => {
 
       Export \`keyOf(cell)\`.
 
-      What changes for callers
-
-      As the issue asks:
-        call       today              after
-        keyOf(1)   throws TypeError   "n:1"
-
-      1 other call that was tried gives the same as today.
+      Tests:
+        - Evidence: CI only. Nothing was run in a sandbox.
 
       The run is blocked: the run's budget of $5.00 is used up ($4.99 spent).
 

@@ -1,0 +1,203 @@
+// All evidence for a change, as Markdown for the gate's check run and for a local run's folder: the
+// calls behind the review notes with their helpers, votes, tests, requirements and cost.
+import { contractsMarkdown } from "../../features/contracts/report.ts";
+import { documentationLines } from "../../features/conventions/report.ts";
+import { costMarkdown } from "../../features/cost-estimate/report.ts";
+import { decisionEvidence } from "../../features/decisions/report.ts";
+import { isDecidedByProver } from "../../features/proofs/run.ts";
+import { riskLine } from "../../features/risk/report.ts";
+import { coverageMarkdown } from "../../features/specification/report.ts";
+import { limitationsIn } from "../../features/summary/report.ts";
+import { wholeSetupFor } from "../comparison/pasteable-calls.ts";
+import { sharedSetupText } from "../comparison/shared-setup.ts";
+import type { Call, Claim, Fault } from "../election/examination.ts";
+import { shortSha } from "../kernel.ts";
+import type { Run } from "../run/state.ts";
+import { winnerOf } from "../run/unit/state.ts";
+import { requirementsOf, unitContext } from "../run/unit/terms.ts";
+import { shortCommandText } from "../verify/usable-test-command.ts";
+import { changesMarkdown, overviewOf, rowsOf } from "./behaviour-changes.ts";
+import { requirementLists, traceTable, unitLines } from "./brief.ts";
+import { usageText } from "./budget.ts";
+import { evidenceLines, findingsMarkdown, partLines } from "./evidence.ts";
+import { code, fenced, fitBlocks, fitLines, sentence } from "./markdown.ts";
+import { bulletList, callSentence, onGitHub } from "./medium.ts";
+import { many, scoreText } from "./numbers.ts";
+import { examinedIn } from "./review-notes.ts";
+import { winnersIn } from "./tested.ts";
+import { reviewTable } from "./unit-table.ts";
+
+/**
+ * For one unit, or for the whole run. Code is shown whole or not at all.
+ * @param bytesMax by default, what a check run takes.
+ */
+export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string {
+  const scope = run.single ? undefined : unit;
+  const only = run.single ? 0 : unit;
+  const { surprises, faults, remote } = examinedIn(run, scope);
+  const share = bytesMax / 8;
+  const limits = limitationsIn(run, scope).map((text) => sentence(text, 400));
+  const sections: readonly (readonly [string, readonly string[]])[] = [
+    ["How it was checked", checkBlocks(run, scope, only)],
+    ["Decisions", [decisionEvidence(run, scope).join("\n")]],
+    ["Limits", [bulletList(limits, share)]],
+    [
+      "What changes for callers",
+      [claimList(surprises, share), ...changesMarkdown(overviewOf(run, scope), share)],
+    ],
+    ["Faults found and corrected", [claimList(faults, share)]],
+    ["Rare faults, not corrected", [claimList(remote, share)]],
+    ["What these calls rely on", [helperBlock(run, scope)]],
+    ["Requirements", requirementBlocks(run, only, share)],
+    ["Coverage of the specification", scope === undefined ? coverageMarkdown(run, 3 * share) : []],
+  ];
+  const blocks = sections.flatMap(([title, parts]) => {
+    const [first, ...rest] = parts.filter((part) => part !== "");
+    return first === undefined ? [] : [`## ${title}\n\n${first}`, ...rest];
+  });
+  return fitBlocks(blocks, bytesMax).join("\n\n");
+}
+
+const claimList = (claims: readonly (Claim & Partial<Fault>)[], charsMax: number): string =>
+  bulletList(
+    claims.map(({ says, call, before }) => {
+      const shown = call ? callSentence(onGitHub, call, before) : "(Read, not run.)";
+      return `${sentence(says, 400)} ${shown}`;
+    }),
+    charsMax,
+  );
+
+/** A call that comes from a probe is stored without the imports that it needs. */
+function withImports({ input, setup = [], script }: Pick<Call, "input"> & Partial<Call>) {
+  const whole = wholeSetupFor(input, script ?? "");
+  return { input, setup: setup.every((line) => whole.includes(line)) ? whole : setup };
+}
+
+function helperBlock(run: Run, scope: number | undefined): string {
+  const view = overviewOf(run, scope);
+  const claims: readonly Claim[] = Object.values(examinedIn(run, scope)).flat();
+  const probes = winnersIn(run, scope).flatMap((won) => won.examined?.probes ?? []);
+  const rows = [...(view ? rowsOf(view) : []), ...(view?.open ?? [])].map((row) => ({
+    ...row,
+    script: probes.find((script) => script.includes(row.input)) ?? "",
+  }));
+  const calls = [...claims.flatMap(({ call }) => call ?? []), ...rows];
+  const text = sharedSetupText(calls.map(withImports));
+  return text && fenced(text, Infinity);
+}
+
+/** @param only the unit whose votes and tests are shown; without one, a table has all units. */
+function checkBlocks(run: Run, scope: number | undefined, only: number | undefined) {
+  const outdated = winnersIn(run, scope).flatMap((won) => won.outdated ?? []);
+  const skipped = winnersIn(run, scope).flatMap((won) => won.skipped ?? []);
+  const lines = [
+    ...(only === undefined ? [] : [...voteLines(run, only), ...testLines(run, only)]),
+    ...evidenceLines(run),
+    ...outdated.map((name) => `- Rewritten as outdated: ${code(name)}`),
+    ...skipped.map((name) => `- Skipped: ${code(name)}`),
+    ...documentationLines(run, only),
+  ];
+  return [
+    fitLines(lines, 8000).join("\n"),
+    ...(only === undefined ? [reviewTable(run, 14_000)] : earlierAttemptBlocks(run, only)),
+    ...findingsMarkdown(run),
+    ...contractsMarkdown(run, scope),
+    ...(scope === undefined
+      ? [riskLine(run), `${costMarkdown(run)} ${usageText(run.spend)}.`]
+      : []),
+  ];
+}
+
+function requirementBlocks(run: Run, only: number | undefined, charsMax: number) {
+  const unit = only === undefined ? undefined : run.plan.units[only];
+  const requirements = only === undefined ? run.requirements : requirementsOf(run, only);
+  const ids = requirements.map(({ id }) => id);
+  return [
+    // `does` was written before the code, and the author's summary replaces it.
+    unit ? unitLines({ ...unit, does: "" }).join("\n") : "",
+    ...requirementLists(run, requirements, charsMax),
+    ids.length > 0 ? `**Results by requirement**\n\n${traceTable(run, ids, 4000)}` : "",
+  ];
+}
+
+/** How a unit's winner was elected. */
+function voteLines(run: Run, i: number): readonly string[] {
+  const won = winnerOf(run.units[i]);
+  if (won === null || won.samples === 0) return [];
+  const { unit } = unitContext(run, i);
+  if (isDecidedByProver(run.started, unit)) {
+    const answers = many(won.samples, "answer");
+    return [`- The first proof that the prover and its reviewers accepted won, of ${answers}.`];
+  }
+  const [solutions, { examined }] = [many(won.samples, "solution"), won];
+  if (!examined) return [`- Elected ${scoreText(won)} from ${solutions}.`];
+  if (run.started.corrects && won.agreed.length + won.disagreed.length === 0) {
+    return [
+      `- One agent corrected the findings, and fresh agents voted ${scoreText(won)} on that.`,
+    ];
+  }
+  const work = won.repaired ? "and the best was corrected" : "and left the best as it was";
+  const since = won.repaired ? " after the last correction" : "";
+  return [
+    examined.isComplete
+      ? `- An examiner held ${solutions} against the issue, ${work}.`
+      : `- No agent could examine the ${solutions}, so the first was put to the vote.`,
+    examined.isVotedOn
+      ? `- Fresh agents voted ${won.votes}–${won.runnerUp} on it${since}.`
+      : "- It is small and the solutions agree, so it needed no further vote.",
+  ];
+}
+
+function testLines(run: Run, i: number): readonly string[] {
+  const phase = run.units[i]?.phase;
+  if (phase?.kind !== "elected" && phase?.kind !== "merged") return [];
+  const sha = phase.kind === "elected" ? phase.verifiedOnto : phase.proof && phase.head;
+  if (sha === null) return [];
+  const where = `${phase.kind === "elected" ? "on top of" : "at"} ${shortSha(sha)}`;
+  const { tests = 0, own = [], runs = 1, red = [] } = phase.proof ?? {};
+  const outcome = red.length > 0 ? "ran with no new failure" : "passed";
+  const passed = tests > 0 ? `${many(tests, "named test")} ${outcome}` : outcome;
+  const test = run.findings?.test;
+  if (test?.isBuildOnly)
+    return shortCommandText(test) === ""
+      ? []
+      : [`- Sandbox: ${code(shortCommandText(test), 120)} passed ${where}.`];
+  if (test?.byExitCode) return [exitCodeLine(run, i, where)];
+  const steady =
+    own.length > 0 ? `, its ${many(own.length, "new one")} in ${many(runs, "run")}` : "";
+  return [
+    `- Sandbox: ${passed}${steady}, ${where}.`,
+    ...fitLines(
+      own.map((name) => `  - ${code(name, 120)}`),
+      800,
+      (left) => `  - … and ${left} more`,
+    ),
+    ...partLines(phase.proof ?? {}),
+    ...(red.length > 0
+      ? ["- Set aside, because they also fail without this change, or pass when repeated:"]
+      : []),
+    ...fitLines(
+      red.map((name) => `  - ${code(name, 120)}`),
+      800,
+      () => "  - … and more",
+    ),
+  ];
+}
+
+function exitCodeLine(run: Run, i: number, where: string): string {
+  const won = winnerOf(run.units[i]);
+  const before =
+    won && won.tests.length > 0 && !won.read
+      ? "With the new tests it fails on the old code."
+      : "No new test makes it fail on the old code.";
+  return (
+    `- Sandbox: the test command names no tests, so its exit code is the evidence. ` +
+    `It passed ${where}. ${before}`
+  );
+}
+
+/** Why earlier attempts failed, such as a test that was elected and found wrong. */
+function earlierAttemptBlocks(run: Run, i: number): string[] {
+  const lines = (run.units[i]?.evidence ?? []).map((one) => `- ${sentence(one, 500)}`);
+  return lines.length === 0 ? [] : [`**Previous attempts**\n${lines.join("\n")}`];
+}

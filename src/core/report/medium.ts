@@ -1,0 +1,70 @@
+// How the same notes are written for GitHub and for a terminal, with agents' text made safe.
+import { clipAround, clipText } from "../text/clip.ts";
+import { code, exact, fitLines, flat, folded, prose } from "./markdown.ts";
+
+export interface Medium {
+  readonly code: (text: string, max: number) => string;
+  readonly prose: (text: string, max: number) => string;
+  readonly bold: (text: string) => string;
+  readonly section: (title: string, body: string) => string;
+  /** A terminal shows only the summary, and leaves the body to the run's report. */
+  readonly folded: (summary: string, body: string) => string;
+}
+
+export const onGitHub: Medium = {
+  code,
+  prose,
+  bold: (text) => `**${text}**`,
+  section: (title, body) => `### ${title}\n\n${body}`,
+  folded,
+};
+
+export const inTerminal: Medium = {
+  code: (text, max) => `\`${clipText(exact(text), max)}\``,
+  prose: flat,
+  bold: (text) => text,
+  section: (title, body) => `${title}:\n${body.replace(/\n+/gu, "\n").replace(/^/gmu, "  ")}`,
+  folded: (summary) => `${summary}.`,
+};
+
+export function sentenceIn(medium: Medium, text: string): string {
+  const line = medium.prose(text, 700);
+  return /[.!?…]$/u.test(line) ? line : `${line}.`;
+}
+
+/** @param items are safe to show already. */
+export const bulletList = (items: readonly string[], charsMax = 4000): string =>
+  fitLines(
+    items.map((item) => `- ${item}`),
+    charsMax,
+  ).join("\n");
+
+/** No block without items. */
+export const listSection = (medium: Medium, title: string, items: readonly string[]) =>
+  items.length > 0 ? [medium.section(title, bulletList(items))] : [];
+
+/** The words that a reader sees before opening anything. */
+export const countUnfoldedWords = (text: string): number =>
+  text.replace(/<!--[^]*?-->|<\/summary>[^]*?<\/details>/gu, " ").match(/\S+/gu)?.length ?? 0;
+
+const pastTense = { gives: "gave", throws: "threw", prints: "printed" } as const;
+const [callCharsMax, resultCharsMax] = [2000, 200];
+
+/** A long result keeps the place where it differs from `other`. */
+function resultText(medium: Medium, result: string, other: string, isPast: boolean): string {
+  const verb = (["throws", "prints"] as const).find((one) => result.startsWith(`${one} `));
+  const value = clipAround(result.slice(verb ? verb.length + 1 : 0), [other], resultCharsMax);
+  const present = verb ?? "gives";
+  return `${isPast ? pastTense[present] : present} ${medium.code(value, 2 * resultCharsMax)}`;
+}
+
+/** Such as "`f(1)` gives `3`; before, it threw `RangeError`." */
+export function callSentence(
+  medium: Medium,
+  { input, result }: { readonly input: string; readonly result: string },
+  before?: string,
+): string {
+  const now = resultText(medium, result, before ?? "", false);
+  const past = before ? `; before, it ${resultText(medium, before, result, true)}` : "";
+  return `${medium.code(input, callCharsMax)} ${now}${past}.`;
+}

@@ -1,0 +1,160 @@
+// What a maintainer must know and decide before a merge, in sentences. The pull request and the
+// terminal show these notes; the calls behind them are in `full-evidence.ts`.
+import { decisionsSection } from "../../features/decisions/report.ts";
+import { listedDecisions } from "../../features/decisions/run/listed.ts";
+import { limitationsIn, summaryText } from "../../features/summary/report.ts";
+import { stopsWorking } from "../comparison/given-probe.ts";
+import { callKey, explainsItself } from "../comparison/pasteable-calls.ts";
+import { isWorkingResult, reportsError } from "../comparison/script-output.ts";
+import type { ChangedRow, Claim, Fault, Surprise } from "../election/examination.ts";
+import { smallFixLinesMax } from "../election/revision.ts";
+import { isFollowUp } from "../run/unit/revision.ts";
+import type { Run } from "../run/state.ts";
+import { winnerOf } from "../run/unit/state.ts";
+import { distinctSentences, repeatsEarlier } from "../text/sentences.ts";
+import {
+  isNewCodeRow,
+  objectionTo,
+  overviewOf,
+  pickVariedRows,
+  type Overview,
+} from "./behaviour-changes.ts";
+import {
+  bulletList,
+  callSentence,
+  countUnfoldedWords,
+  inTerminal,
+  listSection,
+  sentenceIn,
+  type Medium,
+} from "./medium.ts";
+import { capitalize, many } from "./numbers.ts";
+import { testedSentences, untestedSentences, winnersIn } from "./tested.ts";
+
+/** What examiners and voters found in unit `i`, or in the whole run. */
+export function examinedIn(run: Run, i?: number) {
+  const all = winnersIn(run, i).flatMap((won) => won.examined ?? []);
+  return {
+    decisions: listedDecisions(run, i),
+    surprises: surprisesIn(run, i),
+    faults: all.flatMap((one) => one.faults),
+    remote: all.flatMap((one) => one.remote),
+  };
+}
+
+/** A later unit can undo what an earlier one changed, as when a decision is overruled. */
+export function surprisesIn(run: Run, i?: number): readonly Surprise[] {
+  const undoing = run.units.flatMap((state, j) =>
+    i === undefined && isFollowUp(run, j) ? (winnerOf(state)?.changed ?? []) : [],
+  );
+  return run.units
+    .filter((_, j) => j === (i ?? j))
+    .flatMap((state) => winnerOf(state)?.examined?.surprises ?? state.child?.view?.surprises ?? [])
+    .filter((one) => !undoing.some((row) => isAbout(one, row) && row.after === one.before));
+}
+
+const isAbout = ({ call }: Claim, { input }: ChangedRow): boolean =>
+  call !== null && callKey(call.input) === callKey(input);
+
+/**
+ * The notes on unit `i`, or on the whole run.
+ * @param beside the text that is shown with them, and shares their budget of words.
+ */
+export function reviewNotes(run: Run, i: number | undefined, medium: Medium, beside: string) {
+  const [view, found] = [overviewOf(run, i), examinedIn(run, i)];
+  const limits = limitationsIn(run, i);
+  const { stated = [], repeated = [] } = Object.groupBy(limits, (text, n) =>
+    repeatsEarlier(text, limits.slice(0, n)) ? "repeated" : "stated",
+  );
+  const sentences = (texts: readonly string[] = []) => texts.map((one) => sentenceIn(medium, one));
+  const before = [
+    ...listSection(medium, "⚠️ Check these first", view ? objectionItems(view, medium) : []),
+    ...listSection(medium, "What changes for callers", callerItems(view, found, medium)),
+  ];
+  const after = [
+    ...listSection(medium, "Left open by the issue, and decided here", sentences(view?.choices)),
+    ...listSection(medium, "Limits", sentences(stated)),
+    ...listSection(medium, "Tests", [
+      ...testedSentences(run, i, medium),
+      ...untestedSentences(run, i, medium),
+    ]),
+    ...foldedList(medium, ["fault", "corrected along the way"], faultItems(found.faults, medium)),
+    ...foldedList(
+      medium,
+      ["rare fault", "not corrected"],
+      sentences(distinctSentences(found.remote.map(({ says }) => says))),
+    ),
+    ...foldedList(medium, ["more remark", "on these limits"], sentences(repeated)),
+  ];
+  const lines = winnersIn(run, i).reduce((sum, won) => sum + won.lines, 0);
+  const wordsMax = lines > smallFixLinesMax ? 400 : 200;
+  const wordsLeft = wordsMax - countUnfoldedWords([beside, ...before, ...after].join("\n"));
+  return [...before, ...decisionsSection(run, i, medium, wordsLeft), ...after];
+}
+
+/** Paragraphs for a terminal, beginning with the summary. */
+export function reviewNotesText(run: Run): readonly string[] {
+  const summary = summaryText(run);
+  return [...summary, ...reviewNotes(run, undefined, inTerminal, summary.join("\n"))];
+}
+
+const foldedList = (medium: Medium, [noun, rest]: [string, string], items: readonly string[]) =>
+  items[0] ? [medium.folded(`${many(items.length, noun)} ${rest}`, bulletList(items, 1500))] : [];
+
+const rowSentence = (medium: Medium, row: ChangedRow): string =>
+  callSentence(medium, { ...row, result: row.after }, isNewCodeRow(row) ? undefined : row.today);
+
+const objectionItems = ({ disputed, objections }: Overview, medium: Medium): readonly string[] => [
+  ...disputed.map((row) => `${rowSentence(medium, row)} ${sentenceIn(medium, objectionTo(row))}`),
+  ...objections.map((text) => sentenceIn(medium, capitalize(text))),
+];
+
+const [unexplainedMax, examplesMax] = [3, 2];
+
+/**
+ * The examiner's sentences come first. Quorum adds the calls that they leave out, if these now fail
+ * or change unasked, so that no agent can keep such a change from the maintainer.
+ */
+function callerItems(view: Overview | null, found: ReturnType<typeof examinedIn>, medium: Medium) {
+  const { surprises, decisions, remote } = found;
+  const isPlain = (row: ChangedRow) =>
+    [row.today, row.after].every((result) => explainsItself({ ...row, result }));
+  const rows = (view?.changed ?? []).filter(
+    (row) => isWorkingResult(row.today) && !surprises.some((one) => isAbout(one, row)),
+  );
+  const { risky = [], asked = [] } = Object.groupBy(rows, ({ kind, today, after }) =>
+    stopsWorking(today, after) || (kind === "also" && !reportsError(today)) ? "risky" : "asked",
+  );
+  // A call that ends in the same error as a surprise is another case of it.
+  const unexplained = risky.filter(
+    ({ after }) => isWorkingResult(after) || !surprises.some(({ call }) => call?.result === after),
+  );
+  const examples = asked.filter((row) => isPlain(row) && !reportsError(row.today));
+  const shown = pickVariedRows(unexplained, unexplainedMax);
+  const left = unexplained.length - shown.length;
+  const claims = [...decisions.filter((one) => !one.isOutdated), ...remote];
+  return [
+    ...surprises.map(({ says, call, before }) => {
+      const isShown = call && explainsItself(call) && explainsItself({ ...call, result: before });
+      return sentenceIn(medium, says) + (isShown ? ` ${callSentence(medium, call, before)}` : "");
+    }),
+    ...shown.map((row) => {
+      const claim = isPlain(row) ? undefined : claims.find((one) => isAbout(one, row));
+      const text = claim ? sentenceIn(medium, claim.says) : rowSentence(medium, row);
+      return row.kind === "also" ? `${text} The issue does not ask for this.` : text;
+    }),
+    ...(left > 0 ? [`The full evidence has ${many(left, "more such call")}.`] : []),
+    ...pickVariedRows(examples, Math.max(0, examplesMax - surprises.length - shown.length)).map(
+      (row) => rowSentence(medium, row),
+    ),
+  ];
+}
+
+function faultItems(faults: readonly Fault[], medium: Medium): readonly string[] {
+  const items = faults.flatMap(({ says, isObjection, isRepeated }) => {
+    if (isRepeated) return [];
+    const text = sentenceIn(medium, says);
+    return isObjection ? `A voter had objected: “${text}”` : text;
+  });
+  return distinctSentences(items);
+}
