@@ -152,7 +152,7 @@ interface OpenMarkup {
  * Where the Markdown is unclear, a line does not count as the author's own. The lines end at a
  * signature or an unquoted mail.
  */
-function linesOf(comment: string): readonly Line[] {
+export function linesOf(comment: string): readonly Line[] {
   const texts = comment
     .replace(/\p{Cf}/gu, "")
     .replace(/\p{Zs}/gu, " ")

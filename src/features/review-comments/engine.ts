@@ -8,7 +8,7 @@ import { isFollowUp } from "../../core/run/unit/revision.ts";
 import type { ActionOutcome, GitHubContext } from "../../engine/actions/context.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import type { PullState } from "../../engine/ports.ts";
-import { notesForm, readNotes, remarksRule, remarksText, type Remark } from "./prompts.ts";
+import { notesForm, quotationsRule, quotationsText, readNotes, remarksRule, remarksText, type Remark } from "./prompts.ts";
 import { remarkReply, replyMarker } from "./report.ts";
 import { openRounds } from "./run/remarks.ts";
 
@@ -79,13 +79,15 @@ export function withRemarks(job: AgentAssignment, context: UnitContext): AgentAs
   const earlier = rounds.filter((one) => !open.includes(one)).flatMap((one) => one.remarks);
   const { role } = job.task;
   const answers = remarks.length > 0 && role === "examine";
+  const quotations = quotationsText(remarks);
   const sections: readonly Section[] = [
     ["earlier review comments", remarksText(earlier, false)],
     ["review comments", remarksText(remarks, true)],
+    ...(quotations ? [["what the comments point at", quotations] as const] : []),
   ];
   const asked = {
     ...job.asked,
-    task: `${job.asked.task} ${remarksRule}`,
+    task: [job.asked.task, remarksRule, ...(quotations ? [quotationsRule] : [])].join(" "),
     form: answers ? `${notesForm}\n${job.asked.form}` : job.asked.form,
     sections: [...job.asked.sections, ...sections],
   };

@@ -5,6 +5,12 @@ import type { DecisionAnswer } from "../decisions/model.ts";
 
 const prompts = openPrompts("src/features/review-comments/prompts.yaml");
 
+/** Words that a remark points at. Anybody may have written them, so they ask for nothing. */
+export interface Quotation {
+  readonly by: string;
+  readonly text: string;
+}
+
 /** A review comment, a review's body or the text of `/quorum fix`, by a person who may write. */
 export interface Remark {
   /** Names it in the marker of its reply. */
@@ -22,6 +28,8 @@ export interface Remark {
     /** What Quorum and people with write access said there before. */
     readonly earlier: readonly { readonly by: string; readonly text: string }[];
   };
+  /** Sanitized, redacted and cut by whoever makes the remark. */
+  readonly quoted?: readonly Quotation[];
   /** Present for a command: the issue or pull request on which it was given. */
   readonly commandOn?: number;
   /** Present for `/quorum choose`. */
@@ -44,6 +52,16 @@ export const remarksText = (remarks: readonly Remark[], isNumbered: boolean): st
       const earlier = thread.earlier.map((one) => `Earlier, ${one.by} wrote: ${one.text}`);
       return [`${head}, on ${place}:`, thread.hunk, ...earlier, `${by} writes: ${text}`].join("\n");
     })
+    .join("\n\n");
+
+export const quotationsRule = prompts("quotationsRule");
+
+/** It has a section of its own, so that no quotation can pose as a maintainer's comment. */
+export const quotationsText = (remarks: readonly Remark[]): string =>
+  remarks
+    .flatMap(({ quoted = [] }, i) =>
+      quoted.map(({ by, text }) => `For comment ${i + 1}, from ${by}:\n${text.replace(/^/gmu, "> ")}`),
+    )
     .join("\n\n");
 
 /** The notes before an answer's first edit, by the key of their remark. */

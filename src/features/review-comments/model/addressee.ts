@@ -1,0 +1,63 @@
+// Whom a comment speaks to, as far as its mentions tell. Quotes and code address nobody.
+import { linesOf } from "../../../core/command/parse.ts";
+
+export type Addressee = "quorum" | "colleague" | "anybody";
+
+const mentions = /(?<![\w@/.-])@([a-z\d][\w-]*(?:\/[\w-]+)?)(?:\[bot\])?/giu;
+/** How much of the sentence around a mention is read. */
+const nearChars = 40;
+const opening = /^\W*(?:(?:hey|hi|hello|ok|okay|so|and|also|then)\W+)?$/iu;
+const request = /^[,:]? (?:please|pls|(?:can|could|would) you)\b/iu;
+
+// People often write tags, decorators and packages without backticks.
+const codeName = new RegExp(
+  "^(?:param|returns?|throws|type|typedef|deprecated|example|since|see|link|override|test|" +
+    "nullable|property|dataclass|(?:static|class)method|media|import|ts-.*|types/.*)$",
+  "iu",
+);
+const beforeCode = /\b(?:add|use|using|remove|drop|missing|an?|the|import) $/iu;
+const afterCode = /^(?:\(|\.\w| (?:tag|decorator|annotation|package)s?\b)/iu;
+
+// "As @octo said, rename it" and "Rename it. cc @octo" name a colleague, but ask nothing of them.
+const beforeCitation = /\b(?:per|agreed? with|according to) $/iu;
+const beforeCopy = /\b(?:cc|fyi):? $/iu;
+const afterCitation = new RegExp(
+  "^(?: (?:said|says|wrote|found|noted|mentioned|suggest(?:s|ed)|point(?:s|ed) out|is right)|" +
+    "['’]s (?:comment|finding|suggestion|point|idea|proposal|review)s?)\\b",
+  "iu",
+);
+
+/**
+ * `quorum` if the comment has a command or mentions the app, unless it only speaks about the app to
+ * a colleague. `colleague` if it speaks to another person, team or bot. Linear in its length.
+ * @param app the name of the app, whose mention also counts.
+ */
+export function addresseeOf(comment: string, app = "quorum"): Addressee {
+  const sentences = linesOf(comment)
+    .filter(({ isOwn }) => isOwn)
+    .flatMap(({ text }) => text.replace(/`[^`]*`/gu, "code").split(/(?<=[.!?;]) /u));
+  if (sentences.some((one) => /^ *\/quorum(?![\w/-])/iu.test(one))) return "quorum";
+  const all = sentences.flatMap((sentence) =>
+    [...sentence.matchAll(mentions)].map(({ 0: whole, 1: name = "", index }) => ({
+      name,
+      isApp: ["quorum", app.toLowerCase()].includes(name.toLowerCase()),
+      before: sentence.slice(Math.max(0, index - nearChars), index),
+      after: sentence.slice(index + whole.length, index + whole.length + nearChars),
+    })),
+  );
+  const isCalled = all.some(
+    ({ isApp, before, after }) =>
+      isApp &&
+      (opening.test(before.replace(mentions, "")) || before.endsWith(", ") || request.test(after)),
+  );
+  if (isCalled) return "quorum";
+  const statesSomething = sentences.length > 1 && !sentences.some((one) => one.includes("?"));
+  const hasColleague = all.some(({ name, isApp, before, after }) => {
+    const isCode = codeName.test(name) || beforeCode.test(before) || afterCode.test(after);
+    const isCited = afterCitation.test(after) || beforeCitation.test(before);
+    const isCopied = statesSomething && beforeCopy.test(before);
+    return !isApp && !isCode && !isCited && !isCopied;
+  });
+  if (hasColleague) return "colleague";
+  return all.some(({ isApp }) => isApp) ? "quorum" : "anybody";
+}
