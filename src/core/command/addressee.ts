@@ -1,5 +1,5 @@
 // Whom a comment speaks to, as far as its mentions tell. Quotes and code address nobody.
-import { linesOf } from "../../../core/command/parse.ts";
+import { linesOf } from "./parse.ts";
 
 export type Addressee = "quorum" | "colleague" | "anybody";
 
@@ -20,7 +20,7 @@ const afterCode = /^(?:\(|\.\w| (?:tag|decorator|annotation|package)s?\b)/iu;
 
 // "As @octo said, rename it" and "Rename it. cc @octo" name a colleague, but ask nothing of them.
 const beforeCitation = /\b(?:per|agreed? with|according to) $/iu;
-const beforeCopy = /\b(?:cc|fyi):? $/iu;
+const beforeCopy = /\b(?:cc|fyi|thanks|catch)[:,]? $/iu;
 const afterCitation = new RegExp(
   "^(?: (?:said|says|wrote|found|noted|mentioned|suggest(?:s|ed)|point(?:s|ed) out|is right)|" +
     "['’]s (?:comment|finding|suggestion|point|idea|proposal|review)s?)\\b",
