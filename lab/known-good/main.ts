@@ -64,8 +64,7 @@ async function runQuorum(entry: Entry, folder: string, limitMs: number): Promise
   checkOut(entry.clone, `${entry.commit}^`, join(folder, entry.name));
   writeFileSync(join(folder, "entry.json"), JSON.stringify(entry));
   const { subject, body } = readCommit(entry);
-  // An issue needs a text below its title.
-  writeFileSync(join(folder, "issue.md"), `# ${subject}\n\n${body || subject}\n`);
+  writeFileSync(join(folder, "issue.md"), `# ${subject}\n\n${body}\n`);
   const output = openSync(join(folder, "output.txt"), "w");
   const startMs = performance.now();
   const child = spawn(process.execPath, [join(import.meta.dirname, "run.ts"), folder], {

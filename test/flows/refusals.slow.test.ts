@@ -24,8 +24,6 @@ describe("no run is started", () => {
   it("for somebody who may label but not write, nor for an issue that cannot be read", async () => {
     const s = await stage();
     expect(await refused(s, "Please.", "tom")).toContain("needs write access");
-    expect(await refused(s, null)).toContain("has no text");
-    expect(await refused(s, "  \n")).toContain("Describe what should change");
     const long = await refused(s, "é".repeat(65_000));
     expect(long).toContain("Quorum reads at most 65536");
     expect(long).toContain("split it into several issues");

@@ -15,7 +15,7 @@ const unreadEditTexts = {
     `The issue was edited again. Only ${untrustedEditsMax} edits by people without write access ` +
     "get a new brief by themselves; `/quorum approve` now asks for one from the current text.",
   unreadable:
-    "The issue was edited, and is now empty or too long to read. Correct it to get a new brief.",
+    "The issue was edited, and is now too long to read. Correct it to get a new brief.",
   frozen:
     "The issue was edited, and now names another base branch, project or specification, " +
     `which only a new run reads. Undo that, or ${restartAdvice}.`,

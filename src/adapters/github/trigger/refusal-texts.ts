@@ -23,10 +23,6 @@ export const editedIssue = (): string =>
   "This issue was edited after the run was requested and before Quorum read it, so no run was " +
   `started. Check its text, ${again}`;
 
-export const emptyIssue = (): string =>
-  "This issue has no text, so there is nothing to agree on and no run was started. Describe what " +
-  `should change and how you would accept it, ${again}`;
-
 export const longIssue = (bytes: number, bytesMax: number): string =>
   `This issue's text has ${bytes} bytes; Quorum reads at most ${bytesMax}, never a part of it. ` +
   `No run was started. ${specificationHint} ` +

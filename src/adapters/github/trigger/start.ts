@@ -281,7 +281,6 @@ async function chooseMode(
 function unfitIssueRefusal(issue: WebhookIssue): string | null {
   if (!issue.open) return refusals.closedIssue();
   if (issue.isEdited) return refusals.editedIssue();
-  if (issue.body.trim() === "") return refusals.emptyIssue();
   const bytes = Buffer.byteLength(issue.title) + Buffer.byteLength(issue.body);
   return bytes > issueBytesMax ? refusals.longIssue(bytes, issueBytesMax) : null;
 }

@@ -144,7 +144,7 @@ export function applyIssueEdit(run: Run, event: IssueEdited): Run {
   const { material: _outdated, ...kept } = started;
   const read = { ...kept, issue, ...(event.material && { material: event.material }) };
   const after = { ...run, started: read, unreadEdit: null };
-  if (body.trim() === "" || issueRefusal(issue) !== null) return noted("unreadable");
+  if (issueRefusal(issue) !== null) return noted("unreadable");
   if (frozenChoicesOf(after) !== frozenChoicesOf(run)) return noted("frozen");
   const untrustedEdits = (planning?.untrustedEdits ?? 0) + (trusted ? 0 : 1);
   if (untrustedEdits > untrustedEditsMax) return noted("held");

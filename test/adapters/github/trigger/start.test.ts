@@ -167,8 +167,6 @@ describe("what stands in the way becomes one comment", () => {
     lasting: true,
   });
   const cases: readonly [string, object, Partial<Repository>, string][] = [
-    ["an empty issue", { body: " \n" }, {}, "has no text"],
-    ["no text at all", { body: null }, {}, "has no text"],
     ["a text beyond 64 KiB", { body: "x".repeat(65_537) }, {}, "at most 65536"],
     ["a text beyond it in bytes", { body: "é".repeat(40_000) }, {}, "at most 65536"],
     ["too much prose", { body: "word ".repeat(7000) }, {}, "at most 32000"],
