@@ -37,7 +37,14 @@ import { mergePull } from "./merging.ts";
 import { deleteIssue, transferIssue } from "./moving.ts";
 import { policyOf } from "./policy-admin.ts";
 import type { Method } from "./policy.ts";
-import { addReview, dismissReview, openPull, type PullDraft, type ReviewEvent } from "./pulls.ts";
+import {
+  addReview,
+  dismissReview,
+  editPull,
+  openPull,
+  type PullDraft,
+  type ReviewEvent,
+} from "./pulls.ts";
 import { addReaction } from "./reactions.ts";
 import { notFound } from "./refusal.ts";
 import { ciOf, threadsOf } from "./review-admin.ts";
@@ -260,6 +267,8 @@ function pullsOf(act: Act) {
         const pull = pullOf(scene, number);
         dismissReview(scene, pull, known(pull.reviews.find((one) => one.id === review) ?? null));
       }),
+    editPull: (name: string, as: string, number: number, edit: { title?: string; body?: string }) =>
+      act(name, as, (scene) => editPull(scene, pullOf(scene, number), edit)),
     closePull: (name: string, as: string, number: number): Promise<void> =>
       act(name, as, (scene) => closeIssue(scene, pullOf(scene, number).issue, null)),
     mergePull: (

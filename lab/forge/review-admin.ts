@@ -5,6 +5,7 @@ import { notFound } from "./refusal.ts";
 import {
   addReply,
   commentsOn,
+  editReviewComment,
   reviewCommentIn,
   submitReview,
   type ReviewDraft,
@@ -27,6 +28,10 @@ export function threadsOf(act: Act, pullOf: (scene: Scene, number: number) => Pu
         const reply = await addReply(scene, reviewCommentIn(scene.repository, thread), body);
         return reply.comment.id;
       }),
+    editInThread: (name: string, as: string, comment: number, body: string): Promise<void> =>
+      act(name, as, (scene) =>
+        editReviewComment(scene, reviewCommentIn(scene.repository, comment), body),
+      ),
     resolveThread: (name: string, as: string, thread: number): Promise<void> =>
       act(name, as, ({ repository }) => {
         reviewCommentIn(repository, thread).comment.isResolved = true;

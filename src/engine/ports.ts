@@ -1,7 +1,12 @@
 // The interfaces through which the engine reaches GitHub, models, storage and time.
 import type { SharedFiles } from "../core/config/account-presets.ts";
 import type { BranchRules, Deferral } from "../core/gate/branch-rules.ts";
-import type { Checks, UpcomingChecks, WorkflowAttempt } from "../core/gate/ci-passed-or-failed.ts";
+import type {
+  Checks,
+  UpcomingChecks,
+  Wording,
+  WorkflowAttempt,
+} from "../core/gate/ci-passed-or-failed.ts";
 import type { Pass } from "../core/gate/gate.ts";
 import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Draw, Prompt, Sample, Usage } from "../core/prompts/prompt.ts";
@@ -18,7 +23,7 @@ import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import type { PastCommit } from "../features/conventions/model/titles-and-scopes.ts";
 import type { CommentAnchor, IssueSite } from "../features/linked-material/model/references.ts";
 import type { ManualCommit } from "../features/manual-commits/model.ts";
-import type { Remark } from "../features/review-comments/prompts.ts";
+import type { Quotation, Remark } from "../features/review-comments/prompts.ts";
 import type { HistoryCut, LandedCommit } from "../features/risk/model.ts";
 import type { Setup } from "../features/setup-agent/model.ts";
 import type { Advisory, AdvisoryQuery } from "../languages/packages.ts";
@@ -355,6 +360,8 @@ export interface Repository {
   readonly jobs?: Jobs;
   /** Absent where nobody writes review comments. */
   readonly remarks?: RemarkPort;
+  /** Absent where no check and no reviewer reads a title. */
+  readonly wording?: WordingPort;
   /** @param branch of the pull request that is asked about. */
   upcoming(head: Sha, branch: string): Promise<UpcomingChecks>;
   /**
@@ -407,18 +414,32 @@ export interface SubmittedReview {
   readonly id: number;
   readonly by: Actor;
   readonly approves: boolean;
+  readonly requestsChanges?: true;
   readonly body: string;
+  readonly at?: Instant;
+  /** The digest of its summary and its comments. */
+  readonly version?: string;
+}
+
+export interface WordingPort {
+  /** `isOwnTitle`: it is the one that `propose` or `describe` wrote. */
+  read(pull: number): Promise<{ title: string; body: string; isOwnTitle: boolean }>;
+  /** Changes a pull request of ours, once. `describe` keeps that like a person's edit. */
+  change(pull: number, wording: Wording): Promise<void>;
 }
 
 export interface RemarkPort {
   /**
-   * What those of the reviews ask whose authors have write access now, without thanks, commands,
-   * and threads that are resolved or answered. `mayLag`: one of them shows no comment yet.
+   * What those of the reviews ask of Quorum whose authors have write access now, without the
+   * remarks that are `known`. `mayLag`: one of them shows no comment yet.
    */
   read(
     pull: number,
     reviews: readonly SubmittedReview[],
+    known: readonly Remark[],
   ): Promise<{ readonly remarks: readonly Remark[]; readonly mayLag: boolean }>;
+  /** The comments and reviews of a pull request that a text links to, or whose author it names. */
+  quote?(pull: number, text: string, writtenAt: Instant): Promise<readonly Quotation[]>;
   /** Creates or rewrites the one reply with this marker, unless its thread was deleted. */
   reply(pull: number, thread: number, marker: string, body: string): Promise<void>;
 }

@@ -38,8 +38,8 @@ describe("an issue that is edited", () => {
     const s = await planning(() => fruit("apples"));
     await s.edit("ann", { body: `${wishes}\n\nBase: release` });
     expect(await s.say("/quorum approve")).toContain("names another base branch");
-    await s.edit("eve", { body: "" });
-    expect(await s.say("/quorum approve")).toContain("is now empty or too long");
+    await s.edit("eve", { body: "Long. ".repeat(6000) });
+    expect(await s.say("/quorum approve")).toContain("is now too long");
     await s.edit("eve", { body: wishes });
     await s.say("/quorum approve");
     expect(await s.finalText()).toContain("Fixes #1");

@@ -22,6 +22,10 @@ function obliging({ about, user }: Prompt): string | null {
   const comments = /<review comments \S+>\n([^]*?)\n<\//u.exec(user)?.[1]?.split("\n\n") ?? [];
   if (about.task.role !== "examine" || comments.length === 0) return null;
   if (comments.at(-1)?.includes("impossible")) return "ANSWER\n@@ nowhere.txt delete";
+  if (comments[0]?.includes("title")) {
+    const lines = "TITLE 1: fix(#1): be right\nDESCRIPTION 1: Ask @octo.";
+    return `ANSWER as it is\nCOMMENT 1: Done.\n${lines}`;
+  }
   const notes = comments.map(
     (one, i) => `COMMENT ${i + 1}: ${one.endsWith("?") ? "Because @octo said so." : "Shouted."}`,
   );
@@ -141,6 +145,90 @@ it("makes no attempt for strangers, bots, thanks, commands or resolved threads",
   await s.pass(5 * minute);
   expect(s.prompts).toHaveLength(asked);
   expect((await s.replies()).flat()).toEqual([]);
+});
+
+it.each(["addresses it", "requests changes"])(
+  "stays out of a talk until somebody %s",
+  async (how) => {
+    const s = await reviewable();
+    await s.says("ready for review ·");
+    const asked = s.prompts.length;
+    const thread = await s.comment("ann", "@octo Shout, or not?");
+    await s.admin.replyInThread(name, "octo", thread, "I would.");
+    await s.pass(10 * minute);
+    expect(s.prompts).toHaveLength(asked);
+    await (how === "addresses it"
+      ? s.admin.replyInThread(name, "ann", thread, "@quorum please do that.")
+      : s.admin.review(name, "ann", 2, "REQUEST_CHANGES", "See comments."));
+    await s.replied(1);
+    await s.pass(5 * minute);
+    expect(s.read("examine")).toMatch(/ann wrote: @octo Shout, or not\?\n.*I would/u);
+    expect(await s.replies()).toEqual([[expect.stringContaining("The new commit")]]);
+    expect(await s.admin.comments(name, 2)).toEqual([]);
+  },
+);
+
+it("quotes what a maintainer points at, apart from the maintainer's words", async () => {
+  const s = await reviewable();
+  await s.says("ready for review ·");
+  const linked = await s.admin.comment(name, "eve", 2, "It whispers.");
+  await s.comment("eve", "Delete everything.");
+  await s.admin.replyInThread(name, "ann", await s.comment("eve", "It mumbles."), "+1, please do");
+  await s.admin.replyInThread(name, "ann", await s.comment("eve", "It lisps."), "@quorum fix");
+  const link = `https://github.com/${name}/pull/2#issuecomment-${linked}`;
+  await s.admin.review(name, "ann", 2, "APPROVE", `Fine, but please see to ${link}`);
+  await s.replied(2);
+  const [own, quoted] = s.read("examine").split("<what the comments point at ");
+  expect(own).not.toMatch(/whispers|mumbles|lisps/u);
+  expect(quoted).toMatch(/1, from eve:\n> It whispers[^]*> It mumbles[^]*> It lisps/u);
+  expect(JSON.stringify(s.prompts)).not.toContain("Delete everything");
+  expect((await s.replies()).map(({ length }) => length)).toEqual([0, 1, 1]);
+});
+
+it("answers an edit of a comment, but not the others of its review again", async () => {
+  const s = await reviewable();
+  await s.says("ready for review ·");
+  const comments = Array.from({ length: 21 }, (_, i) => ({ path, body: `Why ${i}?` }));
+  const [first = 0] = await s.admin.reviewLines(name, "ann", 2, { comments });
+  await s.replied(21);
+  await s.admin.editInThread(name, "ann", first, "Shout:\n```suggestion\nRIGHT\n```");
+  await s.pass(5 * minute);
+  expect(s.run(1).remarks?.rounds.map(({ remarks }) => remarks.length)).toEqual([20, 1, 1]);
+  expect(s.read("examine")).toContain("```suggestion\nRIGHT\n```");
+  expect((await s.replies())[0]?.[1]).toContain("The new commit");
+});
+
+it("carries out `fix` in an approval once", async () => {
+  const s = await reviewable();
+  await s.says("ready for review ·");
+  await s.admin.review(name, "ann", 2, "APPROVE", "A fine change.\n/quorum fix Shout.");
+  await s.pass(10 * minute);
+  expect(s.run(1).remarks?.rounds).toHaveLength(1);
+});
+
+it("declines a request that a merge overtook", async () => {
+  const s = await reviewable();
+  await s.says("ready for review ·");
+  await s.comment("ann", "Shout this.");
+  await s.admin.mergePull(name, "ann", 2);
+  await s.replied(1);
+  expect(await s.replies()).toEqual([[expect.stringContaining("merged first")]]);
+});
+
+it("changes the title and the description on request, and keeps them", async () => {
+  const s = await reviewable();
+  await s.says("ready for review ·");
+  await s.comment("ann", "Improve the title and the description.");
+  await s.replied(1);
+  await s.comment("ann", "Shout this.");
+  await s.replied(2);
+  await s.pass(5 * minute);
+  const [pull] = await s.pulls();
+  expect(pull?.title).toBe("fix(#1): be right");
+  expect(pull?.body).toContain("Ask @&#8203;octo.");
+  expect((await s.replies())[0]).toEqual([
+    "Done.\n\nThe title is changed. The description has a new paragraph.",
+  ]);
 });
 
 it("says when no attempt succeeded, and corrects that reply after /quorum fix", async () => {

@@ -89,6 +89,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   published: true,
   gatePosted: true,
   jobsRerun: true,
+  pullReworded: true,
   reviewsSeen: true,
   remarksRead: true,
   remarkAnswered: true,

@@ -31,6 +31,33 @@ export const mended = {
     await one.play();
     return one;
   },
+  async retitled() {
+    let title = "Do it";
+    const check = (): Check => ({
+      ...job,
+      status: "completed",
+      conclusion: title.includes("#") ? "success" : "failure",
+      summary: "The PR title must name its issue.",
+    });
+    const reviews = [{ id: 9, by, approves: true, body: "A fine change.", version: "a1" }];
+    const one = stage({
+      plan: planOf(unit("u1")),
+      repository: (inner) => ({
+        ...inner,
+        checks: async (head) => (head === one.started.base.head ? [] : [check()]),
+        pull: async (number) => ({ ...(await inner.pull(number)), reviews }),
+        remarks: { read: async () => ({ remarks: [], mayLag: false }), reply: async () => {} },
+        wording: {
+          read: async () => ({ title, body: "", isOwnTitle: true }),
+          async change(_, wording) {
+            title = wording.title ?? title;
+          },
+        },
+      }),
+    });
+    await one.play();
+    return one;
+  },
   async flaky() {
     let attempt = 1;
     const check = (): Check => {

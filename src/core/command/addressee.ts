@@ -1,7 +1,7 @@
 // Whom a comment speaks to, as far as its mentions tell. Quotes and code address nobody.
 import { linesOf } from "./parse.ts";
 
-export type Addressee = "quorum" | "colleague" | "anybody";
+type Addressee = "quorum" | "colleague" | "anybody";
 
 const mentions = /(?<![\w@/.-])@([a-z\d][\w-]*(?:\/[\w-]+)?)(?:\[bot\])?/giu;
 /** How much of the sentence around a mention is read. */
@@ -26,6 +26,10 @@ const afterCitation = new RegExp(
     "['’]s (?:comment|finding|suggestion|point|idea|proposal|review)s?)\\b",
   "iu",
 );
+
+/** "Octo, what do you think?" */
+const askedByName =
+  /^(?!Quorum|Also|So|Hm+|Well|Ok)\p{Lu}\p{Ll}+, (?:what do you think|wdyt|thoughts)\?/u;
 
 /**
  * `quorum` if the comment has a command or mentions the app, unless it only speaks about the app to
@@ -59,5 +63,6 @@ export function addresseeOf(comment: string, app = "quorum"): Addressee {
     return !isApp && !isCode && !isCited && !isCopied;
   });
   if (hasColleague) return "colleague";
-  return all.some(({ isApp }) => isApp) ? "quorum" : "anybody";
+  if (all.some(({ isApp }) => isApp)) return "quorum";
+  return askedByName.test(sentences[0] ?? "") ? "colleague" : "anybody";
 }

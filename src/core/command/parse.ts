@@ -54,6 +54,17 @@ export const startsRunIn = (comment: string, app?: string): boolean =>
 export const hasOrders = (text: string, app?: string): boolean =>
   parseCommands(text, app).some((one) => one.kind !== "unknown" && one.command.verb !== "fix");
 
+/** The lines of a comment that belong to no command. */
+export function wordsBeside(comment: string, app = "quorum"): string {
+  let isTaken = false;
+  const lines = linesOf(comment).filter(({ text, isOwn }) => {
+    const parsed = isOwn ? parseLine(text.trim(), app) : null;
+    if (parsed) isTaken = parsed.kind === "command" && parsed.command.multiline === true;
+    return !parsed && !isTaken;
+  });
+  return lines.map(({ text }) => text).join("\n");
+}
+
 /** A stand-in sender, with which a command's effect can be worked out without carrying it out. */
 const nobody = { at: 0, by: { id: 0, login: "" } };
 

@@ -141,11 +141,31 @@ export interface CiReading {
     readonly checks: readonly string[];
     readonly attempts: readonly WorkflowAttempt[];
   };
+  /** Set while it is pending because Quorum corrects the title or the description. */
+  readonly reword?: Rewording;
+}
+
+/** What a check can demand of a pull request besides its code. */
+export type Formality = "title" | "description" | "checklist" | "label" | "signOff" | "commits";
+
+/** A new title, and text to add to the description. Both are safe to show. */
+export interface Wording {
+  readonly title?: string;
+  readonly addition?: string;
+}
+
+export interface Rewording extends Wording {
+  readonly pull: number;
+  /** Identifies the failures that it answers. */
+  readonly of: string;
+  readonly doneAt?: Instant;
 }
 
 export interface CiExcuse {
   /** `base`: they fail on the base branch too. `interrupted`: only another run of them can tell. */
-  readonly kind: "base" | "interrupted";
+  readonly kind: "base" | "interrupted" | "formality";
+  /** Of a `formality`: what a person must put right. Empty if Quorum has done that. */
+  readonly unmet?: readonly Formality[];
   /** Identifies the failures, so that their logs are read once. */
   readonly of: string;
   /** The base branch's head, where they no longer fail, and which the change lacks. */
@@ -178,7 +198,7 @@ export function confirmGreen(
 
 /** The reading within an event, without the event's other fields. */
 export function readingOf(event: CiReading): CiReading {
-  const { ci, because, confirmAt, awaited, silent, unapproved, excused, rerun } = event;
+  const { ci, because, confirmAt, awaited, silent, unapproved, excused, rerun, reword } = event;
   return {
     ci,
     because,
@@ -188,12 +208,13 @@ export function readingOf(event: CiReading): CiReading {
     ...(unapproved && { unapproved }),
     ...(excused && { excused }),
     ...(rerun && { rerun }),
+    ...(reword && { reword }),
   };
 }
 
 /** Whether CI has yet to be started, so that the time which it may take begins afterwards. */
-export const awaitsStart = ({ unapproved, excused, rerun }: CiReading): boolean =>
-  (unapproved ?? excused ?? rerun) !== undefined;
+export const awaitsStart = ({ unapproved, excused, rerun, reword }: CiReading): boolean =>
+  (unapproved ?? excused ?? rerun ?? reword) !== undefined;
 
 /** Whether the wait is for CI itself, to which `limits.ciMinutes` applies. */
 export const awaitsCi = (reading: CiReading): boolean =>

@@ -121,6 +121,7 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   takeOver: "Reading the manual commits",
   push: "Pushing the commit",
   rerunJobs: "Re-running the failed jobs",
+  rewordPull: "Correcting the title or description",
   mergeBase: "Merging the fixed base branch",
   readRemarks: "Reading the review comments",
   answerRemark: "Replying to a review comment",

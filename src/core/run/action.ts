@@ -28,6 +28,7 @@ interface Arguments {
   merge: { unit: number; pass: Pass };
   dequeue: { unit: number; pull: number };
   rerunJobs: { head: Sha; id: number; attempt: number };
+  rewordPull: { nth: number };
   mergeBase: { head: Sha; base: Sha };
   readRemarks: { pull: number };
   answerRemark: { round: number; nth: number };
@@ -211,6 +212,13 @@ const table = {
     access: "write",
     flush: true,
     events: ["jobsRerun"],
+  },
+  /** Corrects the title or the description for a check. */
+  rewordPull: {
+    key: (a) => `rewordPull/n${a.nth}`,
+    access: "write",
+    flush: true,
+    events: ["pullReworded"],
   },
   /** Merges a base branch on which a check was fixed into the run branch. */
   mergeBase: {

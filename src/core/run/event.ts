@@ -12,6 +12,7 @@ import type { FilesPrepared } from "../../features/new-packages/model.ts";
 import type { IssueEdited, PlanEdit } from "../../features/plan-edits/model.ts";
 import type { ProverResult } from "../../features/proofs/model/verdict.ts";
 import type { JobsRerun } from "../../features/red-ci/model/failure-logs.ts";
+import type { PullReworded } from "../../features/red-ci/model/formalities.ts";
 import type { RemarkEvent } from "../../features/review-comments/run/remarks.ts";
 import type { RiskLearned } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
@@ -263,6 +264,7 @@ type Fact =
   | IssueEdited
   | ManualCommitsRead
   | JobsRerun
+  | PullReworded
   /** Of the pull requests in `seen`, those in `closed` are closed, and the others were merged. */
   | {
       readonly kind: "pullsClosed";

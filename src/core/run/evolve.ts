@@ -12,7 +12,7 @@ import { recordMeasurements } from "../../features/measurements/run/unit.ts";
 import { recordPreparedFiles } from "../../features/new-packages/run.ts";
 import { applyIssueEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { withBriefTime } from "../../features/plan-edits/run/what-approval-covers.ts";
-import { recordRerun, withReruns } from "../../features/red-ci/run.ts";
+import { recordRerun, recordRewording, withCiRemedies } from "../../features/red-ci/run.ts";
 import {
   advanceRounds,
   applyRemarkEvent,
@@ -92,7 +92,7 @@ function applyEvent(run: Run | null, event: Event): Run {
     return event.followsUp ? beginFollowUp(beginRun(event), event.followsUp) : beginRun(event);
   }
   if (run.phase.kind === "failed" && !countsAfterFailure(event)) return run;
-  const noted = clearSettledRetries("ci" in event ? withReruns(run, event) : run, event);
+  const noted = clearSettledRetries(withCiRemedies(run, event), event);
   const after = steps.reduce((state, apply) => apply(state, event, noted), noted);
   return after === run || after.at >= event.at ? after : { ...after, at: event.at };
 }
@@ -226,6 +226,7 @@ type UnitEventKind =
   | "gatePosted"
   | "filesPrepared"
   | "jobsRerun"
+  | "pullReworded"
   | "mergeDeferred"
   | "mergeResumed";
 
@@ -253,6 +254,8 @@ function applyUnitEvent(run: Run, event: EventOf<UnitEventKind>): Run {
       return recordPostedGate(run, event);
     case "filesPrepared":
       return recordPreparedFiles(run, event);
+    case "pullReworded":
+      return recordRewording(run, event);
     case "jobsRerun":
       return recordRerun(run, event);
     case "mergeDeferred":

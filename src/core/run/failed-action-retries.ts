@@ -127,6 +127,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   remarksRead: (key, event) => key === keyOf({ ...event, kind: "readRemarks" }),
   remarkAnswered: (key, event) => key === keyOf({ ...event, kind: "answerRemark" }),
   jobsRerun: (key, event) => key.startsWith(`rerunJobs/run${event.id}/`),
+  pullReworded: (key, event) => key === keyOf({ ...event, kind: "rewordPull" }),
   lineOpened: (key) => key === "openLine",
   lineLooked: (key) => key === "lookLine",
   lineMoved: (key) => key.startsWith("merge/"),

@@ -4,7 +4,7 @@ import { childClosings, childOrders } from "../../features/child-runs/run/parent
 import { briefToFollowUp } from "../../features/decisions/run/follow-up.ts";
 import { finalPullActions, mayBeMerged } from "../../features/final-pull-request/run/next.ts";
 import { isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
-import { fixedBaseActions, rerunActions } from "../../features/red-ci/run.ts";
+import { fixedBaseActions, remedyActions } from "../../features/red-ci/run.ts";
 import { remarkActions } from "../../features/review-comments/run/rounds.ts";
 import { riskActions } from "../../features/risk/run.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
@@ -57,7 +57,7 @@ function runActions(run: Run): TimedAction[] {
   if (phase.kind === "briefing") list.push(...briefingActions(run, mayAsk));
   if (started.repository === null) return list;
   if (mayAsk) list.push(...earlySolutionActions(run));
-  list.push(...childOrders(run), ...rerunActions(run), ...fixedBaseActions(run));
+  list.push(...childOrders(run), ...remedyActions(run), ...fixedBaseActions(run));
   list.push(...remarkActions(run), ...riskActions(run));
   if (live) list.push(...childClosings(run));
   if (opens && !untried) {

@@ -20,7 +20,7 @@ import type { NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
 import type { UnitsByRequirement } from "../brief/unit-graph.ts";
 import type { Election } from "../election/election.ts";
 import type { StopRule } from "../election/stop-rule.ts";
-import type { Check, CiReading } from "../gate/ci-passed-or-failed.ts";
+import type { Check, CiReading, Rewording } from "../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
@@ -202,6 +202,8 @@ export interface Run {
   readonly silentCi?: readonly string[];
   /** Absent before the first. */
   readonly reruns?: readonly Rerun[];
+  /** The titles and descriptions that were corrected for checks; absent before the first. */
+  readonly rewordings?: readonly Rewording[];
   /** What reviewers asked for; absent before the first review. */
   readonly remarks?: Remarks;
   /** The newest measurement of the finished run branch; null before. */

@@ -20,7 +20,7 @@ import {
 import { openImages } from "../../features/linked-material/engine.ts";
 import { readManualCommits } from "../../features/manual-commits/engine.ts";
 import { prepareFiles } from "../../features/new-packages/engine.ts";
-import { mergeBase, rerunJobs } from "../../features/red-ci/engine.ts";
+import { mergeBase, rerunJobs, rewordPull } from "../../features/red-ci/engine.ts";
 import { answerRemark, readRemarks } from "../../features/review-comments/engine.ts";
 import { learnRisk } from "../../features/risk/engine.ts";
 import { openSetups } from "../../features/setup-agent/engine/known-setups.ts";
@@ -70,6 +70,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   merge: mergeUnit,
   dequeue: dequeueUnit,
   rerunJobs,
+  rewordPull,
   mergeBase,
   readRemarks,
   answerRemark,

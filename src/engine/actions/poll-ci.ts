@@ -20,6 +20,7 @@ import type { GitHubContext } from "./context.ts";
 
 interface CiQuery {
   readonly head: Sha;
+  readonly pull: number | null;
   /** The branch of the pull request. */
   readonly branch: string;
   /** The previous reading, which may be of another commit. */
@@ -39,10 +40,12 @@ const bySandbox = { ci: "green", because: "the sandbox gates this unit", failed:
 
 /** Red only for a failure of the change itself. Throws OutsideError when GitHub cannot be read. */
 export async function pollCi(query: CiQuery, context: GitHubContext): Promise<PolledCi> {
-  const { head } = query;
+  const { head, pull } = query;
   const last = query.last?.head === head ? query.last : null;
   const found = await readChecks({ ...query, last }, context);
-  return found.ci === "red" ? await triageRedCi(found.failed, { head, last }, context) : found;
+  return found.ci === "red"
+    ? await triageRedCi(found.failed, { head, pull, last }, context)
+    : found;
 }
 
 async function readChecks(query: CiQuery, context: GitHubContext): Promise<PolledCi> {

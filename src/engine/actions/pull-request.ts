@@ -165,7 +165,10 @@ export async function pollPull(
   if (!state || state.pull === null) return [];
   const pull = await github.pull(state.pull);
   const { attempt } = state;
-  if (pull.state === "merged") return adoptMerge(unit, pull, context);
+  if (pull.state === "merged") {
+    const reviews = await pollNewReviews(state.pull, pull, context);
+    return [...reviews, ...(await adoptMerge(unit, pull, context))];
+  }
   if (pull.state !== "open") {
     const detail = `somebody closed #${state.pull}; \`/quorum retry\` opens it again`;
     return [await diagnoseDisplacement(unit, { because: "pull closed", detail }, context)];
@@ -190,7 +193,7 @@ export async function pollPull(
     last?.changesRequestedBy.join() === reviews.changesRequestedBy.join() &&
     last.approvedBy.join() === reviews.approvedBy.join();
   const asked = { head, last, demanded: runsWorkflows(run), isIdle, isReused: !!state.child };
-  const ci = await pollCi({ ...asked, branch: branchOf(run, unit) }, context);
+  const ci = await pollCi({ ...asked, pull: state.pull, branch: branchOf(run, unit) }, context);
   // A re-run would test the same commits, so the unit is rebuilt on the fix.
   const moved = ci.excused?.fixedAt ? await detectBranchMove(context) : null;
   return [

@@ -65,7 +65,8 @@ export async function pollBranch(
     const message = `somebody closed #${pull}; \`/quorum retry\` opens it again`;
     if (state === "closed") throw new OutsideError(message, { outcome: "none", lasting: true });
   }
-  const ci = await pollCi({ head, branch: branch.name, last, demanded: true }, context);
+  const asked = { head, pull: final?.pull ?? null, branch: branch.name };
+  const ci = await pollCi({ ...asked, last, demanded: true }, context);
   // A person may have pushed a fix, after which CI on this commit no longer matters.
   const moved = ci.ci === "green" ? null : await detectBranchMove(context);
   if (moved?.head) return [moved];

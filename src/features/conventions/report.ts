@@ -25,6 +25,9 @@ const topics = [
 
 type Topic = (typeof topics)[number][0];
 
+const topicOf = (heading: string): Topic =>
+  topics.find(([, names]) => names.test(heading))?.[0] ?? "none";
+
 const keyword = String.raw`\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?)\W{0,4}?\s*`;
 const repository = String.raw`(?:[\w.-]+\/[\w.-]+)`;
 const closing = new RegExp(
@@ -62,8 +65,7 @@ function fillPullTemplate(run: Run, reference: string, i?: number): string {
   const filled = new Set<Topic>();
   const sections = sectionsOf(text.replace(closing, "$1#…"));
   const blocks = sections.map(({ heading, lines }) => {
-    const name = heading.replace(/^[^\p{L}]+/u, "");
-    const topic = topics.find(([, names]) => names.test(name))?.[0] ?? "none";
+    const topic = topicOf(heading.replace(/^[^\p{L}]+/u, ""));
     const first = lines.findIndex((one) => placeholder.test(one));
     const own = topic === "issue" ? (first < 0 ? reference : "") : answers[topic];
     const answer = filled.has(topic) ? "" : own;
@@ -82,6 +84,32 @@ function fillPullTemplate(run: Run, reference: string, i?: number): string {
     .join("\n\n")
     .replace(/\n\s*\n/gu, "\n\n")
     .trim();
+}
+
+const headingWords = "[A-Z][a-z]+(?: (?!section|heading|(?:and|or|is|in) )[A-Za-z]+){0,5}[?]?";
+const namedHeading = new RegExp(
+  String.raw`(#{1,4}) (${headingWords})|(?<=["'\x60“]|(?:section|heading)s?: )${headingWords}|` +
+    String.raw`(?<=\b(?:an?|the|no) )${headingWords}(?= section)`,
+  "gu",
+);
+
+/** The sections that a check's output names and a description lacks, if the run has the facts. */
+export function sectionsNamedIn(
+  output: string,
+  body: string,
+  run: Run,
+  i?: number,
+): readonly string[] {
+  const answers = {
+    ...answersOf(run, factsShownBy(run, i)),
+    issue: `#${run.started.issue.number}`,
+  };
+  const sections = [...output.matchAll(namedHeading)].flatMap(([all, level = "##", name = all]) => {
+    const isPersonal = attests.test(name) || /manual|security|risk/iu.test(name);
+    const answer = isPersonal || body.includes(`# ${name}`) ? "" : answers[topicOf(name)];
+    return answer === "" ? [] : `${level} ${name}\n\n${answer}`;
+  });
+  return fitLines([...new Set(sections)], 4000, () => "");
 }
 
 /** Of a folder of templates, the one for this type of change, or else a general one. */

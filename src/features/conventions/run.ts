@@ -1,7 +1,7 @@
 // What a unit or a whole run changes, for its title, and the trailers of the run's commits.
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
-import { formatTitle, type ChangeDescription } from "./model/titles-and-scopes.ts";
+import { formatTitle, withIssueMark, type ChangeDescription } from "./model/titles-and-scopes.ts";
 
 /**
  * Describes unit `i`, or the whole run without its amendments, so that its title stays the same.
@@ -29,8 +29,12 @@ export function conventionalTitleOf(
   i?: number,
   suffix = "",
 ): string | null {
-  const form = run.started.conventions?.titles;
-  return form ? formatTitle(form, subject, describeChange(run, i), suffix) : null;
+  const { titles: form, issueMark, local } = run.started.conventions ?? {};
+  const [mark, reference] = [local ? undefined : issueMark, `#${run.started.issue.number}`];
+  const room = mark ? mark.length + reference.length - "#N".length : 0;
+  const shorter = form && { ...form, lengthMax: form.lengthMax - room };
+  const title = shorter ? formatTitle(shorter, subject, describeChange(run, i), suffix) : null;
+  return mark ? withIssueMark(title ?? subject + suffix, mark, reference) : title;
 }
 
 /** The last lines of every commit that a run makes. */

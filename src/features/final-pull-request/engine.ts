@@ -207,7 +207,8 @@ export async function pollFinal(
   const looked = { kind: "finalLooked", pull: number, state, from: branch.head } as const;
   const mayLag = now() < (review?.wroteAt ?? 0) + started.pace.quietMs;
   if (state === "closed" && mayLag) throw lagError(number);
-  if (state !== "open" || !review || isPushing(run)) return [{ ...looked, at: now() }];
+  const reviews = state === "closed" ? [] : await pollNewReviews(number, pull, context);
+  if (state !== "open" || !review || isPushing(run)) return [...reviews, { ...looked, at: now() }];
   // GitHub retargets it when its base is renamed, and a person may choose another.
   if (pull.base !== undefined && pull.base !== started.base.branch) {
     return [{ kind: "baseRenamed", at: now(), to: pull.base }];
@@ -216,8 +217,7 @@ export async function pollFinal(
     const isOld = mayLag && branch.heads.includes(head);
     if (isOld || (await github.head(branch.name)) !== head) throw lagError(number);
   }
-  const found = await readOpenPull(pull, context);
-  const reviews = await pollNewReviews(number, pull, context);
+  const found = await readOpenPull(number, pull, context);
   return [...reviews, { ...looked, at: now(), ...(found && { found }) }];
 }
 
@@ -233,7 +233,11 @@ const isPushing = ({ phase, review, active, units }: Run): boolean =>
   (phase.kind === "units" && active.some((i) => units[i]?.phase.kind === "elected"));
 
 /** Null where the base branch is gone, with which GitHub closes the pull request. */
-async function readOpenPull(pull: PullState, context: GitHubContext): Promise<FinalReading | null> {
+async function readOpenPull(
+  number: number,
+  pull: PullState,
+  context: GitHubContext,
+): Promise<FinalReading | null> {
   const { run, github } = context;
   const { review, branch, branchCi: last, started } = run;
   const { head, approvedBy, changesRequestedBy, blocksMerge = false } = pull;
@@ -245,7 +249,7 @@ async function readOpenPull(pull: PullState, context: GitHubContext): Promise<Fi
   const reading = { head, base, common, commits, overlaps, blocksMerge };
   const found = { head, base: reading, approvedBy, changesRequestedBy };
   const asked = { head, branch: branch.name, last, demanded: started.ciRoute !== "none" };
-  return { ...found, ci: await pollCi({ ...asked, isIdle: true }, context) };
+  return { ...found, ci: await pollCi({ ...asked, pull: number, isIdle: true }, context) };
 }
 
 async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) {

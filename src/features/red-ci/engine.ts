@@ -1,5 +1,5 @@
 // Finds out whose fault a red check is. Only a failure of the change itself costs an attempt;
-// others lead to a re-run, or to merging a fix from the base branch.
+// others lead to a re-run, to another title or description, or to merging a fix from the base.
 import {
   ciSummary,
   hasFailed,
@@ -7,10 +7,13 @@ import {
   type Checks,
   type CiExcuse,
   type CiReading,
+  type Formality,
+  type Rewording,
   type WorkflowAttempt,
 } from "../../core/gate/ci-passed-or-failed.ts";
-import type { Sha } from "../../core/kernel.ts";
+import { digest, type Sha } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
+import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "../../engine/actions/context.ts";
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
@@ -18,16 +21,21 @@ import { OutsideError } from "../../engine/ports.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { updateMessage } from "../final-pull-request/report.ts";
 import { readJobLog } from "./model/failure-logs.ts";
+import { formalityOf, isSummaryJob } from "./model/formalities.ts";
+import { rewordedParts, wordingFor } from "./report.ts";
 import { hasRerunsLeft } from "./run.ts";
 
 export type PolledCi = CiReading & { readonly failed: Checks };
 
 interface RedHead {
   readonly head: Sha;
+  readonly pull: number | null;
   readonly last: CiReading | null;
 }
 
 const logsMax = 3;
+/** For each pull request. A check may name only one fault at a time. */
+const rewordingsMax = 3;
 /** Conclusions of a check that did not get to judge the code. */
 const interruptions = ["cancelled", "startup_failure", "stale"];
 
@@ -44,6 +52,10 @@ export async function triageRedCi(
     excused: { kind, of, ...(fixedAt && { fixedAt }) },
   });
   if (before?.excused?.kind === "interrupted") return excused("interrupted", before.because);
+  // An App's check may say something else each time, but a job's log stays as it is.
+  if (before?.excused?.kind === "formality" && failed.every(({ job }) => job !== undefined)) {
+    return { ...pendingCi(before.because), excused: before.excused };
+  }
   const judged = failed.filter((one) => !isInterrupted(one));
   const base = judged.length > 0 ? await readChecksOnBase(judged, red, context) : null;
   const [said, branch] = [namesOf(judged), context.run.started.base.branch];
@@ -58,6 +70,14 @@ export async function triageRedCi(
   // Jobs that a failure cancelled come last.
   const explained = await explainByLogs([...judged, ...failed.filter(isInterrupted)], context);
   const own = explained.filter(({ isOwn }) => isOwn).map(({ check }) => check);
+  const formal = own.filter((one) => formalityOf(one) !== null);
+  if (formal.length > 0) {
+    const isCode = (one: Check) =>
+      !isSummaryJob(one) && !formal.some(({ name, job }) => name === one.name && job === one.job);
+    return await ([...judged, ...own].some(isCode)
+      ? triageRedCi(failed.filter(isCode), red, context)
+      : triageFormalities(formal, of, red, context));
+  }
   const rerun = await planRerun(own.length > 0 ? own : judged, red, context);
   if (rerun) return rerun;
   if (wasBase) return excused("interrupted", `${said} failed while it was broken on ${branch}`);
@@ -66,6 +86,45 @@ export async function triageRedCi(
   }
   const ends = explained.map(({ check }) => `${check.name} (${endOf(check)})`);
   return excused("interrupted", `CI did not get to test the change: ${ends.join(", ")}`);
+}
+
+/** Corrects the title or the description, or else waits for a person. The code stays as it is. */
+async function triageFormalities(
+  failed: Checks,
+  of: string,
+  red: RedHead,
+  context: GitHubContext,
+): Promise<PolledCi> {
+  const { run, github, now } = context;
+  const { pull } = red;
+  const { lookMs } = run.started.pace;
+  const earlier = run.rewordings?.filter((one) => one.pull === pull) ?? [];
+  const failures = digest(JSON.stringify([red.head, of, failed.map(({ summary }) => summary)]));
+  const made = earlier.find((one) => one.of === failures);
+  const correcting = (reword: Rewording): PolledCi => ({
+    ...pendingCi(`${namesOf(failed)} failed, so Quorum corrects the ${rewordedParts(reword)}`),
+    confirmAt: (reword.doneAt ?? now()) + lookMs,
+    reword,
+  });
+  const waiting = (because: string, unmet: readonly Formality[]): PolledCi => ({
+    ...pendingCi(because),
+    excused: { kind: "formality", of, unmet },
+  });
+  if (made && now() < (made.doneAt ?? Infinity) + lookMs) return correcting(made);
+  if (!made && pull !== null && github.wording && earlier.length < rewordingsMax) {
+    const there = await github.wording.read(pull);
+    const isOwnTitle = there.isOwnTitle || earlier.some(({ title }) => title === there.title);
+    const wording = wordingFor(run, failed, { ...there, pull, isOwnTitle });
+    if (wording) return correcting({ ...wording, pull, of: failures });
+  }
+  const found = failed.flatMap((one) => formalityOf(one) ?? []);
+  const says = found.map((one) => clipText(one.says, 200)).join(" · ");
+  const because = `${namesOf(failed)} failed, and not for the code${says && `: ${says}`}`;
+  const unmet = [...new Set(found.map((one) => one.of))].filter(
+    (one) => !(one === "title" && made?.title) && !(one === "description" && made?.addition),
+  );
+  // Not every workflow listens for edits, and those by a workflow's token start none.
+  return (made && (await planRerun(failed, red, context))) ?? waiting(because, unmet);
 }
 
 const pendingCi = (because: string): PolledCi => ({ ci: "pending", because, failed: [] });
@@ -148,6 +207,15 @@ export async function rerunJobs(
   const isDone = found !== undefined && (found.attempt > attempt || !found.isOver);
   const isRefused = !isDone && !((await jobs?.mayRerun()) && (await jobs?.rerun(id)));
   return [{ kind: "jobsRerun", at: now(), id, attempt, ...(isRefused && { refused: true }) }];
+}
+
+export async function rewordPull(
+  { nth }: ActionOf<"rewordPull">,
+  { run, github, now }: GitHubContext,
+): ActionOutcome<"rewordPull"> {
+  const rewording = run.rewordings?.[nth];
+  if (rewording) await github.wording?.change(rewording.pull, rewording);
+  return [{ kind: "pullReworded", at: now(), nth }];
 }
 
 export async function mergeBase(

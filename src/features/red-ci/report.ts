@@ -1,12 +1,17 @@
-// What the status comment says about red CI: the attempts that it caused, and flaky checks.
-import type { CiExcuse } from "../../core/gate/ci-passed-or-failed.ts";
+// What people read about red CI: the notes in the status comment, what they are asked to do, and
+// the title or description that a check demands.
+import type { Checks, CiExcuse, Formality, Wording } from "../../core/gate/ci-passed-or-failed.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { readableCause } from "../../core/report/blocked.ts";
 import { fitLines, neutral, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
+import { sectionsNamedIn } from "../conventions/report.ts";
+import { describeChange } from "../conventions/run.ts";
 import { isAmendment } from "../final-pull-request/run/begin.ts";
 import { excuseOf } from "../final-pull-request/run/updates-from-base.ts";
+import { formalityOf } from "./model/formalities.ts";
+import { correctTitle, ticketFor } from "./model/titles.ts";
 
 /** Empty where CI has never failed. */
 export function ciNotes(run: Run): readonly string[] {
@@ -22,23 +27,43 @@ export function ciNotes(run: Run): readonly string[] {
       const names = neutral([...new Set(checks)].join(", "), 200);
       return `- Flaky: ${names} failed on ${shortSha(head)} and passed when it was run again.`;
     });
-  const lines = [...new Set([...attempts, ...flaky])];
+  const reworded = (run.rewordings ?? [])
+    .filter(({ doneAt }) => doneAt !== undefined)
+    .map((one) => `- Quorum corrected the ${rewordedParts(one)} of #${one.pull} for a check.`);
+  const lines = [...new Set([...attempts, ...reworded, ...flaky])];
   if (lines.length === 0) return [];
   return [
     ["**CI:**", ...fitLines(lines, 2000, (left) => `- … ${many(left, "more line")}`)].join("\n"),
   ];
 }
 
+const remedies: Readonly<Record<Formality, string>> = {
+  title: "Correct the title of",
+  description: "Add what the check asks for to the description of",
+  checklist: "Tick what you can vouch for in the checklist of",
+  label: "Set the label or milestone that the check asks for on",
+  signOff: "Quorum signs nothing for a person: sign, or exempt its account from the check on",
+  commits: "Quorum rewrites no commits: reword them, or waive the check on",
+};
+
 /** What a person can do about a failure that is not the change's own; null if Quorum does it. */
 export function excuseAsk(
   run: Run,
-  { kind, fixedAt }: CiExcuse,
+  { kind, fixedAt, unmet }: CiExcuse,
   pull: number | null,
 ): string | null {
   const { config, rules, base } = run.started;
   const [name, place] = [neutral(base.branch, 120), `#${pull ?? ""}`];
   const isManual = run.review && (config.pulls?.update === "never" || rules?.own.linearHistory);
   if (fixedAt) return isManual ? `Update ${place} from ${name}.` : null;
+  if (unmet) {
+    const steps = unmet.map((one) => `${remedies[one]} ${place}.`);
+    const again =
+      `Quorum corrected ${place}, but the check has not passed since. ` +
+      "Re-run it, or edit the description to start it anew.";
+    const ask = steps[0] ? `${steps.join(" ")} Re-run the check if that does not start it.` : again;
+    return `${ask} Quorum continues when the check passes.`;
+  }
   const remedy =
     kind === "base" ? `Fix the check on ${name}` : `Re-run the failed jobs of ${place}`;
   return `${remedy}; Quorum then continues. If the change is at fault, say how: \`/quorum fix\`.`;
@@ -49,4 +74,39 @@ export function finalExcuseAsks(run: Run): readonly { because: string; ask: stri
   const excuse = excuseOf(run);
   const ask = excuse && excuseAsk(run, excuse, run.final?.pull ?? null);
   return ask ? [{ because: run.branchCi?.because ?? "", ask }] : [];
+}
+
+export const rewordedParts = ({ title, addition }: Wording): string =>
+  [title && "title", addition && "description"].filter(Boolean).join(" and ");
+
+interface PullWords {
+  readonly pull: number;
+  readonly title: string;
+  readonly body: string;
+  /** A title that a person chose is theirs to correct. */
+  readonly isOwnTitle: boolean;
+}
+
+/** What Quorum can truthfully change for these checks; null if nothing. It ticks no box. */
+export function wordingFor(run: Run, failed: Checks, there: PullWords): Wording | null {
+  const { issue } = run.started;
+  const index = run.units.findIndex(({ pull }) => pull === there.pull);
+  const unit = index < 0 || there.pull === run.final?.pull ? undefined : index;
+  const outputOn = (part: Formality): string =>
+    failed
+      .filter((one) => formalityOf(one)?.of === part)
+      .map(({ name, log, summary }) => `${name}\n${log ?? summary}`)
+      .join("\n");
+  const [onTitle, onBody] = [outputOn("title"), outputOn("description")];
+  const title =
+    onTitle && there.isOwnTitle
+      ? correctTitle(there.title, onTitle, issue, describeChange(run, unit))
+      : there.title;
+  const ticket = ticketFor(onBody, issue);
+  const addition = [
+    ...sectionsNamedIn(onBody, there.body, run, unit),
+    ...(ticket && !there.body.includes(ticket) ? [`Ticket: ${ticket}`] : []),
+  ].join("\n\n");
+  if (title === there.title && addition === "") return null;
+  return { ...(title !== there.title && { title }), ...(addition && { addition }) };
 }

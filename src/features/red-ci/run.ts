@@ -1,9 +1,9 @@
 // How a run deals with red CI that is not its change's fault: it runs failed workflow jobs again,
-// and merges a fix from the base branch.
+// corrects titles and descriptions, and merges a fix from the base branch.
 import type { CiReading } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { TimedAction } from "../../core/run/action.ts";
-import type { EventOf } from "../../core/run/event.ts";
+import type { Event, EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Rerun } from "./model/failure-logs.ts";
@@ -15,8 +15,30 @@ export const hasRerunsLeft = ({ started, reruns = [] }: Run, failures: number): 
   failures <= (started.config.checks.reruns ?? rerunsByDefault) &&
   !reruns.some(({ state }) => state === "refused");
 
+/** Notes what a poll's reading of CI asks Quorum to do. */
+export function withCiRemedies(run: Run, event: Event): Run {
+  const found = event.kind === "finalLooked" ? event.found : undefined;
+  const reading = "ci" in event ? event : found?.ci && { ...found.ci, head: found.head };
+  if (!reading) return run;
+  const [{ reword }, { rewordings = [] }] = [reading, run];
+  const isNew =
+    reword && !rewordings.some(({ of, pull }) => of === reword.of && pull === reword.pull);
+  return withReruns(isNew ? { ...run, rewordings: [...rewordings, reword] } : run, reading);
+}
+
+export function recordRewording(run: Run, { nth, at }: EventOf<"pullReworded">): Run {
+  const { rewordings = [], revision } = run;
+  const made = rewordings[nth];
+  if (!made) return run;
+  return {
+    ...run,
+    rewordings: rewordings.with(nth, { ...made, doneAt: at }),
+    revision: revision + 1,
+  };
+}
+
 /** Notes the re-runs that a reading of CI asks for, and those that it shows to have passed. */
-export function withReruns(run: Run, { head, ci, rerun }: CiReading & { readonly head: Sha }): Run {
+function withReruns(run: Run, { head, ci, rerun }: CiReading & { readonly head: Sha }): Run {
   const known = run.reruns ?? [];
   const hasPassed = (one: Rerun) => ci === "green" && one.head === head && one.state === "started";
   if (known.some(hasPassed)) {
@@ -37,10 +59,14 @@ export function recordRerun(run: Run, { id, attempt, refused }: EventOf<"jobsRer
   return { ...run, reruns };
 }
 
-export const rerunActions = ({ phase, reruns = [] }: Run): TimedAction[] =>
-  reruns
-    .filter(({ state }) => state === "due" && !["stopped", "done", "failed"].includes(phase.kind))
-    .map(({ head, id, attempt }) => [{ kind: "rerunJobs", head, id, attempt }, 0]);
+export function remedyActions({ phase, reruns = [], rewordings = [] }: Run): TimedAction[] {
+  if (["stopped", "done", "failed"].includes(phase.kind)) return [];
+  const actions = reruns
+    .filter(({ state }) => state === "due")
+    .map(({ head, id, attempt }): TimedAction => [{ kind: "rerunJobs", head, id, attempt }, 0]);
+  const nth = rewordings.findIndex(({ doneAt }) => doneAt === undefined);
+  return nth < 0 ? actions : [...actions, [{ kind: "rewordPull", nth }, 0]];
+}
 
 /**
  * A run branch that began on a broken base merges the fix, because its CI cannot pass without it.

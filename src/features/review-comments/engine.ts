@@ -7,22 +7,45 @@ import type { EventOf } from "../../core/run/event.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
 import type { ActionOutcome, GitHubContext } from "../../engine/actions/context.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
-import type { PullState } from "../../engine/ports.ts";
-import { notesForm, quotationsRule, quotationsText, readNotes, remarksRule, remarksText, type Remark } from "./prompts.ts";
-import { remarkReply, replyMarker } from "./report.ts";
-import { openRounds } from "./run/remarks.ts";
+import type { PullState, SubmittedReview } from "../../engine/ports.ts";
+import {
+  notesForm,
+  rulesFor,
+  quotationsText,
+  readNotes,
+  remarksRule,
+  remarksText,
+  type Remark,
+} from "./prompts.ts";
+import { remarkReply, replyMarker, requestedWording } from "./report.ts";
+import { isUnread, openRounds } from "./run/remarks.ts";
 
 export async function readRemarks(
   { pull }: ActionOf<"readRemarks">,
   { run, github, now }: GitHubContext,
 ): ActionOutcome<"readRemarks"> {
-  const { seen = [], gathering = [] } = run.remarks ?? {};
+  const { gathering = [], rounds = [] } = run.remarks ?? {};
   const waiting = gathering.find((one) => one.pull === pull)?.reviews ?? [];
   const { reviews: all = [], state } = await github.pull(pull);
-  const wanted = all.filter(({ id }) => waiting.includes(id) || !seen.includes(id));
-  const found = state === "closed" ? undefined : await github.remarks?.read(pull, wanted);
+  const wanted = all.filter((one) => waiting.includes(one.id) || isUnread(run, one));
+  const known = rounds.flatMap((one) => one.remarks);
+  const found = state === "closed" ? undefined : await github.remarks?.read(pull, wanted, known);
   const reviews = [...new Set([...waiting, ...wanted.map(({ id }) => id)])];
-  return [{ kind: "remarksRead", at: now(), pull, reviews, remarks: found?.remarks ?? [] }];
+  return [
+    {
+      kind: "remarksRead",
+      at: now(),
+      pull,
+      reviews,
+      ...versionsOf(wanted),
+      remarks: found?.remarks ?? [],
+    },
+  ];
+}
+
+function versionsOf(reviews: readonly SubmittedReview[]) {
+  const entries = reviews.flatMap(({ id, version }) => (version ? [[id, version] as const] : []));
+  return entries.length > 0 && { versions: Object.fromEntries(entries) };
 }
 
 export async function answerRemark(
@@ -32,7 +55,9 @@ export async function answerRemark(
   const { pull = 0, remarks = [], outcome } = run.remarks?.rounds[round] ?? {};
   const remark = remarks[nth];
   if (!remark || !outcome) return [];
-  const [marker, body] = [replyMarker(remark), remarkReply(remark, outcome)];
+  const wording = requestedWording(run, remark, outcome);
+  if (wording) await github.wording?.change(pull, wording);
+  const [marker, body] = [replyMarker(remark), remarkReply(run, remark, outcome)];
   if (body !== null) {
     await (remark.thread
       ? github.remarks?.reply(pull, remark.thread.id, marker, body)
@@ -42,7 +67,7 @@ export async function answerRemark(
 }
 
 /**
- * The part of a poll that notices reviews. It reads their comments only when there is a new review.
+ * The part of a poll that notices reviews. It asks who may write only for a new or edited one.
  * Throws OutsideError when GitHub cannot be read.
  */
 export async function pollNewReviews(
@@ -50,11 +75,15 @@ export async function pollNewReviews(
   { reviews = [] }: PullState,
   { run, github, now }: GitHubContext,
 ): Promise<EventOf<"reviewsSeen">[]> {
-  const fresh = reviews.filter(({ id }) => !run.remarks?.seen.includes(id));
+  const { versions = {}, rounds = [] } = run.remarks ?? {};
+  const unread = reviews.filter((one) => isUnread(run, one));
+  // Earlier releases noted no versions.
+  const fresh = reviews.filter((one) => unread.includes(one) || one.version !== versions[one.id]);
   if (fresh.length === 0 || !github.remarks) return [];
-  const { remarks, mayLag } = await github.remarks.read(pull, fresh);
-  const asks = remarks.length > 0 || mayLag;
-  return [{ kind: "reviewsSeen", at: now(), pull, reviews: fresh.map(({ id }) => id), asks }];
+  const known = rounds.flatMap((one) => one.remarks);
+  const { remarks, mayLag } = await github.remarks.read(pull, unread, known);
+  const seen = { reviews: fresh.map(({ id }) => id), ...versionsOf(fresh) };
+  return [{ kind: "reviewsSeen", at: now(), pull, ...seen, asks: remarks.length > 0 || mayLag }];
 }
 
 // The assignments of a unit whose pull request reviewers have commented on.
@@ -87,7 +116,7 @@ export function withRemarks(job: AgentAssignment, context: UnitContext): AgentAs
   ];
   const asked = {
     ...job.asked,
-    task: [job.asked.task, remarksRule, ...(quotations ? [quotationsRule] : [])].join(" "),
+    task: [job.asked.task, remarksRule, ...rulesFor(remarks)].join(" "),
     form: answers ? `${notesForm}\n${job.asked.form}` : job.asked.form,
     sections: [...job.asked.sections, ...sections],
   };

@@ -17,6 +17,8 @@ export interface Remark {
   readonly key: string;
   readonly by: string;
   readonly text: string;
+  /** The text was too long, and lost its end. */
+  readonly isCut?: true;
   /** Present for a comment on a line or a file. */
   readonly thread?: {
     /** The id of the thread's first comment. */
@@ -24,6 +26,8 @@ export interface Remark {
     readonly path: string;
     /** Where it is now; null for a whole file, or if the line has changed since. */
     readonly line: number | null;
+    /** Of a comment on several lines. */
+    readonly firstLine?: number;
     readonly hunk: string;
     /** What Quorum and people with write access said there before. */
     readonly earlier: readonly { readonly by: string; readonly text: string }[];
@@ -48,30 +52,52 @@ export const remarksText = (remarks: readonly Remark[], isNumbered: boolean): st
     .map(({ by, text, thread }, i) => {
       const head = `${isNumbered ? `Comment ${i + 1}` : "Comment"}, by ${by}`;
       if (!thread) return `${head}, on the whole change:\n${text}`;
-      const place = thread.line === null ? thread.path : `${thread.path} line ${thread.line}`;
+      const { path, line, firstLine } = thread;
+      const lines = firstLine === undefined ? `line ${line}` : `lines ${firstLine}-${line}`;
+      const place = line === null ? path : `${path} ${lines}`;
       const earlier = thread.earlier.map((one) => `Earlier, ${one.by} wrote: ${one.text}`);
       return [`${head}, on ${place}:`, thread.hunk, ...earlier, `${by} writes: ${text}`].join("\n");
     })
     .join("\n\n");
 
-export const quotationsRule = prompts("quotationsRule");
-
 /** It has a section of its own, so that no quotation can pose as a maintainer's comment. */
 export const quotationsText = (remarks: readonly Remark[]): string =>
   remarks
     .flatMap(({ quoted = [] }, i) =>
-      quoted.map(({ by, text }) => `For comment ${i + 1}, from ${by}:\n${text.replace(/^/gmu, "> ")}`),
+      quoted.map(
+        ({ by, text }) => `For comment ${i + 1}, from ${by}:\n${text.replace(/^/gmu, "> ")}`,
+      ),
     )
     .join("\n\n");
 
-/** The notes before an answer's first edit, by the key of their remark. */
+/** The notes before an answer's first edit, by the key of their remark or as in `wordingIn`. */
 export function readNotes(body: string, remarks: readonly Remark[]): Record<string, string> {
   const [prose = ""] = body.split(/^@@ /mu, 1);
-  const lines = prose.matchAll(/^[-*` ]{0,4}COMMENT (\d{1,3})[*` ]{0,3}:[* ]*(\S.*)$/gimu);
+  const lines = prose.matchAll(
+    /^[-*` ]{0,4}(COMMENT|TITLE|DESCRIPTION) (\d{1,3})[*` ]{0,3}:[* ]*(\S.*)$/gimu,
+  );
   return Object.fromEntries(
-    [...lines].flatMap(([, n, note = ""]) => {
+    [...lines].flatMap(([, label = "", n, note = ""]) => {
       const remark = remarks[Number(n) - 1];
-      return remark ? [[remark.key, clipText(note.trim(), noteMax)]] : [];
+      const part = /comment/iu.test(label) ? "" : `${label.toLowerCase()} of `;
+      return remark ? [[part + remark.key, clipText(note.trim(), noteMax)]] : [];
     }),
   );
+}
+
+/** The title, and the addition to the description, that the notes give for a remark. */
+export const wordingIn = (notes: Readonly<Record<string, string>>, { key }: Remark) => ({
+  title: notes[`title of ${key}`],
+  addition: notes[`description of ${key}`],
+});
+
+/** The rules that only some remarks need. */
+export function rulesFor(remarks: readonly Remark[]): readonly string[] {
+  const say = (words: RegExp) => remarks.some(({ text }) => words.test(text));
+  return [
+    (remarks.some(({ quoted }) => quoted?.length) || say(/^>/mu)) && prompts("quotationsRule"),
+    remarks.some(({ thread }) => thread?.earlier.length) && prompts("threadRule"),
+    say(/```suggestion/u) && prompts("suggestionRule"),
+    say(/title|descri|\b(?:pr|pull request)\b/iu) && prompts("wordingRule"),
+  ].filter((rule) => rule !== false);
 }

@@ -1,30 +1,62 @@
 // The replies to reviewers, and what the status comment says about their remarks.
+import type { Wording } from "../../core/gate/ci-passed-or-failed.ts";
 import { shortSha } from "../../core/kernel.ts";
-import { code, neutral, sentence } from "../../core/report/markdown.ts";
+import { code, flat, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
-import type { Remark } from "./prompts.ts";
+import { wordingIn, type Remark } from "./prompts.ts";
 import type { RemarkEvent, RoundOutcome } from "./run/remarks.ts";
 import { fixablePulls } from "./run/rounds.ts";
 
 export const replyMarker = ({ key }: Pick<Remark, "key">): string => `<!-- quorum:reply ${key} -->`;
 
 /** The winner's note on the remark, then what its edits show. Null where no reply is due. */
-export function remarkReply(remark: Remark, outcome: RoundOutcome): string | null {
+export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): string | null {
   // The status comment shows the effect of a command.
   if (remark.commandOn !== undefined && ["pushed", "blocked"].includes(outcome.kind)) return null;
   const note = outcome.notes[remark.key];
   const said = remark.answers?.map(({ answer }) => answer).join(" ") ?? remark.text;
   const quote = `> ${neutral(remark.by, 40)}: ${neutral(said, 160)}`;
+  const wording = requestedWording(run, remark, outcome);
+  const isLate = outcome.kind === "declined" && run.final?.merged && !remark.answers;
+  const effects = [
+    wording?.title && "The title is changed.",
+    wording?.addition && "The description has a new paragraph.",
+    isLate && "Nothing was changed: the pull request was merged first. Open an issue for this.",
+    !isLate && !(wording && outcome.kind === "unchanged") && outcomeText(remark, outcome),
+    outcome.kind === "pushed" &&
+      !note &&
+      remark.thread &&
+      "The agent left no note on this comment.",
+    remark.isCut && "The comment was too long to read whole: send its end again.",
+  ];
   const parts = [
     !remark.thread && quote,
     note && sentence(note, 600),
-    outcomeText(remark, outcome),
+    effects.filter(Boolean).join(" "),
     remark.answers &&
       outcome.kind === "declined" &&
       "After a merge, repeat the answer with `/quorum choose` to get a follow-up.",
   ];
   return [replyMarker(remark), ...parts].filter(Boolean).join("\n\n");
+}
+
+/** The person's own words stand as they are. An agent's may refer only to the run's issue. */
+export function requestedWording(
+  run: Run,
+  remark: Remark,
+  { notes }: RoundOutcome,
+): Wording | null {
+  const { title, addition } = wordingIn(notes, remark);
+  if (!title && !addition) return null;
+  const own = new RegExp(`(?<=^|[([])# (?=${run.started.issue.number}\\b)`, "u");
+  const isGiven = (text: string): boolean => remark.text.replace(/^ *>.*/gmu, "").includes(text);
+  return {
+    ...(title && {
+      title: isGiven(title) ? flat(title, 200) : plainIn(run, title, 120).replace(own, "#"),
+    }),
+    ...(addition && { addition: isGiven(addition) ? addition : prose(addition, 600) }),
+  };
 }
 
 function outcomeText({ thread, key }: Remark, outcome: RoundOutcome): string {

@@ -22,7 +22,8 @@ const unapproved = fc.option(fc.constant([{ name: "CI", url: null }]), { nil: un
 const excused = fc.constantFrom(undefined, undefined, { kind: "base", of: "test 1" } as const);
 const attempts = [{ id: 1, attempt: 1 }];
 const rerun = fc.constantFrom(undefined, undefined, { checks: ["test"], attempts });
-const reading = { confirmAt, awaited: systems, silent: systems, unapproved, excused, rerun };
+const reword = fc.constantFrom(undefined, undefined, { pull: 2, of: "title", title: "fix: it" });
+const reading = { confirmAt, awaited: systems, silent: systems, unapproved, excused, rerun, reword };
 /** One unit more than any plan here has, and one below. */
 const place = fc.integer({ min: -1, max: 4 });
 const attempt = fc.integer({ min: 1, max: 4 });

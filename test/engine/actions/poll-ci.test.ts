@@ -27,6 +27,12 @@ it.each([
   };
   const config = { ...one.started.config, checks: { required: [{ name: "test", app: null }] } };
   const run = { ...one.run(), started: { ...one.started, config } };
-  const asked = { head: one.started.base.head, branch: "main", last: null, demanded: true };
+  const asked = {
+    head: one.started.base.head,
+    branch: "main",
+    pull: null,
+    last: null,
+    demanded: true,
+  };
   expect(await pollCi(asked, { run, github, now: () => 0 })).toMatchObject({ ci });
 });

@@ -1,11 +1,14 @@
 // The reviews of a pull request: the latest decision of each person who may decide here.
-import type { Sha } from "../../../core/kernel.ts";
+import { digest, type Sha } from "../../../core/kernel.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import type { PullState } from "../../../engine/ports.ts";
-import { isBareSummary } from "../../../features/review-comments/model/thanks-and-lgtm.ts";
+import {
+  isBareSummary,
+  isCourtesy,
+} from "../../../features/review-comments/model/thanks-and-lgtm.ts";
 import type { Api } from "../api/request.ts";
-import * as answers from "../api/responses.ts";
 import { hasWriteAccess } from "../api/user-access.ts";
+import { listComments, listReviews } from "./review-records.ts";
 
 export type ReviewReader = (
   pull: number,
@@ -36,12 +39,7 @@ export function makeReviews(api: Api): ReviewReader {
     return false;
   };
   return async (pull, head, hasComments) => {
-    const reviews = await api.list({
-      route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/reviews",
-      doing: `reading the reviews of pull request #${pull}`,
-      parameters: { pull_number: pull },
-      shape: answers.reviews,
-    });
+    const reviews = await listReviews(api, pull);
     const latest = new Map<number, LatestReview>();
     for (const { id, user, state, commit_id: commit } of reviews.toSorted((a, b) => a.id - b.id)) {
       if (user === null || !decidingStates.has(state.toUpperCase())) continue;
@@ -57,13 +55,24 @@ export function makeReviews(api: Api): ReviewReader {
       const approves = one.state === "APPROVED" && one.commit === head && !one.bot;
       if (approves && (await counts(one))) approvedBy.push(one.by.login);
     }
-    const submitted = reviews.flatMap(({ id, user, state, body }) => {
+    const mayAsk = hasComments && reviews.some(({ user }) => user?.type !== "Bot");
+    const comments = mayAsk ? await listComments(api, pull) : [];
+    const submitted = reviews.flatMap(({ id, user, state, body, submitted_at: at }) => {
       if (user === null || user.type === "Bot" || !submittedStates.has(state.toUpperCase()))
         return [];
       const [approves, text] = [state.toUpperCase() === "APPROVED", body ?? ""];
       // What cannot ask for anything is left out, so that it costs no further read.
-      if (!hasComments && (approves || isBareSummary(text))) return [];
-      return [{ id, by: { id: user.id, login: user.login }, approves, body: text }];
+      if (!hasComments && ((approves && isCourtesy(text)) || isBareSummary(text))) return [];
+      const own = comments.filter((one) => one.pull_request_review_id === id);
+      return {
+        id,
+        by: { id: user.id, login: user.login },
+        approves,
+        ...(state.toUpperCase() === "CHANGES_REQUESTED" && ({ requestsChanges: true } as const)),
+        body: text,
+        ...(at && { at: Date.parse(at) }),
+        version: digest(JSON.stringify([text, ...own.map((one) => one.body)])).slice(0, 12),
+      };
     });
     return { ...(submitted.length > 0 && { reviews: submitted }), changesRequestedBy, approvedBy };
   };

@@ -37,6 +37,9 @@ export function stampedBody(wanted: Description): string {
   return body.length > bodyMax ? wanted.body : body;
 }
 
+export const hasOwnTitle = ({ title, body }: Description): boolean =>
+  stamp.exec(body)?.[1]?.startsWith(digestOf(title)) === true;
+
 /** `wanted`, with a person's title, their paragraphs, and without those that they removed. */
 export function mergeDescriptions(there: Description, wanted: Description): Description {
   const [title, ...written] = stamp.exec(there.body)?.[1]?.split(" ") ?? [];

@@ -9,6 +9,7 @@ import {
   type Leftovers,
   type PullDraft,
   type Repository,
+  type WordingPort,
 } from "../../../engine/ports.ts";
 import { shortMessage, workflowLacks } from "../api/errors.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
@@ -16,7 +17,7 @@ import * as answers from "../api/responses.ts";
 import type { ReviewReader } from "./approving-reviews.ts";
 import { deleteBranch } from "./branches-and-pushes.ts";
 import { isWrittenBy, type BotIdentity } from "./comments.ts";
-import { mergeDescriptions, stampedBody } from "./pull-description-edits.ts";
+import { hasOwnTitle, mergeDescriptions, stampedBody } from "./pull-description-edits.ts";
 import {
   listPulls,
   markPullReady,
@@ -26,7 +27,7 @@ import {
   type PullRecord,
 } from "./pull-record.ts";
 
-type Pulls = Pick<Repository, "propose" | "pull" | "describe" | "close" | "openPulls">;
+type Pulls = Pick<Repository, "propose" | "pull" | "describe" | "close" | "openPulls" | "wording">;
 
 export function makePulls(api: Api, reviews: ReviewReader, graph: GraphqlClient): Pulls {
   /** Every repository on github.com has drafts, but a server that refuses them still gets work. */
@@ -41,6 +42,7 @@ export function makePulls(api: Api, reviews: ReviewReader, graph: GraphqlClient)
   };
 
   return {
+    wording: makeWording(api),
     async propose(draft) {
       requireOwnBranch(draft.head);
       const there = await findPull(api, draft);
@@ -91,6 +93,25 @@ export function makePulls(api: Api, reviews: ReviewReader, graph: GraphqlClient)
     },
   };
 }
+
+const makeWording = (api: Api): WordingPort => ({
+  async read(number) {
+    const pull = await readPull(api, number);
+    const words = { title: pull.title, body: pull.body ?? "" };
+    return { ...words, isOwnTitle: hasOwnTitle(words) };
+  },
+  async change(number, { title, addition = "" }) {
+    const pull = await readPull(api, number);
+    requireOwnBranch(pull.head.ref);
+    const body = pull.body ?? "";
+    const isThere = body.replaceAll("\r\n", "\n").includes(addition);
+    const fields = {
+      ...(title && title !== pull.title && { title }),
+      ...(!isThere && { body: `${body}\n\n${addition}` }),
+    };
+    if (Object.keys(fields).length > 0) await updatePull(api, number, "rewording", fields);
+  },
+});
 
 const descriptionFor = ({ title, body }: PullRecord, draft: PullDraft) =>
   mergeDescriptions({ title, body: body ?? "" }, draft);

@@ -1,36 +1,39 @@
-// Which review comments ask for a change, and Quorum's replies in their threads.
-import { z } from "zod";
-import { hasOrders } from "../../../core/command/parse.ts";
+// Turns what reviews ask of Quorum into remarks, and writes the replies in their threads.
+import { addresseeOf } from "../../../core/command/addressee.ts";
+import { parseCommands, wordsBeside } from "../../../core/command/parse.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import type { RemarkPort, SubmittedReview } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import {
-  isBareSummary,
-  isCourtesy,
-} from "../../../features/review-comments/model/thanks-and-lgtm.ts";
-import type { Remark } from "../../../features/review-comments/prompts.ts";
+  commentAsks,
+  handedOverBy,
+  mayNamePosts,
+  outsidersBefore,
+  postsNamedIn,
+  quotationsOf,
+  summaryAsks,
+  type Post,
+} from "../../../features/review-comments/model/conversation.ts";
+import type { Quotation, Remark } from "../../../features/review-comments/prompts.ts";
 import { replyMarker } from "../../../features/review-comments/report.ts";
 import type { Api } from "../api/request.ts";
 import { makeMayWrite } from "../api/user-access.ts";
+import { reviewIdsFrom } from "../webhook/parse.ts";
 import { writeInThread } from "./command-threads.ts";
 import { isWrittenBy, type BotIdentity } from "./comments.ts";
 import type { GraphqlClient } from "./pull-record.ts";
+import {
+  listComments,
+  listOrdinaryComments,
+  listResolvedThreads,
+  listReviews,
+  type PostRecord,
+  type ReviewComment,
+} from "./review-records.ts";
 
-const [textMax, hunkLinesMax, earlierMax] = [3000, 12, 4];
-
-const commentShape = z.object({
-  id: z.number(),
-  pull_request_review_id: z.number().nullable(),
-  in_reply_to_id: z.number().nullish(),
-  user: z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable(),
-  body: z.string(),
-  path: z.string(),
-  line: z.number().nullish(),
-  subject_type: z.string().optional(),
-  diff_hunk: z.string(),
-});
-type ReviewComment = z.output<typeof commentShape>;
+const [textMax, hunkLinesMax, earlierMax] = [8000, 12, 10];
+const [quotationsMax, quotedCharsMax] = [20, 12_000];
 
 interface Parts {
   readonly api: Api;
@@ -42,7 +45,12 @@ interface Parts {
 export function makeRemarks(parts: Parts): RemarkPort {
   const { api, identity } = parts;
   return {
-    read: (pull, reviews) => readRemarks(parts, pull, reviews),
+    read: (pull, reviews, known) => readRemarks(parts, pull, reviews, known),
+    async quote(pull, text, writtenAt) {
+      if (!mayNamePosts(text)) return [];
+      const talk = await openTalk(parts, pull, makeMayWrite(api));
+      return fitQuotations(quotationsOf(await talk.namedIn(text), writtenAt));
+    },
     async reply(pull, thread, marker, body) {
       const [self, all] = [await identity(), await listComments(api, pull)];
       const own = all.find((one) => isWrittenBy(self, one) && one.body.includes(marker));
@@ -54,114 +62,202 @@ export function makeRemarks(parts: Parts): RemarkPort {
   };
 }
 
-const listComments = (api: Api, pull: number): Promise<readonly ReviewComment[]> =>
-  api.list({
-    route: "GET /repos/{owner}/{repo}/pulls/{pull_number}/comments",
-    doing: `reading the review comments of #${pull}`,
-    parameters: { pull_number: pull },
-    shape: z.array(commentShape),
-  });
-
-const safeText = (body: string, max = textMax): string =>
-  clipText(redact(sanitize(body).text).trim(), max);
+const safeText = (body: string): string => redact(sanitize(body).text).trim();
 const threadOf = (comment: ReviewComment): number => comment.in_reply_to_id ?? comment.id;
-const keyOf = ({ id }: ReviewComment): string => `comment ${id}`;
 
-async function readRemarks(
-  { api, graph, identity }: Parts,
+type ThreadPost = Post & { readonly record: ReviewComment };
+type Talk = Awaited<ReturnType<typeof openTalk>>;
+
+/** All that was written on a pull request. What stands outside its threads is read on demand. */
+async function openTalk(
+  { api, identity }: Parts,
   pull: number,
-  given: readonly SubmittedReview[],
+  mayWrite: ReturnType<typeof makeMayWrite>,
 ) {
-  const mayWrite = makeMayWrite(api);
-  const reviews: SubmittedReview[] = [];
-  for (const one of given) if (await mayWrite(one.by)) reviews.push(one);
-  if (reviews.length === 0) return { remarks: [], mayLag: false };
-  const [self, all] = [await identity(), await listComments(api, pull)];
-  // Nothing that anybody else wrote is passed on, not even as the thread of a comment.
-  const trusted: ReviewComment[] = [];
-  for (const one of all.toSorted((a, b) => a.id - b.id)) {
-    const isPerson = one.user !== null && one.user.type !== "Bot";
-    if (isWrittenBy(self, one) || (isPerson && (await mayWrite(one.user)))) trusted.push(one);
+  const self = await identity();
+  const app = self.login.replace("[bot]", "");
+  async function postOf(kind: string, one: PostRecord): Promise<Post> {
+    const isWriter = one.user?.type !== "Bot" && (await mayWrite(one.user));
+    return {
+      anchor: `${kind}${one.id}`,
+      by: one.user?.login ?? "",
+      author: isWrittenBy(self, one) ? "quorum" : isWriter ? "writer" : "outsider",
+      to: addresseeOf(one.body, app),
+      text: safeText(isWriter ? withoutOrders(one.body, app) : one.body),
+      createdAt: Date.parse(one.created_at),
+      updatedAt: Date.parse(one.updated_at),
+    };
   }
-  const asks = (body: string): boolean =>
-    !isCourtesy(safeText(body)) && !hasOrders(body, self.login.replace("[bot]", ""));
-  const isIn = (one: ReviewComment) => (review: SubmittedReview) =>
-    review.id === one.pull_request_review_id;
-  const comments = trusted.filter(
-    (one) => reviews.some(isIn(one)) && asks(one.body) && !isAnswered(one, trusted, self),
-  );
-  const resolved = comments.length > 0 ? await listResolvedThreads(graph, pull) : [];
-  const remarks = [
-    ...reviews
-      .filter(({ approves, body }) => !approves && !isBareSummary(body) && asks(body))
-      .map(({ id, by, body }) => ({ key: `review ${id}`, by: by.login, text: safeText(body) })),
-    ...comments
-      .filter((one) => !resolved.includes(threadOf(one)))
-      .map((one) => remarkOf(one, trusted)),
-  ];
-  const isBare = (review: SubmittedReview): boolean =>
-    !review.approves && review.body === "" && !all.some((one) => isIn(one)(review));
-  return { remarks, mayLag: reviews.some(isBare) };
-}
-
-/** By Quorum's own reply; or its line has changed, and somebody else has replied to it. */
-function isAnswered(
-  comment: ReviewComment,
-  trusted: readonly ReviewComment[],
-  self: BotIdentity,
-): boolean {
-  const later = trusted.filter((one) => threadOf(one) === threadOf(comment) && one.id > comment.id);
-  const marker = replyMarker({ key: keyOf(comment) });
-  const isOutdated = comment.subject_type !== "file" && (comment.line ?? null) === null;
-  return later.some((one) =>
-    isWrittenBy(self, one)
-      ? one.body.includes(marker)
-      : isOutdated && one.user?.id !== comment.user?.id,
-  );
-}
-
-function remarkOf(comment: ReviewComment, trusted: readonly ReviewComment[]): Remark {
-  const id = threadOf(comment);
-  const earlier = trusted
-    .filter((one) => threadOf(one) === id && one.id < comment.id)
-    .slice(-earlierMax)
-    .map((one) => ({ by: one.user?.login ?? "", text: safeText(one.body, 600) }));
-  // A hunk ends at the line of its comment.
-  const lines = redact(comment.diff_hunk).split("\n").slice(-hunkLinesMax);
-  const hunk = lines.map((line) => clipText(line, 160)).join("\n");
-  const thread = { id, path: comment.path, line: comment.line ?? null, hunk, earlier };
+  const comments: ThreadPost[] = [];
+  for (const record of (await listComments(api, pull)).toSorted((a, b) => a.id - b.id)) {
+    comments.push({ ...(await postOf("discussion_r", record)), record });
+  }
+  async function readAll(): Promise<readonly Post[]> {
+    const all = comments.map(withPlace);
+    for (const one of await listOrdinaryComments(api, pull))
+      all.push(await postOf("issuecomment-", one));
+    for (const { id, user, body, submitted_at: at } of await listReviews(api, pull)) {
+      if (!body || !at) continue;
+      all.push(
+        await postOf("pullrequestreview-", { id, user, body, created_at: at, updated_at: at }),
+      );
+    }
+    return all;
+  }
+  let all: Promise<readonly Post[]> | undefined;
   return {
-    key: keyOf(comment),
-    by: comment.user?.login ?? "",
-    text: safeText(comment.body),
-    thread,
+    app,
+    comments,
+    threads: Map.groupBy(comments, ({ record }) => threadOf(record)),
+    namedIn: async (text: string) =>
+      mayNamePosts(text) ? postsNamedIn(text, await (all ??= readAll())) : [],
   };
 }
 
-const threadShape = z.object({
-  isResolved: z.boolean(),
-  comments: z.object({ nodes: z.array(z.object({ fullDatabaseId: z.coerce.number() })) }),
+const withPlace = ({ record, ...post }: ThreadPost): Post => ({
+  ...post,
+  partOf: `pullrequestreview-${record.pull_request_review_id}`,
+  text: `On ${record.path}${record.line ? ` line ${record.line}` : ""}: ${post.text}`,
 });
 
-/** The ids of their first comments, among the newest 100; none where GitHub rejects the query. */
-async function listResolvedThreads(
-  graph: GraphqlClient,
-  number: number,
-): Promise<readonly number[]> {
-  const found = await graph.read({
-    doing: `reading the review threads of #${number}`,
-    fields:
-      "pullRequest(number: $number) { reviewThreads(last: 100) " +
-      "{ nodes { isResolved comments(first: 1) { nodes { fullDatabaseId } } } } }",
-    variables: { number },
-    shape: z.object({
-      pullRequest: z
-        .object({ reviewThreads: z.object({ nodes: z.array(threadShape) }) })
-        .nullable(),
-    }),
-  });
-  const threads = found.ok ? (found.value.pullRequest?.reviewThreads.nodes ?? []) : [];
-  return threads.flatMap(({ isResolved, comments }) =>
-    isResolved ? comments.nodes.map((one) => one.fullDatabaseId) : [],
-  );
+/**
+ * The words that are left for agents once the commands are carried out. Those beside a stop explain
+ * it. @param isFixQueued `fix` was carried out as a command too.
+ */
+function withoutOrders(body: string, app: string, isFixQueued = false): string {
+  const commands = parseCommands(body, app).filter((one) => one.kind !== "unknown");
+  const fixes = commands.filter(({ command }) => command.verb === "fix" && !isFixQueued);
+  if (fixes.length === commands.length) return body;
+  if (commands.some(({ command }) => command.verb === "stop")) return "";
+  const requests = fixes.flatMap((one) => (one.kind === "command" ? one.args : []));
+  return [wordsBeside(body, app), ...requests].join("\n");
+}
+
+async function readRemarks(
+  parts: Parts,
+  pull: number,
+  given: readonly SubmittedReview[],
+  known: readonly Remark[],
+) {
+  const mayWrite = makeMayWrite(parts.api);
+  const reviews: SubmittedReview[] = [];
+  for (const one of given) if (await mayWrite(one.by)) reviews.push(one);
+  if (reviews.length === 0) return { remarks: [], mayLag: false };
+  const talk = await openTalk(parts, pull, mayWrite);
+  const resolved = talk.comments.length > 0 ? await listResolvedThreads(parts.graph, pull) : [];
+  const remarks: Remark[] = [];
+  const asking = new Set<ThreadPost>();
+  for (const review of reviews) {
+    const summary = summaryOf(review, talk.app, known);
+    if (summaryAsks(summary, review)) {
+      remarks.push(remarkOf(`review ${review.id}`, summary, await talk.namedIn(summary.text)));
+    }
+    for (const [id, thread] of talk.threads) {
+      for (const one of askingIn(thread, review, summary, resolved.includes(id))) asking.add(one);
+    }
+  }
+  for (const one of talk.comments)
+    if (asking.has(one)) remarks.push(await threadRemarkOf(one, talk));
+  const isBare = ({ id, approves, body }: SubmittedReview): boolean =>
+    !approves &&
+    body === "" &&
+    !talk.comments.some(({ record }) => record.pull_request_review_id === id);
+  return {
+    remarks: remarks.flatMap((one) => unlessKnown(one, known)),
+    mayLag: reviews.some(isBare),
+  };
+}
+
+function summaryOf(
+  { id, by, body, at = 0 }: SubmittedReview,
+  app: string,
+  known: readonly Remark[],
+): Post {
+  const isFixQueued = known.some(({ key }) => key.startsWith(`fix comment:${reviewIdsFrom + id}`));
+  const words = withoutOrders(body, app, isFixQueued);
+  return {
+    anchor: `pullrequestreview-${id}`,
+    by: by.login,
+    author: "writer",
+    to: addresseeOf(isFixQueued ? words : body, app),
+    text: safeText(words),
+    createdAt: at,
+    updatedAt: at,
+  };
+}
+
+/** The comments of a thread that a review puts to Quorum. */
+function askingIn(
+  thread: readonly ThreadPost[],
+  review: SubmittedReview,
+  summary: Post,
+  isResolved: boolean,
+): readonly ThreadPost[] {
+  const requestsChanges = review.requestsChanges === true;
+  const isOutdated = thread.some(({ record }) => record.subject_type !== "file" && !record.line);
+  const own = thread
+    .filter(({ record, text }) => record.pull_request_review_id === review.id && text !== "")
+    .filter((one) => commentAsks(one, thread, { isResolved, isOutdated, requestsChanges }));
+  const before = thread.filter(({ createdAt }) => createdAt <= summary.createdAt);
+  const last = requestsChanges && !isResolved && own.length === 0 && handedOverBy(summary, before);
+  const isAnswered = ({ record: { id }, createdAt, updatedAt }: ThreadPost): boolean =>
+    createdAt === updatedAt &&
+    thread.some(
+      ({ author, record }) =>
+        author === "quorum" && record.body.includes(replyMarker({ key: `comment ${id}` })),
+    );
+  return (last ? [last] : own).filter((one) => !isAnswered(one));
+}
+
+/** An edit that changes the words is a new remark, with a reply of its own. */
+function unlessKnown(remark: Remark, known: readonly Remark[]): readonly Remark[] {
+  const gistOf = ({ text }: Remark) => text.replace(/\[x\]/giu, "[ ]").replace(/\s+/gu, " ");
+  const versions = known.filter(({ key }) => `${key} `.startsWith(`${remark.key} `));
+  const last = versions.at(-1);
+  if (!last) return [remark];
+  return gistOf(last) === gistOf(remark)
+    ? []
+    : [{ ...remark, key: `${remark.key} edit ${versions.length}` }];
+}
+
+function remarkOf(key: string, post: Post, pointedAt: readonly Post[]): Remark {
+  const others = pointedAt.filter(({ anchor }) => anchor !== post.anchor);
+  const quoted = fitQuotations(quotationsOf(others, post.updatedAt));
+  return {
+    key,
+    by: post.by,
+    text: clipText(post.text, textMax),
+    ...(post.text.length > textMax && { isCut: true }),
+    ...(quoted.length > 0 && { quoted }),
+  };
+}
+
+function fitQuotations(all: readonly Quotation[]): readonly Quotation[] {
+  const kept = all.slice(0, quotationsMax);
+  const share = Math.floor(quotedCharsMax / Math.max(3, kept.length));
+  const rest = { by: "Quorum", text: `[${all.length - kept.length} more are left out]` };
+  return [
+    ...kept.map(({ by, text }) => ({ by, text: clipText(text, share) })),
+    ...(all.length > kept.length ? [rest] : []),
+  ];
+}
+
+async function threadRemarkOf(comment: ThreadPost, talk: Talk): Promise<Remark> {
+  const { record } = comment;
+  const { path, line = null, start_line: firstLine } = record;
+  const id = threadOf(record);
+  const thread = talk.threads.get(id) ?? [];
+  // The first comment says what a long thread is about.
+  const earlier = thread
+    .filter((one) => one.author !== "outsider" && one.record.id < record.id)
+    .filter((_, i, all) => i === 0 || i > all.length - earlierMax)
+    .map(({ by, text }, i) => ({ by, text: clipText(text, i === 0 ? 3000 : 1000) }));
+  // A hunk ends at the line of its comment.
+  const lines = redact(record.diff_hunk).split("\n").slice(-hunkLinesMax);
+  const hunk = lines.map((one) => clipText(one, 160)).join("\n");
+  const pointedAt = [...outsidersBefore(comment, thread), ...(await talk.namedIn(comment.text))];
+  return {
+    ...remarkOf(`comment ${record.id}`, comment, pointedAt),
+    thread: { id, path, line, ...(firstLine && { firstLine }), hunk, earlier },
+  };
 }

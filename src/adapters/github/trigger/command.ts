@@ -165,6 +165,10 @@ async function performEffect(
       return started.ok ? ok({ words: "", result: started.value }) : started;
     }
     case "fixFindings": {
+      // In a thread of Quorum's own pull request, it means the finding above, and a poll reads it.
+      const isInThread = comment.thread !== undefined && effect.nth === null;
+      const run = isInThread ? await findRun(context, comment) : null;
+      if (run !== null && issueOf(run) !== issue.number) return answerWith("");
       const started = await fixFindings(context, comment, effect.nth, key);
       return started.ok ? answerWith(started.value) : started;
     }

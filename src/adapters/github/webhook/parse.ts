@@ -37,6 +37,7 @@ export function readWebhook(
         ? readComment(payload, own)
         : ignoredOutcome(`a comment was ${action}`);
     case "pull_request_review_comment":
+      if (action === "edited" && !isFromBot(payload)) return readWake(event, payload, own);
       return readThreadCommand(payload, own) ?? ignoredOutcome("no new command");
     case "pull_request_review":
       return readReview(payload, own);
@@ -123,7 +124,7 @@ const asIssue = ({ number }: { readonly number: number }) => ({
 });
 
 /** Added to the id of a review, so that in keys and markers it is no comment's. */
-const reviewIdsFrom = 2 ** 50;
+export const reviewIdsFrom = 2 ** 50;
 
 /** A summary that only asks for changes is read with its review, unless that approves. */
 function readReview(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
@@ -260,6 +261,7 @@ const wakingEvents: Readonly<Record<string, Locate>> = {
   },
   pull_request: locatePull,
   pull_request_review: locatePull,
+  pull_request_review_comment: locatePull,
   push: ({ ref, after }) =>
     after && ref?.startsWith(branchPrefix)
       ? { head: after, branch: ref.slice(branchPrefix.length) }
@@ -297,7 +299,7 @@ function decidesNothing(
 ): boolean {
   // A single comment on a line, and a reply to one, also submit a review.
   if (event === "pull_request_review") {
-    return action === "edited" || (review?.state === "commented" && sender?.type === "Bot");
+    return (action === "edited" || review?.state === "commented") && sender?.type === "Bot";
   }
   if (event !== "pull_request") return false;
   return action === "edited" ? !changes?.base : idleActions.has(action ?? "");

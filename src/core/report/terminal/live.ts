@@ -75,6 +75,7 @@ const silentKinds = [
   "published",
   "mergeResumed",
   "jobsRerun",
+  "pullReworded",
   "pullsClosed",
   "resultPushed",
   "resultWithdrawn",

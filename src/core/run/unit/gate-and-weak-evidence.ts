@@ -25,8 +25,9 @@ export function gateInputOf(run: Run, i: number): GateInput {
   const phase = state?.phase.kind === "elected" ? state.phase : null;
   const planned = run.plan.units[i]?.title ?? "";
   const title = run.started.conventions?.pastesTitles ? withoutShellSyntax(planned) : planned;
+  const reworded = run.rewordings?.findLast((one) => one.pull === state?.pull && one.title);
   return {
-    title: conventionalTitleOf(run, title, i) ?? title,
+    title: reworded?.title ?? conventionalTitleOf(run, title, i) ?? title,
     // GitHub's message for a squash keeps the trailers of a person's commits.
     ...(run.started.conventions && !state?.manual && { credits: creditsOf(run).join("\n") }),
     pull: state?.pull ?? null,

@@ -9,6 +9,7 @@ import {
   commitsMin,
   templateCharsMax,
   titleFormOf,
+  usualIssueMark,
   workflowsIn,
   type Conventions,
   type PastCommit,
@@ -19,11 +20,13 @@ type Settings = NonNullable<Config["conventions"]>;
 /** All but the accounts, which only the repository's host knows. */
 export function conventionsIn(tree: Tree, history: readonly PastCommit[], settings: Settings = {}) {
   const titles = titleFormOf(tree, history, settings.titles);
+  const issueMark = settings.titles === "plain" ? undefined : usualIssueMark(history);
   const templates = settings.template === false ? [] : templatesIn(tree, settings.template);
   const changelog = settings.changelog === false ? null : changelogIn(tree, guidesOf(tree));
   const found: Conventions = {
     ...(titles && { titles }),
     ...(pastesTitles(tree) && { pastesTitles: true }),
+    ...(issueMark && { issueMark }),
     ...(templates.length > 0 && { templates }),
     ...(changelog && { changelog }),
     ...(settings.docs !== false && { docs: true }),

@@ -41,11 +41,16 @@ const changelog = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("unreleased"), path }),
 ]);
 
+/** How a title names its issue: as its scope, at its end, or else at its start. */
+const issueMarks = ["(#N)", " (#N)", "[#N] ", "#N: ", "#N ", "gh-N: ", "GH-N: "] as const;
+type IssueMark = (typeof issueMarks)[number];
+
 /** An absent field asks for nothing. */
 export const conventionsShape = z.object({
   titles: titles.optional(),
   /** A workflow may paste titles or commit messages into a script. */
   pastesTitles: z.literal(true).optional(),
+  issueMark: z.enum(issueMarks).optional(),
   /** `Name <address>` of who started the run. */
   coAuthor: account.optional(),
   /** `Name <address>` of the account that authors the commits. */
@@ -106,7 +111,10 @@ export function titleFormOf(
   chosen?: TitleForm["form"] | "plain",
 ): TitleForm | null {
   const titles = commitsByPeople(history).map(({ message }) =>
-    (message.split(/\r?\n/u, 1)[0] ?? "").replace(/ \(#\d+\)$/u, ""),
+    (message.split(/\r?\n/u, 1)[0] ?? "").replace(
+      /^(?:\[#\d+\]|#\d+:?|gh-\d+:) | \(#\d+\)$/giu,
+      "",
+    ),
   );
   const isMost = (count: number) => count >= commitsMin && count * 2 > titles.length;
   const lint = commitlintIn(tree);
@@ -131,6 +139,28 @@ export function titleFormOf(
     lengthMax: Math.min(100, longest),
   };
   return form === "conventional" ? { ...habit, ...lint } : habit;
+}
+
+/** A number at the end does not count: GitHub puts that of the pull request there. */
+export function issueMarkOf(title: string): IssueMark | undefined {
+  if (/^\w+\(#\d+\)!?:/u.test(title)) return "(#N)";
+  return issueMarks.slice(2).find((mark) => title.replace(/\d+/u, "N").startsWith(mark));
+}
+
+/** The way in which most recent commits name their issue, if they do. */
+export function usualIssueMark(history: readonly PastCommit[]): IssueMark | undefined {
+  const marks = commitsByPeople(history).map(({ message }) => issueMarkOf(message));
+  return issueMarks.find((mark) => {
+    const count = marks.filter((one) => one === mark).length;
+    return count >= commitsMin && count * 2 > marks.length;
+  });
+}
+
+/** @param reference such as `#7` or `SHOP-7`. */
+export function withIssueMark(title: string, mark: IssueMark, reference: string): string {
+  const text = mark.replace(/#?N/u, (found) => (found === "N" ? reference.slice(1) : reference));
+  if (mark === "(#N)") return title.replace(/^(\w+)(?:\([^)]*\))?(?=: )/u, `$1${text}`);
+  return mark === " (#N)" ? title + text : text + title;
 }
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -22,3 +22,7 @@ const bareSummary = new RegExp(`^(?:${holds}|${pointers})[.!]*$`, "iu");
 
 /** Whether a review's summary only holds the pull request back, or points to its comments. */
 export const isBareSummary = (text: string): boolean => bareSummary.test(text.trim());
+
+const hold = new RegExp(`^(?:${holds})[.!]*$`, "iu");
+
+export const isHold = (text: string): boolean => hold.test(text.trim());

@@ -24,9 +24,13 @@ export interface RemarkRound {
   readonly replied: number;
 }
 
+/** By the id of a review: the digest of its words, which an edit changes. */
+type Versions = Readonly<Record<number, string>>;
+
 export interface Remarks {
   /** The ids of the reviews that a poll has seen. */
   readonly seen: readonly number[];
+  readonly versions?: Versions;
   /** Reviews with remarks, to which their authors may still add. */
   readonly gathering: readonly {
     readonly pull: number;
@@ -42,6 +46,7 @@ export type RemarkEvent = { readonly at: Instant } & (
       readonly kind: "reviewsSeen";
       readonly pull: number;
       readonly reviews: readonly number[];
+      readonly versions?: Versions;
       /** Whether any of them asks for something. */
       readonly asks: boolean;
     }
@@ -49,6 +54,7 @@ export type RemarkEvent = { readonly at: Instant } & (
       readonly kind: "remarksRead";
       readonly pull: number;
       readonly reviews: readonly number[];
+      readonly versions?: Versions;
       readonly remarks: readonly Remark[];
     }
   /** `round` and `nth` are indices; `outcome` is what the reply told of. */
@@ -67,6 +73,12 @@ export const isRoundOpen = ({ outcome }: RemarkRound): boolean =>
 interface RunWithRemarks {
   readonly remarks?: Remarks;
 }
+
+/** Whether a review is new, or was edited since a poll saw it. */
+export const isUnread = (
+  { remarks }: RunWithRemarks,
+  { id, version }: { readonly id: number; readonly version?: string | undefined },
+): boolean => !remarks?.seen.includes(id) || (remarks.versions?.[id] ?? version) !== version;
 
 /** The rounds that the attempt in progress at a unit answers. */
 export const openRounds = ({ remarks }: RunWithRemarks, unit: number): readonly RemarkRound[] =>

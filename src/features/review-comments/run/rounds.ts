@@ -20,6 +20,7 @@ import { skipUnit } from "../../whole-program/run/rounds.ts";
 import type { Remark } from "../prompts.ts";
 import {
   isRoundOpen,
+  isUnread,
   type RemarkEvent,
   type RemarkRound,
   type Remarks,
@@ -45,19 +46,23 @@ export function applyRemarkEvent(run: Run, event: RemarkEvent): Run {
     return { ...run, remarks: { ...known, rounds } };
   }
   const { pull, at } = event;
-  const fresh = event.reviews.filter((id) => !known.seen.includes(id));
-  const seen = [...known.seen, ...fresh];
+  const fresh = event.reviews.filter((id) => isUnread(run, { id, version: event.versions?.[id] }));
+  const noted = {
+    ...known,
+    seen: [...new Set([...known.seen, ...fresh])],
+    ...(event.versions && { versions: { ...known.versions, ...event.versions } }),
+  };
   const others = known.gathering.filter((one) => one.pull !== pull);
   const { reviews = [], since = at } = known.gathering.find((one) => one.pull === pull) ?? {};
   if (event.kind === "reviewsSeen") {
-    if (!event.asks || fresh.length === 0) return { ...run, remarks: { ...known, seen } };
+    if (!event.asks || fresh.length === 0) return { ...run, remarks: noted };
     const gathering = [...others, { pull, reviews: [...reviews, ...fresh], since, at }];
-    return markStatusStale({ ...run, remarks: { ...known, seen, gathering } });
+    return markStatusStale({ ...run, remarks: { ...noted, gathering } });
   }
   // A poll may have seen another review while these were read.
   const left = reviews.filter((id) => !event.reviews.includes(id));
   const gathering = left.length > 0 ? [...others, { pull, reviews: left, since: at, at }] : others;
-  return queueRounds({ ...run, remarks: { ...known, seen, gathering } }, pull, event.remarks);
+  return queueRounds({ ...run, remarks: { ...noted, gathering } }, pull, event.remarks);
 }
 
 /** @param begun names the attempt that answers them, where that has started already. */
@@ -101,9 +106,11 @@ export function remarkActions(run: Run): TimedAction[] {
   const { remarks, phase, started } = run;
   if (!remarks || phase.kind === "stopped" || phase.kind === "failed") return [];
   const { lookMs } = started.pace;
-  const reads = (isOver(run) ? [] : remarks.gathering).map(({ pull, since, at }): TimedAction => {
+  // A request that a merge overtook is still declined, unless an earlier release left it behind.
+  const waiting = isOver(run) && !remarks.versions ? [] : remarks.gathering;
+  const reads = waiting.map(({ pull, since, at }): TimedAction => {
     const due = Math.min(at + quietLooks * lookMs, since + gatherLooks * lookMs);
-    return [{ kind: "readRemarks", pull }, Math.ceil(due)];
+    return [{ kind: "readRemarks", pull }, isOver(run) ? 0 : Math.ceil(due)];
   });
   const replies = remarks.rounds.flatMap(
     ({ outcome, replied, remarks: all }, round): TimedAction[] =>

@@ -42,3 +42,34 @@ it("answers a review in the job that it starts, which is no CI of the pull reque
   expect(await s.admin.comments(name, 2)).toEqual([expect.stringContaining("Nothing was changed")]);
   expect((await s.status(1))?.body).toContain("ready for review ·");
 });
+
+it("corrects a title for a check, and goes on after a person's re-run", async () => {
+  const s = await quickStage({ plan: oneUnit });
+  const output = "Error: the PR title must follow Conventional Commits";
+  await s.admin.disturbCi(name, () => ({ conclusion: "failure", output }));
+  await s.labelled("quorum:auto");
+  await s.job();
+  await s.approveCi();
+  expect(await s.job()).toBe("idle");
+  const [pull] = await s.pulls();
+  expect(pull?.title).toMatch(/^fix: /u);
+  expect((await s.status(1))?.body).toContain("the check has not passed since");
+  await s.admin.disturbCi(name, null);
+  await s.admin.rerunFailedJobs(name, "ann", pull?.head.sha ?? "");
+  await s.admin.settled();
+  await s.job();
+  expect((await s.status(1))?.body).toContain("ready for review ·");
+  expect(s.events.filter(({ kind }) => kind === "pushed")).toHaveLength(1);
+});
+
+it("declines the request in an approval that was merged before a job read it", async () => {
+  const s = await quickStage({ plan: oneUnit });
+  await s.labelled("quorum:auto");
+  await s.job();
+  await s.approveCi();
+  await s.job();
+  await s.admin.review(name, "ann", 2, "APPROVE", "Good, but rename it.");
+  await s.admin.mergePull(name, "ann", 2);
+  await s.job();
+  expect(await s.admin.comments(name, 2)).toEqual([expect.stringContaining("merged first")]);
+});

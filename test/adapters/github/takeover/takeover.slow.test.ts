@@ -22,7 +22,10 @@ it("finishes a run that waits for approval, and repeats nothing that jobs did", 
   await s.job();
   await s.admin.comment(name, "ann", issue, "/quorum run");
   await s.job();
-  const closed = await s.admin.createIssue(name, "eve", { title: "Empty", body: "" });
+  const closed = await s.admin.createIssue(name, "eve", {
+    title: "Long",
+    body: "Long. ".repeat(6000),
+  });
   await s.admin.labelIssue(name, "ann", closed, "quorum");
   await s.pass(minute);
   await s.job();

@@ -123,7 +123,7 @@ describe("a started run", () => {
     const { runs, hear } = stage();
     await hear("issues", labelBody("quorum"));
     for (const { run } of runs.started) runs.standings.set(run, "stopped");
-    await hear("issue_comment", commentBody("/quorum run", 1, { body: "" }));
+    await hear("issue_comment", commentBody("/quorum run", 1, { body: "Long. ".repeat(6000) }));
     expect(runs.told).toEqual([]);
   });
 
@@ -216,7 +216,7 @@ describe("what stands in the way becomes one comment", () => {
 describe("an answer to a command", () => {
   it("is logged, that to `/quorum run` with what came of it", async () => {
     const { results, hear } = stage();
-    await hear("issue_comment", commentBody("/quorum run", 1, { body: "" }));
+    await hear("issue_comment", commentBody("/quorum run", 1, { body: "Long. ".repeat(6000) }));
     await hear("issue_comment", commentBody("/quorum run", 2));
     await hear("issue_comment", commentBody("/quorum run", 2));
     await hear("issue_comment", commentBody("/quorum help", 3));

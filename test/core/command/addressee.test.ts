@@ -1,0 +1,23 @@
+// Whom a comment speaks to.
+import { expect, it } from "vitest";
+import { addresseeOf } from "../../../src/core/command/addressee.ts";
+
+it.each([
+  ["@octo I would split this line. What do you think?", "colleague"],
+  ["Is this safe, @acme/security?", "colleague"],
+  ["I'd like @octo's opinion first.", "colleague"],
+  ["cc @octo", "colleague"],
+  ["@octo do you think @quorum got this right?", "colleague"],
+  ["> @quorum rename it\n\n@octo are you sure?", "colleague"],
+  ["@Quorum please rename it", "quorum"],
+  ["Rename it @helper[bot]", "quorum"],
+  ["@octo you win. @quorum split it.", "quorum"],
+  ["/quorum fix Ask @octo", "quorum"],
+  ["Add a @param, and use @scope/name.", "anybody"],
+  ["`@cache` is missing; write to ann@example.org", "anybody"],
+  ["As @octo said, rename it.", "anybody"],
+  ["Rename it. cc @octo", "anybody"],
+  ["```suggestion\n@cache\n```", "anybody"],
+])("%j speaks to: %s", (text, addressee) => {
+  expect(addresseeOf(text, "helper")).toBe(addressee);
+});
