@@ -111,7 +111,7 @@ it("fills in the template of the pull request that people review", async () => {
   expect(pulls.map(({ body }) => body?.includes("## Summary"))).toEqual([false, false, true]);
   expect(pulls[2]?.body?.split("\n\n---\n\n")).toEqual([
     `## Summary\n\n- Add a header\n- Correct the footer\n\nFixes #${issue}\n\n- [ ] I accept it`,
-    expect.stringContaining("<summary>How it was checked"),
+    expect.stringContaining("### Tests"),
   ]);
 });
 
@@ -119,7 +119,7 @@ it("keeps a long plan and template within GitHub's size for a description", asyn
   const does = "It says <a> & <b>. ".repeat(5000);
   const files = { "pull_request_template.md": `## Summary\n${"Ask @ann. ".repeat(1100)}` };
   const { pulls } = await ran({ plan: planOf({ ...unit("u1"), does }), files }, [], 1);
-  expect(pulls[0]?.body).toMatch(/^## Summary[^]*…[^]*<summary>How it was checked/);
+  expect(pulls[0]?.body).toMatch(/^## Summary[^]*…[^]*### Tests/);
   expect(pulls[0]?.body?.length).toBeLessThanOrEqual(60_000);
 });
 

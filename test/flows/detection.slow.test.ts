@@ -48,7 +48,7 @@ it.runIf(isolates)("detects the test command, verifies with it and reports both"
   expect(status).toContain("Tests on the base: 1 passed, 1 failed");
   expect(status).toMatch(/already failing: .*text is refused/u);
   expect(await s.pulls()).toMatchObject([
-    { body: expect.stringContaining("Sandbox: 3 named tests ran with no new failure") },
+    { body: expect.stringContaining("has no new failure: 3 tests") },
   ]);
   expect(s.logged).toEqual([]);
 });

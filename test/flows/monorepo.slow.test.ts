@@ -38,7 +38,7 @@ it.runIf(isolates)("installs, formats and verifies one project with its own comm
 
   const pull = await s.gated();
   expect(pull.conclusion).toBe("success");
-  expect(pull.body).toContain("Sandbox: 2 named tests passed");
+  expect(pull.body).toContain("passes: 2 tests");
   expect(JSON.stringify(s.run(issue).units)).toContain("Math.abs(+x)");
   const status = await s.told(issue, "**Project:** `shop` in `apps/shop`, named in the issue.");
   expect(status).toContain("install: npm, from apps/shop/package-lock.json");

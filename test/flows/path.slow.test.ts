@@ -44,12 +44,12 @@ describe("an issue labelled quorum:auto", () => {
       expect(pull.merged_at).not.toBeNull();
       expect(pull.body).toContain(`Part of #${issue}.`);
       expect(pull.body).not.toMatch(/\b(fix|close|resolve)[sd]?\b.{0,3}#/i);
-      expect(pull.body).toContain("Fresh agents voted 2–0 on it");
       expect(await s.check(pull.head.sha, "quorum/gate")).toMatchObject({
         conclusion: "success",
         app: { slug: "quorum" },
         // The last unit's head is the final pull request's too.
         output: {
+          text: expect.stringContaining(pull === first ? "agents voted 2–0 on it" : "| u2 |"),
           title:
             pull === first ? "Passed: 3 conditions met, votes 2–0" : "Passed: 2 units verified",
         },

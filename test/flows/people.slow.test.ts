@@ -37,10 +37,10 @@ describe("an acceptance that only a person can see", () => {
     const read = { read: true, says: "it reads well" };
     const agents = demanding(simulatedAgents({ plan: brokenLater }), read);
     const { s, issue, pull, admin, release } = await held({ agents });
-    expect(pull.body).toMatch(/\| R1.*\| u1/);
-    expect(pull.body).toContain("awaiting review");
     release();
     const body = await s.told(issue, "it reads well. Review");
+    const evidence = async () => (await s.check(pull.head.sha, "quorum/gate"))?.output.text;
+    await expect.poll(evidence).toMatch(/\| R1.*\| u1.*awaiting review/u);
     expect(body).toContain(`#${pull.number}, then approve it or request changes.`);
     await admin.review(name, "eve", pull.number, "APPROVE");
     await admin.settled();
@@ -52,7 +52,8 @@ describe("an acceptance that only a person can see", () => {
     await admin.review(name, "ann", pull.number, "APPROVE");
     await done(s, issue);
     const final = (await s.pulls()).find((one) => one.base.ref === "main");
-    expect(final?.body).toContain("accepted by a person when its unit was merged");
+    const last = await s.check((await s.pulls()).at(-1)?.head.sha ?? "", "quorum/gate");
+    expect(last?.output.text).toContain("accepted by a person when its unit was merged");
   });
 });
 

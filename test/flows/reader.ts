@@ -24,6 +24,7 @@ const check = z.object({
   output: z.object({
     title: z.string().nullable(),
     summary: z.string().nullable(),
+    text: z.string().nullable(),
     annotations_count: z.number(),
   }),
 });

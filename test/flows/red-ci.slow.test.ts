@@ -44,7 +44,8 @@ it("gives the failing job's log to the corrector, and says why it was needed", a
   expect(user.length).toBeLessThan(10_000);
   expect(JSON.stringify(s.events)).not.toContain(token);
   expect(await s.says("u1 needed another attempt")).toContain("not ok 2 - rounds half up");
-  expect((await s.pulls())[0]?.body).toContain("**Previous attempts**");
+  const gate = await s.check((await s.pulls())[0]?.head.sha ?? "", "quorum/gate");
+  expect(gate?.output.text).toContain("**Previous attempts**");
   expect(s.sent().filter((one) => one.includes("rerun"))).toEqual([]);
 });
 

@@ -83,6 +83,7 @@ export async function scripted(script: Script, scene: Scene) {
         ...found.pull,
         conclusion: found.gate?.conclusion,
         gate: found.gate?.output.summary ?? "",
+        evidence: found.gate?.output.text ?? "",
       };
     },
   };

@@ -71,9 +71,7 @@ it.runIf(isFull && isolates && !lacks("postgresql"))(
     const status = await s.told(issue, "ready for review ·");
     expect(status).toContain("service: PostgreSQL 1.2 at localhost:5432");
     expect(status).toContain("test command: npm test (from a setup agent)");
-    expect(await s.pulls()).toMatchObject([
-      { body: expect.stringContaining("Sandbox: 2 named tests") },
-    ]);
+    expect(await s.pulls()).toMatchObject([{ body: expect.stringContaining("passes: 2 tests") }]);
     expect(s.logged).toEqual([]);
   },
 );

@@ -50,12 +50,12 @@ process.exitCode = wrong.length;
     ["detected", detected],
   ])("counts by its exit code if it is %s, and refuses wrong code", async (_, files) => {
     const script = { unit, code, tests: adding("-2.5 -3"), ...wrongAtFirst };
-    const { s, conclusion, gate, body } = await started(script, { files });
+    const { s, conclusion, gate, body, evidence } = await started(script, { files });
     expect(s.shown("code")).toContain("round(2.5) is not 3");
     expect(conclusion).toBe("success");
     expect(gate).toContain("the test command passed on this exact tree");
     expect(body).toContain("Evidence: an exit code.");
-    expect(body).toContain("With the new tests it fails on the old code");
+    expect(evidence).toContain("With the new tests it fails on the old code");
   });
 
   it("accepts no tests that are green without the change", async () => {
@@ -102,7 +102,7 @@ describe.runIf(isolates)("a repository without tests", () => {
       expect.stringContaining("an approving review is needed: the repository has no tests"),
     ]);
     expect(body).toContain("Evidence: build and comparison only.");
-    expect(body).toContain("Sandbox: `npm run build` passed");
+    expect(body).toContain("`npm run build` passes");
     const status = (await s.status(issue))?.body;
     expect(status).toContain("build and comparison only");
     expect(status).toContain("is not used, because on the base it ended with exit code 3");
@@ -173,13 +173,13 @@ describe.runIf(isolates)("a suite that takes longer than the limit", () => {
   }
 
   it("is started once; then the affected tests run, and a person stands in for CI", async () => {
-    const { s, late, conclusion, gate, body } = await slow({ files }, wrongAtFirst);
+    const { s, late, conclusion, gate, evidence } = await slow({ files }, wrongAtFirst);
     expect(late).toHaveLength(1);
     expect(s.shown("code")).toMatch(/Existing tests fail with your edits:\\n[^"]*round/u);
     expect(s.shown("code")).toContain("more than 600 seconds, and a shell command is stopped");
     expect(conclusion).toBe("action_required");
     expect(gate).toContain("only some tests ran, and no CI runs the rest");
-    expect(body).toMatch(/2 of 13 test files ran:\n.*halves\.test\.mjs.*\n.*round\.test\.mjs/u);
+    expect(evidence).toMatch(/2 of 13 test files ran:\n.*halves\.test\.mjs.*\n.*round\.test\.mjs/u);
   });
 
   it("leaves the rest to a workflow that runs tests", async () => {

@@ -53,7 +53,7 @@ it("drops its advice on rules and edits once the work is merged", async () => {
   await s.says("Review and approve #2. Quorum then merges it.");
   await s.admin.editIssue(name, "ann", 1, { body: "Do it otherwise." });
   expect(await s.says("To start over")).toContain("will need");
-  expect((await s.pulls())[0]?.body).toContain("the only unit.");
+  expect((await s.pulls())[0]?.body).not.toContain("This is unit");
   await s.admin.review(name, "ann", 2, "APPROVE");
   const done = await s.says("done ·");
   expect(done).toContain("The issue was edited later");

@@ -102,7 +102,7 @@ it.runIf(isFull)("takes a labelled issue to a verified pull request", async () =
   const head = pull?.head.sha ?? "";
   expect(await reader.check(head, "quorum/gate")).toMatchObject({ conclusion: "success" });
   expect(git(stage.forge.repositoryDir(name), "show", `${head}:src/round.js`)).toContain(rightCode);
-  expect(pull?.body).toMatch(/Sandbox: \d+ named tests passed/);
+  expect(pull?.body).toMatch(/passes: \d+ tests/);
   // Only a syntax tree gives such a key.
   expect(pull?.body).toContain('"key": "k1:');
   // The install's proxy is loaded late, and its forwarder is found by path.

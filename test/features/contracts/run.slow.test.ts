@@ -1,7 +1,7 @@
 // A contract from the brief to the pull request, with the real engine, agents and sandbox.
 import { describe, expect, it } from "vitest";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
-import { unitPull } from "../../../src/core/report/pull-request.ts";
+import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { questionOf } from "../../../src/core/run/question.ts";
 import { textAt } from "../../../src/core/tree.ts";
 import { breachesCaughtIn } from "../../../src/features/contracts/run/record.ts";
@@ -90,7 +90,7 @@ describe.skipIf(!isolates)("a contract", () => {
     expect(pushed.join()).toContain(right);
     expect(pushed.join()).not.toContain(subtle);
     expect(breachesCaughtIn(one.run(), 0)).toHaveLength(2);
-    expect(unitPull(one.run(), 0).body).toMatch(
+    expect(fullEvidence(one.run(), 0)).toMatch(
       /Held for \d+ inputs \(fast-check [\d.]+, seed 1\)\./u,
     );
   }, 240_000);
@@ -103,7 +103,7 @@ describe.skipIf(!isolates)("a contract", () => {
     void one.engine().tell(one.started.run, { kind: "chosen", ...said });
     await one.play(120 * minute);
     expect(one.run().phase).toEqual({ kind: "done" });
-    expect(unitPull(one.run(), 0).body).toContain("maintainer changed the contract of R1");
+    expect(fullEvidence(one.run(), 0)).toContain("maintainer changed the contract of R1");
     expect(breachesCaughtIn(one.run(), 0)).toEqual([]);
   }, 240_000);
 });

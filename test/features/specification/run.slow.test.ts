@@ -1,6 +1,7 @@
 // A specification through the engine: real readers and briefs, a child run, a crash, and the table.
 import { expect, it } from "vitest";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { finalPull } from "../../../src/core/report/pull-request.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import { coverageDocument } from "../../../src/features/specification/report.ts";
@@ -70,7 +71,7 @@ it("traces sections to tests through a child run, which reads nothing again", as
     JSON.stringify(prompts.filter(({ about }) => about.part === part).map(({ turns }) => turns));
   expect(told(null)).toContain("No unit has the sections 3, 4.");
   expect(told("More")).toContain("Rule 3 holds.");
-  const rows = finalPull(run).body.match(/^\| §.*/gmu) ?? [];
+  const rows = fullEvidence(run).match(/^\| §.*/gmu) ?? [];
   expect(rows[0]).toContain("3a: R. | **none** later");
   expect(rows[4]).toMatch(/1b: .*\| u1 \| \*\*none/u);
   expect(rows.at(-1)).toMatch(/2a: R\. \| u2\/u1 \| .*spec\\_2a \| #\d+/u);
