@@ -373,6 +373,8 @@ export interface Repository {
   mergeState(number: number): Promise<"queued" | "blocked" | "free" | "closed">;
   /** Removes a pull request of ours from the merge queue, if it is there. */
   dequeue(number: number): Promise<void>;
+  /** Whether writes that can wait should, because half of the hour's are used. */
+  isShortOfWrites?(): boolean;
   /** Creates or rewrites the one comment with this marker. @returns its id; 0 for none. */
   comment(
     issue: number,

@@ -30,6 +30,7 @@ import {
 } from "../features/cost-estimate/run/past-runs.ts";
 import { withUnderstood } from "../features/decisions/report/understood.ts";
 import { readOverruling } from "../features/decisions/run/overrule.ts";
+import { readPlanApproval } from "../features/open-points/report.ts";
 import { applyIssueEdit } from "../features/plan-edits/run/rejections-and-edits.ts";
 
 interface RunsParts {
@@ -136,8 +137,9 @@ async function deliverEvent(engine: Engine, ports: Ports, id: RunId, event: Even
   if (event.kind === "issueEdited" && applyIssueEdit(known, event) === known) return ok(undefined);
   if (!isCommand(event)) return await recordEvent(engine, known, event);
   const earlier = earlierDelivery(engine, ports, known, event);
-  if (!earlier) return await executeCommand(engine, known, event);
-  return earlier.refusal === null ? ok(earlier.understood) : no(earlier.refusal);
+  if (earlier) return earlier.refusal === null ? ok(earlier.understood) : no(earlier.refusal);
+  const approval = event.kind === "approved" ? readPlanApproval(known, event) : null;
+  return await executeCommand(engine, known, approval?.ok ? approval.value : event);
 }
 
 async function recordEvent(engine: Engine, run: Run, event: Event) {

@@ -19,13 +19,16 @@ it.skipIf(!isolates)(
     const doctor = () => inProcess(["doctor", "--repo", repo, "--runs", "1"]);
     expect(await doctor()).toMatchObject({ code: 0, out: expect.stringContaining("has no code") });
 
-    expect((await build(folder)).screen).toMatch(/runner: node:test[^]*--approve javascript\n/);
+    expect((await build(folder)).screen).toMatch(
+      /runner: node:test[^]*1b: A text[^]*--approve javascript\n/,
+    );
     const second = await build(folder, { packages: { approve: [], reject: "too small" } });
     expect(second.run).toMatchObject({ phase: { kind: "approval" }, briefing: { attempt: 2 } });
     await expect(build(folder, approving("go"))).rejects.toThrow("needs --approve javascript");
 
     // A change that does not exist yet cannot be approved.
-    const waiting = await build(folder, approving("javascript", "u1"));
+    const waiting = await build(folder, { ...approving("javascript", "u1"), choice: "1b" });
+    expect(waiting.run.decisions).toMatchObject([{ answer: "A text is read as a number." }]);
     expect(waiting.screen).toMatch(/1 of 2 units merged[^]*easy to read[^]*--approve u1\n/);
     expect(waiting.run.units[0]?.spend.tokens).toBe(0);
 

@@ -20,6 +20,9 @@ starter: javascript doubler
 public: src/index.js
 unit: Add twice
 does: twice(x) doubles a number.
+open: What a text gives.
+likely: A text is refused.
+or: A text is read as a number.
 files: src/index.js
 interface: src/index.js: export function twice(x)
 tests: test/twice.test.js

@@ -359,7 +359,27 @@ describe("an early solution", () => {
   });
 });
 
-it("gives solvers the plan that a person has approved", async () => {
+it("binds the solvers of an approved plan only to the answers", async () => {
+  const brief = `${oneUnit}open: What NaN gives.\nlikely: NaN stays NaN.\nor: NaN throws.\n`;
+  const terms = { mode: "plan", bindsOnlyAnswers: true } as const;
+  const { one, of } = playing({ terms, brief: () => brief });
+  await one.play(minute);
+  expect(textOf(of("brief")[0])).toContain("\nlikely: ");
+  expect(of("code")).toEqual([]);
+  const planAnswers = [{ topic: "What minus zero gives.", answer: "Plain zero." }];
+  const sent = { at: one.time.now(), by: maintainer, planAnswers };
+  void one.engine().tell(one.started.run, { kind: "approved", ...sent });
+  await one.play(10 * minute);
+  expect(of("code")).toHaveLength(2);
+  for (const text of of("code").map(textOf)) {
+    expect(text).toMatch(/You resolve an issue[^]*Their decision: Plain zero/u);
+    expect(text).not.toMatch(/lookup table|HALVES|also filtered|NaN stays/u);
+  }
+  expect(textOf(of("examine")[0])).toMatch(/no decision.*minus zero.*\nLeft open.*NaN stays/u);
+  expect(one.run().units[0]?.phase.kind).toBe("merged");
+});
+
+it("gives solvers the whole plan that a person has approved in an older run", async () => {
   const { one, of } = playing({ terms: { mode: "plan" } });
   await one.play(minute);
   void one.engine().tell(one.started.run, { kind: "approved", at: one.time.now(), by: maintainer });

@@ -26,3 +26,21 @@ export async function notified(): Promise<Stage> {
   await one.play(minute);
   return one;
 }
+
+export async function answered(): Promise<Stage> {
+  const topic = "Which word is meant.";
+  const readings = [{ topic, options: ["It says right.", "It says correct."] }];
+  const units = diamond.units.slice(0, 1).map((unit) => ({ ...unit, open: [topic], readings }));
+  const one = stage({ plan: { units }, terms: { mode: "plan", bindsOnlyAnswers: true } });
+  const chosen = { kind: "chosen", unit: null, text: "1b" } as const;
+  for (const [command, answer] of [
+    [chosen, "It says correct."],
+    [{ kind: "approved" }, "It says right."],
+  ] as const) {
+    await one.play(minute);
+    const sent = { at: one.time.now(), by: maintainer, planAnswers: [{ topic, answer }] };
+    void one.engine().tell(one.started.run, { ...command, ...sent });
+  }
+  await one.play();
+  return one;
+}

@@ -130,6 +130,7 @@ function clientOf(routes: Routes, read: Parameters<Issues["client"]>[0]) {
     isPermitted: () => Promise.resolve(true),
     listIfPermitted: want,
     fetch: () => Promise.reject(new Error("The feed downloads nothing")),
+    isShortOfWrites: () => false,
     token: () => Promise.resolve(""),
   };
   const graph: GraphqlClient = {

@@ -110,7 +110,8 @@ function attend(scene: Scene, around: Around, issue: number, chance: Random): vo
 /** @param family the run and its child runs. */
 export function wantedCommand(run: Run, family: readonly Run[]): string | null {
   if (run.phase.kind === "stopped") return "retry";
-  if (run.phase.kind === "approval") return "approve";
+  if (run.phase.kind === "approval")
+    return run.plan.units.length % 2 ? "approve 1: say right" : "approve";
   const live = family.filter((one) => !isOver(one));
   const [first, another] = allQuestions(run);
   // Among several questions, a run does not guess which one an answer is for.

@@ -53,5 +53,9 @@ function problemOf(scene: Scene, archive: Archive, command: Command): string | n
     return `was recorded ${records.length} times`;
   }
   const tookEffect = records.some(({ kind }) => kind !== "commandRefused");
+  // Words that say back what was understood take the place of the reaction.
+  const understood = records.find(isCommand)?.understood;
+  if (understood !== undefined)
+    return command.answers.some((one) => one.includes(understood)) ? null : "was not said back";
   return tookEffect === isConfirmed ? null : "got an answer that is not true";
 }

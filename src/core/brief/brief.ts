@@ -127,6 +127,8 @@ export interface Unit {
   readonly choices?: readonly string[];
   /** What the issue leaves open and the brief does not decide; solvers never see it. */
   readonly open?: readonly string[];
+  /** For a person who approves: what may hold at a point of `open`, the likely reading first. */
+  readonly readings?: readonly { readonly topic: string; readonly options: readonly string[] }[];
   /** What it exports to other units: each path on a line, then its declarations in a fence. */
   readonly interface?: string;
   /** Paths of the modules whose earlier interface it replaces. */

@@ -39,6 +39,8 @@ export interface BriefBounds {
   readonly splits?: boolean;
   /** Solvers are at work on the whole issue. */
   readonly hasEarlySolutions?: boolean;
+  /** A person reads the plan, and can answer its open points, before the work starts. */
+  readonly awaitsApproval?: boolean;
   /** Authors take the names of what they add from the brief. */
   readonly isFollowed?: boolean;
   readonly filesMax: number;

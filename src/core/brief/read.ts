@@ -35,7 +35,7 @@ const keys = [
   ["unit", "part", "does", "lines", "files", "context", "tests", "outdated", "after", "covers"],
   ["must", "stays", "quote", "call", "gives", "check", "measure", "contract"],
   ["sections", "unassigned"],
-  ["facts", "command", "choice", "open"],
+  ["facts", "command", "choice", "open", "likely", "or"],
   ["interface", "public", "revises", "design"],
   ["generate", "mechanical"],
 ].flat();
@@ -191,15 +191,23 @@ function commandWorkOf(fields: readonly Field[]): Pick<Unit, "generate" | "mecha
 
 const pointsMax = 12;
 
-function beyondIssueIn(fields: readonly Field[]): Pick<Unit, "choices" | "open"> {
-  const points = (key: string) =>
-    valuesOf(fields, key)
+function beyondIssueIn(fields: readonly Field[]): Pick<Unit, "choices" | "open" | "readings"> {
+  const points = (key: string, among = fields) =>
+    valuesOf(among, key)
       .flatMap((value) => (/^[-*] /u.test(value) ? entriesOf(value) : value.split("\n\n", 1)))
       .filter(isSomething)
       .slice(0, pointsMax)
-      .map((one) => clipText(one, 500));
+      .map((one) => clipText(one, 2000));
   const [choices, open] = [points("choice"), points("open")];
-  return { ...(choices.length > 0 && { choices }), ...(open.length > 0 && { open }) };
+  const readings = groupsOf(fields, ["open"]).flatMap((group) => {
+    const [topic, [likely]] = [points("open", group).at(-1), points("likely", group)];
+    return topic && likely ? { topic, options: [likely, ...points("or", group).slice(0, 3)] } : [];
+  });
+  return {
+    ...(choices.length > 0 && { choices }),
+    ...(open.length > 0 && { open }),
+    ...(readings.length > 0 && { readings }),
+  };
 }
 
 /** A plan's only unit need not fit any other, so the brief fixes nothing for its authors. */

@@ -60,7 +60,7 @@ export function termsOf(unit: Unit): readonly string[] {
   return [...kinds, ...added, ...tests];
 }
 
-/** For those who probe and judge: where solutions may differ. */
+/** For those who judge or divide a brief. */
 export const openPointsOf = ({ open = [] }: Unit): readonly string[] =>
   open.map((point) => prompts("openPoint", { point }));
 

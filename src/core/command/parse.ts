@@ -30,8 +30,9 @@ export function parseCommands(comment: string, app = "quorum"): readonly ParsedC
     const { command } = parsed;
     const problem = `a comment may have at most ${commandsMax} commands`;
     if (nth === commandsMax) return { kind: "unclear", command, problem };
-    if (!command.multiline) return parsed;
-    const all = [parsed.args, ...below].join("\n");
+    if (!command.multiline && !command.takesLine) return parsed;
+    const taken = below.filter((line) => command.takesLine?.(line) ?? true);
+    const all = [parsed.args, ...taken].join("\n");
     return { ...parsed, args: all.replace(/(?![\n\t])\p{Cc}/gu, "").trim() };
   });
 }
@@ -106,7 +107,8 @@ function withArguments(
   command: Command,
   { written, args, isMention }: WrittenCommand,
 ): ParsedCommand | null {
-  const given = command.multiline ? args : args.replace(/\p{Cc}/gu, " ").slice(0, argsMax);
+  const given =
+    command.multiline || command.takesLine ? args : args.replace(/\p{Cc}/gu, " ").slice(0, argsMax);
   const bare = withoutCourtesy(given);
   const fits = (one: string): boolean => command.effect(one, nobody).kind !== "misused";
   const readings = bare === "" ? [bare, given] : [given, bare, bare.toLowerCase()];

@@ -1,5 +1,7 @@
 // Every command. Parsing, permissions, `/quorum help` and the documentation use this table.
 import { contractMistakeClause, readWrittenContract } from "../../features/contracts/run/edits.ts";
+import { namesDecision } from "../../features/decisions/model.ts";
+import { mayHoldAnswers } from "../../features/open-points/model.ts";
 import type { PlanEdit } from "../../features/plan-edits/model.ts";
 import { candidatesMax, candidatesMin } from "../../features/vote/model/result.ts";
 import { prose } from "../report/markdown.ts";
@@ -143,10 +145,15 @@ export const commands: readonly Command[] = [
   },
   {
     verb: "approve",
-    usage: "approve [packages]",
+    usage: "approve [packages] [answers]",
     needs: "write",
-    help: "Approves the brief and the named packages, or work that misses a measured target.",
+    help: "Approves the plan, with answers such as `1b`, named packages, or a missed target.",
+    takesLine: namesDecision,
     effect(args, sent) {
+      if (mayHoldAnswers(args)) {
+        const problem = answerProblem(args);
+        return problem ? misused(problem) : tell({ kind: "approved", ...sent, text: args });
+      }
       const packages = namesIn(args);
       return tell({ kind: "approved", ...sent, ...(packages.length > 0 && { packages }) });
     },

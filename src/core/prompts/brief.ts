@@ -31,6 +31,7 @@ function unitsRule(bounds: BriefBounds): string {
   if (modules) return modulesRule(bounds, modules);
   if (splits) return prompts("severalUnits");
   if (bounds.hasEarlySolutions) return prompts("unitsBesideEarlySolutions", { linesMax });
+  if (bounds.awaitsApproval && !bounds.isFollowed) return prompts("unitsToApprove", { linesMax });
   return prompts("fewUnits", { linesMax, filesMax });
 }
 
@@ -62,6 +63,7 @@ export function askBrief(
     "",
     bounds.runsCommands ? `${prompts("keysRule")} ${prompts("generateRule")}` : prompts("keysRule"),
     prompts("openRule"),
+    ...(bounds.awaitsApproval ? [prompts("readerRule")] : []),
     bounds.isFollowed ? prompts("choicesForAuthors") : prompts("choicesBetweenUnits"),
     ...(packages ? [packagesRule(packages.manifests, parts)] : []),
     ...(settled ? [prompts("settledRule")] : own),

@@ -37,6 +37,12 @@ openRule: >-
   open (optional, one a line): a point that matters to callers and that the issue leaves open. Do
   not decide it, there or in a requirement.
 
+readerRule: |-
+  A maintainer who knows the issue reads unit, does, choice and the open points, and then approves. So does says in one or two sentences, at most 25 words, what users will get, without listing the issue's demands. Name at most four open points, first the one where a wrong guess would hurt most. A small fix has at most one, and a clear issue none. Follow each with its likely reading and an alternative. Each is a whole sentence of at most 14 words that names the result, and is clear without the line `open:`:
+  open: What rounding -0.4 gives.
+  likely: `round(-0.4)` gives `-0`, as today.
+  or: `round(-0.4)` gives `0`.
+
 choicesBetweenUnits: >-
   choice (one a line, only with several units): a name or signature that you fix beyond the issue,
   because another unit builds on it.
@@ -94,6 +100,11 @@ unitsBesideEarlySolutions: >-
   Keep a brief of one unit short: group its demands into at most five requirements, with three
   calls in all.
 
+unitsToApprove: >-
+  Write one unit, also for several fixes. Split only what exceeds {{linesMax}} lines of code, into
+  as few units as possible: repeat from `unit:`, with `after: 1` where one needs unit 1. Keep a brief
+  of one unit short: group its demands into at most five requirements, with three calls in all.
+
 partsRule: >-
   Beyond {{unitsMax}} units, write `part:` for `unit:`; it is split later.
 
@@ -103,7 +114,7 @@ questionRule: >-
 
 languageRule: >-
   Write all that people read in {{language}}, whatever the issue's language: unit, does, must,
-  stays, question, option and reply. Keys, kind, check, code and paths stay as shown, and quotes as
+  stays, choice, open points, question, option and reply. Keys, kind, check, code and paths stay as shown, and quotes as
   they are in the issue.
 
 # The ballot on briefs.

@@ -65,7 +65,6 @@ export function unitLines(unit: Unit): readonly string[] {
   return [
     ...(unit.does === "" ? [] : [`- ${sentence(unit.does, 1000)}`]),
     ...(unit.choices ?? []).map((one) => `- **Chosen** beyond the issue: ${sentence(one, 500)}`),
-    ...(unit.open ?? []).map((one) => `- Left open: ${sentence(one, 500)}`),
     ...(isChild(unit) ? ["- A child run splits it further."] : list("Files", pathsOf(unit))),
     ...(unit.mechanical && unit.duty?.kind !== "refactoring"
       ? [`- The same change in about ${many(unit.mechanical, "file")}.`]
@@ -133,7 +132,7 @@ function exampleLine(run: Run, { kind, example }: Requirement): readonly string[
 export function decisionList(run: Run): readonly string[] {
   const lines = run.decisions.map(
     ({ by, question, answer }) =>
-      `- ${prose(question, 200)} ${neutral(by, 40)} chose: ${sentence(answer, 400)}`,
+      `- ${prose(question, 200)} ${neutral(by, 40)} chose: ${sentence(answer, 1200)}`,
   );
   const shown = fitLines(lines, 2000);
   const decided = lines.length === 0 ? [] : [["**Answered questions**", ...shown].join("\n")];

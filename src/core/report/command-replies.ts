@@ -7,6 +7,7 @@ import { approvalProblem, unnamedPackages } from "../../features/new-packages/re
 import { rejectedPackageName } from "../../features/new-packages/run.ts";
 import { projectAsk } from "../../features/new-project/report.ts";
 import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
+import { readPlanApproval } from "../../features/open-points/report.ts";
 import { unseenProblem } from "../../features/plan-edits/report.ts";
 import { applyPlanEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { fixProblem } from "../../features/review-comments/report.ts";
@@ -35,6 +36,10 @@ export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
   }
   const unseen = unseenProblem(run, event);
   if (unseen !== null) return unseen;
+  if (event.kind === "approved" && event.text !== undefined) {
+    const read = readPlanApproval(run, event);
+    return read.ok ? commandRefusalOf(run, read.value) : `Nothing was done: ${read.error}.`;
+  }
   if (event.kind === "planEdited") return editProblem(run, event);
   if (event.kind === "contractEdited") {
     const edited = applyContractEdit(run, event);

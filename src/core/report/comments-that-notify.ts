@@ -1,5 +1,6 @@
 // The short new comments that tell a person what waits for them: an edit notifies nobody.
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
+import { unansweredPoints } from "../../features/open-points/report.ts";
 import { digest } from "../kernel.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
@@ -69,7 +70,10 @@ function needsOf(run: Run): readonly Need[] {
   switch (phase.kind) {
     case "approval": {
       const brief = run.planning?.note ? "A new brief" : "The brief";
-      const words = `${brief} is ready, with ${many(run.plan.units.length, "unit")}. ${next}`;
+      const { length } = unansweredPoints(run);
+      const open = length > 0 ? ` and ${many(length, "open point")}` : "";
+      const units = many(run.plan.units.length, "unit");
+      const words = `${brief} is ready, with ${units}${open}. ${next}`;
       return [{ key: `brief ${run.briefing.attempt}`, words }];
     }
     case "blocked":

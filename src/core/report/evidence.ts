@@ -110,11 +110,11 @@ export function findingLines(
 }
 
 /** At most 3,500 characters. Nothing before the base was tested. */
-export function findingsMarkdown(run: Run): readonly string[] {
+export function findingsMarkdown(run: Run, fold = folded): readonly string[] {
   const { findings, ciOnly, plan, proverLines } = run;
   if (proverLines) {
     const list = proverLines.slice(0, 5).map((line) => `- ${neutral(line, 400)}`);
-    return [folded("Proofs on the base", list.join("\n"))];
+    return [fold("Proofs on the base", list.join("\n"))];
   }
   if (ciOnly !== undefined) return [`**CI alone verifies this run:** ${neutral(ciOnly, 560)}`];
   if (findings === undefined) return [];
@@ -132,6 +132,6 @@ export function findingsMarkdown(run: Run): readonly string[] {
   );
   return [
     ...(weaker ? [`**Evidence:** ${weaker}`] : []),
-    folded(summary, fitLines(list, 2400).join("\n")),
+    fold(summary, fitLines(list, 2400).join("\n")),
   ];
 }

@@ -15,14 +15,15 @@ import { retiredSettings } from "../config/settings.ts";
 import { shortSha, unreachable } from "../kernel.ts";
 import { stoppedByCommand } from "../run/approve-stop-retry.ts";
 import { actualSpend } from "../run/spend.ts";
-import { isSettingUp, type Run } from "../run/state.ts";
+import type { Run } from "../run/state.ts";
 import { ciRouteOf } from "../run/unit/terms.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
+import { briefingActivity, unitsActivity } from "./activity.ts";
 import { chooseAsk } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";
 import { noteMarkdown, sentence } from "./markdown.ts";
 import { capitalize, dollars, duration, many } from "./numbers.ts";
-import { briefPending, unitWait } from "./waits.ts";
+import { unitWait } from "./waits.ts";
 import { approvalAsk, settingAsk } from "./workflow-token-notes.ts";
 
 interface Headline {
@@ -67,7 +68,7 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
   const { phase } = run;
   switch (phase.kind) {
     case "briefing":
-      return { state: "working", doing: readingProgress(run) ?? briefingText(run) };
+      return { state: "working", doing: readingProgress(run) ?? briefingActivity(run) };
     case "checking":
       return {
         state: "working",
@@ -83,7 +84,8 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
       const held = waits.length > 0 && waits.every((w) => w.on === "person");
       if (held) return { state: "needs a person", doing: "the work is waiting for you" };
       if (waits.length === 0) return { state: "working", doing: "starting the work" };
-      return { state: "working", doing: `${many(underWay.length, "unit")} in progress` };
+      const moving = underWay.filter((_, n) => waits[n]?.on !== "person");
+      return { state: "working", doing: unitsActivity(run, moving) };
     }
     case "closing":
       return {
@@ -106,13 +108,6 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
     default:
       return unreachable(phase);
   }
-}
-
-function briefingText(run: Run): string {
-  if (isSettingUp(run)) return "a setup agent is finding out how to run the tests";
-  return run.baseTests === "due"
-    ? "running the tests on the base branch"
-    : `writing the brief: waiting for ${briefPending(run, run.briefing.election)}`;
 }
 
 const unapprovedOf = ({ branchCi, branch }: Run) =>
@@ -234,6 +229,7 @@ export function statusLine(run: Run): string {
   const { spent, children } = actualSpend(run.spend);
   const total = spent + children.microUsd;
   const spend = total > 0 ? [`${dollars(total)} of ${dollars(cap)}`] : [];
+  if (run.phase.kind === "approval") return [state, ...spend].join(" · ");
   return [state, progress, ...spend, duration(run.at - run.started.at)].join(" · ");
 }
 

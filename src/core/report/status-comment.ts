@@ -1,11 +1,10 @@
 // The one comment that follows a run, and the short answer to `/quorum status`.
 import { hasParts, partsMarkdown } from "../../features/child-runs/report.ts";
-import { contractHint } from "../../features/contracts/report.ts";
-import { estimateMarkdown } from "../../features/cost-estimate/report.ts";
+import { budgetNotes, estimateMarkdown } from "../../features/cost-estimate/report.ts";
 import { materialNotes } from "../../features/linked-material/report.ts";
 import { manualCommitList } from "../../features/manual-commits/report.ts";
 import { workflowOffer } from "../../features/new-project/report.ts";
-import { editHint, planningNotes } from "../../features/plan-edits/report.ts";
+import { planningNotes } from "../../features/plan-edits/report.ts";
 import { ciNotes } from "../../features/red-ci/report.ts";
 import { remarkList } from "../../features/review-comments/report.ts";
 import { coverageMarkdown } from "../../features/specification/report.ts";
@@ -22,6 +21,7 @@ import { flagLine } from "./gate.ts";
 import { asksOf, fileNotes, headlineSentence, retiredNote, statusLine } from "./headline.ts";
 import { folded, neutral, paragraphs, sentence } from "./markdown.ts";
 import { dollars, setupCostText } from "./numbers.ts";
+import { planComment } from "./plan.ts";
 import { callWaitNotes, modelNotes, rulesMarkdown, targetMarkdown } from "./run-conditions.ts";
 import { unitGraph, unitTable } from "./unit-table.ts";
 import { tokenNotes } from "./workflow-token-notes.ts";
@@ -30,6 +30,7 @@ const asksMax = 3;
 
 /** The whole comment in markdown, at most 60,000 characters whatever the run holds. */
 export function statusComment(run: Run): string {
+  if (run.phase.kind === "approval") return approvalComment(run);
   return [
     statusMarker(run.started.run),
     ...openingBlocks(run),
@@ -46,20 +47,21 @@ export function statusComment(run: Run): string {
     ...workflowOffer(run),
     ...retiredNote(run),
     ...modelNotes(run),
-    folded("Usage and run details", detailsMarkdown(run)),
+    usageFold(run),
   ].join("\n\n");
 }
 
 /** The same comment from a job of the Action that is cancelled. */
 export const pausedComment = (run: Run): string =>
   statusComment(run).replace(
-    /^\*\*Quorum:\*\* working( · .*)$/m,
+    /^\*\*Quorum:\*\* working( · .*)\n\n.*$/m,
     "**Quorum:** paused$1\n\nIts job was cancelled. The next job continues; to start one now, " +
       "comment `/quorum status`. To stop the run, comment `/quorum stop`.",
   );
 
 const openingBlocks = (run: Run): readonly string[] => [
-  summaryLines(run),
+  firstLine(run),
+  headlineSentence(run, 1200),
   ...(run.noChange ? [paragraphs(run.noChange.reply, 30_000), "---", changeAfterAllHint] : []),
   ...draftMarkdown(run),
   ...questionMarkdown(run),
@@ -74,29 +76,44 @@ const openingBlocks = (run: Run): readonly string[] => [
 const changeAfterAllHint =
   "If something should change after all, say what in the issue and comment `/quorum run`.";
 
-/** The brief is expanded while it waits for approval; afterwards progress comes first. */
+function approvalComment(run: Run): string {
+  const titled = (title: string, body: string): string => `**${title}**\n\n${body}`;
+  return planComment(run, {
+    head: `${statusMarker(run.started.run)}\n\n${firstLine(run)}`,
+    notes: [
+      ...materialNotes(run),
+      ...findingsMarkdown(run, () => "").filter((block) => block !== ""),
+      ...tokenNotes(run),
+      ...rulesMarkdown(run),
+      ...fileNotes(run),
+      ...draftMarkdown(run),
+      ...retiredNote(run),
+      ...modelNotes(run),
+    ],
+    details: [...graphFold(run, titled), ...findingsMarkdown(run, titled), usageFold(run, titled)],
+  });
+}
+
+const graphFold = (run: Run, fold = folded): readonly string[] =>
+  run.plan.units.some(({ needs }) => needs.length > 0) ? [fold("Graph", unitGraph(run))] : [];
+
+const usageFold = (run: Run, fold = folded): string =>
+  fold("Usage and run details", [...estimateMarkdown(run), detailsMarkdown(run)].join("\n\n"));
+
+const rowsUnfoldedMax = 8;
+
 function workBlocks(run: Run): readonly string[] {
-  const estimate = estimateMarkdown(run);
-  if (run.plan.units.length === 0) return run.forecast ? [] : estimate;
-  const graph = run.plan.units.some(({ needs }) => needs.length > 0)
-    ? [folded("Graph", unitGraph(run))]
-    : [];
-  if (run.phase.kind === "approval") {
-    return [
-      briefMarkdown(run, 40_000),
-      ...editHint(run),
-      ...contractHint(run),
-      ...estimate,
-      ...graph,
-    ];
-  }
+  const { length } = run.plan.units;
+  if (length === 0) return run.forecast ? [] : budgetNotes(run);
   const trace = run.requirements.length > 0 ? [traceFold(run)] : [];
-  const brief = folded("Brief", briefMarkdown(run, hasParts(run) ? 6000 : 14_000));
+  const table = unitTable(run, 8000);
+  // Until a lone unit has a pull request, its row would only repeat the sentence above.
+  const hasTable = length > 1 || Boolean(run.units[0]?.pull) || hasParts(run);
   return [
-    ...estimate,
-    unitTable(run, 8000),
-    ...graph,
-    brief,
+    ...budgetNotes(run),
+    ...(hasTable ? [length > rowsUnfoldedMax ? folded(`${length} units`, table) : table] : []),
+    ...graphFold(run),
+    folded("Brief", briefMarkdown(run, hasParts(run) ? 6000 : 14_000)),
     ...trace,
     ...coverageMarkdown(run, 3000),
   ];
@@ -108,12 +125,11 @@ export function statusReply(run: Run): string {
   return [...openingBlocks(run), ...table].join("\n\n");
 }
 
-function summaryLines(run: Run): string {
+function firstLine(run: Run): string {
   const { parent } = run.started;
   const of = parent ? `child run of #${parent.issue}, its ${neutral(parent.unit, 12)} · ` : "";
   const by = `${of}asked by ${neutral(run.started.by.login, 40)}`;
-  const doing = headlineSentence(run, 1200);
-  return `**Quorum:** ${statusLine(run)} · ${by}\n\n${doing}`;
+  return `**Quorum:** ${statusLine(run)} · ${by}`;
 }
 
 /** At most three bullets, each with the exact command. */

@@ -5,6 +5,7 @@ import type { Run } from "../run/state.ts";
 import { ciHasReported } from "../run/unit/gate-and-weak-evidence.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
+import { electionStep } from "./activity.ts";
 import { fitLines, neutral } from "./markdown.ts";
 import { many, scoreText } from "./numbers.ts";
 
@@ -121,6 +122,6 @@ export function stageText(run: Run, i: number): string {
       if (run.units[i]?.deferred?.queued) return "in the merge queue";
       return phase.push === null ? "elected" : "pull request";
     default:
-      return phase?.kind ?? "";
+      return electionStep(run, i)?.stage ?? phase?.kind ?? "";
   }
 }

@@ -32,6 +32,8 @@ interface Wait {
   readonly on: "units" | "agents" | "sandbox" | "GitHub" | "CI" | "person" | "nothing";
   /** Continues `u2 …`; may quote outside text, so it must be made neutral before it is shown. */
   readonly words: string;
+  /** The same without commits and causes, for the status. */
+  readonly briefly?: string;
   /** What a person can do, in our own markdown; null when nobody needs to do anything. */
   readonly ask: string | null;
 }
@@ -76,7 +78,10 @@ export function unitWait(run: Run, i: number): Wait {
       return wait("nothing", `is merged as ${shortSha(phase.commit)}`);
     case "briefing": {
       const what = briefPending(run, phase.election);
-      return wait("agents", `is waiting for ${what} for a new brief: ${phase.cause}`);
+      return {
+        ...wait("agents", `is waiting for ${what} for a new brief: ${phase.cause}`),
+        briefly: "is being planned again",
+      };
     }
     case "blocked":
       return blockedWait(run, i, state, phase);
@@ -170,7 +175,10 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
   for (const { action } of dueActionsIn(run, i)) {
     switch (action.kind) {
       case "verify":
-        return wait("sandbox", `is being verified on ${shortSha(action.onto)}`);
+        return {
+          ...wait("sandbox", `is being verified on ${shortSha(action.onto)}`),
+          briefly: "is being tested",
+        };
       case "measure":
         return wait("sandbox", `is being measured on ${shortSha(action.onto)}`);
       case "pushFinal":
@@ -261,10 +269,9 @@ function conditionWait(
   }
   if (open.kind === "ci") {
     const names = run.started.config.checks.required.map((check) => check.name).join(", ");
-    return wait(
-      "CI",
-      `is waiting for CI${names ? ` ${names}` : ""} on ${shortSha(head)}: ${open.detail}`,
-    );
+    const briefly = "is waiting for CI";
+    const words = `${briefly}${names ? ` ${names}` : ""} on ${shortSha(head)}: ${open.detail}`;
+    return { ...wait("CI", words), briefly };
   }
   if (open.kind === "approval") {
     const ask = `Review ${pull} and approve it, or request changes.`;

@@ -4,6 +4,7 @@ import { pollFinalNow, retryFinal } from "../../features/final-pull-request/run/
 import { missedOnBranch, waiveThresholds } from "../../features/measurements/run/run-branch.ts";
 import { approvePackages, rejectPackage } from "../../features/new-packages/run.ts";
 import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
+import { applyPlanAnswers } from "../../features/open-points/run.ts";
 import { rejectBrief } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { withPlanning } from "../../features/plan-edits/run/what-approval-covers.ts";
 import type { Event, EventOf } from "./event.ts";
@@ -31,7 +32,7 @@ export function applyOrder(run: Run, event: EventOf<RunOrder>): Run {
     case "approved": {
       if (event.head) return approveHead(run, event.head, event.by.login);
       if (awaitsProjectApproval(run) && !approvesProject(run, event.packages)) return run;
-      const after = approvePackages(run, event);
+      const after = approvePackages(applyPlanAnswers(run, event), event);
       if (phase.kind !== "approval")
         return event.packages ? after : waiveThresholds(run, event.by.login);
       return startReadyUnits(markStatusStale({ ...after, phase: { kind: "units" } }));

@@ -3,6 +3,7 @@ import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { forwardAnswer } from "../../features/child-runs/run/commands.ts";
 import { applyContractEdit } from "../../features/contracts/run/edits.ts";
 import { applyOverruling } from "../../features/decisions/run/overrule.ts";
+import { applyPlanAnswers } from "../../features/open-points/run.ts";
 import { applyPlanEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { queueFixRequest } from "../../features/review-comments/run/rounds.ts";
 import { applyOrder, continueRun, isOrder } from "./approve-stop-retry.ts";
@@ -47,6 +48,7 @@ function applyCommand(run: Run, event: CommandEvent): Run {
   }
   if (event.kind === "fixRequested") return queueFixRequest(run, event);
   if (event.kind === "chosen") {
+    if (event.planAnswers) return applyPlanAnswers(run, event);
     if (event.answers) return applyOverruling(run, event);
     const isOwn = event.issue === undefined || event.issue === run.started.issue.number;
     return isOwn ? applyPersonsAnswer(run, event) : forwardAnswer(run, event);

@@ -16,12 +16,13 @@ import { testWriters, usesSandbox } from "./unit/terms.ts";
 import { markStatusStale } from "./unit/plan.ts";
 
 /**
- * Whether authors are held to the words of any plan: a person approves them, or they divide a large
- * program. Short prompts have nothing else.
+ * Whether authors are held to the words of any plan: they divide a large program, or a person
+ * approved them all in an older run. Short prompts have nothing else.
  */
 export function followsPlan(run: Run): boolean {
-  const { solvesIndependently, parent, config } = run.started;
-  if (!solvesIndependently || isGated(run) || config.shortPrompts) return true;
+  const { solvesIndependently, bindsOnlyAnswers, parent, config } = run.started;
+  if (!solvesIndependently || config.shortPrompts) return true;
+  if (isGated(run) && !bindsOnlyAnswers) return true;
   const isLarge = parent !== undefined || run.spec !== undefined || run.withoutCode !== undefined;
   return isLarge || hasProvers(run.started);
 }
@@ -37,6 +38,7 @@ export const solvesWholeIssue = (run: Run, i: number): boolean =>
 /** Whether solvers start beside the run's brief. A question is not worth their cost. */
 export const writesEarlySolutions = (run: Run): boolean =>
   !followsPlan(run) &&
+  !isGated(run) &&
   !run.started.corrects &&
   !run.started.followsUp &&
   usesSandbox(run) &&

@@ -9,6 +9,7 @@ import type { UnseenImages } from "../../features/linked-material/model/material
 import type { ManualCommitsRead } from "../../features/manual-commits/model.ts";
 import type { MeasureReading } from "../../features/measurements/model.ts";
 import type { FilesPrepared } from "../../features/new-packages/model.ts";
+import type { PlanAnswer } from "../../features/open-points/model.ts";
 import type { IssueEdited, PlanEdit } from "../../features/plan-edits/model.ts";
 import type { ProverResult } from "../../features/proofs/model/verdict.ts";
 import type { JobsRerun } from "../../features/red-ci/model/failure-logs.ts";
@@ -48,7 +49,14 @@ export type CommandEvent = CommandOrigin & Command;
 
 type Command =
   /** `packages`: the new packages that were named. `head`: only this commit is approved. */
-  | { readonly kind: "approved"; readonly packages?: readonly string[]; readonly head?: Sha }
+  | {
+      readonly kind: "approved";
+      readonly packages?: readonly string[];
+      readonly head?: Sha;
+      /** Names and answers as they were written. They are read before the event is recorded. */
+      readonly text?: string;
+      readonly planAnswers?: readonly PlanAnswer[];
+    }
   /** `replans`: a new brief is made at once; without it, the run stops. */
   | { readonly kind: "rejected"; readonly because: string; readonly replans?: true }
   | PlanEdit
@@ -66,6 +74,8 @@ type Command =
       /** Where it was written or, with `answers`, the pull request whose decisions it overrules. */
       readonly pull?: number;
       readonly answers?: readonly DecisionAnswer[];
+      /** To the open points of a plan that waits for approval. */
+      readonly planAnswers?: readonly PlanAnswer[];
       /** A local run is done once it is verified, and takes up its work again for the answers. */
       readonly reopens?: true;
     }
@@ -231,6 +241,8 @@ type Fact =
       readonly kind: "published";
       readonly revision: number;
       readonly comment: number;
+      /** What `progressOf` gave for the run that the comment shows. */
+      readonly progress?: number;
       /** Keys of the open questions, of each of which people have been notified. */
       readonly asked?: readonly string[];
     }

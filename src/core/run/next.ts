@@ -16,7 +16,7 @@ import { deliveryActions, isDelivering } from "./delivery.ts";
 import { earlySolutionActions } from "./early-solutions.ts";
 import { heldUntil } from "./failed-action-retries.ts";
 import { actionsBeforeUpgrade } from "./format1/read.ts";
-import { nextPollAt, publishAt } from "./poll-and-status-intervals.ts";
+import { nextPollAt, statusDueAt } from "./poll-and-status-intervals.ts";
 import type { Run } from "./state.ts";
 import { countBrief } from "./unit/count.ts";
 import { ciRouteOf } from "./unit/terms.ts";
@@ -66,9 +66,9 @@ function runActions(run: Run): TimedAction[] {
     list.push(...branchActions(run, run.branch.head));
   }
   list.push(...finalPullActions(run), ...deliveryActions(run), ...leftoverActions(run));
-  const seen = run.published?.revision ?? 0;
-  if (seen < run.revision && !mayBeMerged(run) && !isDelivering(run))
-    list.push([{ kind: "publish", revision: run.revision }, publishAt(run)]);
+  const dueAt = statusDueAt(run);
+  if (dueAt !== null && !mayBeMerged(run) && !isDelivering(run))
+    list.push([{ kind: "publish", revision: run.revision }, dueAt]);
   return list;
 }
 

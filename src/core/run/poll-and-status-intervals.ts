@@ -3,7 +3,7 @@ import { markBriefShown } from "../../features/plan-edits/run/what-approval-cove
 import { awaitsCi, type CiReading } from "../gate/ci-passed-or-failed.ts";
 import type { Instant } from "../kernel.ts";
 import type { EventOf } from "./event.ts";
-import type { Run } from "./state.ts";
+import { isOver, type Run } from "./state.ts";
 import type { UnitState } from "./unit/state.ts";
 
 /** With GitHub's pace, a lost webhook is noticed within 16 minutes. */
@@ -48,14 +48,45 @@ export function publishAt(run: Run): Instant {
   return run.published.at + run.started.pace.publishMs * (isProgress ? progressFactor : 1);
 }
 
+/** Grows with the work inside an election, which leaves the run's revision as it is. */
+export const progressOf = ({ spend }: Run): number =>
+  spend.calls + spend.samples + spend.children.tokens;
+
+/** Whether agents have worked since the comment was written. Older releases kept no count. */
+export const hasUnshownProgress = (run: Run): boolean =>
+  !isOver(run) && (run.published?.progress ?? progressOf(run)) !== progressOf(run);
+
+/** With GitHub's pace, two and a half minutes. */
+const electionFactor = 15;
+
+/** When the status comment is to be written; null if it is up to date. */
+export function statusDueAt(run: Run): Instant | null {
+  const { published, revision, started } = run;
+  if ((published?.revision ?? 0) < revision) return publishAt(run);
+  if (published === null || !hasUnshownProgress(run)) return null;
+  // A job of the Action stays until the comment is written, so the last calls are shown soon.
+  return published.at + started.pace.publishMs * (hasAgentsAtWork(run) ? electionFactor : 1);
+}
+
+export const hasAgentsAtWork = ({ phase, active, units }: Run): boolean =>
+  phase.kind === "briefing" ||
+  (phase.kind === "units" &&
+    active.some((i) => ["voting", "briefing", "child"].includes(units[i]?.phase.kind ?? "")));
+
 export function recordPublication(run: Run, event: EventOf<"published">): Run {
-  const { revision, at, comment, asked: open } = event;
+  const { revision, at, comment, progress, asked: open } = event;
   const fresh = open?.filter((key) => !run.asked?.open.includes(key)) ?? [];
   const working =
     revision === run.revision ? isWorking(run) : run.published?.working && isWorking(run);
   return {
     ...markBriefShown(run, revision, at),
     ...(open && { asked: { open, count: (run.asked?.count ?? 0) + fresh.length } }),
-    published: { revision, at, comment, ...(working && { working }) },
+    published: {
+      revision,
+      at,
+      comment,
+      ...(progress !== undefined && { progress }),
+      ...(working && { working }),
+    },
   };
 }

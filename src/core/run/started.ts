@@ -155,6 +155,8 @@ export interface Started {
   readonly testsByTopic?: true;
   /** Solvers read the issue, not the brief. Not in older runs, or with an answer book. */
   readonly solvesIndependently?: true;
+  /** They do so after an approval too. In older runs, people approved the whole brief. */
+  readonly bindsOnlyAnswers?: true;
   /** A run that halts delivers its best result as a draft. Older runs show a diff. */
   readonly keepsResults?: true;
   /** Edits of a pull request's description reach Quorum, so its decisions have boxes to tick. */
@@ -217,6 +219,7 @@ export const currentRules = {
   keepsResults: true,
   worksAhead: true,
   acceptsGuesses: true,
+  bindsOnlyAnswers: true,
 } as const satisfies Partial<Started>;
 
 /** A model as a run uses it from its start to its end. */

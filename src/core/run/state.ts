@@ -125,6 +125,8 @@ interface Decision {
   /** As in `Question`. */
   readonly setup?: readonly string[];
   readonly answer: string;
+  /** It answers an open point of the plan. */
+  readonly isOfPlan?: true;
 }
 
 export interface Run {
@@ -252,6 +254,7 @@ export interface Run {
     readonly revision: number;
     readonly at: Instant;
     readonly comment: number;
+    readonly progress?: number;
     /** The comment shows units in progress and asks for nothing. */
     readonly working?: true;
   } | null;

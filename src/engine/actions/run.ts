@@ -8,6 +8,7 @@ import { finalPull } from "../../core/report/pull-request.ts";
 import { statusComment } from "../../core/report/status-comment.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, runBranch, statusMarker } from "../../core/run/names.ts";
+import { hasAgentsAtWork, progressOf } from "../../core/run/poll-and-status-intervals.ts";
 import { isDraftTarget } from "../../core/run/unit/merge-order-and-drafts.ts";
 import type { Tree } from "../../core/tree.ts";
 import { publishCheck } from "../../features/check/engine/pull-request.ts";
@@ -150,11 +151,16 @@ export async function publishStatus(
     const comment = await (run.started.check.pulls ? publishVote : publishCheck)(context);
     return [{ kind: "published", at: now(), revision, comment }];
   }
+  // Pushes and pull requests need the last writes. The old count makes the edit due again later.
+  const isOnlyProgress = run.published?.revision === revision && hasAgentsAtWork(run);
+  if (run.published && isOnlyProgress && github.isShortOfWrites?.()) {
+    const { comment, progress = 0 } = run.published;
+    return [{ kind: "published", at: now(), revision, comment, progress }];
+  }
   const { issue, run: id } = run.started;
   const comment = await github.comment(issue.number, statusMarker(id), statusComment(run));
-  return [
-    { kind: "published", at: now(), revision, comment, ...(await postNotices(context, comment)) },
-  ];
+  const shown = { at: now(), revision, comment, progress: progressOf(run) };
+  return [{ kind: "published", ...shown, ...(await postNotices(context, comment)) }];
 }
 
 const branchGoneError = (branch: string): OutsideError =>

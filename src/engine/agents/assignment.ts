@@ -3,7 +3,6 @@ import { setupHeading, type Unit } from "../../core/brief/brief.ts";
 import { issueText } from "../../core/brief/issue.ts";
 import {
   choicesOf,
-  openPointsOf,
   requirementsText,
   resultsToday,
   termsOf,
@@ -35,6 +34,8 @@ import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
 import { designSection, interfaceSections } from "../../features/modules/run.ts";
+import { pointForJudges } from "../../features/open-points/prompts.ts";
+import { openPointsIn } from "../../features/open-points/run.ts";
 import {
   droppedText,
   rejectionReasonsText,
@@ -148,8 +149,18 @@ export function unitWithoutMeans(context: UnitContext): string {
   const { run, unit, index } = context;
   const isWhole = run.plan.units.length === 1 && requirementsOf(run, index).length > 0;
   const seen = isWhole && !isNewCode(unit) ? { ...unit, does: "" } : unit;
-  return [unitWords({ ...context, unit: seen }), ...openPointsOf(unit)].join("\n");
+  return [unitWords({ ...context, unit: seen }), ...pointsToJudge(context)].join("\n");
 }
+
+/** Where solutions may differ, and where a person has said that they may not. */
+export const pointsToJudge = ({ run, unit }: UnitContext): readonly string[] =>
+  openPointsIn(run, [unit]).map(pointForJudges);
+
+/** The contracts that a person approved, which bind also those who read the issue themselves. */
+export const contractsToMeet = ({ run, index }: UnitContext): readonly string[] =>
+  requirementsOf(run, index).flatMap((one) =>
+    one.contract ? requirementsText([{ ...one, example: null }]) : [],
+  );
 
 /**
  * What an author of code or tests is told of its unit. Authors who share a reading of the issue
@@ -165,7 +176,7 @@ export function unitForAuthors(context: UnitContext): string {
   const work = solvesWholeIssue(run, index)
     ? [prompts("wholeIssue"), ...names, ...termsOf(unit)]
     : [unitText(unit), prompts("partOfIssue"), ...quotes];
-  return [...work, ...resultsToday(requirements)].join("\n");
+  return [...work, ...contractsToMeet(context), ...resultsToday(requirements)].join("\n");
 }
 
 /** What every agent of a unit reads first. */

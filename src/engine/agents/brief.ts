@@ -11,7 +11,7 @@ import {
   withoutDesign,
   withTestUnits,
 } from "../../core/brief/read.ts";
-import { requirementsText, unitText } from "../../core/brief/text.ts";
+import { openPointsOf, requirementsText, unitText } from "../../core/brief/text.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
 import { installSettings, unitFilesMax, unitLinesMax } from "../../core/config/settings.ts";
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
@@ -23,7 +23,7 @@ import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { followsPlan, writesEarlySolutions } from "../../core/run/early-solutions.ts";
-import type { Run } from "../../core/run/state.ts";
+import { isGated, type Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -40,6 +40,7 @@ import { moduleBounds } from "../../features/modules/engine.ts";
 import { withModules } from "../../features/modules/model/brief.ts";
 import { designSection, interfaceSections } from "../../features/modules/run.ts";
 import { manifestsIn, packageMistake } from "../../features/new-packages/model.ts";
+import { mayStartProject } from "../../features/new-project/run.ts";
 import { withWishes } from "../../features/plan-edits/run/what-approval-covers.ts";
 import {
   briefProofSection,
@@ -252,6 +253,7 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     language: config.language,
     splits: Boolean(run.planning?.split),
     hasEarlySolutions: index === null && writesEarlySolutions(run),
+    awaitsApproval: run.phase.kind === "briefing" && (isGated(run) || mayStartProject(run)),
     isFollowed: followsPlan(run) || !testWriters(config).withTests,
     given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
     unitsMax: index === null ? unitsMax : free,
@@ -278,7 +280,11 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
 }
 
 const unitToSplitText = (unit: Unit): string =>
-  `${unitText(unit)}\nFiles: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ")}.`;
+  [
+    unitText(unit),
+    ...openPointsOf(unit),
+    `Files: ${unit.files.join(", ")}. Tests: ${unit.tests.join(", ")}.`,
+  ].join("\n");
 
 /** The issue, and what is known beyond it. */
 function situationSections(context: AgentContext): readonly Section[] {

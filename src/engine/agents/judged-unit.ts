@@ -1,12 +1,12 @@
 // The hearing on a unit of a run: what its examiners and voters are told, and may quote.
 import { codePathsOf } from "../../core/brief/brief.ts";
-import { openPointsOf, requirementsText } from "../../core/brief/text.ts";
+import { requirementsText } from "../../core/brief/text.ts";
 import type { Patch, Solution } from "../../core/election/election.ts";
 import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { buildSection } from "../../core/prompts/examine.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
+import { followsPlan, readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { isGated } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { activeRevisionOf } from "../../core/run/unit/revision.ts";
@@ -18,13 +18,16 @@ import { documentationInstructions } from "../../features/conventions/engine.ts"
 import { answersIn, decisionsBefore } from "../../features/decisions/run/listed.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { comparableCells } from "../../features/modules/engine.ts";
+import { planAnswersIn } from "../../features/open-points/run.ts";
 import { provedSection } from "../../features/proofs/engine.ts";
 import { isProofUnit } from "../../features/proofs/run.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { unitSpecText } from "../../features/specification/run.ts";
 import { checkedSection } from "../../features/whole-program/engine/checks.ts";
 import {
+  contractsToMeet,
   issueWithMaterial,
+  pointsToJudge,
   searchesItself,
   unitForAuthors,
   unitSections,
@@ -67,7 +70,7 @@ export function hearingOfUnit(context: UnitContext): Hearing {
       requirements,
       // What a maintainer has chosen since wins over the brief.
       examples:
-        unit.duty || answersIn(run).length > 0
+        unit.duty || answersIn(run).length > 0 || planAnswersIn(run).length > 0
           ? []
           : requirements.flatMap(({ example }) => example ?? []),
       comparable: (cells) => comparableCells(cells, run, unit),
@@ -102,7 +105,7 @@ function judgedSections(context: UnitContext, versions: readonly Solution[]): re
     documentationInstructions(context).length > 0;
   // The issue says all that a brief of one unit could, and carries nobody's reading.
   const words = solvesWholeIssue(context.run, context.index)
-    ? [unitForAuthors(context), ...openPointsOf(context.unit)].join("\n")
+    ? [unitForAuthors(context), ...pointsToJudge(context)].join("\n")
     : unitToJudge(context);
   return [
     ...unitSections(context, words),
@@ -121,7 +124,9 @@ function judgedSections(context: UnitContext, versions: readonly Solution[]): re
 function unitToJudge(context: UnitContext): string {
   const { run, index, unit } = context;
   const isAskedByPerson =
-    isGated(run) || isAmendment(run, index) || openRounds(run, index).length > 0;
+    (isGated(run) && followsPlan(run)) ||
+    isAmendment(run, index) ||
+    openRounds(run, index).length > 0;
   const isReading = !isAskedByPerson && !unit.duty && !run.started.parent;
   const lines = requirementsOf(run, index).flatMap((one) => [
     requirementsText([withContract({ ...one, example: null }, null, "")]),
@@ -139,7 +144,7 @@ function demandsText(context: UnitContext): string {
   return [
     issueWithMaterial(run),
     unitSpecText(run, unit),
-    readsIssue(run, index) ? "" : unitWithRequirements(context),
+    ...(readsIssue(run, index) ? contractsToMeet(context) : [unitWithRequirements(context)]),
     unit.interface ?? "",
     ...rounds.flatMap(({ remarks }) => remarks.map(({ text }) => text)),
   ].join("\n");

@@ -13,6 +13,7 @@ import type { Event } from "../../core/run/event.ts";
 import { accessKey, retryAt } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allDueActions, blockedUnits, dueActionsIn, type RunPlace } from "../../core/run/next.ts";
+import { hasUnshownProgress } from "../../core/run/poll-and-status-intervals.ts";
 import { isRoutine } from "../../core/run/snapshot.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
@@ -151,6 +152,7 @@ export function workAt({ run, inFlight, noted, pollAt }: LoadedRun, now: Instant
 export function markDirty(loaded: LoadedRun, event: Event, before: Run): void {
   // A failed poll is still wanted.
   if (event.kind === "faltered" && isPoll(loaded.run, event.key)) loaded.pollAt.set(event.key, 0);
+  if (hasUnshownProgress(loaded.run) && !hasUnshownProgress(before)) loaded.dirty.add("run");
   if (event.kind === "called") {
     const tokens = event.inputTokens + event.outputTokens;
     addPromised(loaded, event.unit, { microUsd: -event.microUsd, tokens: -tokens });

@@ -6,6 +6,7 @@ import type { Answer, Breach } from "../../core/election/election.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { followsPlan } from "../../core/run/early-solutions.ts";
+import { isGated } from "../../core/run/state.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
 import type { UnitContext } from "../../engine/agents/assignment.ts";
@@ -84,7 +85,8 @@ function missingResultOf(outcome: EndedOutcome): ContractNotRun {
 // Contracts in the tries of agents: a brief's on today's code, and a unit's on each answer.
 
 /**
- * A contract binds every solver to one agent's reading, so it is only for plans that they follow.
+ * A contract binds every solver to one agent's reading, so it is only for plans that they follow
+ * or that a person approves.
  * @param paths the files that the issue seems to be about, the likeliest first.
  */
 export function offersContracts(
@@ -92,7 +94,8 @@ export function offersContracts(
   paths: readonly string[],
   place: Workplace,
 ): boolean {
-  if (place.sandbox === null || !followsPlan(place.run) || !statesRule(issue)) return false;
+  const mayBind = followsPlan(place.run) || isGated(place.run);
+  if (place.sandbox === null || !mayBind || !statesRule(issue)) return false;
   const source = paths.find((path) => harnessFor(place.tree, [path]));
   return source !== undefined && whyUnsupported(source) === null;
 }

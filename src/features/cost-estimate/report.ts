@@ -16,16 +16,28 @@ import { firstEstimateOf, publicCostsOf } from "./run/forecast.ts";
 const tokensText = (n: number): string => `${n.toLocaleString("en-US")} tokens`;
 const roughTokensText = (n: number): string => tokensText(Number(n.toPrecision(2)));
 
-/** Paragraphs for the status comment; only warnings before there is a brief. */
-export function estimateMarkdown(run: Run): readonly string[] {
+/** Paragraphs on a budget that may not do, and on what the run did without. */
+export function budgetNotes(run: Run): readonly string[] {
   if (run.forecast === null) return firstWarnings(run).map((one) => `**Warning:** ${one}`);
-  const savings = savingsOf(run).map((one) => `**Note:** ${one}`);
-  if (isOver(run)) return [costMarkdown(run), ...savings];
   return [
-    `**Estimated cost:** ${forecastText(run, run.forecast)} So far: ${actualCostText(run)}.`,
-    ...budgetWarnings(run, run.forecast).map((warning) => `**Warning:** ${warning}`),
-    ...savings,
+    ...(isOver(run) ? [] : budgetWarnings(run, run.forecast)).map((one) => `**Warning:** ${one}`),
+    ...savingsOf(run).map((one) => `**Note:** ${one}`),
   ];
+}
+
+/** For the plan. */
+export function estimateSentence({ forecast }: Run): string {
+  if (forecast === null) return "";
+  const { median, p90 } = forecast.microUsd ?? forecast.tokens;
+  const shown = forecast.microUsd ? dollars : roughTokensText;
+  return `It will cost roughly ${shown(median)}, and rarely more than ${shown(p90)}.`;
+}
+
+/** A paragraph with the estimate, what it rests on, and the cost so far; none without a brief. */
+export function estimateMarkdown(run: Run): readonly string[] {
+  if (run.forecast === null) return [];
+  if (isOver(run)) return [costMarkdown(run)];
+  return [`**Estimated cost:** ${forecastText(run, run.forecast)} So far: ${actualCostText(run)}.`];
 }
 
 /** Lines for the terminal; only warnings before there is a brief. */

@@ -3,6 +3,7 @@ import { fenced, flat, folded } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import type { Feature } from "../feature.ts";
+import { pointLines } from "../open-points/report.ts";
 import { starterOf } from "./model.ts";
 import { projectNames } from "./run.ts";
 
@@ -14,7 +15,8 @@ export const projectAsk = (run: Run): string =>
   `\`/quorum approve ${projectNames(run).join(" ")}\`, or \`/quorum reject\` and the reason.`;
 
 /** All that the approval covers, for the terminal. */
-export function projectText({ plan: { units } }: Run): string {
+export function projectText(run: Run): string {
+  const { units } = run.plan;
   const { starter, packages = [] } = units[0] ?? {};
   if (!starter) return "";
   const { language, layout, runner, packages: own } = starterOf(starter);
@@ -26,6 +28,7 @@ export function projectText({ plan: { units } }: Run): string {
     `test runner: ${runner}`,
     ...packages.map((one, i) => `package: ${formatPackage(one)}${i < own.length ? "" : caution}`),
     ...units.map(({ id, title }) => `${id} ${flat(title, 100)}`),
+    ...pointLines(run),
   ].join("\n  ");
 }
 

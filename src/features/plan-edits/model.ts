@@ -130,6 +130,8 @@ function joinUnits(first: Unit, parts: readonly Unit[]): Unit {
     unique(parts.flatMap((one) => of(one) ?? []));
   const [sections, creates] = [all((one) => one.sections), all((one) => one.creates)];
   const [revises, packages] = [all((one) => one.revises), all((one) => one.packages)];
+  const [open, readings] = [all((one) => one.open), all((one) => one.readings)];
+  const choices = all((one) => one.choices);
   const declared = parts.flatMap((one) => one.interface ?? []).join("\n");
   const generate = all((one) => (one.generate ? [one.generate] : [])).join(" && ");
   const mechanical = parts.reduce((sum, one) => sum + (one.mechanical ?? 0), 0);
@@ -150,6 +152,9 @@ function joinUnits(first: Unit, parts: readonly Unit[]): Unit {
     tests: all((one) => (isAbsorbed(one) ? one.files : one.tests)),
     outdated: all((one) => one.outdated),
     lines: parts.reduce((sum, { lines }) => sum + lines, 0),
+    ...(open.length > 0 && { open }),
+    ...(readings.length > 0 && { readings }),
+    ...(choices.length > 0 && { choices }),
     ...(sections.length > 0 && { sections }),
     ...(creates.length > 0 && { creates }),
     ...(revises.length > 0 && { revises }),
@@ -243,6 +248,8 @@ export interface Planning {
   readonly isGated?: boolean;
   /** Agents are splitting this unit. */
   readonly split?: { readonly unit: number; readonly how: string } | null;
+  /** The open points as they were before an edit of the plan, so that each keeps its number. */
+  readonly topics?: readonly string[] | null;
   readonly dropped?: readonly DroppedUnit[];
   /** New briefs for edits by people without write access. */
   readonly untrustedEdits?: number;

@@ -14,8 +14,7 @@ const unreadEditTexts = {
   held:
     `The issue was edited again. Only ${untrustedEditsMax} edits by people without write access ` +
     "get a new brief by themselves; `/quorum approve` now asks for one from the current text.",
-  unreadable:
-    "The issue was edited, and is now too long to read. Correct it to get a new brief.",
+  unreadable: "The issue was edited, and is now too long to read. Correct it to get a new brief.",
   frozen:
     "The issue was edited, and now names another base branch, project or specification, " +
     `which only a new run reads. Undo that, or ${restartAdvice}.`,
@@ -60,8 +59,9 @@ export function droppedList({ planning }: Run): readonly string[] {
 
 /** The refusal of a command about a brief that its sender could not see; null for none. */
 export function unseenProblem(run: Run, event: CommandEvent): string | null {
-  if (!["approved", "planEdited", "contractEdited"].includes(event.kind)) return null;
   const { phase, planning, unreadEdit } = run;
+  const isAnswer = event.kind === "chosen" && phase.kind === "approval";
+  if (!isAnswer && !["approved", "planEdited", "contractEdited"].includes(event.kind)) return null;
   if (event.kind === "approved" && phase.kind === "approval" && unreadEdit) {
     return `Nothing was done. ${unreadEditTexts[unreadEdit]}`;
   }

@@ -13,6 +13,7 @@ import {
   type UnitContext,
 } from "../../engine/agents/assignment.ts";
 import { refuseMalformed } from "../../engine/agents/conversation.ts";
+import { planAnswersIn } from "../open-points/run.ts";
 import { declarationEdits, declarationsIn } from "./model.ts";
 import { codeIn, shortForm, shortOpening, shortWanted } from "./prompts.ts";
 
@@ -28,10 +29,14 @@ export function withShortPrompt(
   const musts = requirementsOf(run, index).filter(({ kind }) => kind === "must");
   const failures = evidenceSections(context).map(([, text]) => text);
   const known = clipText(failures.filter((text) => text !== "").join("\n"), 1000);
+  const answers = planAnswersIn(run).map((one) => `\n${one.question} ${one.answer}`);
   const question = {
     code: target.wanted.map(({ text }) => text).join("\n\n"),
     extension: target.path.split(".").at(-1) ?? "",
-    wanted: shortWanted(unit.does, musts) + (known && `\nAvoid these failures:\n${known}`),
+    wanted:
+      shortWanted(unit.does, musts) +
+      answers.join("") +
+      (known && `\nAvoid these failures:\n${known}`),
   };
   if (question.code.length + question.wanted.length > context.room / 2) return assignment;
   return {

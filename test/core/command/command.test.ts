@@ -116,7 +116,7 @@ describe("a command", () => {
   });
 
   it("never gets more than 500 characters of arguments, on one line", () => {
-    const parsed = parseCommand(`/quorum approve ${"x\u0007".repeat(1000)}\nmore`);
+    const parsed = parseCommand(`/quorum budget ${"x\u0007".repeat(1000)}\nmore`);
     expect(parsed.kind === "command" ? parsed.args.length : 0).toBe(500);
     expect(parsed.kind === "command" ? parsed.args : "").not.toMatch(/[\u0000-\u001f]/);
   });

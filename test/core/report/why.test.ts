@@ -17,7 +17,7 @@ describe("an explanation", () => {
     expect(why(story.inReview)).toMatchInlineSnapshot(`
       "**Quorum:** working · 0 of 2 units merged · $0.04 of $5.00 · 12 s
 
-      1 unit in progress.
+      Unit u1 is waiting for CI.
 
       - **u1** is waiting for CI test on bbbbbbbbbbbb: no check named test yet
 
@@ -29,7 +29,7 @@ describe("an explanation", () => {
     expect(why(story.secondUnit)).toMatchInlineSnapshot(`
       "**Quorum:** working · 1 of 2 units merged · $0.04 of $5.00 · 15 s
 
-      1 unit in progress.
+      For u2, an agent is writing a solution.
 
       - **u2** is waiting for 1 solution"
     `);
@@ -98,7 +98,7 @@ describe("an explanation", () => {
     expect(why(events)).toMatchInlineSnapshot(`
       "**Quorum:** working · 0 of 2 units merged · $0.04 of $5.00 · 11 s
 
-      1 unit in progress.
+      Unit u1 is elected, and its pull request is being prepared.
 
       - **u1** is waiting for its pull request to be opened at bbbbbbbbbbbb
         Opening the pull request failed 1 time: GitHub answered 503; will retry at 22:15:31 UTC.

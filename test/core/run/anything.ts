@@ -23,7 +23,15 @@ const excused = fc.constantFrom(undefined, undefined, { kind: "base", of: "test 
 const attempts = [{ id: 1, attempt: 1 }];
 const rerun = fc.constantFrom(undefined, undefined, { checks: ["test"], attempts });
 const reword = fc.constantFrom(undefined, undefined, { pull: 2, of: "title", title: "fix: it" });
-const reading = { confirmAt, awaited: systems, silent: systems, unapproved, excused, rerun, reword };
+const reading = {
+  confirmAt,
+  awaited: systems,
+  silent: systems,
+  unapproved,
+  excused,
+  rerun,
+  reword,
+};
 /** One unit more than any plan here has, and one below. */
 const place = fc.integer({ min: -1, max: 4 });
 const attempt = fc.integer({ min: 1, max: 4 });
@@ -211,6 +219,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     at,
     asked: fc.option(fc.array(name), { nil: undefined }),
     revision: n,
+    progress: fc.option(n, { nil: undefined }),
     comment: n,
   }),
   fc.record<EventOf<"faltered">>(
@@ -241,6 +250,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     isHurried: fc.constantFrom(undefined, true),
   }),
   record("chosen", {
+    planAnswers: fc.constantFrom(undefined, [{ topic: "Halves.", answer: "Round up." }]),
     issue: fc.constantFrom(undefined, 7, 12),
     at,
     by,
@@ -265,6 +275,8 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     because: fc.option(because),
   }),
   record("approved", {
+    text: fc.constant(undefined),
+    planAnswers: fc.constantFrom(undefined, [{ topic: "Halves.", answer: "Round up." }]),
     at,
     by,
     packages: fc.option(fc.array(name), { nil: undefined, freq: 2 }),

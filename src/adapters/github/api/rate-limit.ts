@@ -38,6 +38,8 @@ export interface RateLimit {
   read<T>(job: () => Promise<T>): Promise<T>;
   /** Whether nothing was written just now, and at most a quarter of the hour's writes is used. */
   isIdle(): boolean;
+  /** Whether half of the hour's writes is used. */
+  isShort(): boolean;
   /** Nothing is sent before this instant. */
   pause(until: Instant): void;
   /** How many writes this process sent, and the least time between two; null before the second. */
@@ -105,6 +107,7 @@ export function makeRateLimit(
         running + waiting === 0 && readyInMs <= -idleMs && starts < pacing.writesPerHourMax / 4
       );
     },
+    isShort: () => limit.view().starts >= pacing.writesPerHourMax / 2,
     pause: (until) => limit.pause(until - clock.now()),
     figures: () => ({ writes, spacingMsLeast }),
   };

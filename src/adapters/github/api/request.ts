@@ -70,6 +70,7 @@ export interface Api {
   /** Sends a request outside the API as it is, without a token, a rate limit or a second try. */
   readonly fetch: typeof fetch;
   token(phase: TokenPhase): Promise<string>;
+  isShortOfWrites(): boolean;
   /** False where the installation has not granted what the phase needs. */
   isPermitted(phase: TokenPhase): Promise<boolean>;
   /** Like list, but empty where the installation lacks the permission or the feature. */
@@ -322,7 +323,8 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   const plainFetch: typeof fetch = parts.octokit.request.endpoint.DEFAULTS.request?.fetch;
   const token = (phase: TokenPhase) => parts.tokens.token(repository, phase);
 
-  return { repository, call, want, list, isPermitted, listIfPermitted, fetch: plainFetch, token };
+  const requests = { call, want, list, isPermitted, listIfPermitted, fetch: plainFetch };
+  return { repository, ...requests, token, isShortOfWrites: () => rateLimit.isShort() };
 }
 
 async function readAllPages<T>(call: Api["call"], one: Call<readonly T[]>): Promise<readonly T[]> {

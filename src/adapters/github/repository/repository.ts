@@ -52,6 +52,7 @@ export function makeRepository({
     sharedFiles: (paths) => readSharedFiles(api, paths),
     tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl), keepTree),
     compare: makeCompare(api, identity),
+    isShortOfWrites: () => api.isShortOfWrites(),
     comment: makeCommenter(api, identity),
     ...makeHistory(api, identity, url),
     past: makePastReader(api, gitUrl(apiUrl)),

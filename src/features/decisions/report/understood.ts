@@ -4,6 +4,7 @@ import { flat, prose } from "../../../core/report/markdown.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { FollowUp } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
+import { notedText } from "../../open-points/report.ts";
 import { optionLetter, type DecisionAnswer } from "../model.ts";
 import { decisionsOnPull } from "../run/listed.ts";
 
@@ -33,6 +34,7 @@ function sayBack<C extends Choice>(choice: C, decisions: readonly Decision[], ne
 
 /** @param choice as `readOverruling` gives it. */
 export function withUnderstood(run: Run, choice: Choice): Choice {
+  if (choice.planAnswers) return { ...choice, understood: notedText(run, choice) };
   const pull = run.units[0]?.pull;
   const next = `It goes into the follow-up${pull ? `, #${pull}` : " that is under way"}.`;
   const isFollowUp = run.started.followsUp && !choice.reopens;

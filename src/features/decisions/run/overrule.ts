@@ -2,11 +2,12 @@
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { allQuestions } from "../../../core/run/question.ts";
-import { isOver, type Run } from "../../../core/run/state.ts";
+import { isGated, isOver, type Run } from "../../../core/run/state.ts";
 import { retryUnit, unitAtStart } from "../../../core/run/unit/attempts.ts";
 import { startReadyUnits, withUnit, withUnitPlan } from "../../../core/run/unit/plan.ts";
 import { electedPhase } from "../../../core/run/unit/state.ts";
 import { amendmentUnitOf, requestForAnswers } from "../../final-pull-request/run/amendments.ts";
+import { readPlanChoice } from "../../open-points/run.ts";
 import type { Remark } from "../../review-comments/prompts.ts";
 import { fixablePulls, queueRounds } from "../../review-comments/run/rounds.ts";
 import {
@@ -46,6 +47,8 @@ function pullsFor(run: Run, event: Choice) {
  * there are none, or it answers an open question.
  */
 export function readOverruling(run: Run, event: Choice): Result<Choice, string> | null {
+  const ofPlan = readPlanChoice(run, event);
+  if (ofPlan) return ofPlan;
   const [first, ...others] = pullsFor(run, event);
   const isNumbered = namesDecision(event.text);
   if (allQuestions(run).length > 0 && (!first || !isNumbered)) return null;
@@ -70,6 +73,8 @@ export function readChoice(
 
 function whyNoDecisions(run: Run, { reopens }: Choice): string {
   if (run.phase.kind === "stopped") return "the run is stopped. `/quorum retry` resumes it";
+  if (!reopens && listedDecisions(run).length === 0 && isGated(run) && run.phase.kind === "units")
+    return "the plan is approved already. Write `@quorum` and what should hold, in your own words";
   if (listedDecisions(run).length === 0) return "the run has listed no decision";
   return reopens
     ? "decisions can be overruled once the run is done"

@@ -10,6 +10,7 @@ import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run
 import type { EventOf } from "../../../core/run/event.ts";
 import { isGated, isOver, type Phase, type Run } from "../../../core/run/state.ts";
 import { markStatusStale, withUnitPlan } from "../../../core/run/unit/plan.ts";
+import { numberedTopics } from "../../open-points/run.ts";
 import { pointersOf } from "../../specification/run.ts";
 import {
   dropUnits,
@@ -42,7 +43,8 @@ export function applyPlanEdit(run: Run, edit: Edit): Result<Run, string> {
   const ids = known.map(({ id }) => id).join(", ");
   const note = `${edit.by.login} ${pastTense[edit.verb]} ${ids}`;
   const next = deriveFromPlan(withUnitPlan(kept, { ...kept.plan, units: after.value }));
-  return ok(markBriefReplaced(markStatusStale(withPlanning(next, { note })), edit.by.id));
+  const noted = withPlanning(next, { note, topics: numberedTopics(run) });
+  return ok(markBriefReplaced(markStatusStale(noted), edit.by.id));
 }
 
 const pastTense = { drop: "dropped", merge: "merged", reorder: "set the order" } as const;

@@ -16,7 +16,8 @@ export const withPlanning = (run: Run, more: Partial<Planning>): Run => ({
 /** Notes that this revision has another brief. @param by see `Replacement`. */
 export function markBriefReplaced(run: Run, by: number | null): Run {
   const earlier = by === null ? [] : (run.planning?.replacements ?? []);
-  return withPlanning(run, { replacements: [...earlier, { revision: run.revision, by }] });
+  const replacements = [...earlier, { revision: run.revision, by }];
+  return withPlanning(run, { replacements, ...(by === null && { topics: null }) });
 }
 
 /** Records when the status comment showed this revision. */

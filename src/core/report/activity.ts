@@ -1,0 +1,80 @@
+// What a working run is doing, in plain words that are not escaped.
+import { isUnprepared } from "../../features/new-packages/run.ts";
+import type { Task, TaskOf } from "../election/election.ts";
+import { earlySolutionActions } from "../run/early-solutions.ts";
+import { isSettingUp, type Run } from "../run/state.ts";
+import { countBrief, countElection } from "../run/unit/count.ts";
+import { many } from "./numbers.ts";
+import { unitWait } from "./waits.ts";
+
+const agents = (n: number): string => (n === 1 ? "an agent is" : `${n} agents are`);
+
+export function briefingActivity(run: Run): string {
+  if (isSettingUp(run)) return "a setup agent is finding out how to run the tests";
+  if (run.baseTests === "due" && !run.baseTrial) return "running the tests on the base branch";
+  const count = countBrief(run, run.briefing.election);
+  const tasks = count.kind === "open" ? count.tasks : [];
+  const verb = tasks[0]?.role === "brief" ? "writing" : "checking";
+  const solvers = earlySolutionActions(run).length;
+  const beside = solvers > 0 ? `, and ${agents(solvers)} solving the issue` : "";
+  return `${agents(tasks.length || 1)} ${verb} the plan${beside}`;
+}
+
+const corrections: Readonly<Record<Exclude<TaskOf<"examine">["purpose"], "compare">, string>> = {
+  correct: "correcting what voters objected to",
+  repair: "repairing the change",
+  review: "making the changes that were asked for",
+  revise: "carrying out the answers to the decisions",
+};
+
+function stepOf(task: Task, count: number): readonly [stage: string, doing: string] {
+  const who = agents(count);
+  switch (task.role) {
+    case "code":
+      return ["solving", `${who} writing ${count > 1 ? "independent solutions" : "a solution"}`];
+    case "tests":
+    case "amend":
+      return ["solving", `${who} writing tests`];
+    case "examine": {
+      const { purpose, versions, round } = task;
+      if (purpose === "compare")
+        return ["examining", `${who} examining ${many(versions.length, "solution")}`];
+      const when = purpose === "correct" ? ` in round ${round}` : "";
+      return ["correcting", `${who} ${corrections[purpose]}${when}`];
+    }
+    case "vote":
+      return ["voting", `${who} voting on the change, in round ${task.round + 1}`];
+    default:
+      return ["checking", `${who} checking the whole program`];
+  }
+}
+
+/** The step that the election of unit `i` is at, as a word and as a clause; null outside one. */
+export function electionStep(run: Run, i: number) {
+  if (run.units[i]?.phase.kind !== "voting" || isUnprepared(run, i)) return null;
+  const outcome = countElection(run, i)?.outcome;
+  if (outcome?.kind !== "open") return { stage: "voting", doing: "the votes are being counted" };
+  const task = outcome.tasks.find(({ role }) => role === "code") ?? outcome.tasks[0];
+  if (!task) return { stage: "testing", doing: "the code is being tested" };
+  const [stage, doing] = stepOf(task, outcome.tasks.filter((one) => one.role === task.role).length);
+  return { stage, doing };
+}
+
+const unitsNamedMax = 3;
+
+/** One clause for each of the first units. */
+export function unitsActivity(run: Run, underWay: readonly number[]): string {
+  const clauses = underWay.slice(0, unitsNamedMax).map((i) => {
+    const id = run.single || run.review ? null : run.plan.units[i]?.id;
+    const step = electionStep(run, i);
+    if (step) return id ? `for ${id}, ${step.doing}` : step.doing;
+    const { on, words, briefly } = unitWait(run, i);
+    const { phase, deferred } = run.units[i] ?? {};
+    // Each request takes seconds, and would be over before anybody read of it.
+    const isPublishing = on === "GitHub" && phase?.kind === "elected" && !deferred;
+    const doing = isPublishing ? "is elected, and its pull request is being prepared" : words;
+    return `${id ? `unit ${id}` : "the change"} ${briefly ?? doing}`;
+  });
+  const left = underWay.length - clauses.length;
+  return [...clauses, ...(left > 0 ? [`${many(left, "more unit")} in progress`] : [])].join("; ");
+}

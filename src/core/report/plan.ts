@@ -1,0 +1,119 @@
+// The comment that waits for approval: what will be built, at what cost, and what is still open.
+import { contractHint, contractItems } from "../../features/contracts/report.ts";
+import { budgetNotes, estimateSentence } from "../../features/cost-estimate/report.ts";
+import { projectNames } from "../../features/new-project/run.ts";
+import {
+  exampleReply,
+  pointMarkdown,
+  unansweredPoints,
+} from "../../features/open-points/report.ts";
+import { editHint, planningNotes } from "../../features/plan-edits/report.ts";
+import { specSummary } from "../../features/specification/report.ts";
+import { formatPackage } from "../../languages/packages.ts";
+import { codePathsOf, isChild, type Unit } from "../brief/brief.ts";
+import { smallFixLinesMax } from "../election/revision.ts";
+import { followsPlan } from "../run/early-solutions.ts";
+import type { Run } from "../run/state.ts";
+import { briefMarkdown, decisionList } from "./brief.ts";
+import { asksOf } from "./headline.ts";
+import { code, folded, neutral, sentence } from "./markdown.ts";
+import { countUnfoldedWords } from "./medium.ts";
+import { many } from "./numbers.ts";
+import { targetMarkdown } from "./run-conditions.ts";
+import { withinWords } from "./word-budget.ts";
+
+const featureWordsMax = 250;
+
+/** No text of a brief is longer, so nothing is cut. */
+const whole = (text: string): string => sentence(text, 6000);
+
+interface Frame {
+  readonly head: string;
+  /** Paragraphs about the run that are shown if there is room. */
+  readonly notes: readonly string[];
+  readonly details: readonly string[];
+}
+
+export function planComment(run: Run, { head, notes, details }: Frame): string {
+  const { units } = run.plan;
+  const [only] = units.length === 1 ? units : [];
+  const wordsMax = only && only.lines <= smallFixLinesMax ? featureWordsMax / 2 : featureWordsMax;
+  // A description that would crowd out the open points is left to the details.
+  const isDescribed = countUnfoldedWords(units.map(({ does }) => does).join(" ")) <= wordsMax / 4;
+  const work = only
+    ? `**Plan: ${whole(only.title)}** ${isDescribed ? whole(only.does) : ""}`.trimEnd()
+    : {
+        heading: `**Plan: ${many(units.length, "unit")}**`,
+        noun: "unit",
+        items: units.map((unit) => unitItem(unit, isDescribed)),
+        rank: units.length <= 8 ? 0 : 3,
+      };
+  const points = unansweredPoints(run).map(pointMarkdown);
+  const remarks = [...planningNotes(run), ...specSummary(run), ...decisionList(run), ...notes];
+  const rest = [briefMarkdown(run, 22_000), ...editHint(run), ...contractHint(run), ...details];
+  return withinWords(
+    [
+      head,
+      work,
+      `${sizeSentence(units)} ${estimateSentence(run)}`,
+      ...budgetNotes(run),
+      ...targetMarkdown(run),
+      { heading: "**Open points**", noun: "open point", items: points, rank: 2 },
+      { heading: "**You also approve**", noun: "permission", items: permissions(run), rank: 1 },
+      { heading: "**Agents must keep to**", noun: "binding term", items: terms(run), rank: 3 },
+      howToAnswer(run),
+      { noun: "note", items: remarks, rank: run.unreadEdit ? 0 : 4 },
+      folded(followsPlan(run) ? "Details, which agents will follow" : "Details", rest.join("\n\n")),
+    ],
+    wordsMax,
+  );
+}
+
+function unitItem(unit: Unit, isDescribed: boolean): string {
+  const after = unit.needs.length > 0 ? ` (after ${neutral(unit.needs.join(", "), 400)})` : "";
+  return [
+    `- **${neutral(unit.id, 12)}**${after} ${whole(unit.title)}`,
+    ...(isDescribed || unit.starter ? [whole(unit.does)] : []),
+    ...(isChild(unit) ? ["It is split further later."] : []),
+  ].join(" ");
+}
+
+function sizeSentence(units: readonly Unit[]): string {
+  const lines = units.reduce((sum, unit) => sum + unit.lines, 0);
+  const paths = [...new Set(units.flatMap(codePathsOf))];
+  const files = Math.max(paths.length, ...units.map(({ mechanical = 0 }) => mechanical));
+  const place = files === 1 && paths[0] ? code(paths[0]) : many(files, "file");
+  return `About ${many(lines, "line")}${files === 0 || units.some(isChild) ? "" : ` in ${place}`}.`;
+}
+
+function permissions({ plan: { units } }: Run): readonly string[] {
+  const packages = units.flatMap((unit) => unit.packages ?? []).map(formatPackage);
+  const outdated = units.flatMap((unit) => unit.outdated);
+  const listed = (lead: string, all: readonly string[]) =>
+    all.length === 0 ? [] : [`- ${lead}: ${all.map((one) => code(one, 1000)).join(", ")}.`];
+  return [
+    ...listed("New packages, if you name them in the approval", packages),
+    ...listed("Rewriting these tests", outdated),
+    ...listed(
+      "Running in the sandbox",
+      units.flatMap(({ generate }) => generate ?? []),
+    ),
+  ];
+}
+
+/** What the plan fixes beyond the issue. */
+function terms({ plan: { units }, requirements }: Run): readonly string[] {
+  return [
+    ...units.flatMap(({ choices = [] }) => choices.map(whole)),
+    ...requirements
+      .filter(({ contract }) => contract)
+      .map((one) => `**${neutral(one.id, 12)}** ${contractItems(one)[0]}`),
+  ].map((item) => `- ${item}`);
+}
+
+function howToAnswer(run: Run): string {
+  const [usual, reply] = [asksOf(run)[0]?.ask ?? "", exampleReply(unansweredPoints(run))];
+  if (reply === "") return usual;
+  const command = ["/quorum approve", ...projectNames(run), reply].join(" ");
+  return `${usual} To answer as well: \`${command}\`. Agents decide what you leave open.`;
+}

@@ -1,0 +1,34 @@
+// What an issue leaves open, as a person answers it before the work starts.
+import { namesDecision } from "../decisions/model.ts";
+
+export interface OpenPoint {
+  readonly number: number;
+  readonly topic: string;
+  /** Chosen by letter; `a` is the likely reading. Empty where the brief names only the topic. */
+  readonly options: readonly string[];
+  readonly answer?: string;
+}
+
+/** Journals store it. */
+export interface PlanAnswer {
+  /** Null for words that name no point. */
+  readonly topic: string | null;
+  readonly answer: string;
+}
+
+/** Whether the words after `approve` may hold answers, and not only names of packages. */
+export const mayHoldAnswers = (args: string): boolean =>
+  /^[a-d]$|\n/iu.test(args) ||
+  (/\b\d/u.test(args) && namesDecision(args)) ||
+  /[\s,]`?\d\d?(?:[a-z]\b|[:)] )/iu.test(args);
+
+/** Takes the known names off the start of a reply, and those after a letter, as in `1b zod`. */
+export function splitOffNames(reply: string, known: readonly string[]) {
+  const words = reply.match(/[^\s,]+[\s,]*/gu) ?? [];
+  const bare = (word: string): string => word.replace(/[\s,`]/gu, "");
+  const isName = (word: string): boolean => known.includes(bare(word));
+  const end = words.findIndex((word) => !isName(word) && !/^\d\d?[a-z]$/iu.test(bare(word)));
+  const isTaken = (word: string, i: number): boolean => (end < 0 || i < end) && isName(word);
+  const rest = words.filter((word, i) => !isTaken(word, i));
+  return { names: words.filter(isTaken).map(bare), rest: rest.join("").trim() };
+}

@@ -1,0 +1,83 @@
+// How the open points of a plan are put to a person, and how their reply is said back.
+import { no, ok, type Result } from "../../core/kernel.ts";
+import { flat, sentence } from "../../core/report/markdown.ts";
+import type { EventOf } from "../../core/run/event.ts";
+import type { Run } from "../../core/run/state.ts";
+import { optionLetter } from "../decisions/model.ts";
+import { projectNames } from "../new-project/run.ts";
+import { splitOffNames, type OpenPoint, type PlanAnswer } from "./model.ts";
+import { openPointsIn, readReply } from "./run.ts";
+
+/** No point and no answer is longer, so nothing is cut. */
+const charsMax = 4000;
+
+export const unansweredPoints = (run: Run): readonly OpenPoint[] =>
+  openPointsIn(run).filter(({ answer }) => answer === undefined);
+
+export function pointMarkdown({ number, topic, options }: OpenPoint): string {
+  const [likely, ...others] = options.map((one) => sentence(one, charsMax));
+  if (likely === undefined) return `- **${number}** ${sentence(topic, charsMax)}`;
+  const rest = others.map((one, i) => ` Or **${number}${optionLetter(i + 1)}:** ${one}`);
+  return `- **${number}a** (likely): ${likely}${rest.join("")}`;
+}
+
+/** Such as `1b 2: your own words`; empty without a point. */
+export function exampleReply([first, second]: readonly OpenPoint[]): string {
+  if (!first) return "";
+  if (first.options.length < 2) return `${first.number}: your own words`;
+  return `${first.number}b${second ? ` ${second.number}: your own words` : ""}`;
+}
+
+/** The open points for a terminal, and how to answer them. */
+export function pointLines(run: Run): readonly string[] {
+  const points = unansweredPoints(run);
+  const lines = points.flatMap(({ number, topic, options }) => [
+    `open point ${number}: ${flat(topic, charsMax)}`,
+    ...options.map(
+      (one, i) =>
+        `  ${number}${optionLetter(i)}${i === 0 ? " (likely)" : ""}: ${flat(one, charsMax)}`,
+    ),
+  ]);
+  const how = `To answer, add --choose '${exampleReply(points)}', before or with --approve.`;
+  return points.length === 0 ? [] : [...lines, how];
+}
+
+function understoodList(run: Run, answers: readonly PlanAnswer[]): string {
+  const points = openPointsIn(run);
+  const lines = answers.map(({ topic, answer }) => {
+    const [point, words] = [points.find((one) => one.topic === topic), sentence(answer, charsMax)];
+    if (!point) return `- In addition to the issue: ${words}`;
+    const option = point.options.indexOf(answer);
+    return option < 0
+      ? `- **${point.number}** ${sentence(point.topic, charsMax)} Your answer: ${words}`
+      : `- **${point.number}${optionLetter(option)}** ${words}`;
+  });
+  return lines.join("\n");
+}
+
+/** What Quorum says back to answers that come before the approval. */
+export function notedText(run: Run, { planAnswers = [], reopens }: EventOf<"chosen">): string {
+  const plain = planAnswers.map(({ answer }) => flat(answer, charsMax));
+  if (reopens) return `Noted for the plan: ${plain.join(" ")}`;
+  const command = ["/quorum approve", ...projectNames(run)].join(" ");
+  return `Noted:\n${understoodList(run, planAnswers)}\n\n\`${command}\` starts the work.`;
+}
+
+/** `/quorum approve` with its text read as packages and answers. A wrong answer refuses it. */
+export function readPlanApproval(
+  run: Run,
+  { text, ...event }: EventOf<"approved">,
+): Result<EventOf<"approved">, string> {
+  if (text === undefined) return ok(event);
+  const planned = run.plan.units.flatMap(({ packages = [] }) => packages.map(({ name }) => name));
+  const { names, rest } = splitOffNames(text, [...projectNames(run), ...planned]);
+  const approval = { ...event, ...(names.length > 0 && { packages: names }) };
+  if (rest === "") return ok(approval);
+  if (run.phase.kind !== "approval") {
+    return no("no plan is waiting for answers. `/quorum why` shows what the run is waiting for");
+  }
+  const read = readReply(run, rest);
+  if (!read.ok) return read;
+  const understood = `Approved, with:\n${understoodList(run, read.value)}`;
+  return ok({ ...approval, planAnswers: read.value, understood });
+}

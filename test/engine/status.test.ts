@@ -1,0 +1,75 @@
+// The status comment follows a long election, in virtual time.
+import { expect, it } from "vitest";
+import { planOf, unit } from "../core/run/facts.ts";
+import { minute, stage, type Stage } from "./stage.ts";
+
+/** Each agent of the unit works ten times as long as usual, with a call a minute. */
+function slowRun(isShortOfWrites = () => false) {
+  const written: string[] = [];
+  const one: Stage = stage({
+    plan: planOf(unit("u1")),
+    agents: (usual) => ({
+      ...usual,
+      async sample(action, ...rest) {
+        for (let turn = 0; action.unit !== null && turn < 9; turn += 1) {
+          await usual.sample(action, ...rest);
+          await new Promise<void>((resolve) => one.time.at(one.time.now() + minute, resolve));
+        }
+        return await usual.sample(action, ...rest);
+      },
+    }),
+    repository: (usual) => ({
+      ...usual,
+      isShortOfWrites,
+      comment(issue, marker, body) {
+        written.push(body);
+        return usual.comment(issue, marker, body);
+      },
+    }),
+  });
+  const shownCalls = () => Number(/(\d+) model call/u.exec(written.at(-1) ?? "")?.[1]);
+  return { one, written, shownCalls };
+}
+
+it("shows each step, and the calls of unfinished samples, within three minutes", async () => {
+  const { one, written, shownCalls } = slowRun();
+  await one.play(minute);
+  for (let step = 0; step < 9; step += 1) {
+    const { calls } = one.run().spend;
+    await one.play(3 * minute);
+    expect(shownCalls()).toBeGreaterThanOrEqual(calls);
+  }
+  expect(written.length).toBeLessThan(18);
+  expect([...new Set(written.map((body) => body.split("\n\n")[2]))]).toMatchInlineSnapshot(`
+    [
+      "Running the tests on the base branch.",
+      "2 agents are writing independent solutions.",
+      "An agent is writing a solution.",
+      "An agent is examining 1 solution.",
+      "2 agents are voting on the change, in round 1.",
+      "An agent is voting on the change, in round 1.",
+      "Pull request #&#8203;100 passed the gate and is ready to merge.",
+    ]
+  `);
+});
+
+it("leaves scarce writes to other work, and catches up afterwards", async () => {
+  let isShort = true;
+  const { one, written, shownCalls } = slowRun(() => isShort);
+  await one.play(2 * minute);
+  const { length } = written;
+  await one.play(6 * minute);
+  expect(written).toHaveLength(length);
+  const { calls } = one.run().spend;
+  isShort = false;
+  await one.play(3 * minute);
+  expect(shownCalls()).toBeGreaterThanOrEqual(calls);
+});
+
+it("writes nothing while the run is idle", async () => {
+  const one = stage({ config: { approval: "always" } });
+  await one.play(minute);
+  const { published } = one.run();
+  await one.play(60 * minute);
+  expect(one.run()).toMatchObject({ phase: { kind: "approval" }, published });
+});

@@ -1,0 +1,18 @@
+// Telling the names of packages from answers, in the words after `approve`.
+import { expect, it } from "vitest";
+import { mayHoldAnswers, splitOffNames } from "../../../src/features/open-points/model.ts";
+
+it.each([
+  ["zod 1b", ["zod"], "1b"],
+  ["1b, `zod`", ["zod"], "1b,"],
+  ["3d", ["3d"], ""],
+  ["zod\n1b\n2: as today", ["zod"], "1b\n2: as today"],
+  ["1: do without zod", [], "1: do without zod"],
+])("reads %j", (args, names, rest) => {
+  expect(mayHoldAnswers(args)).toBe(true);
+  expect(splitOffNames(args, ["zod", "3d"])).toEqual({ names, rest });
+});
+
+it.each(["", "zod", "d3, base64-js"])("sees no answer in %j", (args) => {
+  expect(mayHoldAnswers(args)).toBe(false);
+});

@@ -1,0 +1,41 @@
+// Answers to the open points of a plan, on the forge.
+import { expect, it } from "vitest";
+import { fruit, planning } from "./planning.ts";
+
+const withPoint = (word: string): string =>
+  fruit(word, `open: Which ${word}.\nlikely: The ${word} are fresh.\nor: The ${word} are dried.`);
+
+async function waiting() {
+  const s = await planning(() => ["apples", "pears", "plums"].map(withPoint).join(""));
+  return { ...s, answers: () => s.now().decisions.map(({ answer }) => answer) };
+}
+
+it.each(["/quorum approve 1b 3: only ripe ones", "/quorum approve\n1b\n3: only ripe ones"])(
+  "takes the answers in %j, and says them back",
+  async (comment) => {
+    const s = await waiting();
+    expect(await s.say(comment)).toContain(
+      "- **1b** The apples are dried.\n- **3** Which plums. Your answer: only ripe ones.",
+    );
+    expect(s.answers()).toEqual(["The apples are dried.", "only ripe ones"]);
+    expect(s.now().phase.kind).not.toBe("approval");
+  },
+);
+
+it("takes answers before the approval, by numbers that an edit of the plan keeps", async () => {
+  const s = await waiting();
+  await s.say("/quorum drop u1\n/quorum merge u2 u3\n/quorum choose 3b");
+  expect([s.now().phase.kind, ...s.answers()]).toEqual(["approval", "The plums are dried."]);
+  expect((await s.shown()).match(/\da(?=\*\* \(likely)/gu)).toEqual(["2a"]);
+  expect(await s.say("/quorum choose 1: red")).toContain("point 1 was dropped");
+  await s.say("/quorum approve 3a");
+  expect(s.answers()).toEqual(["The plums are fresh."]);
+});
+
+it("approves nothing with a wrong answer, or for somebody without write access", async () => {
+  const s = await waiting();
+  for (const reply of ["1b 7b", "1d"])
+    expect(await s.say(`/quorum approve ${reply}`)).toContain("Nothing was done");
+  for (const verb of ["approve", "choose"]) await s.say(`/quorum ${verb} 1b`, "eve");
+  expect([s.now().phase.kind, ...s.answers()]).toEqual(["approval"]);
+});
