@@ -52,7 +52,7 @@ describe("an acceptance that only a person can see", () => {
     await admin.review(name, "ann", pull.number, "APPROVE");
     await done(s, issue);
     const final = (await s.pulls()).find((one) => one.base.ref === "main");
-    const last = await s.check((await s.pulls()).at(-1)?.head.sha ?? "", "quorum/gate");
+    const last = await s.check(final?.head.sha ?? "", "quorum/gate");
     expect(last?.output.text).toContain("accepted by a person when its unit was merged");
   });
 });
