@@ -139,6 +139,8 @@ export interface WrittenClaim {
 export interface WrittenClaims {
   readonly setup: readonly string[];
   readonly claims: readonly WrittenClaim[];
+  /** The sentences of earlier surprises that the agent withdraws. */
+  readonly lifted?: readonly string[];
 }
 
 const names = ["take|setup|call|should|quote|or", ...claimKinds].join("|");

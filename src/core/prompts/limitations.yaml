@@ -8,4 +8,4 @@ state: >-
 
 lift: >-
   The limitations of the version that you hand in stay listed, so do not repeat them. Withdraw one that
-  no longer holds with `lifted: its sentence`.
+  no longer holds, or such a surprise, with `lifted: its sentence`.

@@ -125,13 +125,13 @@ function callerItems(view: Overview | null, found: ReturnType<typeof examinedIn>
   const { risky = [], asked = [] } = Object.groupBy(rows, ({ kind, today, after }) =>
     stopsWorking(today, after) || (kind === "also" && !reportsError(today)) ? "risky" : "asked",
   );
-  // A call that ends in the same error as a surprise is another case of it.
+  // A call with the same error as a surprise is probably a case of it, so it is counted.
   const unexplained = risky.filter(
     ({ after }) => isWorkingResult(after) || !surprises.some(({ call }) => call?.result === after),
   );
   const examples = asked.filter((row) => isPlain(row) && !reportsError(row.today));
   const shown = pickVariedRows(unexplained, unexplainedMax);
-  const left = unexplained.length - shown.length;
+  const left = risky.length - shown.length;
   const claims = [...decisions.filter((one) => !one.isOutdated), ...remote];
   return [
     ...surprises.map(({ says, call, before }) => {
@@ -143,7 +143,7 @@ function callerItems(view: Overview | null, found: ReturnType<typeof examinedIn>
       const text = claim ? sentenceIn(medium, claim.says) : rowSentence(medium, row);
       return row.kind === "also" ? `${text} The issue does not ask for this.` : text;
     }),
-    ...(left > 0 ? [`The full evidence has ${many(left, "more such call")}.`] : []),
+    ...(left > 0 ? [`The full evidence has ${many(left, "more call")} of this kind.`] : []),
     ...pickVariedRows(examples, Math.max(0, examplesMax - surprises.length - shown.length)).map(
       (row) => rowSentence(medium, row),
     ),

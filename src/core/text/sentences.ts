@@ -29,7 +29,10 @@ const keywordsOf = (text: string): ReadonlySet<string> =>
 /** Whether it probably says in other words what an earlier sentence says. This is only a guess. */
 export function repeatsEarlier(text: string, earlier: readonly string[]): boolean {
   const own = [...keywordsOf(text)];
+  // Sentences that differ in a name or a number, such as "MySQL", are about different things.
+  const names = text.match(/(?<=`)[^`\s]+(?=`)|(?<=[\s(])\w*[A-Z\d]\w*/gu) ?? [];
   return earlier.some((one) => {
+    if (!names.every((name) => one.includes(name))) return false;
     const theirs = keywordsOf(one);
     const shared = own.filter((word) => theirs.has(word)).length;
     return wordsOf(one) === wordsOf(text) || shared >= Math.max(6, own.length / 2);

@@ -112,6 +112,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   const { faults, unshown, dismissed } = await confirmFaults(of("fault"), confirming);
   const { surprises, outdated } = await confirmSurprises(
     of("surprise").filter(isSound),
+    written.lifted ?? [],
     confirming,
   );
   // The next voters see what the calls of objections give now.
@@ -212,7 +213,11 @@ function markObjection(fault: Fault, others: readonly Fault[]): Fault {
  * A surprise holds if its call gives another result today. Earlier ones run again: where the result
  * has changed since, the sentence is `outdated`, and only the comparison reports the call.
  */
-async function confirmSurprises(claimed: readonly Claim[], confirming: Confirming) {
+async function confirmSurprises(
+  claimed: readonly Claim[],
+  lifted: readonly string[],
+  confirming: Confirming,
+) {
   const { prober, tree, after } = confirming;
   const [surprises, outdated]: [Surprise[], Claim[]] = [[], []];
   for (const claim of claimed) {
@@ -221,6 +226,7 @@ async function confirmSurprises(claimed: readonly Claim[], confirming: Confirmin
     if (holds) surprises.push({ ...bareClaim(claim), before });
   }
   for (const known of earlierOf(confirming)?.surprises ?? []) {
+    if (lifted.includes(known.says)) continue;
     const call = known.call && prober.canRun ? await prober.run(known.call, after) : known.call;
     if (call?.result === known.call?.result) surprises.push(known);
     else outdated.push({ ...known, call });

@@ -7,6 +7,7 @@ import { assert } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { changedLines } from "../../core/patch/diff.ts";
 import { examinationTexts, readClaims, type WrittenClaims } from "../../core/prompts/examine.ts";
+import { readLimitations } from "../../core/prompts/limitations.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
@@ -94,11 +95,22 @@ export async function openExaminer(
       if (!isInForm && reply.mode === null && current().draft.edits().length === 0) {
         return refuseMalformed("The reply has no line of the form, not even `summary:`.");
       }
-      progress.written = mergeClaims(progress, read);
+      const lifted = [...(progress.written.lifted ?? []), ...liftedSurprises(reply.body, context)];
+      progress.written = { ...mergeClaims(progress, read), lifted };
       const checked = await current().check({ ...reply, body: read.rest });
       return withExamination(checked, progress, { ...context, taken: current().version });
     },
   };
+}
+
+const knownSurprises = ({ task, shown }: Pick<Examining, "task" | "shown">) =>
+  (task.versions[0]?.examination ?? shown?.examined)?.surprises ?? [];
+
+/** Only one without a call is withdrawn by a word. For the others, the call decides. */
+function liftedSurprises(body: string, examining: Pick<Examining, "task" | "shown">) {
+  const unrun = knownSurprises(examining).flatMap(({ says, call }) => (call ? [] : says));
+  const { limitations: kept } = readLimitations(body, unrun);
+  return unrun.filter((says) => !kept.includes(says));
 }
 
 /** A new setup may repair earlier calls, but must not change the helpers of those that ran. */
@@ -144,10 +156,9 @@ export function aboutVersions(examining: Hearing & Pick<Examining, "task">): rea
   });
   const decisions = knownDecisions(examining).map(claimLine).join("\n");
   const remote = task.versions[0]?.examination?.remote.map(claimLine).join("\n") ?? "";
-  const { surprises = [] } = task.versions[0]?.examination ?? examining.shown?.examined ?? {};
   return [
     ...about,
-    ["surprises that are listed already", surprises.map(claimLine).join("\n")],
+    ["surprises that are listed already", knownSurprises(examining).map(claimLine).join("\n")],
     ["decisions that are listed already", decisions],
     ["remote faults that are listed already", remote],
   ];

@@ -76,7 +76,7 @@ it("shows the same in a terminal, and every row in the full evidence", () => {
 it("names calls that now fail, although no agent mentions them", () => {
   const changed = [1, 2, 3, 4, 5].map((n) => row(`f(${n})`, "1", "throws RangeError"));
   expect(markdown(won({ changed }))).toMatch(
-    /`f\(1\)` throws `RangeError`; before, it gave `1`\.[^]*has 2 more such calls/u,
+    /`f\(1\)` throws `RangeError`; before, it gave `1`\.[^]*has 2 more calls of this kind/u,
   );
 });
 

@@ -377,6 +377,15 @@ describe.skipIf(!isolates)("a surprise for today's callers", () => {
     expect((await examine(place, again, correction)).surprises).toBeUndefined();
   });
 
+  it("can be withdrawn by a word only if it has no call", async () => {
+    const { answer, surprises = [], ...rest } = await examine(place, examining(faulty), surprising);
+    const unrun = { says: "Logs are longer.", quote: "", call: null, before: "" };
+    const patch = { ...answer, examination: { ...rest, surprises: [...surprises, unrun] } };
+    const reply = `${asItIs}\nlifted: Logs are longer.\nlifted: Negative fractions now round down.`;
+    const after = await examine(place, { ...examining(patch), purpose: "correct" }, reply);
+    expect(after.surprises).toEqual(surprises);
+  });
+
   it("is asked for where a call that needs a helper now fails", async () => {
     const throwing = patchOf(swap(`x === 7 ? x.toFixed(-1) : ${right}`));
     const reply = answering("setup: const odd = () => round(7);", "also: odd()");
