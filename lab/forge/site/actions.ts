@@ -45,7 +45,7 @@ function run(visit: Visit): View {
   const isOver = job.state !== "queued" && job.state !== "running";
   const body = markup`<p>${nameOf(job.event)}: ${job.state}</p>
 ${isOver ? form(`${at}/rerun`, "Re-run job") : form(`${at}/cancel`, "Cancel workflow")}
-${job.summary === "" ? [] : plain(job.summary, forge.url)}
+${job.summary === "" ? [] : visit.render(job.summary)}
 ${plain(job.log.join("\n"), forge.url)}`;
   return { title: titleOf(job), body };
 }

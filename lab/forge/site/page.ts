@@ -17,6 +17,8 @@ export interface Visit {
   readonly draft: { readonly title: string; readonly body: string };
   /** The number in the path. */
   readonly number: number;
+  /** Markdown: rendered for a browser, and as it was written for a script. */
+  readonly render: (text: string) => Html;
   /** A field of the posted form. Throws 422 when it is missing or empty. */
   readonly field: (name: string) => string;
 }

@@ -8,8 +8,9 @@ import { findRepository } from "../admin.ts";
 import { notFound, Refusal, unprocessable } from "../refusal.ts";
 import { actionsPages } from "./actions.ts";
 import { serveGit } from "./git.ts";
+import { renderMarkdown } from "./markdown.ts";
 import type { Visit } from "./page.ts";
-import { document } from "./parts.ts";
+import { document, plain } from "./parts.ts";
 import { threadPages } from "./threads.ts";
 
 type Site = Pick<Visit, "forge" | "runner" | "name" | "draft">;
@@ -65,7 +66,9 @@ async function answer(site: Site, request: IncomingMessage, response: ServerResp
     return value;
   };
   const number = Number(/\d+/.exec(path)?.[0]);
-  const visit = { ...site, repository, home, as: repository.owner.login, number, field };
+  const isBrowser = request.headers.accept?.includes("text/html");
+  const render = (text: string) => (isBrowser ? renderMarkdown : plain)(text, forge.url);
+  const visit = { ...site, repository, home, as: repository.owner.login, number, field, render };
   const pattern = path.replace(/\d+/, "N");
   const [view, form] = [views.get(pattern), forms.get(pattern)];
   if (posted && form)

@@ -1,8 +1,8 @@
-// The pages of issues and pull requests.
+// The pages of issues, pull requests and their checks.
 import { markup, type Html } from "../../../src/adapters/dashboard/html.ts";
 import { git } from "../git.ts";
 import { notFound } from "../refusal.ts";
-import type { Issue, Pull } from "../store.ts";
+import type { CheckRun, Issue, Pull } from "../store.ts";
 import type { Pages, View, Visit } from "./page.ts";
 import { area, form, line, link, list, plain } from "./parts.ts";
 
@@ -38,33 +38,76 @@ ${form(`${home}/issues`, "Create", ...fields)}`;
 
 async function thread(visit: Visit): Promise<View> {
   const issue = issueOf(visit);
-  const { repository, forge } = visit;
   const at = visit.home + pathOf(issue);
-  const comments = [...repository.comments.values()].filter((one) => one.issue === issue);
-  const posts = [issue, ...comments].map(
-    ({ author, body }) => markup`<h3>${author.user.login}</h3>${plain(body ?? "", forge.url)}`,
-  );
   const labels = issue.labels.map((one) => one.name).join(", ") || "none";
   const body = markup`<p>State: ${stateOf(issue)}. Labels: ${labels}. Reload to see changes.</p>
+${postsOf(visit, issue)}
 ${form(`${at}/labels`, "Add label", line("label", "Label"))}
-${posts}
 ${form(`${at}/comments`, "Comment", area("body", "Comment"))}
 ${issue.pull ? await mergeBox(visit, issue.pull) : []}`;
   return { title: `#${issue.number} ${issue.title}`, body };
 }
 
+/** The description, then comments and reviews in the order in which they were written. */
+function postsOf({ repository, render }: Visit, issue: Issue): readonly Html[] {
+  const comments = [...repository.comments.values()].filter((one) => one.issue === issue);
+  const reviews = (issue.pull?.reviews ?? []).flatMap((review) => [
+    ...(review.body || review.state !== "COMMENTED"
+      ? [{ ...review, did: reviewVerbs[review.state] }]
+      : []),
+    ...(review.comments ?? []).map((one) => ({
+      ...review,
+      ...one,
+      did: `commented on ${one.path}:${one.line}`,
+    })),
+  ]);
+  return [...[issue, ...comments].map((one) => ({ ...one, did: "commented" })), ...reviews]
+    .toSorted((a, b) => a.id - b.id)
+    .map(
+      ({ id, author, did, body }) => markup`<article id="issuecomment-${id}">
+<header><strong>${author.user.login}</strong> ${did}</header>
+${render(body ?? "")}</article>`,
+    );
+}
+
+const reviewVerbs = {
+  APPROVED: "approved",
+  CHANGES_REQUESTED: "requested changes",
+  COMMENTED: "reviewed",
+  DISMISSED: "reviewed (dismissed)",
+};
+
+function latestChecks({ repository }: Visit, pull: Pull | null): readonly CheckRun[] {
+  const all = [...repository.runs.values()].filter(({ suite }) => suite.headSha === pull?.headSha);
+  return all.filter((one) => one === all.findLast(({ name }) => name === one.name));
+}
+
+const resultOf = (check: CheckRun): string => `${check.name}: ${check.conclusion ?? check.status}`;
+
+function checksView({ render }: Visit, checks: readonly CheckRun[]): View {
+  const shown = checks.map(
+    (
+      check,
+    ) => markup`<article><header><strong>${resultOf(check)}</strong> ${check.output.title}</header>
+${render(check.output.summary ?? "")}
+${render(check.output.text ?? "")}</article>`,
+  );
+  return { title: "Checks", body: markup`${shown}` };
+}
+
 async function mergeBox(visit: Visit, pull: Pull): Promise<Html> {
   const { repository, forge } = visit;
   const at = visit.home + pathOf(pull.issue);
-  const all = [...repository.runs.values()].filter(({ suite }) => suite.headSha === pull.headSha);
-  const checks = all
-    .filter((one) => one === all.findLast(({ name }) => name === one.name))
-    .map((one) => markup`${one.name}: ${one.conclusion ?? one.status}`);
+  const checks = latestChecks(visit, pull).map(
+    (one) => markup`${link(`${visit.home}/runs/${one.id}`, resultOf(one))} ${one.output.title}`,
+  );
+  const commits = await git(repository.dir, ["log", `${pull.baseSha}..${pull.headSha}`]);
   const diff = await git(repository.dir, ["diff", `${pull.baseSha}...${pull.headSha}`]);
   return markup`<h2>Checks</h2>
 ${list(checks)}
 ${isHeld(visit, pull) ? form(`${at}/approve`, "Approve workflows to run") : []}
 ${stateOf(pull.issue) === "open" ? form(`${at}/merge`, `Merge into ${pull.baseRef}`) : []}
+<details><summary>Commits</summary>${plain(commits, forge.url)}</details>
 <details><summary>Files changed</summary>${plain(diff, forge.url)}</details>`;
 }
 
@@ -89,6 +132,12 @@ export const threadPages: Pages = {
     "/pulls": overview,
     "/issues/N": thread,
     "/pull/N": thread,
+    "/pull/N/checks": (visit) => checksView(visit, latestChecks(visit, issueOf(visit).pull)),
+    "/runs/N"(visit) {
+      const check = visit.repository.runs.get(visit.number);
+      if (check === undefined) throw notFound();
+      return checksView(visit, [check]);
+    },
     "/labels": ({ repository }) => ({
       title: "Labels",
       body: markup`<p>Adding a label to an issue creates it.</p>

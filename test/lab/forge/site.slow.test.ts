@@ -17,6 +17,7 @@ const stage = await setStage({
 const runner = openRunner(stage.forge, { resolve: () => null, invalid: () => {} });
 openSite({ forge: stage.forge, runner, name: repository, draft });
 const home = `${stage.forge.url}/${repository}`;
+const browser = { accept: "text/html" };
 const folder = mkdtempSync(join(tmpdir(), "site-"));
 afterAll(async () => {
   await runner.close();
@@ -54,6 +55,19 @@ describe("the forge's site", () => {
     expect(text).toContain(`<a href="${home}/actions">`);
   });
 
+  it("renders Markdown for a browser, and lets no other HTML through", async () => {
+    const body = [
+      "<!-- hidden -->\n1. **Ties**\n   - [x] up\n   - [ ] <code>&#x7c;</code>",
+      "<details><summary>More</summary>\n\n| a |\n|---|\n| `b` |\n\n</details>",
+      "[a](javascript:1) ![b](https://example.com/b) <script>1</script> <code><img/src=x>",
+    ].join("\n\n");
+    const { text } = await post("/issues", { title: "Ties", body }, browser);
+    expect(text).toMatch(/<strong>Ties<\/strong>\s*<ul>\s*<li><input checked[^>]*> up/);
+    expect(text).toContain("<code>&#x7c;</code>");
+    expect(text).toMatch(/<summary>More<\/summary>\s*<table>[^]*<td><code>b/);
+    expect(text).not.toMatch(/hidden --|<script|<img|href="(?:https|javascript)/);
+  });
+
   it("allows a workflow's pull request, starts its CI, and merges it", async () => {
     const granted = { contents: "write", "pull-requests": "write" };
     const job = stage.as(await stage.forge.admin.createWorkflowToken(repository, granted));
@@ -65,6 +79,9 @@ describe("the forge's site", () => {
     await post(`${pull}/approve`, {});
     await runner.settled();
     expect(await page()).toContain("test: success");
+    for (const path of [`${pull}/checks`, /\/runs\/\d+/.exec(await page())?.[0] ?? ""]) {
+      expect(await (await fetch(home + path)).text()).toContain("<strong>test: success</strong>");
+    }
     expect((await post(`${pull}/merge`, {})).text).toContain("State: merged");
   });
 
