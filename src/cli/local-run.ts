@@ -20,8 +20,11 @@ import { setupCostText } from "../core/report/numbers.ts";
 import {
   changesFile,
   draftFile,
+  evidenceDocument,
+  evidenceFile,
   workflowFile,
   type AwaitedReview,
+  type LocalRunPlace,
 } from "../core/report/terminal/ending.ts";
 import { eventLine, localEventLine, spentText } from "../core/report/terminal/live.ts";
 import { deliverableOf } from "../core/run/delivery.ts";
@@ -46,6 +49,7 @@ import { openLocalEngine, type LocalSettings } from "./local-engine.ts";
 import type { Progress, ProgressStatus } from "./progress.ts";
 import { awaitIdle, isIdle, openQuestion, resumeLocalRun, type Person } from "./resume.ts";
 import { openReviews } from "./terminal-questions.ts";
+import { asInvoked } from "./terminal.ts";
 import { Refusal } from "./verb.ts";
 
 export interface LocalWork extends LocalSettings, Person {
@@ -229,7 +233,9 @@ export async function waitAtMost(ms: number, job: Promise<unknown>): Promise<voi
 }
 
 /** Writes the files that a local run leaves in its folder for a person. */
-export function writeResults(run: Run, folder: string): void {
+export function writeResults(run: Run, place: LocalRunPlace): void {
+  const { folder } = place;
+  writeFileSync(evidenceFile(folder), evidenceDocument(run, place, asInvoked));
   for (const { id, diff } of draftsOf(run)) {
     writeFileSync(draftFile(folder, id), diff.endsWith("\n") ? diff : `${diff}\n`);
   }

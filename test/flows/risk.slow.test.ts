@@ -1,6 +1,6 @@
 // The review risk from a long history: in the App, in the Action and in a local run.
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, it, onTestFinished } from "vitest";
@@ -60,8 +60,6 @@ it.runIf(isolates)("is in the summary of a local run", async () => {
   writeFileSync(text, issue);
   writeFileSync(answers, book([rightCode]));
   const args = ["--repo", repo, "--issue", text, "--answers", answers, "--keep", join(dir, "kept")];
-  expect(await quorum(["run", ...args])).toMatchObject({
-    code: 0,
-    out: expect.stringMatching(shown),
-  });
+  expect(await quorum(["run", ...args])).toMatchObject({ code: 0 });
+  expect(readFileSync(join(dir, "kept/evidence.md"), "utf8")).toMatch(shown);
 });

@@ -309,8 +309,8 @@ async function workOnIssue({ checkout, issueFile, folder, options, chosen, ...re
   await close();
   const journal = join(folder, "journal.db");
   const kept = options.keep !== null;
-  writeResults(run, folder);
   const place = { repo: checkout.path, git: host.dir, journal, seed, folder, kept, question };
+  writeResults(run, place);
   console.log(`\n${asInvoked(endingText(run, { ...place, reviews, children }))}`);
   return run;
 }

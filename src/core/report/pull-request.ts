@@ -16,7 +16,7 @@ import { winnerOf } from "../run/unit/state.ts";
 import { requirementsOf } from "../run/unit/terms.ts";
 import { decisionList, traceTable } from "./brief.ts";
 import { flagMeanings } from "./gate.ts";
-import { code, fenced, fitBlocks, fitLines, folded, neutral, plain, plainIn } from "./markdown.ts";
+import { code, fenced, fitBlocks, fitLines, folded, neutral, plainIn } from "./markdown.ts";
 import { onGitHub } from "./medium.ts";
 import { many } from "./numbers.ts";
 import { reviewNotes } from "./review-notes.ts";
@@ -39,10 +39,11 @@ export function unitPull(run: Run, i: number): PullText {
   const { issue } = run.started;
   const purpose =
     run.single || completesRun(run, i) ? purposeText(run) : `Part of #${issue.number}.`;
-  const prefix = run.single ? "" : `${plain(unit.id, 12)}: `;
+  const id = plainIn(run, unit.id, 12);
+  const prefix = run.single ? "" : `${id}: `;
   const subject = plainIn(run, unit.title, 100);
   const title =
-    conventionalTitleOf(run, subject || unit.id, i, run.single ? "" : ` (${plain(unit.id, 12)})`) ??
+    conventionalTitleOf(run, subject || unit.id, i, run.single ? "" : ` (${id})`) ??
     (`${prefix}${subject}` || `Issue ${issue.number}`);
   return { title, body: describe(run, purpose + positionText(run, unit), i) };
 }

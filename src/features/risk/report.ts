@@ -31,12 +31,6 @@ function lookCloselyLines(run: Run): readonly string[] {
   return reasons.length > 0 ? [`**Look closely:** ${reasons.join("; ")}.`] : [];
 }
 
-/** The paragraph for a local run that has finished a change. */
-export const riskText = (run: Run): readonly string[] =>
-  run.phase.kind === "done" && run.merged > 0 && modelOf(run) !== null
-    ? [`Review risk: ${historyText(run)}`]
-    : [];
-
 function historyText(run: Run): string {
   const risk = riskOf(run);
   if (risk === undefined) return "no model, because this run did not read the history.";

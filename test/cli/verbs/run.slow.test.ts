@@ -1,6 +1,6 @@
 // `quorum run` as a process on a repository of the user's own: what it makes and what it leaves be.
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -69,7 +69,9 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
   });
 
   it("draws from the seed that is set and nothing else, and says how to draw so again", () => {
-    expect(good.out).toContain(
+    const evidence = readFileSync(/^Full evidence: (.*)/m.exec(good.out)?.[1] ?? "", "utf8");
+    expect(evidence).toMatch(/^# Round halves away from zero\n[^]*## Requirements/);
+    expect(evidence).toContain(
       "To repeat it with the same seed: QUORUM_SEED=7 and the same command",
     );
     const seeds = ["good", "torn"].map((keep) => {

@@ -205,9 +205,7 @@ describe("the best result is a draft pull request", () => {
 
       To retry in this run: run the same command
 
-      Your checkout was not changed.
-
-      To fetch the changes:
+      Your checkout was not changed. To fetch the changes:
         git -C /r fetch /g 'refs/heads/quorum/*:refs/heads/quorum/*'
         git -C /r diff HEAD...quorum/7-aaaa.draft
         git -C /r merge quorum/7-aaaa.draft

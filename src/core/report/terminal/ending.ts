@@ -9,9 +9,7 @@ import { awaitedPackages } from "../../../features/new-packages/run.ts";
 import { projectText, workflowOf, workflowPath } from "../../../features/new-project/report.ts";
 import { awaitsProjectApproval, projectNames } from "../../../features/new-project/run.ts";
 import { proofsText } from "../../../features/proofs/report.ts";
-import { riskText } from "../../../features/risk/report.ts";
 import { coverageText } from "../../../features/specification/report.ts";
-
 import { wholeText } from "../../../features/whole-program/report.ts";
 import type { Question } from "../../brief/brief.ts";
 import { needsPerson } from "../../gate/gate.ts";
@@ -26,13 +24,14 @@ import { draftsOf, questionText, remedyOf } from "../blocked.ts";
 import { blockingBudget, doubledBudgetText, interruptedCost, usageText } from "../budget.ts";
 import { whyInapplicable } from "../command-replies.ts";
 import { draftText, pushedText, undeliveredText } from "../delivery.ts";
+import { fullEvidence } from "../full-evidence.ts";
 import { flagMeanings } from "../gate.ts";
 import { headlineOf, statusLine, waitsBelow } from "../headline.ts";
-import { exact, flat, visible } from "../markdown.ts";
+import { exact, fenced, flat, prose, visible } from "../markdown.ts";
 import { capitalize, many } from "../numbers.ts";
 import { unitWait } from "../waits.ts";
 
-interface LocalRunPlace {
+export interface LocalRunPlace {
   /** The user's checkout, and the bare repository that was worked on. */
   readonly repo: string;
   readonly git: string;
@@ -57,33 +56,62 @@ const unitsMax = 10;
  * in this terminal. Text of models and repositories comes without control characters.
  */
 export function endingText(run: Run, place: LocalRunPlace): string {
-  const parts = [
-    `Quorum: ${statusLine(run)}\n${usageText(run.spend)}${interruptedCost(run.spend)}`,
+  const { folder } = place;
+  const notes = [
     ...reviewNotesText(run),
     ...generatedText(run),
     ...contractsText(run),
     ...proofsText(run),
     ...wholeText(run),
-    ...coverageText(run, place.folder),
+    ...coverageText(run, folder),
     ...partsText(run),
-    ...riskText(run),
-    ...outcomeText(run),
-    ...resultParagraphs(run, place),
-    ...draftsOf(run).map(({ id, name }) => `Best draft of ${name}: ${draftFile(place.folder, id)}`),
-    ...approvalParagraphs(run, place),
-    ...nextSteps(run, place),
-    "Your checkout was not changed.",
-    ...fetchParagraphs(run, place),
-    ...(workflowOf(run)
-      ? [`To add CI, commit ${workflowFile(place.folder)} as ${workflowPath}`]
-      : []),
   ];
-  parts.push(
-    `To replay the run: npm run quorum -- replay --journal ${quote(place.journal)}\n` +
-      `To repeat it with the same seed: QUORUM_SEED=${quote(place.seed)} and the same command`,
-  );
-  return parts.join("\n\n");
+  const reviews = place.reviews ?? awaitedReviewsOf(run, () => null);
+  const steps = [
+    ...outcomeText(run, reviews),
+    ...resultParagraphs(run, place),
+    ...draftsOf(run).map(({ id, name }) => `Best draft of ${name}: ${draftFile(folder, id)}`),
+    ...approvalParagraphs(run, place, reviews),
+    ...nextSteps(run, place),
+    ["Your checkout was not changed.", ...fetchParagraphs(run, place)].join(" "),
+    ...(workflowOf(run) ? [`To add CI, commit ${workflowFile(folder)} as ${workflowPath}`] : []),
+  ];
+  // A run without a result has no evidence, so only its journal tells more.
+  const hasEvidence = notes.length > 0;
+  return [
+    `Quorum: ${statusLine(run)}\n${usageText(run.spend)}${interruptedCost(run.spend)}`,
+    ...(hasEvidence ? [joinNotes([...notes, `Full evidence: ${evidenceFile(folder)}`])] : []),
+    steps.join(run.phase.kind === "done" && !run.noChange ? "\n" : "\n\n"),
+    ...(hasEvidence && run.phase.kind !== "failed" ? [] : [replayText(place)]),
+  ].join("\n\n");
 }
+
+/** Notes of one line follow each other without a blank line. */
+const joinNotes = (notes: readonly string[]): string =>
+  notes
+    .map((note, i) => (i > 0 && `${notes[i - 1]}${note}`.includes("\n") ? `\n${note}` : note))
+    .join("\n");
+
+const replayText = ({ journal, seed }: LocalRunPlace): string =>
+  `To replay the run: npm run quorum -- replay --journal ${quote(journal)}\n` +
+  `To repeat it with the same seed: QUORUM_SEED=${quote(seed)} and the same command`;
+
+export const evidenceFile = (folder: string): string => `${folder}/evidence.md`;
+
+/**
+ * All that the ending leaves out, as Markdown.
+ * @param asInvoked writes Quorum's commands as the person calls them.
+ */
+export const evidenceDocument = (
+  run: Run,
+  place: LocalRunPlace,
+  asInvoked: (text: string) => string,
+): string =>
+  [
+    `# ${prose(run.started.issue.title)}`,
+    fullEvidence(run, undefined, Infinity),
+    `## The run\n\n${fenced(asInvoked(replayText(place)), Infinity)}\n`,
+  ].join("\n\n");
 
 type ResultPlace = Pick<LocalRunPlace, "repo" | "git" | "children">;
 
@@ -123,7 +151,11 @@ export const diffHint = ({ range }: AwaitedReview, git: string): string =>
 const keepFlag = ({ kept, folder }: LocalRunPlace): string =>
   kept ? "" : ` --keep ${quote(folder)}`;
 
-function approvalParagraphs(run: Run, place: LocalRunPlace): readonly string[] {
+function approvalParagraphs(
+  run: Run,
+  place: LocalRunPlace,
+  reviews: readonly AwaitedReview[],
+): readonly string[] {
   const again = `run the same command with${keepFlag(place)}`;
   if (awaitsProjectApproval(run)) {
     return [
@@ -132,7 +164,7 @@ function approvalParagraphs(run: Run, place: LocalRunPlace): readonly string[] {
         `For another brief: ${again} --reject 'your reason'`,
     ];
   }
-  return (place.reviews ?? awaitedReviewsOf(run, () => null)).map(
+  return reviews.map(
     (one) => `${one.text}\n${diffHint(one, place.git)}\nTo approve: ${again} --approve ${one.name}`,
   );
 }
@@ -176,8 +208,11 @@ function nextSteps(run: Run, place: LocalRunPlace): readonly string[] {
 /** Ends with one full stop, whether the text has one or not. */
 const sentence = (text: string, max: number): string => `${flat(text, max).replace(/\.$/, "")}.`;
 
-/** The outcome, or one paragraph for each cause that blocks the run. */
-export function outcomeText(run: Run): readonly string[] {
+/**
+ * The outcome, or one paragraph for each cause that blocks the run.
+ * @param reviews their units are left out, because the request for each gives its cause.
+ */
+export function outcomeText(run: Run, reviews: readonly AwaitedReview[] = []): readonly string[] {
   const { phase } = run;
   switch (phase.kind) {
     case "done":
@@ -191,8 +226,11 @@ export function outcomeText(run: Run): readonly string[] {
     case "stopped":
       return [`The run is stopped: ${sentence(phase.cause, 900)}`];
     case "units": {
-      const still = run.active.slice(0, unitsMax).map((i) => unitParagraph(run, i));
-      const left = run.active.length - still.length;
+      const others = run.active.filter(
+        (i) => !reviews.some(({ name }) => name === run.plan.units[i]?.id),
+      );
+      const still = others.slice(0, unitsMax).map((i) => unitParagraph(run, i));
+      const left = others.length - still.length;
       return left > 0 ? [...still, `… and ${many(left, "more unit")}.`] : still;
     }
     case "approval":

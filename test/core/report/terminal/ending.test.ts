@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { gateCheck } from "../../../../src/core/report/gate.ts";
 import { unitPull } from "../../../../src/core/report/pull-request.ts";
-import { endingText } from "../../../../src/core/report/terminal/ending.ts";
+import { endingText, evidenceDocument } from "../../../../src/core/report/terminal/ending.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import * as facts from "../../run/facts.ts";
 import * as story from "../story.ts";
@@ -35,17 +35,13 @@ describe("the end of a run at the terminal", () => {
         - 2 further calls give the same result before and after the change.
         - Evidence: CI only. Nothing was run in a sandbox.
 
+      Full evidence: /tmp/q/evidence.md
+
       The change is verified and ready to merge from the branch quorum/7-k3fa.
-
-      Your checkout was not changed.
-
-      To fetch the changes:
+      Your checkout was not changed. To fetch the changes:
         git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
         git -C /src/tables diff HEAD...quorum/7-k3fa
-        git -C /src/tables merge quorum/7-k3fa
-
-      To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
-      To repeat it with the same seed: QUORUM_SEED=7 and the same command"
+        git -C /src/tables merge quorum/7-k3fa"
     `);
   });
 
@@ -101,22 +97,17 @@ describe("the end of a run at the terminal", () => {
         Tests:
           - Evidence: CI only. Nothing was run in a sandbox.
 
-        u1 “Add keyOf” is waiting because an approving review is needed: large.
+        Full evidence: /tmp/q/evidence.md
 
         u1 “Add keyOf”: an approving review is needed: large
         - \`large\`: The change turned out larger than a unit is planned to be.
         To read the change: git -C /tmp/q/t.git diff aaaaaaaaaaaa..bbbbbbbbbbbb
         To approve: run the same command with --keep /tmp/q --approve u1
 
-        Your checkout was not changed.
-
-        To fetch the changes:
+        Your checkout was not changed. To fetch the changes:
           git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
           git -C /src/tables diff HEAD...quorum/7-k3fa.u1-add-keyof
-          git -C /src/tables merge quorum/7-k3fa.u1-add-keyof
-
-        To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
-        To repeat it with the same seed: QUORUM_SEED=7 and the same command"
+          git -C /src/tables merge quorum/7-k3fa.u1-add-keyof"
       `);
   });
 
@@ -134,21 +125,18 @@ describe("the end of a run at the terminal", () => {
       Tests:
         - Evidence: CI only. Nothing was run in a sandbox.
 
+      Full evidence: /tmp/q/evidence.md
+
       The run is blocked: the run's budget of $5.00 is used up ($4.99 spent).
 
       Quorum kept 1 merged unit and stopped. Fix the cause, then run the same command again: it starts over from your last commit.
 
       To retry in this run: run the same command with --keep /tmp/q
 
-      Your checkout was not changed.
-
-      To fetch the changes:
+      Your checkout was not changed. To fetch the changes:
         git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
         git -C /src/tables diff HEAD...quorum/7-k3fa
-        git -C /src/tables merge quorum/7-k3fa
-
-      To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
-      To repeat it with the same seed: QUORUM_SEED=7 and the same command"
+        git -C /src/tables merge quorum/7-k3fa"
     `);
   });
 
@@ -195,7 +183,7 @@ describe("the end of a run at the terminal", () => {
 
   it("names the run's branch for a single unit, also while its gate waits for a person", () => {
     expect(told(story.passed)).toMatch(/^Quorum: done · 1 of 1 unit merged · /);
-    expect(told(story.passed)).toContain("git -C /src/tables merge quorum/7-k3fa\n");
+    expect(told(story.passed)).toMatch(/git -C \/src\/tables merge quorum\/7-k3fa$/);
     const elected = story.judged(0, undefined, { flags: ["suppression"] });
     const held = told([...story.single, ...elected, ...story.proposed, story.green]);
     expect(held).toContain("git -C /src/tables diff HEAD...quorum/7-k3fa\n");
@@ -238,6 +226,7 @@ describe("the end of a run at the terminal", () => {
     const odd = { ...place, repo: "/src/ann's tables", seed: "$(x)" };
     const words = told(story.finished, odd);
     expect(words).toContain(String.raw`git -C '/src/ann'\''s tables' fetch`);
-    expect(words).toContain("QUORUM_SEED='$(x)' and");
+    const evidence = evidenceDocument(story.told(story.finished), odd, String);
+    expect(evidence).toContain("QUORUM_SEED='$(x)' and");
   });
 });
