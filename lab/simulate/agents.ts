@@ -29,7 +29,11 @@ export const simulatedAgents = (problem: Problem, hasLongSamples = false): Agent
     const answer = answerOf(problem, action, place.run, word);
     if (
       answer.kind !== "code" ||
-      !(place.run.amendments || place.run.units.some((one) => one.manual))
+      !(
+        place.run.amendments ||
+        place.run.started.followsUp ||
+        place.run.units.some((one) => one.manual)
+      )
     )
       return answer;
     return { ...answer, edits: answer.edits.map((edit) => fitted(edit, place.tree)) };

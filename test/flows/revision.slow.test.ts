@@ -71,7 +71,8 @@ interface Story {
   readonly complaint?: (tree: Tree) => string;
 }
 
-async function begin({ correction, complaint }: Story) {
+async function begin(story: Story) {
+  const { complaint } = story;
   const sandbox = await opened();
   onTestFinished(() => sandbox.close());
   const [prompts, checked]: [Prompt[], Tree[]] = [[], []];
@@ -88,7 +89,7 @@ async function begin({ correction, complaint }: Story) {
       costMax: () => 0,
       async sample(prompt) {
         prompts.push(prompt);
-        return completeSample(prompt, replyTo(prompt, correction));
+        return completeSample(prompt, replyTo(prompt, story.correction));
       },
     },
     async ci({ dir, branch }) {
@@ -180,5 +181,36 @@ describe.runIf(isolates)("one corrector and one voter", () => {
     await ready(s, 1);
     await s.admin.comment(name, "ann", 2, "/quorum choose 1b");
     await expectRevised(s, withEdits(solved, correction), "It throws a RangeError.");
+  });
+
+  it("follow up a merge, and change the merged test of an answer that is taken back", async () => {
+    const story = { correction: decision?.overruled ?? "" };
+    const overruled = withEdits(solved, story.correction);
+    const s = await begin(story);
+    async function followUp(pull: number, answer: string, wanted: Tree): Promise<void> {
+      await s.admin.mergePull(name, "ann", pull, "squash");
+      const before = s.prompts.length;
+      await s.admin.comment(name, "ann", 1, `/quorum choose ${answer}`);
+      await ready(s, pull);
+      expect(differingPaths(s.checked.at(-1) ?? base, wanted)).toEqual([]);
+      const agents = s.prompts.slice(before).filter(({ turns }) => !turns?.length);
+      expect(agents.map(({ about }) => about.task.role)).toEqual(["examine", "vote"]);
+      for (const { user } of agents) expect(user).toContain("The change for the issue is made.");
+    }
+    await ready(s, 1);
+    await followUp(2, "1b", overruled);
+    const edits =
+      edit(
+        "src/join.js",
+        "throw new RangeError(`unknown kind of join: ${kind}`)",
+        'kind = "inner"',
+      ) +
+      edit(
+        "test/join.test.js",
+        'assert.throws(() => join(people, trips, "city", "right"), RangeError)',
+        'assert.deepEqual(join(people, trips, "city", "right"), join(people, trips, "city"))',
+      );
+    story.correction = `outdated: an unknown kind of join is refused\n${edits}`;
+    await followUp(3, "1a", withEdits(overruled, edits));
   });
 });

@@ -48,7 +48,7 @@ function purposeOf(run: Run, unit: Unit, i: number) {
   const won = winnerOf(run.units[i]);
   const first = { title: unit.title, reasons: [summaryOf(unit, won)] };
   const isRevised = won && pushedWon && !isSamePatch(won, pushedWon);
-  if (!isRevised && !isFollowUp(run, i)) return first;
+  if (!isRevised && !isFollowUp(run, i) && !run.started.followsUp) return first;
 
   const later = (title: string, reasons: readonly string[]) => ({
     title: isAmendment(run, i) ? unit.title : title,

@@ -131,6 +131,11 @@ function voteLines(run: Run, i: number): readonly string[] {
   }
   const [solutions, { examined }] = [many(won.samples, "solution"), won];
   if (!examined) return [`- Elected ${scoreText(won)} from ${solutions}.`];
+  if (run.started.followsUp) {
+    return [
+      `- One agent carried out the answers, and fresh agents voted ${scoreText(won)} on that.`,
+    ];
+  }
   if (run.started.corrects && won.agreed.length + won.disagreed.length === 0) {
     return [
       `- One agent corrected the findings, and fresh agents voted ${scoreText(won)} on that.`,

@@ -191,7 +191,8 @@ function stepsText({ units, final }: Run): string {
 
 /** Closes the run's issue and those of its child runs; a child's is closed with its parent's. */
 function purposeText(run: Run): string {
-  const { issue, parent } = run.started;
+  const { issue, parent, followsUp } = run.started;
+  if (followsUp) return `Follows up #${followsUp.pull}, for #${issue.number}.`;
   if (parent) return `Part of #${parent.issue}, all of #${issue.number}.`;
   const closed = [...(omitsPartOfIssue(run) ? [] : [issue.number]), ...childIssues(run)];
   const fixes = `Fixes ${closed.map((number) => `#${number}`).join(", fixes ")}.`;

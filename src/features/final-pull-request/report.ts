@@ -67,8 +67,9 @@ export function haltAsk(run: Run): string | null {
   const { phase, problem, watch } = run;
   if (phase.kind === "stopped" && phase.closing?.closed.length) {
     const pulls = phase.closing.closed.map((pull) => `#${pull}`).join(", ");
+    const closed = run.started.followsUp ? "Closed" : "Closed with the issue";
     return (
-      `Closed with the issue: ${pulls}. The branches are kept. ` +
+      `${closed}: ${pulls}. The branches are kept. ` +
       "Comment `/quorum retry` to resume, or `/quorum run` to start a new run."
     );
   }

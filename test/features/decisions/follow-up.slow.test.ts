@@ -5,10 +5,13 @@ import { minute, stage } from "../../engine/stage.ts";
 import { followUpPlay } from "../../golden/overruled.ts";
 
 it("opens one pull request with the answer, around whichever call it dies", async () => {
-  const play = await followUpPlay();
+  const given = await followUpPlay();
+  // Nobody merges here, so the run is to end with its gate.
+  const { follows: _follows, ...terms } = given.terms ?? {};
+  const play = { ...given, terms };
   const plain = stage(play);
   await plain.play(20 * minute);
-  expect(plain.summary()).toMatchObject({ phase: { kind: "review" }, pulls: { length: 1 } });
+  expect(plain.summary()).toMatchObject({ phase: { kind: "done" }, pulls: { length: 1 } });
   expect(plain.summary().files).toContainEqual(["u1/s1.txt", chosenWord]);
   for (const when of ["before", "after"] as const) {
     for (let nth = 1; nth <= plain.calls.length; nth += 1) {

@@ -8,6 +8,7 @@ import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { announceFollowUp } from "../../../features/decisions/report/understood.ts";
 import {
+  cancelsFollowUp,
   followUpOf,
   mergedPulls,
   runForAnswers,
@@ -36,6 +37,8 @@ export const tellChoice = (
       return await context.runs.tell(id, event);
     const { run, pull } = found;
     const choice = { ...event, ...(pull !== undefined && { pull }) };
+    if (cancelsFollowUp(run, choice))
+      return await context.runs.tell(run.started.run, stopFor(event));
     const merged = mergedPulls(run).filter((one) => one === (pull ?? one));
     if (merged.length === 0 || (!isOver(run) && pull === undefined))
       return await context.runs.tell(run.started.run, choice);
@@ -45,6 +48,16 @@ export const tellChoice = (
     const started = await startFollowUp(context, place, run.started, announced);
     return started.ok ? ok(announced.choice.understood) : started;
   });
+
+const stopFor = ({ at, by, key }: EventOf<"chosen">): EventOf<"stopped"> => ({
+  kind: "stopped",
+  at,
+  by,
+  ...(key && { key }),
+  because: "the answers were taken back",
+  closesPulls: true,
+  understood: "Understood: the merged code stays as it is, so the follow-up is closed.",
+});
 
 /** Throws OutsideError when the process or job ends first, which leaves the work to the next. */
 export async function pause({ clock, ended }: TriggerContext, ms: number): Promise<void> {

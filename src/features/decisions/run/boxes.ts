@@ -37,7 +37,11 @@ export type Boxes = Readonly<Record<string, boolean>>;
 
 const box = /^( {0,8}[-*+] )\[([ xX])\]( <!-- quorum:choose (\d\d?[a-z] [\da-f]{6}) -->)/gmu;
 
-export const boxesIn = (body: string): Boxes =>
-  Object.fromEntries([...body.matchAll(box)].map((one) => [one[4] ?? "", one[2] !== " "]));
+/** A list that a person has reworded stays beside Quorum's own, so a box may occur twice. */
+export function boxesIn(body: string): Boxes {
+  const boxes: Record<string, boolean> = {};
+  for (const { 2: mark, 4: name = "" } of body.matchAll(box)) boxes[name] ||= mark !== " ";
+  return boxes;
+}
 
 export const withoutTicks = (body: string): string => body.replace(box, "$1[ ]$3");

@@ -9,8 +9,9 @@ import { isOver, type Run } from "../../../core/run/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { amendmentUnitOf, requestForAnswers } from "../../final-pull-request/run/amendments.ts";
 import { queueRounds } from "../../review-comments/run/rounds.ts";
+import { standingAnswer, type DecisionAnswer } from "../model.ts";
 import { carriedAnswers, decisionsOnPull } from "./listed.ts";
-import { readChoice, remarkOf } from "./overrule.ts";
+import { readChoice, readOverruling, remarkOf } from "./overrule.ts";
 
 /** The pull requests of a run that list decisions, and are merged into its base branch. */
 export function mergedPulls(run: Run): readonly number[] {
@@ -71,11 +72,34 @@ export function followUpOf(
     unit: {
       ...unit,
       id: "u1",
-      title: `Revise "${clipText(run.started.issue.title, 60)}"`,
+      title: titleOf(choice.value.answers ?? []) ?? unit.title,
       requirements: ["R1"],
-      outdated: [...new Set([...unit.outdated, ...(earlier?.unit.outdated ?? [])])],
+      // Merged tests must pass unless the corrector names them, which an answer book cannot do.
+      outdated: run.started.solvesIndependently ? [] : unit.outdated,
     },
   });
+}
+
+/** An answer alone often lacks its subject, so the title quotes the decision. */
+function titleOf([first, ...more]: readonly DecisionAnswer[]): string | null {
+  if (!first?.decision || more.length > 0) return null;
+  const verb = first.answer === first.decision ? "Restore" : "Overrule";
+  return `${verb} "${clipText(first.decision.replace(/\.$/u, ""), 85)}"`;
+}
+
+/** Whether an answer takes back all that an open follow-up was to change. */
+export function cancelsFollowUp(run: Run, event: EventOf<"chosen">): boolean {
+  const [merged, read] = [run.started.followsUp?.decisions, readOverruling(run, event)];
+  if (!merged || !read?.ok) return false;
+  const remarks = [...(run.remarks?.rounds ?? []).flatMap((one) => one.remarks), read.value];
+  const answers = remarks.flatMap((one) => one.answers ?? []);
+  const latest = [...new Map(answers.map(({ decision, answer }) => [decision, answer]))];
+  return (
+    remarks.every((one) => one.answers) &&
+    latest.every(([says, answer]) =>
+      merged.some((one) => one.says === says && standingAnswer(one) === answer),
+    )
+  );
 }
 
 /** The answers are the first round of remarks of its only unit. */
