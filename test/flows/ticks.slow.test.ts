@@ -59,6 +59,7 @@ it("credits nobody with the tick of somebody who may not write, and asks about t
   const s = await ready();
   await s.tick("2b", "tom");
   await s.admin.editIssue(name, "ann", s.pull, { body: `Mine.\n\n${(await s.newest())?.body}` });
+  await s.admin.setPermission(name, "tom", "write");
   await s.tick("1b 1b");
   expect(await s.replies()).not.toContain("quorum:answer");
   await s.tick("1b 1c");

@@ -29,7 +29,11 @@ export function followsPlan(run: Run): boolean {
 
 /** Whether the authors of unit `i` take what to build from the issue, and not from the plan. */
 export const readsIssue = (run: Run, i: number): boolean =>
-  !followsPlan(run) && !isModular(run) && !run.plan.units[i]?.duty && !isAmendment(run, i) && !run.started.followsUp;
+  !followsPlan(run) &&
+  !isModular(run) &&
+  !run.plan.units[i]?.duty &&
+  !isAmendment(run, i) &&
+  !run.started.followsUp;
 
 /** Whether the authors of unit `i` solve the whole issue. */
 export const solvesWholeIssue = (run: Run, i: number): boolean =>

@@ -4,7 +4,7 @@ import type { Decision } from "../../core/election/examination.ts";
 import { no, ok, type Instant, type Result } from "../../core/kernel.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isCourtesy } from "../review-comments/model/thanks-and-lgtm.ts";
-import { optionsIn, phrasesIn, pointsAtList, type Phrase } from "./model/typed-answers.ts";
+import { isPolite, optionsIn, phrasesIn, pointsAtList, type Phrase } from "./model/typed-answers.ts";
 
 /** Journals store it. */
 export interface DecisionAnswer {
@@ -39,12 +39,6 @@ export function namesDecision(reply: string): boolean {
   if (!first) return false;
   return first.numbers.length > 0 || optionsIn(first.words).some((one) => !one.endsWith("d"));
 }
-
-const isPolite = ({ kind, numbers, words }: Phrase): boolean =>
-  kind === "words" &&
-  numbers.length === 0 &&
-  !/^\W{0,3}1/u.test(words) &&
-  isCourtesy(words.replace(/\bplease\b/giu, ""));
 
 /** Whether a reply chooses options by number and letter, or takes them back, and says no more. */
 export function isOnlyAnswers(reply: string): boolean {
@@ -127,7 +121,7 @@ function isUnclear({ kind, numbers, words }: Phrase, decisions: readonly Decisio
   if (numbers.length === 0) return /^(?:not |change |overrule )?#?\d[\d\s,.?]*$/iu.test(words);
   // Such as "agreed" below a quoted option, or a second answer that was taken for more words.
   const isAssent = /\p{L}{2}|👍|\+1/u.test(words) && isCourtesy(words);
-  return isAssent || /[?？]$|(?:[,.]| and) \d: /u.test(words.replace(/`[^`]{1,200}`/gu, "code"));
+  return isAssent || /[?？]$| [1-8]: /u.test(words.replace(/`[^`]{1,200}`/gu, "code"));
 }
 
 function unclearText({ numbers, words }: Phrase, decisions: readonly Decision[]): string {

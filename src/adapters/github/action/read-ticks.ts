@@ -17,7 +17,7 @@ export async function readTickItems(
   const listed = pulls.flatMap(({ number: pull, branch, body, updatedAt }) => {
     const run = runOfBranch(place.repository.id, branch ?? "");
     if (run === null || updatedAt < since || !body.includes(boxMarker)) return [];
-    return itemOf({ kind: "ticked", place, run, pull }, updatedAt, body);
+    return itemOf({ kind: "ticked", place, run, pull, since }, updatedAt, body);
   });
   if (own.kind !== "ticked" || !own.edit) return listed;
   return [itemOf(own, own.edit.at, JSON.stringify(own.edit)), ...listed];

@@ -56,14 +56,14 @@ export async function handleTicks(context: TriggerContext, ticked: Ticked): Prom
   return "answered";
 }
 
-async function readSeries(context: TriggerContext, { place, pull, edit }: Ticked, pauseMs: number) {
+async function readSeries(context: TriggerContext, { place, pull, since, edit }: Ticked, pauseMs: number) {
   const versions = await context.threads(place.repository).descriptions(pull);
   const listed = versions.slice(1).map(({ by, at, body }, i): BoxEdit => {
     return { by, at, before: boxesIn(versions[i]?.body ?? ""), after: boxesIn(body) };
   });
   const isListed = listed.some(
-    ({ at, after }) =>
-      edit && Math.abs(at - edit.at) <= sameMs && isDeepStrictEqual(after, edit.after),
+    ({ at, before, after }) =>
+      edit && Math.abs(at - edit.at) <= sameMs && isDeepStrictEqual([before, after], [edit.before, edit.after]),
   );
   const mayWrite = makeMayWrite(context.api(place.repository));
   const edits: BoxEdit[] = [];
@@ -73,7 +73,7 @@ async function readSeries(context: TriggerContext, { place, pull, edit }: Ticked
     edits.push(counts ? one : { ...one, by: null });
   }
   // GitHub's times are whole seconds.
-  return seriesIn(edits, Math.max(1000, pauseMs));
+  return seriesIn(edits, Math.max(1000, pauseMs)).filter(({ at }) => at >= since - sameMs);
 }
 
 /** @returns the reply; empty where the ticks ask for nothing new. */

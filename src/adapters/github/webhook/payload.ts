@@ -246,6 +246,8 @@ export type WebhookOutcome =
       readonly place: RepositoryPlace;
       readonly run: RunId;
       readonly pull: number;
+      /** Earlier ticks have had their turn, and one that was refused then must not count now. */
+      readonly since: Instant;
       readonly edit?: BoxEdit;
     }
   /** The issue was closed, lost a label of Quorum's, or was deleted or transferred. */

@@ -1,4 +1,5 @@
 // The grammar of answers as people type them. It knows nothing of the decisions that they are for.
+import { isCourtesy } from "../../review-comments/model/thanks-and-lgtm.ts";
 
 /** A part of a reply. `words` are as they were typed. */
 export interface Phrase {
@@ -20,7 +21,7 @@ const listOf = (further: string): string =>
 const numbers = listOf(`${number}(?![a-z])`);
 /** In `keep 1, 2: b`, the second number has an answer of its own. */
 const objects = listOf(`${number}(?! ?[-:=→]|\\W{0,3}[a-z]\\b)`);
-const letter = "(?:option |alternative )?[(\\[]?(?<letter>[a-z])(?![\\p{L}'’])[)\\]]?";
+const letter = "(?:option |alternative )?[(\\[]?(?<letter>[a-z])(?![\\p{L}'’#]|\\+\\+)[)\\]]?";
 const arrow = "(?:[-=]{1,2}>|[→⇒]|\\.\\)|[-–—.:)=])";
 const verb = anyOf("go(?:ing)? (?:with|for), choose, pick, take, use, prefer, want, do, switch to");
 const lead = `(?:(?:i|we|let)(?:['’](?:d|ll|s)| would| will)? )?(?:${verb} )?${gap}`;
@@ -60,19 +61,20 @@ const ownWords = [
 
 const separator = /^(?:[\s,;&+!]|\.(?!\w)|(?:and|please|pls)\b|[-–—*•] )*/iu;
 const opener = /^(?:(?:ok(?:ay)?|yes|thanks|lgtm|actually|but|also|then)\b[ ,.!:]*){1,3}/iu;
-/** How words begin that give a reason for an option, or add to it. */
-const addition =
-  /^\s*(?:[,;(.!:]|[-–—] |(?:please|pls|because|since|thanks?|thx|but|and)\b|[^\p{L}\d]*$)/iu;
-/** How words begin that may turn the option before them into its opposite. */
-const doubt = atStart(
-  "[ ,;(.!:–—-]{0,6}(?:but |actually )?(?:[?/👎❌]|" +
-    anyOf(
-      "no, nope, not, never, or, if, only if, unless, maybe, perhaps, wait, wrong, bad, " +
-        "why, what, how, " +
-        "(?:definitely|please|rather) not, (?:please |i )?do(?:n['’]?t| not), right(?=\\?)",
-    ) +
-    "\\b)",
+/** A reason for an option, or an addition. Any other words could be a reason against it. */
+const addition = atStart(
+  "[ ,;(.!:–—-]{0,6}" +
+    anyOf("because, since, (?:and |but |please |can you ){0,2}(?:also|add), but only (?:in|for)") +
+    "\\b",
 );
+const setOff = /^ ?(?:[,;(.!:?/]|[-–—] |(?:please|but|and|or|if|unless)\b)/iu;
+
+/** Thanks and praise, which ask for nothing. */
+export const isPolite = ({ kind, numbers, words }: Phrase): boolean =>
+  kind === "words" &&
+  numbers.length === 0 &&
+  !/^\W{0,3}1|[？❌]|:-1:/u.test(words) &&
+  isCourtesy(words.replace(/\bplease\b/giu, ""));
 
 /** Keeps the length, so that own words can be cut from what was typed. */
 const narrow = (text: string): string =>
@@ -114,8 +116,10 @@ function fixedPhrasesIn(words: string): readonly Phrase[] | null {
   const [next] = more;
   if (!next || next.kind !== "words" || next.numbers.length > 0) return [phrase, ...more];
   if (/[e-z]/iu.test(option) || /^[.(]\w/u.test(text.slice(match[0].trimEnd().length))) return null;
-  if (doubt.test(tail)) return [{ kind: "unclear", numbers: named, words }];
-  return addition.test(tail) ? [phrase, ...more] : null;
+  if (isPolite(next)) return [phrase];
+  if (found.kind === "keep" && ownWords.some((form) => form.test(text))) return null;
+  if (addition.test(tail)) return [phrase, ...more];
+  return setOff.test(tail) ? [{ kind: "unclear", numbers: named, words }] : null;
 }
 
 /** Where own words end before their line does. */
@@ -128,7 +132,7 @@ const lineCharsMax = 4000;
 /** The author's own phrases. A letter without a number takes that of the quote above it. */
 export function phrasesIn(reply: string): readonly Phrase[] {
   // A reply by email has the earlier comment and a signature below it.
-  const [above = ""] = reply.split(/^(?:-- ?|On .* wrote:)$/mu, 1);
+  const [above = ""] = reply.split(/^(?:-- ?(?!\s{1,4}\d(?::|[a-d]\b))|On .* wrote:)$/mu, 1);
   const lines = above.replace(/~~[^~\n]{1,200}~~|<!-- quorum:[\w ]{1,40}-->/gu, "").split("\n");
   let [quoted, isInQuote]: [readonly number[], boolean] = [[], false];
   return lines.flatMap((typed): readonly Phrase[] => {
