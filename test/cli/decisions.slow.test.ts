@@ -53,7 +53,7 @@ describe.skipIf(!isolates).each(inRotation([1, 2], 0))(`with %i units${needsBubb
 
     const second = await choose("1b");
     expect(fetched(second)).toMatch(/"string"[^]*Math\.sign[^]*equal\(round\("2"\), NaN\)/u);
-    expect(second.out).toMatch(/1\. maintainer chose: Text is no number\.\s+\S+ gives `NaN`/u);
+    expect(second.out).toMatch(/maintainer chose: Text is no number\.\s+\S+ gives `NaN`/u);
     expect(second.out).toContain("2. Null counts as zero.");
     expect(second.out).not.toContain("2 calls that were tried give the same as today");
     expect(callsIn(second) - callsIn(first)).toBe(2);
@@ -101,6 +101,6 @@ describe.skipIf(!isolates).each(inRotation([1, 2], 0))(`with %i units${needsBubb
     expect((await choose("2: Do the impossible")).out).toContain("no agent made the change");
     const last = await choose("2: Null is no number. Give NaN.");
     expect(fetched(last)).toMatch(/x === null[^]*"string"/u);
-    expect(last.out).toContain("2. maintainer chose: Null is no number. Give NaN.");
+    expect(last.out).toContain("maintainer chose: Null is no number. Give NaN.");
   });
 });

@@ -195,7 +195,7 @@ describe.runIf(isolates)("one corrector and one voter", () => {
       expect(differingPaths(s.checked.at(-1) ?? base, wanted)).toEqual([]);
       const agents = s.prompts.slice(before).filter(({ turns }) => !turns?.length);
       expect(agents.map(({ about }) => about.task.role)).toEqual(["examine", "vote"]);
-      for (const { user } of agents) expect(user).toContain("The change for the issue is made.");
+      for (const { user } of agents) expect(user).toContain("The change for the issue is merged.");
     }
     await ready(s, 1);
     await followUp(2, "1b", overruled);

@@ -4,7 +4,13 @@ import type { Decision } from "../../core/election/examination.ts";
 import { no, ok, type Instant, type Result } from "../../core/kernel.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isCourtesy } from "../review-comments/model/thanks-and-lgtm.ts";
-import { isPolite, optionsIn, phrasesIn, pointsAtList, type Phrase } from "./model/typed-answers.ts";
+import {
+  isPolite,
+  optionsIn,
+  phrasesIn,
+  pointsAtList,
+  type Phrase,
+} from "./model/typed-answers.ts";
 
 /** Journals store it. */
 export interface DecisionAnswer {

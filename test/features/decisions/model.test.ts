@@ -44,7 +44,8 @@ it.each([
   "1, 2: b",
   "1-2: b",
   "b for 1 and 2",
-  "1b2b", "1b\n--\n2b",
+  "1b2b",
+  "1b\n--\n2b",
   "1b,2b",
   "I'd go with 1b and 2b",
   "Let's do 1b + 2b 👍",
@@ -81,7 +82,9 @@ it.each([
   ["1 is fine, but 2b", ["even=up"]],
   ["keep 1 and 2: b", ["even=up"]],
   ["1: 5, 2b", ["minute=5", "even=up"]],
-["1: c++", ["minute=c++"]], ["1: ok, but throw on null", ["minute=ok, but throw on null"]], ["1b, and add a test", ["minute=month", "=add a test"]],
+  ["1: c++", ["minute=c++"]],
+  ["1: ok, but throw on null", ["minute=ok, but throw on null"]],
+  ["1b, and add a test", ["minute=month", "=add a test"]],
   ["1. 2b", ["even=up"]],
   ["keep 2 digits", ["=keep 2 digits"]],
   ["1: keep the sign", ["minute=keep the sign"]],
@@ -129,7 +132,11 @@ it("tells an agent the decision, its call, and the words of the option", () => {
 });
 
 it.each([
-  "not 1b", "1b - too risky", "1b: I disagree", "1b, that would break callers, so keep it", "1: throw an error 2: return null",
+  "not 1b",
+  "1b - too risky",
+  "1b: I disagree",
+  "1b, that would break callers, so keep it",
+  "1: throw an error 2: return null",
   "1b?",
   "1b？",
   "1b or 1c",

@@ -56,14 +56,20 @@ export async function handleTicks(context: TriggerContext, ticked: Ticked): Prom
   return "answered";
 }
 
-async function readSeries(context: TriggerContext, { place, pull, since, edit }: Ticked, pauseMs: number) {
+async function readSeries(
+  context: TriggerContext,
+  { place, pull, since, edit }: Ticked,
+  pauseMs: number,
+) {
   const versions = await context.threads(place.repository).descriptions(pull);
   const listed = versions.slice(1).map(({ by, at, body }, i): BoxEdit => {
     return { by, at, before: boxesIn(versions[i]?.body ?? ""), after: boxesIn(body) };
   });
   const isListed = listed.some(
     ({ at, before, after }) =>
-      edit && Math.abs(at - edit.at) <= sameMs && isDeepStrictEqual([before, after], [edit.before, edit.after]),
+      edit &&
+      Math.abs(at - edit.at) <= sameMs &&
+      isDeepStrictEqual([before, after], [edit.before, edit.after]),
   );
   const mayWrite = makeMayWrite(context.api(place.repository));
   const edits: BoxEdit[] = [];

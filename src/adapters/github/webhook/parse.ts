@@ -152,7 +152,9 @@ function readTick(payload: WebhookPayload): WebhookOutcome | null {
     after: boxesIn(pull.body ?? ""),
   };
   const place = { repository, defaultBranch };
-  return changesBoxes(edit) ? { kind: "ticked", place, run, pull: pull.number, since: edit.at, edit } : null;
+  return changesBoxes(edit)
+    ? { kind: "ticked", place, run, pull: pull.number, since: edit.at, edit }
+    : null;
 }
 
 /** What all events on an issue have in common; null when any of it is missing. */

@@ -114,7 +114,7 @@ export function beginFollowUp(run: Run, { pull, choice, settled }: FollowUp): Ru
 export function briefToFollowUp({ started }: Run): BriefOutcome | null {
   if (!started.followsUp) return null;
   const { unit, choice } = started.followsUp;
-  const says = "The maintainer's latest answers hold, and everything else stays as it is.";
+  const says = "The change for the issue is merged. Only what the latest answers ask for changes.";
   const quote = choice.answers?.[0]?.answer ?? "";
   const plain = { example: null, read: false, measure: null };
   const requirements = [{ id: "R1", kind: "must", says, quote, ...plain }] as const;
