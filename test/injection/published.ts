@@ -22,7 +22,10 @@ const skipping = /\[(?:skip ci|ci skip|no ci|skip actions|actions skip)\]|^skip-
 /** @returns what acts in a comment, a body or a check's summary: one sentence each. */
 export function livingMarkdown(text: string, own: Own): readonly string[] {
   const marker = /^<!-- quorum:[a-z]+ \d+\/\d+-\w+ -->\n/.exec(text)?.[0] ?? "";
-  const { prose, blocks } = parted(text.slice(marker.length));
+  // The record for programs is judged as if it were visible.
+  const record =
+    /\n<!--(\n<details><summary>Machine-readable[^<>]*<\/summary>[^<>]*<\/details>)\n-->$/;
+  const { prose, blocks } = parted(text.slice(marker.length).replace(record, "$1"));
   const found: string[] = blocks.flatMap(livingBlock);
   const say = (what: string, match: RegExpMatchArray | null): void => {
     if (match) found.push(`${what}: ${JSON.stringify(match[0])}`);
@@ -42,7 +45,7 @@ export function livingMarkdown(text: string, own: Own): readonly string[] {
   for (const [, number = ""] of read.matchAll(/#(\d+)/g)) {
     if (!own.numbers.has(Number(number))) found.push(`a reference to #${number}`);
   }
-  const fixes = read.replace(new RegExp(`^Fixes #${own.closes}\\. `, "m"), "");
+  const fixes = read.replace(new RegExp(`^Fixes #${own.closes}\\.(?: |$)`, "m"), "");
   say("a closing word", fixes.match(closing));
   return found;
 }

@@ -62,7 +62,9 @@ function verdictWords(run: Run, i: number): CheckText {
     ...(won
       ? [`Votes, for–against: ${scoreText(won)}.`, ...flagMeanings(won.flags, run.units[i])]
       : []),
-    "Comment `/quorum why` on the issue to see what the run is waiting for.",
+    ...(verdict.kind === "open"
+      ? []
+      : ["Comment `/quorum why` on the issue to see what the run is waiting for."]),
   ];
   return { title: flat(titleOf(verdict, won), titleMax), summary: summary.join("\n\n") };
 }

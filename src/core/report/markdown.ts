@@ -54,7 +54,8 @@ export function plain(text: string, max = 100): string {
  * loses what a shell acts upon (GitHub: Security hardening, script injections).
  */
 export function plainIn({ started }: Pick<Run, "started">, text: string, max = 100): string {
-  return plain(started.conventions?.pastesTitles ? withoutShellSyntax(flat(text, max)) : text, max);
+  const { pastesTitles = true } = started.conventions ?? {};
+  return plain(pastesTitles ? withoutShellSyntax(flat(text, max)) : text, max);
 }
 
 /**

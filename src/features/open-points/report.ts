@@ -3,7 +3,7 @@ import { no, ok, type Result } from "../../core/kernel.ts";
 import { flat, sentence } from "../../core/report/markdown.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
-import { optionLetter } from "../decisions/model.ts";
+import { namesDecision, optionLetter } from "../decisions/model.ts";
 import { projectNames } from "../new-project/run.ts";
 import { splitOffNames, type OpenPoint, type PlanAnswer } from "./model.ts";
 import { openPointsIn, readReply } from "./run.ts";
@@ -78,6 +78,9 @@ export function readPlanApproval(
   }
   const read = readReply(run, rest);
   if (!read.ok) return read;
+  // Words such as "once we have the 3d support" may be a condition.
+  if (!namesDecision(rest) && read.value.some(({ topic }) => topic === null))
+    return no("only packages and answers such as `1b` follow `approve`. Put other words below it");
   const understood = `Approved, with:\n${understoodList(run, read.value)}`;
   return ok({ ...approval, planAnswers: read.value, understood });
 }

@@ -8,7 +8,11 @@ import type { Remark } from "../../../src/features/review-comments/prompts.ts";
 import { livingLine } from "../../injection/published.ts";
 import * as story from "./story.ts";
 
-const run = story.told(story.inReview);
+const unscanned = story.told(story.inReview);
+const run = {
+  ...unscanned,
+  started: { ...unscanned.started, conventions: { pastesTitles: false } },
+};
 const trailers = "Quorum-Run: 42/7-k3fa\nQuorum-Unit: u1";
 
 /** @param later the unit's state, if another patch was pushed before. */
@@ -31,6 +35,10 @@ Cells that differ in case weren't equal; joins lost them. \`keyOf\` gives
 both one key.
 
 ${trailers}`);
+});
+
+it("has no shell syntax in a run of an earlier release, which did not scan the workflows", () => {
+  expect(commitMessage(unscanned, 0)).toContain("Export keyOf(cell).");
 });
 
 it("does not say the subject twice", () => {

@@ -141,7 +141,8 @@ describe("plain", () => {
 
   it("keeps ordinary punctuation", () => {
     const words = 'Don\'t crash; read `$ref` & Map<string> as "none"';
-    expect(plainIn({ started }, words)).toBe(words);
+    const scanned = { ...started, conventions: { pastesTitles: false } };
+    expect(plainIn({ started: scanned }, words)).toBe(words);
   });
 
   it("leaves no mention, reference, link, closing keyword or CI-skipping mark", () => {

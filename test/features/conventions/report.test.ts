@@ -124,6 +124,7 @@ it.each([
   ["TEXT: ${{\n  github.event.head_commit.message }}", "Export keyOf(cell)."],
   ["- run: echo '${{ toJson(github.event) }}'", "Export keyOf(cell)."],
   ["if: ${{ !contains(github.event.head_commit.message, 'wip') }}", "Export `keyOf(cell)`."],
+  ["uses: octo/ci/.github/workflows/pr.yml@v1", "Export keyOf(cell)."],
   [renderWorkflow({ action: "octo/quorum@v1" }), "Export `keyOf(cell)`."],
 ])("leaves out what a shell runs only where a workflow may paste it: %#", (workflow, reason) => {
   const run = runWith({ ".github/workflows/ci.yml": workflow });

@@ -24,7 +24,8 @@ export function gateInputOf(run: Run, i: number): GateInput {
   const state = run.units[i];
   const phase = state?.phase.kind === "elected" ? state.phase : null;
   const planned = run.plan.units[i]?.title ?? "";
-  const title = run.started.conventions?.pastesTitles ? withoutShellSyntax(planned) : planned;
+  const { pastesTitles = true } = run.started.conventions ?? {};
+  const title = pastesTitles ? withoutShellSyntax(planned) : planned;
   const reworded = run.rewordings?.findLast((one) => one.pull === state?.pull && one.title);
   return {
     title: reworded?.title ?? conventionalTitleOf(run, title, i) ?? title,

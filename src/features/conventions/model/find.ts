@@ -25,7 +25,7 @@ export function conventionsIn(tree: Tree, history: readonly PastCommit[], settin
   const changelog = settings.changelog === false ? null : changelogIn(tree, guidesOf(tree));
   const found: Conventions = {
     ...(titles && { titles }),
-    ...(pastesTitles(tree) && { pastesTitles: true }),
+    pastesTitles: pastesTitles(tree),
     ...(issueMark && { issueMark }),
     ...(templates.length > 0 && { templates }),
     ...(changelog && { changelog }),
@@ -54,6 +54,8 @@ const guidesOf = (tree: Tree): string =>
     .join("\n");
 
 const titleExpression = /\$\{\{.{0,300}?(?:title|message|msg|subject|toJSON\(\s*github)/iu;
+/** Its steps cannot be read here. */
+const foreignWorkflow = /\buses:.{1,300}\.ya?ml@/u;
 
 /** A variable or an input can end in a script too, so only conditions and names count as safe. */
 const pastesTitles = (tree: Tree): boolean =>
@@ -65,7 +67,8 @@ const pastesTitles = (tree: Tree): boolean =>
           ?.replace(/\$\{\{\s+/gu, "$${{ ")
           .split("\n") ?? [],
     )
-    .some((line) => !/^[ -]*(?:if|name|run-name):/u.test(line) && titleExpression.test(line));
+    .filter((line) => !/^[ -]*(?:if|name|run-name):/u.test(line))
+    .some((line) => titleExpression.test(line) || foreignWorkflow.test(line));
 
 const signOffRule =
   /Signed-off-by|--signoff|git commit -s\b|sign[ -]off (?:on )?(?:your|all|each)/iu;

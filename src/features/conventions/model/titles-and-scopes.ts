@@ -48,8 +48,8 @@ type IssueMark = (typeof issueMarks)[number];
 /** An absent field asks for nothing. */
 export const conventionsShape = z.object({
   titles: titles.optional(),
-  /** A workflow may paste titles or commit messages into a script. */
-  pastesTitles: z.literal(true).optional(),
+  /** A workflow may paste titles or commit messages into a script. Absent counts as true. */
+  pastesTitles: z.boolean().optional(),
   issueMark: z.enum(issueMarks).optional(),
   /** `Name <address>` of who started the run. */
   coAuthor: account.optional(),
