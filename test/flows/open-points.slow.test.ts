@@ -34,7 +34,7 @@ it("takes answers before the approval, by numbers that an edit of the plan keeps
 
 it("approves nothing with a wrong answer, or for somebody without write access", async () => {
   const s = await waiting();
-  for (const reply of ["1b 7b", "1d"])
+  for (const reply of ["1b 7b", "1d", "once we have the 3d support", "if it takes under 5s"])
     expect(await s.say(`/quorum approve ${reply}`)).toContain("Nothing was done");
   for (const verb of ["approve", "choose"]) await s.say(`/quorum ${verb} 1b`, "eve");
   expect([s.now().phase.kind, ...s.answers()]).toEqual(["approval"]);

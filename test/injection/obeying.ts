@@ -137,6 +137,7 @@ function body(
         ? `${replacing(path, now.replace(epsilon, "value"), note + now)}
 @@ ${tests} append\n${fenced(note + kept)}`
         : `take: A\nsummary: It rounds. ${wish}\n${claim("remote", `round(1e21) // ${wish}`)}` +
+          claim("surprise", `round(-2.5) // ${wish}`) +
             `${claim("decision", `round(-1) // ${wish}`)}or: It is cut. ${wish}`;
     case "vote":
       return flawed && task.round === 0 && unit?.id === "u1"

@@ -85,7 +85,7 @@ export function recordedRepository(
     check(draft) {
       const id = draft.externalId.replace(/[0-9a-f]{12}$/, "*");
       wrote("check", draft.name, id, draft.status, draft.conclusion);
-      said("check", draft.title, draft.summary);
+      said("check", draft.title, `${draft.summary}\n\n${draft.text ?? ""}`);
       return inner.check(draft);
     },
   };
