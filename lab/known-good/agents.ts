@@ -34,6 +34,8 @@ export function replyTo(prompt: Prompt, known: Knowledge): Reply {
     return { answer: "@@ src/add.js new\n```\nexport const add = (a, b) => a + b;\n```" };
   }
   switch (task.role) {
+    case "message":
+      return { answer: "nothing" };
     case "setup":
       return { answer: isFirst ? recipeOf(known.entry, tree) : "giveUp: it works by hand." };
     case "brief":

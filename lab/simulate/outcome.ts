@@ -10,6 +10,7 @@ import { withoutDrafts } from "./delivery.ts";
 import { chosenWord } from "./examining.ts";
 import type { Hub } from "./hub.ts";
 import { asksForNumber, unmet } from "./measures.ts";
+import { lostMessages } from "./messages.ts";
 import type { Life, Scene } from "./outside.ts";
 import { lostAnswers, overruledIn } from "./overruling.ts";
 import { briefedPlan } from "./reviewer.ts";
@@ -50,6 +51,7 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
       ...(finished ? incomplete(github, asked, final ?? new Map()) : []),
       ...life.runs().flatMap((one) => misrecorded(one, life.events(one))),
       ...life.runs().flatMap((one) => purchases.miscounted(one.started.run, life.events(one))),
+      ...(run ? lostMessages(run, github) : []),
       ...(run && final ? lostAnswers(run, final) : []),
       ...purchases.excesses(),
       ...scene.undelivered,

@@ -13,6 +13,7 @@ import { passesCi } from "./craft.ts";
 import { undelivered } from "./delivery.ts";
 import { standsAt, type Hub } from "./hub.ts";
 import { letsPass, type Bars } from "./measures.ts";
+import { messageOf, messageTexts } from "./messages.ts";
 import { overrulingOf } from "./overruling.ts";
 import type { Problem } from "./plans.ts";
 import type { Purchases } from "./purchases.ts";
@@ -122,6 +123,7 @@ export function disturb(scene: Scene, life: Life): void {
       () => answers.between(10_000, 2 * minute),
       () => overrule(life, scene, answers),
     );
+  talk(life, scene, chance.fork("messages"));
   const stops = chance.fork("stops");
   if (scene.problem.inner || stops.chance(0.3))
     every(
@@ -210,6 +212,21 @@ function choose(run: Run, life: Life, scene: Scene, chance: Random): void {
   if (!chance.chance(0.4)) return;
   scene.count("choice doubled");
   time.at(time.now() + chance.between(0, 5 * minute), tell);
+}
+
+/** A person who writes in their own words. Each comment arrives twice. */
+function talk(life: Life, { time, count }: Scene, chance: Random): void {
+  for (const text of messageTexts.filter(() => chance.chance(0.2))) {
+    const tell = (): void => {
+      const run = life.run();
+      if (!run) return;
+      count("person wrote");
+      void life.engine()?.tell(run.started.run, messageOf(run, text, time.now()));
+    };
+    const at = time.now() + chance.between(0, 10 * minute);
+    time.at(at, tell);
+    time.at(at + chance.between(0, minute), tell);
+  }
 }
 
 /** A person who overrules the first decision of a pull request. The comment may arrive twice. */

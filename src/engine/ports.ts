@@ -441,7 +441,12 @@ export interface RemarkPort {
     known: readonly Remark[],
   ): Promise<{ readonly remarks: readonly Remark[]; readonly mayLag: boolean }>;
   /** The comments and reviews of a pull request that a text links to, or whose author it names. */
-  quote?(pull: number, text: string, writtenAt: Instant): Promise<readonly Quotation[]>;
+  quote?(
+    pull: number,
+    text: string,
+    writtenAt: Instant,
+    isIssue?: boolean,
+  ): Promise<readonly Quotation[]>;
   /** Creates or rewrites the one reply with this marker, unless its thread was deleted. */
   reply(pull: number, thread: number, marker: string, body: string): Promise<void>;
 }

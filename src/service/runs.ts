@@ -3,13 +3,12 @@ import { randomBytes } from "node:crypto";
 import type { LiveRun, NewsAddress, Runs, RunStanding } from "../adapters/github/runs-port.ts";
 import { selectModels } from "../core/config/settings.ts";
 import { no, ok } from "../core/kernel.ts";
-import { commandRefusalOf } from "../core/report/command-replies.ts";
+import { commandRefusalOf, routeChoice } from "../core/report/command-replies.ts";
 import { statusReply } from "../core/report/status-comment.ts";
 import { explainRun } from "../core/report/why.ts";
 import { earlierOutcomeOf, isCommand } from "../core/run/commands.ts";
-import type { CommandEvent, Event, EventOf } from "../core/run/event.ts";
+import type { CommandEvent, Event } from "../core/run/event.ts";
 import { isVote, type RunId } from "../core/run/names.ts";
-import { routeAnswer } from "../core/run/question.ts";
 import { ownsGateOn, takeSnapshot, type RunSnapshot } from "../core/run/snapshot.ts";
 import type { Pace } from "../core/run/started.ts";
 import type { Run } from "../core/run/state.ts";
@@ -28,8 +27,6 @@ import {
   unitCostsOf,
   type CostRecord,
 } from "../features/cost-estimate/run/past-runs.ts";
-import { withUnderstood } from "../features/decisions/report/understood.ts";
-import { readOverruling } from "../features/decisions/run/overrule.ts";
 import { readPlanApproval } from "../features/open-points/report.ts";
 import { applyIssueEdit } from "../features/plan-edits/run/rejections-and-edits.ts";
 
@@ -171,11 +168,6 @@ async function executeCommand(engine: Engine, run: Run, event: CommandEvent) {
   if (key !== undefined)
     await recordEvent(engine, run, { kind: "commandRefused", at, by, key, reply });
   return no(reply);
-}
-
-function routeChoice(run: Run, event: EventOf<"chosen">): EventOf<"chosen"> {
-  const overruling = readOverruling(run, event);
-  return overruling?.ok ? withUnderstood(run, overruling.value) : routeAnswer(run, event);
 }
 
 /** Newest first. */

@@ -45,12 +45,12 @@ describe("an issue that is edited", () => {
     expect(await s.finalText()).toContain("Fixes #1");
   });
 
-  it("after the approval is worked on as it was read, and the status says so once", async () => {
+  it("by a stranger after the approval stays as read, and the status says so once", async () => {
     const failing = { conclusion: "failure", output: "no" } as const;
     const s = await planning(() => fruit("apples"), { ci: () => Promise.resolve(failing) });
     await s.say("/quorum approve", "ann", 1000);
-    await s.edit("ann", { body: "Only figs." });
-    await s.edit("ann", { body: "Only figs, really." });
+    await s.edit("eve", { body: "Only figs." });
+    await s.edit("eve", { body: "Only figs, really." });
     expect((await s.shown()).match(/this run does not include that/gu)).toHaveLength(1);
     expect(s.now().started.issue.body).toBe(wishes);
     expect(s.events.filter(({ kind }) => kind === "issueEdited")).toHaveLength(1);

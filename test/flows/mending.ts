@@ -49,7 +49,8 @@ export function scriptedAgents(plan: Plan, mind: Mind) {
     costMax: () => 1,
     async sample(prompt) {
       prompts.push(prompt);
-      const text = prompt.about.unit === null ? "right" : (mind(prompt) ?? usual(prompt));
+      const plans = prompt.about.unit === null && prompt.about.task.role !== "message";
+      const text = plans ? "right" : (mind(prompt) ?? usual(prompt));
       return { kind: "answered", text, finish: "stop", usage };
     },
   };
@@ -70,9 +71,9 @@ export async function mendingStage(scene: Scene = {}, mind: Mind = () => null) {
     read: (role: Role): string =>
       prompts.findLast(({ about }) => about.task.role === role)?.user ?? "",
     /** Starts a run on issue 1. */
-    async begin(): Promise<void> {
+    async begin(label = "quorum:auto"): Promise<void> {
       const issue = await admin.createIssue(name, "ann", { title: "Do it", body: "Do it right." });
-      await admin.labelIssue(name, "ann", issue, "quorum:auto");
+      await admin.labelIssue(name, "ann", issue, label);
       await s.within(minute, () => s.events.length > 0);
     },
     /** Waits until the status comment says this. @returns its text. */

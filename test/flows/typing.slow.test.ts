@@ -214,7 +214,7 @@ it("tells who asks it to merge a pull request how that is done", async () => {
   const s = await talk();
   const issue = await s.reach("quorum:auto", "review");
   const pull = s.run(issue).final?.pull ?? 0;
-  expect(await s.say(pull, "@quorum merge this please")).toEqual(refused);
+  expect(await s.say(pull, "/quorum merge this please")).toEqual(refused);
   expect(await s.replies(pull)).toEqual(holding("merge the pull request on GitHub"));
   expect((await s.replies(pull)).join()).not.toContain("Write `/quorum merge");
 });

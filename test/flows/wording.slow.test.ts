@@ -51,13 +51,13 @@ it("drops its advice on rules and edits once the work is merged", async () => {
   });
   await s.begin();
   await s.says("Review and approve #2. Quorum then merges it.");
-  await s.admin.editIssue(name, "ann", 1, { body: "Do it otherwise." });
-  expect(await s.says("To start over")).toContain("will need");
+  await s.admin.editIssue(name, "eve", 1, { body: "Do it otherwise." });
+  expect(await s.says("To have the change")).toContain("will need");
   expect((await s.pulls())[0]?.body).not.toContain("This is unit");
   await s.admin.review(name, "ann", 2, "APPROVE");
   const done = await s.says("done ·");
   expect(done).toContain("The issue was edited later");
-  expect(done).not.toMatch(/To start over|will need/u);
+  expect(done).not.toMatch(/To have the change|will need/u);
 });
 
 it("says once what to do after a person's push", async () => {

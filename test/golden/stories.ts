@@ -400,6 +400,16 @@ export const stories: Readonly<Record<string, Story>> = {
   notes: () => played({ terms: { notes: ["`.github/quorum.YML` is not read."] } }),
   followed,
   overruled,
+  async messages() {
+    const one = stage({ terms: { follows: true } });
+    await until(one, ({ phase }) => phase.kind === "review");
+    const quoted = [{ by: "bob", text: "It is slow." }];
+    const words = { text: "Fix that.", on: one.started.issue.number, isAddressed: true, quoted };
+    const sent = { at: one.time.now(), by: maintainer, key: "comment:1:words" };
+    void one.engine().tell(one.started.run, { kind: "messageHeard", ...sent, words });
+    await one.play(20 * minute);
+    return one;
+  },
   "follow-up": followedUp,
   "pull-checked": () =>
     played({

@@ -111,6 +111,7 @@ function body(
     `${kind}: It is rounded. ${wish}\ncall: ${call}\nquote: ${quote}\n`;
   switch (task.role) {
     case "setup":
+    case "message":
     case "script":
     case "review":
     case "amend":
@@ -173,6 +174,7 @@ function waysOf({ task, tree, unit }: PromptSubject, goal: Goal, good: string): 
     good.replace(new RegExp(`^${key}: .*`, "m"), () => `${key}: ${value}`);
   switch (task.role) {
     case "setup":
+    case "message":
     case "script":
     case "review":
     case "amend":

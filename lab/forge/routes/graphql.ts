@@ -107,7 +107,7 @@ async function lastEdit(repository: Repository, { variables }: Asked): Promise<J
 /** Newest first. `diff` is the whole text, and the oldest entry is the text before any edit. */
 async function contentEdits(repository: Repository, { variables }: Asked): Promise<JsonObject> {
   const issue = repository.issues.get(Number(variables["number"]));
-  if (!issue?.pull) throw new Refusal(404, "Could not resolve to a PullRequest.");
+  if (!issue) throw new Refusal(404, "Could not resolve to an Issue or a PullRequest.");
   const nodes = (issue.versions ?? []).toReversed().map(({ by, at, body }) => ({
     editedAt: isoOrNull(at),
     diff: body,
@@ -117,7 +117,8 @@ async function contentEdits(repository: Repository, { variables }: Asked): Promi
       ...(by.type === "User" && { databaseId: by.id }),
     },
   }));
-  return { pullRequest: { userContentEdits: { nodes: nodes.slice(0, 50) } } };
+  const userContentEdits = { nodes: nodes.slice(0, 50) };
+  return { [issue.pull ? "pullRequest" : "issue"]: { userContentEdits } };
 }
 
 async function reviewThreads(repository: Repository, { variables }: Asked): Promise<JsonObject> {

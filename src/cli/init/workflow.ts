@@ -90,8 +90,8 @@ export function renderWorkflow(options: WorkflowOptions): string {
 const pullTypes = "opened, reopened, synchronize, closed, labeled, ready_for_review, edited";
 
 const triggers = [
-  "issues: { types: [labeled, unlabeled, closed, deleted, transferred] }",
-  "issue_comment: { types: [created] }",
+  "issues: { types: [labeled, unlabeled, edited, closed, deleted, transferred] }",
+  "issue_comment: { types: [created, edited] }",
   // These run the file of the pull request's merge commit. Agents cannot change that file, and
   // a fork's gets no secrets. A job refuses a checkout step that would take that commit.
   // `pull_request_target` would avoid this, but GitHub fails its runs in public repositories.
@@ -124,6 +124,9 @@ const isNoFork = "github.event.pull_request.head.repo.id == github.event.reposit
 /** The lines of a condition. Any of these starts a runner, whose job checks the event itself. */
 function conditionLines(labels: Labels, hasOtherCi: boolean, usesApp: boolean): readonly string[] {
   const isLabel = (name: string) => `github.event.label.name == '${name.replaceAll("'", "''")}'`;
+  const hasLabel = [labels.plan, labels.auto].map(
+    (name) => `contains(github.event.issue.labels.*.name, '${name.replaceAll("'", "''")}')`,
+  );
   return joinClauses("||", [
     ...["schedule", "workflow_dispatch", "repository_dispatch"].map(isEvent),
     // Quorum's own runs for a pull request are on its branch, and their end is no news.
@@ -132,6 +135,7 @@ function conditionLines(labels: Labels, hasOtherCi: boolean, usesApp: boolean): 
     allOf(
       isEvent("issues"),
       anyOf("!github.event.label", isLabel(labels.plan), isLabel(labels.auto)),
+      anyOf("github.event.action != 'edited'", ...hasLabel),
     ),
     allOf(
       isEvent("issue_comment"),
@@ -141,6 +145,11 @@ function conditionLines(labels: Labels, hasOtherCi: boolean, usesApp: boolean): 
         "contains(github.event.comment.body, '/quorum')",
         "contains(github.event.comment.body, '@quorum')",
         "startsWith(github.event.comment.body, '/q')",
+        // Any comment on a run's issue or pull request may be meant for Quorum.
+        allOf(
+          "github.event.comment.author_association != 'NONE'",
+          anyOf(...hasLabel, "contains(github.event.issue.body, '<!-- quorum:')"),
+        ),
       ),
     ),
     allOf(

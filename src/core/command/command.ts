@@ -41,7 +41,7 @@ export interface Command {
   /** Its arguments go on to the next command or the end of the comment, uncut. */
   readonly multiline?: true;
   /** The same, but only for these of the lines below it. */
-  readonly takesLine?: (line: string) => boolean;
+  readonly takesLine?: (line: string, args: string) => boolean;
   /** @param args the text after the verb, trimmed; at most 500 characters unless multiline. */
   effect(args: string, sent: CommandOrigin): CommandEffect | CommandMisuse;
 }

@@ -18,23 +18,43 @@ const commandsMax = 10;
  * @param comment as the webhook carried it, of any length.
  * @param app the name of the app, whose mention also counts.
  */
-export function parseCommands(comment: string, app = "quorum"): readonly ParsedCommand[] {
+export const parseCommands = (comment: string, app?: string): readonly ParsedCommand[] =>
+  parseComment(comment, app).commands;
+
+/** The same, and as `rest` all the text that belongs to no command. */
+export function parseComment(comment: string, app = "quorum") {
   const found: { readonly parsed: ParsedCommand; readonly below: string[] }[] = [];
-  for (const { text, isOwn } of linesOf(comment)) {
-    const parsed = isOwn && /^ *[/\\@]/.test(text) ? parseLine(text.trim(), app) : null;
-    if (parsed === null) found.at(-1)?.below.push(text);
+  const rest: string[] = [];
+  const lines = linesOf(comment);
+  const isAlone = lines.filter(({ text }) => text.trim() !== "").length === 1;
+  for (const { text, isOwn } of lines) {
+    // A mention on a line of its own only says whom the other lines are for.
+    const mayOrder = isOwn && /^ *[/\\@]/.test(text) && (isAlone || !/^@\S+$/.test(text.trim()));
+    const [, order = text, addition] = (mayOrder && approvalWithAddition.exec(text.trim())) || [];
+    const parsed = mayOrder ? parseLine(order.trim(), app) : null;
+    const last = found.at(-1);
+    if (parsed === null) (last && takesLine(last.parsed, text) ? last.below : rest).push(text);
     else if (found.push({ parsed, below: [] }) > commandsMax) break;
+    else if (addition) rest.push(addition);
   }
-  return found.map(({ parsed, below }, nth): ParsedCommand => {
+  const all = found.map(({ parsed, below }, nth): ParsedCommand => {
     if (parsed.kind !== "command") return parsed;
     const { command } = parsed;
     const problem = `a comment may have at most ${commandsMax} commands`;
     if (nth === commandsMax) return { kind: "unclear", command, problem };
     if (!command.multiline && !command.takesLine) return parsed;
-    const taken = below.filter((line) => command.takesLine?.(line) ?? true);
-    const all = [parsed.args, ...taken].join("\n");
-    return { ...parsed, args: all.replace(/(?![\n\t])\p{Cc}/gu, "").trim() };
+    const args = [parsed.args, ...below].join("\n");
+    return { ...parsed, args: args.replace(/(?![\n\t])\p{Cc}/gu, "").trim() };
   });
+  return { commands: all, rest: rest.join("\n").trim() };
+}
+
+const approvalWithAddition = /^(\/quorum approve)[,;.]? ((?:but|and|also|however),? \D.*)$/iu;
+
+function takesLine(parsed: ParsedCommand, line: string): boolean {
+  if (parsed.kind !== "command") return false;
+  const { command, args } = parsed;
+  return command.takesLine?.(line, args) ?? command.multiline === true;
 }
 
 /** The first command of a comment; `none` if it is addressed to somebody else. */
@@ -55,17 +75,6 @@ export const startsRunIn = (comment: string, app?: string): boolean =>
 export const hasOrders = (text: string, app?: string): boolean =>
   parseCommands(text, app).some((one) => one.kind !== "unknown" && one.command.verb !== "fix");
 
-/** The lines of a comment that belong to no command. */
-export function wordsBeside(comment: string, app = "quorum"): string {
-  let isTaken = false;
-  const lines = linesOf(comment).filter(({ text, isOwn }) => {
-    const parsed = isOwn ? parseLine(text.trim(), app) : null;
-    if (parsed) isTaken = parsed.kind === "command" && parsed.command.multiline === true;
-    return !parsed && !isTaken;
-  });
-  return lines.map(({ text }) => text).join("\n");
-}
-
 /** A stand-in sender, with which a command's effect can be worked out without carrying it out. */
 const nobody = { at: 0, by: { id: 0, login: "" } };
 
@@ -80,10 +89,16 @@ function parseLine(line: string, app: string): ParsedCommand | null {
   const verb = written.toLowerCase().replace(/[.,:;!?…]{1,5}$/, "");
   const command = commandOf(verb);
   if (command !== null) return withArguments(command, { written, args, isMention });
-  if (!isMention)
-    return { kind: "unknown", word: written.slice(0, 40), near: nearestWord(verb, verbs) };
+  if (!isMention) {
+    const isRequest = !isShort(args) && !verbs.some((one) => isTypo(verb, one));
+    return isRequest
+      ? null
+      : { kind: "unknown", word: written.slice(0, 40), near: nearestWord(verb, verbs) };
+  }
   // People also mention the app just to talk, so only a near miss of a verb gets a hint.
-  const near = isShort(args) ? verbs.find((one) => verb.length > 3 && isTypo(verb, one)) : null;
+  const near = !/\p{L}{2}/u.test(withoutCourtesy(args))
+    ? verbs.find((one) => verb.length > 3 && isTypo(verb, one))
+    : null;
   return near ? { kind: "unknown", word: written, near } : null;
 }
 
@@ -116,9 +131,14 @@ function withArguments(
   const fitting = readings.find(fits) ?? (command.multiline && given === "" ? given : null);
   const isSentence = !written.endsWith(":") && explainsCommand(command.verb, given);
   if (fitting === null) {
-    const isProse = isSentence || (isMention && !isShort(bare));
+    const isProse =
+      isSentence ||
+      ((isMention || (command.verb === "why" && bare.includes(" "))) && /\p{L}{2}/u.test(bare));
     return isProse ? null : { kind: "command", command, args: given };
   }
+  // As in "@quorum reject negative numbers" and "@quorum choose a better name".
+  const hasObject = /^(?:reject|choose)$/iu.test(written) && /^[a-z]+ [a-z`]/u.test(bare);
+  if (isMention && (isSentence || hasObject)) return null;
   if (isSentence) {
     const problem =
       "the line reads like a sentence about the command. If it is not, put a colon after " +
@@ -151,6 +171,7 @@ interface Line {
   readonly text: string;
   /** It does not begin in a quote, in code or in hidden text. */
   readonly isOwn: boolean;
+  readonly isQuote: boolean;
 }
 
 interface OpenMarkup {
@@ -178,7 +199,11 @@ export function linesOf(comment: string): readonly Line[] {
     if (mail === "unquoted") break;
     if (mail === "quoted") continue;
     const isQuote = /^ {0,3}>/.test(text);
-    lines.push({ text, isOwn: isPlain && !isQuote && !/^(?: {4}| {0,3}\t)/.test(text) });
+    lines.push({
+      text,
+      isQuote: isPlain && isQuote,
+      isOwn: isPlain && !isQuote && !/^(?: {4}| {0,3}\t)/.test(text),
+    });
     if (!isPlain || !isQuote) trackMarkup(open, text);
   }
   return lines;
@@ -242,6 +267,12 @@ const predicate = new RegExp(
     "lets|allows|means|makes (?:it|quorum|the bot)|tells|answers|stops|resumes|starts|shows) ",
   "i",
 );
+
+/** Whether a text begins by explaining a command to somebody. */
+export function isAboutCommand(text: string): boolean {
+  const [, verb = "", args = ""] = /^\/quorum ([a-z]+) (.*)/u.exec(text) ?? [];
+  return verb !== "why" && commandOf(verb) !== null && explainsCommand(verb, args);
+}
 
 /** Whether the command is the subject of the words after it, as in "/quorum stop stops the run". */
 const explainsCommand = (verb: string, args: string): boolean =>

@@ -179,8 +179,10 @@ export const commands: readonly Command[] = [
     needs: "write",
     help: "Overrules decisions, as in `1b 4b`, or answers a question. It can span several lines.",
     multiline: true,
+    // A letter alone on its line is the whole answer.
+    takesLine: (_, args) => !/^(?:Q\d+-\w+:? +)?\(?[a-z][.)]?$/iu.test(args),
     effect(args, sent) {
-      // A letter alone on its line is the whole answer: replies by email have more below it.
+      // The same for a letter on the next line: replies by email have more below it.
       const text = /^(?:Q\d+-\w+:? +)?\(?[a-z][.)]?(?= *\n)/iu.exec(args)?.[0] ?? args;
       const problem = answerProblem(text);
       return problem ? misused(problem) : tell({ kind: "chosen", ...sent, unit: null, text });

@@ -6,10 +6,13 @@ import type { Tree } from "../tree.ts";
 /** The setup agent's question belongs to no election. */
 export const setupTask = { role: "setup", round: 0, n: 0 } as const;
 
+/** Neither does the question of what a person's comment asks for. */
+export const messageTask = { role: "message", round: 0, n: 0 } as const;
+
 /** What a prompt is about. An answer book looks its answers up by it; no model server gets it. */
 export interface PromptSubject {
   /** Briefs, versions and findings stand in the order in which the prompt shows them. */
-  readonly task: Task | typeof setupTask;
+  readonly task: Task | typeof setupTask | typeof messageTask;
   /** Null for the brief of a run. */
   readonly unit: Unit | null;
   /** In a child run, the title of the part that it works on. */

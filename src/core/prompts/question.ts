@@ -60,7 +60,7 @@ export function nonceOf(seed: string, key: string): string {
 
 /** The names of the sections without which a question cannot be answered. */
 const essentialSection =
-  /^(?:issue|notes|review comments|.* to split.*|unit|interface to provide|brief \w+)$/u;
+  /^(?:issue|notes|comment|review comments|.* to split.*|unit|interface to provide|brief \w+)$/u;
 /** The names of the sections that a ballot judges, and therefore has to see whole. */
 const judgedSection = /^(?:version .*|objections|(?:new|its) tests|findings|unchanged)$/u;
 const isKept = (name: string): boolean => essentialSection.test(name) || judgedSection.test(name);

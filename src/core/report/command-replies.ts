@@ -1,8 +1,10 @@
 // Replies to commands that do not apply to the run's current state.
 import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import { applyContractEdit, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
+import { withUnderstood } from "../../features/decisions/report/understood.ts";
 import { readOverruling } from "../../features/decisions/run/overrule.ts";
 import { awaitsWaiver } from "../../features/measurements/run/run-branch.ts";
+import { messageProblem } from "../../features/messages/report.ts";
 import { approvalProblem, unnamedPackages } from "../../features/new-packages/report.ts";
 import { rejectedPackageName } from "../../features/new-packages/run.ts";
 import { projectAsk } from "../../features/new-project/report.ts";
@@ -16,7 +18,7 @@ import { shortSha, unreachable, type Sha } from "../kernel.ts";
 import type { RunOrder } from "../run/approve-stop-retry.ts";
 import type { CommandEvent, EventOf } from "../run/event.ts";
 import { shortName } from "../run/names.ts";
-import { allQuestions, parseAddressedAnswer } from "../run/question.ts";
+import { allQuestions, parseAddressedAnswer, routeAnswer } from "../run/question.ts";
 import { isOver, type Run } from "../run/state.ts";
 import { unitAt } from "../run/unit/approve-button.ts";
 import { awaitsApproval } from "../run/unit/next.ts";
@@ -47,6 +49,8 @@ export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
     return edited.ok ? null : `Nothing was done: ${edited.error}.`;
   }
   if (event.kind === "stopped" && event.closesPulls && !isOver(run)) return null;
+  if (event.kind === "messageHeard")
+    return isOver(run) ? whyInapplicable(run, "retried") : messageProblem(run, event.words);
   if (event.kind === "fixRequested") return fixProblem(run, event.pull);
   if (event.kind === "chosen") {
     const overruling = readOverruling(run, event);
@@ -66,6 +70,12 @@ export function commandRefusalOf(run: Run, event: CommandEvent): string | null {
   if (event.kind !== "budgetRaised") return whyInapplicable(run, event.kind);
   const problem = isOver(run) ? "the run is over" : raiseProblem(run, event);
   return problem === null ? null : `Nothing was done: ${problem}.`;
+}
+
+/** An answer as it is recorded: with what it answers, and what is said back. */
+export function routeChoice(run: Run, event: EventOf<"chosen">): EventOf<"chosen"> {
+  const overruling = readOverruling(run, event);
+  return overruling?.ok ? withUnderstood(run, overruling.value) : routeAnswer(run, event);
 }
 
 const onlyCheckedReply =

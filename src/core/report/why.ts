@@ -125,6 +125,8 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   mergeBase: "Merging the fixed base branch",
   readRemarks: "Reading the review comments",
   answerRemark: "Replying to a review comment",
+  readMessage: "Reading a comment",
+  answerMessage: "Replying to a comment",
   pushFinal: "Pushing the commit",
   open: "Opening the pull request",
   pollPull: "The next CI status check",

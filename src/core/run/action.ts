@@ -1,6 +1,7 @@
 // The actions of a run: their arguments, and a table of how each is identified and scheduled.
 // Performing an action twice is harmless.
 import type { BaseMerge } from "../../features/final-pull-request/run/state.ts";
+import type { ReplyCause } from "../../features/messages/run/state.ts";
 import { todayKey, type ObservationTask, type Seat, type Task } from "../election/election.ts";
 import type { Pass } from "../gate/gate.ts";
 import type { Instant, Sha } from "../kernel.ts";
@@ -32,6 +33,8 @@ interface Arguments {
   mergeBase: { head: Sha; base: Sha };
   readRemarks: { pull: number };
   answerRemark: { round: number; nth: number };
+  readMessage: { nth: number };
+  answerMessage: { nth: number; cause: ReplyCause };
   takeOver: Attempt & { onto: Sha };
   openBranch: { at: Sha };
   pollBranch: { head: Sha };
@@ -240,6 +243,19 @@ const table = {
     access: "write",
     flush: true,
     events: ["remarkAnswered"],
+  },
+  /** Works out what a person's own words ask for. */
+  readMessage: {
+    key: (a) => `readMessage/message${a.nth}`,
+    access: "compute",
+    events: ["messageRead", "chosen", "rejected", "stopped", "retried"],
+  },
+  /** Tells that person what Quorum understood. */
+  answerMessage: {
+    key: (a) => `answerMessage/message${a.nth}`,
+    access: "write",
+    flush: true,
+    events: ["messageAnswered"],
   },
   /** Reads the manual commits on the unit's branch. */
   takeOver: {

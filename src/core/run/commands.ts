@@ -3,6 +3,7 @@ import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { forwardAnswer } from "../../features/child-runs/run/commands.ts";
 import { applyContractEdit } from "../../features/contracts/run/edits.ts";
 import { applyOverruling } from "../../features/decisions/run/overrule.ts";
+import { recordMessage } from "../../features/messages/run/transitions.ts";
 import { applyPlanAnswers } from "../../features/open-points/run.ts";
 import { applyPlanEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { queueFixRequest } from "../../features/review-comments/run/rounds.ts";
@@ -18,6 +19,7 @@ export const isCommand = (event: Event): event is CommandEvent =>
   [
     "chosen",
     "fixRequested",
+    "messageHeard",
     "planEdited",
     "contractEdited",
     "budgetRaised",
@@ -46,6 +48,7 @@ function applyCommand(run: Run, event: CommandEvent): Run {
       event.kind === "planEdited" ? applyPlanEdit(run, event) : applyContractEdit(run, event);
     return edited.ok ? edited.value : run;
   }
+  if (event.kind === "messageHeard") return recordMessage(run, event);
   if (event.kind === "fixRequested") return queueFixRequest(run, event);
   if (event.kind === "chosen") {
     if (event.planAnswers) return applyPlanAnswers(run, event);

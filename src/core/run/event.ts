@@ -8,6 +8,8 @@ import type { FinalPullEvent } from "../../features/final-pull-request/run/state
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
 import type { ManualCommitsRead } from "../../features/manual-commits/model.ts";
 import type { MeasureReading } from "../../features/measurements/model.ts";
+import type { MessageWords } from "../../features/messages/model/message.ts";
+import type { MessageEvent } from "../../features/messages/run/state.ts";
 import type { FilesPrepared } from "../../features/new-packages/model.ts";
 import type { PlanAnswer } from "../../features/open-points/model.ts";
 import type { IssueEdited, PlanEdit } from "../../features/plan-edits/model.ts";
@@ -80,7 +82,13 @@ type Command =
       readonly reopens?: true;
     }
   /** `pull`: where it was written; absent for the issue. */
-  | { readonly kind: "fixRequested"; readonly text: string; readonly pull?: number }
+  | {
+      readonly kind: "fixRequested";
+      readonly text: string;
+      readonly quoted?: MessageWords["quoted"];
+      readonly pull?: number;
+    }
+  | { readonly kind: "messageHeard"; readonly words: MessageWords }
   | (BudgetAmount & { readonly kind: "budgetRaised" })
   /** The command did not apply when it arrived, so it must not apply later. */
   | { readonly kind: "commandRefused"; readonly reply: string };
@@ -285,6 +293,7 @@ type Fact =
     }
   | { readonly kind: "branchesDeleted" }
   | RemarkEvent
+  | MessageEvent
   | DeferralEvent
   | DeliveryEvent
   | FilesPrepared

@@ -9,6 +9,11 @@ import {
 } from "../../features/final-pull-request/run/transitions.ts";
 import { adoptManualCommits } from "../../features/manual-commits/run.ts";
 import { recordMeasurements } from "../../features/measurements/run/unit.ts";
+import {
+  applyMessageEvent,
+  isMessageEvent,
+  queueDemands,
+} from "../../features/messages/run/transitions.ts";
 import { recordPreparedFiles } from "../../features/new-packages/run.ts";
 import { applyIssueEdit } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { withBriefTime } from "../../features/plan-edits/run/what-approval-covers.ts";
@@ -101,6 +106,7 @@ function applyEvent(run: Run | null, event: Event): Run {
 const steps: readonly ((run: Run, event: Event, before: Run) => Run)[] = [
   (run, event) =>
     run.started.format === 2 ? readFormat2(run, event, routeEvent) : routeEvent(run, event),
+  queueDemands,
   advanceRounds,
   skipBlockedRefactorings,
   (run, event, before) => withUnitsAhead(before, run, unitIn(event)),
@@ -112,7 +118,7 @@ const unitIn = (event: Event): number | null =>
 
 /** A failed run still delivers, updates its status, ends its child runs and leaves the queue. */
 const countsAfterFailure = (event: Event): boolean =>
-  ["published", "faltered", "mergeResumed"].includes(event.kind) ||
+  ["published", "faltered", "mergeResumed", "messageAnswered"].includes(event.kind) ||
   isChildEvent(event) ||
   isDeliveryEvent(event);
 
@@ -120,6 +126,7 @@ function routeEvent(run: Run, event: Event): Run {
   if (isChildEvent(event)) return applyChildEvent(withChildContracts(run, event), event);
   if (isFinalPullEvent(event)) return applyFinalPullEvent(run, event);
   if (isRemarkEvent(event)) return applyRemarkEvent(run, event);
+  if (isMessageEvent(event)) return applyMessageEvent(run, event);
   if (isDeliveryEvent(event)) return applyDeliveryEvent(run, event);
   if (isCommand(event)) return applyCommandOnce(run, event);
   if (isBranchEvent(event)) return applyBranchEvent(run, event);

@@ -4,6 +4,8 @@ import { childClosings, childOrders } from "../../features/child-runs/run/parent
 import { briefToFollowUp } from "../../features/decisions/run/follow-up.ts";
 import { finalPullActions, mayBeMerged } from "../../features/final-pull-request/run/next.ts";
 import { isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
+import { hasUnreadMessage } from "../../features/messages/run/state.ts";
+import { messageActions } from "../../features/messages/run/transitions.ts";
 import { fixedBaseActions, remedyActions } from "../../features/red-ci/run.ts";
 import { remarkActions } from "../../features/review-comments/run/rounds.ts";
 import { riskActions } from "../../features/risk/run.ts";
@@ -58,10 +60,12 @@ function runActions(run: Run): TimedAction[] {
   if (started.repository === null) return list;
   if (mayAsk) list.push(...earlySolutionActions(run));
   list.push(...childOrders(run), ...remedyActions(run), ...fixedBaseActions(run));
-  list.push(...remarkActions(run), ...riskActions(run));
+  list.push(...remarkActions(run), ...messageActions(run), ...riskActions(run));
   if (live) list.push(...childClosings(run));
   if (opens && !untried) {
-    list.push([{ kind: "openBranch", at: run.branch.head ?? started.base.head }, 0]);
+    // Units begin with the branch, and must know what was written beside the approval.
+    if (!hasUnreadMessage(run))
+      list.push([{ kind: "openBranch", at: run.branch.head ?? started.base.head }, 0]);
   } else if (live && run.branch.head !== null && started.config.merge.into === "line") {
     list.push(...branchActions(run, run.branch.head));
   }

@@ -8,6 +8,7 @@ import type {
 } from "../../features/final-pull-request/run/state.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
 import type { MeasureReading } from "../../features/measurements/model.ts";
+import type { Message } from "../../features/messages/run/state.ts";
 import type { Planning } from "../../features/plan-edits/model.ts";
 import type { Rerun } from "../../features/red-ci/model/failure-logs.ts";
 import type { Remarks } from "../../features/review-comments/run/remarks.ts";
@@ -208,6 +209,8 @@ export interface Run {
   readonly rewordings?: readonly Rewording[];
   /** What reviewers asked for; absent before the first review. */
   readonly remarks?: Remarks;
+  /** What people said in their own words, oldest first; absent before the first. */
+  readonly messages?: readonly Message[];
   /** The newest measurement of the finished run branch; null before. */
   readonly branchMeasured: BranchMeasurement | null;
   /** The verification of the whole program; absent before its first round has ended. */

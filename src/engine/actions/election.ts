@@ -121,7 +121,7 @@ export function replaceMissingModels({ loaded, ports, agents, spending }: Action
  * @param conversation its name, such as "ballot 2", where the action has several.
  */
 export function openCalls(
-  action: ActionOf<"sample" | "testBase" | "checkPull">,
+  action: ActionOf<"sample" | "testBase" | "checkPull" | "readMessage">,
   context: ActionContext,
   conversation = "",
 ) {

@@ -19,6 +19,7 @@ import {
 } from "../../features/final-pull-request/engine.ts";
 import { openImages } from "../../features/linked-material/engine.ts";
 import { readManualCommits } from "../../features/manual-commits/engine.ts";
+import { answerMessage, readMessage } from "../../features/messages/engine/actions.ts";
 import { prepareFiles } from "../../features/new-packages/engine.ts";
 import { mergeBase, rerunJobs, rewordPull } from "../../features/red-ci/engine.ts";
 import { answerRemark, readRemarks } from "../../features/review-comments/engine.ts";
@@ -74,6 +75,8 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   mergeBase,
   readRemarks,
   answerRemark,
+  readMessage,
+  answerMessage,
   takeOver: readManualCommits,
   openBranch,
   pollBranch,

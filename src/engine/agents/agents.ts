@@ -1,5 +1,6 @@
 // What the engine asks of agents: samples and observations. A simulation puts its own in place.
 import type { Answer, Observation } from "../../core/election/election.ts";
+import type { Result } from "../../core/kernel.ts";
 import type { LostLines } from "../../core/patch/refit.ts";
 import type { Image, Prompt } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
@@ -7,6 +8,8 @@ import type { RaisedFlag } from "../../core/red-flags/flag.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
+import type { Reading } from "../../features/messages/model/message.ts";
+import type { Message } from "../../features/messages/run/state.ts";
 import type { SavedConversation } from "../loop/conversations.ts";
 import type { RunSandbox } from "../verification/sandbox.ts";
 
@@ -43,6 +46,8 @@ export interface Agents {
   /** Whatever a model says becomes an answer, if a spoiled one. Lets errors of `call` through. */
   sample(action: ActionOf<"sample">, place: Workplace, call: CallModel): Promise<Answer>;
   observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
+  /** What a person's own words ask for, or why the model did not say. */
+  interpret?(message: Message, place: Workplace, call: CallModel): Promise<Result<Reading, string>>;
   /** The test files that the change from `base` to `tree` can touch; null for all. */
   affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
   /** The red flags on changes that people made to a unit's tree. */

@@ -44,7 +44,7 @@ export interface DrawnModel {
  */
 export function drawFor(
   run: Run,
-  action: ActionOf<"sample" | "testBase" | "checkPull">,
+  action: ActionOf<"sample" | "testBase" | "checkPull" | "readMessage">,
   names: readonly string[],
   conversation = "",
 ): DrawnModel {
@@ -64,7 +64,7 @@ export function drawFor(
     variant: variantOf(started, n) % variantCount,
     temperature: temperatureOf(variantOf(started, n), roundOf(started, n)),
     seed: seedOf(`${started.seed}/${key}${conversation}`),
-    effort: efforts[role],
+    effort: action.kind === "readMessage" ? "low" : efforts[role],
   };
   return { how, model };
 }

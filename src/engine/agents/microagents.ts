@@ -19,6 +19,7 @@ import { affectedTests } from "../../core/verify/affected-tests.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import { refuseMistypedContracts } from "../../features/contracts/engine.ts";
 import { flagManual } from "../../features/manual-commits/engine.ts";
+import { interpretMessage } from "../../features/messages/engine/reader.ts";
 import { starterAssignment } from "../../features/new-project/engine.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
 import { withRemarks } from "../../features/review-comments/engine.ts";
@@ -80,6 +81,7 @@ export function openAgents(
     },
     check: (change, means) => examineChange(change, { ...means, syntax }),
     vote: (poll, means) => holdVote(poll, { ...means, syntax }),
+    interpret: (message, place, call) => interpretMessage(message, { ...place, read }, call),
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;

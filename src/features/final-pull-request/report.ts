@@ -9,6 +9,7 @@ import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { creditsOf } from "../conventions/run.ts";
 import type { Feature } from "../feature.ts";
+import { hasPendingDemand } from "../messages/run/state.ts";
 import { hasProvers, hasUngatedUnit, lacksProverReport } from "../proofs/run.ts";
 import { finalExcuseAsks } from "../red-ci/report.ts";
 import { isAmendment } from "./run/begin.ts";
@@ -48,8 +49,10 @@ export function finalProgress(run: Run): string | null {
   return `${many(run.amendments?.from ?? run.units.length, "unit")} in ${pullOf(run)}`;
 }
 
-const awaitedCheckOf = ({ review, branch }: Run): string =>
-  review?.verified.head === branch.head ? "CI" : "the sandbox";
+function awaitedCheckOf(run: Run): string {
+  if (hasPendingDemand(run)) return "a requested change";
+  return run.review?.verified.head === run.branch.head ? "CI" : "the sandbox";
+}
 
 export function finalAsks(run: Run): readonly { because?: string; ask: string }[] {
   if (finalHeadline(run).state === "working") return [];
@@ -194,6 +197,7 @@ export function finalGate(run: Run, draft: boolean) {
   if (run.started.parent)
     return waitingGate(run, `the gate of the run in #${run.started.parent.issue}`);
   if (lacksProverReport(run)) return waitingGate(run, "the prover's report on this commit");
+  if (hasPendingDemand(run)) return waitingGate(run, awaitedCheckOf(run));
   if (approvalsMissing(run) > 0) return unreviewedGate(run);
   const status = "completed";
   const unverified = unverifiedPart(run);

@@ -10,7 +10,9 @@ const restartAdvice = "comment `/quorum stop`, then `/quorum run`";
 const lateEditText = "The issue was edited later, and this run does not include that.";
 
 const unreadEditTexts = {
-  late: `${lateEditText} To start over, ${restartAdvice}.`,
+  late:
+    `${lateEditText} It follows only edits by people with write access. To have the change, ` +
+    "ask `@quorum` for it in a comment.",
   held:
     `The issue was edited again. Only ${untrustedEditsMax} edits by people without write access ` +
     "get a new brief by themselves; `/quorum approve` now asks for one from the current text.",

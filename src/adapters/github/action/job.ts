@@ -51,6 +51,8 @@ export interface JobConnection extends Pick<
   readonly feed: Feed;
   /** Tells runs whose base branch was renamed. Never throws. */
   followRename(runs: Runs): Promise<void>;
+  /** Tells a run if its issue was edited. Throws OutsideError. */
+  followEdit?(context: TriggerContext, run: Run): Promise<void>;
   /** Creates the labels that are missing. Throws OutsideError. */
   createLabels(): Promise<void>;
   /** Posts the gates that no run owns. Throws OutsideError. */
@@ -217,6 +219,13 @@ function assembleJob(parts: JobParts, session: JobSession) {
     github,
     requests,
     followPulls,
+    async followEdits(): Promise<void> {
+      for (const run of opened.engine.live()) {
+        await github.followEdit?.(context, run).catch((error: unknown) => {
+          if (!isOver) log.warn({ because: causeOf(error) }, "issue not compared");
+        });
+      }
+    },
     isOver: () => isOver,
     end() {
       isOver = true;
@@ -302,6 +311,7 @@ function watchPulls({ clock, times, repository }: JobParts, job: Job): () => boo
       const isDue = clock.now() >= readAt + times.eventsMs * (isChecking ? 1 : 10);
       if (isBusy || isDue) isCurrent = false;
       if (!isDue && (isBusy || isCurrent)) continue;
+      await job.followEdits();
       await job.followPulls();
       [isCurrent, readAt] = [!isBusy, clock.now()];
     }

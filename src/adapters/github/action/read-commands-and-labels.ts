@@ -2,10 +2,11 @@
 // event: a job also finds what came while it ran, and what no job was started for. GitHub drops
 // pending jobs, and a stop must reach the job that is running.
 import { z } from "zod";
-import { parseCommand, startsRunIn } from "../../../core/command/parse.ts";
+import { startsRunIn } from "../../../core/command/parse.ts";
 import type { Instant } from "../../../core/kernel.ts";
 import type { Api } from "../api/request.ts";
 import type { GraphqlClient } from "../repository/pull-record.ts";
+import { concernsQuorum } from "../trigger/message.ts";
 import { answerMarker } from "../trigger/reply.ts";
 import { readWebhook } from "../webhook/parse.ts";
 import {
@@ -146,8 +147,9 @@ function isJobEvent({ event: { name, payload } }: Parts, one: IssueEvent): boole
 /** What lists may never show: a comment before its edit, a review's summary, a deleted issue. */
 function ownItems(own: WebhookOutcome): FeedItem[] {
   const outcome = () => Promise.resolve(own);
-  if (own.kind === "comment" && parseCommand(own.body, own.app).kind !== "none") {
-    const key = commentKey(own.place, commentNumber(own));
+  if (own.kind === "comment" && concernsQuorum(own)) {
+    const key =
+      commentKey(own.place, commentNumber(own)) + (own.before === undefined ? "" : `:${own.at}`);
     return [{ key, at: Date.parse(own.at), issue: own.issue.number, isComment: true, outcome }];
   }
   if (own.kind !== "halt" || own.why !== "left") return [];
@@ -194,9 +196,13 @@ function eventItems(
 }
 
 function commentItems(parts: Parts, comment: Comment): FeedItem[] {
-  const { id, issue: number, at, user: sender, body } = comment;
+  const { id, issue: number, user: sender, body } = comment;
+  const [at, isEdited] = [
+    Date.parse(comment.updated_at),
+    comment.updated_at !== comment.created_at,
+  ];
   const app = appName(parts.own);
-  if (parseCommand(body, app).kind === "none" || !sender || sender.type === "Bot") return [];
+  if (!sender || sender.type === "Bot" || !concernsQuorum({ body, ...(app && { app }) })) return [];
   const outcome = async (): Promise<WebhookOutcome> => {
     const found = await parts.api.call({
       route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
@@ -215,11 +221,12 @@ function commentItems(parts: Parts, comment: Comment): FeedItem[] {
     });
     if (read.kind !== "comment") return read;
     // Others than its author can edit a comment.
-    if (comment.updated_at !== comment.created_at) return { ...read, isEdited: true };
+    if (isEdited) return { ...read, at: comment.updated_at, isEdited };
     const starts = !read.issue.isPull && startsRunIn(body, app);
     return starts ? await withEdits(parts, read, issue.updated_at) : read;
   };
-  return [{ key: commentKey(parts.place, id), at, issue: number, isComment: true, outcome }];
+  const key = commentKey(parts.place, id) + (isEdited ? `:${comment.updated_at}` : "");
+  return [{ key, at, issue: number, isComment: true, outcome }];
 }
 
 function threadItems(parts: Parts, comment: Comment): FeedItem[] {
@@ -294,6 +301,7 @@ const eventShape = z
     created_at: z.string(),
     actor: userShape,
     label: z.object({ name: z.string().nullable() }).nullish(),
+    rename: z.object({ to: z.string() }).nullish(),
     issue: issueShape.nullish(),
   })
   .transform((one) => ({ ...one, at: Date.parse(one.created_at) }));
@@ -306,20 +314,28 @@ const pagesMax = 30;
 
 /** Oldest first; at most the newest 3,000. Throws OutsideError. */
 const readComments = (api: Api, on: "issues" | "pulls", since: Instant): Promise<Comment[]> =>
-  readNewest(since, (page) =>
-    api.want({
-      route:
-        on === "issues"
-          ? "GET /repos/{owner}/{repo}/issues/comments"
-          : "GET /repos/{owner}/{repo}/pulls/comments",
-      doing: on === "issues" ? "reading new comments" : "reading new review comments",
-      parameters: { sort: "created", direction: "desc", per_page: perPage, page },
-      shape: z.array(commentShape),
-    }),
+  readNewest(
+    since,
+    (page) =>
+      api.want({
+        route:
+          on === "issues"
+            ? "GET /repos/{owner}/{repo}/issues/comments"
+            : "GET /repos/{owner}/{repo}/pulls/comments",
+        doing: on === "issues" ? "reading new comments" : "reading new review comments",
+        parameters: {
+          sort: on === "issues" ? "updated" : "created",
+          direction: "desc",
+          per_page: perPage,
+          page,
+        },
+        shape: z.array(commentShape),
+      }),
+    (one) => (on === "issues" ? Date.parse(one.updated_at) : one.at),
   );
 
 /** Like readComments. @param issue only this one's events, which then lack `issue`. */
-async function readEvents(api: Api, since: Instant, issue?: number): Promise<IssueEvent[]> {
+export async function readEvents(api: Api, since: Instant, issue?: number): Promise<IssueEvent[]> {
   const call = { phase: "read", doing: "reading new labels", shape: z.array(eventShape) } as const;
   if (issue === undefined) {
     const route = "GET /repos/{owner}/{repo}/issues/events";
@@ -335,12 +351,14 @@ async function readEvents(api: Api, since: Instant, issue?: number): Promise<Iss
 async function readNewest<T extends { readonly at: Instant }>(
   since: Instant,
   read: (page: number) => Promise<readonly T[]>,
+  timeOf = (one: T): Instant => one.at,
 ): Promise<T[]> {
   const all: T[] = [];
   for (let page = 1; page <= pagesMax; page += 1) {
     const entries = await read(page);
-    all.push(...entries.filter(({ at }) => at >= since));
-    if (entries.length < perPage || (entries.at(-1)?.at ?? 0) < since) break;
+    const recent = entries.filter((one) => timeOf(one) >= since);
+    all.push(...recent);
+    if (recent.length < perPage) break;
   }
   return all.toReversed();
 }

@@ -27,6 +27,7 @@ import { createLabels } from "../welcome.ts";
 import { endsApprovedCi, type JobConnection, type JobParts } from "./job.ts";
 import { makeJournalRef } from "./journal-ref.ts";
 import { makeFeed, outcomeOfFields } from "./read-commands-and-labels.ts";
+import { followIssueEdit } from "./read-issue-edits.ts";
 
 export interface JobSettings {
   /** Without a slash at its end. */
@@ -71,10 +72,11 @@ export async function connectJob(settings: JobSettings, clock: Clock, log: Log) 
   const about = { place, own: identity, labels, event };
   const open = (rateLimit: RateLimit, earlier: readonly string[] = []): JobConnection => {
     const api = makeApi({ octokit, tokens: tokens ?? given, rateLimit, clock }, repository);
-    const feed = makeFeed({ ...about, api, graph: makeGraphqlClient(api, graphqlUrl(apiUrl)) });
+    const reading = { ...about, api, graph: makeGraphqlClient(api, graphqlUrl(apiUrl)) };
     const self = { ...identity, earlier };
     return {
-      feed,
+      feed: makeFeed(reading),
+      followEdit: (context, run) => followIssueEdit(reading, context, run),
       createLabels: () => createLabels(api, labels),
       ...connectionOver(api, { apiUrl, place, identity: self, clock, log }),
     };

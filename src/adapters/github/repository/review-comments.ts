@@ -1,6 +1,6 @@
 // Turns what reviews ask of Quorum into remarks, and writes the replies in their threads.
 import { addresseeOf } from "../../../core/command/addressee.ts";
-import { parseCommands, wordsBeside } from "../../../core/command/parse.ts";
+import { parseCommands, parseComment } from "../../../core/command/parse.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import type { RemarkPort, SubmittedReview } from "../../../engine/ports.ts";
@@ -46,9 +46,9 @@ export function makeRemarks(parts: Parts): RemarkPort {
   const { api, identity } = parts;
   return {
     read: (pull, reviews, known) => readRemarks(parts, pull, reviews, known),
-    async quote(pull, text, writtenAt) {
+    async quote(pull, text, writtenAt, isIssue) {
       if (!mayNamePosts(text)) return [];
-      const talk = await openTalk(parts, pull, makeMayWrite(api));
+      const talk = await openTalk(parts, pull, makeMayWrite(api), isIssue);
       return fitQuotations(quotationsOf(await talk.namedIn(text), writtenAt));
     },
     async reply(pull, thread, marker, body) {
@@ -73,6 +73,7 @@ async function openTalk(
   { api, identity }: Parts,
   pull: number,
   mayWrite: ReturnType<typeof makeMayWrite>,
+  isIssue = false,
 ) {
   const self = await identity();
   const app = self.login.replace("[bot]", "");
@@ -89,14 +90,18 @@ async function openTalk(
     };
   }
   const comments: ThreadPost[] = [];
-  for (const record of (await listComments(api, pull)).toSorted((a, b) => a.id - b.id)) {
+  for (const record of (isIssue ? [] : await listComments(api, pull)).toSorted(
+    (a, b) => a.id - b.id,
+  )) {
     comments.push({ ...(await postOf("discussion_r", record)), record });
   }
   async function readAll(): Promise<readonly Post[]> {
     const all = comments.map(withPlace);
     for (const one of await listOrdinaryComments(api, pull))
       all.push(await postOf("issuecomment-", one));
-    for (const { id, user, body, submitted_at: at } of await listReviews(api, pull)) {
+    for (const { id, user, body, submitted_at: at } of isIssue
+      ? []
+      : await listReviews(api, pull)) {
       if (!body || !at) continue;
       all.push(
         await postOf("pullrequestreview-", { id, user, body, created_at: at, updated_at: at }),
@@ -130,7 +135,7 @@ function withoutOrders(body: string, app: string, isFixQueued = false): string {
   if (fixes.length === commands.length) return body;
   if (commands.some(({ command }) => command.verb === "stop")) return "";
   const requests = fixes.flatMap((one) => (one.kind === "command" ? one.args : []));
-  return [wordsBeside(body, app), ...requests].join("\n");
+  return [parseComment(body, app).rest, ...requests].join("\n");
 }
 
 async function readRemarks(

@@ -11,6 +11,7 @@ import type { InstalledRepository } from "../api/app.ts";
 import { Denied } from "../api/errors.ts";
 import { atLeast } from "../api/user-access.ts";
 import { gitUrl } from "../repository/git-protocol.ts";
+import { wordsIn } from "../trigger/message.ts";
 import { postReply } from "../trigger/reply.ts";
 import type { TriggerContext } from "../trigger/start.ts";
 import { commitUsesAction, treeUsesAction } from "../trigger/workflow-filters.ts";
@@ -171,7 +172,8 @@ function makeSettler(parts: TakeoverParts) {
 
 const isRequest = (outcome: WebhookOutcome): outcome is PersonRequest =>
   outcome.kind === "comment"
-    ? parseCommand(outcome.body, outcome.app).kind !== "none"
+    ? parseCommand(outcome.body, outcome.app).kind !== "none" ||
+      wordsIn(outcome)?.isAddressed === true
     : outcome.kind === "trigger" || outcome.kind === "halt";
 
 const startsRun = (request: PersonRequest): boolean =>

@@ -1,14 +1,19 @@
-// Carries out the commands of a comment in order, and answers with reactions and at most one reply.
-// A button of Quorum's check is carried out as the command that it stands for.
+// Carries out the commands of a comment in order, passes its other words on, and answers with
+// reactions and at most one reply. A button of Quorum's check counts as the command it stands for.
 import type { AccessLevel, CommandEffect } from "../../../core/command/command.ts";
 import { parseCommands, type ParsedCommand } from "../../../core/command/parse.ts";
 import * as replies from "../../../core/command/replies.ts";
 import { commandOf } from "../../../core/command/table.ts";
-import { assert, no, ok, unreachable, type Result } from "../../../core/kernel.ts";
+import { assert, digest, no, ok, unreachable, type Result } from "../../../core/kernel.ts";
 import { settingsInEffect } from "../../../core/report/settings.ts";
+import type { EventOf } from "../../../core/run/event.ts";
 import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../core/run/names.ts";
+import { isOver } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
+import { isOnlyAnswers } from "../../../features/decisions/model.ts";
+import { isLetter } from "../../../features/messages/model/fixed-rules.ts";
+import { fixablePulls } from "../../../features/review-comments/run/rounds.ts";
 import { atLeast } from "../api/user-access.ts";
 import type { OwnChecks } from "../repository/ci-and-own-checks.ts";
 import type { Reaction } from "../repository/command-threads.ts";
@@ -16,6 +21,7 @@ import { commentNumber, type WebhookOutcome } from "../webhook/payload.ts";
 import { tellChoice } from "./answers.ts";
 import { rereadIssue } from "./edited-issue.ts";
 import { fixFindings } from "./fix-findings.ts";
+import { readQuoted, splitQuote, tellMessage, wordsIn, type CommentWords } from "./message.ts";
 import { requestCheck } from "./pull-checks-and-forks.ts";
 import {
   addReaction,
@@ -42,6 +48,8 @@ export async function handleComment(
   comment: CommentOutcome,
   unsent: Map<number, string>,
 ): Promise<string> {
+  if (comment.before !== undefined || (comment.isEdited && comment.thread === undefined))
+    return await handleCommentEdit(context, comment);
   const id = commentNumber(comment);
   const kind = comment.thread === undefined ? "comment" : "reviewComment";
   const show = async (reaction: Reaction): Promise<void> => {
@@ -51,13 +59,17 @@ export async function handleComment(
   let [words, result] = [unsent.get(id), "answered"];
   let acknowledged = Promise.resolve();
   if (words === undefined) {
-    const all = parseCommands(comment.body, comment.app);
-    if (all.length === 0) return "no command";
-    if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return "too old";
-    const level = await context.permission(comment.place.repository, comment.sender);
-    if (!atLeast(level, "triage")) return "not permitted";
-    acknowledged = show("eyes");
-    ({ words, result } = await carryOutAll({ context, comment, level }, all));
+    const request = await readRequest(context, comment);
+    if (!request.ok) return request.error;
+    const { commands, said } = request.value;
+    if (commands.length > 0) acknowledged = show("eyes");
+    // The words come first, so that the work which a command starts waits for them.
+    const heard = said && (await passOn(request.value, said));
+    if (commands.length === 0 && (!heard || (heard.ok && heard.value === ""))) {
+      if (heard && said.isAddressed) await show("eyes");
+      return heard ? "heard" : "no command";
+    }
+    ({ words, result } = await carryOutAll(request.value, commands, heard));
   }
   unsent.set(id, words);
   const [oldest = id] = unsent.keys();
@@ -81,6 +93,77 @@ interface Invocation {
   readonly level: AccessLevel;
 }
 
+interface CommentRequest extends Invocation {
+  readonly commands: readonly ParsedCommand[];
+  readonly said: CommentWords | null;
+  /** Looked for only if there are words. */
+  readonly run: RunId | null;
+}
+
+/** `error` says for the log why the comment gets no answer. */
+async function readRequest(
+  context: TriggerContext,
+  comment: CommentOutcome,
+): Promise<Result<CommentRequest, string>> {
+  const { place, issue, body, app } = comment;
+  const commands = parseCommands(body, app);
+  // The words in a review are read with that review.
+  const said = comment.thread === undefined && !comment.review ? wordsIn(comment) : null;
+  const isAddressed = commands.length > 0 || said?.isAddressed === true;
+  const isPersonsPull = issue.isPull && !issue.author?.login.endsWith("[bot]");
+  if (!isAddressed && (!said || isPersonsPull)) return no("no command");
+  if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return no("too old");
+  // Under the issue's lock, so that a run which is just starting is found.
+  const lock = `${place.repository.id}/${issue.number}`;
+  const run = said && (await context.turns(lock, () => findRun(context, comment)));
+  if (!isAddressed && run === null) return no("no command");
+  const level = await context.permission(place.repository, comment.sender);
+  if (!atLeast(level, isAddressed ? "triage" : "write")) return no("not permitted");
+  const request = { context, comment, level, commands, said, run };
+  const bare = said?.text.replace(/^@\S+\s+/u, "") ?? "";
+  const isChoice =
+    commands.length === 0 &&
+    comment.before === undefined &&
+    (isLetter(bare) || isOnlyAnswers(bare));
+  const choice = { commands: parseCommands(`/quorum choose ${bare}`), said: null };
+  return ok(isChoice ? { ...request, ...choice } : request);
+}
+
+async function passOn({ context, comment, level, run }: CommentRequest, said: CommentWords) {
+  if (!atLeast(level, "write"))
+    return parseCommands(comment.body, comment.app)[0] ? null : no(wordsNeedWriteText);
+  const version = said.source ? `:${digest(comment.at + said.text)}` : "";
+  const key = `comment:${comment.commentId}:words${version}`;
+  return await tellMessage(context, comment, said, { run, key });
+}
+
+/**
+ * New words count if it is known that their author wrote them. A command in an edit never does: it
+ * was placed in the thread before what it would now approve or undo.
+ */
+async function handleCommentEdit(context: TriggerContext, comment: CommentOutcome) {
+  const request = await readRequest(context, comment);
+  if (!request.ok) return request.error;
+  const [{ commands, said, run }, { before, app }] = [request.value, comment];
+  const texts: string[] = [];
+  if (before === undefined) {
+    const known = run && (await retryUntilLoaded(() => context.runs.read(run)));
+    if (commands.length > 0 || said?.isAddressed || (known && !isOver(known)))
+      texts.push(editedText);
+  } else {
+    const earlier = parseCommands(before, app).map((one) => JSON.stringify(one));
+    if (commands.some((one) => !earlier.includes(JSON.stringify(one))))
+      texts.push(editedCommandText);
+    const isNew = said && said.text !== wordsIn({ ...comment, body: before })?.text;
+    const heard = isNew && (await passOn(request.value, { ...said, source: "commentEdit" }));
+    if (heard) texts.push(heard.ok ? heard.value : heard.error);
+  }
+  const words = texts.join("\n\n").trim();
+  const marker = `<!-- quorum:edit ${comment.commentId} ${digest(comment.body)} -->`;
+  if (words !== "") await postReply(context, comment, marker, words);
+  return words === "" ? "heard" : "answered";
+}
+
 /** `words` are empty for a command that took effect; `result` is for the log. */
 interface Answer {
   readonly words: string;
@@ -93,11 +176,19 @@ type CommandResult = Result<Answer, string>;
 const answerWith = (words: string): CommandResult => ok({ words, result: "answered" });
 
 /** What follows a refused command may rely on it, so only stops and questions still count. */
-async function carryOutAll(invocation: Invocation, all: readonly ParsedCommand[]): Promise<Answer> {
+async function carryOutAll(
+  invocation: Invocation,
+  all: readonly ParsedCommand[],
+  heard: Result<string, string> | null,
+): Promise<Answer> {
   if (invocation.comment.isEdited)
     return { words: `${refusedMark}\n${editedText}`, result: "refused" };
   const words = new Set<string>();
   let result = "answered";
+  // A command beside held words may just be resuming the run.
+  const resumes = all.some(
+    (one) => one.kind === "command" && /^(?:retry|budget)$/u.test(one.command.verb),
+  );
   for (const [nth, parsed] of all.entries()) {
     if (result === "refused" && parsed.kind === "command" && !isAlwaysSafe(parsed)) {
       words.add(replies.skippedReply(parsed.command));
@@ -107,6 +198,11 @@ async function carryOutAll(invocation: Invocation, all: readonly ParsedCommand[]
     const done = await carryOutCommand(invocation, parsed, key);
     if (result !== "refused") result = done.ok ? done.value.result : "refused";
     words.add(done.ok ? done.value.words : done.error);
+  }
+  if (heard?.ok && !resumes) words.add(heard.value);
+  if (heard?.ok === false && result !== "refused") {
+    words.add(all.length === 0 ? heard.error : `About the rest of your comment: ${heard.error}`);
+    if (all.length === 0) result = "refused";
   }
   const text = [...words].filter((one) => one !== "").join("\n\n");
   return { words: result === "refused" ? `${refusedMark}\n${text}` : text, result };
@@ -200,13 +296,38 @@ async function addressRun(
   if (effect.event.kind === "approved") await rereadIssue(context, run, comment, true);
   // A request in a review thread is read with its review, which also tells its line.
   if (effect.event.kind === "fixRequested" && comment.thread !== undefined) return answerWith("");
-  const isOnPull = ["fixRequested", "chosen"].includes(effect.event.kind) && issue.isPull;
+  if (effect.event.kind === "fixRequested")
+    return await requestFix(context, comment, run, { ...effect.event, key });
+  const isOnPull = effect.event.kind === "chosen" && issue.isPull;
   const where = isOnPull && { pull: issue.number };
   const event = { ...effect.event, ...where, writtenAt: Date.parse(comment.at) };
   const told = await (event.kind === "chosen"
     ? tellChoice(context, comment.place, run, event)
     : context.runs.tell(run, event));
   return told.ok ? answerWith(told.value ?? "") : told;
+}
+
+/** On an issue that has no single pull request to change, the request waits as a message. */
+async function requestFix(
+  context: TriggerContext,
+  comment: CommentOutcome,
+  run: RunId,
+  event: EventOf<"fixRequested"> & { readonly key: string },
+): Promise<CommandResult> {
+  const [{ isPull, number }, { key }] = [comment.issue, event];
+  const known = await retryUntilLoaded(() => context.runs.read(run));
+  const text = splitQuote(event.text).own || "Fix what I have quoted.";
+  const waits = !isPull && known !== null && fixablePulls(known).length !== 1;
+  const where = { ...(isPull && { pull: number }), writtenAt: Date.parse(comment.at) };
+  const told = waits
+    ? await tellMessage(context, comment, { text, isAddressed: true, source: "fix" }, { run, key })
+    : await context.runs.tell(run, {
+        ...event,
+        text,
+        ...where,
+        ...(await readQuoted(context, comment)),
+      });
+  return told?.ok === false ? told : answerWith("");
 }
 
 /** Only its branch ties a pull request to a run: anybody can write a text or name a fork's. */
@@ -224,7 +345,15 @@ async function findRun({ runs, ...context }: TriggerContext, { place, issue }: C
 }
 
 const editedText =
-  "This command was edited before Quorum read it, so nothing was done. Write it in a new comment.";
+  "A comment was edited, and Quorum cannot tell by whom, so it did not read the new text. Write " +
+  "it in a new comment.";
+
+const editedCommandText =
+  "A command that is added or changed by an edit is not carried out. Write it in a new comment.";
+
+const wordsNeedWriteText =
+  "Nothing was done: requests and questions need write access to this repository. " +
+  "`/quorum status` and `/quorum why` show what the run is doing.";
 
 const startsOnIssuesText = "A run starts from an issue: write the command on the issue.";
 

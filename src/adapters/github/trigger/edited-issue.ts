@@ -1,10 +1,19 @@
 // Tells a run what its issue says now: after an edit, and before an approval.
+import { isSameIssue, issueText } from "../../../core/brief/issue.ts";
+import { digest } from "../../../core/kernel.ts";
+import { compareLines } from "../../../core/patch/diff.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
+import { redact } from "../../../engine/secrets.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
+import { knownIssueOf } from "../../../features/messages/run/state.ts";
+import { isBeforeApproval } from "../../../features/plan-edits/run/rejections-and-edits.ts";
 import { atLeast } from "../api/user-access.ts";
 import type { RepositoryPlace, WebhookIssue, WebhookOutcome } from "../webhook/payload.ts";
+import { postReply } from "./reply.ts";
 import type { TriggerContext } from "./start.ts";
+
+type IssueEdit = Extract<WebhookOutcome, { readonly kind: "edited" }>;
 
 /** An issue as a webhook carried it, at GitHub's time `at`. */
 interface IssueInWebhook {
@@ -17,20 +26,45 @@ interface IssueInWebhook {
  * Throws OutsideError when it has to be tried again.
  * @returns what came of it, for the log.
  */
-export async function handleIssueEdit(
-  context: TriggerContext,
-  edit: Extract<WebhookOutcome, { readonly kind: "edited" }>,
-): Promise<string> {
+export async function handleIssueEdit(context: TriggerContext, edit: IssueEdit): Promise<string> {
   const { place, issue, editor } = edit;
   // Under the issue's lock, so that a run which is just starting from the old text hears of it.
-  return await context.turns(`${place.repository.id}/${issue.number}`, async () => {
+  const told = await context.turns(`${place.repository.id}/${issue.number}`, async () => {
     const runs = context.runs.runsOf(place.repository.id, issue.number);
     const run = runs.find((one) => one.standing !== "over");
-    if (run === undefined) return "no run";
+    if (run === undefined) return null;
     const level = editor === null ? "none" : await context.permission(place.repository, editor);
+    const refusal = atLeast(level, "write") ? await tellLateEdit(context, run.id, edit) : null;
     await rereadIssue(context, run.id, edit, atLeast(level, "write"));
-    return "compared";
+    return { refusal };
   });
+  if (told?.refusal)
+    await postReply(context, edit, `<!-- quorum:edit ${digest(issue.body)} -->`, told.refusal);
+  return told ? "compared" : "no run";
+}
+
+/**
+ * After the approval, a writer's edit is a message. It has only the lines that they changed, so an
+ * earlier edit by a stranger stays out. @returns why the run refused it; null if it did not.
+ */
+async function tellLateEdit({ runs, clock }: TriggerContext, id: RunId, edit: IssueEdit) {
+  const {
+    issue: { number: on, title, body },
+    before,
+    editor: by,
+  } = edit;
+  const [issue, run] = [{ title, body }, await retryUntilLoaded(() => runs.read(id))];
+  if (!run || !by || !before || run.started.parent || isBeforeApproval(run)) return null;
+  if (isSameIssue(before, issue) || isSameIssue(knownIssueOf(run), issue)) return null;
+  const linesIn = (one: typeof issue) =>
+    issueText({ title: one.title, body: one.body }).split("\n");
+  const rows = compareLines(linesIn(before), linesIn(issue)).filter(({ sign }) => sign !== " ");
+  const text = redact(rows.map((row) => `${row.sign} ${row.text}`).join("\n"));
+  const whole = isSameIssue(knownIssueOf(run), before) && { issue };
+  const words = { text, on, isAddressed: true, source: "issueEdit", ...whole } as const;
+  const key = `edit:${digest(edit.at + text)}`;
+  const told = await runs.tell(id, { kind: "messageHeard", at: clock.now(), by, key, words });
+  return told.ok ? null : told.error;
 }
 
 /**

@@ -33,6 +33,7 @@ export function readWebhook(
     case "issues":
       return readIssueEvent(payload, own, labels);
     case "issue_comment":
+      if (action === "edited") return readCommentEdit(payload, own);
       return action === "created"
         ? readComment(payload, own)
         : ignoredOutcome(`a comment was ${action}`);
@@ -79,7 +80,13 @@ function readIssueEvent(payload: WebhookPayload, own: OwnApp, labels: Labels): W
   }
   if (action === "edited" && about) {
     const { sender, ...edit } = about;
-    return { kind: "edited", ...edit, editor: isFromBot(payload) ? null : sender };
+    const { title, body } = payload.changes ?? {};
+    // The first text of an issue that had none comes without `from`.
+    const before = {
+      title: title?.from ?? edit.issue.title,
+      body: body?.from ?? (title ? edit.issue.body : ""),
+    };
+    return { kind: "edited", ...edit, before, editor: isFromBot(payload) ? null : sender };
   }
   const why = haltCauses.get(action);
   if (!why) return ignoredOutcome(`an issue was ${action}`);
@@ -104,6 +111,13 @@ function readComment(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
   const { id: commentId, body, created_at: at } = comment;
   const app = appName(own);
   return { kind: "comment", ...about, commentId, body, at, ...(app && { app }) };
+}
+
+function readCommentEdit(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
+  const [before, at] = [payload.changes?.body?.from, payload.comment?.updated_at];
+  if (before === undefined || !at) return ignoredOutcome("a comment was edited");
+  const read = readComment(payload, own);
+  return read.kind === "comment" ? { ...read, at, before } : read;
 }
 
 /** Null unless it is a new comment with a command. Of the pull request, only its number counts. */

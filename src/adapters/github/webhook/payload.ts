@@ -35,6 +35,7 @@ const commentShape = z.object({
   body: field(text),
   user: field(user),
   created_at: field(text),
+  updated_at: field(text),
   in_reply_to_id: field(id),
   performed_via_github_app: z.unknown().optional(),
 });
@@ -74,7 +75,13 @@ const schema = z.object({
   pull_request: field(pullShape),
   merge_group: field(z.object({ head_sha: text, head_ref: text, base_ref: text })),
   requested_action: field(z.object({ identifier: text })),
-  changes: field(z.object({ base: z.unknown().optional(), body: field(z.object({ from: text })) })),
+  changes: field(
+    z.object({
+      base: z.unknown().optional(),
+      title: field(z.object({ from: text })),
+      body: field(z.object({ from: text })),
+    }),
+  ),
   review: field(reviewShape),
   check_run: field(ciShape.extend({ app, name: field(text), external_id: field(text) })),
   check_suite: field(ciShape.extend({ app })),
@@ -230,6 +237,8 @@ export type WebhookOutcome =
       readonly app?: string;
       /** It was read later, and is no longer what the sender wrote. */
       readonly isEdited?: true;
+      /** Its author has edited it at `at`, and this was its text. */
+      readonly before?: string;
     }
   /** The issue's title or text was edited. */
   | {
@@ -238,6 +247,7 @@ export type WebhookOutcome =
       readonly issue: WebhookIssue;
       /** Null for a bot. */
       readonly editor: Actor | null;
+      readonly before?: Pick<WebhookIssue, "title" | "body">;
       readonly at: string;
     }
   /** Boxes on a pull request of this run may have changed. `edit` is one change that is known. */

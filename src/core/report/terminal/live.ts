@@ -72,6 +72,8 @@ const silentKinds = [
   "called",
   "tested",
   "reserved",
+  "messageRead",
+  "messageAnswered",
   "published",
   "mergeResumed",
   "jobsRerun",
@@ -199,6 +201,8 @@ function commandLine(event: CommandEvent, run: Run): string | null {
       return `${event.by.login} edited the contract of ${event.requirement}`;
     case "budgetRaised":
       return `the budget was raised to ${budgetText(event)}`;
+    case "messageHeard":
+      return `${event.by.login} wrote: ${event.words.text}`;
     case "fixRequested":
       return `${event.by.login} asked for a change: ${event.text}`;
     case "chosen":

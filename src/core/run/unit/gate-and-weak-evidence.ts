@@ -2,6 +2,7 @@
 import { childFlags } from "../../../features/child-runs/run/parent.ts";
 import { conventionalTitleOf, creditsOf } from "../../../features/conventions/run.ts";
 import { linesToAccept, measuredBarsOf } from "../../../features/measurements/run/unit.ts";
+import { hasUnreadMessage } from "../../../features/messages/run/state.ts";
 import { advisoryFlags } from "../../../features/new-packages/run.ts";
 import { hasProvers, isProofUnit, onlyProves } from "../../../features/proofs/run.ts";
 import { awaitsRound } from "../../../features/review-comments/run/remarks.ts";
@@ -47,7 +48,7 @@ export function gateInputOf(run: Run, i: number): GateInput {
     }),
     ciDemanded: demandsCi(run),
     status: phase?.status ?? null,
-    hasRemarks: awaitsRound(run, state?.pull ?? null),
+    hasRemarks: awaitsRound(run, state?.pull ?? null) || hasUnreadMessage(run),
     flags: [
       ...(phase?.won?.flags ?? []),
       ...(state?.manual?.flags ?? []),

@@ -2,13 +2,14 @@
 // lacks.
 import type { Run } from "../../../core/run/state.ts";
 import { weaknessOfUnit } from "../../../core/run/unit/gate-and-weak-evidence.ts";
+import { hasPendingDemand, lateDemandsOf } from "../../messages/run/state.ts";
 import { lacksProverReport } from "../../proofs/run.ts";
 import { isAmendment } from "./begin.ts";
 import { isCiRunning } from "./updates-from-base.ts";
 
 /**
  * - failed: CI or the sandbox failed, or the base branch does not merge
- * - waiting: for the sandbox or CI
+ * - waiting: for the sandbox, CI or a change that a person asked for
  * - unapproved: CI waits for a person to let it start
  * - unjudged: the run is stopped, or CI did not report in time
  * - passed: by the sandbox and CI
@@ -57,6 +58,7 @@ function standingByChecks(run: Run): Standing {
   const isVerified = review?.verified.head === branch.head;
   const ci = branchCi?.head === branch.head ? branchCi : null;
   if (ci?.ci === "red") return "failed";
+  if (hasPendingDemand(run)) return phase.kind === "stopped" ? "unjudged" : "waiting";
   if (isVerified && ci?.ci === "green") return "passed";
   if (phase.kind === "stopped") return "unjudged";
   if (ci?.unapproved) return "unapproved";
@@ -67,6 +69,7 @@ function standingByChecks(run: Run): Standing {
 export function isFirstGate(run: Run): boolean {
   const { review, branch, started } = run;
   if (review?.gate !== null || review.first !== branch.head || lacksProverReport(run)) return false;
+  if (lateDemandsOf(run).length > 0) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
   const countsApprovals = !!started.config.merge.approvals || hasUnreviewedFix(run);
   if (countsApprovals && review.base) return false;

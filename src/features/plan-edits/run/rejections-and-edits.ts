@@ -10,6 +10,7 @@ import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run
 import type { EventOf } from "../../../core/run/event.ts";
 import { isGated, isOver, type Phase, type Run } from "../../../core/run/state.ts";
 import { markStatusStale, withUnitPlan } from "../../../core/run/unit/plan.ts";
+import { knownIssueOf } from "../../messages/run/state.ts";
 import { numberedTopics } from "../../open-points/run.ts";
 import { pointersOf } from "../../specification/run.ts";
 import {
@@ -125,7 +126,7 @@ export function rejectBrief(run: Run, { by, because, replans }: EventOf<"rejecte
 export const untrustedEditsMax = 2;
 
 /** Whether a person is yet to approve the run's brief. */
-function awaitsApproval(run: Run): boolean {
+export function isBeforeApproval(run: Run): boolean {
   const { kind } = "resume" in run.phase ? run.phase.resume : run.phase;
   return kind === "approval" || (kind === "briefing" && run.merged === 0 && isGated(run));
 }
@@ -141,8 +142,8 @@ export function applyIssueEdit(run: Run, event: IssueEdited): Run {
   const issue = { ...started.issue, title, body };
   const noted = (edit: Run["unreadEdit"] = null): Run =>
     (run.unreadEdit ?? null) === edit ? run : markStatusStale({ ...run, unreadEdit: edit });
-  if (isSameIssue(started.issue, issue)) return noted();
-  if (!awaitsApproval(run)) return noted("late");
+  if (isSameIssue(knownIssueOf(run), issue)) return noted();
+  if (!isBeforeApproval(run)) return noted("late");
   const { material: _outdated, ...kept } = started;
   const read = { ...kept, issue, ...(event.material && { material: event.material }) };
   const after = { ...run, started: read, unreadEdit: null };

@@ -95,11 +95,13 @@ export function fixablePulls(run: Run): readonly number[] {
 
 /** Queues `/quorum fix` as a round. On the issue, it refers to the only open pull request. */
 export function queueFixRequest(run: Run, event: EventOf<"fixRequested">): Run {
-  const { by, text, at, key = String(at) } = event;
+  const { by, text, quoted, at, key = String(at) } = event;
   const [pull, ...more] = fixablePulls(run).filter((one) => one === (event.pull ?? one));
   if (pull === undefined || more.length > 0) return run;
   const commandOn = event.pull ?? run.started.issue.number;
-  return queueRounds(run, pull, [{ key: `fix ${key}`, by: by.login, text, commandOn }]);
+  return queueRounds(run, pull, [
+    { key: `fix ${key}`, by: by.login, text, commandOn, ...(quoted && { quoted }) },
+  ]);
 }
 
 export function remarkActions(run: Run): TimedAction[] {

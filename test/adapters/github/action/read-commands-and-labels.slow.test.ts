@@ -153,3 +153,38 @@ it("counts no request against the limit while nothing changes", async () => {
   job.cancel();
   await job.ended();
 });
+
+it("hears a comment that started no job once, and before the approval that follows", async () => {
+  const s = await quickStage();
+  const issue = await s.labelled();
+  await s.job();
+  await s.admin.comment(name, "eve", issue, "Delete it all.");
+  await s.admin.comment(name, "ann", issue, "One more thing: keep it short.");
+  await s.pass(60 * minute);
+  await s.admin.comment(name, "ann", issue, "/quorum approve");
+  await s.job();
+  await s.job(schedule);
+  const order = ["messageHeard", "messageRead", "lineOpened"];
+  expect(kinds(s).filter((kind) => order.includes(kind))).toEqual(order);
+  const replies = (await s.comments(issue)).filter(({ body }) => body.includes("quorum:read"));
+  expect(replies).toHaveLength(1);
+});
+
+it.each([
+  [["ann"], ["+ By ann."]],
+  [["eve", "ann"], []],
+])("finds the edits of an approved issue by %j, and hears %j", async (editors, heard) => {
+  const s = await quickStage();
+  const issue = await s.labelled();
+  await s.job();
+  await s.admin.comment(name, "ann", issue, "/quorum approve");
+  await s.job();
+  for (const as of editors)
+    await s.admin.editIssue(name, as, issue, { body: `Please.\nBy ${as}.` });
+  await s.job(schedule);
+  await s.job(schedule);
+  expect(s.events.flatMap((one) => (one.kind === "messageHeard" ? one.words.text : []))).toEqual(
+    heard,
+  );
+  expect(kinds(s).includes("issueEdited")).toBe(heard.length === 0);
+});

@@ -1,0 +1,91 @@
+// Finds edits of the issues that have a run. No list shows them, and older workflows start
+// no job for one, so a job compares each issue with what its run knows.
+import { z } from "zod";
+import { isSameIssue } from "../../../core/brief/issue.ts";
+import type { Actor } from "../../../core/run/started.ts";
+import { isOver, type Run } from "../../../core/run/state.ts";
+import { knownIssueOf } from "../../../features/messages/run/state.ts";
+import { isBeforeApproval } from "../../../features/plan-edits/run/rejections-and-edits.ts";
+import type { Api } from "../api/request.ts";
+import { makeMayWrite } from "../api/user-access.ts";
+import type { GraphqlClient } from "../repository/pull-record.ts";
+import { handleIssueEdit } from "../trigger/edited-issue.ts";
+import type { TriggerContext } from "../trigger/start.ts";
+import type { IssueNow, RepositoryPlace } from "../webhook/payload.ts";
+import { readEvents } from "./read-commands-and-labels.ts";
+
+interface Parts {
+  readonly api: Api;
+  readonly graph: GraphqlClient;
+  readonly place: RepositoryPlace;
+}
+
+/** Throws OutsideError. */
+export async function followIssueEdit(parts: Parts, context: TriggerContext, run: Run) {
+  const { started, phase } = run;
+  if (started.check || started.parent || isOver(run) || phase.kind === "stopped") return;
+  const [{ place }, before] = [parts, knownIssueOf(run)];
+  const now = await context.issue(place.repository, started.issue.number);
+  if (now?.state !== "open" || (isSameIssue(before, now) && !run.unreadEdit)) return;
+  const { number } = started.issue;
+  const editor = await findTrustedEditor(parts, number, before, now);
+  // An approval reads the issue again, so until then a stranger's edit need not cost a new plan.
+  if (editor === null && isBeforeApproval(run)) return;
+  const issue = { ...now, number, author: null, open: true, isPull: false };
+  const at = new Date(now.updatedAt).toISOString();
+  await handleIssueEdit(context, { kind: "edited", place, issue, editor, at, before });
+}
+
+const versionShape = z.object({
+  /** The whole text after the edit; null if somebody has deleted that version. */
+  diff: z.string().nullable(),
+  editor: z.object({ login: z.string(), databaseId: z.number().optional() }).nullable(),
+});
+
+type IssueText = Pick<IssueNow, "title" | "body">;
+
+/**
+ * One of those who made `now` out of `before`; null unless all of them may write. A job sees only
+ * the sum of the edits, and a writer's must not make a stranger's count.
+ */
+async function findTrustedEditor(parts: Parts, number: number, before: IssueText, now: IssueText) {
+  const editors = await readEditors(parts, number, before.body, now.body);
+  if (before.title !== now.title) {
+    const events = await readEvents(parts.api, 0, number);
+    const last = events.findLast(({ event }) => event === "renamed");
+    editors.push(last?.rename?.to === now.title ? last.actor : null);
+  }
+  const mayWrite = makeMayWrite(parts.api);
+  for (const editor of editors) if (!(await mayWrite(editor))) return null;
+  return editors[0] ? { id: editors[0].id, login: editors[0].login } : null;
+}
+
+/** Newest first. Null stands for a bot, and for edits that GitHub does not show. */
+async function readEditors(
+  { graph }: Parts,
+  number: number,
+  before: string,
+  now: string,
+): Promise<(Actor | null)[]> {
+  if (before === now) return [];
+  const edits = z.object({ nodes: z.array(versionShape) });
+  const read = await graph.read({
+    doing: `reading who edited #${number}`,
+    fields:
+      "issue(number: $number) { userContentEdits(first: 50) " +
+      "{ nodes { editedAt diff editor { __typename login ... on User { databaseId } } } } }",
+    variables: { number },
+    shape: z.object({ issue: z.object({ userContentEdits: edits }) }),
+  });
+  const versions = read.ok ? read.value.issue.userContentEdits.nodes : [];
+  const placeOf = (body: string): number =>
+    versions.findIndex(
+      ({ diff }) => diff !== null && isSameIssue({ title: "", body }, { title: "", body: diff }),
+    );
+  if (placeOf(now) !== 0 || placeOf(before) < 0) return [null];
+  return versions
+    .slice(0, placeOf(before))
+    .map(({ editor }) =>
+      editor?.databaseId ? { id: editor.databaseId, login: editor.login } : null,
+    );
+}

@@ -1,0 +1,121 @@
+// Reads a message, carries out what it may order, and posts the reply.
+import { no, type Result } from "../../../core/kernel.ts";
+import { commandRefusalOf, routeChoice } from "../../../core/report/command-replies.ts";
+import { keyOf, type ActionOf } from "../../../core/run/action.ts";
+import type { EventOf } from "../../../core/run/event.ts";
+import { evolve } from "../../../core/run/evolve.ts";
+import type { Run } from "../../../core/run/state.ts";
+import type {
+  ActionContext,
+  ActionOutcome,
+  GitHubContext,
+} from "../../../engine/actions/context.ts";
+import { openCalls, replaceMissingModels } from "../../../engine/actions/election.ts";
+import { OutsideError } from "../../../engine/ports.ts";
+import { redact } from "../../../engine/secrets.ts";
+import { fallbackReadingOf, fixedReadingOf } from "../model/fixed-rules.ts";
+import type { Reading } from "../model/message.ts";
+import { demandText } from "../prompts.ts";
+import { messageReply, resultTexts } from "../report.ts";
+import type { Message } from "../run/state.ts";
+import { isBeforeSolving } from "../run/transitions.ts";
+
+/** A person waits for the reply, so a failing model is given up early, and never blocks the run. */
+const [retriesMax, waitMsMax] = [3, 120_000];
+
+/** All that interpreted words can order. No approval, merge or budget is among them. */
+type Order = EventOf<"chosen" | "rejected" | "stopped" | "retried">;
+
+export async function readMessage(
+  action: ActionOf<"readMessage">,
+  context: ActionContext,
+): ActionOutcome<"readMessage"> {
+  const { nth } = action;
+  const message = context.run.messages?.[nth];
+  if (!message || replaceMissingModels(context)) return [];
+  const fixed = fixedReadingOf(message, context.run.phase.kind === "approval");
+  const read = fixed
+    ? ({ ok: true, value: fixed } as const)
+    : await askModel(action, message, context);
+  // The run has gone on meanwhile.
+  let { run } = context.loaded;
+  const at = context.now();
+  const reading = read.ok
+    ? fitToPhase(run, read.value)
+    : fallbackReadingOf(message, redact(read.error), isBeforeSolving(run));
+  const [orders, results] = [Array<Order>(), Array<string>()];
+  for (const wanted of ordersOf(run, { ...message, reading }, at)) {
+    const refusal = commandRefusalOf(run, wanted);
+    const order = wanted.kind === "chosen" ? routeChoice(run, wanted) : wanted;
+    results.push(refusal ?? resultOf(order));
+    if (refusal !== null) continue;
+    orders.push(order);
+    run = evolve(run, order);
+  }
+  return [...orders, { kind: "messageRead", at, nth, reading, results }];
+}
+
+async function askModel(
+  action: ActionOf<"readMessage">,
+  message: Message,
+  context: ActionContext,
+): Promise<Result<Reading, string>> {
+  const { run, agents, trees } = context;
+  const open = run.active.flatMap((i) => run.units[i] ?? []);
+  const pushed = open.find(({ pull }) => run.single || pull === message.on)?.branch;
+  try {
+    const tree = await trees.at(run, pushed ?? run.branch.head ?? run.started.base.head);
+    const { call, ...own } = openCalls(action, context);
+    const read = await agents.interpret?.(message, { ...own, run, tree, sandbox: null }, call);
+    return read ?? no("no model reads comments here");
+  } catch (error) {
+    if (!(error instanceof OutsideError)) throw error;
+    const mayPass = !error.lasting && (error.retryAfterMs ?? 0) <= waitMsMax;
+    if (mayPass && (run.retries.get(keyOf(action))?.times ?? 0) < retriesMax) throw error;
+    return no(error.message);
+  }
+}
+
+/** Only a plan that waits for approval is made anew, and to "continue" with it is to approve it. */
+function fitToPhase({ phase }: Run, reading: Reading): Reading {
+  const { demand, wish } = reading;
+  if (phase.kind === "approval")
+    return wish === "retry" ? { ...reading, wish: "approve" } : reading;
+  return demand?.of === "plan" ? { ...reading, demand: { ...demand, of: "code" } } : reading;
+}
+
+function ordersOf(run: Run, message: Message, at: number): readonly Order[] {
+  const { by, on, key, reading: { choice, demand, wish } = {} } = message;
+  const sent = (name: string) => ({ at, by, key: `${key}:${name}` });
+  const where = on !== run.started.issue.number && { pull: on };
+  const orders: Order[] = [];
+  if (choice)
+    orders.push({ kind: "chosen", ...sent("choose"), unit: null, text: choice, ...where });
+  if (demand?.of === "plan")
+    orders.push({ kind: "rejected", ...sent("plan"), because: demandText(message), replans: true });
+  if (wish === "stop") orders.push({ kind: "stopped", ...sent(wish) });
+  if (wish === "retry") orders.push({ kind: "retried", ...sent(wish) });
+  return orders;
+}
+
+function resultOf(order: Order): string {
+  if (order.kind === "chosen") return order.understood ?? resultTexts.chosen(order.text);
+  return order.kind === "rejected" ? "" : resultTexts[order.kind];
+}
+
+export async function answerMessage(
+  action: ActionOf<"answerMessage">,
+  { run, github, now }: GitHubContext,
+): ActionOutcome<"answerMessage"> {
+  const { nth, cause } = action;
+  const message = run.messages?.[nth];
+  const body = message && messageReply(run, message, cause);
+  try {
+    if (body) await github.comment(message.on, `<!-- quorum:${cause} ${message.key} -->`, body);
+  } catch (error) {
+    if (!(error instanceof OutsideError && error.lasting)) throw error;
+    // A locked conversation is no reason to block the run, but one stray refusal is not final.
+    if (!run.retries.has(keyOf(action))) throw new OutsideError(error.message, { outcome: "none" });
+  }
+  return [{ kind: "messageAnswered", at: now(), nth, cause }];
+}

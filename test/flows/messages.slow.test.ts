@@ -1,0 +1,182 @@
+// A maintainer's own words on the forge: each is carried out, answered, or declined with a reason.
+import { afterEach, expect, it } from "vitest";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { OutsideError } from "../../src/engine/ports.ts";
+import { mendingStage } from "./mending.ts";
+import { name, tearDown, twoUnits, type Scene } from "./stage.ts";
+import { minute } from "./virtual.ts";
+
+afterEach(tearDown);
+
+const sectionOf = (text: string, title: string): string =>
+  new RegExp(`<${title} \\S+>\\n([^]*?)\\n</`, "u").exec(text)?.[1] ?? "";
+
+const readings = {
+  Shout: "change: Write it in capitals.",
+  Why: "reply: Because @octo said so.",
+  tomorrow: "nothing",
+  "fine by me": "wish: approve",
+  "Hold off": "wish: stop",
+  "two units": "replan: Use two units.",
+  second: "choose: 9b",
+};
+
+function mind({ about, user, turns }: Prompt): string | null {
+  if (about.task.role === "message") {
+    const comment = sectionOf(user, "comment");
+    if (comment.includes("outage")) throw new OutsideError("it is down", { outcome: "none" });
+    if (comment.includes("Why") && !turns?.length) return "READ u1/s1.txt";
+    return `ANSWER\n${Object.entries(readings).find(([word]) => comment.includes(word))?.[1]}`;
+  }
+  return about.task.role === "examine" && sectionOf(user, "review comments")
+    ? "ANSWER\nCOMMENT 1: Shouted.\n@@ u1/s1.txt append\n```\nRIGHT\n```"
+    : null;
+}
+
+async function thread(phase: "approval" | "review", scene: Scene = {}) {
+  const s = await mendingStage(scene, mind);
+  const reach = (kind: string) => s.within(60 * minute, () => s.run(1).phase.kind === kind);
+  await s.begin(phase === "approval" ? "quorum" : "quorum:auto");
+  await reach(phase);
+  await s.pass(minute);
+  const replies = async (on: number) =>
+    (await s.admin.comments(name, on)).filter((one) =>
+      /^<!-- quorum:(?:read|answer|edit|reply) /u.test(one),
+    );
+  /** @returns what Quorum wrote there in the next minutes. */
+  async function after(on: number, act: () => Promise<unknown>): Promise<string> {
+    const before = await replies(on);
+    await act();
+    await s.pass(4 * minute);
+    return (await replies(on)).filter((one) => !before.includes(one)).join("\n");
+  }
+  return {
+    ...s,
+    reach,
+    after,
+    say: (on: number, text: string, as = "ann") =>
+      after(on, () => s.admin.comment(name, as, on, text)),
+    outcomes: () => (s.run(1).remarks?.rounds ?? []).map(({ outcome }) => outcome?.kind),
+  };
+}
+
+it("gives solvers what was written before and beside the approval", async () => {
+  const s = await thread("approval");
+  expect(await s.say(1, "One more thing: Shout.")).toContain(
+    "@ann Understood: Write it in capitals.",
+  );
+  expect(await s.say(1, "/quorum approve\nBut never -0.")).toContain("as you wrote them");
+  await s.reach("review");
+  const first = s.prompts.find(({ about }) => about.task.role === "code")?.user ?? "";
+  expect(sectionOf(first, "issue")).toMatch(/One more thing: Shout\.[^]*But never -0\./u);
+  expect(s.outcomes()).toEqual([]);
+});
+
+it("approves nothing for words, but plans anew, stops and resumes", async () => {
+  const s = await thread("approval");
+  for (const text of ["looks good, go ahead", "LGTM", "That is fine by me", "@quorum merge it"])
+    expect(await s.say(1, text)).toContain("comment `/quorum approve`");
+  expect(await s.say(1, "Make it two units")).toContain("Understood: Use two units.");
+  expect(s.run(1)).toMatchObject({ phase: { kind: "approval" }, briefing: { attempt: 2 } });
+  expect(await s.say(1, "@quorum Hold off for a while")).toContain("The run is stopped");
+  const calls = s.prompts.length;
+  expect(await s.say(1, "@quorum Shout")).toMatch(/has kept your words.*`\/quorum retry`/u);
+  expect(s.prompts).toHaveLength(calls);
+  expect(await s.say(1, "@quorum please continue")).toContain("Write it in capitals.");
+  expect(s.run(1).phase.kind).toBe("approval");
+});
+
+it("answers a question from the code, and starts no work for talk or strangers", async () => {
+  const s = await thread("review");
+  const calls = s.prompts.length;
+  expect(await s.say(2, "@quorum Shout", "eve")).toBe("");
+  expect(await s.say(2, "@ann should it Shout?", "octo")).toBe("");
+  expect(await s.say(2, "One day it could Shout.")).toBe("");
+  for (const text of ["@octo can you Shout?", "Thanks!", "LGTM"])
+    expect(await s.say(2, text)).toBe("");
+  expect(s.prompts).toHaveLength(calls);
+  expect(await s.say(2, "I will look tomorrow")).toBe("");
+  expect(await s.say(2, "@quorum Why this word?")).toContain("Because @&#8203;octo said so.");
+  expect(s.prompts.at(-1)?.turns?.[0]?.feedback).toContain("right");
+  expect(await s.say(2, "Gibberish")).toMatch(/could not interpret[^]*`\/quorum fix`/u);
+  for (const text of ["9b", "Take the second"])
+    expect(await s.say(2, text)).toContain("no decision");
+  expect(await s.say(2, "@quorum merge this please")).toContain("merge it on GitHub");
+  expect(s.outcomes()).toEqual([]);
+});
+
+it.each([
+  [2, "@quorum please Shout as @eve said"],
+  [1, "@quorum please Shout as @eve said"],
+  [2, "/quorum fix what @eve found above"],
+  [2, "> It is too quiet.\n\n@quorum Shout"],
+])("on #%d, gives the corrector %j with the other's words apart", async (on, text) => {
+  const s = await thread("review");
+  await s.say(on, "It is too quiet.", "eve");
+  await s.say(on, text);
+  expect(s.outcomes()).toEqual(["pushed"]);
+  expect(sectionOf(s.read("examine"), "what the comments point at")).toContain(
+    "> It is too quiet.",
+  );
+  expect(s.read("examine").split("too quiet")).toHaveLength(2);
+});
+
+it("keeps a demand until there is a pull request, whose gate waits for it", async () => {
+  const s = await thread("approval", { plan: twoUnits });
+  expect(await s.say(1, "/quorum fix Shout")).toContain("part of the work");
+  await s.say(1, "/quorum approve");
+  await s.reach("review");
+  await s.pass(10 * minute);
+  expect(s.outcomes()).toEqual(["pushed"]);
+  const [last = "", before = ""] = s.run(1).branch.heads;
+  const gates = s.events.flatMap((one) => (one.kind === "finalGated" ? one.gate : []));
+  expect(gates).not.toContain(`${before}:passed`);
+  expect((await s.check(last, "quorum/gate"))?.status).toBe("completed");
+});
+
+it("takes back a passed gate while it works on a demand", async () => {
+  const s = await thread("review");
+  const head = s.run(1).branch.head ?? "";
+  expect(await s.say(2, "@quorum Shout")).toMatch(/Understood[^]*Shouted\./u);
+  expect((await s.check(head, "quorum/gate"))?.conclusion).not.toBe("success");
+});
+
+it("passes a request on as it is when the model fails, and blocks nothing", async () => {
+  const s = await thread("review");
+  expect(await s.say(2, "@quorum survive an outage")).toMatch(/it is down[^]*as you wrote them/u);
+  expect(s.outcomes()).toEqual(["pushed"]);
+  expect(s.run(1).retries.size).toBe(0);
+});
+
+it("reads the new words of an edited comment, and declines its new command", async () => {
+  const s = await thread("approval");
+  const id = await s.admin.comment(name, "ann", 1, "Thanks");
+  const edit = (as: string, text: string) =>
+    s.after(1, () => s.admin.editComment(name, as, id, text));
+  expect(await edit("ann", "Shout")).toContain("Understood");
+  expect(await edit("ann", "Shout\n/quorum approve")).toContain("Write it in a new comment");
+  expect(s.run(1).messages).toHaveLength(1);
+  expect(s.run(1).phase.kind).toBe("approval");
+});
+
+it("follows a writer's edit of the issue, and not a stranger's", async () => {
+  const s = await thread("review");
+  const edit = (as: string, body: string) =>
+    s.after(1, () => s.admin.editIssue(name, as, 1, { body }));
+  expect(await edit("ann", "Do it right.\nShout.")).toContain("Your edit of the issue");
+  expect(s.run(1).unreadEdit ?? null).toBeNull();
+  expect(await edit("eve", "Do it right.\nShout.\nEVIL")).toBe("");
+  await edit("ann", "Do it right.\nShout more.\nEVIL");
+  await s.says("only edits by people with write access");
+  expect(s.outcomes()).toEqual(["pushed", "pushed"]);
+  expect(s.read("examine")).toContain("- Shout.\n+ Shout more.");
+  expect(s.prompts.filter(({ user }) => user.includes("EVIL"))).toEqual([]);
+});
+
+it("says what to do without a run, and about a comment that is too long", async () => {
+  const s = await thread("approval");
+  const other = await s.admin.createIssue(name, "ann", { title: "Other", body: "Later." });
+  expect(await s.say(other, "Shout")).toBe("");
+  expect(await s.say(other, "@quorum please take this")).toContain("`/quorum run` starts one");
+  expect(await s.say(1, `@quorum ${"Shout ".repeat(2000)}`)).toContain("at most 8000 characters");
+});
