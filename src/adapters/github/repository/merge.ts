@@ -115,7 +115,7 @@ async function sendMerge(
       sha: pass.head,
       merge_method: method,
       // A unit's title is an agent's text: it must not close an issue or call somebody.
-      ...(method === "rebase" ? {} : { commit_title: `${plain(pass.title)} (#${pass.pull})` }),
+      ...(method === "rebase" ? {} : { commit_title: commitTitleOf(pass) }),
       ...(method !== "rebase" && pass.credits && { commit_message: pass.credits }),
     },
     shape: answers.merged,
@@ -194,3 +194,7 @@ function unmergeableError(pull: number, words: string): OutsideError {
     { outcome: "none", lasting },
   );
 }
+
+/** The number in `fix(#7): …` or `[#7] …` closes nothing, so it stays whole. */
+const commitTitleOf = ({ title, pull }: Pass): string =>
+  `${plain(title).replace(/^(\w+\(|\[)# (?=\d+[)\]])/u, "$1#")} (#${pull})`;
