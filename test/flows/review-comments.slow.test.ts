@@ -23,7 +23,7 @@ function obliging({ about, user }: Prompt): string | null {
   if (about.task.role !== "examine" || comments.length === 0) return null;
   if (comments.at(-1)?.includes("impossible")) return "ANSWER\n@@ nowhere.txt delete";
   if (comments[0]?.includes("title")) {
-    const lines = "TITLE 1: fix(#1): be right\nDESCRIPTION 1: Ask @octo.";
+    const lines = "TITLE 1: fix(#1): be right\nDESCRIPTION 1: Ask @octo. Closes #1.";
     return `ANSWER as it is\nCOMMENT 1: Done.\n${lines}`;
   }
   const notes = comments.map(
@@ -206,6 +206,29 @@ it("carries out `fix` in an approval once", async () => {
   expect(s.run(1).remarks?.rounds).toHaveLength(1);
 });
 
+it("says why it does not act: after an edit to a command, a stop or a merge", async () => {
+  const s = await reviewable();
+  await s.says("ready for review ·");
+  await s.admin.editInThread(name, "ann", await s.comment("ann", "Nice."), "/quorum stop");
+  await s.replied(1);
+  await s.admin.comment(name, "ann", 1, "/quorum stop");
+  await s.pass(minute);
+  await s.comment("eve", "@quorum Shout this.");
+  await s.comment("ann", "@quorum Shout this.");
+  await s.replied(2);
+  await s.admin.comment(name, "ann", 1, "/quorum retry");
+  await s.replied(3);
+  await s.admin.mergePull(name, "ann", 2);
+  await s.pass(minute);
+  await s.comment("ann", "@quorum Shout more.");
+  await s.replied(4);
+  expect(await s.replies()).toEqual(
+    [["edited"], [], ["has halted", "The new commit"], ["no run works"]].map((all) =>
+      all.map((words) => expect.stringContaining(words)),
+    ),
+  );
+});
+
 it("declines a request that a merge overtook", async () => {
   const s = await reviewable();
   await s.says("ready for review ·");
@@ -225,7 +248,7 @@ it("changes the title and the description on request, and keeps them", async () 
   await s.pass(5 * minute);
   const [pull] = await s.pulls();
   expect(pull?.title).toBe("fix(#1): be right");
-  expect(pull?.body).toContain("Ask @&#8203;octo.");
+  expect(pull?.body).toContain("Ask @&#8203;octo. Closes #&#8203;1.");
   expect((await s.replies())[0]).toEqual([
     "Done.\n\nThe title is changed. The description has a new paragraph.",
   ]);

@@ -1,9 +1,9 @@
 // The replies to reviewers, and what the status comment says about their remarks.
 import type { Wording } from "../../core/gate/ci-passed-or-failed.ts";
 import { shortSha } from "../../core/kernel.ts";
-import { code, flat, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
+import { code, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
-import type { Run } from "../../core/run/state.ts";
+import { isOver, type Run } from "../../core/run/state.ts";
 import { wordingIn, type Remark } from "./prompts.ts";
 import type { RemarkEvent, RoundOutcome } from "./run/remarks.ts";
 import { fixablePulls } from "./run/rounds.ts";
@@ -41,7 +41,7 @@ export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): st
   return [replyMarker(remark), ...parts].filter(Boolean).join("\n\n");
 }
 
-/** The person's own words stand as they are. An agent's may refer only to the run's issue. */
+/** The words may refer to the run's issue and those that the person named, but close none. */
 export function requestedWording(
   run: Run,
   remark: Remark,
@@ -49,15 +49,17 @@ export function requestedWording(
 ): Wording | null {
   const { title, addition } = wordingIn(notes, remark);
   if (!title && !addition) return null;
-  const own = new RegExp(`(?<=^|[([])# (?=${run.started.issue.number}\\b)`, "u");
-  const isGiven = (text: string): boolean => remark.text.replace(/^ *>.*/gmu, "").includes(text);
+  const known = new Set([`#${run.started.issue.number}`, ...(remark.text.match(/#\d+/gu) ?? [])]);
+  const restore = (text: string): string =>
+    text.replace(brokenReference, (all, n: string) => (known.has(`#${n}`) ? `#${n}` : all));
   return {
-    ...(title && {
-      title: isGiven(title) ? flat(title, 200) : plainIn(run, title, 120).replace(own, "#"),
-    }),
-    ...(addition && { addition: isGiven(addition) ? addition : prose(addition, 600) }),
+    ...(title && { title: restore(plainIn(run, title, 120)) }),
+    ...(addition && { addition: restore(prose(addition, 600)) }),
   };
 }
+
+const brokenReference =
+  /(?<!(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?)[\s:]*|\w)#(?: |&#8203;)(\d+)/giu;
 
 function outcomeText({ thread, key }: Remark, outcome: RoundOutcome): string {
   switch (outcome.kind) {
@@ -94,6 +96,22 @@ export function remarkList({ remarks }: Run): readonly string[] {
 function roundStateText(outcome: RoundOutcome | undefined): string {
   if (!outcome) return "a new attempt is in progress";
   return outcome.kind === "pushed" ? `new commit ${shortSha(outcome.head)}` : "nothing was changed";
+}
+
+/** What to tell a reviewer whose words no poll will read now; null if one will. */
+export function unreadReviewText(run: Run | null, pull: number): string | null {
+  if (!run || run.started.check || isOver(run)) {
+    return "Nothing was done: no run works on this pull request. Open an issue for a change.";
+  }
+  const phase = run.units.find((one) => one.pull === pull)?.phase.kind;
+  const isFinal = pull === run.final?.pull || run.single;
+  if (!isFinal && (phase ?? "merged") === "merged") {
+    return "Nothing was done: Quorum no longer changes this pull request. Ask on the final one.";
+  }
+  const isHalted =
+    run.phase.kind === "stopped" ||
+    (!isFinal && (phase === "blocked" || run.phase.kind === "blocked"));
+  return isHalted ? "The run has halted. Quorum will work on this after `/quorum retry`." : null;
 }
 
 /** Why `/quorum fix` does not apply; null if it does. */

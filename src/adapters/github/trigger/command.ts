@@ -13,15 +13,24 @@ import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { isOnlyAnswers } from "../../../features/decisions/model.ts";
 import { isLetter } from "../../../features/messages/model/fixed-rules.ts";
+import { unreadReviewText } from "../../../features/review-comments/report.ts";
 import { fixablePulls } from "../../../features/review-comments/run/rounds.ts";
 import { atLeast } from "../api/user-access.ts";
 import type { OwnChecks } from "../repository/ci-and-own-checks.ts";
 import type { Reaction } from "../repository/command-threads.ts";
+import { reviewIdsFrom } from "../webhook/parse.ts";
 import { commentNumber, type WebhookOutcome } from "../webhook/payload.ts";
 import { tellChoice } from "./answers.ts";
 import { rereadIssue } from "./edited-issue.ts";
 import { fixFindings } from "./fix-findings.ts";
-import { readQuoted, splitQuote, tellMessage, wordsIn, type CommentWords } from "./message.ts";
+import {
+  concernsQuorum,
+  readQuoted,
+  splitQuote,
+  tellMessage,
+  wordsIn,
+  type CommentWords,
+} from "./message.ts";
 import { requestCheck } from "./pull-checks-and-forks.ts";
 import {
   addReaction,
@@ -50,6 +59,7 @@ export async function handleComment(
 ): Promise<string> {
   if (comment.before !== undefined || (comment.isEdited && comment.thread === undefined))
     return await handleCommentEdit(context, comment);
+  if (isLeftToPoll(comment)) return await handleReviewWords(context, comment);
   const id = commentNumber(comment);
   const kind = comment.thread === undefined ? "comment" : "reviewComment";
   const show = async (reaction: Reaction): Promise<void> => {
@@ -85,6 +95,34 @@ export async function handleComment(
   if (words.includes(refusedMark)) await show("confused");
   unsent.delete(id);
   return replied ? result : "reply limit reached";
+}
+
+/** Plain words in a review are read with it, and so is `fix` in a summary that does not approve. */
+function isLeftToPoll({ thread, review, approves, isEdited, body, app }: CommentOutcome): boolean {
+  const commands = parseCommands(body, app);
+  const isFix = (one: ParsedCommand) => one.kind === "command" && one.command.verb === "fix";
+  if ((review && !approves) || (thread !== undefined && isEdited)) return commands.every(isFix);
+  return (review ?? thread) !== undefined && commands.length === 0;
+}
+
+/** Replies only where no poll will. */
+async function handleReviewWords(context: TriggerContext, comment: CommentOutcome) {
+  if (!concernsQuorum(comment)) return "no command";
+  if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return "too old";
+  const level = await context.permission(comment.place.repository, comment.sender);
+  if (!atLeast(level, "write")) return "not permitted";
+  const words = await explainUnread(context, comment, await findRun(context, comment));
+  if (words !== "") await answerInThread(context, comment, words);
+  return words === "" ? "heard" : "answered";
+}
+
+/** Empty if a poll reads these words of a review, or has read them. */
+async function explainUnread(context: TriggerContext, comment: CommentOutcome, id: RunId | null) {
+  const run = id && (await retryUntilLoaded(() => context.runs.read(id)));
+  const { review, commentId, issue } = comment;
+  const key = review ? `review ${commentId - reviewIdsFrom}` : `comment ${commentId}`;
+  const isRead = run?.remarks?.rounds.some(({ remarks }) => remarks.some((one) => one.key === key));
+  return isRead ? "" : (unreadReviewText(run, issue.number) ?? "");
 }
 
 interface Invocation {
@@ -264,7 +302,8 @@ async function performEffect(
       // In a thread of Quorum's own pull request, it means the finding above, and a poll reads it.
       const isInThread = comment.thread !== undefined && effect.nth === null;
       const run = isInThread ? await findRun(context, comment) : null;
-      if (run !== null && issueOf(run) !== issue.number) return answerWith("");
+      if (run !== null && issueOf(run) !== issue.number)
+        return answerWith(await explainUnread(context, comment, run));
       const started = await fixFindings(context, comment, effect.nth, key);
       return started.ok ? answerWith(started.value) : started;
     }
@@ -295,7 +334,8 @@ async function addressRun(
     return answerWith(await retryUntilLoaded(() => context.runs.words(run, effect.about)));
   if (effect.event.kind === "approved") await rereadIssue(context, run, comment, true);
   // A request in a review thread is read with its review, which also tells its line.
-  if (effect.event.kind === "fixRequested" && comment.thread !== undefined) return answerWith("");
+  if (effect.event.kind === "fixRequested" && comment.thread !== undefined)
+    return answerWith(await explainUnread(context, comment, run));
   if (effect.event.kind === "fixRequested")
     return await requestFix(context, comment, run, { ...effect.event, key });
   const isOnPull = effect.event.kind === "chosen" && issue.isPull;

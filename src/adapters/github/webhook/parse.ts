@@ -1,4 +1,5 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
+import { addresseeOf } from "../../../core/command/addressee.ts";
 import { hasOrders, parseCommand } from "../../../core/command/parse.ts";
 import { hasFailed } from "../../../core/gate/ci-passed-or-failed.ts";
 import { parseSha } from "../../../core/kernel.ts";
@@ -38,7 +39,7 @@ export function readWebhook(
         ? readComment(payload, own)
         : ignoredOutcome(`a comment was ${action}`);
     case "pull_request_review_comment":
-      if (action === "edited" && !isFromBot(payload)) return readWake(event, payload, own);
+      if (action === "edited" && !isFromBot(payload)) return readThreadEdit(payload, own);
       return readThreadCommand(payload, own) ?? ignoredOutcome("no new command");
     case "pull_request_review":
       return readReview(payload, own);
@@ -120,13 +121,25 @@ function readCommentEdit(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
   return read.kind === "comment" ? { ...read, at, before } : read;
 }
 
-/** Null unless it is a new comment with a command. Of the pull request, only its number counts. */
+/** Null unless it is a new comment for Quorum. Of the pull request, only its number counts. */
 function readThreadCommand(payload: WebhookPayload, own: OwnApp): WebhookOutcome | null {
   const { action, comment, pull_request: pull } = payload;
   if (action !== "created" || !comment || !pull) return null;
   const read = readComment({ ...payload, issue: asIssue(pull) }, own);
-  if (read.kind !== "comment" || parseCommand(read.body, read.app).kind === "none") return null;
+  if (read.kind !== "comment" || !speaksToQuorum(read)) return null;
   return { ...read, thread: comment.in_reply_to_id ?? comment.id };
+}
+
+const speaksToQuorum = ({ body, app }: { readonly body: string; readonly app?: string }): boolean =>
+  parseCommand(body, app).kind !== "none" || addresseeOf(body, app) === "quorum";
+
+/** A poll reads the new words. A command that the edit adds is refused. */
+function readThreadEdit(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
+  const read = readThreadCommand({ ...payload, action: "created" }, own);
+  const before = payload.changes?.body?.from ?? "";
+  return read?.kind === "comment" && hasOrders(read.body, read.app) && !hasOrders(before, read.app)
+    ? { ...read, isEdited: true }
+    : readWake("pull_request_review_comment", payload, own);
 }
 
 const asIssue = ({ number }: { readonly number: number }) => ({
@@ -140,16 +153,14 @@ const asIssue = ({ number }: { readonly number: number }) => ({
 /** Added to the id of a review, so that in keys and markers it is no comment's. */
 export const reviewIdsFrom = 2 ** 50;
 
-/** A summary that only asks for changes is read with its review, unless that approves. */
 function readReview(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
   const { action, review, pull_request: pull } = payload;
   const wake = readWake("pull_request_review", payload, own);
   if (wake.kind !== "wake" || action !== "submitted" || !review?.id || !pull) return wake;
   const comment = { ...review, id: reviewIdsFrom + review.id, created_at: review.submitted_at };
   const read = readComment({ ...payload, issue: asIssue(pull), comment }, own);
-  if (read.kind !== "comment" || parseCommand(read.body, read.app).kind === "none") return wake;
-  const isCommand = review.state === "approved" || hasOrders(read.body, read.app);
-  return isCommand ? { ...read, review: wake.where } : wake;
+  if (read.kind !== "comment" || !speaksToQuorum(read)) return wake;
+  return { ...read, review: wake.where, ...(review.state === "approved" && { approves: true }) };
 }
 
 /** Null unless a person ticked or unticked the box of a decision, on a run's own branch. */

@@ -233,6 +233,7 @@ export type WebhookOutcome =
       readonly thread?: number;
       /** For the summary of a review, which takes no reactions: what its submission wakes. */
       readonly review?: NewsAddress;
+      readonly approves?: true;
       /** See `appName`. */
       readonly app?: string;
       /** It was read later, and is no longer what the sender wrote. */
