@@ -14,9 +14,17 @@ async function checkedBy(
   { plan = oneUnit, types = "opened, synchronize, edited" } = {},
 ) {
   const workflow = `on: {pull_request: {types: [${types}]}}\njobs: {lint: {steps: [{run: x}]}}\n`;
+  let edits = 0;
   const s: Awaited<ReturnType<typeof mendingStage>> = await mendingStage({
     plan,
     files: { ".github/workflows/ci.yml": workflow },
+    // GitHub makes the first edit, but its response is lost.
+    wrap: (send) => async (url, init) => {
+      const response = await send(url, init);
+      const isEdit = init?.method === "PATCH" && typeof url === "string" && url.includes("/pulls/");
+      if (isEdit && (edits += 1) === 1) throw new TypeError("fetch failed");
+      return response;
+    },
     async ci({ sha }) {
       const pull = (await s.pulls()).findLast(({ head }) => head.sha === sha);
       const complaint = complaintOf(pull?.title ?? "", pull?.body ?? "");

@@ -9,6 +9,13 @@ const nearChars = 40;
 const opening = /^\W*(?:(?:hey|hi|hello|ok|okay|so|and|also|then)\W+)?$/iu;
 const request = /^[,:]? (?:please|pls|(?:can|could|would) you)\b/iu;
 
+// Within a sentence, only the words around a mention show that it is a person.
+const beforePerson =
+  /(?:[,:(—–-] ?|\b(?:cc|fyi|ping|ask|thanks|think|wdyt|thoughts|let|maybe|until) )$/iu;
+const beforeDeferral = /\b(?:(?:wait\w*|question|one) for|hear from|(?:up|this|it|defer) to) $/iu;
+const afterPerson =
+  /^(?:['’]s |,? (?:what|wdyt|any thoughts|knows|thinks?|to (?:look|decide|review))\b|.*\byou)/iu;
+
 // People often write tags, decorators and packages without backticks.
 const codeName = new RegExp(
   "^(?:param|returns?|throws|type|typedef|deprecated|example|since|see|link|override|test|" +
@@ -60,7 +67,13 @@ export function addresseeOf(comment: string, app = "quorum"): Addressee {
     const isCode = codeName.test(name) || beforeCode.test(before) || afterCode.test(after);
     const isCited = afterCitation.test(after) || beforeCitation.test(before);
     const isCopied = statesSomething && beforeCopy.test(before);
-    return !isApp && !isCode && !isCited && !isCopied;
+    const isSpokenTo =
+      opening.test(before) ||
+      beforePerson.test(before) ||
+      beforeDeferral.test(before) ||
+      afterPerson.test(after) ||
+      (!name.includes("/") && /\byour?\b/iu.test(before));
+    return !isApp && isSpokenTo && !isCode && !isCited && !isCopied;
   });
   if (hasColleague) return "colleague";
   if (all.some(({ isApp }) => isApp)) return "quorum";

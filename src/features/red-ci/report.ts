@@ -37,6 +37,8 @@ export function ciNotes(run: Run): readonly string[] {
   ];
 }
 
+const ownFaultHint = "If the change is at fault, say how: `/quorum fix`.";
+
 const remedies: Readonly<Record<Formality, string>> = {
   title: "Correct the title of",
   description: "Add what the check asks for to the description of",
@@ -62,11 +64,11 @@ export function excuseAsk(
       `Quorum corrected ${place}, but the check has not passed since. ` +
       "Re-run it, or edit the description to start it anew.";
     const ask = steps[0] ? `${steps.join(" ")} Re-run the check if that does not start it.` : again;
-    return `${ask} Quorum continues when the check passes.`;
+    return `${ask} Quorum continues when the check passes. ${ownFaultHint}`;
   }
   const remedy =
     kind === "base" ? `Fix the check on ${name}` : `Re-run the failed jobs of ${place}`;
-  return `${remedy}; Quorum then continues. If the change is at fault, say how: \`/quorum fix\`.`;
+  return `${remedy}; Quorum then continues. ${ownFaultHint}`;
 }
 
 /** What a person can do about such a failure on the final pull request, with its cause. */

@@ -27,6 +27,7 @@ const open = { isResolved: false, isOutdated: false, requestsChanges: false };
 
 it.each([
   [["ann: Rename it."], {}, true],
+  [["ann: Why?", "quorum: Because.", "octo: Ann, we should talk."], {}, false],
   [["ann: @octo split it?"], {}, false],
   [["ann: @octo split it?", "octo: Yes, split it."], {}, false],
   [["ann: @octo split it?", "octo: Yes, split it."], { requestsChanges: true }, true],
@@ -54,6 +55,7 @@ it.each([
 
 it.each([
   ["Just what we needed.", false],
+  ["What we need, it should fix the crash. Please merge.", false],
   ["LGTM, thanks @quorum", false],
   ["@octo please release it.", false],
   ["Good, but rename `n` first.", true],

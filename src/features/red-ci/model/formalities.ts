@@ -5,7 +5,7 @@ import type { Instant } from "../../../core/kernel.ts";
 /** For each: the names of checks that test nothing else, and the words for it in a message. */
 const signs: readonly (readonly [Formality, name: RegExp, part: string])[] = [
   ["signOff", /^(?:dco|(?:license |easy)?cla(?: ?assistant)?|sign ?off)$/u, "sign(?:ed)?.off|cla"],
-  ["title", /^(?:(?:semantic |conventional )?title|semantic)$/u, "title"],
+  ["title", /^(?:(?:semantic |conventional )?title|semantic pr)$/u, "title"],
   [
     "checklist",
     /^(?:check|task) ?list(?: completed)?$/u,
@@ -14,7 +14,7 @@ const signs: readonly (readonly [Formality, name: RegExp, part: string])[] = [
   [
     "description",
     /^(?:description|body|linked issues?|ticket|jira)$/u,
-    "description|body|template|section|ticket|linked issue|an issue",
+    "description|body|template|(?<!see the )section|ticket|linked issue|an issue",
   ],
   ["label", /^(?:labels?|milestone)$/u, "labels?|milestone"],
   ["commits", /^(?:commit(?:lint|s| messages?)?|conventional commits)$/u, "commit messages?"],
@@ -38,6 +38,7 @@ const complaint = new RegExp(
 /** A test or a compiler may speak of titles and labels too. */
 const codeFailure = new RegExp(
   String.raw`^\s*(?:not ok \d|(?:--- )?FAIL(?:ED)?:? +(?:Test|test_|\S+\.\w)|● )|AssertionError|` +
+    String.raw`[Ee]xpected .* to (?:be|equal|contain)|` +
     String.raw`\b[1-9]\d* (?:tests? )?fail(?:ed|ing)\b|^(?!\s*at ).*\w\.[a-z]{1,4}[:(]\d+[:,]`,
   "mu",
 );
@@ -65,7 +66,9 @@ export function formalityOf({
     );
     return says === undefined ? [] : { of, says };
   });
-  const named = signs.find(([, names]) => names.test(bare))?.[0];
+  const named = signs.find(
+    ([, names]) => names.test(bare) || (pull.test(words) && names.test(`${bare} pr`)),
+  )?.[0];
   // commitlint speaks of commits, even where it is given the title.
   const found =
     stated.find(({ of }) => of !== "commits" || !named) ?? (named && { of: named, says: summary });

@@ -26,7 +26,7 @@ const verbs =
 const request = new RegExp(
   String.raw`(?:^|[.,;:!—–-] |\+1 |👍 |\b(?:please|pls|but|just|also|let['’]s) )` +
     String.raw`(?:${verbs})\b|\byes,? please\b|` +
-    String.raw`\b(?:please|pls) (?!do not|don|open|file|see|read|ignore|explain|stop|note)\w|` +
+    String.raw`\b(?:please|pls) (?!do not|don|open|file|see|read|ignore|explain|merge|note)\w|` +
     String.raw`\b(?:can|could|would) you (?:${verbs})\b|\b(?:should|must|needs to) be fixed\b|` +
     "^`{3,}suggestion",
   "imu",
@@ -35,7 +35,8 @@ const request = new RegExp(
 /** Whether it tells the author to change something, as "+1, please do" does. */
 const isRequest = ({ text }: Post): boolean => request.test(withoutQuotes(text));
 
-const wish = /\?|\b(?:please(?! merge)|nits?|should|needs?|missing|typo|before merging)\b/iu;
+const wish =
+  /\?|\b(?:nits?|should(?! (?:fix|do|help|work))|needs|missing|typo|before merging|please see)\b/iu;
 const agreement = /\+1|👍|\bagreed?\b/iu;
 const pointer = /\b(?:this|that|these|those|above|findings?|suggest\w*|please do)\b|\+1|👍/iu;
 const settlement = /^\W*(?:done|fixed|resolved)\b/iu;
@@ -51,12 +52,23 @@ export function summaryAsks(
   return to === "anybody" && (!approves || isRequest(summary) || wish.test(withoutQuotes(text)));
 }
 
+/** People who share a thread also call each other without a mention: "Ann, I disagree." */
+function addresseeIn({ to, text }: Post, thread: readonly Post[]): Post["to"] {
+  const isCalled = ({ by, author }: Post): boolean =>
+    author === "writer" && text.toLowerCase().startsWith(`${by.toLowerCase()},`);
+  return to === "anybody" && thread.some(isCalled) ? "colleague" : to;
+}
+
 /** Whom the next words in a thread are for, if they mention nobody. */
 function listenerAfter(posts: readonly Post[]): "quorum" | "colleague" | "outsider" {
   const turn = posts.findLast(
-    ({ author, to }) => author === "quorum" || (author === "writer" && to !== "anybody"),
+    (one) =>
+      one.author === "quorum" || (one.author === "writer" && addresseeIn(one, posts) !== "anybody"),
   );
-  if (turn) return turn.author === "writer" && turn.to === "colleague" ? "colleague" : "quorum";
+  if (turn)
+    return turn.author === "writer" && addresseeIn(turn, posts) === "colleague"
+      ? "colleague"
+      : "quorum";
   return posts[0]?.author === "outsider" ? "outsider" : "quorum";
 }
 
@@ -85,7 +97,7 @@ export function commentAsks(comment: Post, thread: readonly Post[], state: Threa
   const isSettled = later.some(({ author, text }) => author === "writer" && settlement.test(text));
   if (state.isOutdated && isSettled) return false;
   if (state.requestsChanges) return true;
-  if (comment.to === "colleague") return false;
+  if (addresseeIn(comment, earlier) === "colleague") return false;
   return listener === "quorum" || (listener === "outsider" && isRequest(comment));
 }
 
