@@ -40,8 +40,8 @@ export interface Command {
   readonly help: string;
   /** Its arguments go on to the next command or the end of the comment, uncut. */
   readonly multiline?: true;
-  /** The same, but only for these of the lines below it. */
-  readonly takesLine?: (line: string, args: string) => boolean;
+  /** The same, but only for these of the lines below it. `above` is the last that it took. */
+  readonly takesLine?: (line: string, args: string, above: string) => boolean;
   /** @param args the text after the verb, trimmed; at most 500 characters unless multiline. */
   effect(args: string, sent: CommandOrigin): CommandEffect | CommandMisuse;
 }

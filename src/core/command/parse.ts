@@ -33,7 +33,8 @@ export function parseComment(comment: string, app = "quorum") {
     const [, order = text, addition] = (mayOrder && approvalWithAddition.exec(text.trim())) || [];
     const parsed = mayOrder ? parseLine(order.trim(), app) : null;
     const last = found.at(-1);
-    if (parsed === null) (last && takesLine(last.parsed, text) ? last.below : rest).push(text);
+    if (parsed === null)
+      (last && takesLine(last.parsed, text, last.below.at(-1)) ? last.below : rest).push(text);
     else if (found.push({ parsed, below: [] }) > commandsMax) break;
     else if (addition) rest.push(addition);
   }
@@ -51,10 +52,10 @@ export function parseComment(comment: string, app = "quorum") {
 
 const approvalWithAddition = /^(\/quorum approve)[,;.]? ((?:but|and|also|however),? \D.*)$/iu;
 
-function takesLine(parsed: ParsedCommand, line: string): boolean {
+function takesLine(parsed: ParsedCommand, line: string, above?: string): boolean {
   if (parsed.kind !== "command") return false;
   const { command, args } = parsed;
-  return command.takesLine?.(line, args) ?? command.multiline === true;
+  return command.takesLine?.(line, args, above ?? args) ?? command.multiline === true;
 }
 
 /** The first command of a comment; `none` if it is addressed to somebody else. */

@@ -1,7 +1,6 @@
 // Every command. Parsing, permissions, `/quorum help` and the documentation use this table.
 import { contractMistakeClause, readWrittenContract } from "../../features/contracts/run/edits.ts";
-import { namesDecision } from "../../features/decisions/model.ts";
-import { mayHoldAnswers } from "../../features/open-points/model.ts";
+import { isAnswerLine, mayHoldAnswers } from "../../features/open-points/model.ts";
 import type { PlanEdit } from "../../features/plan-edits/model.ts";
 import { candidatesMax, candidatesMin } from "../../features/vote/model/result.ts";
 import { prose } from "../report/markdown.ts";
@@ -148,7 +147,7 @@ export const commands: readonly Command[] = [
     usage: "approve [packages] [answers]",
     needs: "write",
     help: "Approves the plan, with answers such as `1b`, named packages, or a missed target.",
-    takesLine: namesDecision,
+    takesLine: (line, _, above) => isAnswerLine(line, above),
     effect(args, sent) {
       if (mayHoldAnswers(args)) {
         const problem = answerProblem(args);

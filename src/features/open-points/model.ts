@@ -1,5 +1,5 @@
 // What an issue leaves open, as a person answers it before the work starts.
-import { namesDecision } from "../decisions/model.ts";
+import { isOnlyAnswers, namesDecision } from "../decisions/model.ts";
 
 export interface OpenPoint {
   readonly number: number;
@@ -21,6 +21,12 @@ export const mayHoldAnswers = (args: string): boolean =>
   /^[a-d]$|\n/iu.test(args) ||
   (/\b\d/u.test(args) && namesDecision(args)) ||
   /[\s,]`?\d\d?(?:[a-z]\b|[:)] )/iu.test(args);
+
+/** A numbered list below `approve` may as well hold new demands, so a model reads that. */
+export function isAnswerLine(line: string, above: string): boolean {
+  if (/^\s*\d+[.)] /u.test(line)) return isOnlyAnswers(line);
+  return namesDecision(line) || (/\d: .*,\s*$/u.test(above) && /^\s*\p{Ll}/u.test(line));
+}
 
 /** Takes the known names off the start of a reply, and those after a letter, as in `1b zod`. */
 export function splitOffNames(reply: string, known: readonly string[]) {

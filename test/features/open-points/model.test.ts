@@ -1,5 +1,6 @@
 // Telling the names of packages from answers, in the words after `approve`.
 import { expect, it } from "vitest";
+import { parseComment } from "../../../src/core/command/parse.ts";
 import { mayHoldAnswers, splitOffNames } from "../../../src/features/open-points/model.ts";
 
 it.each([
@@ -15,4 +16,13 @@ it.each([
 
 it.each(["", "zod", "d3, base64-js"])("sees no answer in %j", (args) => {
   expect(mayHoldAnswers(args)).toBe(false);
+});
+
+it.each([
+  ["1. Add docs\n2. Keep the old flag", ""],
+  ["1. b\nAdd docs", "1. b"],
+  ["1: throw an error,\nunless strict is off", "1: throw an error,\nunless strict is off"],
+])("takes of the lines %j below an approval %j as answers", (lines, args) => {
+  const { commands, rest } = parseComment(`/quorum approve\n${lines}`);
+  expect([commands[0], rest]).toMatchObject([{ args }, lines.slice(args.length).trim()]);
 });
