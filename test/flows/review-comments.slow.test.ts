@@ -77,7 +77,7 @@ it("answers the review of a unit with one attempt, and a reply to each comment",
   const head = await s.headOf();
   expect(head).not.toBe(before);
   const { message } = (await readCommit(s.forge.repositoryDir(name), head)) ?? {};
-  expect(message).toMatch(/^Address review comments\n\nQuorum-Run/u);
+  expect(message).toMatch(/^Address review comments\n\nann asked: Close/u);
   const commit = `The new commit ${head.slice(0, 12)} changes \`${path}\`.`;
   expect(await s.replies()).toEqual([
     [`Shouted.\n\n${commit}`],
