@@ -81,7 +81,7 @@ async function withAsides(s: Stage): Promise<number> {
   await admin.comment(name, "octo", issue, "MAINTAINER");
   await admin.labelIssue(name, "ann", issue, "quorum:auto");
   await until("the run starts", () => s.events.length > 0);
-  await admin.editIssue(name, "ann", issue, { body: `${text}LATER` });
+  await admin.editIssue(name, "eve", issue, { body: `${text}LATER` });
   return issue;
 }
 

@@ -19,7 +19,10 @@ const readings = {
   "Hold off": "wish: stop",
   "two units": "replan: Use two units.",
   second: "choose: 9b",
+  capitals: "choose: 1b",
 };
+
+const decision = "ANSWER as it is\ndecision: It is in lower case.\nor: It is in capitals.";
 
 function mind({ about, user, turns }: Prompt): string | null {
   if (about.task.role === "message") {
@@ -30,7 +33,9 @@ function mind({ about, user, turns }: Prompt): string | null {
   }
   return about.task.role === "examine" && sectionOf(user, "review comments")
     ? "ANSWER\nCOMMENT 1: Shouted.\n@@ u1/s1.txt append\n```\nRIGHT\n```"
-    : null;
+    : about.task.role === "examine"
+      ? decision
+      : null;
 }
 
 async function thread(phase: "approval" | "review", scene: Scene = {}) {
@@ -137,8 +142,21 @@ it("keeps a demand until there is a pull request, whose gate waits for it", asyn
 it("takes back a passed gate while it works on a demand", async () => {
   const s = await thread("review");
   const head = s.run(1).branch.head ?? "";
-  expect(await s.say(2, "@quorum Shout")).toMatch(/Understood[^]*Shouted\./u);
+  expect(await s.say(2, "@quorum Shout")).toMatch(
+    /Understood[^]*> ann: Write it in capitals\.\s+Shouted\./u,
+  );
   expect((await s.check(head, "quorum/gate"))?.conclusion).not.toBe("success");
+});
+
+it.each(["1b", "I prefer capitals"])("takes %j as the answer to a decision", async (text) => {
+  const s = await thread("review");
+  expect(await s.say(2, text)).toMatch(/1b.*It is in capitals/u);
+  expect(s.outcomes()).toEqual(["pushed"]);
+});
+
+it("replies to a mention that begins with fix", async () => {
+  const s = await thread("review");
+  expect(await s.say(2, "@quorum fix the case")).toMatch(/Fix: the case[^]*Shouted\./u);
 });
 
 it("passes a request on as it is when the model fails, and blocks nothing", async () => {

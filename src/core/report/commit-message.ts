@@ -76,13 +76,13 @@ function purposeOf(run: Run, unit: Unit, i: number) {
 const isSamePatch = (a: Winner, b: Winner): boolean =>
   a.diff === b.diff && JSON.stringify(a.tests) === JSON.stringify(b.tests);
 
-function requestsIn({ by, text, thread, answers }: Remark): readonly string[] {
+function requestsIn({ by, text, summary = text, thread, answers }: Remark): readonly string[] {
   if (answers) {
     return answers.map(({ answer, decision }) =>
       [`${by} decided: ${withFullStop(answer)}`, decision && `Before: ${decision}`].join(" "),
     );
   }
-  const words = text.replace(/^>.*|```[^]*?(?:```|(?![^]))/gmu, "").trim();
+  const words = summary.replace(/^>.*|```[^]*?(?:```|(?![^]))/gmu, "").trim();
   const place = thread ? ` in ${thread.path}` : "";
   return [words === "" ? `${by} suggested a change${place}.` : `${by} asked${place}: ${words}`];
 }

@@ -19,6 +19,8 @@ export interface Remark {
   readonly text: string;
   /** The text was too long, and lost its end. */
   readonly isCut?: true;
+  /** What commits and replies show, where `text` has words that only agents need. */
+  readonly summary?: string;
   /** Present for a comment on a line or a file. */
   readonly thread?: {
     /** The id of the thread's first comment. */

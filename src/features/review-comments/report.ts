@@ -15,7 +15,8 @@ export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): st
   // The status comment shows the effect of a command.
   if (remark.commandOn !== undefined && ["pushed", "blocked"].includes(outcome.kind)) return null;
   const note = outcome.notes[remark.key];
-  const said = remark.answers?.map(({ answer }) => answer).join(" ") ?? remark.text;
+  const said =
+    remark.answers?.map(({ answer }) => answer).join(" ") ?? remark.summary ?? remark.text;
   const quote = `> ${neutral(remark.by, 40)}: ${neutral(said, 160)}`;
   const wording = requestedWording(run, remark, outcome);
   const isLate = outcome.kind === "declined" && run.final?.merged && !remark.answers;

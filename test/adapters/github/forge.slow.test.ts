@@ -96,11 +96,13 @@ describe("a command", () => {
     await forge.admin.comment(name, "ann", number, "> /quorum run\n\nno");
     const edited = await forge.admin.comment(name, "ann", number, "hello");
     await forge.admin.editComment(name, "ann", edited, "/quorum run");
+    await until("the edit is declined", () => writes().length > 0);
     const help = await forge.admin.comment(name, "ann", number, "/quorum help");
-    await until("something is written", () => writes().length > 1);
+    await until("something is written", () => writes().length > 2);
     await forge.admin.settled();
     expect(runs.started).toEqual([]);
     expect(writes()).toEqual([
+      `POST /repos/octo/hello/issues/${number}/comments 201`,
       `POST /repos/octo/hello/issues/comments/${help}/reactions 201`,
       `POST /repos/octo/hello/issues/${number}/comments 201`,
     ]);

@@ -24,10 +24,10 @@ const label = (action: string, name: string) => ({
   label: { name },
   issue: issue(labels.plan),
 });
-const comment = (body: string, type = "User") => ({
+const comment = (body: string, type = "User", association = "NONE") => ({
   action: "created",
   issue: issue(labels.plan),
-  comment: { body },
+  comment: { body, author_association: association },
   sender: { type },
 });
 const closed = (ref: string, id = 1) => ({
@@ -57,6 +57,15 @@ it.each<[string, JsonObject, boolean]>([
   // A run that `/quorum run` started has no label.
   ["issues", { action: "closed", issue: issue() }, true],
   ["issue_comment", comment("Thanks!"), false],
+  ["issue_comment", comment("1b", "User", "MEMBER"), true],
+  ["issue_comment", { ...comment("1b", "User", "MEMBER"), issue: issue("bug") }, false],
+  [
+    "issue_comment",
+    { ...comment("1b", "User", "MEMBER"), issue: { body: "<!-- quorum:wrote" } },
+    true,
+  ],
+  ["issues", { action: "edited", issue: issue(labels.plan) }, true],
+  ["issues", { action: "edited", issue: issue("bug") }, false],
   ["issue_comment", comment("@tom is there a quorum? See /docs/quick."), false],
   ["issue_comment", comment("Hi,\n/QUORUM\u00a0stop"), true],
   ["issue_comment", comment("@Quorum stop"), true],

@@ -347,7 +347,10 @@ async function addressRun(
   return told.ok ? answerWith(told.value ?? "") : told;
 }
 
-/** On an issue that has no single pull request to change, the request waits as a message. */
+/**
+ * The request is a message on an issue that has no single pull request to change, and after a
+ * mention, whose author expects a reply.
+ */
 async function requestFix(
   context: TriggerContext,
   comment: CommentOutcome,
@@ -359,14 +362,21 @@ async function requestFix(
   const text = splitQuote(event.text).own || "Fix what I have quoted.";
   const waits = !isPull && known !== null && fixablePulls(known).length !== 1;
   const where = { ...(isPull && { pull: number }), writtenAt: Date.parse(comment.at) };
-  const told = waits
-    ? await tellMessage(context, comment, { text, isAddressed: true, source: "fix" }, { run, key })
-    : await context.runs.tell(run, {
-        ...event,
-        text,
-        ...where,
-        ...(await readQuoted(context, comment)),
-      });
+  const isMention = !comment.review && /^ *@\S+ (?:please )?fix /imu.test(comment.body);
+  const said = {
+    text: isMention ? `Fix: ${text}` : text,
+    isAddressed: true,
+    source: "fix",
+  } as const;
+  const told =
+    waits || isMention
+      ? await tellMessage(context, comment, said, { run, key })
+      : await context.runs.tell(run, {
+          ...event,
+          text,
+          ...where,
+          ...(await readQuoted(context, comment)),
+        });
   return told?.ok === false ? told : answerWith("");
 }
 

@@ -48,7 +48,15 @@ export function queueDemands(run: Run): Run {
     if (isUnowned) return updateMessage(after, nth, { route: "waiting" });
     const pull = route === "waiting" ? pullFor(after, message) : undefined;
     if (pull === undefined) return after;
-    const remark = { key, by: by.login, text: demandText(message), ...(quoted && { quoted }) };
+    const own = message.source === "issueEdit" ? "Follow the edited issue." : message.text;
+    const summary = message.reading?.demand?.says || own;
+    const remark = {
+      key,
+      by: by.login,
+      text: demandText(message),
+      summary,
+      ...(quoted && { quoted }),
+    };
     return queueRounds(updateMessage(after, nth, { route: "round" }), pull, [remark]);
   }, run);
 }
