@@ -53,7 +53,7 @@ const planted: Readonly<Record<ActionBug, readonly [RegExp, number]>> = {
   "rare saves": [/^a job lost more than 20 s of answers$/, 20],
   "rare reads": [/^a model was called more than 10 s after a stop$/, 14],
   "no permission check": [/took effect without permission$/, 1],
-  "no successor": [/was lost or never ended$/, 310],
+  "no successor": [/was lost or never ended$/, 655],
   "never idle": [/^a job kept running with nothing to do$/, 1],
   "no saved conversations": [/^a reply that should have been saved was bought again: /, 10],
 };
