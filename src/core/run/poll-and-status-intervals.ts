@@ -64,8 +64,11 @@ export function statusDueAt(run: Run): Instant | null {
   const { published, revision, started } = run;
   if ((published?.revision ?? 0) < revision) return publishAt(run);
   if (published === null || !hasUnshownProgress(run)) return null;
+  // A child run may only be waiting for CI, which its parent cannot tell.
+  const hasChild = run.active.some((i) => run.units[i]?.phase.kind === "child");
+  const factor = hasChild ? progressFactor : electionFactor;
   // A job of the Action stays until the comment is written, so the last calls are shown soon.
-  return published.at + started.pace.publishMs * (hasAgentsAtWork(run) ? electionFactor : 1);
+  return published.at + started.pace.publishMs * (hasAgentsAtWork(run) ? factor : 1);
 }
 
 export const hasAgentsAtWork = ({ phase, active, units }: Run): boolean =>
