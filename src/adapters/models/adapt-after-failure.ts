@@ -1,7 +1,7 @@
 // What follows from a failed call: how later requests change, and which sample the caller gets.
 import { digest, type Instant } from "../../core/kernel.ts";
 import type { Sample } from "../../core/prompts/prompt.ts";
-import { messagesOf, sumOf } from "../../engine/budget/tokens.ts";
+import { sumOf } from "../../engine/budget/tokens.ts";
 import { tokensGuess, usageGuess, usageMax } from "./call-cost.ts";
 import {
   callFailure,
@@ -156,9 +156,9 @@ function retryNotFound(said: string, server: ModelServer, request: WireRequest):
   );
 }
 
-/** Samples of one question can have the same prompt, so the seed tells them apart. */
+/** The seed tells samples apart. The first message may show the time, which a retry changes. */
 function noteFirstRefusal(server: ModelServer, { prompt, draw }: WireRequest): boolean {
-  const key = digest(JSON.stringify([draw.seed, messagesOf(prompt)]));
+  const key = digest(JSON.stringify([draw.seed, prompt.system, prompt.turns]));
   if (server.refusedOnce.includes(key)) return false;
   server.refusedOnce = [...server.refusedOnce, key].slice(-rememberedMax);
   return true;

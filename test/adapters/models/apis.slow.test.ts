@@ -390,7 +390,7 @@ describe("a server that lacks something", () => {
   it("is asked for chat completions if it refuses the Responses API without a reason", async () => {
     const refusal: Answer = [400, error("Model not supported")];
     const { ask, sent } = serving(responses, refusal, refusal, [200, given.chatCompletion]);
-    for (const _ of [1, 2]) await ask(prompt);
+    for (const second of [1, 2]) await ask({ ...prompt, user: `It has run for ${second} s.` });
     expect(await ask(prompt)).toMatchObject({ kind: "answered" });
     expect(sent[2]?.path).toBe("/v1/chat/completions");
   });
