@@ -34,7 +34,7 @@ describe("a run that needs a person", () => {
     await s.finalText();
     expect(await s.notices()).toEqual([
       asked,
-      expect.stringMatching(/@ann The brief is ready, with 3 units\. Comment `\/quorum approve`/u),
+      expect.stringMatching(/@ann The plan is ready, with 3 units\. Comment `\/quorum approve`/u),
       expect.stringContaining("@ann Pull request #4 is ready for your review."),
     ]);
     expect((await s.shown()).split("\n\n")[1]).not.toContain("$");

@@ -77,8 +77,8 @@ it("tells a new brief from the first", async () => {
   await s.say("/quorum reject Use pears.");
   await s.pass(5 * minute);
   expect((await s.notices()).map((one) => /@ann (.+?) is ready/u.exec(one)?.[1])).toEqual([
-    "The brief",
-    "A new brief",
+    "The plan",
+    "A new plan",
   ]);
 });
 

@@ -69,7 +69,7 @@ function needsOf(run: Run): readonly Need[] {
   const said = `${headlineSentence(run, 600)} ${next}`;
   switch (phase.kind) {
     case "approval": {
-      const brief = run.planning?.note ? "A new brief" : "The brief";
+      const brief = run.planning?.note ? "A new plan" : "The plan";
       const { length } = unansweredPoints(run);
       const open = length > 0 ? ` and ${many(length, "open point")}` : "";
       const units = many(run.plan.units.length, "unit");

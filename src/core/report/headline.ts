@@ -77,7 +77,7 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
           : "comparing the pull request with its merge base",
       };
     case "approval":
-      return { state: "waiting for approval", doing: "the brief is ready" };
+      return { state: "waiting for approval", doing: "the plan is ready" };
     case "units": {
       const underWay = run.active.filter((i) => parkedBehind(run, i) === null);
       const waits = underWay.map((i) => unitWait(run, i));
