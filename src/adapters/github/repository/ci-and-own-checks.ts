@@ -1,7 +1,7 @@
 // What CI says about a commit. Also the check runs that Quorum posts itself, which like their
 // statuses must not be taken for CI.
 import { isDeepStrictEqual } from "node:util";
-import { hasFailed, type Check } from "../../../core/gate/ci-passed-or-failed.ts";
+import type { Check } from "../../../core/gate/ci-passed-or-failed.ts";
 import { shortSha, type Instant, type Sha } from "../../../core/kernel.ts";
 import { checkName, gateName, runOfCheck } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
@@ -44,8 +44,7 @@ export function makeChecks(api: Api, appId: number, hasButtons = true): CheckPor
         api.list(statusesOf(head)),
       ]);
       const statuses = all.filter(({ context }) => !isVerdictName(context));
-      const current = await withoutRepeated(api, head, latestRuns(runs));
-      return [...current.map(checkOfRun), ...latestStatuses(statuses).map(checkOfStatus)];
+      return [...latestRuns(runs).map(checkOfRun), ...latestStatuses(statuses).map(checkOfStatus)];
     },
     ...own,
     check: (draft) => own.check(hasButtons ? draft : { ...draft, buttons: [] }),
@@ -160,29 +159,6 @@ function latestRuns(runs: readonly answers.CheckRun[]): readonly answers.CheckRu
     byKey.set(JSON.stringify([run.app?.id, run.check_suite?.id, run.name]), run);
   }
   return [...byKey.values()];
-}
-
-/**
- * An edit or a label starts a workflow again on the same commit, in a new suite. A job that failed
- * before counts no more once the same workflow runs it again for the same event and branch.
- */
-async function withoutRepeated(api: Api, head: Sha, runs: readonly answers.CheckRun[]) {
-  const repeatsOf = (old: answers.CheckRun) =>
-    old.app?.id === actionsApp.id && hasFailed(old)
-      ? runs.filter(
-          ({ id, name, conclusion }) =>
-            id > old.id &&
-            name === old.name &&
-            !["skipped", "cancelled"].includes(conclusion ?? ""),
-        )
-      : [];
-  if (runs.every((one) => repeatsOf(one).length === 0)) return runs;
-  const workflows = await listWorkflowRuns(api, head);
-  const originOf = ({ id, check_suite: suite }: answers.CheckRun): string => {
-    const run = suite && workflows.find((one) => one.check_suite_id === suite.id);
-    return JSON.stringify(run ? [run.path, run.event, run.head_branch] : id);
-  };
-  return runs.filter((old) => !repeatsOf(old).some((one) => originOf(one) === originOf(old)));
 }
 
 function latestStatuses(statuses: readonly answers.Status[]): readonly answers.Status[] {

@@ -8,7 +8,7 @@ import { readAdvisories } from "./advisories.ts";
 import { makeReviews } from "./approving-reviews.ts";
 import { makeRules } from "./branch-rules.ts";
 import { makeCompare, makeRefs } from "./branches-and-pushes.ts";
-import { makeChecks, type OwnChecks } from "./ci-and-own-checks.ts";
+import { listWorkflowRuns, makeChecks, type OwnChecks } from "./ci-and-own-checks.ts";
 import { makeWorkflowJobs } from "./ci-logs-and-reruns.ts";
 import { readUpcoming } from "./ci-not-yet-started.ts";
 import { makeThreads, type Threads } from "./command-threads.ts";
@@ -18,6 +18,7 @@ import { makeHistory, makePastReader } from "./history.ts";
 import { makeMerges } from "./merge.ts";
 import { makeGraphqlClient } from "./pull-record.ts";
 import { makeLeftovers, makePulls } from "./pulls.ts";
+import { makeCurrentChecks } from "./repeated-jobs.ts";
 import { makeRemarks } from "./review-comments.ts";
 import { makeTreeReader, readSharedFiles, type KeepTree } from "./tree.ts";
 
@@ -45,6 +46,7 @@ export function makeRepository({
   const graph = makeGraphqlClient(api, graphqlUrl(apiUrl));
   const rules = makeRules(api, graph);
   const url = `${gitUrl(apiUrl)}/${api.repository.owner}/${api.repository.name}`;
+  const [ci, jobs] = [makeChecks(api, appId, buttons), makeWorkflowJobs(api)];
   return {
     url,
     usesWorkflowToken: usesWorkflowToken(api.repository),
@@ -62,9 +64,14 @@ export function makeRepository({
     ...makeRefs(api),
     ...makePulls(api, makeReviews(api), graph),
     ...makeMerges({ api, graph, rules }),
-    ...makeChecks(api, appId, buttons),
+    ...ci,
+    checks: makeCurrentChecks({
+      checks: (head) => ci.checks(head),
+      workflows: (head) => listWorkflowRuns(api, head),
+      jobs,
+    }),
     leftovers: makeLeftovers(api, identity),
-    jobs: makeWorkflowJobs(api),
+    jobs,
     remarks: makeRemarks({ api, graph, identity }),
     advisories: (query) => readAdvisories(api, query),
     upcoming: (head, branch) => readUpcoming(api, appId, head, branch),
