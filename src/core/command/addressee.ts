@@ -22,7 +22,11 @@ const codeName = new RegExp(
     "nullable|property|dataclass|(?:static|class)method|media|import|ts-.*|types/.*)$",
   "iu",
 );
-const beforeCode = /\b(?:add|use|using|remove|drop|missing|an?|the|import) $/iu;
+const beforeCode = new RegExp(
+  String.raw`\b(?:add|use|using|remove|drop|missing|an?|the|import|` +
+    "(?:mark|make|annotate|decorate) (?:it|them|th(?:e|is|at|ese)(?: [a-z]+)?)(?: as| with)?) $",
+  "iu",
+);
 const afterCode = /^(?:\(|\.\w| (?:tag|decorator|annotation|package)s?\b)/iu;
 
 // "As @octo said, rename it" and "Rename it. cc @octo" name a colleague, but ask nothing of them.

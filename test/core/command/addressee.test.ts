@@ -16,6 +16,8 @@ it.each([
   ["Add a @param, and use @scope/name.", "anybody"],
   ["`@cache` is missing; write to ann@example.org", "anybody"],
   ["This should be @Transactional", "anybody"],
+  ["Can you make this @Transactional?", "anybody"],
+  ["Could you mark the helper as @internal?", "anybody"],
   ["Mark it @internal please", "anybody"],
   ["This breaks with @babel/core 7, fix it", "anybody"],
   ["What do you think @octo?", "colleague"],
