@@ -86,6 +86,8 @@ type Command =
       readonly kind: "fixRequested";
       readonly text: string;
       readonly quoted?: MessageWords["quoted"];
+      /** Absent in older journals, where the gate of a final pull request stayed as it was. */
+      readonly holdsGate?: true;
       readonly pull?: number;
     }
   | { readonly kind: "messageHeard"; readonly words: MessageWords }

@@ -249,7 +249,8 @@ async function readOpenPull(
   const reading = { head, base, common, commits, overlaps, blocksMerge };
   const found = { head, base: reading, approvedBy, changesRequestedBy };
   const asked = { head, branch: branch.name, last, demanded: started.ciRoute !== "none" };
-  return { ...found, ci: await pollCi({ ...asked, pull: number, isIdle: true }, context) };
+  const ci = await pollCi({ ...asked, pull: number, isIdle: true }, context);
+  return { ...found, ci, startsReruns: true };
 }
 
 async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) {

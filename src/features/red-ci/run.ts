@@ -23,7 +23,8 @@ export function withCiRemedies(run: Run, event: Event): Run {
   const [{ reword }, { rewordings = [] }] = [reading, run];
   const isNew =
     reword && !rewordings.some(({ of, pull }) => of === reword.of && pull === reword.pull);
-  return withReruns(isNew ? { ...run, rewordings: [...rewordings, reword] } : run, reading);
+  const noted = isNew ? { ...run, rewordings: [...rewordings, reword] } : run;
+  return found && !found.startsReruns ? noted : withReruns(noted, reading);
 }
 
 export function recordRewording(run: Run, { nth, at }: EventOf<"pullReworded">): Run {

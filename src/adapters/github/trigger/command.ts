@@ -374,6 +374,7 @@ async function requestFix(
       : await context.runs.tell(run, {
           ...event,
           text,
+          holdsGate: true,
           ...where,
           ...(await readQuoted(context, comment)),
         });

@@ -73,6 +73,8 @@ export interface FinalReading {
   readonly base: BaseReading;
   /** Absent where it was not read. */
   readonly ci?: CiReading & { readonly failed: readonly Check[] };
+  /** Absent in older journals, whose polls led to no re-run. */
+  readonly startsReruns?: true;
   readonly approvedBy: readonly string[];
   readonly changesRequestedBy: readonly string[];
 }

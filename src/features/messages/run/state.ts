@@ -43,12 +43,16 @@ export const hasUnreadMessage = ({ messages = [] }: RunWithMessages): boolean =>
 export const roundOf = ({ remarks }: RunWithMessages, { key }: Message) =>
   remarks?.rounds.find((round) => round.remarks.some((one) => one.key === key));
 
-/** The messages whose demand a corrector gets, or has got. */
-export const lateDemandsOf = ({ messages = [] }: RunWithMessages): readonly Message[] =>
-  messages.filter(({ route }) => route === "waiting" || route === "round");
+/** For each demand that holds the gate: its round, once a corrector has it. */
+export const lateDemandsOf = (run: RunWithMessages) => [
+  ...(run.messages ?? [])
+    .filter(({ route }) => route === "waiting" || route === "round")
+    .map((one) => roundOf(run, one)),
+  ...(run.remarks?.rounds.filter(({ holdsGate }) => holdsGate) ?? []),
+];
 
 export const hasPendingDemand = (run: RunWithMessages): boolean =>
-  lateDemandsOf(run).some((one) => !roundOf(run, one)?.outcome);
+  lateDemandsOf(run).some((round) => !round?.outcome);
 
 /** The demands that every agent reads with the issue. A new plan's is its reason for rejection. */
 export const standingDemandsOf = (run: RunWithMessages): readonly Message[] =>

@@ -15,6 +15,8 @@ export type RoundOutcome = { readonly notes: Readonly<Record<string, string>> } 
 export interface RemarkRound {
   readonly pull: number;
   readonly remarks: readonly Remark[];
+  /** The gate of the final pull request waits for its outcome. */
+  readonly holdsGate?: true;
   /** Absent until an attempt starts for it. */
   readonly unit?: number;
   /** Kept until the outcome: what the unit had pushed, and its phase unless that was blocked. */

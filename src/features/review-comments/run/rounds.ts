@@ -65,12 +65,12 @@ export function applyRemarkEvent(run: Run, event: RemarkEvent): Run {
   return queueRounds({ ...run, remarks: { ...noted, gathering } }, pull, event.remarks);
 }
 
-/** @param begun names the attempt that answers them, where that has started already. */
+/** @param fields may name the attempt that answers them, where that has started already. */
 export function queueRounds(
   run: Run,
   pull: number,
   given: readonly Remark[],
-  begun?: Pick<RemarkRound, "unit" | "before">,
+  fields?: Pick<RemarkRound, "unit" | "before" | "holdsGate">,
 ): Run {
   const known = run.remarks ?? noRemarks;
   const taken = new Set(known.rounds.flatMap(({ remarks }) => remarks.map(({ key }) => key)));
@@ -79,7 +79,7 @@ export function queueRounds(
     { length: Math.ceil(fresh.length / remarksPerRound) },
     (_, i): RemarkRound => {
       const remarks = fresh.slice(i * remarksPerRound, (i + 1) * remarksPerRound);
-      return { pull, remarks, replied: 0, ...begun };
+      return { pull, remarks, replied: 0, ...fields };
     },
   );
   return markStatusStale({ ...run, remarks: { ...known, rounds: [...known.rounds, ...added] } });
@@ -99,9 +99,9 @@ export function queueFixRequest(run: Run, event: EventOf<"fixRequested">): Run {
   const [pull, ...more] = fixablePulls(run).filter((one) => one === (event.pull ?? one));
   if (pull === undefined || more.length > 0) return run;
   const commandOn = event.pull ?? run.started.issue.number;
-  return queueRounds(run, pull, [
-    { key: `fix ${key}`, by: by.login, text, commandOn, ...(quoted && { quoted }) },
-  ]);
+  const remark = { key: `fix ${key}`, by: by.login, text, commandOn, ...(quoted && { quoted }) };
+  const holdsGate = event.holdsGate && pull === run.final?.pull;
+  return queueRounds(run, pull, [remark], holdsGate ? { holdsGate } : {});
 }
 
 export function remarkActions(run: Run): TimedAction[] {
