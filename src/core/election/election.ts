@@ -58,6 +58,8 @@ export interface Patch {
   readonly choices?: readonly string[];
   /** What users will meet, although it is no fault. Agents state it, and nothing confirms it. */
   readonly limitations?: readonly string[];
+  /** The limitations of earlier units that no longer hold. */
+  readonly lifted?: readonly string[];
   /** Existing tests that its author calls outdated, although the brief does not. */
   readonly outdated?: readonly string[];
   /** What its author wrote in the fields that other features ask for, by their names. */

@@ -84,7 +84,9 @@ export interface Behaviour {
 }
 
 export interface Winner
-  extends Behaviour, Pick<Patch, "summary" | "choices" | "limitations" | "stated" | "outdated"> {
+  extends
+    Behaviour,
+    Pick<Patch, "summary" | "choices" | "limitations" | "lifted" | "stated" | "outdated"> {
   readonly key: string;
   readonly code: readonly Edit[];
   readonly diff: string;

@@ -47,6 +47,7 @@ export function solutionOf({ won }: Revision): Solution {
     ...(tests.length > 0 && { suite }),
     ...(summary !== undefined && { summary }),
     ...(limitations && { limitations }),
+    ...(won.lifted && { lifted: won.lifted }),
     ...(stated && { stated }),
     ...(outdated && { outdated }),
     ...(notes && { notes: { ...notes.tests, ...notes.code } }),

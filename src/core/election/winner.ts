@@ -76,6 +76,7 @@ export function winnerFrom(
     ...(unreached.length > 0 && { unreached }),
     ...(summary !== undefined && { summary }),
     ...(stated && { stated }),
+    ...(patch.lifted && { lifted: patch.lifted }),
     ...(suite?.skipped?.[0] && { skipped: suite.skipped }),
     ...limitationsOf(patch, vote?.votes ?? []),
     ...(outdated && { outdated }),

@@ -29,7 +29,11 @@ export const isLimitationLine = (line: string): boolean => field.test(line);
  * Takes the lines `limitation:` and `lifted:` out of an answer, up to its first edit.
  * @returns the limitations that hold afterwards, and the answer without those lines.
  */
-export function readLimitations(body: string, earlier: readonly string[] = []) {
+export function readLimitations(
+  body: string,
+  earlier: readonly string[] = [],
+  max = limitationsMax,
+) {
   const end = editStart.exec(body)?.index ?? body.length;
   const [stated, lifted]: [string[], string[]] = [[], []];
   let list: string[] | null = null;
@@ -48,7 +52,7 @@ export function readLimitations(body: string, earlier: readonly string[] = []) {
     (one) => !lifted.some((text) => wordsOf(one).startsWith(wordsOf(text))),
   );
   return {
-    limitations: distinctSentences([...kept, ...stated]).slice(0, limitationsMax),
+    limitations: distinctSentences([...kept, ...stated]).slice(0, max),
     rest: others.join("\n") + body.slice(end),
   };
 }

@@ -11,6 +11,7 @@ import { sharedSetupText } from "../comparison/shared-setup.ts";
 import { isWrongGuess } from "../election/departures.ts";
 import type { Behaviour, ChangedRow, Departure, OpenResult, Winner } from "../election/outcome.ts";
 import type { Run } from "../run/state.ts";
+import { isFollowUp } from "../run/unit/revision.ts";
 import { requirementsOf } from "../run/unit/terms.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { clipAround, clipText } from "../text/clip.ts";
@@ -149,7 +150,10 @@ export function overviewOf(run: Run, i?: number): Overview | null {
   const departures = winners.flatMap((won) => won.departures ?? []);
   const contradicted = departures.filter((one) => !isWrongGuess(one, run.started.issue));
   const unchanged = winners.reduce((sum, won) => sum + won.unchanged, 0);
-  const read = units.filter(({ won }) => won?.read);
+  const { read = [], later = [] } = Object.groupBy(
+    units.filter(({ won }) => won?.read),
+    ({ j }) => (isFollowUp(run, j) ? "later" : "read"),
+  );
   const served = new Set(units.flatMap(({ won, j }) => (won ? requirementsOf(run, j) : [])));
   const runsReadme = verifiesWhole(run) && runsScripts(run);
   const texts = [...served].filter((one) => one.read && !(runsReadme && isAboutReadme(one)));
@@ -185,6 +189,7 @@ export function overviewOf(run: Run, i?: number): Overview | null {
     gaps: [
       ...(isUncompared ? ["No calls were compared with today's code."] : []),
       ...(read.length > 0 ? [`${which} was read, not run: no test or call shows its effect.`] : []),
+      ...(later.length > 0 ? ["A later commit has no test that fails without it."] : []),
     ],
   };
 }

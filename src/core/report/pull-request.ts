@@ -72,12 +72,11 @@ function describe(run: Run, opening: string, i?: number): string {
   ];
   const notes = reviewNotes(run, scope, onGitHub, [...summary, ...above, ...below].join("\n"));
   const parts = [...above, ...notes, ...below].filter((part) => part !== "");
-  const isReviewed = i === undefined || !isOwnBranch(run.branch.name);
-  const head = headingText(
-    isReviewed ? templateAbove(run, [...parts, ...summary], i) : "",
-    summary,
-  );
-  return head + fitBlocks(parts, bodyBytesMax - head.length).join("\n\n");
+  const isReviewed = scope === undefined || !isOwnBranch(run.branch.name);
+  const template = isReviewed ? templateAbove(run, [...parts, ...summary], i) : "";
+  const head = headingText(template, summary);
+  const isOpened = template.split("\n").some((line) => `${line}.` === opening);
+  return head + fitBlocks(parts.slice(isOpened ? 1 : 0), bodyBytesMax - head.length).join("\n\n");
 }
 
 /** A person may have accepted a missed target, which whoever merges must see. */

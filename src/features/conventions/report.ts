@@ -8,7 +8,7 @@ import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { winnerOf, type TestEvidence } from "../../core/run/unit/state.ts";
-import { summaryOf } from "../summary/report.ts";
+import { revisedSummaryOf, summaryOf } from "../summary/report.ts";
 import { changeTypeOf, type ChangeType } from "./model/titles-and-scopes.ts";
 import { describeChange } from "./run.ts";
 
@@ -26,7 +26,7 @@ const topics = [
 type Topic = (typeof topics)[number][0];
 
 const topicOf = (heading: string): Topic =>
-  topics.find(([, names]) => names.test(heading))?.[0] ?? "none";
+  topics.find(([, names]) => names.test(heading.replace(/^[^\p{L}]+/u, "")))?.[0] ?? "none";
 
 const keyword = String.raw`\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?)\W{0,4}?\s*`;
 const repository = String.raw`(?:[\w.-]+\/[\w.-]+)`;
@@ -64,8 +64,10 @@ function fillPullTemplate(run: Run, reference: string, i?: number): string {
   const answers = answersOf(run, shown);
   const filled = new Set<Topic>();
   const sections = sectionsOf(text.replace(closing, "$1#…"));
+  if (sections.every(({ heading }) => topicOf(heading) !== "description"))
+    answers.changes = answers.description;
   const blocks = sections.map(({ heading, lines }) => {
-    const topic = topicOf(heading.replace(/^[^\p{L}]+/u, ""));
+    const topic = topicOf(heading);
     const first = lines.findIndex((one) => placeholder.test(one));
     const own = topic === "issue" ? (first < 0 ? reference : "") : answers[topic];
     const answer = filled.has(topic) ? "" : own;
@@ -154,7 +156,9 @@ function answersOf(run: Run, shown: ShownFacts): Record<Exclude<Topic, "issue">,
   const command = shown.command === "" ? "The tests" : code(shown.command);
   const ran = `${command} ran in a sandbox, with ${many(own, "new test")} and no new failure.`;
   return {
-    description: only ? sentence(summaryOf(only, winnerOf(state)), 1000) : titles,
+    description: only
+      ? sentence(revisedSummaryOf(run) ?? summaryOf(only, winnerOf(state)), 1000)
+      : titles,
     why: `${prose(run.started.issue.title, 200)} (#${run.started.issue.number})`,
     changes: titles,
     entry: titles,

@@ -2,10 +2,11 @@
 // check run `quorum/gate`, and the list of amendments.
 import { shortSha } from "../../core/kernel.ts";
 import { problemRemedy } from "../../core/report/blocked.ts";
-import { code, flat, neutral, plainIn } from "../../core/report/markdown.ts";
+import { code, flat, neutral, plainIn, prose } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { approvalAsk, unstartedNote } from "../../core/report/workflow-token-notes.ts";
 import type { Run } from "../../core/run/state.ts";
+import { winnerOf } from "../../core/run/unit/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { creditsOf } from "../conventions/run.ts";
 import type { Feature } from "../feature.ts";
@@ -152,11 +153,14 @@ function passedText(run: Run): string {
   ].join(" ");
 }
 
+const amendmentText = (run: Run, i: number): string =>
+  prose(winnerOf(run.units[i])?.summary ?? run.plan.units[i]?.title ?? "", 400);
+
 /** A list of the amendments that were pushed; none without. */
 function amendmentList(run: Run): readonly string[] {
   const lines = run.units.flatMap(({ phase, skipped }, i) =>
     isAmendment(run, i) && phase.kind === "merged" && !skipped
-      ? [`- ${shortSha(phase.commit)}: ${neutral(run.plan.units[i]?.title ?? "", 100)}`]
+      ? [`- ${shortSha(phase.commit)}: ${amendmentText(run, i)}`]
       : [],
   );
   return lines.length === 0

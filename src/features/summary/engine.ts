@@ -1,20 +1,38 @@
 // Asks an author of code for a summary, choices and limitations, and keeps them with the answer.
 import type { Patch } from "../../core/election/election.ts";
 import { readLimitations, withLimitationNotes } from "../../core/prompts/limitations.ts";
+import type { Section } from "../../core/prompts/question.ts";
+import type { Run } from "../../core/run/state.ts";
+import { isFollowUp } from "../../core/run/unit/revision.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import { features } from "../table.ts";
-import { accountOf, accountText, keepAccountRule, readAccount } from "./prompts.ts";
+import { accountOf, accountText, followUpFields, keepAccountRule, readAccount } from "./prompts.ts";
+import { limitationsIn, summaryText } from "./report.ts";
+
+const pullSection = (run: Run): Section => [
+  "what the pull request says",
+  accountText({
+    limitations: limitationsIn(run).slice(0, 40),
+    stated: { overview: summaryText(run).join("\n") },
+  }),
+];
 
 /** A correction starts from the account of its patch. */
 export function withSummary(
   assignment: AgentAssignment,
-  { run }: UnitContext,
+  { run, index }: UnitContext,
   corrected?: Patch,
 ): AgentAssignment {
   const { asked } = assignment;
   const account = { ...accountOf(corrected ?? {}) };
   const known = accountText(account);
-  const fields = features.flatMap((feature) => feature.authorFields?.(run) ?? []);
+  const isLater = isFollowUp(run, index);
+  const usual = features.flatMap((feature) => feature.authorFields?.(run) ?? []);
+  const fields = isLater
+    ? [...followUpFields, ...usual.filter(({ name }) => name !== "summary")]
+    : usual;
+  const earlier = isLater ? limitationsIn(run) : [];
+  const sections = [...asked.sections, ...(isLater ? [pullSection(run)] : [])];
   const names = fields.map(({ name }) => name);
   const form = [
     "First, for the pull request:",
@@ -22,16 +40,19 @@ export function withSummary(
     ...fields
       .filter(({ name }) => !corrected || name !== "choice")
       .map(({ name, instruction }) => `${name}: ${instruction}`),
-    ...(known === "" ? [] : [keepAccountRule]),
+    ...(known === "" || isLater ? [] : [keepAccountRule]),
     asked.form,
   ].join("\n");
   return {
     ...assignment,
     memory: { ...assignment.memory, account },
-    asked: { ...withLimitationNotes(asked, corrected !== undefined), form },
+    asked: { ...withLimitationNotes(asked, corrected !== undefined), form, sections },
     async check(reply) {
       const { limitations, rest } = readLimitations(reply.body, account.limitations);
       if (account.limitations || limitations[0]) account.limitations = limitations;
+      const { limitations: kept } = readLimitations(reply.body, earlier, Infinity);
+      const lifted = earlier.filter((one) => !kept.includes(one) || account.lifted?.includes(one));
+      if (lifted[0]) account.lifted = lifted;
       const read = readAccount(rest, names);
       const stated = read.account.stated && { ...account.stated, ...read.account.stated };
       Object.assign(account, read.account, stated && { stated });

@@ -5,7 +5,7 @@ import { openPrompts } from "../../core/text/templates.ts";
 
 const prompts = openPrompts("src/features/summary/prompts.yaml");
 
-type Account = Pick<Patch, "summary" | "choices" | "limitations" | "stated">;
+type Account = Pick<Patch, "summary" | "choices" | "limitations" | "lifted" | "stated">;
 
 const summaryCharsMax = 700;
 const choiceCharsMax = 300;
@@ -20,6 +20,12 @@ export const summaryFields = [
     name: "choice",
     instruction: prompts("choice"),
   },
+];
+
+/** For the author of a later commit on a pull request that people have seen. */
+export const followUpFields = [
+  { name: "summary", instruction: prompts("laterSummary") },
+  { name: "overview", instruction: prompts("overview") },
 ];
 
 /** For an author who continues a change that has an account already. */
@@ -81,10 +87,11 @@ export function readAccount(
 }
 
 /** The fields of an account, from a version or a winner. */
-export const accountOf = ({ summary, choices, limitations, stated }: Account): Account => ({
+export const accountOf = ({ summary, choices, limitations, lifted, stated }: Account): Account => ({
   ...(summary !== undefined && { summary }),
   ...(choices !== undefined && { choices }),
   ...(limitations !== undefined && { limitations }),
+  ...(lifted !== undefined && { lifted }),
   ...(stated !== undefined && { stated }),
 });
 

@@ -10,3 +10,9 @@ choice: >-
 
 keepAccount: >-
   The summary so far stays. Write a new one, of the whole change, if it is no longer true.
+
+laterSummary: >-
+  what your edit changes, in one sentence of at most 15 words
+
+overview: >-
+  only if your edit makes the pull request's overview untrue, a new one of the same length

@@ -24,8 +24,14 @@ export function summaryOf(unit: Unit, won: Winner | null): string {
   return isOverruled || unit.duty || unit.child ? unit.title : unit.does || unit.title;
 }
 
+/** What the author of a later commit wrote in place of a summary that no longer held. */
+export const revisedSummaryOf = (run: Run): string | undefined =>
+  run.units.flatMap((state) => winnerOf(state)?.stated?.["overview"] ?? []).at(-1);
+
 /** Of unit `i`, or of every unit that has a result. Amendments are listed elsewhere. */
 function summariesOf(run: Run, i?: number): readonly string[] {
+  const revised = i === undefined && revisedSummaryOf(run);
+  if (revised) return [revised];
   const shown = run.plan.units.flatMap((unit, j) => {
     const state = run.units[j];
     const won = winnerOf(state);
@@ -52,11 +58,14 @@ export const summaryText = (run: Run): readonly string[] =>
   listSummaries(summariesOf(run).map((text) => flat(text, charsMax)));
 
 /** What agents have stated about unit `i`, or about all units and child runs. */
-export const limitationsIn = (run: Run, i?: number): readonly string[] =>
-  distinctSentences(
-    run.units.flatMap((state, j) =>
-      j === (i ?? j) ? (winnerOf(state)?.limitations ?? state.child?.view?.limitations ?? []) : [],
-    ),
-  );
+export function limitationsIn(run: Run, i?: number): readonly string[] {
+  const holding = new Set<string>();
+  for (const state of run.units.filter((_, j) => j === (i ?? j))) {
+    const won = winnerOf(state);
+    for (const text of won?.lifted ?? []) holding.delete(text);
+    for (const text of won?.limitations ?? state.child?.view?.limitations ?? []) holding.add(text);
+  }
+  return distinctSentences([...holding]);
+}
 
 export const summaryFeature: Feature = { authorFields: () => summaryFields };

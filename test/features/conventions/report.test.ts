@@ -140,3 +140,10 @@ it("names what is wrong in the winner's documentation", () => {
   }));
   expect(unitPull({ ...run, units }, 0).body).toContain("**Please correct:** `f(1) gives 2`");
 });
+
+it("says nothing twice, and keeps the template once later commits go to the same branch", () => {
+  const files = { "pull_request_template.md": "Fixes #\n\nChanges proposed:\n" };
+  const run = runWith(files, [...story.single, ...story.judged(0)]);
+  const { body } = unitPull({ ...run, branch: { ...run.branch, name: "quorum/7-k3fa" } }, 0);
+  expect(body).toMatch(/^Fixes #7\s+Changes proposed:\s+Export \S+\s+---\s+###/u);
+});

@@ -7,6 +7,7 @@ import { readClaims } from "../../../src/core/prompts/examine.ts";
 import { readLimitations } from "../../../src/core/prompts/limitations.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import { endingText } from "../../../src/core/report/terminal/ending.ts";
+import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
 import { repeatsEarlier } from "../../../src/core/text/sentences.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
@@ -19,6 +20,7 @@ import {
   votingOn,
   workplace,
 } from "../../engine/agents/workplace.ts";
+import { finished, told } from "../../core/report/story.ts";
 import { eventsOf } from "../../golden/golden.ts";
 
 it.each([
@@ -75,4 +77,23 @@ it.each([
 ])("takes %j for a repetition: %s", (text, isRepeated) => {
   const earlier = "Migrations were not tested against a real PostgreSQL database server.";
   expect(repeatsEarlier(text, [earlier])).toBe(isRepeated);
+});
+
+it("lets a later commit lift an earlier limitation, and correct the summary", async () => {
+  const [place, done] = [workplace(), told(finished)];
+  const [[first], [own]] = [done.units, place.run.units];
+  const won = winnerOf(first);
+  assert(first !== undefined && own !== undefined && won !== null, "a unit is elected");
+  const limited = {
+    ...first,
+    phase: electedPhase({ ...won, limitations: ["No days.", "No weeks."] }),
+  };
+  const run = { ...place.run, units: [own, limited], amendments: { from: 0, attempts: 0 } };
+  const reply = `ANSWER\nlifted: No days.\noverview: It reads days.\n${swap(right)}`;
+  const { answer, prompts } = await ask({ ...place, run }, coding, reply);
+  expect(prompts[0]?.user).toContain("limitation: No days.");
+  assert(answer.kind === "code", "the correction counts");
+  const phase = electedPhase(winnerFrom(emptyElection, answer, null, { observes: false }));
+  const { body } = finalPull({ ...done, units: [limited, { ...first, phase }] });
+  expect(body).toMatch(/^It reads days\.[^]*### Limits\n\n- No weeks\.\n\n/u);
 });
