@@ -39,3 +39,15 @@ it("approves nothing with a wrong answer, or for somebody without write access",
   for (const verb of ["approve", "choose"]) await s.say(`/quorum ${verb} 1b`, "eve");
   expect([s.now().phase.kind, ...s.answers()]).toEqual(["approval"]);
 });
+
+it("takes answers in words that are read after the approval", async () => {
+  const s = await planning(({ about, user }) =>
+    about.task.role === "message" && user.includes("1b") ? "choose: 1b" : withPoint("apples"),
+  );
+  await s.say("/quorum approve", "ann", 500);
+  await s.say("Dry the apples.");
+  expect(s.now().phase.kind).not.toBe("approval");
+  expect(s.now().messages).toMatchObject([
+    { reading: { demand: { says: "The apples are dried." } } },
+  ]);
+});

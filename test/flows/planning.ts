@@ -24,19 +24,21 @@ const usage = { inputTokens: 1, outputTokens: 1, microUsd: 0 };
 
 const agents: Agents = {
   ...simulated,
+  ...(realAgents.interpret && { interpret: realAgents.interpret }),
   sample: (action, ...rest) =>
     (isPlanning(action.task.role) ? realAgents : simulated).sample(action, ...rest),
 };
 
-/** @param propose the brief for a prompt. */
+/** @param propose the brief for a prompt, or the reading of a comment. */
 function planningModel(propose: (prompt: Prompt) => string, prompts: Prompt[]): Model {
   return {
     costMax: () => 0,
     async sample(prompt) {
       prompts.push(prompt);
       const { role } = prompt.about.task;
-      const answer = role === "brief" ? propose(prompt) : "approve: A";
-      const text = isPlanning(role) ? `ANSWER\n${answer}` : "right";
+      const isWritten = role === "brief" || role === "message";
+      const answer = isWritten ? propose(prompt) : "approve: A";
+      const text = isWritten || isPlanning(role) ? `ANSWER\n${answer}` : "right";
       return { kind: "answered", text, finish: "stop", usage };
     },
   };

@@ -1,5 +1,6 @@
 // Reads the commands out of a comment. Each is a whole line in its author's own words, and a guess
 // at what was meant is only ever a hint.
+import { mayHoldAnswers } from "../../features/open-points/model.ts";
 import { isTypo, nearestWord } from "../text/nearest.ts";
 import type { Command } from "./command.ts";
 import { commandOf, commands } from "./table.ts";
@@ -30,7 +31,7 @@ export function parseComment(comment: string, app = "quorum") {
   for (const { text, isOwn } of lines) {
     // A mention on a line of its own only says whom the other lines are for.
     const mayOrder = isOwn && /^ *[/\\@]/.test(text) && (isAlone || !/^@\S+$/.test(text.trim()));
-    const [, order = text, addition] = (mayOrder && approvalWithAddition.exec(text.trim())) || [];
+    const [order, addition] = mayOrder ? splitApproval(text) : [text];
     const parsed = mayOrder ? parseLine(order.trim(), app) : null;
     const last = found.at(-1);
     if (parsed === null)
@@ -50,7 +51,20 @@ export function parseComment(comment: string, app = "quorum") {
   return { commands: all, rest: rest.join("\n").trim() };
 }
 
-const approvalWithAddition = /^(\/quorum approve)[,;.]? ((?:but|and|also|however),? \D.*)$/iu;
+const proseWord = /(?:^| )(?:the|an?|to|as|for|with|is|it|you|of|in|on|keep|use|good) /iu;
+const doubtWord = /\b(?:if|once|when|after|before|unless|until|later|yet|provided|only)\b|\?/iu;
+
+/**
+ * The command and the person's own words, where both share the line of an approval. If those words
+ * may set a condition, the line is only words, and approves nothing.
+ */
+function splitApproval(line: string): readonly [order: string, addition?: string] {
+  const [, order, words] = /^(\/quorum approve)[,;.]? (\D.*)$/iu.exec(line.trim()) ?? [];
+  if (!order || !words || explainsCommand("approve", words)) return [line];
+  if (/^(?:but|and|also|however),? (?!only|not|wait)\D/iu.test(words)) return [order, words];
+  if (!proseWord.test(words) || mayHoldAnswers(words)) return [line];
+  return doubtWord.test(words) ? [""] : [order, words];
+}
 
 function takesLine(parsed: ParsedCommand, line: string, above?: string): boolean {
   if (parsed.kind !== "command") return false;

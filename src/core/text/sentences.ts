@@ -26,13 +26,17 @@ const keywordsOf = (text: string): ReadonlySet<string> =>
       ?.map((word) => word.slice(0, 5)),
   );
 
+const hasOtherName = (text: string, other: string): boolean =>
+  (text.match(/(?<=`)[^`\s]+(?=`)|(?<=[^.][\s(])\w*[A-Z\d]\w*/gu) ?? []).some(
+    (name) => !other.includes(name),
+  );
+
 /** Whether it probably says in other words what an earlier sentence says. This is only a guess. */
 export function repeatsEarlier(text: string, earlier: readonly string[]): boolean {
   const own = [...keywordsOf(text)];
-  // Sentences that differ in a name or a number, such as "MySQL", are about different things.
-  const names = text.match(/(?<=`)[^`\s]+(?=`)|(?<=[\s(])\w*[A-Z\d]\w*/gu) ?? [];
   return earlier.some((one) => {
-    if (!names.every((name) => one.includes(name))) return false;
+    // One about MySQL does not repeat the same about PostgreSQL.
+    if (hasOtherName(text, one) && hasOtherName(one, text)) return false;
     const theirs = keywordsOf(one);
     const shared = own.filter((word) => theirs.has(word)).length;
     return wordsOf(one) === wordsOf(text) || shared >= Math.max(6, own.length / 2);

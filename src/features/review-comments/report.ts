@@ -62,7 +62,7 @@ export function requestedWording(
 const brokenReference =
   /(?<!(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?)[\s:]*|\w)#(?: |&#8203;)(\d+)/giu;
 
-function outcomeText({ thread, key }: Remark, outcome: RoundOutcome): string {
+function outcomeText({ thread, key, summary }: Remark, outcome: RoundOutcome): string {
   switch (outcome.kind) {
     case "pushed": {
       const { head, paths } = outcome;
@@ -72,6 +72,8 @@ function outcomeText({ thread, key }: Remark, outcome: RoundOutcome): string {
       return `The new commit ${shortSha(head)} changes ${listed.join(", ")}${more}${left}.`;
     }
     case "unchanged":
+      // A demand that came during the work is often in the patch already.
+      if (summary && key in outcome.notes) return "There is no further commit for this.";
       return key in outcome.notes
         ? "Nothing was changed."
         : "Nothing was changed: the agents voted to keep the code as it is, and gave no reason.";

@@ -26,3 +26,13 @@ it.each([
   const { commands, rest } = parseComment(`/quorum approve\n${lines}`);
   expect([commands[0], rest]).toMatchObject([{ args }, lines.slice(args.length).trim()]);
 });
+
+it.each([
+  ["trim the content, and keep lang. 2 and 3 as you suggest.", true],
+  ["once the release is out", false],
+  ["but only after the release", false],
+])("hears %j after `approve`, and approves: %s", (words, approves) => {
+  const { commands, rest } = parseComment(`/quorum approve ${words}`);
+  expect(commands).toMatchObject(approves ? [{ args: "" }] : []);
+  expect(rest).toContain(words);
+});

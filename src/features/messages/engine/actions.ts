@@ -4,6 +4,7 @@ import { commandRefusalOf, routeChoice } from "../../../core/report/command-repl
 import { keyOf, type ActionOf } from "../../../core/run/action.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import { evolve } from "../../../core/run/evolve.ts";
+import { allQuestions } from "../../../core/run/question.ts";
 import type { Run } from "../../../core/run/state.ts";
 import type {
   ActionContext,
@@ -13,6 +14,8 @@ import type {
 import { openCalls, replaceMissingModels } from "../../../engine/actions/election.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
+import { listedDecisions } from "../../decisions/run/listed.ts";
+import { openPointsIn, readReply } from "../../open-points/run.ts";
 import { fallbackReadingOf, fixedReadingOf } from "../model/fixed-rules.ts";
 import type { Reading } from "../model/message.ts";
 import { demandText } from "../prompts.ts";
@@ -41,7 +44,7 @@ export async function readMessage(
   let { run } = context.loaded;
   const at = context.now();
   const reading = read.ok
-    ? fitToPhase(run, read.value)
+    ? fitToPhase(run, withLatePlanAnswers(run, read.value))
     : fallbackReadingOf(message, redact(read.error), isBeforeSolving(run));
   const [orders, results] = [Array<Order>(), Array<string>()];
   for (const wanted of ordersOf(run, { ...message, reading }, at)) {
@@ -74,6 +77,21 @@ async function askModel(
     if (mayPass && (run.retries.get(keyOf(action))?.times ?? 0) < retriesMax) throw error;
     return no(error.message);
   }
+}
+
+/** Words beside an approval are read after it. Answers to the plan then count as a demand. */
+function withLatePlanAnswers(run: Run, reading: Reading): Reading {
+  const { choice, ...rest } = reading;
+  const isOtherAsked = listedDecisions(run).length + allQuestions(run).length > 0;
+  if (!choice || run.phase.kind === "approval" || isOtherAsked) return reading;
+  const read = readReply(run, choice);
+  if (!read.ok) return reading;
+  const options = openPointsIn(run).flatMap((point) => point.options);
+  const answers = read.value.map(({ topic, answer }) =>
+    topic === null || options.includes(answer) ? answer : `${topic} ${answer}`,
+  );
+  const says = [...answers, rest.demand?.says ?? ""].join(" ").trim();
+  return { ...rest, demand: { of: "code", says } };
 }
 
 /** Only a plan that waits for approval is made anew, and to "continue" with it is to approve it. */

@@ -18,6 +18,8 @@ import {
 } from "../../../engine/agents/conversation.ts";
 import { optionLetter } from "../../decisions/model.ts";
 import { listedDecisions } from "../../decisions/run/listed.ts";
+import { pointMarkdown } from "../../open-points/report.ts";
+import { openPointsIn } from "../../open-points/run.ts";
 import type { Reading } from "../model/message.ts";
 import { parseReading, readerQuestion } from "../prompts.ts";
 import type { Message } from "../run/state.ts";
@@ -71,9 +73,12 @@ function sectionsFor(run: Run, { on }: Message): readonly Section[] {
   const earlier = (run.messages ?? []).flatMap(({ by, text, reading }) =>
     reading ? `${by.login}: ${clipText(text, 2000)}\nRead as: ${JSON.stringify(reading)}` : [],
   );
+  // The status no longer shows them after the approval, and decisions take over their numbers.
+  const points = run.phase.kind === "approval" || decisions[0] ? [] : openPointsIn(run);
   return [
     ["issue", issueOf(run)],
     ["Quorum's status and plan", clipText(statusComment(run), sectionCharsMax)],
+    ["open points of the approved plan", points.map(pointMarkdown).join("\n")],
     ["the patches so far", clipText(patches.join("\n\n"), sectionCharsMax)],
     ["decisions that the pull request lists", decisions.join("\n")],
     ["earlier comments", earlier.slice(-8).join("\n\n")],
