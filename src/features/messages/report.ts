@@ -45,10 +45,11 @@ function readingTexts(run: Run, message: Message): readonly string[] {
   const { reading: { reply, demand, wish, failure } = {}, results = [] } = message;
   const understood = demand?.says ? `Understood: ${sentence(demand.says, 600)}` : passedOnText;
   const texts = [
-    reply && paragraphs(reply, 2000),
     failure && `Quorum could not interpret this: ${sentence(failure, 300)}`,
     demand ? `${understood} ${nextText(run, message)}` : failure && leftOutText,
     ...results,
+    // Directly below the quoted comment, a "No" would read as the refusal of its request.
+    reply && paragraphs(reply, 2000),
     wish && wishText(run, wish),
   ].flatMap((text) => text || []);
   return texts.length === 0 && message.isAddressed ? [nothingText] : texts;
