@@ -10,6 +10,11 @@ export interface Testing {
   readonly fileNames?: readonly RegExp[];
   /** Names of test files that source can have too, such as `ab-test.js`: the content decides. */
   readonly ambiguousNames?: RegExp;
+  /**
+   * For such a file that only speaks of tests, as in a test framework: what a file that imports it
+   * contains. Null if it holds a test.
+   */
+  readonly importOfSource?: (name: string, text: string) => RegExp | null;
   /** Tests can be in any source file. */
   readonly hasInlineTests?: true;
   /** Paths of test files that share no helpers, so that a test run can leave them out. */

@@ -67,7 +67,21 @@ function isTestIn(path: string, tree?: Tree): boolean {
   if (!testNames.some((shape) => shape.test(name))) return false;
   const parsed = parseStoredPath(path);
   const text = tree && parsed && ambiguous.test(name) ? textAt(tree, parsed) : null;
-  return text === null || text.trim() === "" || testWords.test(text);
+  if (!tree || text === null || text.trim() === "") return true;
+  return testWords.test(text) && !isImportedBySource(path, text, tree);
+}
+
+/** Whether a file holds no test of its own, and source in its folder imports it. */
+function isImportedBySource(path: string, text: string, tree: Tree): boolean {
+  const folder = path.slice(0, path.lastIndexOf("/") + 1);
+  const imports = supportedLanguages.flatMap(
+    ({ testing }) => testing.importOfSource?.(path.slice(folder.length), text) ?? [],
+  );
+  const isNeighbour = (other: string) =>
+    other.startsWith(folder) && !other.includes("/", folder.length) && !isTestPath(other);
+  return imports.some((pattern) =>
+    [...tree.keys()].some((other) => isNeighbour(other) && pattern.test(textAt(tree, other) ?? "")),
+  );
 }
 
 /** True for a result that tests have recorded, and compare with. */

@@ -50,6 +50,12 @@ export const testing: Testing = {
   namesStartWithFile: true,
   fileNames: [/^(?:tests?|test_.*|conftest)\.py$/i],
   ambiguousNames: /^(?!conftest\.py$)[^.]*\.py$/,
+  importOfSource(name, text) {
+    const module = /^(\w+)\.py$/u.exec(name)?.[1];
+    const holdsTest = /\bdef test|TestCase\b|\b(?:py|unit|doc)test\b|\bassert(?:\b|_)|\.assert/u;
+    if (!module || holdsTest.test(text)) return null;
+    return new RegExp(String.raw`^(?:from|import) [^#\n]*\b${module}\b`, "mu");
+  },
   noise: / PASSED\b|<testcase classname="[^"]*" name="[^"]*" time=/u,
 };
 
