@@ -38,9 +38,25 @@ const afterCitation = new RegExp(
   "iu",
 );
 
-/** "Octo, what do you think?" */
-const askedByName =
-  /^(?!Quorum|Also|So|Hm+|Well|Ok)\p{Lu}\p{Ll}+, (?:what do you think|wdyt|thoughts)\?/u;
+// Any word may be a name, so it counts as one only before words that need a person.
+const leadingName = /^\p{Lu}\p{Ll}+(?=, )/u;
+const openingWord = new RegExp(
+  "^(?:also|so|hm+|well|ok(?:ay)?|yes|yeah|no|hi|hey|thanks|sorry|however|otherwise|" +
+    "nit|good|great|nice|fine|.{3,}(?:al|st|te)ly)$",
+  "iu",
+);
+const invitation = new RegExp(
+  String.raw`, (?:what do you think|wdyt|thoughts)\?|\b(?:we(?: should| could| can| need to)?|` +
+    String.raw`let['’]s) (?:discuss|talk|chat|meet)\b(?!.*\b(?:but|readme|docs?|comment)\b)`,
+  "iu",
+);
+
+/** "Octo, what do you think?" and "Octo, let's talk tomorrow." */
+function invitesByName(sentence: string, app: string): boolean {
+  const name = leadingName.exec(sentence)?.[0].toLowerCase();
+  if (!name || ["quorum", app.toLowerCase()].includes(name)) return false;
+  return !openingWord.test(name) && invitation.test(sentence.slice(0, 5 * nearChars));
+}
 
 /**
  * `quorum` if the comment has a command or mentions the app, unless it only speaks about the app to
@@ -81,5 +97,5 @@ export function addresseeOf(comment: string, app = "quorum"): Addressee {
   });
   if (hasColleague) return "colleague";
   if (all.some(({ isApp }) => isApp)) return "quorum";
-  return askedByName.test(sentences[0] ?? "") ? "colleague" : "anybody";
+  return invitesByName(sentences[0] ?? "", app) ? "colleague" : "anybody";
 }
