@@ -301,7 +301,7 @@ const eventShape = z
     created_at: z.string(),
     actor: userShape,
     label: z.object({ name: z.string().nullable() }).nullish(),
-    rename: z.object({ to: z.string() }).nullish(),
+    rename: z.object({ from: z.string(), to: z.string() }).nullish(),
     issue: issueShape.nullish(),
   })
   .transform((one) => ({ ...one, at: Date.parse(one.created_at) }));

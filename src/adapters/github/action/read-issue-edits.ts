@@ -50,14 +50,22 @@ type IssueText = Pick<IssueNow, "title" | "body">;
  */
 async function findTrustedEditor(parts: Parts, number: number, before: IssueText, now: IssueText) {
   const editors = await readEditors(parts, number, before.body, now.body);
-  if (before.title !== now.title) {
-    const events = await readEvents(parts.api, 0, number);
-    const last = events.findLast(({ event }) => event === "renamed");
-    editors.push(last?.rename?.to === now.title ? last.actor : null);
-  }
+  editors.push(...(await readRenamers(parts, number, before.title, now.title)));
   const mayWrite = makeMayWrite(parts.api);
   for (const editor of editors) if (!(await mayWrite(editor))) return null;
   return editors[0] ? { id: editors[0].id, login: editors[0].login } : null;
+}
+
+/** Newest first. Null stands for renames that GitHub does not show. */
+async function readRenamers({ api }: Parts, number: number, before: string, now: string) {
+  if (before === now) return [];
+  const renames = (await readEvents(api, 0, number)).filter(({ event }) => event === "renamed");
+  const first = renames.findLastIndex(({ rename }) => rename?.from === before);
+  if (first < 0 || renames.at(-1)?.rename?.to !== now) return [null];
+  return renames
+    .slice(first)
+    .map(({ actor }) => actor)
+    .toReversed();
 }
 
 /** Newest first. Null stands for a bot, and for edits that GitHub does not show. */

@@ -188,3 +188,17 @@ it.each([
   );
   expect(kinds(s).includes("issueEdited")).toBe(heard.length === 0);
 });
+
+it.each([
+  ["octo", 1],
+  ["eve", 0],
+])("after renames by %s and then a writer, hears %d edits", async (first, heard) => {
+  const s = await quickStage();
+  const issue = await s.labelled("quorum:auto");
+  await s.job();
+  await s.admin.editIssue(name, first, issue, { title: "Do it and mroe" });
+  await s.admin.editIssue(name, "ann", issue, { title: "Do it and more" });
+  await s.job(schedule);
+  expect(kinds(s).filter((kind) => kind === "messageHeard")).toHaveLength(heard);
+  expect(kinds(s).includes("issueEdited")).toBe(heard === 0);
+});
