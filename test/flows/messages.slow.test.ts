@@ -198,3 +198,10 @@ it("says what to do without a run, and about a comment that is too long", async 
   expect(await s.say(other, "@quorum please take this")).toContain("`/quorum run` starts one");
   expect(await s.say(1, `@quorum ${"Shout ".repeat(2000)}`)).toContain("at most 8000 characters");
 });
+
+it("does not comment on an edit of the issue that asks for nothing", async () => {
+  const s = await thread("review");
+  const body = "Do it right.\nI am away tomorrow.";
+  expect(await s.after(1, () => s.admin.editIssue(name, "ann", 1, { body }))).toBe("");
+  expect(s.run(1).messages).toMatchObject([{ answered: "read" }]);
+});

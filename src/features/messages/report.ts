@@ -52,7 +52,8 @@ function readingTexts(run: Run, message: Message): readonly string[] {
     reply && paragraphs(reply, 2000),
     wish && wishText(run, wish),
   ].flatMap((text) => text || []);
-  return texts.length === 0 && message.isAddressed ? [nothingText] : texts;
+  const expectsReply = message.isAddressed && message.source !== "issueEdit";
+  return texts.length === 0 && expectsReply ? [nothingText] : texts;
 }
 
 const passedOnText = "The agents get your words as you wrote them.";
