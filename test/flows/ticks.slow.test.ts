@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { afterEach, expect, it } from "vitest";
 import { gateName } from "../../src/core/run/names.ts";
 import { correctionsIn, decidingMind, toggle } from "./deciding.ts";
-import { mendingStage, oneUnit } from "./mending.ts";
+import { failure, mendingStage, oneUnit } from "./mending.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { minute } from "./virtual.ts";
 
@@ -188,4 +188,30 @@ it("closes a follow-up whose tick is taken back, and starts afresh for the next"
   await s.tick("2b");
   expect(await s.newest()).toMatchObject({ number: s.pull + 2, state: "open" });
   expect([s.corrections(), s.logged]).toEqual([["Upper.", "Long."], []]);
+});
+
+it.each([
+  ["one unit", oneUnit],
+  ["two units", twoUnits],
+])("removes its boxes where a check takes them for open tasks: %s", async (_, plan) => {
+  const workflow =
+    "on: {pull_request: {types: [opened, synchronize, edited]}}\n" +
+    "jobs: {checklist: {steps: [{run: x}]}}\n";
+  const ci: Scene["ci"] = async () =>
+    (await body()).includes("[ ]")
+      ? failure("Error: open tasks")
+      : { conclusion: "success", output: "" };
+  const s = await mendingStage(
+    { plan, ci, files: { ".github/workflows/ci.yml": workflow } },
+    decidingMind,
+  );
+  const body = async (): Promise<string> =>
+    (await s.pulls()).find(({ state }) => state === "open")?.body ?? "";
+  await s.begin();
+  expect(await s.says("ready for review ·")).toContain("Quorum corrected the description");
+  await s.admin.comment(name, "ann", 1, "/quorum choose 1b");
+  await s.pass(5 * minute);
+  expect(await body()).toContain("ann chose: Upper.");
+  expect((await body()).match(/.*Long\.|tick its/gu)).toEqual(["   - **2b:** Long."]);
+  expect(s.run(1).rewordings).toHaveLength(1);
 });

@@ -152,6 +152,8 @@ export type Formality = "title" | "description" | "checklist" | "label" | "signO
 export interface Wording {
   readonly title?: string;
   readonly addition?: string;
+  /** The boxes of decisions go, because a check takes them for open tasks. */
+  readonly dropsBoxes?: true;
 }
 
 export interface Rewording extends Wording {

@@ -10,7 +10,7 @@ import {
 } from "../../core/report/medium.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
-import { boxOf, showsBoxes } from "./run/boxes.ts";
+import { boxOf, showsBoxes, tickHint } from "./run/boxes.ts";
 import { optionLetter } from "./model.ts";
 import { listedDecisions, type ListedDecision } from "./run/listed.ts";
 
@@ -60,7 +60,7 @@ const isGathered = ({ started }: Run, i?: number): boolean =>
 function howToOverrule(run: Run, i: number | undefined, hasBoxes: boolean): string {
   if (isGathered(run, i)) return "You can overrule these in the final pull request.";
   const command = `\`/quorum choose ${exampleAnswer(listedDecisions(run, i))}\``;
-  return `To overrule one, ${hasBoxes ? "tick its alternative or " : ""}comment ${command}.`;
+  return `To overrule one, ${hasBoxes ? tickHint : ""}comment ${command}.`;
 }
 
 /**

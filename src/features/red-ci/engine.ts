@@ -121,7 +121,10 @@ async function triageFormalities(
   const says = found.map((one) => clipText(one.says, 200)).join(" · ");
   const because = `${namesOf(failed)} failed, and not for the code${says && `: ${says}`}`;
   const unmet = [...new Set(found.map((one) => one.of))].filter(
-    (one) => !(one === "title" && made?.title) && !(one === "description" && made?.addition),
+    (one) =>
+      !(one === "title" && made?.title) &&
+      !(one === "description" && made?.addition) &&
+      !(one === "checklist" && made?.dropsBoxes),
   );
   // Not every workflow listens for edits, and those by a workflow's token start none.
   return (made && (await planRerun(failed, red, context))) ?? waiting(because, unmet);

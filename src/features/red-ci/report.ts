@@ -8,6 +8,7 @@ import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { sectionsNamedIn } from "../conventions/report.ts";
 import { describeChange } from "../conventions/run.ts";
+import { hasOnlyDecisionsUnticked } from "../decisions/run/boxes.ts";
 import { isAmendment } from "../final-pull-request/run/begin.ts";
 import { excuseOf } from "../final-pull-request/run/updates-from-base.ts";
 import { formalityOf } from "./model/formalities.ts";
@@ -78,8 +79,8 @@ export function finalExcuseAsks(run: Run): readonly { because: string; ask: stri
   return ask ? [{ because: run.branchCi?.because ?? "", ask }] : [];
 }
 
-export const rewordedParts = ({ title, addition }: Wording): string =>
-  [title && "title", addition && "description"].filter(Boolean).join(" and ");
+export const rewordedParts = ({ title, addition, dropsBoxes }: Wording): string =>
+  [title && "title", (addition || dropsBoxes) && "description"].filter(Boolean).join(" and ");
 
 interface PullWords {
   readonly pull: number;
@@ -109,6 +110,11 @@ export function wordingFor(run: Run, failed: Checks, there: PullWords): Wording 
     ...sectionsNamedIn(onBody, there.body, run, unit),
     ...(ticket && !there.body.includes(ticket) ? [`Ticket: ${ticket}`] : []),
   ].join("\n\n");
-  if (title === there.title && addition === "") return null;
-  return { ...(title !== there.title && { title }), ...(addition && { addition }) };
+  const dropsBoxes = outputOn("checklist") !== "" && hasOnlyDecisionsUnticked(there.body);
+  if (title === there.title && addition === "" && !dropsBoxes) return null;
+  return {
+    ...(title !== there.title && { title }),
+    ...(addition && { addition }),
+    ...(dropsBoxes && { dropsBoxes }),
+  };
 }

@@ -5,7 +5,7 @@ import { z } from "zod";
 import { compareLines } from "../../../core/patch/diff.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { withTicksOf } from "../../../features/conventions/report.ts";
-import { withoutTicks } from "../../../features/decisions/run/boxes.ts";
+import { withoutBoxes, withoutTicks } from "../../../features/decisions/run/boxes.ts";
 import type { GraphqlClient } from "./pull-record.ts";
 
 interface Description {
@@ -35,6 +35,16 @@ function withStamp(body: string, wanted: Description): string {
 export function stampedBody(wanted: Description): string {
   const body = withStamp(wanted.body, wanted);
   return body.length > bodyMax ? wanted.body : body;
+}
+
+/** Without the boxes of decisions. The stamp follows, so that this counts as no person's edit. */
+export function dropBoxes(body: string): string {
+  const digests = new Map(
+    paragraphsOf(body).map((one) => [digestOf(one), digestOf(withoutBoxes(one))]),
+  );
+  return withoutBoxes(body).replace(stamp, (old) =>
+    old.replace(/[\da-f]{6}/gu, (one) => digests.get(one) ?? one),
+  );
 }
 
 export const hasOwnTitle = ({ title, body }: Description): boolean =>

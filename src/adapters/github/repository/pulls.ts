@@ -17,7 +17,12 @@ import * as answers from "../api/responses.ts";
 import type { ReviewReader } from "./approving-reviews.ts";
 import { deleteBranch } from "./branches-and-pushes.ts";
 import { isWrittenBy, type BotIdentity } from "./comments.ts";
-import { hasOwnTitle, mergeDescriptions, stampedBody } from "./pull-description-edits.ts";
+import {
+  dropBoxes,
+  hasOwnTitle,
+  mergeDescriptions,
+  stampedBody,
+} from "./pull-description-edits.ts";
 import {
   listPulls,
   markPullReady,
@@ -100,13 +105,14 @@ const makeWording = (api: Api): WordingPort => ({
     const words = { title: pull.title, body: pull.body ?? "" };
     return { ...words, isOwnTitle: hasOwnTitle(words) };
   },
-  async change(number, { title, addition = "" }) {
+  async change(number, { title, addition = "", dropsBoxes }) {
     const pull = await readPull(api, number);
     requireOwnBranch(pull.head.ref);
-    const body = pull.body ?? "";
+    const body = dropsBoxes ? dropBoxes(pull.body ?? "") : (pull.body ?? "");
     const isThere = body.replaceAll("\r\n", "\n").includes(addition);
     const fields = {
       ...(title && title !== pull.title && { title }),
+      ...(dropsBoxes && body !== pull.body && { body }),
       ...(!isThere && { body: `${body}\n\n${addition}` }),
     };
     if (Object.keys(fields).length > 0) await updatePull(api, number, "rewording", fields);

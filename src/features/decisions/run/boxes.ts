@@ -6,7 +6,8 @@ import { optionLetter } from "../model.ts";
 import type { ListedDecision } from "./listed.ts";
 
 /** Whether a tick on the pull request of this unit, or on the final one, would be carried out. */
-export function showsBoxes({ started, single }: Run, unit?: number): boolean {
+export function showsBoxes({ started, single, rewordings }: Run, unit?: number): boolean {
+  if (rewordings?.some(({ dropsBoxes }) => dropsBoxes)) return false;
   const isGathered = unit !== undefined && !single && started.config.merge.into !== "base";
   return started.hearsTicks === true && !started.parent && !isGathered;
 }
@@ -45,3 +46,13 @@ export function boxesIn(body: string): Boxes {
 }
 
 export const withoutTicks = (body: string): string => body.replace(box, "$1[ ]$3");
+
+export const tickHint = "tick its alternative or ";
+
+export const withoutBoxes = (body: string): string =>
+  body.replace(new RegExp(`${box.source} ?`, "gmu"), "$1").replace(tickHint, "");
+
+const openTask = /^ *[-*+] \[ \]/mu;
+
+export const hasOnlyDecisionsUnticked = (body: string): boolean =>
+  openTask.test(body) && !openTask.test(withoutBoxes(body));
