@@ -110,7 +110,7 @@ describe.skipIf(!isolates)(`a unit${needsBubblewrap}`, { timeout: 240_000 }, () 
   });
 
   it.each([
-    [["show 'sh notes.sh'"], 'prints "news'],
+    [["show 'sh notes.sh'"], 'prints `"news'],
     [[], "No calls were compared"],
   ])("of a shell program is compared with a book's scripts %j", async (scripts, shown) => {
     const done = await deliver({
@@ -162,7 +162,7 @@ describe.skipIf(!isolates)(`a unit${needsBubblewrap}`, { timeout: 240_000 }, () 
       wrong: replace("notes.sh", "echo notes", "echo olds"),
       scripts: ["show 'sh notes.sh'"],
     });
-    expect(done.said).toMatch(/Faults found and corrected:\s+- The solution erred/u);
+    expect(done.said).toContain("1 fault corrected");
     expect(done.inRepo("show", "FETCH_HEAD:notes.txt")).toBe("news");
   });
 

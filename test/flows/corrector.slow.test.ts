@@ -222,5 +222,5 @@ it.runIf(isolates)("corrects another's pull request without a brief or solvers",
     cases: ["keeps whole numbers", "rounds down"],
     flags: [],
   });
-  expect((await s.pulls())[1]?.body).toContain("One agent corrected");
+  expect(await s.evidence(1)).toContain("One agent corrected");
 });

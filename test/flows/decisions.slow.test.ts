@@ -45,7 +45,8 @@ it.each([
   const s = await decided({ plan });
   await s.says("ready for review ·");
   const [before, asked] = [await s.pull(), s.prompts.length];
-  expect(before?.body).toContain(`**1. ${says}** **b:** ${other} The issue says only “Do it`);
+  expect(before?.body).toContain(`1. ${says}`);
+  expect(before?.body).toContain(`**1b:** ${other}`);
   expect(before?.body).toContain("`/quorum choose 1b`");
   await s.choose("1b", "eve");
   expect(await s.choose("2b")).toContain("Nothing was done: there is no decision 2");
@@ -54,7 +55,7 @@ it.each([
   await s.choose("1b");
   const { body, head } = (await s.pull()) ?? {};
   expect(head?.sha).not.toBe(before?.head.sha);
-  expect(body).toContain(`**1. ann chose: ${other}** **a:** ${says}`);
+  expect(body).toContain(`1. Instead of “${says.slice(0, -1)}”, ann chose: ${other}`);
   expect(body).toContain("Fixes #1");
   const commit = await readCommit(s.forge.repositoryDir(name), head?.sha ?? "");
   expect(commit?.message).toContain("overruled");

@@ -125,7 +125,7 @@ describe.runIf(isolates)("with the real sandbox", () => {
   });
 
   it("says that a short history gives no model of the risk", async () => {
-    expect((await s.pulls())[0]?.body).toContain("no model, because the history has too few");
+    await expect.poll(() => s.evidence(0)).toContain("no model, because the history has too few");
   });
 
   it("exports a run's evidence while the App is running", async () => {

@@ -61,6 +61,8 @@ export interface Reader {
   pulls(): Promise<readonly Pull[]>;
   /** The newest check of a name on a commit. */
   check(sha: string, named: string): Promise<Check | null>;
+  /** The text of the gate's check on the nth pull request; empty before there is one. */
+  evidence(nth: number): Promise<string>;
   /** The newest commit status of a name. */
   commitStatus(sha: string, named: string): Promise<z.output<typeof commitStatus> | null>;
   /** Paths of the files at a commit. */
@@ -112,6 +114,10 @@ export function makeReader(root: string, fetcher: typeof fetch, token: string): 
       const path = `commits/${sha}/check-runs?per_page=100`;
       const read = await get(path, z.object({ check_runs: z.array(check) }));
       return read?.check_runs.find((one) => one.name === named) ?? null;
+    },
+    async evidence(nth) {
+      const head = (await this.pulls())[nth]?.head;
+      return (head && (await this.check(head.sha, "quorum/gate")))?.output.text ?? "";
     },
     async commitStatus(sha, named) {
       const all = await get(`commits/${sha}/statuses`, z.array(commitStatus));

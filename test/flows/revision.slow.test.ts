@@ -130,7 +130,7 @@ const ready = (s: Begun, elections: number) =>
 async function expectRevised(s: Begun, wanted: Tree, told: string): Promise<void> {
   await ready(s, 2);
   expect(differingPaths(s.checked.at(-1) ?? base, wanted)).toEqual([]);
-  expect((await s.pulls())[0]?.body).toMatch(/\*\*1\. .*An unknown kind of join/u);
+  expect((await s.pulls())[0]?.body).toMatch(/^1\. .*An unknown kind of join/mu);
   const end = s.events.findIndex((one) => one.kind === "decided" && one.of === "code");
   const [first = [], later = []] = [s.events.slice(0, end), s.events.slice(end)].map((events) =>
     events.flatMap((one) => (one.kind === "called" ? one.inputTokens + one.outputTokens : [])),

@@ -12,7 +12,6 @@ import { isolates } from "../adapters/sandbox/opened.ts";
 import { book, committed, issue, rightCode } from "../cli/halves.ts";
 import { quorum } from "../cli/quorum.ts";
 import { planOf } from "../core/run/facts.ts";
-import type { Reader } from "./reader.ts";
 import { modelOf, name, tearDown } from "./stage.ts";
 import { nodeTest } from "./thrift.ts";
 import { minute, virtualStage } from "./virtual.ts";
@@ -21,11 +20,6 @@ afterEach(tearDown);
 
 const plan = planOf({ ...unit("u1"), files: ["one.js", "two.js"] });
 const shown = /Review risk:\S* \d+\w\w percentile\. It adds \d lines? of code.*\(AUC 0\.9\d;/;
-
-async function evidenceIn(s: Pick<Reader, "pulls" | "check">): Promise<string> {
-  const [pull] = await s.pulls();
-  return (pull && (await s.check(pull.head.sha, "quorum/gate")))?.output.text ?? "";
-}
 
 it("is in the gate's check of the App", async () => {
   // These agents take no time, and a run does not wait for the history.
@@ -37,8 +31,8 @@ it("is in the gate's check of the App", async () => {
   await s.forge.admin.labelIssue(name, "ann", number, "quorum:auto");
   await s.within(minute, () => s.events.some(({ kind }) => kind === "riskLearned"));
   read.resolve();
-  await s.within(10 * minute, async () => (await evidenceIn(s)) !== "");
-  expect(await evidenceIn(s)).toMatch(shown);
+  await s.within(10 * minute, async () => (await s.evidence(0)) !== "");
+  expect(await s.evidence(0)).toMatch(shown);
   expect(s.logged).toEqual([]);
 });
 
@@ -47,7 +41,7 @@ it("is in the gate's check of the Action", async () => {
   writeHistory(s.forge.repositoryDir(name), largeOnesFixed);
   await s.labelled("quorum:auto");
   await s.job();
-  expect(await evidenceIn(s)).toMatch(shown);
+  expect(await s.evidence(0)).toMatch(shown);
   expect(s.logged).toEqual([]);
 });
 

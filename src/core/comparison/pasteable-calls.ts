@@ -122,7 +122,9 @@ export function explainsItself(call: {
 }): boolean {
   const { input, result, setup = [] } = call;
   if (input.length > 100 || result.length > 60) return false;
-  if (!isCode(input) || /^[\w./-]+ +-/u.test(input)) return false;
+  // A command relies on whatever its setup has made, without naming it.
+  if (!isCode(input) || /^[\w./-]+ +-/u.test(input))
+    return setup.length === 0 && /^[\w./-]+ (?:.* )?(?:-|\S+[./]\w)/u.test(input);
   return setupFor(input, setup.join("\n")).every((one) => /^import |\brequire\(/u.test(one));
 }
 

@@ -58,9 +58,11 @@ export function untestedSentences(run: Run, i: number | undefined, medium: Mediu
   const weaker = onlyProves(run) ? null : weakerEvidenceOf(run);
   const skipped = [...new Set(winners.flatMap((won) => won.skipped ?? []))];
   const services = run.findings?.recipe?.lacks ?? [];
+  const cause = run.findings?.test.redBase;
   const isUnexamined = winners.some(({ examined }) => examined?.isComplete === false);
   return [
     ...(weaker ? [`Evidence: ${medium.prose(weaker, 400)}`] : []),
+    ...(cause ? [`Cause: ${medium.prose(cause, 500)}`] : []),
     ...(skipped[0]
       ? [`Not run, because they are skipped here: ${namesText(skipped, medium)}.`]
       : []),
