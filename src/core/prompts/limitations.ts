@@ -6,7 +6,11 @@ import type { AgentQuestion } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/limitations.yaml");
 
-export const limitationNotes = { state: prompts("state"), lift: prompts("lift") };
+export const limitationNotes = {
+  state: prompts("state"),
+  lift: prompts("lift"),
+  listed: prompts("listed"),
+};
 
 /** @param mayLift the agent continues a change that can have limitations already. */
 export const withLimitationNotes = (asked: AgentQuestion, mayLift: boolean): AgentQuestion => ({

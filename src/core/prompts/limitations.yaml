@@ -9,3 +9,7 @@ state: >-
 lift: >-
   The limitations of the version that you hand in stay listed, so do not repeat them. Withdraw one that
   no longer holds, or such a surprise, with `lifted: its sentence`.
+
+listed: >-
+  Your vote is counted. The pull request lists these limitations already. Answer with a line
+  `limitation:` only for what they do not say, or with `limitation: none`.

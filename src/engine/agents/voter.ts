@@ -25,7 +25,7 @@ import {
   readClaims,
   type WrittenClaims,
 } from "../../core/prompts/examine.ts";
-import { readLimitations } from "../../core/prompts/limitations.ts";
+import { limitationNotes, readLimitations } from "../../core/prompts/limitations.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -33,7 +33,7 @@ import type { Tree } from "../../core/tree.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { allEnded } from "../verification/sandbox.ts";
 import type { AgentAssignment } from "./assignment.ts";
-import { refuseMalformed } from "./conversation.ts";
+import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
 import type { Hearing } from "./hearing.ts";
 import {
   hasResult,
@@ -50,6 +50,26 @@ const approval =
   /^\W{0,4}(?:I )?approved?\b(?![* ]*[:?][* ]*(?:no|none|false)\b(?! fault| obj))/imu;
 const [workingRowsMax, failingRowsMax, testsCharsMax] = [15, 3, 20_000];
 
+interface Progress {
+  isTold: boolean;
+  limitations: readonly string[];
+  /** It has voted, and only says which of its limitations are new. */
+  cast?: Vote;
+}
+
+/** A voter sees the listed limitations only after its vote, which they must not sway. */
+function castVote(
+  vote: Vote,
+  { limitations: listed = [] }: Solution,
+  told: Progress,
+): CheckedAnswer {
+  const { limitations } = told;
+  const answer = { ...vote, ...(limitations[0] && { limitations }) };
+  if (!limitations[0] || !listed[0] || told.cast || vote.objections[0]) return { answer };
+  told.cast = vote;
+  return { answer, feedback: { problem: listed.join("\n"), next: limitationNotes.listed } };
+}
+
 /** @param ask makes the question, where that is not the usual one. */
 export function voterAssignment(
   task: TaskOf<"vote">,
@@ -61,7 +81,7 @@ export function voterAssignment(
   const code = treeAfterEdits(context.tree, patch.edits);
   const whole = treeAfterEdits(context.tree, combineEdits(patch.edits, patch.suite?.edits ?? []));
   const sections = [...context.sections([patch]), ...factsAbout(patch, context)];
-  const told = { isTold: false, limitations: [] as readonly string[] };
+  const told: Progress = { isTold: false, limitations: [] };
   const probe = (text: string) => prober.probe(text, [{ name: "patch", tree: code }]);
   return {
     task,
@@ -71,6 +91,10 @@ export function voterAssignment(
     memory: { probes: prober.memory, told },
     ...(prober.harness && { tools: { probe } }),
     async check({ body, mode }) {
+      if (told.cast) {
+        if (mode !== "as it is") told.limitations = readLimitations(body).limitations;
+        return castVote(told.cast, patch, told);
+      }
       const written = readClaims(body);
       const objects = written.claims.some(({ kind }) => kind === "fault");
       const isApproval = approval.test(written.rest);
@@ -79,10 +103,8 @@ export function voterAssignment(
         return refuseMalformed("The reply has neither a line `approve` nor a line `fault:`.");
       }
       const { vote, problems } = await confirmVote(written, { ...context, prober, code, ...told });
-      const { limitations } = readLimitations(body, told.limitations);
-      told.limitations = limitations;
-      if (!objects || vote.objections.length > 0)
-        return { answer: { ...vote, ...(limitations[0] && { limitations }) } };
+      told.limitations = readLimitations(body, told.limitations).limitations;
+      if (!objects || vote.objections.length > 0) return castVote(vote, patch, told);
       const answer = spoilSample("check", "its objection did not reproduce");
       if (told.isTold) return { answer };
       told.isTold = true;

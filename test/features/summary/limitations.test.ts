@@ -15,6 +15,7 @@ import {
   ask,
   coding,
   examining,
+  patchOf,
   right,
   swap,
   votingOn,
@@ -96,4 +97,13 @@ it("lets a later commit lift an earlier limitation, and correct the summary", as
   const phase = electedPhase(winnerFrom(emptyElection, answer, null, { observes: false }));
   const { body } = finalPull({ ...done, units: [limited, { ...first, phase }] });
   expect(body).toMatch(/^It reads days\.[^]*### Limits\n\n- No weeks\.\n\n/u);
+});
+
+it("lets a voter drop what is listed already, after a vote that stands", async () => {
+  const patch = { ...patchOf(swap(right)), limitations: ["No weeks."] };
+  const replies = ["ANSWER\napprove\nlimitation: Weeks fail.", "ANSWER\nlimitation: none"];
+  const { answer, prompts, told: heard } = await ask(workplace(), votingOn(patch), ...replies);
+  expect(prompts[0]?.user).not.toContain("No weeks.");
+  expect(heard.join()).toContain("No weeks.");
+  expect(answer).toEqual({ kind: "vote", objections: [], remote: [] });
 });
