@@ -28,6 +28,7 @@ it("takes answers before the approval, by numbers that an edit of the plan keeps
   expect([s.now().phase.kind, ...s.answers()]).toEqual(["approval", "The plums are dried."]);
   expect((await s.shown()).match(/\da(?=\*\* \(likely)/gu)).toEqual(["2a"]);
   expect(await s.say("/quorum choose 1: red")).toContain("point 1 was dropped");
+  expect((await s.comments(s.number)).map(({ body }) => body).join()).toContain("Noted:");
   await s.say("/quorum approve 3a");
   expect(s.answers()).toEqual(["The plums are fresh."]);
 });

@@ -35,6 +35,7 @@ import { requestCheck } from "./pull-checks-and-forks.ts";
 import {
   addReaction,
   answerInThread,
+  keptMark,
   postReply,
   refusedMark,
   type CommentOutcome,
@@ -344,7 +345,7 @@ async function addressRun(
   const told = await (event.kind === "chosen"
     ? tellChoice(context, comment.place, run, event)
     : context.runs.tell(run, event));
-  return told.ok ? answerWith(told.value ?? "") : told;
+  return told.ok ? answerWith(told.value ? `${told.value}\n\n${keptMark}` : "") : told;
 }
 
 /**

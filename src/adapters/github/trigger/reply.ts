@@ -77,6 +77,9 @@ export async function addReaction(
 /** In an answer, it says that a command was not carried out. */
 export const refusedMark = "<!-- quorum:refused -->";
 
+/** An answer that says back what was understood is a record, and no later answer replaces it. */
+export const keptMark = "<!-- quorum:kept -->";
+
 export const answerMarker = (comment: number): string => `<!-- quorum:answer ${comment} -->`;
 
 const leadingMarkers = /^(?:<!-- quorum:answer \d+ -->\n)+/;
@@ -140,6 +143,7 @@ function findEditableReply(
     .slice(-1 - commentsBelowMax)
     .findLast((one) => own.includes(markersOf(one).at(-1) ?? ""));
   if (last === undefined || last.at < Date.parse(at) - recentMs) return null;
+  if (last.body.includes(keptMark)) return null;
   const hasRoom = last.body.length + words.length <= sharedCharsMax;
   return hasRoom && markersOf(last).length < answersMax ? last : null;
 }

@@ -1,9 +1,11 @@
 // The agent that reads a message. It sees what the person saw, and can look code up, but runs none.
+import { helpReply } from "../../../core/command/replies.ts";
 import { lookUp } from "../../../core/context/requests.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { messageTask } from "../../../core/prompts/prompt.ts";
 import { conversationTokens, nonceOf, type Section } from "../../../core/prompts/question.ts";
 import { statusComment } from "../../../core/report/status-comment.ts";
+import { explainRun } from "../../../core/report/why.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -78,6 +80,8 @@ function sectionsFor(run: Run, { on }: Message): readonly Section[] {
   return [
     ["issue", issueOf(run)],
     ["Quorum's status and plan", clipText(statusComment(run), sectionCharsMax)],
+    ["what the run waits for", clipText(explainRun(run, run.at), 4000)],
+    ["the commands that a maintainer can write", helpReply(null)],
     ["open points of the approved plan", points.map(pointMarkdown).join("\n")],
     ["the patches so far", clipText(patches.join("\n\n"), sectionCharsMax)],
     ["decisions that the pull request lists", decisions.join("\n")],
