@@ -18,6 +18,7 @@ const readings = {
   "fine by me": "wish: approve",
   "Hold off": "wish: stop",
   "two units": "replan: Use two units.",
+  "Keep the case": "choose: 1a",
   second: "choose: 9b",
   capitals: "choose: 1b",
 };
@@ -204,4 +205,9 @@ it("does not comment on an edit of the issue that asks for nothing", async () =>
   const body = "Do it right.\nI am away tomorrow.";
   expect(await s.after(1, () => s.admin.editIssue(name, "ann", 1, { body }))).toBe("");
   expect(s.run(1).messages).toMatchObject([{ answered: "read" }]);
+});
+
+it("does not answer the confirmation of a decision with a refusal", async () => {
+  const s = await thread("review");
+  expect(await s.say(2, "Keep the case.")).toContain("@ann What you confirmed stays as it is.");
 });

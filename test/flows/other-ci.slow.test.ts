@@ -51,7 +51,10 @@ it("commit statuses alone verify a run without a sandbox, but a preview's does n
 it("waits for Jenkins when Actions has ended before Jenkins posts anything", async () => {
   const { s, ci, sha, isDone } = await proposed({}, "continuous-integration/jenkins/branch");
   await s.pass(5 * minute);
-  expect([isDone(), reason(s)]).toEqual([false, "waiting for a first report from Jenkins"]);
+  expect([isDone(), reason(s)]).toEqual([
+    false,
+    expect.stringMatching(/^waiting for a first report from Jenkins; .* after \d+ min/u),
+  ]);
   await ci.status(sha, "continuous-integration/jenkins/pr-merge", "pending");
   await s.pass(30 * minute);
   expect(isDone()).toBe(false);

@@ -41,7 +41,8 @@ function reportMarkdown(run: Run, steps: readonly AuditStep[]): string {
     "## Status",
     statusReply(run),
     `Usage: ${usageText(run.spend)}`,
-    fullEvidence(run, undefined, Infinity),
+    // The estimate follows today's rules, and an export must not change with them.
+    fullEvidence({ ...run, forecast: null }, undefined, Infinity),
     "## History",
     history.join("\n"),
   ];

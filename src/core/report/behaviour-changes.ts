@@ -189,7 +189,9 @@ export function overviewOf(run: Run, i?: number): Overview | null {
     gaps: [
       ...(isUncompared ? ["No calls were compared with today's code."] : []),
       ...(read.length > 0 ? [`${which} was read, not run: no test or call shows its effect.`] : []),
-      ...(later.length > 0 ? ["A later commit has no test that fails without it."] : []),
+      ...(later.some(({ won }) => won?.code[0])
+        ? ["A later commit has no test that fails without it."]
+        : []),
     ],
   };
 }

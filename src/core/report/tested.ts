@@ -26,6 +26,9 @@ function namesText(names: readonly string[], medium: Medium): string {
   return names.length > 2 ? `${shown.join(", ")} and others` : shown.join(" and ");
 }
 
+const addsTest = ({ cases }: Winner, name: string): boolean =>
+  cases.some((one) => one === name || one.endsWith(` > ${name}`));
+
 export function testedSentences(run: Run, i: number | undefined, medium: Medium): string[] {
   const [proof, winners] = [proofIn(run, i), winnersIn(run, i)];
   const command = run.findings ? shortCommandText(run.findings.test) : "";
@@ -35,7 +38,10 @@ export function testedSentences(run: Run, i: number | undefined, medium: Medium)
   const fresh = new Set(winners.flatMap(({ cases }) => cases)).size;
   const own = fresh > 0 && fresh <= tests ? `, ${fresh} of them new` : "";
   const count = tests > 0 ? `: ${many(tests, "test")}${own}` : "";
-  const outdated = [...new Set(winners.flatMap((won) => won.outdated ?? []))];
+  // A later commit may rewrite a test that the same pull request has added.
+  const outdated = winners.flatMap((won, n) =>
+    (won.outdated ?? []).filter((name) => !winners.slice(0, n).some((one) => addsTest(one, name))),
+  );
   return [
     ...(proof && command ? [`${medium.code(command, 120)} ${outcome}${count}.`] : []),
     ...(same > 1

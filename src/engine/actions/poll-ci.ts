@@ -11,6 +11,7 @@ import {
 } from "../../core/gate/ci-passed-or-failed.ts";
 import { isCi, unheardSystems } from "../../core/gate/what-counts-as-ci.ts";
 import type { Sha } from "../../core/kernel.ts";
+import { duration } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { ciRunsTheRest } from "../../core/run/unit/gate-and-weak-evidence.ts";
@@ -160,8 +161,9 @@ function holdForFirstReport(
   const { otherCi = [], config, pace } = run.started;
   const silent = unheardSystems(otherCi, checks).filter((name) => !run.silentCi?.includes(name));
   if (silent.length === 0) return otherwise();
-  const because = `waiting for a first report from ${silent.join(", ")}`;
   const waitMs = Math.min(looksForFirstReport * pace.lookMs, config.limits.ciMinutes * 60_000);
+  const limit = `Quorum goes on without it after ${duration(waitMs)}`;
+  const because = `waiting for a first report from ${silent.join(", ")}; ${limit}`;
   const confirmAt = (last?.because === because ? last.confirmAt : undefined) ?? now() + waitMs;
   return now() < confirmAt ? { ...pendingReading(because), confirmAt } : { ...otherwise(), silent };
 }

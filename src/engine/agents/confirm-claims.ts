@@ -313,7 +313,9 @@ async function findOmissions(patch: Solution, examination: Examination, confirmi
   const obscure = failing.filter(
     (row) => row.setup && !unseen.includes(row) && !explainsItself({ ...row, result: "" }),
   );
-  const owesSentence = confirming.brief && obscure.length > 0 && !examination.surprises;
+  const isElecting = ["compare", "correct"].includes(confirming.task.purpose);
+  const owesSentence =
+    isElecting && confirming.brief && obscure.length > 0 && !examination.surprises;
   return [
     ...(owesSentence
       ? [examinationTexts.unexplained(obscure.slice(0, 5).map(changedRowText))]

@@ -116,6 +116,7 @@ function wishText(run: Run, wish: Wish): string {
 
 export const resultTexts = {
   stopped: "The run is stopped. `/quorum retry` resumes it.",
+  kept: "What you confirmed stays as it is.",
   retried: "The run goes on.",
   chosen: (text: string): string => `Understood as the answer: ${sentence(text, 600)}`,
 };

@@ -17,7 +17,8 @@ export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): st
   const note = outcome.notes[remark.key];
   const said =
     remark.answers?.map(({ answer }) => answer).join(" ") ?? remark.summary ?? remark.text;
-  const quote = `> ${neutral(remark.by, 40)}: ${neutral(said, 160)}`;
+  const whose = remark.summary ? `Request by ${remark.by}` : remark.by;
+  const quote = `> ${neutral(whose, 60)}: ${neutral(said, 160)}`;
   const wording = requestedWording(run, remark, outcome);
   const isLate = outcome.kind === "declined" && run.final?.merged && !remark.answers;
   const effects = [

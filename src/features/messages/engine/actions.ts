@@ -14,6 +14,8 @@ import type {
 import { openCalls, replaceMissingModels } from "../../../engine/actions/election.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
+import { changesNothing } from "../../decisions/model.ts";
+import { readOverruling } from "../../decisions/run/overrule.ts";
 import { listedDecisions } from "../../decisions/run/listed.ts";
 import { openPointsIn, readReply } from "../../open-points/run.ts";
 import { fallbackReadingOf, fixedReadingOf } from "../model/fixed-rules.ts";
@@ -50,7 +52,7 @@ export async function readMessage(
   for (const wanted of ordersOf(run, { ...message, reading }, at)) {
     const refusal = commandRefusalOf(run, wanted);
     const order = wanted.kind === "chosen" ? routeChoice(run, wanted) : wanted;
-    results.push(refusal ?? resultOf(order));
+    results.push(isConfirmation(run, wanted) ? resultTexts.kept : (refusal ?? resultOf(order)));
     if (refusal !== null) continue;
     orders.push(order);
     run = evolve(run, order);
@@ -114,6 +116,12 @@ function ordersOf(run: Run, message: Message, at: number): readonly Order[] {
   if (wish === "stop") orders.push({ kind: "stopped", ...sent(wish) });
   if (wish === "retry") orders.push({ kind: "retried", ...sent(wish) });
   return orders;
+}
+
+/** Whether it only agrees with what the patch has decided. */
+function isConfirmation(run: Run, order: Order): boolean {
+  const read = order.kind === "chosen" ? readOverruling(run, order) : null;
+  return read?.ok === false && read.error === changesNothing;
 }
 
 function resultOf(order: Order): string {
