@@ -161,7 +161,9 @@ export const stateIn = (status: string): string =>
 
 /** What a status asks of people; empty for nothing. */
 export const needsIn = (status: string): string =>
-  /\*\*(?:Needs you|To continue):\*\*\n((?:.+\n?)+)/u.exec(status)?.[1]?.trim() ?? "";
+  /\*\*(?:Needs you|To continue):\*\*\n((?:.+\n?)+)/u.exec(status)?.[1]?.trim() ??
+  /^Comment `\/quorum approve.*/mu.exec(status)?.[0] ??
+  "";
 
 /** The numbers that a text refers to. */
 export const numbersIn = (text: string): readonly number[] =>

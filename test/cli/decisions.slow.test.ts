@@ -62,7 +62,7 @@ describe.skipIf(!isolates).each(inRotation([1, 2], 0))(`with %i units${needsBubb
     expect([repeated.code, callsIn(repeated)]).toEqual([0, callsIn(second)]);
   });
 
-  it.each(inRotation(["merge --squash ", "merge --no-edit ", "cherry-pick HEAD.."], 0))(
+  it.each(inRotation(["merge --squash ", "merge --no-edit ", "cherry-pick --no-merges HEAD.."], 0))(
     "follows up after git %s",
     async (how) => {
       const { first, choose, fetched, git } = await finishedRun(n);

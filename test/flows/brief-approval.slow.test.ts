@@ -19,7 +19,7 @@ describe("an issue that is edited", () => {
     expect(await s.shown()).toMatch(/waiting for approval[^]*issue was edited[^]*Add figs/u);
     expect(s.prompts.at(-1)?.user).not.toContain("pears");
     await s.say("/quorum approve");
-    expect(await s.finalText()).toContain("There are figs");
+    expect(await s.finalText()).toContain("List figs");
   });
 
   it("again and again by a reader gets two briefs, and one more at the approval", async () => {

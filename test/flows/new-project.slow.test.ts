@@ -48,8 +48,9 @@ it.skipIf(!isolates)(
     await done(s, issue);
     const final = (await s.pulls()).find(({ base }) => base.ref === "main");
     expect(final).toMatchObject({ state: "open", draft: false });
-    for (const text of [".github/workflows/test.yml", "The whole program", "(spec 1a)"])
+    for (const text of [".github/workflows/test.yml", "The whole program"])
       expect(final?.body).toContain(text);
+    expect(await s.evidence((await s.pulls()).length - 1)).toContain("(spec 1a)");
     await s.told(issue, "1 cited by a test that passed");
     const files = await s.files(final?.head.sha ?? "");
     expect(files).toEqual(expect.arrayContaining(["package.json", "test/conformance_1.test.js"]));

@@ -21,7 +21,7 @@ describe("a rejection", () => {
     expect(await s.say("/quorum retry")).toBe("");
     expect([s.now().phase.kind, s.prompts.length]).toEqual(["approval", calls]);
     await s.say("/quorum approve");
-    expect(await s.finalText()).toMatch(/Fixes #1\.[^]*cherries/u);
+    expect(await s.finalText()).toMatch(/cherries[^]*Fixes #1\./u);
   });
 
   it("without a reason stops the run until a retry", async () => {

@@ -73,7 +73,7 @@ describe("four days in two repositories", () => {
     ],
     "a wait of which nobody is notified": [
       () => inPosts((post) => (post.body.includes("<!-- quorum:ask ") ? [] : post)),
-      /^lost: acme\/shop#2: nobody was notified of "- Comment[^]*notified of the answer/mu,
+      /^lost: acme\/shop#2: nobody was notified of "Comment[^]*notified of the answer/mu,
     ],
     "a commit that is gone": [
       () => ({ ...played, reachable: new Set() }),

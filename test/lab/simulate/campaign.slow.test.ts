@@ -43,6 +43,7 @@ const kinds = [
   "person pushed",
   "person retried",
   "person stopped",
+  "person wrote",
   "reply bought again",
   "sandbox unavailable",
   "webhook doubled",
