@@ -290,5 +290,5 @@ export function isAboutCommand(text: string): boolean {
 }
 
 /** Whether the command is the subject of the words after it, as in "/quorum stop stops the run". */
-const explainsCommand = (verb: string, args: string): boolean =>
+export const explainsCommand = (verb: string, args: string): boolean =>
   predicate.test(args) || args.toLowerCase().startsWith(`${verb}s `);

@@ -1,10 +1,11 @@
 // Carries out the commands of a comment in order, passes its other words on, and answers with
 // reactions and at most one reply. A button of Quorum's check counts as the command it stands for.
 import type { AccessLevel, CommandEffect } from "../../../core/command/command.ts";
-import { parseCommands, type ParsedCommand } from "../../../core/command/parse.ts";
+import { explainsCommand, parseCommands, type ParsedCommand } from "../../../core/command/parse.ts";
 import * as replies from "../../../core/command/replies.ts";
 import { commandOf } from "../../../core/command/table.ts";
 import { assert, digest, no, ok, unreachable, type Result } from "../../../core/kernel.ts";
+import { commandRefusalOf } from "../../../core/report/command-replies.ts";
 import { settingsInEffect } from "../../../core/report/settings.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../core/run/names.ts";
@@ -159,6 +160,8 @@ async function readRequest(
   const level = await context.permission(place.repository, comment.sender);
   if (!atLeast(level, isAddressed ? "triage" : "write")) return no("not permitted");
   const request = { context, comment, level, commands, said, run };
+  const ordered = run && (await asCommandIfDue(request, run));
+  if (ordered) return ok(ordered);
   const bare = said?.text.replace(/^@\S+\s+/u, "") ?? "";
   const isChoice =
     commands.length === 0 &&
@@ -166,6 +169,24 @@ async function readRequest(
     (isLetter(bare) || isOnlyAnswers(bare));
   const choice = { commands: parseCommands(`/quorum choose ${bare}`), said: null };
   return ok(isChoice ? { ...request, ...choice } : request);
+}
+
+/**
+ * "@quorum reject old names" may ask for a change. It is the command where the run takes that.
+ * @returns null if the comment has no such line, or if that stays words.
+ */
+async function asCommandIfDue(request: CommentRequest, id: RunId): Promise<CommentRequest | null> {
+  const { context, comment } = request;
+  const body = comment.body.replace(/^ {0,3}@\S+ (?:please )?(?:reject|choose)(?= )/imu, "$&:");
+  const commands = parseCommands(body, comment.app);
+  const [first] = commands;
+  if (commands.length === request.commands.length || first?.kind !== "command") return null;
+  const effect = first.command.effect(first.args, { at: context.clock.now(), by: comment.sender });
+  const run = await retryUntilLoaded(() => context.runs.read(id));
+  if (!run || effect.kind !== "tell" || explainsCommand(first.command.verb, first.args))
+    return null;
+  if (commandRefusalOf(run, effect.event) !== null) return null;
+  return { ...request, commands, said: wordsIn({ ...comment, body }) };
 }
 
 async function passOn({ context, comment, level, run }: CommentRequest, said: CommentWords) {
