@@ -83,7 +83,7 @@ it.skipIf(!isolates)(
       "- Documentation: changelog entry, doc comments, README.",
       "- 1 example in the documentation ran.",
     ])
-      expect(`${pull?.body}\n${await s.evidence(0)}`).toContain(text);
+      await expect.poll(async () => `${pull?.body}\n${await s.evidence(0)}`).toContain(text);
     expect(pull?.body).not.toMatch(/read, not run/i);
   },
   120_000,

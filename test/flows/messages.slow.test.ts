@@ -144,7 +144,7 @@ it("takes back a passed gate while it works on a demand", async () => {
   const s = await thread("review");
   const head = s.run(1).branch.head ?? "";
   expect(await s.say(2, "@quorum Shout")).toMatch(
-    /Understood[^]*> ann: Write it in capitals\.\s+Shouted\./u,
+    /Understood[^]*> Request by ann: Write it in capitals\.\s+Shouted\./u,
   );
   expect((await s.check(head, "quorum/gate"))?.conclusion).not.toBe("success");
 });

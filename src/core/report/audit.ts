@@ -4,6 +4,7 @@ import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { usageText } from "./budget.ts";
 import { fullEvidence } from "./full-evidence.ts";
+import { headlineOf, statusLine } from "./headline.ts";
 import { neutral } from "./markdown.ts";
 import { statusReply } from "./status-comment.ts";
 
@@ -39,10 +40,10 @@ function reportMarkdown(run: Run, steps: readonly AuditStep[]): string {
     `# Run ${id}`,
     `Issue ${issue.number}, started by ${neutral(by.login, 40)}: ${neutral(issue.title, 200)}`,
     "## Status",
-    statusReply(run),
+    // Today's rules say what a working run does next, and an export must not change with them.
+    headlineOf(run).state === "working" ? `**Quorum:** ${statusLine(run)}` : statusReply(run),
     `Usage: ${usageText(run.spend)}`,
-    // The estimate follows today's rules, and an export must not change with them.
-    fullEvidence({ ...run, forecast: null }, undefined, Infinity),
+    fullEvidence(run, undefined, Infinity),
     "## History",
     history.join("\n"),
   ];

@@ -26,7 +26,7 @@ import type { Run } from "../run/state.ts";
 import { ciHasReported } from "../run/unit/gate-and-weak-evidence.ts";
 import { winnerOf, type TestEvidence, type UnitState } from "../run/unit/state.ts";
 import { clipAround, listFirst } from "../text/clip.ts";
-import { code, fitLines, neutral, prose, sentence } from "./markdown.ts";
+import { code, fitLines, folded, neutral, prose, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";
 
 /** The whole brief, in about `charsMax` characters at most. */
@@ -130,16 +130,16 @@ function exampleLine(run: Run, { kind, example }: Requirement): readonly string[
 }
 
 /** What people dropped and decided in this run, as blocks. */
-export function decisionList(run: Run): readonly string[] {
+export function decisionList(run: Run, isFolded = false): readonly string[] {
   // An option of the plan is a whole sentence, and needs no topic before it.
   const options = openPointsIn(run).flatMap((point) => point.options);
   const lines = run.decisions.map(({ by, question, answer }) => {
     const topic = options.includes(answer) ? "" : `${prose(question, 200)} `;
     return `- ${topic}${neutral(by, 40)} chose: ${sentence(answer, 400)}`;
   });
-  const shown = fitLines(lines, 2000);
-  const decided = lines.length === 0 ? [] : [["**Answered questions**", ...shown].join("\n")];
-  return [...droppedList(run), ...decided];
+  const [title, list] = ["Answered questions", fitLines(lines, 2000).join("\n")];
+  const block = isFolded ? folded(title, list) : `**${title}**\n${list}`;
+  return [...droppedList(run), ...(lines.length > 0 ? [block] : [])];
 }
 
 // Results by requirement: which units answer for each requirement and what they showed.

@@ -126,7 +126,7 @@ export function findingsMarkdown(run: Run, fold = folded): readonly string[] {
   const notes = warnings.length > 0 ? ", with notes" : "";
   const command = test.isBuildOnly ? "" : ` (${neutral(shortCommandText(test), 80)})`;
   const summary = `Tests on the base: ${resultText(findings)}${command}${notes}`;
-  const weaker = weakerEvidenceOf(run);
+  const weaker = weakerEvidence(test, ciRunsTheRest(run));
   const list = findingLines({ ...findings, warnings }, null).map(
     (line) => `- ${neutral(line, 400)}`,
   );

@@ -66,7 +66,7 @@ function describe(run: Run, opening: string, i?: number): string {
   const below = [
     ...measuredBlocks(run, i),
     ...(isConformance ? wholeMarkdown(run) : []),
-    ...decisionList(run),
+    ...decisionList(run, true),
     "The check `quorum/gate` has the full evidence. Ask `@quorum` for answers or changes.",
     forPrograms(i === undefined ? finalRecord(run) : unitRecord(run, i)),
   ];

@@ -109,6 +109,8 @@ const objectionItems = ({ disputed, objections }: Overview, medium: Medium): rea
   ...objections.map((text) => sentenceIn(medium, capitalize(text))),
 ];
 
+const unquote = (result: string): string => result.replace(/^["']|["']$/gu, "");
+
 const [unexplainedMax, examplesMax] = [3, 2];
 
 /**
@@ -135,7 +137,10 @@ function callerItems(view: Overview | null, found: ReturnType<typeof examinedIn>
   const claims = [...decisions.filter((one) => !one.isOutdated), ...remote];
   return [
     ...surprises.map(({ says, call, before }) => {
-      const isShown = call && explainsItself(call) && explainsItself({ ...call, result: before });
+      const isShown =
+        call &&
+        [call.result, before].every((result) => explainsItself({ ...call, result })) &&
+        ![call.result, before].every((result) => says.includes(`\`${unquote(result)}\``));
       return sentenceIn(medium, says) + (isShown ? ` ${callSentence(medium, call, before)}` : "");
     }),
     ...shown.map((row) => {

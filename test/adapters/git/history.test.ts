@@ -25,6 +25,7 @@ it("follows the history's titles and sign-offs, and names no co-author", async (
     titles: expect.objectContaining({ form: "conventional", scopes: ["io"] }),
     signOff: "quorum[bot] <quorum[bot]@users.noreply.github.com>",
     docs: true,
+    pastesTitles: false,
     local: true,
   });
 });
