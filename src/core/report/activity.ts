@@ -27,37 +27,35 @@ const corrections: Readonly<Record<Exclude<TaskOf<"examine">["purpose"], "compar
   revise: "carrying out the answers to the decisions",
 };
 
-function stepOf(task: Task, count: number): readonly [stage: string, doing: string] {
+function stepOf(task: Task, count: number): string {
   const who = agents(count);
   switch (task.role) {
     case "code":
-      return ["solving", `${who} writing ${count > 1 ? "independent solutions" : "a solution"}`];
+      return `${who} writing ${count > 1 ? "independent solutions" : "a solution"}`;
     case "tests":
     case "amend":
-      return ["solving", `${who} writing tests`];
+      return `${who} writing tests`;
     case "examine": {
       const { purpose, versions, round } = task;
-      if (purpose === "compare")
-        return ["examining", `${who} examining ${many(versions.length, "solution")}`];
+      if (purpose === "compare") return `${who} examining ${many(versions.length, "solution")}`;
       const when = purpose === "correct" ? ` in round ${round}` : "";
-      return ["correcting", `${who} ${corrections[purpose]}${when}`];
+      return `${who} ${corrections[purpose]}${when}`;
     }
     case "vote":
-      return ["voting", `${who} voting on the change, in round ${task.round + 1}`];
+      return `${who} voting on the change, in round ${task.round + 1}`;
     default:
-      return ["checking", `${who} checking the whole program`];
+      return `${who} checking the whole program`;
   }
 }
 
-/** The step that the election of unit `i` is at, as a word and as a clause; null outside one. */
-export function electionStep(run: Run, i: number) {
+/** The step that the election of unit `i` is at, as a clause; null outside one. */
+function electionStep(run: Run, i: number) {
   if (run.units[i]?.phase.kind !== "voting" || isUnprepared(run, i)) return null;
   const outcome = countElection(run, i)?.outcome;
-  if (outcome?.kind !== "open") return { stage: "voting", doing: "the votes are being counted" };
+  if (outcome?.kind !== "open") return "the votes are being counted";
   const task = outcome.tasks.find(({ role }) => role === "code") ?? outcome.tasks[0];
-  if (!task) return { stage: "testing", doing: "the code is being tested" };
-  const [stage, doing] = stepOf(task, outcome.tasks.filter((one) => one.role === task.role).length);
-  return { stage, doing };
+  if (!task) return "the code is being tested";
+  return stepOf(task, outcome.tasks.filter((one) => one.role === task.role).length);
 }
 
 const unitsNamedMax = 3;
@@ -67,7 +65,7 @@ export function unitsActivity(run: Run, underWay: readonly number[]): string {
   const clauses = underWay.slice(0, unitsNamedMax).map((i) => {
     const id = run.single || run.review ? null : run.plan.units[i]?.id;
     const step = electionStep(run, i);
-    if (step) return id ? `for ${id}, ${step.doing}` : step.doing;
+    if (step) return id ? `for ${id}, ${step}` : step;
     const { on, words, briefly } = unitWait(run, i);
     const { phase, deferred } = run.units[i] ?? {};
     // Each request takes seconds, and would be over before anybody read of it.

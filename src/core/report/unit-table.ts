@@ -5,7 +5,6 @@ import type { Run } from "../run/state.ts";
 import { ciHasReported } from "../run/unit/gate-and-weak-evidence.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
-import { electionStep } from "./activity.ts";
 import { fitLines, neutral } from "./markdown.ts";
 import { many, scoreText } from "./numbers.ts";
 
@@ -121,7 +120,9 @@ export function stageText(run: Run, i: number): string {
     case "elected":
       if (run.units[i]?.deferred?.queued) return "in the merge queue";
       return phase.push === null ? "elected" : "pull request";
+    case "voting":
+      return "in progress";
     default:
-      return electionStep(run, i)?.stage ?? phase?.kind ?? "";
+      return phase?.kind ?? "";
   }
 }

@@ -82,7 +82,7 @@ describe("the status comment", () => {
       | unit | title | needs | state | votes | CI | PR |
       |---|---|---|---|---|---|---|
       | u1 | Add keyOf |  | merged | 2–0 | green | #12 |
-      | u2 | Join tables by key | u1 | solving |  |  |  |
+      | u2 | Join tables by key | u1 | in progress |  |  |  |
 
       <details><summary>Graph</summary>
 
