@@ -55,7 +55,8 @@ export function readPlanChoice(run: Run, event: EventOf<"chosen">) {
   return read.ok ? ok({ ...event, planAnswers: read.value }) : read;
 }
 
-export const planAnswersIn = ({ decisions }: Run) => decisions.filter(({ isOfPlan }) => isOfPlan);
+export const planAnswersIn = ({ decisions }: Run): Run["decisions"] =>
+  decisions.filter(({ isOfPlan }) => isOfPlan);
 
 /** A later answer to a point replaces the earlier one. */
 export function applyPlanAnswers(run: Run, event: EventOf<"approved" | "chosen">): Run {

@@ -82,7 +82,7 @@ export function endingText(run: Run, place: LocalRunPlace): string {
     `Quorum: ${statusLine(run)}\n${usageText(run.spend)}${interruptedCost(run.spend)}`,
     ...(hasEvidence ? [joinNotes([...notes, `Full evidence: ${evidenceFile(folder)}`])] : []),
     steps.join(run.phase.kind === "done" && !run.noChange ? "\n" : "\n\n"),
-    ...(hasEvidence && run.phase.kind !== "failed" ? [] : [replayText(place)]),
+    replayText(place),
   ].join("\n\n");
 }
 

@@ -41,7 +41,10 @@ describe("the end of a run at the terminal", () => {
       Your checkout was not changed. To fetch the changes:
         git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
         git -C /src/tables diff HEAD...quorum/7-k3fa
-        git -C /src/tables merge quorum/7-k3fa"
+        git -C /src/tables merge quorum/7-k3fa
+
+      To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
+      To repeat it with the same seed: QUORUM_SEED=7 and the same command"
     `);
   });
 
@@ -107,7 +110,10 @@ describe("the end of a run at the terminal", () => {
         Your checkout was not changed. To fetch the changes:
           git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
           git -C /src/tables diff HEAD...quorum/7-k3fa.u1-add-keyof
-          git -C /src/tables merge quorum/7-k3fa.u1-add-keyof"
+          git -C /src/tables merge quorum/7-k3fa.u1-add-keyof
+
+        To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
+        To repeat it with the same seed: QUORUM_SEED=7 and the same command"
       `);
   });
 
@@ -136,7 +142,10 @@ describe("the end of a run at the terminal", () => {
       Your checkout was not changed. To fetch the changes:
         git -C /src/tables fetch /tmp/q/t.git 'refs/heads/quorum/*:refs/heads/quorum/*'
         git -C /src/tables diff HEAD...quorum/7-k3fa
-        git -C /src/tables merge quorum/7-k3fa"
+        git -C /src/tables merge quorum/7-k3fa
+
+      To replay the run: npm run quorum -- replay --journal /tmp/q/journal.db
+      To repeat it with the same seed: QUORUM_SEED=7 and the same command"
     `);
   });
 
