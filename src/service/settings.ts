@@ -101,7 +101,7 @@ export const variables = {
     "installed; by default this version's own, and only without bubblewrap",
   QUORUM_SEED:
     "any text: `demo` and `run` draw the same answers from an answer book, and ask a model with " +
-    "the same seeds, again; default 1 for `demo`, a new one for each `run`, which records it",
+    "the same seeds, again; default 1 for `demo`, a new one for each `run`, which prints it",
   XDG_STATE_HOME:
     "where `demo` and `run` keep, in `quorum/days.db`, what was spent on each day by all of your " +
     "runs, and `run` its cost history, in `quorum/costs.jsonl`; default ~/.local/state",

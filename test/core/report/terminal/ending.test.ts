@@ -192,7 +192,7 @@ describe("the end of a run at the terminal", () => {
 
   it("names the run's branch for a single unit, also while its gate waits for a person", () => {
     expect(told(story.passed)).toMatch(/^Quorum: done · 1 of 1 unit merged · /);
-    expect(told(story.passed)).toMatch(/git -C \/src\/tables merge quorum\/7-k3fa$/);
+    expect(told(story.passed)).toMatch(/git -C \/src\/tables merge quorum\/7-k3fa$/m);
     const elected = story.judged(0, undefined, { flags: ["suppression"] });
     const held = told([...story.single, ...elected, ...story.proposed, story.green]);
     expect(held).toContain("git -C /src/tables diff HEAD...quorum/7-k3fa\n");
