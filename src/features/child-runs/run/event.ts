@@ -138,7 +138,7 @@ export interface OpenQuestion {
   readonly question: Question;
 }
 
-/** A command on its way to a descendant, which prints it as an event. */
+/** A command on its way to a descendant, which records it as an event. */
 type ForwardedCommand = {
   readonly at: Instant;
   readonly by: { readonly id: number; readonly login: string };
