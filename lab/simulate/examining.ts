@@ -46,9 +46,10 @@ export const chosenWord = "chosen";
 /** Every agent hears a maintainer's answers, also in a later attempt. */
 export function withAnswers(patch: Solution, run: Run, isRevision: boolean): Solution {
   const own = pathsIn(patch);
-  const files = answersIn(run)
-    .flatMap(({ call }) => call ?? [])
-    .filter((file) => isRevision || own.includes(file));
+  const answered = answersIn(run).flatMap(({ call }) => call ?? []);
+  // A unit that has an answer of its own leaves the files of other units alone.
+  const mine = answered.filter((file) => own.includes(file));
+  const files = isRevision && mine.length === 0 ? answered : mine;
   if (files.length === 0) return patch;
   const chosen = patchOf([...new Set(files)], chosenWord);
   const kept = patch.edits.filter(({ path }) => !files.includes(path));
