@@ -4,6 +4,7 @@ import type { CiJob } from "../../lab/forge/forge.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { fullEvidence } from "../../src/core/report/full-evidence.ts";
 import { winnerOf } from "../../src/core/run/unit/state.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { planOf } from "../core/run/facts.ts";
@@ -222,5 +223,5 @@ it.runIf(isolates)("corrects another's pull request without a brief or solvers",
     cases: ["keeps whole numbers", "rounds down"],
     flags: [],
   });
-  expect(await s.evidence(1)).toContain("One agent corrected");
+  expect(fullEvidence(s.run(2), 0)).toContain("One agent corrected");
 });

@@ -50,7 +50,8 @@ it.skipIf(!isolates)(
     expect(final).toMatchObject({ state: "open", draft: false });
     for (const text of [".github/workflows/test.yml", "The whole program"])
       expect(final?.body).toContain(text);
-    expect(await s.evidence((await s.pulls()).length - 1)).toContain("(spec 1a)");
+    const last = (await s.pulls()).length - 1;
+    await expect.poll(() => s.evidence(last)).toContain("(spec 1a)");
     await s.told(issue, "1 cited by a test that passed");
     const files = await s.files(final?.head.sha ?? "");
     expect(files).toEqual(expect.arrayContaining(["package.json", "test/conformance_1.test.js"]));
