@@ -44,6 +44,8 @@ function replyTo(prompt: Prompt, errs: boolean): string {
   if (task.role === "approval") {
     return `approve: ${task.briefs.map((_, i) => letterOf(i)).join(" ")}`;
   }
+  // Outside commands and reviews, these people only talk to each other.
+  if (task.role === "message") return "ANSWER\nnothing";
   if (unit === null) return asItIs;
   const demands = demandsOf(prompt, unit);
   switch (task.role) {

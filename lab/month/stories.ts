@@ -98,7 +98,7 @@ const inPlatform = [
     twists: [someone.chooses("B", "requestTimeout", 45)],
   }),
   platform(3.5, "bob", "Retries", {
-    twists: [someone.editsFirst("refused", "retryDelay", 20), someone.labels("soon", "quorum")],
+    ends: "answered",
   }),
   platform(4.5, "ann", "Rounding changes whole amounts", {
     text: "`roundCents(10)` should return 10.",

@@ -10,9 +10,9 @@ const pullOf = ({ pull }: Desk) => {
   return pull;
 };
 
-function editTo({ admin, notes, issue }: Desk, name: string, result: number): Promise<void> {
+function editTo({ admin, notes, issue }: Desk, name: string, result: number, by?: string) {
   const body = `On second thought, ${demand(name, result)}.`;
-  return admin.editIssue(issue.repository, notes.story.owner, issue.number, { body });
+  return admin.editIssue(issue.repository, by ?? notes.story.owner, issue.number, { body });
 }
 
 export const editsFirst = (when: Moment, name: string, result: number): Twist =>
@@ -21,9 +21,11 @@ export const editsFirst = (when: Moment, name: string, result: number): Twist =>
     await editTo(desk, name, result);
   });
 
-/** The run goes on with the text that was approved. */
+/** The editor has no write access, so the run goes on with the text that was approved. */
 export const editsLate = (name: string, result: number): Twist =>
-  twist("working", "edits the issue after the approval", (desk) => editTo(desk, name, result));
+  twist("working", "edits the issue after the approval", (desk) =>
+    editTo(desk, name, result, stranger),
+  );
 
 export const commands = (when: Moment, words: string, expects: Expected = "effect"): Twist =>
   twist(when, `comments the command ${words}`, (desk) => desk.command(words, expects));

@@ -51,11 +51,13 @@ const invitation = new RegExp(
   "iu",
 );
 
-/** "Octo, what do you think?" and "Octo, let's talk tomorrow." */
-function invitesByName(sentence: string, app: string): boolean {
+/** "Octo, what do you think?", "Octo, let's talk tomorrow", or advice to Octo on a command. */
+function invitesByName(sentence: string, app: string, citesCommand: boolean): boolean {
   const name = leadingName.exec(sentence)?.[0].toLowerCase();
   if (!name || ["quorum", app.toLowerCase()].includes(name)) return false;
-  return !openingWord.test(name) && invitation.test(sentence.slice(0, 5 * nearChars));
+  return (
+    !openingWord.test(name) && (citesCommand || invitation.test(sentence.slice(0, 5 * nearChars)))
+  );
 }
 
 /**
@@ -97,5 +99,7 @@ export function addresseeOf(comment: string, app = "quorum"): Addressee {
   });
   if (hasColleague) return "colleague";
   if (all.some(({ isApp }) => isApp)) return "quorum";
-  return invitesByName(sentences[0] ?? "", app) ? "colleague" : "anybody";
+  return invitesByName(sentences[0] ?? "", app, comment.includes("`/quorum "))
+    ? "colleague"
+    : "anybody";
 }

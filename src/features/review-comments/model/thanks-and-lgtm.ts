@@ -5,7 +5,7 @@ const politeWords = new Set(
   (
     "thanks thank you thx ty lgtm looks look good to me great nice perfect cool awesome " +
     "work job ok okay fine done fixed resolved agreed makes sense got it i see much very a lot " +
-    "now all this is that so 1"
+    "now all this is that so for 1"
   ).split(" "),
 );
 
