@@ -1,5 +1,6 @@
 // The status comment follows a long election, in virtual time.
 import { expect, it } from "vitest";
+import { OutsideError } from "../../src/engine/ports.ts";
 import { planOf, unit } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
@@ -72,4 +73,56 @@ it("writes nothing while the run is idle", async () => {
   const { published } = one.run();
   await one.play(60 * minute);
   expect(one.run()).toMatchObject({ phase: { kind: "approval" }, published });
+});
+
+/** The base's tests, or a command of the examiner, never end. */
+function stuckRun(on: "tests" | "command", { isShort = false, fails = false } = {}) {
+  const written: string[] = [];
+  const never = new Promise<never>(() => {});
+  const one = stage({
+    plan: planOf(unit("u1")),
+    sandbox: (usual) => (on === "tests" ? { run: () => never } : usual),
+    agents: (usual) => ({
+      ...usual,
+      sample(action, place, call) {
+        if (action.task.role !== "examine") return usual.sample(action, place, call);
+        if (on === "command") place.onStep?.("runs make @all");
+        return never;
+      },
+    }),
+    repository: (usual) => ({
+      ...usual,
+      isShortOfWrites: () => isShort,
+      async comment(issue, marker, body) {
+        written.push(body);
+        if (fails && written.length === 4) throw new OutsideError("502", { outcome: "none" });
+        return await usual.comment(issue, marker, body);
+      },
+    }),
+  });
+  return { one, written };
+}
+
+it.each([
+  ["tests", "for the installation and the tests on the base branch."],
+  ["command", "for an agent that runs make @"],
+] as const)("goes on during long %s, and says what it waits for", async (on, words) => {
+  const { one, written } = stuckRun(on, { fails: true });
+  await one.play(3 * minute);
+  for (let step = 0; step < 5; step += 1) {
+    const [line] = written.at(-1)?.split("\n\n").slice(1) ?? [];
+    await one.play(3 * minute);
+    expect(written.at(-1)).not.toContain(line);
+    expect(written.at(-1)).toContain(words);
+  }
+  expect(written.at(-1)).not.toContain("@all");
+  expect(written.length).toBeLessThan(13);
+});
+
+it("spends no scarce write on a long command", async () => {
+  const { one, written } = stuckRun("command", { isShort: true });
+  await one.play(3 * minute);
+  const { length } = written;
+  await one.play(15 * minute);
+  expect(written).toHaveLength(length);
 });

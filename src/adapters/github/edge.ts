@@ -53,8 +53,8 @@ export interface GithubEdge {
   repository(ref: RepositoryRef): Repository;
   /** One look for lost webhooks and for changes to the repositories of live runs. Never throws. */
   sweep(): Promise<void>;
-  /** Writes sent so far and the least time between two of one installation, in milliseconds. */
-  figures(): { readonly writes: number; readonly spacingMsLeast: number | null };
+  /** Writes sent so far. */
+  figures(): { readonly writes: number };
 }
 
 export function openGithubEdge(
@@ -274,10 +274,5 @@ function makeOutside(
 }
 
 function figuresOf(rateLimits: readonly RateLimit[]): ReturnType<RateLimit["figures"]> {
-  const all = rateLimits.map((one) => one.figures());
-  const spacings = all.map((one) => one.spacingMsLeast).filter((ms) => ms !== null);
-  return {
-    writes: all.reduce((sum, one) => sum + one.writes, 0),
-    spacingMsLeast: spacings.length > 0 ? Math.min(...spacings) : null,
-  };
+  return { writes: rateLimits.reduce((sum, one) => sum + one.figures().writes, 0) };
 }

@@ -1,10 +1,12 @@
 // What a working run is doing, in plain words that are not escaped.
 import { isUnprepared } from "../../features/new-packages/run.ts";
 import type { Task, TaskOf } from "../election/election.ts";
+import type { Instant } from "../kernel.ts";
+import type { Action, ActionKind } from "../run/action.ts";
 import { earlySolutionActions } from "../run/early-solutions.ts";
 import { isSettingUp, type Run } from "../run/state.ts";
 import { countBrief, countElection } from "../run/unit/count.ts";
-import { many } from "./numbers.ts";
+import { duration, many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
 
 const agents = (n: number): string => (n === 1 ? "an agent is" : `${n} agents are`);
@@ -75,4 +77,30 @@ export function unitsActivity(run: Run, underWay: readonly number[]): string {
   });
   const left = underWay.length - clauses.length;
   return [...clauses, ...(left > 0 ? [`${many(left, "more unit")} in progress`] : [])].join("; ");
+}
+
+/** Where an action in progress is. The journal does not have it. */
+export interface Step {
+  /** Continues "an agent that …"; null if none has reported. */
+  readonly says: string | null;
+  readonly since: Instant;
+}
+
+const awaited: Readonly<Partial<Record<ActionKind, string>>> = {
+  sample: "an agent",
+  readMessage: "an agent that reads a comment",
+  testBase: "the installation and the tests on the base branch",
+  prepareFiles: "the installation of packages",
+  verify: "the tests of the change",
+  verifyFinal: "the tests with the newest base",
+};
+
+const longStepMs = 60_000;
+
+/** A clause on the step that has taken longest; null if none is long. */
+export function longestWait(steps: readonly (readonly [Action, Step])[], now: Instant) {
+  const [action, step] = steps.toSorted(([, a], [, b]) => a.since - b.since)[0] ?? [];
+  if (!action || !step || now - step.since < longStepMs) return null;
+  const what = step.says ? `an agent that ${step.says}` : (awaited[action.kind] ?? "the sandbox");
+  return `Quorum has waited ${duration(now - step.since)} for ${what}`;
 }

@@ -28,12 +28,15 @@ import { tokenNotes } from "./workflow-token-notes.ts";
 
 const asksMax = 3;
 
-/** The whole comment in markdown, at most 60,000 characters whatever the run holds. */
-export function statusComment(run: Run): string {
+/**
+ * The whole comment in markdown, at most 60,000 characters whatever the run holds.
+ * @param wait what is taking long right now; not escaped.
+ */
+export function statusComment(run: Run, wait: string | null = null): string {
   if (run.phase.kind === "approval") return approvalComment(run);
   return [
     statusMarker(run.started.run),
-    ...openingBlocks(run),
+    ...openingBlocks(run, wait),
     ...targetMarkdown(run),
     ...rulesMarkdown(run),
     ...tokenNotes(run),
@@ -59,9 +62,10 @@ export const pausedComment = (run: Run): string =>
       "comment `/quorum status`. To stop the run, comment `/quorum stop`.",
   );
 
-const openingBlocks = (run: Run): readonly string[] => [
+const openingBlocks = (run: Run, wait: string | null = null): readonly string[] => [
   firstLine(run),
   headlineSentence(run, 1200),
+  ...(wait ? [sentence(wait, 300)] : []),
   ...(run.noChange ? [paragraphs(run.noChange.reply, 30_000), "---", changeAfterAllHint] : []),
   ...draftMarkdown(run),
   ...questionMarkdown(run),

@@ -18,7 +18,7 @@ import { deliveryActions, isDelivering } from "./delivery.ts";
 import { earlySolutionActions } from "./early-solutions.ts";
 import { heldUntil } from "./failed-action-retries.ts";
 import { actionsBeforeUpgrade } from "./format1/read.ts";
-import { nextPollAt, statusDueAt } from "./poll-and-status-intervals.ts";
+import { nextPollAt, statusDueAt, statusRefreshAt } from "./poll-and-status-intervals.ts";
 import type { Run } from "./state.ts";
 import { countBrief } from "./unit/count.ts";
 import { ciRouteOf } from "./unit/terms.ts";
@@ -43,6 +43,17 @@ export function dueActionsIn(run: Run, place: RunPlace): readonly DueAction[] {
     const key = keyOf(action);
     return { action, key, due: Math.max(from, heldUntil(run, action, key)) };
   });
+}
+
+const mayPublish = (run: Run): boolean => !mayBeMerged(run) && !isDelivering(run);
+
+/** The edit of the status comment that is due if work goes on so long without an event. */
+export function statusRefreshOf(run: Run): DueAction | null {
+  const from = statusRefreshAt(run);
+  if (from === null || !mayPublish(run)) return null;
+  const action = { kind: "publish", revision: run.revision } as const;
+  const key = keyOf(action);
+  return { action, key, due: Math.max(from, heldUntil(run, action, key)) };
 }
 
 function runActions(run: Run): TimedAction[] {
@@ -71,7 +82,7 @@ function runActions(run: Run): TimedAction[] {
   }
   list.push(...finalPullActions(run), ...deliveryActions(run), ...leftoverActions(run));
   const dueAt = statusDueAt(run);
-  if (dueAt !== null && !mayBeMerged(run) && !isDelivering(run))
+  if (dueAt !== null && mayPublish(run))
     list.push([{ kind: "publish", revision: run.revision }, dueAt]);
   return list;
 }

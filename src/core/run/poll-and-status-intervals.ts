@@ -71,6 +71,14 @@ export function statusDueAt(run: Run): Instant | null {
   return published.at + started.pace.publishMs * (hasAgentsAtWork(run) ? factor : 1);
 }
 
+const refreshMs = 150_000;
+
+/** Null where the comment does not tell of work in progress. */
+export function statusRefreshAt({ published, phase }: Run): Instant | null {
+  const showsWork = ["briefing", "units", "closing", "review"].includes(phase.kind);
+  return published && showsWork ? published.at + refreshMs : null;
+}
+
 export const hasAgentsAtWork = ({ phase, active, units }: Run): boolean =>
   phase.kind === "briefing" ||
   (phase.kind === "units" &&

@@ -133,7 +133,7 @@ export function openCalls(
   const name = agents.models[drawn.how.model];
   const blind = new Set<string>();
   const onStep = (step: string): void => {
-    if (loaded.steps.has(action)) loaded.steps.set(action, step);
+    if (loaded.steps.has(action)) loaded.steps.set(action, { says: step, since: context.now() });
   };
   const caller = { drawn, unit, loaded, ports, spending, signal };
   const onWait = reportWaits(context, onStep);

@@ -2,19 +2,22 @@
 import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
 import { readingOf } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
+import { longestWait } from "../../core/report/activity.ts";
 import { noticesOf } from "../../core/report/comments-that-notify.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
 import { finalPull } from "../../core/report/pull-request.ts";
 import { statusComment } from "../../core/report/status-comment.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, runBranch, statusMarker } from "../../core/run/names.ts";
-import { hasAgentsAtWork, progressOf } from "../../core/run/poll-and-status-intervals.ts";
+import { hasAgentsAtWork, progressOf, statusRefreshAt } from "../../core/run/poll-and-status-intervals.ts";
 import { isDraftTarget } from "../../core/run/unit/merge-order-and-drafts.ts";
 import type { Tree } from "../../core/tree.ts";
 import { publishCheck } from "../../features/check/engine/pull-request.ts";
 import { finalGate } from "../../features/final-pull-request/report.ts";
 import { publishVote } from "../../features/vote/engine/pull-requests.ts";
+import { workInProgress } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
+import { redact } from "../secrets.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import { detectBranchMove, missingBranchEvent, requireSecondLook } from "./outside-changes.ts";
@@ -151,14 +154,18 @@ export async function publishStatus(
     const comment = await (run.started.check.pulls ? publishVote : publishCheck)(context);
     return [{ kind: "published", at: now(), revision, comment }];
   }
+  const steps = workInProgress(context.loaded);
   // Pushes and pull requests need the last writes. The old count makes the edit due again later.
-  const isOnlyProgress = run.published?.revision === revision && hasAgentsAtWork(run);
+  const isOnlyProgress = run.published?.revision === revision && (hasAgentsAtWork(run) || steps.length > 0);
   if (run.published && isOnlyProgress && github.isShortOfWrites?.()) {
     const { comment, progress = 0 } = run.published;
     return [{ kind: "published", at: now(), revision, comment, progress }];
   }
   const { issue, run: id } = run.started;
-  const comment = await github.comment(issue.number, statusMarker(id), statusComment(run));
+  const isAtWork = steps.length > 0 && statusRefreshAt(run) !== null;
+  const wait = longestWait(steps, now());
+  const text = isAtWork ? statusComment({ ...run, at: now() }, wait && redact(wait)) : statusComment(run);
+  const comment = await github.comment(issue.number, statusMarker(id), text);
   const shown = { at: now(), revision, comment, progress: progressOf(run) };
   return [{ kind: "published", ...shown, ...(await postNotices(context, comment)) }];
 }

@@ -18,7 +18,7 @@ export function listWorking(runs: Iterable<LoadedRun>): readonly WorkingRun[] {
     const { run, steps } = loaded;
     const running = [...steps]
       .filter(([{ kind }]) => actions[kind].access !== "poll")
-      .map(([action, step]) => activityLine(run, action, step === null ? null : redact(step)));
+      .map(([action, { says }]) => activityLine(run, action, says && redact(says)));
     const activities = [...running, ...awaitedRetries(loaded)];
     return activities.length > 0 ? [{ run, activities }] : [];
   });

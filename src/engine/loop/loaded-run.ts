@@ -1,6 +1,7 @@
 // A run that this process has loaded: its state, which of its actions are due, and how those in
 // progress are aborted or fail.
 import type { Instant } from "../../core/kernel.ts";
+import type { Step } from "../../core/report/activity.ts";
 import {
   actions,
   isDeliveryKey,
@@ -30,7 +31,7 @@ export interface LoadedRun {
   /** Lanes of the actions in progress. */
   readonly inFlight: Set<string>;
   /** The same actions, each with the step that its agent has reported last, as it was said. */
-  readonly steps: Map<Action, string | null>;
+  readonly steps: Map<Action, Step>;
   /** Aborts the model calls and sandbox jobs of the actions in progress. */
   work: AbortController;
   readonly conversations: Conversations;
@@ -129,6 +130,10 @@ export function takeDueActions(loaded: LoadedRun, now: Instant) {
   loaded.dirty.clear();
   return { ready, soonest };
 }
+
+/** What agents and the sandbox are doing for the run. */
+export const workInProgress = ({ steps }: LoadedRun) =>
+  [...steps].filter(([{ kind }]) => actions[kind].access === "compute");
 
 function askedAt({ run, pollAt }: LoadedRun, { key }: DueAction): Instant {
   const retry = run.retries.get(key);

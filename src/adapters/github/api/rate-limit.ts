@@ -42,8 +42,8 @@ export interface RateLimit {
   isShort(): boolean;
   /** Nothing is sent before this instant. */
   pause(until: Instant): void;
-  /** How many writes this process sent, and the least time between two; null before the second. */
-  figures(): { readonly writes: number; readonly spacingMsLeast: number | null };
+  /** How many writes this process sent. */
+  figures(): { readonly writes: number };
 }
 
 const idleMs = 3000;
@@ -76,17 +76,13 @@ export function makeRateLimit(
   const limit = limits.open(`installation ${installation}`, ruleOf(pacing));
   const reads = pLimit(pacing.readsAtOnceMax);
   let writes = 0;
-  let spacingMsLeast: number | null = null;
-  let latest: Instant | null = null;
 
   return {
     async write(job, repository) {
       const entry = await limit.enter({ repository });
       if (entry.kind === "tooFar") throw rateLimitError(entry.waitMs);
       if (entry.kind === "ended") throw new OutsideError(entry.because, { outcome: "none" });
-      const now = clock.now();
-      if (latest !== null) spacingMsLeast = Math.min(spacingMsLeast ?? Infinity, now - latest);
-      [latest, writes] = [now, writes + 1];
+      writes += 1;
       try {
         return await job();
       } finally {
@@ -109,7 +105,7 @@ export function makeRateLimit(
     },
     isShort: () => limit.view().starts >= pacing.writesPerHourMax / 2,
     pause: (until) => limit.pause(until - clock.now()),
-    figures: () => ({ writes, spacingMsLeast }),
+    figures: () => ({ writes }),
   };
 }
 

@@ -22,7 +22,7 @@ describe("the write rate limit", () => {
       1, 2, 3,
     ]);
     expect(starts.map((at) => at - (starts[0] ?? 0))).toEqual([0, 1000, 2000]);
-    expect(rateLimit.figures()).toEqual({ writes: 3, spacingMsLeast: 1000 });
+    expect(rateLimit.figures()).toEqual({ writes: 3 });
   });
 
   it("stays under so many a minute, whatever the spacing", async () => {
