@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { sha } from "../../src/core/kernel.ts";
 import { asksOf } from "../../src/core/report/headline.ts";
+import { unitTable } from "../../src/core/report/unit-table.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { dueActionsIn } from "../../src/core/run/next.ts";
 import { conclusionOf, verdictOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
@@ -59,4 +60,25 @@ it("asks instead of giving up when the first job to see the wait comes hours lat
   const again = evolve(one.run(), { kind: "pushed", unit: i, attempt: 1, ...phase.push });
   const seen = evolve(again, { kind: "looked", unit: i, failed: [], ...phase.status });
   expect(asksOf(seen)).toMatchObject([{ ask: expect.stringContaining("Approve workflows") }]);
+});
+
+it.each([1, 2])("asks in a sentence on the pull request, for a plan of %i", async (length) => {
+  const { play } = heldCi();
+  const plan = planOf(...[unit("u1"), unit("u2")].slice(0, length));
+  const one = stage({ ...play, plan, terms: { ...play.terms, notifies: true } });
+  await one.play(60 * minute);
+  const asks = one.github.comments.filter(({ body }) => body.includes("quorum:ask"));
+  expect(asks.map(({ issue }) => issue)).toEqual([one.github.pulls.at(-1)?.number]);
+  expect(asks[0]?.body).toContain(" To start CI, select **Approve workflows to run** below.\n\n<details>");
+});
+
+it("calls no later commit ready or green while its CI waits", async () => {
+  const ci = heldCi();
+  const one = stage({ ...ci.play, plan: planOf(unit("u1")), terms: { ...ci.play.terms, follows: true } });
+  await one.play(10 * minute);
+  ci.approve(one.run().units[0]?.branch ?? null);
+  await one.play(60 * minute);
+  expect(unitTable(one.run(), 1000)).toMatch(/ready to merge.*green/u);
+  const moved = { ...one.run(), branch: { ...one.run().branch, head: sha("b".repeat(40)) } };
+  expect(unitTable(moved, 1000)).not.toMatch(/ready to merge|green/u);
 });

@@ -45,10 +45,9 @@ it("shows each step, and the calls of unfinished samples, within three minutes",
     [
       "Running the tests on the base branch.",
       "2 agents are writing independent solutions.",
-      "An agent is writing a solution.",
       "An agent is examining 1 solution.",
       "2 agents are voting on the change, in round 1.",
-      "An agent is voting on the change, in round 1.",
+      "The change is being tested.",
       "Pull request #&#8203;100 passed the gate and is ready to merge.",
     ]
   `);
@@ -125,4 +124,10 @@ it("spends no scarce write on a long command", async () => {
   const { length } = written;
   await one.play(15 * minute);
   expect(written).toHaveLength(length);
+});
+
+it("says how long it waits for a CI system that never reports", async () => {
+  const one = stage({ plan: planOf(unit("u1")), terms: { otherCi: ["Travis CI"] } });
+  await one.play(3 * minute);
+  expect(one.github.comments[0]?.body).toContain("Travis CI; Quorum goes on without it after");
 });

@@ -80,7 +80,7 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
   );
   expect(await say("retry")).toContain("is neither blocked nor stopped");
   expect(await say("reject")).toMatch(/^Done/);
-  await s.told(issue, "the brief was rejected");
+  await s.told(issue, "the plan was rejected");
   expect(await say("approve")).toContain("is stopped");
   expect(await say("retry")).toMatch(/^Done/);
   await s.reaches(issue, "approval");

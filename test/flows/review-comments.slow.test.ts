@@ -273,7 +273,7 @@ it("takes /quorum fix on the issue as a request for its open pull request", asyn
   const s = await reviewable(pending);
   const before = await s.headOf();
   await s.admin.comment(name, "ann", 1, "/quorum fix Shout\nthe word.");
-  await s.says("1 comment by ann on #2: new commit");
+  await s.says("1 comment by ann about #2: new commit");
   expect(s.read("examine")).toContain("by ann, on the whole change:\nShout\nthe word.");
   expect(await s.headOf()).not.toBe(before);
 });

@@ -134,7 +134,7 @@ export const commands: readonly Command[] = [
     verb: "run",
     usage: "run [plan|auto] [anyway]",
     needs: "write",
-    help: "Starts a run. `plan` waits for approval of the brief; `auto` does not.",
+    help: "Starts a run. `plan` waits for approval of the plan; `auto` does not.",
     effect(args) {
       const [all, word] = /^(?:(plan|auto)(?: +|$))?(?:anyway)?$/.exec(args) ?? [];
       if (all === undefined) return misused("its arguments are `plan` or `auto`, then `anyway`");
@@ -161,7 +161,7 @@ export const commands: readonly Command[] = [
     verb: "reject",
     usage: "reject [package] [reason]",
     needs: "write",
-    help: "Rejects the brief or a new package. With a reason, agents write a new brief.",
+    help: "Rejects the plan or a new package. With a reason, agents write a new plan.",
     multiline: true,
     effect(args, sent) {
       if (args === "") return tell({ kind: "rejected", ...sent, because: "no reason given" });

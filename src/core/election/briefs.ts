@@ -37,7 +37,7 @@ export function decideBrief(
     if (proposed.tasks.length > 0) return awaitTasks(proposed.tasks);
     const briefs = proposed.answers.map(({ brief }) => brief);
     if (briefs.length === 0)
-      return blockElection(`no agent wrote a usable brief: ${proposed.cause}`);
+      return blockElection(`no agent wrote a usable plan: ${proposed.cause}`);
     // An issue that was misread once is not left to one ballot.
     const mayOneDecide = round === 0 && vote.ballots === null;
     const [only] = isAside && mayOneDecide && vote.proposals === 1 ? briefs : [];
@@ -55,7 +55,7 @@ export function decideBrief(
     const { needed } = ballots;
     if (ballots.tasks.length > 0) return awaitTasks(ballots.tasks);
     if (ballots.answers.length < needed) {
-      return blockElection(`too few usable ballots on the briefs: ${ballots.cause}`);
+      return blockElection(`too few usable ballots on the plans: ${ballots.cause}`);
     }
     const [winner] = scoreBriefs(briefs, ballots.answers)
       .filter(({ approvals }) => approvals >= needed)
@@ -64,8 +64,8 @@ export function decideBrief(
     faults = faultsNamed(ballots.answers);
   }
   const fault = faults[0] ?? "the ballots named no fault";
-  const text = `What should hold after the change? The last brief was refused because: ${fault}`;
-  return blockElection("no brief was approved in two rounds", null, { text, options: [] });
+  const text = `What should hold after the change? The last plan was refused because: ${fault}`;
+  return blockElection("no plan was approved in two rounds", null, { text, options: [] });
 }
 
 /** One ordinary unit, with no permission or bar of its own, leaves a ballot nothing to guard. */

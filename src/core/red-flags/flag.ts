@@ -160,7 +160,7 @@ export const answerFlags: readonly RedFlag[] = [
   spoilingFlag(
     "declined",
     "the answer says that the task cannot be done",
-    "The model said that the task cannot be done. If it happens often, change the brief.",
+    "The model said that the task cannot be done. If it happens often, change the plan.",
   ),
   {
     id: "length",

@@ -124,7 +124,7 @@ function exampleLine(run: Run, { kind, example }: Requirement): readonly string[
     ...(after === "" ? [] : [`afterwards ${code(clipAround(after, [today], 120))}`]),
   ].join(" → ");
   const guess = actual
-    ? ` (the brief expected ${code(clipAround(expected || today, [after], 120))})`
+    ? ` (the plan expected ${code(clipAround(expected || today, [after], 120))})`
     : "";
   return [`${code(call)}${results && `: ${results}`}${guess}`];
 }

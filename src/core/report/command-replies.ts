@@ -117,7 +117,7 @@ export function choiceProblem(run: Run, reply: string): string | null {
   if (open.length === 0) {
     const next =
       run.phase.kind === "approval"
-        ? "`/quorum approve` accepts its brief."
+        ? "`/quorum approve` accepts its plan."
         : "`/quorum why` shows what it is waiting for.";
     return `Nothing was done: run \`${shortName(run.started.run)}\` has no open question. ${next}`;
   }
@@ -154,19 +154,19 @@ function objectionTo(run: Run, order: RunOrder): string | null {
   }
 }
 
-/** Why no brief waits for a person; null when one does. */
+/** Why no plan waits for a person; null when one does. */
 function whyNoBriefWaits(run: Run): string | null {
   switch (run.phase.kind) {
     case "approval":
       return null;
     case "briefing":
-      return "has no brief yet. The status comment shows it as soon as the agents agree on one.";
+      return "has no plan yet. The status comment shows it as soon as the agents agree on one.";
     case "blocked":
-      return "is blocked, and no brief waits for approval. `/quorum why` shows the cause.";
+      return "is blocked, and no plan waits for approval. `/quorum why` shows the cause.";
     case "stopped":
       return "is stopped. `/quorum retry` resumes it.";
     default:
-      return unnamedPackages(run) ?? "is already implementing its brief. `/quorum stop` stops it.";
+      return unnamedPackages(run) ?? "is already implementing its plan. `/quorum stop` stops it.";
   }
 }
 

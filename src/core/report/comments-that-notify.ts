@@ -12,18 +12,21 @@ import { asksOf, headlineOf, headlineSentence, waitsBelow } from "./headline.ts"
 import { neutral, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
+import { approvalNotice } from "./workflow-token-notes.ts";
 
 interface Need {
   /** The same for as long as the run waits for this, however the words change. */
   readonly key: string;
   readonly words: string;
+  /** Where it is said, if not on the issue. */
+  readonly pull?: number;
 }
 
 interface Notices {
   /** For the `published` event: the keys of all that people have been asked and not answered. */
   readonly asked: readonly string[];
   /** The comments that are not written yet. */
-  readonly comments: readonly { readonly marker: string; readonly body: string }[];
+  readonly comments: readonly { readonly marker: string; readonly body: string; readonly pull?: number }[];
 }
 
 /** @param link the address of the status comment. Null for a run that notifies nobody. */
@@ -32,15 +35,15 @@ export function noticesOf(run: Run, link: string): Notices | null {
   // The top run asks for its descendants.
   if (!notifies || parent) return null;
   const { open = [], count = 0 } = run.asked ?? {};
-  const needs = new Map(needsOf(run).map(({ key, words }) => [digest(key).slice(0, 12), words]));
+  const needs = new Map(needsOf(run).map((one) => [digest(one.key).slice(0, 12), one]));
   const isPerson = /^[\w-]{1,39}$/u.test(by.login);
   const mention = isPerson ? `@${by.login}` : neutral(by.login, 40);
   const comments = [...needs]
     .filter(([key]) => !open.includes(key))
-    .map(([key, words]) => {
+    .map(([key, { words, pull }]) => {
       const marker = `<!-- quorum:ask ${id} ${count} ${key} -->`;
       const parts = [`${mention} ${words}`, ...draftLink(run), `[Status and details](${link})`];
-      return { marker, body: `${marker}\n${parts.join("\n\n")}` };
+      return { marker, body: `${marker}\n${parts.join("\n\n")}`, ...(pull && { pull }) };
     });
   // What was asked before a stop or a block is still open when the run resumes.
   const { phase } = run;
@@ -65,15 +68,18 @@ const isOfBlock = ({ phase }: Run, key: string): boolean =>
 function needsOf(run: Run): readonly Need[] {
   const { phase } = run;
   const questions = allQuestions(run).map((one) => questionNeed(run, one));
-  const next = asksOf(run)[0]?.ask ?? "";
+  const { ask: next = "", heldPull } = asksOf(run)[0] ?? {};
   const said = `${headlineSentence(run, 600)} ${next}`;
   switch (phase.kind) {
     case "approval": {
       const brief = run.planning?.note ? "A new plan" : "The plan";
       const { length } = unansweredPoints(run);
-      const open = length > 0 ? ` and ${many(length, "open point")}` : "";
-      const units = many(run.plan.units.length, "unit");
-      const words = `${brief} is ready, with ${units}${open}. ${next}`;
+      const { units } = run.plan;
+      const counts = [
+        ...(units.length > 1 ? [many(units.length, "unit")] : []),
+        ...(length > 0 ? [many(length, "open point")] : []),
+      ].join(" and ");
+      const words = `${brief} is ready${counts && `, with ${counts}`}. ${next}`;
       return [{ key: `brief ${run.briefing.attempt}`, words }];
     }
     case "blocked":
@@ -89,6 +95,7 @@ function needsOf(run: Run): readonly Need[] {
     case "closing":
     case "review": {
       const { state } = headlineOf(run);
+      if (heldPull) return [{ key: next, words: approvalNotice, pull: heldPull }];
       if (state === "needs a person") return [{ key: next, words: said }];
       if (state !== "ready for review" || !run.started.announcesReady) return [];
       const words = `Pull request #${run.final?.pull ?? ""} is ready for your review.`;
@@ -122,9 +129,11 @@ function unitNeeds(run: Run, i: number): readonly Need[] {
     return waits.map(({ because, ask }) => need(`${because.slice(0, 40)} ${ask}`, because, ask));
   }
   if (!state || (state.phase.kind === "blocked" && state.phase.question)) return [];
-  const { on, words, ask } = unitWait(run, i);
+  const { on, words, ask, heldPull } = unitWait(run, i);
   if (on !== "person" || ask === null || mayPass(run, i, state)) return [];
-  return [need(`${id} ${state.attempt} ${ask}`, `${id} ${words}`, ask)];
+  const key = `${id} ${state.attempt} ${ask}`;
+  if (heldPull) return [{ key, words: approvalNotice, pull: heldPull }];
+  return [need(key, `${run.single ? "The change" : id} ${words}`, ask)];
 }
 
 /** Whether a pull request is held by something that may pass, such as a rule about checks. */

@@ -9,6 +9,7 @@ import {
 import { awaitsWaiver, isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
 import { projectAsk } from "../../features/new-project/report.ts";
 import { awaitsProjectApproval } from "../../features/new-project/run.ts";
+import { withPlanForBrief } from "../../features/plan-edits/report.ts";
 import { finalExcuseAsks } from "../../features/red-ci/report.ts";
 import { readingProgress } from "../../features/specification/report.ts";
 import { retiredSettings } from "../config/settings.ts";
@@ -24,7 +25,7 @@ import { budgetAsk } from "./budget.ts";
 import { noteMarkdown, sentence } from "./markdown.ts";
 import { capitalize, dollars, duration, many } from "./numbers.ts";
 import { unitWait } from "./waits.ts";
-import { approvalAsk, settingAsk } from "./workflow-token-notes.ts";
+import { approvalRequest, settingAsk } from "./workflow-token-notes.ts";
 
 interface Headline {
   readonly state:
@@ -47,6 +48,8 @@ interface Ask {
   readonly because?: string;
   /** Our own markdown with the exact command. */
   readonly ask: string;
+  /** The pull request on which CI is to be approved. */
+  readonly heldPull?: number;
 }
 
 /** The run's state in the words that people and the dashboard read. */
@@ -100,7 +103,7 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
       return { state: "needs a person", doing: phase.cause };
     case "stopped": {
       if (phase.by === "") return { state: "stopped", doing: phase.cause };
-      const cause = phase.cause === stoppedByCommand ? "" : `: ${phase.cause}`;
+      const cause = phase.cause === stoppedByCommand ? "" : `: ${withPlanForBrief(phase.cause)}`;
       return { state: "stopped", doing: `stopped by ${phase.by}${cause}` };
     }
     case "failed":
@@ -192,15 +195,15 @@ export function asksOf(run: Run): readonly Ask[] {
     case "closing": {
       const unapproved = unapprovedOf(run);
       return unapproved
-        ? [{ ask: approvalAsk(run, run.final?.pull ?? null, unapproved) }]
+        ? [approvalRequest(run, run.final?.pull ?? null, unapproved)]
         : finalExcuseAsks(run);
     }
     case "units":
       return run.active.flatMap((i) => {
         const below = waitsBelow(run, i);
         if (below) return below;
-        const { words, ask } = unitWait(run, i);
-        return ask === null ? [] : [{ because: `${run.plan.units[i]?.id ?? ""} ${words}`, ask }];
+        const { words, ask, heldPull } = unitWait(run, i);
+        return ask === null ? [] : [{ because: `${run.plan.units[i]?.id ?? ""} ${words}`, ask, ...(heldPull && { heldPull }) }];
       });
     default:
       return unreachable(phase);
@@ -223,7 +226,7 @@ const waiverAsk = ({ branch }: Run): string =>
 export function statusLine(run: Run): string {
   const { state, merged, units } = headlineOf(run);
   const cap = budgetOf(run).runUsd * 1e6;
-  const none = run.noChange ? noChangeLabels[run.noChange.kind] : "no brief yet";
+  const none = run.noChange ? noChangeLabels[run.noChange.kind] : "no plan yet";
   const counted = finalProgress(run) ?? `${merged} of ${many(units, "unit")} merged`;
   const progress = units === 0 ? none : counted;
   const { spent, children } = actualSpend(run.spend);

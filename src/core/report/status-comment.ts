@@ -24,7 +24,7 @@ import { dollars, setupCostText } from "./numbers.ts";
 import { planComment } from "./plan.ts";
 import { callWaitNotes, modelNotes, rulesMarkdown, targetMarkdown } from "./run-conditions.ts";
 import { unitGraph, unitTable } from "./unit-table.ts";
-import { tokenNotes } from "./workflow-token-notes.ts";
+import { approvalFold, tokenNotes } from "./workflow-token-notes.ts";
 
 const asksMax = 3;
 
@@ -117,7 +117,7 @@ function workBlocks(run: Run): readonly string[] {
     ...budgetNotes(run),
     ...(hasTable ? [length > rowsUnfoldedMax ? folded(`${length} units`, table) : table] : []),
     ...graphFold(run),
-    folded("Brief", briefMarkdown(run, hasParts(run) ? 6000 : 14_000)),
+    folded("Plan", briefMarkdown(run, hasParts(run) ? 6000 : 14_000)),
     ...trace,
     ...coverageMarkdown(run, 3000),
   ];
@@ -147,7 +147,8 @@ function askBlocks(run: Run): string[] {
   if (left > 0) bullets.push(`- … and ${left} more: comment \`/quorum why\`.`);
   // A person who stopped the run or closed its pull request is not asked to undo that.
   const heading = run.phase.kind === "stopped" ? "To continue" : "Needs you";
-  return [`**${heading}:**\n${bullets.join("\n")}`];
+  const help = list.some(({ heldPull }) => heldPull) ? [approvalFold] : [];
+  return [`**${heading}:**\n${bullets.join("\n")}`, ...help];
 }
 
 const traceFold = (run: Run): string =>

@@ -14,6 +14,7 @@ import { isChild } from "../brief/brief.ts";
 import type { Election, OpenElection, Role } from "../election/election.ts";
 import { conditionNames, needsPerson, type GateCondition } from "../gate/gate.ts";
 import { shortSha, unreachable } from "../kernel.ts";
+import { redFlags } from "../red-flags/table.ts";
 import { dueActionsIn } from "../run/next.ts";
 import { questionOf } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
@@ -26,7 +27,7 @@ import type { UnitPhase, UnitState } from "../run/unit/state.ts";
 import { chooseAsk, ciBlockOf, readableCause, remedyOf } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";
 import { many } from "./numbers.ts";
-import { approvalAsk } from "./workflow-token-notes.ts";
+import { approvalRequest } from "./workflow-token-notes.ts";
 
 interface Wait {
   readonly on: "units" | "agents" | "sandbox" | "GitHub" | "CI" | "person" | "nothing";
@@ -36,6 +37,8 @@ interface Wait {
   readonly briefly?: string;
   /** What a person can do, in our own markdown; null when nobody needs to do anything. */
   readonly ask: string | null;
+  /** The pull request on which CI is to be approved. */
+  readonly heldPull?: number;
 }
 
 const blockedAsk = "Fix the cause, then comment `/quorum retry`.";
@@ -79,7 +82,7 @@ export function unitWait(run: Run, i: number): Wait {
     case "briefing": {
       const what = briefPending(run, phase.election);
       return {
-        ...wait("agents", `is waiting for ${what} for a new brief: ${phase.cause}`),
+        ...wait("agents", `is waiting for ${what} for a new plan: ${phase.cause}`),
         briefly: "is being planned again",
       };
     }
@@ -259,10 +262,11 @@ function conditionWait(
 ): Wait {
   const pull = state.pull === null ? "the pull request" : `#${state.pull}`;
   if (open.kind === "ci" && open.unapproved) {
-    const ask = approvalAsk(run, state.pull, open.unapproved);
-    return wait("person", "is waiting for approval to run CI", ask);
+    const request = approvalRequest(run, state.pull, open.unapproved);
+    return { ...wait("person", "is waiting for approval to run CI"), ...request };
   }
-  const excused = state.phase.kind === "elected" ? state.phase.status?.excused : undefined;
+  const { status, won } = state.phase.kind === "elected" ? state.phase : {};
+  const excused = status?.excused;
   if (open.kind === "ci" && excused) {
     const ask = excuseAsk(run, excused, state.pull);
     return wait(ask ? "person" : "CI", `is waiting because ${open.detail}`, ask);
@@ -271,11 +275,14 @@ function conditionWait(
     const names = run.started.config.checks.required.map((check) => check.name).join(", ");
     const briefly = "is waiting for CI";
     const words = `${briefly}${names ? ` ${names}` : ""} on ${shortSha(head)}: ${open.detail}`;
-    return { ...wait("CI", words), briefly };
+    // A wait that Quorum will end by itself says so.
+    return { ...wait("CI", words), briefly: status?.confirmAt ? `${briefly} (${open.detail})` : briefly };
   }
   if (open.kind === "approval") {
     const ask = `Review ${pull} and approve it, or request changes.`;
-    return wait("person", `is waiting because ${open.detail}`, ask);
+    const flag = redFlags.find(({ id }) => won?.flags.includes(id));
+    const meaning = flag ? `. ${flag.explain.replace(/\.$/u, "")}` : "";
+    return wait("person", `is waiting because ${open.detail}${meaning}`, ask);
   }
   if (open.kind === "measures" && needsPerson(open)) {
     const ask = `Approve ${pull} to accept the result, or comment \`/quorum stop\`.`;

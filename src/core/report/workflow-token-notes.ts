@@ -4,7 +4,7 @@ import type { UnapprovedRun } from "../gate/ci-passed-or-failed.ts";
 import type { Run } from "../run/state.ts";
 import { pullsSetting, type TokenTerms } from "../run/workflow-token.ts";
 import { listFirst } from "../text/clip.ts";
-import { code, neutral } from "./markdown.ts";
+import { code, folded, neutral } from "./markdown.ts";
 
 const workflowsMax = 3;
 
@@ -15,19 +15,31 @@ const link = (text: string, url: string | null): string =>
   url !== null && /^https?:\/\/[\w.:/-]{1,300}$/.test(url) ? `[${text}](${url})` : text;
 
 /** Markdown that asks a person to approve the workflow runs of a pull request. */
-export function approvalAsk(run: Run, pull: number | null, runs: readonly UnapprovedRun[]): string {
+export function approvalRequest(run: Run, pull: number | null, runs: readonly UnapprovedRun[]) {
   const root = run.started.workflowToken?.url;
   const place =
     pull === null ? "the pull request" : link(`#${pull}`, root ? `${root}/pull/${pull}` : null);
   const links = runs.map(({ name, url }) => link(neutral(name, 60), url));
   const names = listFirst(links, workflowsMax);
-  return (
-    `Open ${place} and select **Approve workflows to run** to start ${names} (or, ` +
-    "without that button, **Re-run all jobs**). If Quorum has not continued two minutes after CI " +
-    "ends, comment `/quorum status`. GitHub requires the approval when a workflow's token opens " +
-    `or updates a pull request. To have CI start by itself, ${appInputs}.`
-  );
+  const ask = `Open ${place} and select ${button} to start ${names}.`;
+  return { ask, ...(pull !== null && { heldPull: pull }) };
 }
+
+const button = "**Approve workflows to run**";
+
+const approvalHelp =
+  "Without that button, select **Re-run all jobs**. If Quorum has not continued two minutes " +
+  "after CI ends, comment `/quorum status`. GitHub requires the approval when a workflow's token " +
+  `opens or updates a pull request. To have CI start by itself, ${appInputs}.`;
+
+export const approvalFold = folded("If CI does not start, and how to avoid this step", approvalHelp);
+
+/** The same request on the pull request itself. */
+export const approvalNotice = `To start CI, select ${button} below.\n\n${approvalFold}`;
+
+/** The same in full, for the gate's check. */
+export const approvalAsk = (...about: Parameters<typeof approvalRequest>): string =>
+  `${approvalRequest(...about).ask} ${approvalHelp}`;
 
 const settingLink = ({ url }: TokenTerms): string =>
   link(`**${pullsSetting}**`, `${url}/settings/actions`);

@@ -9,7 +9,11 @@ import { finalPull } from "../../core/report/pull-request.ts";
 import { statusComment } from "../../core/report/status-comment.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, runBranch, statusMarker } from "../../core/run/names.ts";
-import { hasAgentsAtWork, progressOf, statusRefreshAt } from "../../core/run/poll-and-status-intervals.ts";
+import {
+  hasAgentsAtWork,
+  progressOf,
+  statusRefreshAt,
+} from "../../core/run/poll-and-status-intervals.ts";
 import { isDraftTarget } from "../../core/run/unit/merge-order-and-drafts.ts";
 import type { Tree } from "../../core/tree.ts";
 import { publishCheck } from "../../features/check/engine/pull-request.ts";
@@ -156,7 +160,8 @@ export async function publishStatus(
   }
   const steps = workInProgress(context.loaded);
   // Pushes and pull requests need the last writes. The old count makes the edit due again later.
-  const isOnlyProgress = run.published?.revision === revision && (hasAgentsAtWork(run) || steps.length > 0);
+  const isOnlyProgress =
+    run.published?.revision === revision && (hasAgentsAtWork(run) || steps.length > 0);
   if (run.published && isOnlyProgress && github.isShortOfWrites?.()) {
     const { comment, progress = 0 } = run.published;
     return [{ kind: "published", at: now(), revision, comment, progress }];
@@ -164,7 +169,9 @@ export async function publishStatus(
   const { issue, run: id } = run.started;
   const isAtWork = steps.length > 0 && statusRefreshAt(run) !== null;
   const wait = longestWait(steps, now());
-  const text = isAtWork ? statusComment({ ...run, at: now() }, wait && redact(wait)) : statusComment(run);
+  const text = isAtWork
+    ? statusComment({ ...run, at: now() }, wait && redact(wait))
+    : statusComment(run);
   const comment = await github.comment(issue.number, statusMarker(id), text);
   const shown = { at: now(), revision, comment, progress: progressOf(run) };
   return [{ kind: "published", ...shown, ...(await postNotices(context, comment)) }];
@@ -188,9 +195,9 @@ async function postNotices({ run, github }: GitHubContext, status: number) {
   if (notices === null) return {};
   // After a crash or a failure, the status comment may have been created without these words.
   const isCreated = run.published === null && run.resumedAt === null && !run.retries.has("publish");
-  for (const { marker, body } of isCreated ? [] : notices.comments) {
+  for (const { marker, body, pull } of isCreated ? [] : notices.comments) {
     try {
-      await github.comment(number, marker, body);
+      await github.comment(pull ?? number, marker, body);
     } catch (error) {
       // A locked conversation takes no new comment, which is no reason to block the run.
       if (!(error instanceof OutsideError && error.lasting)) throw error;

@@ -13,7 +13,7 @@ import { adoptMerge } from "./outside-changes.ts";
 const marker = "<!-- quorum:upgraded -->";
 const reason =
   "Quorum was updated while this change was in progress, and the new version cannot finish it. " +
-  "Merged units stay. The remaining work gets a new brief and new pull requests.";
+  "Merged units stay. The remaining work gets a new plan and new pull requests.";
 
 /**
  * Closes the pull requests of unmerged units and ends their child runs. One that turns out merged

@@ -177,7 +177,7 @@ function waitsOf(run: Run) {
     { because: `in issue ${started.issue.number}: ${flat(cause, 400)}`, ask },
   ];
   if (phase.kind === "approval") {
-    return wait("the brief is ready", `Follow the instructions in #${started.issue.number}.`);
+    return wait("the plan is ready", `Follow the instructions in #${started.issue.number}.`);
   }
   if (phase.kind === "stopped") {
     const waits = wait(headlineOf(run).doing, "Comment `/quorum retry`.");

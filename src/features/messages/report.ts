@@ -50,7 +50,7 @@ function readingTexts(run: Run, message: Message): readonly string[] {
     ...results,
     // Directly below the quoted comment, a "No" would read as the refusal of its request.
     reply && paragraphs(reply, 2000),
-    wish && wishText(run, wish),
+    wish && wishText(run, wish, results),
   ].flatMap((text) => text || []);
   const expectsReply = message.isAddressed && message.source !== "issueEdit";
   return texts.length === 0 && expectsReply ? [nothingText] : texts;
@@ -64,12 +64,17 @@ const leftOutText =
 
 const nothingText = "Noted. Quorum sees no request or question in this, so it changes nothing.";
 
-function nextText(run: Run, { route, reading }: Message): string {
+/** A reply names the command once. */
+const namesApproval = (results: readonly string[]): boolean =>
+  results.some((one) => one.includes("`/quorum approve"));
+
+function nextText(run: Run, { route, reading, results = [] }: Message): string {
   const halt = haltText(run);
   if (halt) return halt;
   if (route === "plan") return "A new plan follows.";
   if (route === "round") return "The result follows on the pull request.";
-  if (run.phase.kind === "approval" && reading?.wish !== "approve")
+  const isSaidBelow = reading?.wish === "approve" || reading?.wish === "merge" || namesApproval(results);
+  if (run.phase.kind === "approval" && !isSaidBelow)
     return "It is now part of the work, which `/quorum approve` starts.";
   return route === "solvers" || isBeforeSolving(run)
     ? "It is now part of the work."
@@ -95,12 +100,12 @@ const mergeText =
   "shows what the run still waits for.";
 
 /** Empty for a wish that is carried out, and so has a result. */
-function wishText(run: Run, wish: Wish): string {
+function wishText(run: Run, wish: Wish, results: readonly string[]): string {
   switch (wish) {
     case "approve":
     case "merge":
       if (run.phase.kind === "approval")
-        return "Only a command approves the plan. To start the work, comment `/quorum approve`.";
+        return namesApproval(results) ? "Only that command approves the plan." : "Only a command approves the plan. To start the work, comment `/quorum approve`.";
       if (run.phase.kind === "briefing") return "There is no plan to approve yet.";
       if (wish === "merge") return mergeText;
       return haltText(run) || (fixablePulls(run).length > 0 ? mergeText : "The work is under way.");

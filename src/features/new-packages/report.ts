@@ -24,7 +24,7 @@ export function approvalProblem(run: Run, names: readonly string[]): string | nu
   const open = packageNamesOf(approvablePackages(run));
   if (names.every((name) => open.includes(name))) return null;
   if (open.length === 0) {
-    const next = run.phase.kind === "approval" ? " `/quorum approve` accepts the brief." : "";
+    const next = run.phase.kind === "approval" ? " `/quorum approve` accepts the plan." : "";
     return `no package is waiting for approval.${next}`;
   }
   const listed = open.slice(0, 20).map((name) => `\`${name}\``);

@@ -8,10 +8,10 @@ import { starterOf } from "./model.ts";
 import { projectNames } from "./run.ts";
 
 export const noCodeText =
-  "the repository has no code; a brief can propose a new project for your approval";
+  "the repository has no code; a plan can propose a new project for your approval";
 
 export const projectAsk = (run: Run): string =>
-  "Check the new project's language, layout, test runner and packages in the brief. Then comment " +
+  "Check the new project's language, layout, test runner and packages in the plan. Then comment " +
   `\`/quorum approve ${projectNames(run).join(" ")}\`, or \`/quorum reject\` and the reason.`;
 
 /** All that the approval covers, for the terminal. */

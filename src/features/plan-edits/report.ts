@@ -15,18 +15,22 @@ const unreadEditTexts = {
     "ask `@quorum` for it in a comment.",
   held:
     `The issue was edited again. Only ${untrustedEditsMax} edits by people without write access ` +
-    "get a new brief by themselves; `/quorum approve` now asks for one from the current text.",
-  unreadable: "The issue was edited, and is now too long to read. Correct it to get a new brief.",
+    "get a new plan by themselves; `/quorum approve` now asks for one from the current text.",
+  unreadable: "The issue was edited, and is now too long to read. Correct it to get a new plan.",
   frozen:
     "The issue was edited, and now names another base branch, project or specification, " +
     `which only a new run reads. Undo that, or ${restartAdvice}.`,
 } as const;
 
+/** A run's state says "brief" of a rejection or an edit. The person's reason stays as it is. */
+export const withPlanForBrief = (stored: string): string =>
+  stored.replace(/(?<=^(?:the|\S+ rejected the previous|the issue was edited, so the) )brief\b/u, "plan");
+
 /** Paragraphs on why the brief is as it is, and on an edit of the issue that it lacks. */
 export function planningNotes({ planning, phase, unreadEdit }: Run): readonly string[] {
   const isPlanning = phase.kind === "briefing" || phase.kind === "approval";
   return [
-    ...(isPlanning && planning?.note ? [`**Last change:** ${sentence(planning.note, 1000)}`] : []),
+    ...(isPlanning && planning?.note ? [`**Last change:** ${sentence(withPlanForBrief(planning.note), 1000)}`] : []),
     ...(unreadEdit
       ? [`**Note:** ${phase.kind === "done" ? lateEditText : unreadEditTexts[unreadEdit]}`]
       : []),
@@ -69,12 +73,12 @@ export function unseenProblem(run: Run, event: CommandEvent): string | null {
   }
   if (phase.kind === "briefing" && planning?.note) {
     return (
-      `Nothing was done: ${sentence(planning.note, 300)} ` +
-      "Quorum comments when the new brief is ready."
+      `Nothing was done: ${sentence(withPlanForBrief(planning.note), 300)} ` +
+      "Quorum comments when the new plan is ready."
     );
   }
   return isBriefUnseen(run, event)
-    ? "Nothing was done: the brief changed, and this command was written before the status " +
-        "comment showed that. Read the brief there, then repeat the command."
+    ? "Nothing was done: the plan changed, and this command was written before the status " +
+        "comment showed that. Read the plan there, then repeat the command."
     : null;
 }

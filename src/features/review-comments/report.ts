@@ -92,7 +92,7 @@ function outcomeText({ thread, key, summary }: Remark, outcome: RoundOutcome): s
 export function remarkList({ remarks }: Run): readonly string[] {
   const lines = (remarks?.rounds ?? []).slice(-10).map(({ pull, remarks: all, outcome }) => {
     const by = neutral([...new Set(all.map((one) => one.by))].join(", "), 120);
-    return `- ${many(all.length, "comment")} by ${by} on #${pull}: ${roundStateText(outcome)}`;
+    return `- ${many(all.length, "comment")} by ${by} about #${pull}: ${roundStateText(outcome)}`;
   });
   return lines.length === 0 ? [] : [["**Reviews:**", ...lines].join("\n")];
 }

@@ -225,7 +225,7 @@ it.each([
     departures: [{ call: "keyOf(1)", today: "1", result, expected }],
   });
   expect(markdown(run).includes("Check these first")).toBe(isChecked);
-  expect(fullEvidence(run, 0)).toContain(`afterwards \`${result}\` (the brief expected`);
+  expect(fullEvidence(run, 0)).toContain(`afterwards \`${result}\` (the plan expected`);
 });
 
 it("opens with its author's summary, which stays text", () => {

@@ -32,16 +32,16 @@ it("is told for each state and order", () => {
   );
   expect(told).toMatchInlineSnapshot(`
     [
-      "approved while briefing: Nothing was done: run \`7-aaaa\` has no brief yet. The status comment shows it as soon as the agents agree on one.",
-      "rejected while briefing: Nothing was done: run \`7-aaaa\` has no brief yet. The status comment shows it as soon as the agents agree on one.",
+      "approved while briefing: Nothing was done: run \`7-aaaa\` has no plan yet. The status comment shows it as soon as the agents agree on one.",
+      "rejected while briefing: Nothing was done: run \`7-aaaa\` has no plan yet. The status comment shows it as soon as the agents agree on one.",
       "stopped while briefing: fits",
       "retried while briefing: Nothing was done: run \`7-aaaa\` is neither blocked nor stopped. \`/quorum status\` says what it is doing.",
-      "approved while at work: Nothing was done: run \`7-aaaa\` is already implementing its brief. \`/quorum stop\` stops it.",
-      "rejected while at work: Nothing was done: run \`7-aaaa\` is already implementing its brief. \`/quorum stop\` stops it.",
+      "approved while at work: Nothing was done: run \`7-aaaa\` is already implementing its plan. \`/quorum stop\` stops it.",
+      "rejected while at work: Nothing was done: run \`7-aaaa\` is already implementing its plan. \`/quorum stop\` stops it.",
       "stopped while at work: fits",
       "retried while at work: Nothing was done: run \`7-aaaa\` is neither blocked nor stopped. \`/quorum status\` says what it is doing.",
-      "approved while blocked: Nothing was done: run \`7-aaaa\` is blocked, and no brief waits for approval. \`/quorum why\` shows the cause.",
-      "rejected while blocked: Nothing was done: run \`7-aaaa\` is blocked, and no brief waits for approval. \`/quorum why\` shows the cause.",
+      "approved while blocked: Nothing was done: run \`7-aaaa\` is blocked, and no plan waits for approval. \`/quorum why\` shows the cause.",
+      "rejected while blocked: Nothing was done: run \`7-aaaa\` is blocked, and no plan waits for approval. \`/quorum why\` shows the cause.",
       "stopped while blocked: fits",
       "retried while blocked: fits",
       "approved while stopped: Nothing was done: run \`7-aaaa\` is stopped. \`/quorum retry\` resumes it.",

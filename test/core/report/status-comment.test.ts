@@ -100,7 +100,7 @@ describe("the status comment", () => {
 
       </details>
 
-      <details><summary>Brief</summary>
+      <details><summary>Plan</summary>
 
       **Required behavior**
       - **R1** \`keyOf\` gives a cell's key.

@@ -92,7 +92,7 @@ describe("before the approval", () => {
   it.each([
     ["R1", "it needs the id of a requirement"],
     [roundText, "it needs the id of a requirement"],
-    ["R7 remove", "there is no requirement R7. The brief has R1, R2"],
+    ["R7 remove", "there is no requirement R7. The plan has R1, R2"],
     ["R2 remove", "R2 has no contract"],
     [`R1\n${roundText.replace("ensures", "ensurs")}`, /Line 4: .*Start it with `ensures:`/u],
     [`R1\n${roundText.replace(".mjs", ".go")}`, "not supported for src/round.go"],

@@ -34,10 +34,10 @@ export function readWrittenContract(text: string): Result<Contract, string> {
 export function applyContractEdit(run: Run, edit: Edit): Result<Run, string> {
   const { requirement: id, contract, by } = edit;
   const old = run.requirements.find((one) => one.id === id);
-  if (run.requirements.length === 0) return no("the run has no brief yet");
+  if (run.requirements.length === 0) return no("the run has no plan yet");
   if (!old) {
     const ids = run.requirements.map((one) => one.id).join(", ");
-    return no(`there is no requirement ${id}. The brief has ${ids}`);
+    return no(`there is no requirement ${id}. The plan has ${ids}`);
   }
   if (!contract && !old.contract) return no(`${id} has no contract`);
   if (contract && !usesSandbox(run)) return no("contracts need a sandbox, and this run has none");
@@ -48,7 +48,7 @@ export function applyContractEdit(run: Run, edit: Edit): Result<Run, string> {
   const after = markStatusStale({ ...run, requirements });
   if (run.phase.kind === "approval")
     return ok(markBriefReplaced(withPlanning(after, { note }), by.id));
-  if (run.phase.kind === "briefing") return no("agents are writing a new brief");
+  if (run.phase.kind === "briefing") return no("agents are writing a new plan");
   const blocked = run.active.filter((i) => {
     const phase = run.units[i]?.phase;
     const isBound = contractsOf(run, i).some((one) => one === old);

@@ -88,11 +88,11 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
     ...(won?.read && lines.length === 0 ? ["the change was read, not run"] : lines),
     ...(duty?.kind === "conformance" ? unverifiedLines(run) : []),
     ...(won && contradictsBrief(won, run)
-      ? ["an example gives another result than the brief says"]
+      ? ["an example gives another result than the plan says"]
       : []),
     ...(won?.examined?.isComplete === false ? ["no agent could examine the change"] : []),
     ...disputedDecisions(run, i).map(({ says }) => `agents differ on a decision: ${says}`),
-    ...(revised ? [`a new brief changes existing tests: ${outdated.join(", ")}`] : []),
+    ...(revised ? [`a new plan changes existing tests: ${outdated.join(", ")}`] : []),
     ...(won?.outdated ? [`its author changes existing tests: ${won.outdated.join(", ")}`] : []),
   ];
 }

@@ -26,7 +26,7 @@ type Edit = EventOf<"planEdited">;
 
 /** The run after the edit; `error` says why there is none, as the rest of a sentence. */
 export function applyPlanEdit(run: Run, edit: Edit): Result<Run, string> {
-  if (run.phase.kind !== "approval") return no("no brief waits for approval");
+  if (run.phase.kind !== "approval") return no("no plan waits for approval");
   if (run.merged > 0) return no("units are merged already. Use `/quorum reject` with a reason");
   const { units } = run.plan;
   const named = [...new Set(edit.units)].map((id) => units.find((one) => one.id === id) ?? id);

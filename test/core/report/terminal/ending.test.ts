@@ -156,7 +156,7 @@ describe("the end of a run at the terminal", () => {
       { kind: "rehearsed", at, because, tests: 0 },
     ];
     expect(told(events)).toMatchInlineSnapshot(`
-      "Quorum: failed · no brief yet · 1 s
+      "Quorum: failed · no plan yet · 1 s
       0 model calls · 0 input tokens · 0 full test runs
 
       The run failed: the output names no tests; set the test command to one like \`pytest -v\`.
@@ -176,7 +176,7 @@ describe("the end of a run at the terminal", () => {
       { kind: "failed", at, because: "push/0: no such\u001b[2J thing." },
     ];
     expect(told(events)).toMatchInlineSnapshot(`
-      "Quorum: failed · no brief yet · 1 s
+      "Quorum: failed · no plan yet · 1 s
       0 model calls · 0 input tokens · 0 full test runs
 
       The run failed: push/0: no such thing.
