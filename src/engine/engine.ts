@@ -3,7 +3,7 @@ import { actions, laneOf, type Action } from "../core/run/action.ts";
 import type { Event } from "../core/run/event.ts";
 import { evolve, mustRaiseFormat } from "../core/run/evolve.ts";
 import type { RunId } from "../core/run/names.ts";
-import { allDueActions, statusRefreshOf } from "../core/run/next.ts";
+import { allDueActions } from "../core/run/next.ts";
 import {
   isNewsAbout,
   takeSnapshot,
@@ -32,11 +32,11 @@ import {
   journalKey,
   markDirty,
   newLoadedRun,
+  nextStatusRefresh,
   requestChildPoll,
   requestChildPolls,
   takeDueActions,
   workAt,
-  workInProgress,
   type LoadedRun,
 } from "./loop/loaded-run.ts";
 import { monotonicClock } from "./loop/monotonic-clock.ts";
@@ -190,17 +190,11 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     loaded.conversations.removeObsolete(loaded.run, loaded.inFlight);
     if (loaded.run.retries.size > 0) heartbeat.start();
     if (soonest < loaded.timerAt) setTimer(loaded, soonest);
-    refreshStatus(loaded);
+    const refresh = nextStatusRefresh(loaded);
+    if (refresh && refresh.due <= clock.now()) launch(loaded, refresh.action, refresh.key);
+    else if (refresh && refresh.due < loaded.timerAt) setTimer(loaded, refresh.due);
     if (isOver(loaded.run)) retire(loaded);
     dormant.schedule();
-  }
-
-  /** A long command adds no event. A run that only waits for its turn, CI or people stays quiet. */
-  function refreshStatus(loaded: LoadedRun): void {
-    const one = workInProgress(loaded).length > 0 ? statusRefreshOf(loaded.run) : null;
-    if (!one || loaded.noted.length > 0 || loaded.inFlight.has(laneOf(one.action, one.key))) return;
-    if (one.due <= clock.now()) launch(loaded, one.action, one.key);
-    else if (one.due < loaded.timerAt) setTimer(loaded, one.due);
   }
 
   function setTimer(loaded: LoadedRun, when: number): void {

@@ -13,7 +13,13 @@ import {
 import type { Event } from "../../core/run/event.ts";
 import { accessKey, retryAt } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
-import { allDueActions, blockedUnits, dueActionsIn, type RunPlace } from "../../core/run/next.ts";
+import {
+  allDueActions,
+  blockedUnits,
+  dueActionsIn,
+  statusRefreshOf,
+  type RunPlace,
+} from "../../core/run/next.ts";
 import { hasUnshownProgress } from "../../core/run/poll-and-status-intervals.ts";
 import { isRoutine } from "../../core/run/snapshot.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
@@ -134,6 +140,13 @@ export function takeDueActions(loaded: LoadedRun, now: Instant) {
 /** What agents and the sandbox are doing for the run. */
 export const workInProgress = ({ steps }: LoadedRun) =>
   [...steps].filter(([{ kind }]) => actions[kind].access === "compute");
+
+/** A long command adds no event. A run that only waits for its turn, CI or people stays quiet. */
+export function nextStatusRefresh(loaded: LoadedRun): DueAction | null {
+  if (loaded.noted.length > 0 || workInProgress(loaded).length === 0) return null;
+  const one = statusRefreshOf(loaded.run);
+  return one && !loaded.inFlight.has(laneOf(one.action, one.key)) ? one : null;
+}
 
 function askedAt({ run, pollAt }: LoadedRun, { key }: DueAction): Instant {
   const retry = run.retries.get(key);
