@@ -69,12 +69,18 @@ it.each([1, 2])("asks in a sentence on the pull request, for a plan of %i", asyn
   await one.play(60 * minute);
   const asks = one.github.comments.filter(({ body }) => body.includes("quorum:ask"));
   expect(asks.map(({ issue }) => issue)).toEqual([one.github.pulls.at(-1)?.number]);
-  expect(asks[0]?.body).toContain(" To start CI, select **Approve workflows to run** below.\n\n<details>");
+  expect(asks[0]?.body).toContain(
+    " To start CI, select **Approve workflows to run** below.\n\n<details>",
+  );
 });
 
 it("calls no later commit ready or green while its CI waits", async () => {
   const ci = heldCi();
-  const one = stage({ ...ci.play, plan: planOf(unit("u1")), terms: { ...ci.play.terms, follows: true } });
+  const one = stage({
+    ...ci.play,
+    plan: planOf(unit("u1")),
+    terms: { ...ci.play.terms, follows: true },
+  });
   await one.play(10 * minute);
   ci.approve(one.run().units[0]?.branch ?? null);
   await one.play(60 * minute);

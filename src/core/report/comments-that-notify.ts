@@ -26,7 +26,11 @@ interface Notices {
   /** For the `published` event: the keys of all that people have been asked and not answered. */
   readonly asked: readonly string[];
   /** The comments that are not written yet. */
-  readonly comments: readonly { readonly marker: string; readonly body: string; readonly pull?: number }[];
+  readonly comments: readonly {
+    readonly marker: string;
+    readonly body: string;
+    readonly pull?: number;
+  }[];
 }
 
 /** @param link the address of the status comment. Null for a run that notifies nobody. */

@@ -31,8 +31,10 @@ export function weakerEvidence(test: TestCommand, hasCi?: boolean): string | nul
     return `${what}. ${why}, so a person must approve each change.`;
   }
   if (test.byExitCode) {
-    return ("an exit code, as Quorum cannot read single test results. A person must approve a change " +
- "unless its new tests make the command fail on the old code.");
+    return (
+      "an exit code, as Quorum cannot read single test results. A person must approve a change " +
+      "unless its new tests make the command fail on the old code."
+    );
   }
   if (!test.part) return null;
   const seconds = Math.round((test.time?.limitMs ?? 0) / 1000);

@@ -203,7 +203,15 @@ export function asksOf(run: Run): readonly Ask[] {
         const below = waitsBelow(run, i);
         if (below) return below;
         const { words, ask, heldPull } = unitWait(run, i);
-        return ask === null ? [] : [{ because: `${run.plan.units[i]?.id ?? ""} ${words}`, ask, ...(heldPull && { heldPull }) }];
+        return ask === null
+          ? []
+          : [
+              {
+                because: `${run.plan.units[i]?.id ?? ""} ${words}`,
+                ask,
+                ...(heldPull && { heldPull }),
+              },
+            ];
       });
     default:
       return unreachable(phase);

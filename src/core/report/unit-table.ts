@@ -1,5 +1,8 @@
 // The units of a run as a markdown table and as a Mermaid graph; both stay within a size.
-import { finalStandingOf, isFirstGate } from "../../features/final-pull-request/run/gate-and-approvals.ts";
+import {
+  finalStandingOf,
+  isFirstGate,
+} from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { isUnprepared } from "../../features/new-packages/run.ts";
 import { reviewOrder, type RankedUnit } from "../../features/risk/report.ts";
 import type { Run } from "../run/state.ts";
@@ -48,14 +51,19 @@ export function unitTable(
   ];
   const rest = (left: number): string => `| … | ${many(left, "more unit")} | | | | | |`;
   // A comment that led to no change was never a part of the plan.
-  const listed = rows.filter((_, i) => !states[i]?.skipped || i < (run.amendments?.from ?? Infinity));
+  const listed = rows.filter(
+    (_, i) => !states[i]?.skipped || i < (run.amendments?.from ?? Infinity),
+  );
   const shown = order?.map(({ unit, risk }) => `${rows[unit]} ${risk} |`) ?? listed;
   return [...head, ...fitLines(shown, charsMax - 200, rest)].join("\n");
 }
 
 /** Whether the only pull request has a later commit, which has not passed yet. */
 const isCheckedAgain = (run: Run): boolean =>
-  run.single && run.phase.kind === "review" && ["waiting", "unapproved", "failed"].includes(finalStandingOf(run)) && !isFirstGate(run);
+  run.single &&
+  run.phase.kind === "review" &&
+  ["waiting", "unapproved", "failed"].includes(finalStandingOf(run)) &&
+  !isFirstGate(run);
 
 /** What CI, or the sandbox where CI does not gate units, said about the unit's head. */
 function evidenceText(run: Run, state: UnitState | undefined): string {
@@ -117,7 +125,9 @@ export function stageText(run: Run, i: number): string {
       if (run.final?.merged) return "merged";
       if (!run.single || phase.commit !== phase.head) return "merged";
       if (run.watch?.isClosed) return "closed";
-      return (run.review && run.phase.kind !== "review") || isCheckedAgain(run) ? "pull request" : "ready to merge";
+      return (run.review && run.phase.kind !== "review") || isCheckedAgain(run)
+        ? "pull request"
+        : "ready to merge";
     case "child": {
       const child = run.units[i]?.child ?? null;
       if (child === null) return "child run";

@@ -276,7 +276,10 @@ function conditionWait(
     const briefly = "is waiting for CI";
     const words = `${briefly}${names ? ` ${names}` : ""} on ${shortSha(head)}: ${open.detail}`;
     // A wait that Quorum will end by itself says so.
-    return { ...wait("CI", words), briefly: status?.confirmAt ? `${briefly} (${open.detail})` : briefly };
+    return {
+      ...wait("CI", words),
+      briefly: status?.confirmAt ? `${briefly} (${open.detail})` : briefly,
+    };
   }
   if (open.kind === "approval") {
     const ask = `Review ${pull} and approve it, or request changes.`;

@@ -32,7 +32,10 @@ const approvalHelp =
   "after CI ends, comment `/quorum status`. GitHub requires the approval when a workflow's token " +
   `opens or updates a pull request. To have CI start by itself, ${appInputs}.`;
 
-export const approvalFold = folded("If CI does not start, and how to avoid this step", approvalHelp);
+export const approvalFold = folded(
+  "If CI does not start, and how to avoid this step",
+  approvalHelp,
+);
 
 /** The same request on the pull request itself. */
 export const approvalNotice = `To start CI, select ${button} below.\n\n${approvalFold}`;

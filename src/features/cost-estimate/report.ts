@@ -30,7 +30,8 @@ export function estimateSentence({ forecast }: Run): string {
   if (forecast === null) return "";
   const { median, p90 } = forecast.microUsd ?? forecast.tokens;
   const shown = forecast.microUsd ? dollars : roughTokensText;
-  if (forecast.runs === 0) return `A first guess at the cost: ${shown(median)}, rarely more than ${shown(p90)}.`;
+  if (forecast.runs === 0)
+    return `A first guess at the cost: ${shown(median)}, rarely more than ${shown(p90)}.`;
   return `It will cost roughly ${shown(median)}, and rarely more than ${shown(p90)}.`;
 }
 

@@ -4,7 +4,11 @@ import { shortSha } from "../../core/kernel.ts";
 import { problemRemedy } from "../../core/report/blocked.ts";
 import { code, flat, neutral, plainIn, prose } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
-import { approvalAsk, approvalRequest, unstartedNote } from "../../core/report/workflow-token-notes.ts";
+import {
+  approvalAsk,
+  approvalRequest,
+  unstartedNote,
+} from "../../core/report/workflow-token-notes.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
@@ -55,7 +59,9 @@ function awaitedCheckOf(run: Run): string {
   return run.review?.verified.head === run.branch.head ? "CI" : "the sandbox";
 }
 
-export function finalAsks(run: Run): readonly { because?: string; ask: string; heldPull?: number }[] {
+export function finalAsks(
+  run: Run,
+): readonly { because?: string; ask: string; heldPull?: number }[] {
   if (finalHeadline(run).state === "working") return [];
   if (finalExcuseAsks(run).length > 0) return finalExcuseAsks(run);
   const unapproved = unapprovedCiOf(run);

@@ -73,7 +73,8 @@ function nextText(run: Run, { route, reading, results = [] }: Message): string {
   if (halt) return halt;
   if (route === "plan") return "A new plan follows.";
   if (route === "round") return "The result follows on the pull request.";
-  const isSaidBelow = reading?.wish === "approve" || reading?.wish === "merge" || namesApproval(results);
+  const isSaidBelow =
+    reading?.wish === "approve" || reading?.wish === "merge" || namesApproval(results);
   if (run.phase.kind === "approval" && !isSaidBelow)
     return "It is now part of the work, which `/quorum approve` starts.";
   return route === "solvers" || isBeforeSolving(run)
@@ -105,7 +106,9 @@ function wishText(run: Run, wish: Wish, results: readonly string[]): string {
     case "approve":
     case "merge":
       if (run.phase.kind === "approval")
-        return namesApproval(results) ? "Only that command approves the plan." : "Only a command approves the plan. To start the work, comment `/quorum approve`.";
+        return namesApproval(results)
+          ? "Only that command approves the plan."
+          : "Only a command approves the plan. To start the work, comment `/quorum approve`.";
       if (run.phase.kind === "briefing") return "There is no plan to approve yet.";
       if (wish === "merge") return mergeText;
       return haltText(run) || (fixablePulls(run).length > 0 ? mergeText : "The work is under way.");

@@ -24,13 +24,18 @@ const unreadEditTexts = {
 
 /** A run's state says "brief" of a rejection or an edit. The person's reason stays as it is. */
 export const withPlanForBrief = (stored: string): string =>
-  stored.replace(/(?<=^(?:the|\S+ rejected the previous|the issue was edited, so the) )brief\b/u, "plan");
+  stored.replace(
+    /(?<=^(?:the|\S+ rejected the previous|the issue was edited, so the) )brief\b/u,
+    "plan",
+  );
 
 /** Paragraphs on why the brief is as it is, and on an edit of the issue that it lacks. */
 export function planningNotes({ planning, phase, unreadEdit }: Run): readonly string[] {
   const isPlanning = phase.kind === "briefing" || phase.kind === "approval";
   return [
-    ...(isPlanning && planning?.note ? [`**Last change:** ${sentence(withPlanForBrief(planning.note), 1000)}`] : []),
+    ...(isPlanning && planning?.note
+      ? [`**Last change:** ${sentence(withPlanForBrief(planning.note), 1000)}`]
+      : []),
     ...(unreadEdit
       ? [`**Note:** ${phase.kind === "done" ? lateEditText : unreadEditTexts[unreadEdit]}`]
       : []),

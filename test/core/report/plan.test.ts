@@ -35,7 +35,7 @@ or: \`round(-0.4)\` gives \`0\`.`);
 
     **Plan: Round negative halves away from zero.** Refunds will round like charges, so the two cancel out.
 
-    About 5 lines in \`src/round.js\`. It will cost roughly $0.13, and rarely more than $0.26.
+    About 5 lines in \`src/round.js\`. A first guess at the cost: $0.13, rarely more than $0.26.
 
     **Open points**
     - **1a** (likely): \`round(-0.4)\` gives \`-0\`, as today. Or **1b:** \`round(-0.4)\` gives \`0\`.
@@ -68,7 +68,7 @@ or: A stream is kept in memory, so that it can be retried.`);
 
     **Plan: Retry failed uploads.** Uploads get an option \`retries\`, and wait longer after each failure. Without it, nothing changes.
 
-    About 240 lines in 3 files. It will cost roughly $0.25, and rarely more than $0.57.
+    About 240 lines in 3 files. A first guess at the cost: $0.25, rarely more than $0.57.
 
     **Open points**
     - **1a** (likely): Only network errors and 5xx responses are retried. Or **1b:** A 429 response is retried too.
@@ -105,7 +105,7 @@ or: It takes the first table's value.`);
     - **u1** Compare two tables. It lists the rows that were added, removed or changed.
     - **u2** (after u1) Merge tables. It joins the changes of two people, and reports conflicts.
 
-    About 1000 lines in 2 files. It will cost roughly $0.93, and rarely more than $2.26.
+    About 1000 lines in 2 files. A first guess at the cost: $0.93, rarely more than $2.26.
 
     **Open points**
     - **1a** (likely): A row that only moved is no change. Or **1b:** A moved row counts as removed and added.

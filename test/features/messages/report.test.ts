@@ -14,18 +14,23 @@ async function waiting() {
   return { run, sent: { at: run.at, by: run.started.by } };
 }
 
-it.each(["approve", "merge"] as const)("names the command once for the wish to %s", async (wish) => {
-  const { run, sent } = await waiting();
-  const [heard] = evolve(run, messageOf(run, "Go ahead, with 1b.", run.at)).messages ?? [];
-  const noted = notedText(run, { kind: "chosen", ...sent, unit: null, text: "1b" });
-  for (const results of [[], [noted]]) {
-    const reply = heard && messageReply(run, { ...heard, reading: { wish }, results }, "read");
-    expect(reply?.match(/quorum approve/gu)).toHaveLength(1);
-  }
-});
+it.each(["approve", "merge"] as const)(
+  "names the command once for the wish to %s",
+  async (wish) => {
+    const { run, sent } = await waiting();
+    const [heard] = evolve(run, messageOf(run, "Go ahead, with 1b.", run.at)).messages ?? [];
+    const noted = notedText(run, { kind: "chosen", ...sent, unit: null, text: "1b" });
+    for (const results of [[], [noted]]) {
+      const reply = heard && messageReply(run, { ...heard, reading: { wish }, results }, "read");
+      expect(reply?.match(/quorum approve/gu)).toHaveLength(1);
+    }
+  },
+);
 
 it.each([{}, { replans: true } as const])("speaks of a rejected plan: %j", async (how) => {
   const { run, sent } = await waiting();
-  const text = statusComment(evolve(run, { kind: "rejected", ...sent, because: "too brief", ...how }));
+  const text = statusComment(
+    evolve(run, { kind: "rejected", ...sent, because: "too brief", ...how }),
+  );
   expect(text.match(/\w*\W+brief/giu)).toEqual(["too brief"]);
 });
