@@ -212,6 +212,6 @@ it.each([
   await s.admin.comment(name, "ann", 1, "/quorum choose 1b");
   await s.pass(5 * minute);
   expect(await body()).toContain("ann chose: Upper.");
-  expect((await body()).match(/.*Long\.|tick its/gu)).toEqual(["   - **2b:** Long."]);
+  expect((await body()).match(/.*Long\.|tick its/gu)).toEqual(["- **2b:** Long."]);
   expect(s.run(1).rewordings).toHaveLength(1);
 });

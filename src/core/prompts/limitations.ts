@@ -24,7 +24,8 @@ export const withLimitationNotes = (asked: AgentQuestion, mayLift: boolean): Age
 
 const field = /^[-*#` ]{0,6}(limitations?|lifted)(?::\*\*|\*\*:|:)(.*)/iu;
 const listItem = /^ *[-*] +(?![a-z]+:)(.*)/u;
-const editStart = /^[ \t]*(?:(?:#+ |\*\*|`)?@@\s|<{7})/mu;
+/** No field is read after it, because the text of a file may hold anything. */
+export const editStart = /^[ \t]*(?:(?:#+ |\*\*|`)?@@\s|<{7})/mu;
 const [charsMax, limitationsMax] = [400, 20];
 
 export const isLimitationLine = (line: string): boolean => field.test(line);

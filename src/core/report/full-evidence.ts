@@ -17,7 +17,7 @@ import { winnerOf } from "../run/unit/state.ts";
 import { requirementsOf, unitContext } from "../run/unit/terms.ts";
 import { shortCommandText } from "../verify/usable-test-command.ts";
 import { changesMarkdown, overviewOf, rowsOf } from "./behaviour-changes.ts";
-import { requirementLists, traceTable, unitLines } from "./brief.ts";
+import { decisionList, requirementLists, traceTable, unitLines } from "./brief.ts";
 import { usageText } from "./budget.ts";
 import { evidenceLines, findingsMarkdown, partLines } from "./evidence.ts";
 import { code, fenced, fitBlocks, fitLines, sentence } from "./markdown.ts";
@@ -39,7 +39,7 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
   const limits = limitationsIn(run, scope).map((text) => sentence(text, 400));
   const sections: readonly (readonly [string, readonly string[]])[] = [
     ["How it was checked", checkBlocks(run, scope, only)],
-    ["Decisions", [decisionEvidence(run, scope).join("\n")]],
+    ["Decisions", [decisionEvidence(run, scope).join("\n"), ...decisionList(run)]],
     ["Limits", [bulletList(limits, share)]],
     [
       "What changes for callers",

@@ -193,7 +193,7 @@ export function sentence(text: string, max = 300): string {
   return line === "" || /[.!?…]$/u.test(line) ? line : `${line}.`;
 }
 
-/** A model's Markdown with its paragraphs, lists and code, in about `charsMax` characters. */
+/** A model's Markdown with headings, lists, tables and code, in about `charsMax` characters. */
 export function paragraphs(text: string, charsMax: number): string {
   const lines = clipText(text, charsMax).split(/\r\n?|\n/u);
   const shown: string[] = [];
@@ -219,7 +219,18 @@ export function paragraphs(text: string, charsMax: number): string {
 const renderedLanguages = /^(?:mermaid|math|geojson|topojson|stl|suggestion)/iu;
 
 function paragraphLine(line: string, max: number): string {
-  const [marker = ""] = /^ {0,6}(?:[-*+]|\d{1,3}[.)]) /u.exec(line) ?? [];
-  const text = line.slice(marker.length).replace(/^#{1,6} /u, "");
-  return marker + prose(text.replace(/(`[^`]+`)|\*\*(\S[^*]*)\*\*/gu, "$1$2"), max);
+  const [, row] = /^\|(.+)\| *$/u.exec(line) ?? [];
+  if (row !== undefined) {
+    const cells = row.split(/(?<!\\)\|/u).map((cell) => cell.replaceAll("\\|", "|").trim());
+    const shown = cells.map((cell) => (/^:?-+:?$/u.test(cell) ? cell : withBold(cell, max)));
+    return `| ${shown.join(" | ")} |`;
+  }
+  const [marker = ""] = /^(?:#{1,6}| {0,6}(?:[-*+]|\d{1,3}[.)])) /u.exec(line) ?? [];
+  return marker.replace(/#+/u, "###") + withBold(line.slice(marker.length), max);
+}
+
+function withBold(text: string, max: number): string {
+  // `prose` has escaped each asterisk outside code.
+  const bold = /(`[^`]+`)|(?<!\S)\\\*\\\*([^\s*][^*]*?)(?<![\s\\])\\\*\\\*/gu;
+  return prose(text, max).replace(bold, (all, span, words) => (span ? all : `**${words}**`));
 }

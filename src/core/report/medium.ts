@@ -43,9 +43,16 @@ export const bulletList = (items: readonly string[], charsMax = 4000): string =>
 export const listSection = (medium: Medium, title: string, items: readonly string[]) =>
   items.length > 0 ? [medium.section(title, bulletList(items))] : [];
 
-/** The words that a reader sees before opening anything. */
+/** What a reader sees before opening anything. */
+export const unfoldedPart = (text: string): string =>
+  text.replace(/<!--[^]*?-->|<\/summary>[^]*?<\/details>/gu, " ");
+
 export const countUnfoldedWords = (text: string): number =>
-  text.replace(/<!--[^]*?-->|<\/summary>[^]*?<\/details>/gu, " ").match(/\S+/gu)?.length ?? 0;
+  unfoldedPart(text).match(/[^\s|]+/gu)?.length ?? 0;
+
+/** Whether a sentence has the result as code already, so that its call would add nothing. */
+export const statesResult = (says: string, result: string): boolean =>
+  says.includes(`\`${result.replace(/^["']|["']$/gu, "")}\``);
 
 const pastTense = { gives: "gave", throws: "threw", prints: "printed" } as const;
 const [callCharsMax, resultCharsMax] = [2000, 200];

@@ -2,9 +2,10 @@
 import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { documentationFaults, templateAbove } from "../../features/conventions/report.ts";
 import { conventionalTitleOf } from "../../features/conventions/run.ts";
+import { droppedList } from "../../features/plan-edits/report.ts";
 import { omitsPartOfIssue } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { coverageTotals } from "../../features/specification/report.ts";
-import { summaryMarkdown } from "../../features/summary/report.ts";
+import { openingsOf, overviewText } from "../../features/summary/report.ts";
 import { features } from "../../features/table.ts";
 import { wholeMarkdown } from "../../features/whole-program/report.ts";
 import type { Unit } from "../brief/brief.ts";
@@ -17,9 +18,9 @@ import { requirementsOf } from "../run/unit/terms.ts";
 import { decisionList, traceTable } from "./brief.ts";
 import { flagMeanings } from "./gate.ts";
 import { code, fenced, fitBlocks, fitLines, folded, neutral, plainIn } from "./markdown.ts";
-import { onGitHub } from "./medium.ts";
+import { countUnfoldedWords, onGitHub } from "./medium.ts";
 import { many } from "./numbers.ts";
-import { reviewNotes } from "./review-notes.ts";
+import { reviewNotes, unfoldedWordsMax } from "./review-notes.ts";
 import { staysOpenText } from "./run-conditions.ts";
 import { inputsDigest } from "./status-comment.ts";
 
@@ -54,27 +55,37 @@ const bodyBytesMax = 59_000;
 /** @param i the unit; absent for the final pull request. */
 function describe(run: Run, opening: string, i?: number): string {
   const scope = run.single ? undefined : i;
-  const summary = summaryMarkdown(run, scope);
   const isConformance = i === undefined || run.plan.units[i]?.duty?.kind === "conformance";
+  const flags = flagBlocks(run, i);
   const above = [
     opening,
     ...(scope === undefined ? coverageTotals(run) : []),
     ...features.flatMap((feature) => feature.pullRequestLines?.(run, i) ?? []),
-    ...(i === undefined ? [] : flagBlocks(run, i)),
+    flags.needed,
     documentationFaults(run, i).join("\n"),
   ];
   const below = [
     ...measuredBlocks(run, i),
     ...(isConformance ? wholeMarkdown(run) : []),
-    ...decisionList(run, true),
-    "The check `quorum/gate` has the full evidence. Ask `@quorum` for answers or changes.",
+    flags.noted,
+    // An overview tells what follows from the answers.
+    ...(overviewText(run, scope) ? droppedList(run) : decisionList(run, true)),
+    "<sub>Full evidence: the check `quorum/gate`. Questions or changes: mention `@quorum`.</sub>",
     forPrograms(i === undefined ? finalRecord(run) : unitRecord(run, i)),
   ];
-  const notes = reviewNotes(run, scope, onGitHub, [...summary, ...above, ...below].join("\n"));
-  const parts = [...above, ...notes, ...below].filter((part) => part !== "");
+  const layouts = openingsOf(run, scope).map((summary) => {
+    const notes = reviewNotes(run, scope, onGitHub, { summary, others: [...above, ...below] });
+    return [summary, ...[...above, ...notes, ...below].filter((part) => part !== "")];
+  });
+  const wordsMax = unfoldedWordsMax(run, scope);
+  const [summary = "", ...parts] =
+    layouts.find((blocks) => countUnfoldedWords(blocks.join("\n")) <= wordsMax) ?? layouts[0] ?? [];
   const isReviewed = scope === undefined || !isOwnBranch(run.branch.name);
-  const template = isReviewed ? templateAbove(run, [...parts, ...summary], i) : "";
-  const head = headingText(template, summary);
+  const template = isReviewed
+    ? templateAbove(run, [...parts, summary], i, summary || undefined)
+    : "";
+  // A filled-in template may hold the summary already.
+  const head = template.includes(summary) ? template : `${template}${summary}\n\n`;
   const isOpened = template.split("\n").some((line) => `${line}.` === opening);
   return head + fitBlocks(parts.slice(isOpened ? 1 : 0), bodyBytesMax - head.length).join("\n\n");
 }
@@ -91,11 +102,6 @@ function measuredBlocks(run: Run, i?: number): readonly string[] {
 /** Programs find the record by this title. People do not see it. */
 const forPrograms = (record: string): string =>
   `<!--\n${folded("Machine-readable summary", record)}\n-->`;
-
-/** What stands above the notes. A filled-in template may hold the summary already. */
-function headingText(template: string, summary: readonly string[]): string {
-  return template + summary.flatMap((one) => (template.includes(one) ? [] : `${one}\n\n`)).join("");
-}
 
 /** Sentences on the unit's place in the plan, with a space before them. */
 function positionText(run: Run, unit: Unit): string {
@@ -114,20 +120,21 @@ function unitWithPull(run: Run, id: string): string {
   return pull === null ? neutral(id, 12) : `${neutral(id, 12)} (#${pull})`;
 }
 
-function flagBlocks(run: Run, i: number): readonly string[] {
-  const state = run.units[i];
+function flagBlocks(run: Run, i?: number) {
+  const state = i === undefined ? undefined : run.units[i];
   const raised = (kind: "flags" | "warned"): readonly string[] => [
     ...new Set([winnerOf(state), state?.manual].flatMap((one) => one?.[kind] ?? [])),
   ];
-  const list = (title: string, ids: readonly string[]): readonly string[] => {
-    const lines = ids.map((id) => flagMeanings([id], state)[0] ?? `- ${code(id, 40)}`);
-    const shown = fitLines(lines, 3000);
-    return ids.length === 0 ? [] : [[`**${title}**`, ...shown].join("\n")];
+  const list = (ids: readonly string[]): string =>
+    fitLines(
+      ids.map((id) => flagMeanings([id], state)[0] ?? `- ${code(id, 40)}`),
+      3000,
+    ).join("\n");
+  const [flags, warned] = [list(raised("flags")), list(raised("warned"))];
+  return {
+    needed: flags && `**Red flags that need your approval**\n${flags}`,
+    noted: warned && folded("Red flags for your information", warned),
   };
-  return [
-    ...list("Red flags that need your approval", raised("flags")),
-    ...list("Red flags for your information", raised("warned")),
-  ];
 }
 
 /** Escaped so that nothing inside can be read as a mention, a reference or HTML. */

@@ -2,7 +2,7 @@
 // terminal show these notes; the calls behind them are in `full-evidence.ts`.
 import { decisionsSection } from "../../features/decisions/report.ts";
 import { listedDecisions } from "../../features/decisions/run/listed.ts";
-import { limitationsIn, summaryText } from "../../features/summary/report.ts";
+import { limitationsIn, overviewText, summaryText } from "../../features/summary/report.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
 import { callKey, explainsItself } from "../comparison/pasteable-calls.ts";
 import { isWorkingResult, reportsError } from "../comparison/script-output.ts";
@@ -11,7 +11,7 @@ import { smallFixLinesMax } from "../election/revision.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
-import { distinctSentences, repeatsEarlier } from "../text/sentences.ts";
+import { distinctSentences, isToldIn, repeatsEarlier } from "../text/sentences.ts";
 import {
   isNewCodeRow,
   objectionTo,
@@ -26,6 +26,8 @@ import {
   inTerminal,
   listSection,
   sentenceIn,
+  statesResult,
+  unfoldedPart,
   type Medium,
 } from "./medium.ts";
 import { capitalize, many } from "./numbers.ts";
@@ -56,20 +58,30 @@ export function surprisesIn(run: Run, i?: number): readonly Surprise[] {
 const isAbout = ({ call }: Claim, { input }: ChangedRow): boolean =>
   call !== null && callKey(call.input) === callKey(input);
 
+export const unfoldedWordsMax = (run: Run, i?: number): number =>
+  winnersIn(run, i).reduce((sum, won) => sum + won.lines, 0) > smallFixLinesMax ? 400 : 200;
+
 /**
  * The notes on unit `i`, or on the whole run.
- * @param beside the text that is shown with them, and shares their budget of words.
+ * @param beside the texts that are shown with them, and share their budget of words.
  */
-export function reviewNotes(run: Run, i: number | undefined, medium: Medium, beside: string) {
+export function reviewNotes(
+  run: Run,
+  i: number | undefined,
+  medium: Medium,
+  beside: { readonly summary: string; readonly others: readonly string[] },
+) {
+  // An overview tells the points that its author knew. Whatever it leaves out is listed.
+  const told = overviewText(run, i) ? unfoldedPart(beside.summary) : "";
   const [view, found] = [overviewOf(run, i), examinedIn(run, i)];
-  const limits = limitationsIn(run, i);
+  const limits = limitationsIn(run, i).filter((text) => !isToldIn(told, text));
   const { stated = [], repeated = [] } = Object.groupBy(limits, (text, n) =>
-    repeatsEarlier(text, limits.slice(0, n)) ? "repeated" : "stated",
+    repeatsEarlier(text, [...told.split("\n"), ...limits.slice(0, n)]) ? "repeated" : "stated",
   );
   const sentences = (texts: readonly string[] = []) => texts.map((one) => sentenceIn(medium, one));
   const before = [
     ...listSection(medium, "⚠️ Check these first", view ? objectionItems(view, medium) : []),
-    ...listSection(medium, "What changes for callers", callerItems(view, found, medium)),
+    ...listSection(medium, "What changes for callers", callerItems(view, found, medium, told)),
   ];
   const after = [
     ...listSection(medium, "Left open by the issue, and decided here", sentences(view?.choices)),
@@ -86,16 +98,16 @@ export function reviewNotes(run: Run, i: number | undefined, medium: Medium, bes
     ),
     ...foldedList(medium, ["more remark", "on these limits"], sentences(repeated)),
   ];
-  const lines = winnersIn(run, i).reduce((sum, won) => sum + won.lines, 0);
-  const wordsMax = lines > smallFixLinesMax ? 400 : 200;
-  const wordsLeft = wordsMax - countUnfoldedWords([beside, ...before, ...after].join("\n"));
+  const wordsLeft =
+    unfoldedWordsMax(run, i) -
+    countUnfoldedWords([beside.summary, ...beside.others, ...before, ...after].join("\n"));
   return [...before, ...decisionsSection(run, i, medium, wordsLeft), ...after];
 }
 
 /** Paragraphs for a terminal, beginning with the summary. */
 export function reviewNotesText(run: Run): readonly string[] {
   const summary = summaryText(run);
-  return [...summary, ...reviewNotes(run, undefined, inTerminal, summary.join("\n"))];
+  return [...summary, ...reviewNotes(run, undefined, inTerminal, { summary: "", others: summary })];
 }
 
 const foldedList = (medium: Medium, [noun, rest]: [string, string], items: readonly string[]) =>
@@ -109,15 +121,18 @@ const objectionItems = ({ disputed, objections }: Overview, medium: Medium): rea
   ...objections.map((text) => sentenceIn(medium, capitalize(text))),
 ];
 
-const unquote = (result: string): string => result.replace(/^["']|["']$/gu, "");
-
 const [unexplainedMax, examplesMax] = [3, 2];
 
 /**
  * The examiner's sentences come first. Quorum adds the calls that they leave out, if these now fail
  * or change unasked, so that no agent can keep such a change from the maintainer.
  */
-function callerItems(view: Overview | null, found: ReturnType<typeof examinedIn>, medium: Medium) {
+function callerItems(
+  view: Overview | null,
+  found: ReturnType<typeof examinedIn>,
+  medium: Medium,
+  told: string,
+) {
   const { surprises, decisions, remote } = found;
   const isPlain = (row: ChangedRow) =>
     [row.today, row.after].every((result) => explainsItself({ ...row, result }));
@@ -131,18 +146,20 @@ function callerItems(view: Overview | null, found: ReturnType<typeof examinedIn>
   const unexplained = risky.filter(
     ({ after }) => isWorkingResult(after) || !surprises.some(({ call }) => call?.result === after),
   );
-  const examples = asked.filter((row) => isPlain(row) && !reportsError(row.today));
+  const examples = asked.filter((row) => !told && isPlain(row) && !reportsError(row.today));
   const shown = pickVariedRows(unexplained, unexplainedMax);
   const left = risky.length - shown.length;
   const claims = [...decisions.filter((one) => !one.isOutdated), ...remote];
   return [
-    ...surprises.map(({ says, call, before }) => {
-      const isShown =
-        call &&
-        [call.result, before].every((result) => explainsItself({ ...call, result })) &&
-        ![call.result, before].every((result) => says.includes(`\`${unquote(result)}\``));
-      return sentenceIn(medium, says) + (isShown ? ` ${callSentence(medium, call, before)}` : "");
-    }),
+    ...surprises
+      .filter(({ says }) => !isToldIn(told, says))
+      .map(({ says, call, before }) => {
+        const isShown =
+          call &&
+          [call.result, before].every((result) => explainsItself({ ...call, result })) &&
+          ![call.result, before].every((result) => statesResult(says, result));
+        return sentenceIn(medium, says) + (isShown ? ` ${callSentence(medium, call, before)}` : "");
+      }),
     ...shown.map((row) => {
       const claim = isPlain(row) ? undefined : claims.find((one) => isAbout(one, row));
       const text = claim ? sentenceIn(medium, claim.says) : rowSentence(medium, row);

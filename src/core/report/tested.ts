@@ -34,7 +34,6 @@ export function testedSentences(run: Run, i: number | undefined, medium: Medium)
   const command = run.findings ? shortCommandText(run.findings.test) : "";
   const { tests = 0, red = [] } = proof ?? {};
   const outcome = red[0] ? "has no new failure" : "passes";
-  const same = winners.reduce((sum, won) => sum + won.unchanged, 0);
   const fresh = new Set(winners.flatMap(({ cases }) => cases)).size;
   const own = fresh > 0 && fresh <= tests ? `, ${fresh} of them new` : "";
   const count = tests > 0 ? `: ${many(tests, "test")}${own}` : "";
@@ -44,9 +43,6 @@ export function testedSentences(run: Run, i: number | undefined, medium: Medium)
   );
   return [
     ...(proof && command ? [`${medium.code(command, 120)} ${outcome}${count}.`] : []),
-    ...(same > 1
-      ? [`${same} further calls give the same result before and after the change.`]
-      : []),
     ...(red[0] ? [`Failing or flaky without this change too: ${namesText(red, medium)}.`] : []),
     ...(outdated[0]
       ? [

@@ -42,3 +42,15 @@ export function repeatsEarlier(text: string, earlier: readonly string[]): boolea
     return wordsOf(one) === wordsOf(text) || shared >= Math.max(6, own.length / 2);
   });
 }
+
+/** Whether a paragraph, list item or table of the Markdown probably says each of its clauses. */
+export function isToldIn(markdown: string, text: string): boolean {
+  const passages = markdown.split(/\n(?!\|)/u).map(keywordsOf);
+  const clauses = splitSentences(text).flatMap((one) => one.split(/, and |; /u));
+  return clauses.every((one) => {
+    const own = [...keywordsOf(one)];
+    // In a short clause, one other word makes another point.
+    const needed = Math.max(1, Math.min(5, own.length), own.length * 0.6);
+    return passages.some((theirs) => own.filter((word) => theirs.has(word)).length >= needed);
+  });
+}

@@ -8,6 +8,7 @@ import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { changedLines } from "../../core/patch/diff.ts";
 import { examinationTexts, readClaims, type WrittenClaims } from "../../core/prompts/examine.ts";
 import { readLimitations } from "../../core/prompts/limitations.ts";
+import { overviewBlock, splitOverview } from "../../core/prompts/overview.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
@@ -88,16 +89,18 @@ export async function openExaminer(
     tools: { ...(prober.harness && { probe }), ...(all.length > 1 && { take }) },
     finish: (answer) => current().finish?.(answer) ?? answer,
     async check(reply) {
-      const read = readClaims(reply.body);
+      const { overview, rest } = splitOverview(reply.body);
+      const read = readClaims(rest);
       const taken = read.take === null || all.length === 1 ? null : take(read.take);
       if (taken?.hasFailed) return refuseMalformed(taken.text);
       const isInForm = read.take !== null || read.kinds.length > 0 || formLine.test(reply.body);
       if (!isInForm && reply.mode === null && current().draft.edits().length === 0) {
         return refuseMalformed("The reply has no line of the form, not even `summary:`.");
       }
-      const lifted = [...(progress.written.lifted ?? []), ...liftedSurprises(reply.body, context)];
+      const lifted = [...(progress.written.lifted ?? []), ...liftedSurprises(rest, context)];
       progress.written = { ...mergeClaims(progress, read), lifted };
-      const checked = await current().check({ ...reply, body: read.rest });
+      const body = overview ? `${overviewBlock(overview)}\n${read.rest}` : read.rest;
+      const checked = await current().check({ ...reply, body });
       return withExamination(checked, progress, { ...context, taken: current().version });
     },
   };
@@ -127,7 +130,7 @@ function mergeClaims(
 }
 
 const formLine =
-  /^[-* ]{0,4}(?:summary\b|limitations?\b|lifted:|setup:|outdated:|COMMENT \d|@@ )/imu;
+  /^[-* ]{0,4}(?:summary\b|<overview>|limitations?\b|lifted:|setup:|outdated:|COMMENT \d|@@ )/imu;
 
 /** What an examiner is told besides the issue and the diffs of the code. */
 export function aboutVersions(examining: Hearing & Pick<Examining, "task">): readonly Section[] {

@@ -8,7 +8,7 @@ import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { winnerOf, type TestEvidence } from "../../core/run/unit/state.ts";
-import { revisedSummaryOf, summaryOf } from "../summary/report.ts";
+import { summaryOf } from "../summary/report.ts";
 import { changeTypeOf, type ChangeType } from "./model/titles-and-scopes.ts";
 import { describeChange } from "./run.ts";
 
@@ -49,19 +49,29 @@ const box = /^(\s*(?:[-*+]|\d+\.) +)\[[ xX]?\](.*)$/u;
  * no template, where both exceed 60,000 characters, and in a child run, which no person reviews.
  * @param evidence its first part says whether the pull request closes the issue.
  */
-export function templateAbove(run: Run, evidence: readonly string[], i?: number): string {
+export function templateAbove(
+  run: Run,
+  evidence: readonly string[],
+  i?: number,
+  summary?: string,
+): string {
   const { issue, parent, conventions } = run.started;
   if (parent || !conventions?.templates) return "";
   const closes = new RegExp(`\\bFixes #${issue.number}\\b`, "u").test(evidence[0] ?? "");
-  const filled = fillPullTemplate(run, `${closes ? "Fixes" : "Part of"} #${issue.number}`, i);
+  const filled = fillPullTemplate(
+    run,
+    `${closes ? "Fixes" : "Part of"} #${issue.number}`,
+    i,
+    summary,
+  );
   const top = filled && `${filled}\n\n---\n\n`;
   return top.length + evidence.join("\n\n").length > 60_000 ? "" : top;
 }
 
-function fillPullTemplate(run: Run, reference: string, i?: number): string {
+function fillPullTemplate(run: Run, reference: string, i?: number, summary?: string): string {
   const shown = factsShownBy(run, i);
   const text = templateFor(run, i);
-  const answers = answersOf(run, shown);
+  const answers = answersOf(run, shown, summary);
   const filled = new Set<Topic>();
   const sections = sectionsOf(text.replace(closing, "$1#…"));
   if (sections.every(({ heading }) => topicOf(heading) !== "description"))
@@ -146,7 +156,11 @@ const defuseMentions = (line: string): string =>
     found.length === 1 ? `${found}&#8203;` : found,
   );
 
-function answersOf(run: Run, shown: ShownFacts): Record<Exclude<Topic, "issue">, string> {
+function answersOf(
+  run: Run,
+  shown: ShownFacts,
+  summary?: string,
+): Record<Exclude<Topic, "issue">, string> {
   const list = (lines: readonly string[]): string => fitLines(lines, 2000).join("\n");
   const { units, proofs } = shown;
   const [only] = units.length === 1 ? units : [];
@@ -156,9 +170,7 @@ function answersOf(run: Run, shown: ShownFacts): Record<Exclude<Topic, "issue">,
   const command = shown.command === "" ? "The tests" : code(shown.command);
   const ran = `${command} ran in a sandbox, with ${many(own, "new test")} and no new failure.`;
   return {
-    description: only
-      ? sentence(revisedSummaryOf(run) ?? summaryOf(only, winnerOf(state)), 1000)
-      : titles,
+    description: only ? (summary ?? sentence(summaryOf(only, winnerOf(state)), 1000)) : titles,
     why: `${prose(run.started.issue.title, 200)} (#${run.started.issue.number})`,
     changes: titles,
     entry: titles,

@@ -6,6 +6,7 @@ import {
   countUnfoldedWords,
   onGitHub,
   sentenceIn,
+  statesResult,
   type Medium,
 } from "../../core/report/medium.ts";
 import { many } from "../../core/report/numbers.ts";
@@ -25,28 +26,42 @@ const stands = ({ answer, says, isOutdated }: ListedDecision): boolean =>
 function readingText(decision: ListedDecision, medium: Medium): string {
   const { says, answer, by = "", call, isOutdated, isDisputed } = decision;
   if (stands(decision)) {
-    return sentenceIn(medium, says) + (isDisputed && !answer ? " Agents differed on this." : "");
+    const doubt = isDisputed ? " Agents differed on this." : "";
+    return sentenceIn(medium, says) + (answer ? ` Confirmed by ${medium.prose(by, 40)}.` : doubt);
   }
   const first = `“${medium.prose(says.replace(/\.$/u, ""), 400)}”`;
   if (answer === undefined) return `After a later change, ${first} may no longer hold.`;
   const chosen = `${medium.prose(by, 40)} chose: ${sentenceIn(medium, answer)}`;
-  const doubt = call && !isOutdated ? " Its example gives the same as before." : "";
+  const doubt =
+    call && !isOutdated
+      ? " Please check this: the call that showed the first reading has not changed its result."
+      : "";
   return `Instead of ${first}, ${chosen}${doubt}`;
 }
 
-function decisionItem(decision: ListedDecision, i: number, medium: Medium, hasBoxes: boolean) {
-  const { says, others, answer, call } = decision;
-  const options = [says, ...others].flatMap((text, n) => {
+function statementOf(decision: ListedDecision, i: number, medium: Medium): string {
+  const { says, others, call } = decision;
+  // Earlier releases had each other reading end with what "the call" would give.
+  const isCited = others.some((text) => /\bthe call\b/u.test(text));
+  const isShown =
+    call &&
+    (isCited || (explainsItself(call) && !(stands(decision) && statesResult(says, call.result))));
+  const example = isShown ? ` ${callSentence(medium, call)}` : "";
+  return `${i + 1}. ${readingText(decision, medium)}${example}`;
+}
+
+function optionsOf(decision: ListedDecision, i: number, medium: Medium, hasBoxes = false) {
+  const { says, others, answer } = decision;
+  return [says, ...others].flatMap((text, n) => {
     if (text === (stands(decision) ? says : answer)) return [];
     const box = hasBoxes ? `${boxOf(decision, i, optionLetter(n))} ` : "";
     const reading = n === 0 ? "Go back to the first reading." : sentenceIn(medium, text);
-    return `   - ${box}${medium.bold(`${i + 1}${optionLetter(n)}:`)} ${reading}`;
+    return `- ${box}${medium.bold(`${i + 1}${optionLetter(n)}:`)} ${reading}`;
   });
-  // Earlier releases had each other reading end with what "the call" would give.
-  const isCited = others.some((text) => /\bthe call\b/u.test(text));
-  const example = call && (isCited || explainsItself(call)) ? ` ${callSentence(medium, call)}` : "";
-  return [`${i + 1}. ${readingText(decision, medium)}${example}`, ...options].join("\n");
 }
+
+const withOptions = (decision: ListedDecision, i: number, medium: Medium): string =>
+  [statementOf(decision, i, medium), ...optionsOf(decision, i, medium)].join("\n   ");
 
 /** An answer that would change something. */
 function exampleAnswer(decisions: readonly ListedDecision[]): string {
@@ -63,6 +78,16 @@ function howToOverrule(run: Run, i: number | undefined, hasBoxes: boolean): stri
   return `To overrule one, ${hasBoxes ? tickHint : ""}comment ${command}.`;
 }
 
+/** It is folded, because open boxes read as work that is not done. */
+function alternativesBlock(run: Run, i: number | undefined): string {
+  const hasBoxes = !isGathered(run, i) && showsBoxes(run, i);
+  const options = listedDecisions(run, i).flatMap((one, n) =>
+    optionsOf(one, n, onGitHub, hasBoxes),
+  );
+  const body = `${howToOverrule(run, i, hasBoxes)}\n\n${fitLines(options, 10_000).join("\n")}`;
+  return onGitHub.folded("Choose another reading", body);
+}
+
 /**
  * The section for unit `i`, or for the whole run; none without decisions.
  * @param wordsMax beyond so many words, the least doubtful are folded.
@@ -73,16 +98,24 @@ export function decisionsSection(
   medium: Medium,
   wordsMax: number,
 ) {
-  const hasBoxes = medium === onGitHub && !isGathered(run, i) && showsBoxes(run, i);
-  const all = listedDecisions(run, i).map((one, n) => decisionItem(one, n, medium, hasBoxes));
+  const isOnGitHub = medium === onGitHub;
+  // A dispute concerns the reader only where the gate waits for it.
+  const asks = run.started.config.merge.into === "base";
+  const decisions = listedDecisions(run, i).map((one) => ({
+    ...one,
+    isDisputed: asks && one.isDisputed,
+  }));
+  const all = decisions.map((one, n) => (isOnGitHub ? statementOf : withOptions)(one, n, medium));
   if (all.length === 0) return [];
-  const items = fitLines(all, 16_000);
+  const items = fitLines(all, 10_000);
+  const alternatives = isOnGitHub ? [alternativesBlock(run, i)] : [];
   const sections = items.map((_, last) => {
     const rest = items.slice(last + 1);
     const blocks = [
-      ...(medium === onGitHub ? [howToOverrule(run, i, hasBoxes)] : []),
+      ...(isOnGitHub ? ["Where the issue leaves it open:"] : []),
       items.slice(0, last + 1).join("\n"),
       ...(rest[0] ? [medium.folded(many(rest.length, "more decision"), rest.join("\n"))] : []),
+      ...alternatives,
     ];
     return medium.section("Decisions", blocks.join("\n\n"));
   });
@@ -96,7 +129,7 @@ export const decisionEvidence = (run: Run, i?: number): readonly string[] =>
   listedDecisions(run, i).map((decision, n) => {
     const { call, quote } = decision;
     return [
-      decisionItem({ ...decision, call: null }, n, onGitHub, false),
+      withOptions({ ...decision, call: null }, n, onGitHub),
       ...(call ? [callSentence(onGitHub, call)] : []),
       ...(quote
         ? [`The issue says only “${onGitHub.prose(quote.replace(/\.$/u, ""), 400)}”.`]

@@ -1,19 +1,28 @@
 // Asks an author of code for a summary, choices and limitations, and keeps them with the answer.
 import type { Patch } from "../../core/election/election.ts";
 import { readLimitations, withLimitationNotes } from "../../core/prompts/limitations.ts";
+import { splitOverview } from "../../core/prompts/overview.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { Run } from "../../core/run/state.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
+import { clipText } from "../../core/text/clip.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import { features } from "../table.ts";
-import { accountOf, accountText, followUpFields, keepAccountRule, readAccount } from "./prompts.ts";
-import { limitationsIn, summaryText } from "./report.ts";
+import {
+  accountOf,
+  accountText,
+  followUpSummary,
+  keepAccountRule,
+  overviewRules,
+  readAccount,
+} from "./prompts.ts";
+import { limitationsIn, overviewCharsMax, overviewText, summaryText } from "./report.ts";
 
 const pullSection = (run: Run): Section => [
   "what the pull request says",
   accountText({
     limitations: limitationsIn(run).slice(0, 40),
-    stated: { overview: summaryText(run).join("\n") },
+    stated: { overview: overviewText(run) ?? summaryText(run).join("\n") },
   }),
 ];
 
@@ -23,17 +32,20 @@ export function withSummary(
   { run, index }: UnitContext,
   corrected?: Patch,
 ): AgentAssignment {
-  const { asked } = assignment;
+  const { asked, task } = assignment;
   const account = { ...accountOf(corrected ?? {}) };
   const known = accountText(account);
   const isLater = isFollowUp(run, index);
   const usual = features.flatMap((feature) => feature.authorFields?.(run) ?? []);
   const fields = isLater
-    ? [...followUpFields, ...usual.filter(({ name }) => name !== "summary")]
+    ? [followUpSummary, ...usual.filter(({ name }) => name !== "summary")]
     : usual;
   const earlier = isLater ? limitationsIn(run) : [];
   const sections = [...asked.sections, ...(isLater ? [pullSection(run)] : [])];
-  const names = fields.map(({ name }) => name);
+  const names = [...fields.map(({ name }) => name), "overview"];
+  // Only the examiner of the solutions knows the whole change, so only it writes the overview.
+  const isFirstExaminer = task.role === "examine" && task.purpose === "compare";
+  const hasOverview = isLater || account.stated?.["overview"] !== undefined;
   const form = [
     "First, for the pull request:",
     // An examiner lists decisions in place of choices.
@@ -41,6 +53,7 @@ export function withSummary(
       .filter(({ name }) => !corrected || name !== "choice")
       .map(({ name, instruction }) => `${name}: ${instruction}`),
     ...(known === "" || isLater ? [] : [keepAccountRule]),
+    ...(hasOverview ? [overviewRules.keep] : isFirstExaminer ? [overviewRules.write] : []),
     asked.form,
   ].join("\n");
   return {
@@ -48,9 +61,12 @@ export function withSummary(
     memory: { ...assignment.memory, account },
     asked: { ...withLimitationNotes(asked, corrected !== undefined), form, sections },
     async check(reply) {
-      const { limitations, rest } = readLimitations(reply.body, account.limitations);
+      const { overview, rest: body } = splitOverview(reply.body);
+      if (overview)
+        account.stated = { ...account.stated, overview: clipText(overview, overviewCharsMax) };
+      const { limitations, rest } = readLimitations(body, account.limitations);
       if (account.limitations || limitations[0]) account.limitations = limitations;
-      const { limitations: kept } = readLimitations(reply.body, earlier, Infinity);
+      const { limitations: kept } = readLimitations(body, earlier, Infinity);
       const lifted = earlier.filter((one) => !kept.includes(one) || account.lifted?.includes(one));
       if (lifted[0]) account.lifted = lifted;
       const read = readAccount(rest, names);

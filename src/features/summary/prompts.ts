@@ -1,5 +1,7 @@
 // What an author of code tells the maintainer: a summary, and the choices that the issue left open.
 import type { Patch } from "../../core/election/election.ts";
+import { editStart } from "../../core/prompts/limitations.ts";
+import { overviewBlock } from "../../core/prompts/overview.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 
@@ -23,17 +25,14 @@ export const summaryFields = [
 ];
 
 /** For the author of a later commit on a pull request that people have seen. */
-export const followUpFields = [
-  { name: "summary", instruction: prompts("laterSummary") },
-  { name: "overview", instruction: prompts("overview") },
-];
+export const followUpSummary = { name: "summary", instruction: prompts("laterSummary") };
+
+export const overviewRules = { write: prompts("overview"), keep: prompts("keepOverview") };
 
 /** For an author who continues a change that has an account already. */
 export const keepAccountRule = prompts("keepAccount");
 
 const field = /^[-*#` ]{0,4}([a-z][a-z ]{0,39})(?::\*\*|\*\*:|:)(.*)/iu;
-/** No field is read after the first edit, because the text of a file may hold anything. */
-const editStart = /^\s*(?:(?:#+ |\*\*|`)?@@\s|<{7})/u;
 const otherPart = /^\s*(?:$|```|[-*` ]{0,4}(?:COMMENT \d|wrong interface:))/iu;
 const listItem = /^\s*(?:[-*]|\d+\.) +/u;
 const nothing = /^\W*(?:none|nothing|n\/a)?\W*$/iu;
@@ -106,5 +105,7 @@ export const accountText = ({
     ...(summary ? [`summary: ${summary}`] : []),
     ...choices.map((one) => `choice: ${one}`),
     ...limitations.map((one) => `limitation: ${one}`),
-    ...Object.entries(stated).map(([name, text]) => `${name}: ${text}`),
+    ...Object.entries(stated).map(([name, text]) =>
+      name === "overview" ? overviewBlock(text) : `${name}: ${text}`,
+    ),
   ].join("\n");

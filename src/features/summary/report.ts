@@ -2,7 +2,7 @@
 import type { Unit } from "../../core/brief/brief.ts";
 import type { Winner } from "../../core/election/outcome.ts";
 import { distinctSentences } from "../../core/text/sentences.ts";
-import { fitLines, flat, sentence } from "../../core/report/markdown.ts";
+import { fitLines, flat, folded, paragraphs, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
@@ -13,6 +13,8 @@ import { summaryFields } from "./prompts.ts";
 /** Beyond so many units, only their titles can be read in half a minute. */
 const describedMax = 6;
 const charsMax = 1000;
+export const overviewCharsMax = 3000;
+const foldedMax = 3;
 
 /**
  * The author's summary, or else what the brief says of the unit. The brief was written before the
@@ -24,14 +26,24 @@ export function summaryOf(unit: Unit, won: Winner | null): string {
   return isOverruled || unit.duty || unit.child ? unit.title : unit.does || unit.title;
 }
 
-/** What the author of a later commit wrote in place of a summary that no longer held. */
-export const revisedSummaryOf = (run: Run): string | undefined =>
-  run.units.flatMap((state) => winnerOf(state)?.stated?.["overview"] ?? []).at(-1);
+const overviewsIn = (run: Run, isWanted: (unit: number) => boolean): readonly string[] =>
+  run.units.flatMap((state, j) => (isWanted(j) && winnerOf(state)?.stated?.["overview"]) || []);
+
+/** What the author of a later commit wrote in place of a text that no longer held. */
+const revisedOverviewOf = (run: Run): string | undefined =>
+  overviewsIn(run, (j) => isFollowUp(run, j)).at(-1);
+
+/** An examiner's Markdown on unit `i`, or on the whole run. Several units have their summaries. */
+export function overviewText(run: Run, i?: number): string | undefined {
+  if (i !== undefined) return overviewsIn(run, (j) => j === i)[0];
+  const planned = run.units.filter((_, j) => !isFollowUp(run, j));
+  return revisedOverviewOf(run) ?? (planned[1] ? undefined : overviewText(run, 0));
+}
 
 /** Of unit `i`, or of every unit that has a result. Amendments are listed elsewhere. */
 function summariesOf(run: Run, i?: number): readonly string[] {
-  const revised = i === undefined && revisedSummaryOf(run);
-  if (revised) return [revised];
+  const revised = i === undefined && revisedOverviewOf(run);
+  if (revised) return revised.split(/\n\s*\n|\n```/u, 1);
   const shown = run.plan.units.flatMap((unit, j) => {
     const state = run.units[j];
     const won = winnerOf(state);
@@ -49,11 +61,36 @@ function listSummaries(texts: readonly string[]): readonly string[] {
   return [fitLines(lines, 4000, (left) => `- … and ${many(left, "more unit")}`).join("\n")];
 }
 
-/** One block for the pull request of unit `i`, or of the whole run; none before any result. */
-export const summaryMarkdown = (run: Run, i?: number): readonly string[] =>
-  listSummaries(summariesOf(run, i).map((text) => sentence(text, charsMax)));
+/**
+ * The ways to open the pull request of unit `i`, or of the whole run. Each folds one more of the
+ * overview's last paragraphs. Before any result, the only one is empty.
+ */
+export function openingsOf(run: Run, i?: number): readonly string[] {
+  const overview = overviewText(run, i);
+  if (!overview)
+    return [listSummaries(summariesOf(run, i).map((text) => sentence(text, charsMax))).join("")];
+  const all = paragraphsOf(overview).map((text) => paragraphs(text, overviewCharsMax));
+  return all.slice(0, foldedMax + 1).map((_, left) => {
+    const rest = left > 0 ? [folded("More on the change", all.slice(-left).join("\n\n"))] : [];
+    return [...all.slice(0, all.length - left), ...rest].join("\n\n");
+  });
+}
 
-/** The same for a terminal. */
+/** Code, lists and tables stay with the text before them, and a heading with that after it. */
+function paragraphsOf(text: string): readonly string[] {
+  const found: string[] = [];
+  for (const part of text.split(/\n\s*\n/u)) {
+    const last = found.at(-1);
+    const isInFence = (last?.match(/^ *(?:```|~~~)/gmu)?.length ?? 0) % 2 === 1;
+    const continues =
+      last !== undefined &&
+      (isInFence || /^#+ .*$/u.test(last) || /^ *(?:```|~~~|- |\|)/u.test(part));
+    found.push(continues ? `${found.pop()}\n\n${part}` : part);
+  }
+  return found;
+}
+
+/** A terminal has room only for the summaries. */
 export const summaryText = (run: Run): readonly string[] =>
   listSummaries(summariesOf(run).map((text) => flat(text, charsMax)));
 

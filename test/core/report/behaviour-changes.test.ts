@@ -30,7 +30,8 @@ const row = (
   kind: ChangedRow["kind"] = "asked",
   why = "",
 ): ChangedRow => ({ input, today, after, kind, why });
-const markdown = (run: Run): string => reviewNotes(run, undefined, onGitHub, "").join("\n\n");
+const markdown = (run: Run): string =>
+  reviewNotes(run, undefined, onGitHub, { summary: "", others: [] }).join("\n\n");
 const text = (run: Run): string => reviewNotesText(run).join("\n\n");
 
 const mixed = won({
@@ -62,7 +63,6 @@ it("puts objections first, then side effects, then an example of what was asked"
 
     ### Tests
 
-    - 21 further calls give the same result before and after the change.
     - Evidence: CI only. Nothing was run in a sandbox."
   `);
 });

@@ -25,7 +25,7 @@ describe("a unit's pull request", () => {
 
       - Evidence: CI only. Nothing was run in a sandbox.
 
-      The check \`quorum/gate\` has the full evidence. Ask \`@quorum\` for answers or changes.
+      <sub>Full evidence: the check \`quorum/gate\`. Questions or changes: mention \`@quorum\`.</sub>
 
       <!--
       <details><summary>Machine-readable summary</summary>
@@ -123,10 +123,9 @@ describe("the final pull request", () => {
 
       ### Tests
 
-      - 2 further calls give the same result before and after the change.
       - Evidence: CI only. Nothing was run in a sandbox.
 
-      The check \`quorum/gate\` has the full evidence. Ask \`@quorum\` for answers or changes.
+      <sub>Full evidence: the check \`quorum/gate\`. Questions or changes: mention \`@quorum\`.</sub>
 
       <!--
       <details><summary>Machine-readable summary</summary>

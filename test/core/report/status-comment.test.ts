@@ -37,7 +37,7 @@ describe("the status comment", () => {
 
       The code already does what the issue asks, so nothing was changed.
 
-      It does, @&#8203;mona:
+      It **does**, @&#8203;mona:
 
       - call \`join\`
 

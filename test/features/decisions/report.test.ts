@@ -16,7 +16,8 @@ const found = single({
   remote: [claim("Huge numbers overflow.", 'parse("1e999s")', "Infinity")],
 });
 
-const notesOf = (run: Run): string => reviewNotes(run, undefined, onGitHub, "").join("\n\n");
+const notesOf = (run: Run): string =>
+  reviewNotes(run, undefined, onGitHub, { summary: "", others: [] }).join("\n\n");
 
 it("shows decisions, and folds faults behind their count", () => {
   expect(notesOf(found)).toMatchInlineSnapshot(`
@@ -26,10 +27,17 @@ it("shows decisions, and folds faults behind their count", () => {
 
     ### Decisions
 
-    To overrule one, comment \`/quorum choose 1b\`.
+    Where the issue leaves it open:
 
     1. \`1m\` means one minute. \`parse("1m")\` gives \`60000\`.
-       - **1b:** one month.
+
+    <details><summary>Choose another reading</summary>
+
+    To overrule one, comment \`/quorum choose 1b\`.
+
+    - **1b:** one month.
+
+    </details>
 
     ### Tests
 
@@ -85,7 +93,7 @@ it("counts a fault once that two voters found, and does not state it as present"
 });
 
 it("folds the least doubtful decisions to stay brief, and loses none", () => {
-  const words = "word ".repeat(12);
+  const words = "word ".repeat(20);
   const decisions = Array.from({ length: 8 }, (_, n) => ({
     ...minute,
     says: `${words}${n}`,
@@ -93,7 +101,7 @@ it("folds the least doubtful decisions to stay brief, and loses none", () => {
   }));
   const { body } = unitPull(single({ decisions }), 0);
   expect(countUnfoldedWords(body)).toBeLessThanOrEqual(200);
-  expect(body).toMatch(/\*\*3b:[^]*more decisions<[^]*\*\*8b:/u);
+  expect(body).toMatch(/\n3\. [^]*more decisions<[^]*\n8\. [^]*\*\*8b:/u);
 });
 
 it("shows an answer in its decision's place, with its subject, result and the way back", () => {
@@ -102,19 +110,20 @@ it("shows an answer in its decision's place, with its subject, result and the wa
   const after = plus(run, revision(run, 0, [{ ...minute, call, isOutdated: true }, even]));
   expect(notesOf(after)).toContain(
     "1. Instead of “`1m` means one minute”, maintainer chose: one month. " +
-      '`parse("1m")` gives `2592000000`.\n   - **1a:** Go back to the first reading.',
+      '`parse("1m")` gives `2592000000`.',
   );
+  expect(notesOf(after)).toContain("- **1a:** Go back to the first reading.");
   expect(overruleHint(after, "").join()).toContain("--choose 2b");
 });
 
 it("says that an answer has not changed its call's result", () => {
   const run = choose(single(), "1b");
-  expect(notesOf(plus(run, revision(run, 0)))).toContain("Its example gives the same as before.");
+  expect(notesOf(plus(run, revision(run, 0)))).toContain("has not changed its result.");
 });
 
 it("does not state a reading whose call has changed since", () => {
   const run = single({ decisions: [{ ...minute, isOutdated: true }] });
-  expect(notesOf(run)).toMatch(/^1\. .* may no longer hold\..*\n.*1a:.*\n.*1b:/mu);
+  expect(notesOf(run)).toMatch(/^1\. .* may no longer hold\.[^]*1a:.*\n.*1b:/mu);
 });
 
 /** A run with this text in every field that an agent or a call fills. */

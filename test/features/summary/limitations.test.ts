@@ -95,7 +95,11 @@ it("lets a later commit lift an earlier limitation, and correct the summary", as
   expect(prompts[0]?.user).toContain("limitation: No days.");
   assert(answer.kind === "code", "the correction counts");
   const phase = electedPhase(winnerFrom(emptyElection, answer, null, { observes: false }));
-  const { body } = finalPull({ ...done, units: [limited, { ...first, phase }] });
+  const { body } = finalPull({
+    ...done,
+    amendments: { from: 1, attempts: 0 },
+    units: [limited, { ...first, phase }],
+  });
   expect(body).toMatch(/^It reads days\.[^]*### Limits\n\n- No weeks\.\n\n/u);
 });
 

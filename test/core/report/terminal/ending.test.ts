@@ -32,7 +32,6 @@ describe("the end of a run at the terminal", () => {
         - \`join(a, b).length\` gives \`2\`; before, it gave \`3\`.
 
       Tests:
-        - 2 further calls give the same result before and after the change.
         - Evidence: CI only. Nothing was run in a sandbox.
 
       Full evidence: /tmp/q/evidence.md
