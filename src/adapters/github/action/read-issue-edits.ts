@@ -1,6 +1,5 @@
 // Finds edits of the issues that have a run. No list shows them, and older workflows start
 // no job for one, so a job compares each issue with what its run knows.
-import { z } from "zod";
 import { isSameIssue } from "../../../core/brief/issue.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
@@ -8,6 +7,7 @@ import { knownIssueOf } from "../../../features/messages/run/state.ts";
 import { isBeforeApproval } from "../../../features/plan-edits/run/rejections-and-edits.ts";
 import type { Api } from "../api/request.ts";
 import { makeMayWrite } from "../api/user-access.ts";
+import { readEditHistory } from "../repository/edit-history.ts";
 import type { GraphqlClient } from "../repository/pull-record.ts";
 import { handleIssueEdit } from "../trigger/edited-issue.ts";
 import type { TriggerContext } from "../trigger/start.ts";
@@ -35,12 +35,6 @@ export async function followIssueEdit(parts: Parts, context: TriggerContext, run
   const at = new Date(now.updatedAt).toISOString();
   await handleIssueEdit(context, { kind: "edited", place, issue, editor, at, before });
 }
-
-const versionShape = z.object({
-  /** The whole text after the edit; null if somebody has deleted that version. */
-  diff: z.string().nullable(),
-  editor: z.object({ login: z.string(), databaseId: z.number().optional() }).nullable(),
-});
 
 type IssueText = Pick<IssueNow, "title" | "body">;
 
@@ -76,24 +70,11 @@ async function readEditors(
   now: string,
 ): Promise<(Actor | null)[]> {
   if (before === now) return [];
-  const edits = z.object({ nodes: z.array(versionShape) });
-  const read = await graph.read({
-    doing: `reading who edited #${number}`,
-    fields:
-      "issue(number: $number) { userContentEdits(first: 50) " +
-      "{ nodes { editedAt diff editor { __typename login ... on User { databaseId } } } } }",
-    variables: { number },
-    shape: z.object({ issue: z.object({ userContentEdits: edits }) }),
-  });
-  const versions = read.ok ? read.value.issue.userContentEdits.nodes : [];
+  const versions = (await readEditHistory(graph, "issue", number)).toReversed();
   const placeOf = (body: string): number =>
     versions.findIndex(
-      ({ diff }) => diff !== null && isSameIssue({ title: "", body }, { title: "", body: diff }),
+      (one) => !one.isDeleted && isSameIssue({ title: "", body }, { title: "", body: one.body }),
     );
   if (placeOf(now) !== 0 || placeOf(before) < 0) return [null];
-  return versions
-    .slice(0, placeOf(before))
-    .map(({ editor }) =>
-      editor?.databaseId ? { id: editor.databaseId, login: editor.login } : null,
-    );
+  return versions.slice(0, placeOf(before)).map(({ by }) => by);
 }

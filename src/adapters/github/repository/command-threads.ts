@@ -5,7 +5,7 @@ import { issueOf, runOfBranch } from "../../../core/run/names.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import { isWrittenBy, type BotIdentity } from "./comments.ts";
-import { readDescriptions } from "./pull-description-edits.ts";
+import { readEditHistory } from "./edit-history.ts";
 import { listPulls, readPull, type GraphqlClient, type PullRecord } from "./pull-record.ts";
 
 export interface PostedComment {
@@ -36,7 +36,7 @@ export interface Threads {
   /** The head branch of a pull request; null if it is in a fork. */
   branchOf(pull: number): Promise<string | null>;
   /** The latest versions of a pull request's description, oldest first; none before an edit. */
-  descriptions(pull: number): ReturnType<typeof readDescriptions>;
+  descriptions(pull: number): ReturnType<typeof readEditHistory>;
   /** The open pull requests that would close an issue, as `#7` or `owner/name#7`. */
   closing(issue: number): Promise<readonly string[]>;
   /** The open pull requests from the branches of an issue's runs, as `#7`. */
@@ -80,7 +80,7 @@ export function makeThreads(
       await api.want({ route, phase: "talk", doing, parameters, shape: answers.anything });
     },
     branchOf: async (pull) => branchIn(await readPull(api, pull)),
-    descriptions: (pull) => readDescriptions(graph, pull),
+    descriptions: (pull) => readEditHistory(graph, "pullRequest", pull),
     closing: (issue) => listClosingPulls(api, graph, issue),
     async ownPulls(issue) {
       const doing = `looking for open pull requests for #${issue}`;

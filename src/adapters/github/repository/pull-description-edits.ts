@@ -1,12 +1,9 @@
-// People's edits of a pull request's title and description: who made them, and how a rewrite keeps
-// them.
+// How a rewrite keeps people's edits of a pull request's title and description.
 import { hash } from "node:crypto";
-import { z } from "zod";
 import { compareLines } from "../../../core/patch/diff.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { withTicksOf } from "../../../features/conventions/report.ts";
 import { withoutBoxes, withoutTicks } from "../../../features/decisions/run/boxes.ts";
-import type { GraphqlClient } from "./pull-record.ts";
 
 interface Description {
   readonly title: string;
@@ -83,36 +80,4 @@ function editsOf(written: readonly string[], paragraphs: readonly string[]) {
     if (sign !== "+") place += 1;
   }
   return places;
-}
-
-const versionShape = z.object({
-  editedAt: z.string(),
-  /** Despite its name, the whole text after the edit. Null if somebody deleted that version. */
-  diff: z.string().nullable(),
-  /** Only a person has the id. */
-  editor: z.object({ login: z.string(), databaseId: z.number().nullish() }).nullable(),
-});
-
-/** Oldest first. Empty where GitHub rejects the query. Throws OutsideError. */
-export async function readDescriptions(graph: GraphqlClient, number: number) {
-  const edits = z.object({ nodes: z.array(versionShape.nullable()) }).nullable();
-  const found = await graph.read({
-    doing: `reading who edited #${number}`,
-    fields:
-      "pullRequest(number: $number) { userContentEdits(first: 50) " +
-      "{ nodes { editedAt diff editor { __typename login ... on User { databaseId } } } } }",
-    variables: { number },
-    shape: z.object({ pullRequest: z.object({ userContentEdits: edits }).nullable() }),
-  });
-  const nodes = found.ok ? (found.value.pullRequest?.userContentEdits?.nodes ?? []) : [];
-  const versions = nodes.toReversed().map((one) => {
-    const { databaseId: id, login = "" } = one?.editor ?? {};
-    return {
-      by: id ? { id, login } : null,
-      at: Date.parse(one?.editedAt ?? ""),
-      body: one?.diff ?? "",
-    };
-  });
-  // With a gap or in another order, one person's tick could be taken for another's.
-  return versions.every(({ at }, i) => at >= (versions[i - 1]?.at ?? 0)) ? versions : [];
 }
