@@ -211,3 +211,17 @@ it("does not answer the confirmation of a decision with a refusal", async () => 
   const s = await thread("review");
   expect(await s.say(2, "Keep the case.")).toContain("@ann What you confirmed stays as it is.");
 });
+
+it("declines a request that is all quotation, unless it quotes somebody", async () => {
+  const s = await thread("review");
+  const calls = s.prompts.length;
+  expect(await s.say(2, ">@quorum can you check?", "eve")).toBe("");
+  for (const text of [">@quorum can you check?", "> /quorum stop"])
+    expect(await s.say(2, text)).toContain("without the `>`");
+  await s.say(2, "Well. @quorum **Shout**", "eve");
+  expect(await s.say(2, "> @quorum Shout")).toBe("");
+  const comments = [{ path: "u1/s1.txt", body: ">@quorum Why?" }];
+  await s.after(2, () => s.admin.reviewLines(name, "ann", 2, { comments }));
+  expect((await s.admin.threads(name, 2))[0]?.comments[1]?.body).toContain("without the `>`");
+  expect([s.prompts.length, s.run(1).phase.kind]).toEqual([calls, "review"]);
+});

@@ -1,6 +1,6 @@
 // Commands as people type them, wherever they type them, and how Quorum answers.
 import { afterEach, expect, it } from "vitest";
-import { jobStage } from "../adapters/github/action/stage.ts";
+import { jobStage, schedule } from "../adapters/github/action/stage.ts";
 import { oneUnit } from "./held.ts";
 import { name, settings, tearDown, twoUnits } from "./stage.ts";
 import { talk } from "./talk.ts";
@@ -229,4 +229,14 @@ it("replaces no answer that was meant for somebody else", async () => {
   expect(await s.replies(issue)).toEqual([...holding("needs at least write access"), ...ann]);
   await s.say(issue, "/quorum ping", "tom");
   expect(await s.replies(issue)).toEqual([...holding("`tom` has triage"), ...ann]);
+});
+
+it("declines a quoted request once in the Action", async () => {
+  const s = await jobStage({ plan: oneUnit });
+  await s.labelled("quorum");
+  await s.job();
+  await s.admin.comment(name, "ann", 1, ">@quorum can you check?");
+  await s.job(s.last());
+  await s.job(schedule);
+  expect((await s.admin.comments(name, 1)).join().match(/is a quotation/gu)).toHaveLength(1);
 });

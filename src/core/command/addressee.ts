@@ -103,3 +103,11 @@ export function addresseeOf(comment: string, app = "quorum"): Addressee {
     ? "colleague"
     : "anybody";
 }
+
+/** The words of a comment that is nothing but a quotation, if they speak to Quorum; else null. */
+export function quotedRequestIn(comment: string, app?: string): string | null {
+  const lines = linesOf(comment).filter(({ text }) => text.trim() !== "");
+  if (!lines.every(({ isQuote }) => isQuote)) return null;
+  const words = lines.map(({ text }) => text.replace(/^ *> ?/u, "")).join("\n");
+  return addresseeOf(words, app) === "quorum" ? words : null;
+}

@@ -1,5 +1,6 @@
 // Carries out the commands of a comment in order, passes its other words on, and answers with
 // reactions and at most one reply. A button of Quorum's check counts as the command it stands for.
+import { quotedRequestIn } from "../../../core/command/addressee.ts";
 import type { AccessLevel, CommandEffect } from "../../../core/command/command.ts";
 import { explainsCommand, parseCommands, type ParsedCommand } from "../../../core/command/parse.ts";
 import * as replies from "../../../core/command/replies.ts";
@@ -29,6 +30,7 @@ import {
   readQuoted,
   splitQuote,
   tellMessage,
+  wasSaidBefore,
   wordsIn,
   type CommentWords,
 } from "./message.ts";
@@ -59,6 +61,8 @@ export async function handleComment(
   comment: CommentOutcome,
   unsent: Map<number, string>,
 ): Promise<string> {
+  const quoted = quotedRequestIn(comment.body, comment.app);
+  if (quoted !== null) return await declineQuotation(context, comment, quoted);
   if (comment.before !== undefined || (comment.isEdited && comment.thread === undefined))
     return await handleCommentEdit(context, comment);
   if (isLeftToPoll(comment)) return await handleReviewWords(context, comment);
@@ -97,6 +101,19 @@ export async function handleComment(
   if (words.includes(refusedMark)) await show("confused");
   unsent.delete(id);
   return replied ? result : "reply limit reached";
+}
+
+/**
+ * A `>` before a request may be a slip. But the words may also be those of a stranger who has
+ * deleted them since, so they are never carried out.
+ */
+async function declineQuotation(context: TriggerContext, comment: CommentOutcome, words: string) {
+  if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return "too old";
+  const level = await context.permission(comment.place.repository, comment.sender);
+  if (!atLeast(level, "write")) return "not permitted";
+  if (await wasSaidBefore(context, comment, words)) return "no command";
+  await answerInThread(context, comment, `${refusedMark}\n${onlyQuotedText}`);
+  return "refused";
 }
 
 /** Plain words in a review are read with it, and so is `fix` in a summary that does not approve. */
@@ -416,6 +433,10 @@ async function findRun({ runs, ...context }: TriggerContext, { place, issue }: C
   const [check] = runs.runsOf(id, issue.number);
   return check?.id ?? null;
 }
+
+const onlyQuotedText =
+  "Nothing was done: your whole comment is a quotation. If you meant it for Quorum, write it " +
+  "again without the `>`.";
 
 const editedText =
   "A comment was edited, and Quorum cannot tell by whom, so it did not read the new text. Write " +

@@ -1,5 +1,5 @@
 // Hands a run what a comment says besides its commands, with the words of others that it points at.
-import { addresseeOf } from "../../../core/command/addressee.ts";
+import { addresseeOf, quotedRequestIn } from "../../../core/command/addressee.ts";
 import { isAboutCommand, linesOf, parseComment, startsRunIn } from "../../../core/command/parse.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { RunId } from "../../../core/run/names.ts";
@@ -43,7 +43,25 @@ export function wordsIn({ body, app }: Pick<CommentOutcome, "body" | "app">): Co
 
 /** Whether a comment has a command, or words that a run may have to hear. */
 export const concernsQuorum = (comment: Pick<CommentOutcome, "body" | "app">): boolean =>
-  parseComment(comment.body, comment.app).commands.length > 0 || wordsIn(comment) !== null;
+  parseComment(comment.body, comment.app).commands.length > 0 ||
+  wordsIn(comment) !== null ||
+  quotedRequestIn(comment.body, comment.app) !== null;
+
+/** Whether the issue or an earlier comment has these words, in any markup. Throws OutsideError. */
+export async function wasSaidBefore(
+  context: TriggerContext,
+  comment: CommentOutcome,
+  words: string,
+) {
+  const { place, issue, thread, commentId } = comment;
+  const all = await context.threads(place.repository).read(issue.number, thread);
+  const wanted = lettersOf(words);
+  return [issue, ...all.filter(({ id }) => id < commentId)].some(({ body }) =>
+    lettersOf(splitQuote(body).own).includes(wanted),
+  );
+}
+
+const lettersOf = (text: string): string => text.replace(/&#\d+;|[^\p{L}\p{N}@/]/gu, "");
 
 /**
  * Throws OutsideError when it has to be tried again.

@@ -1,5 +1,5 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
-import { addresseeOf } from "../../../core/command/addressee.ts";
+import { addresseeOf, quotedRequestIn } from "../../../core/command/addressee.ts";
 import { hasOrders, parseCommand } from "../../../core/command/parse.ts";
 import { hasFailed } from "../../../core/gate/ci-passed-or-failed.ts";
 import { parseSha } from "../../../core/kernel.ts";
@@ -131,7 +131,9 @@ function readThreadCommand(payload: WebhookPayload, own: OwnApp): WebhookOutcome
 }
 
 const speaksToQuorum = ({ body, app }: { readonly body: string; readonly app?: string }): boolean =>
-  parseCommand(body, app).kind !== "none" || addresseeOf(body, app) === "quorum";
+  parseCommand(body, app).kind !== "none" ||
+  addresseeOf(body, app) === "quorum" ||
+  quotedRequestIn(body, app) !== null;
 
 /** A poll reads the new words. A command that the edit adds is refused. */
 function readThreadEdit(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
