@@ -14,7 +14,7 @@ const [done, refused] = [
 ];
 const holding = (text: string) => [expect.stringContaining(text)];
 
-it("reacts within seconds, and keeps one status comment and one reply that it edits", async () => {
+it("reacts within seconds, keeps one status comment, and edits a refusal that is outdated", async () => {
   const s = await talk();
   const issue = await s.reach("quorum", "approval");
   expect(await s.reactions(`issues/${issue}`)).toEqual(["eyes"]);
@@ -24,7 +24,7 @@ it("reacts within seconds, and keeps one status comment and one reply that it ed
   expect(await s.replies(issue)).toEqual(holding("was carried out"));
   expect(await s.say(issue, "/quorum status")).toEqual(["eyes"]);
   expect(await s.say(issue, "/quorum retry")).toEqual(done);
-  const [reply, ...more] = await s.replies(issue);
+  const [first, reply, ...more] = await s.replies(issue);
   expect([reply, more]).toEqual([expect.stringContaining("**Quorum:** stopped"), []]);
   expect(reply).not.toMatch(/Did you mean|carried out/);
   expect(await s.status(issue)).not.toBeNull();
@@ -33,7 +33,7 @@ it("reacts within seconds, and keeps one status comment and one reply that it ed
     if (event === "issue_comment") await s.admin.redeliver(id);
   }
   await s.pass(minute);
-  expect([await s.replies(issue), s.count("stopped")]).toEqual([[reply], 1]);
+  expect([await s.replies(issue), s.count("stopped")]).toEqual([[first, reply], 1]);
 });
 
 it("writes a new reply when its last one is old or far up the thread", async () => {
@@ -60,11 +60,11 @@ it("loses no answer and repeats none when a response is lost", async () => {
   });
   const issue = await s.file();
   await s.say(issue, "/quorum ping");
-  await s.say(issue, "/quorum help stop");
-  await s.say(issue, "/quorum help retry");
+  await s.say(issue, "/quorum stpo");
+  await s.say(issue, "/quorum rerty");
   await s.pass(3 * minute);
-  expect([isDue, await s.replies(issue)]).toEqual([false, holding("Resumes a blocked")]);
-  expect((await s.replies(issue)).join()).not.toContain("Stops all");
+  expect([isDue, await s.replies(issue)]).toEqual([false, holding("`/quorum retry`?")]);
+  expect((await s.replies(issue)).join()).not.toContain("stpo");
 });
 
 it("carries out commands whose reactions fail", async () => {
@@ -239,4 +239,13 @@ it("declines a quoted request once in the Action", async () => {
   await s.job(s.last());
   await s.job(schedule);
   expect((await s.admin.comments(name, 1)).join().match(/is a quotation/gu)).toHaveLength(1);
+});
+
+it("keeps the answer to each question", async () => {
+  const s = await talk();
+  const issue = await s.reach("quorum", "approval");
+  for (const text of ["help", "why", "stpo"]) await s.say(issue, `/quorum ${text}`);
+  expect(await s.replies(issue)).toEqual(
+    ["Lists the commands", "**Next:**", "Did you mean"].flatMap(holding),
+  );
 });

@@ -250,7 +250,8 @@ interface Answer {
 /** `error` says why the command was not carried out. */
 type CommandResult = Result<Answer, string>;
 
-const answerWith = (words: string): CommandResult => ok({ words, result: "answered" });
+const answerWith = (words: string): CommandResult =>
+  ok({ words: words && `${words}\n\n${keptMark}`, result: "answered" });
 
 /** What follows a refused command may rely on it, so only stops and questions still count. */
 async function carryOutAll(
@@ -316,7 +317,8 @@ async function performEffect(
     case "help":
       return answerWith(replies.helpReply(effect.verb));
     case "ping":
-      return answerWith(replies.pingReply(sender.login, invocation.level));
+      // Any later reply shows as well that Quorum is running, so it may replace this one.
+      return ok({ words: replies.pingReply(sender.login, invocation.level), result: "answered" });
     case "config": {
       const base = await readBase(context.repository(place.repository), place.defaultBranch);
       return base.ok ? answerWith(settingsInEffect(base.value)) : base;
@@ -383,7 +385,7 @@ async function addressRun(
   const told = await (event.kind === "chosen"
     ? tellChoice(context, comment.place, run, event)
     : context.runs.tell(run, event));
-  return told.ok ? answerWith(told.value ? `${told.value}\n\n${keptMark}` : "") : told;
+  return told.ok ? answerWith(told.value ?? "") : told;
 }
 
 /**

@@ -1,4 +1,4 @@
-// Quorum's replies and reactions. One person's commands that follow each other share one reply,
+// Quorum's replies and reactions. A refusal gives way to the reply to that person's next command,
 // which keeps the marker of each, so that none is answered twice.
 import { quoteWord } from "../../../core/command/replies.ts";
 import type { Instant } from "../../../core/kernel.ts";
@@ -77,7 +77,7 @@ export async function addReaction(
 /** In an answer, it says that a command was not carried out. */
 export const refusedMark = "<!-- quorum:refused -->";
 
-/** An answer that says back what was understood is a record, and no later answer replaces it. */
+/** An answer that people may read again gets a new comment, and no later answer replaces it. */
 export const keptMark = "<!-- quorum:kept -->";
 
 export const answerMarker = (comment: number): string => `<!-- quorum:answer ${comment} -->`;
@@ -143,7 +143,7 @@ function findEditableReply(
     .slice(-1 - commentsBelowMax)
     .findLast((one) => own.includes(markersOf(one).at(-1) ?? ""));
   if (last === undefined || last.at < Date.parse(at) - recentMs) return null;
-  if (last.body.includes(keptMark)) return null;
+  if (last.body.includes(keptMark) || words.includes(keptMark)) return null;
   const hasRoom = last.body.length + words.length <= sharedCharsMax;
   return hasRoom && markersOf(last).length < answersMax ? last : null;
 }
