@@ -22,6 +22,23 @@ describe("an issue that is edited", () => {
     expect(await s.finalText()).toContain("List figs");
   });
 
+  it.each(["-   [x]", "-\t[x]"])("keeps its plan for the tick %j", async (box) => {
+    const s = await planning(asAsked);
+    const calls = s.prompts.length;
+    await s.edit("ann", { body: wishes.replace("- [ ]", box) });
+    expect(s.prompts).toHaveLength(calls);
+    expect(await s.say("/quorum approve")).toBe("");
+  });
+
+  it("notifies who started the run of other people's edits, but not of their own", async () => {
+    const s = await planning(asAsked);
+    for (const body of ["Only figs.", "Just figs."]) await s.edit("ann", { body });
+    expect(await s.shown()).toMatch(/waiting for approval[^]*Add figs/u);
+    expect(await s.notices()).toHaveLength(1);
+    await s.edit("eve", { body: wishes });
+    expect(await s.notices()).toHaveLength(2);
+  });
+
   it("again and again by a reader gets two briefs, and one more at the approval", async () => {
     const s = await planning(asAsked);
     const calls = s.prompts.length;

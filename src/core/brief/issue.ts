@@ -33,7 +33,16 @@ export function issueText(issue: IssueWords): string {
 /** Whether two versions ask the same: ticked boxes and white space outside code do not count. */
 export const isSameIssue = (a: IssueWords, b: IssueWords): boolean => gistOf(a) === gistOf(b);
 
-function gistOf({ title, body }: IssueWords): string {
+/**
+ * The same, also for boxes after a tab or several spaces. Stored edits are folded with
+ * `isSameIssue`, so that rule cannot widen.
+ */
+export const isTrivialEdit = (a: IssueWords, b: IssueWords): boolean =>
+  gistOf(a, paddedTick) === gistOf(b, paddedTick);
+
+const paddedTick = /(?<=[-*+.)][ \t]{1,4})\[x\]/giu;
+
+function gistOf({ title, body }: IssueWords, tick = /(?<=[-*+.)] )\[x\]/giu): string {
   const blocks = [proseBlock(oneLine(title)), ...visibleBlocks(body)].map(({ kind, text }) =>
     kind === "fenced" || kind === "indented"
       ? text
@@ -42,7 +51,7 @@ function gistOf({ title, body }: IssueWords): string {
           .join("\n")
           .trimEnd()
       : text
-          .replace(/(?<=[-*+.)] )\[x\]/giu, "[ ]")
+          .replace(tick, "[ ]")
           .replace(/(`[^`\n]*`)|\s+/gu, (_, code?: string) => code ?? " ")
           .trim(),
   );

@@ -57,10 +57,15 @@ export function noticesOf(run: Run, link: string): Notices | null {
   const kept = open.filter(
     (key) =>
       key === readyKey ||
+      (phase.kind === "briefing" && key === digest(planKeyOf(run)).slice(0, 12)) ||
       (isPaused ? !isOfBlock(run, key) : isProposed && !blockKeys.includes(key)),
   );
   return { asked: [...new Set([...kept, ...needs.keys()])], comments };
 }
+
+/** Somebody who was asked to approve is not asked again for each of their own edits. */
+const planKeyOf = ({ briefing, planning }: Run): string =>
+  `brief ${briefing.attempt - (planning?.starterEdits ?? 0)}`;
 
 /** It is said once, although the pull request is ready again after each update. */
 const readyKey = digest("ready").slice(0, 12);
@@ -84,7 +89,7 @@ function needsOf(run: Run): readonly Need[] {
         ...(length > 0 ? [many(length, "open point")] : []),
       ].join(" and ");
       const words = `${brief} is ready${counts && `, with ${counts}`}. ${next}`;
-      return [{ key: `brief ${run.briefing.attempt}`, words }];
+      return [{ key: planKeyOf(run), words }];
     }
     case "blocked":
       if (phase.question) return questions;

@@ -221,6 +221,8 @@ export interface IssueEdited {
   readonly updatedAt: Instant;
   /** Somebody with write access edited it, or tried to approve. */
   readonly trusted: boolean;
+  /** The editor started the run, and so is the person whom its notices mention. */
+  readonly isByStarter?: true;
   /** What the new text refers to, where the run plans from it. */
   readonly material?: Material;
 }
@@ -253,6 +255,8 @@ export interface Planning {
   readonly dropped?: readonly DroppedUnit[];
   /** New briefs for edits by people without write access. */
   readonly untrustedEdits?: number;
+  /** New briefs for edits by the person who started the run. */
+  readonly starterEdits?: number;
   /** `updatedAt` of the version of the issue that the run works from. */
   readonly issueAt?: Instant;
 }

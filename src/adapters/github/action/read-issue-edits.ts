@@ -1,6 +1,6 @@
 // Finds edits of the issues that have a run. No list shows them, and older workflows start
 // no job for one, so a job compares each issue with what its run knows.
-import { isSameIssue } from "../../../core/brief/issue.ts";
+import { isTrivialEdit } from "../../../core/brief/issue.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { knownIssueOf } from "../../../features/messages/run/state.ts";
@@ -26,7 +26,7 @@ export async function followIssueEdit(parts: Parts, context: TriggerContext, run
   if (started.check || started.parent || isOver(run) || phase.kind === "stopped") return;
   const [{ place }, before] = [parts, knownIssueOf(run)];
   const now = await context.issue(place.repository, started.issue.number);
-  if (now?.state !== "open" || (isSameIssue(before, now) && !run.unreadEdit)) return;
+  if (now?.state !== "open" || (isTrivialEdit(before, now) && !run.unreadEdit)) return;
   const { number } = started.issue;
   const editor = await findTrustedEditor(parts, number, before, now);
   // An approval reads the issue again, so until then a stranger's edit need not cost a new plan.
@@ -73,7 +73,7 @@ async function readEditors(
   const versions = (await readEditHistory(graph, "issue", number)).toReversed();
   const placeOf = (body: string): number =>
     versions.findIndex(
-      (one) => !one.isDeleted && isSameIssue({ title: "", body }, { title: "", body: one.body }),
+      (one) => !one.isDeleted && isTrivialEdit({ title: "", body }, { title: "", body: one.body }),
     );
   if (placeOf(now) !== 0 || placeOf(before) < 0) return [null];
   return versions.slice(0, placeOf(before)).map(({ by }) => by);

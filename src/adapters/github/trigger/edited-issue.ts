@@ -1,5 +1,5 @@
 // Tells a run what its issue says now: after an edit, and before an approval.
-import { isSameIssue, issueText } from "../../../core/brief/issue.ts";
+import { issueText, isTrivialEdit } from "../../../core/brief/issue.ts";
 import { digest } from "../../../core/kernel.ts";
 import { compareLines } from "../../../core/patch/diff.ts";
 import type { RunId } from "../../../core/run/names.ts";
@@ -20,6 +20,7 @@ interface IssueInWebhook {
   readonly place: RepositoryPlace;
   readonly issue: WebhookIssue;
   readonly at: string;
+  readonly editor?: IssueEdit["editor"];
 }
 
 /**
@@ -55,12 +56,12 @@ async function tellLateEdit({ runs, clock }: TriggerContext, id: RunId, edit: Is
   } = edit;
   const [issue, run] = [{ title, body }, await retryUntilLoaded(() => runs.read(id))];
   if (!run || !by || !before || run.started.parent || isBeforeApproval(run)) return null;
-  if (isSameIssue(before, issue) || isSameIssue(knownIssueOf(run), issue)) return null;
+  if (isTrivialEdit(before, issue) || isTrivialEdit(knownIssueOf(run), issue)) return null;
   const linesIn = (one: typeof issue) =>
     issueText({ title: one.title, body: one.body }).split("\n");
   const rows = compareLines(linesIn(before), linesIn(issue)).filter(({ sign }) => sign !== " ");
   const text = redact(rows.map((row) => `${row.sign} ${row.text}`).join("\n"));
-  const whole = isSameIssue(knownIssueOf(run), before) && { issue };
+  const whole = isTrivialEdit(knownIssueOf(run), before) && { issue };
   const words = { text, on, isAddressed: true, source: "issueEdit", ...whole } as const;
   const key = `edit:${digest(edit.at + text)}`;
   const told = await runs.tell(id, { kind: "messageHeard", at: clock.now(), by, key, words });
@@ -74,16 +75,21 @@ async function tellLateEdit({ runs, clock }: TriggerContext, id: RunId, edit: Is
 export async function rereadIssue(
   context: TriggerContext,
   run: RunId,
-  { place, issue, at }: IssueInWebhook,
+  { place, issue, at, editor }: IssueInWebhook,
   trusted: boolean,
 ): Promise<void> {
   if (issue.isPull) return;
   const now = await context.issue(place.repository, issue.number);
   if (now?.id !== issue.id) return;
   const carried = { ...issue, updatedAt: Date.parse(at) };
-  const { title, body, updatedAt } = carried.updatedAt > now.updatedAt ? carried : now;
+  const newest = carried.updatedAt > now.updatedAt ? carried : now;
+  const state = await retryUntilLoaded(() => context.runs.read(run));
+  if (!state) return;
+  const [known, { updatedAt }] = [knownIssueOf(state), newest];
+  const { title, body } = isTrivialEdit(known, newest) ? known : newest;
+  const isByStarter = editor?.id === state.started.by.id && isTrivialEdit(issue, newest);
   const read = { at: context.clock.now(), title, body, updatedAt, trusted };
-  const event = { kind: "issueEdited", ...read } as const;
+  const event = { kind: "issueEdited", ...read, ...(isByStarter && { isByStarter }) } as const;
   const edited = await retryUntilLoaded(() => context.runs.plansFrom(run, event));
   const { sources } = context.repository(place.repository);
   const trust = { author: issue.author, until: updatedAt };

@@ -157,6 +157,7 @@ export function applyIssueEdit(run: Run, event: IssueEdited): Run {
     dropped: [],
     isGated: true,
     untrustedEdits,
+    ...(event.isByStarter && { starterEdits: (planning?.starterEdits ?? 0) + 1 }),
     issueAt: updatedAt,
   });
   return markStatusStale({ ...again, phase: backToBriefing(run.phase) });
