@@ -17,6 +17,7 @@ const readings = {
   tomorrow: "nothing",
   "fine by me": "wish: approve",
   "Hold off": "wish: stop",
+  release: "wish: stop",
   "two units": "replan: Use two units.",
   "Keep the case": "choose: 1a",
   second: "choose: 9b",
@@ -224,4 +225,30 @@ it("declines a request that is all quotation, unless it quotes somebody", async 
   await s.after(2, () => s.admin.reviewLines(name, "ann", 2, { comments }));
   expect((await s.admin.threads(name, 2))[0]?.comments[1]?.body).toContain("without the `>`");
   expect([s.prompts.length, s.run(1).phase.kind]).toEqual([calls, "review"]);
+});
+
+it.each([
+  [", but Shout", "review"],
+  [" aber Shout", "review"],
+  [" once the release is out", "stopped"],
+  [" but only after the release", "stopped"],
+  [" and hold it pending the release", "stopped"],
+  [" but mind the outage", "stopped"],
+])("reads `/quorum approve%s` before any work, and reaches %s", async (words, phase) => {
+  const s = await thread("approval");
+  await s.say(1, `/quorum approve${words}`);
+  await s.reach(phase);
+  expect(s.read("message")).toContain("continues the line `/quorum approve`");
+  expect(s.prompts.some(({ about }) => about.task.role === "code")).toBe(phase === "review");
+});
+
+it("takes a rejection by mention as the command only while a plan waits", async () => {
+  const s = await thread("approval");
+  await s.say(1, "@quorum reject old names");
+  const first = s.admin.deliveries().filter(({ event }) => event === "issue_comment");
+  expect(s.run(1).briefing.attempt).toBe(2);
+  await s.say(1, "/quorum approve");
+  for (const { id } of first) await s.admin.redeliver(id);
+  await s.say(1, "@quorum reject negative numbers");
+  expect(s.run(1).messages).toMatchObject([{ text: "@quorum reject negative numbers" }]);
 });

@@ -22,8 +22,20 @@ const commandsMax = 10;
 export const parseCommands = (comment: string, app?: string): readonly ParsedCommand[] =>
   parseComment(comment, app).commands;
 
-/** The same, and as `rest` all the text that belongs to no command. */
-export function parseComment(comment: string, app = "quorum") {
+/** What a run waits for, which decides the lines that can be read in two ways. */
+export interface Awaited {
+  /** Whether "@quorum reject old names" is that command, and no request for a change. */
+  takes(command: Command, args: string): boolean;
+  /** Whether `approve` may be about something else than a plan, such as packages. */
+  readonly isOtherApproval: boolean;
+}
+
+/**
+ * The same, and as `rest` all the text that belongs to no command. `qualifiesApproval`: some of
+ * that stood on the line of `approve`, and may set a condition.
+ */
+export function parseComment(comment: string, app = "quorum", awaited?: Awaited) {
+  let qualifiesApproval = false;
   const found: { readonly parsed: ParsedCommand; readonly below: string[] }[] = [];
   const rest: string[] = [];
   const lines = linesOf(comment);
@@ -31,13 +43,15 @@ export function parseComment(comment: string, app = "quorum") {
   for (const { text, isOwn } of lines) {
     // A mention on a line of its own only says whom the other lines are for.
     const mayOrder = isOwn && /^ *[/\\@]/.test(text) && (isAlone || !/^@\S+$/.test(text.trim()));
-    const [order, addition] = mayOrder ? splitApproval(text) : [text];
-    const parsed = mayOrder ? parseLine(order.trim(), app) : null;
+    const [order, addition] =
+      mayOrder && awaited?.isOtherApproval === false ? splitApproval(text) : [text];
+    const parsed = mayOrder ? parseLine(order.trim(), app, awaited) : null;
     const last = found.at(-1);
     if (parsed === null)
       (last && takesLine(last.parsed, text, last.below.at(-1)) ? last.below : rest).push(text);
     else if (found.push({ parsed, below: [] }) > commandsMax) break;
     else if (addition) rest.push(addition);
+    qualifiesApproval ||= addition !== undefined;
   }
   const all = found.map(({ parsed, below }, nth): ParsedCommand => {
     if (parsed.kind !== "command") return parsed;
@@ -48,22 +62,15 @@ export function parseComment(comment: string, app = "quorum") {
     const args = [parsed.args, ...below].join("\n");
     return { ...parsed, args: args.replace(/(?![\n\t])\p{Cc}/gu, "").trim() };
   });
-  return { commands: all, rest: rest.join("\n").trim() };
+  return { commands: all, rest: rest.join("\n").trim(), qualifiesApproval };
 }
 
-const proseWord = /(?:^| )(?:the|an?|to|as|for|with|is|it|you|of|in|on|keep|use|good) /iu;
-const doubtWord = /\b(?:if|once|when|after|before|unless|until|later|yet|provided|only)\b|\?/iu;
-
-/**
- * The command and the person's own words, where both share the line of an approval. If those words
- * may set a condition, the line is only words, and approves nothing.
- */
+/** The command and the person's own words, where both share a line. A question is only words. */
 function splitApproval(line: string): readonly [order: string, addition?: string] {
   const [, order, words] = /^(\/quorum approve)[,;.]? (\D.*)$/iu.exec(line.trim()) ?? [];
   if (!order || !words || explainsCommand("approve", words)) return [line];
-  if (/^(?:but|and|also|however),? (?!only|not|wait)\D/iu.test(words)) return [order, words];
-  if (!proseWord.test(words) || mayHoldAnswers(words)) return [line];
-  return doubtWord.test(words) ? [""] : [order, words];
+  if (!withoutCourtesy(words).includes(" ") || mayHoldAnswers(words)) return [line];
+  return words.includes("?") ? [""] : [order, words];
 }
 
 function takesLine(parsed: ParsedCommand, line: string, above?: string): boolean {
@@ -93,7 +100,7 @@ export const hasOrders = (text: string, app?: string): boolean =>
 /** A stand-in sender, with which a command's effect can be worked out without carrying it out. */
 const nobody = { at: 0, by: { id: 0, login: "" } };
 
-function parseLine(line: string, app: string): ParsedCommand | null {
+function parseLine(line: string, app: string, awaited?: Awaited): ParsedCommand | null {
   const [word, rest] = firstWord(line);
   const call = word.toLowerCase().replace(/[,:]$/, "");
   const isMention = ["quorum", app.toLowerCase()].some((name) =>
@@ -103,7 +110,7 @@ function parseLine(line: string, app: string): ParsedCommand | null {
   const [written, args] = firstWord(rest.replace(/^please[ \t]+/i, "") || "help");
   const verb = written.toLowerCase().replace(/[.,:;!?…]{1,5}$/, "");
   const command = commandOf(verb);
-  if (command !== null) return withArguments(command, { written, args, isMention });
+  if (command !== null) return withArguments(command, { written, args, isMention }, awaited);
   if (!isMention) {
     const isRequest = !isShort(args) && !verbs.some((one) => isTypo(verb, one));
     return isRequest
@@ -136,6 +143,7 @@ interface WrittenCommand {
 function withArguments(
   command: Command,
   { written, args, isMention }: WrittenCommand,
+  awaited?: Awaited,
 ): ParsedCommand | null {
   const given =
     command.multiline || command.takesLine ? args : args.replace(/\p{Cc}/gu, " ").slice(0, argsMax);
@@ -153,7 +161,7 @@ function withArguments(
   }
   // As in "@quorum reject negative numbers" and "@quorum choose a better name".
   const hasObject = /^(?:reject|choose)$/iu.test(written) && /^[a-z]+ [a-z`]/u.test(bare);
-  if (isMention && (isSentence || hasObject)) return null;
+  if (isMention && (isSentence || (hasObject && !awaited?.takes(command, fitting)))) return null;
   if (isSentence) {
     const problem =
       "the line reads like a sentence about the command. If it is not, put a colon after " +
@@ -290,5 +298,5 @@ export function isAboutCommand(text: string): boolean {
 }
 
 /** Whether the command is the subject of the words after it, as in "/quorum stop stops the run". */
-export const explainsCommand = (verb: string, args: string): boolean =>
+const explainsCommand = (verb: string, args: string): boolean =>
   predicate.test(args) || args.toLowerCase().startsWith(`${verb}s `);

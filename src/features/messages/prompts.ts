@@ -20,6 +20,7 @@ export const readerQuestion = (words: MessageWords, known: readonly Section[]): 
 
 function originText({ source, isAddressed }: MessageWords): string {
   if (source === "issueEdit") return prompts("issueEdit");
+  if (source === "approval") return prompts("approval");
   const addressee = isAddressed ? prompts("addressed") : prompts("unaddressed");
   return source === "commentEdit" ? `${addressee} ${prompts("commentEdit")}` : addressee;
 }

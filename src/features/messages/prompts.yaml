@@ -16,6 +16,12 @@ unaddressed: >-
   The comment names nobody. It is for Quorum if it asks for a change of this work, asks about this
   work, or answers Quorum. Talk among people, and notes on what a person will do, want nothing.
 
+approval: >-
+  The comment continues the line `/quorum approve`, and the work starts after your answer. If it
+  takes the approval back, or makes the start depend on a time, an event or a person ("once the
+  release is out"), answer `wish: stop`, and reply that Quorum cannot watch for that. A condition
+  on the code ("but keep the old name") is a change.
+
 commentEdit: >-
   Its author has edited the comment. If an earlier version is shown, only what is new counts.
 

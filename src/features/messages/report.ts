@@ -46,7 +46,7 @@ function readingTexts(run: Run, message: Message): readonly string[] {
   const understood = demand?.says ? `Understood: ${sentence(demand.says, 600)}` : passedOnText;
   const texts = [
     failure && `Quorum could not interpret this: ${sentence(failure, 300)}`,
-    demand ? `${understood} ${nextText(run, message)}` : failure && leftOutText,
+    demand ? `${understood} ${nextText(run, message)}`.trim() : failure && leftOutText,
     ...results,
     // Directly below the quoted comment, a "No" would read as the refusal of its request.
     reply && paragraphs(reply, 2000),
@@ -69,6 +69,7 @@ const namesApproval = (results: readonly string[]): boolean =>
   results.some((one) => one.includes("`/quorum approve"));
 
 function nextText(run: Run, { route, reading, results = [] }: Message): string {
+  if (reading?.wish === "stop") return "";
   const halt = haltText(run);
   if (halt) return halt;
   if (route === "plan") return "A new plan follows.";

@@ -28,7 +28,6 @@ it.each([
   ["Never -0.\n/quorum approve\nNor NaN.", "Never -0.\nNor NaN."],
   ["/quorum approve\nNever -0.\n@bob can you review?", "Never -0."],
   ["A", "A"],
-  ["/quorum approve, but never -0", "but never -0"],
   ["/quorum choose B\nAnd never -0.", "And never -0."],
   ["> Delete it all\n\n@quorum is that right?<!-- hidden -->", "@quorum is that right?"],
 ])("hears in %j only %j", (body, text) => expect(wordsIn({ body })?.text).toBe(text));

@@ -29,10 +29,12 @@ it.each([
 
 it.each([
   ["trim the content, and keep lang. 2 and 3 as you suggest.", true],
-  ["once the release is out", false],
-  ["but only after the release", false],
+  ["but never -0", true],
+  ["aber ohne neue Optionen", true],
+  ["or should we wait?", false],
 ])("hears %j after `approve`, and approves: %s", (words, approves) => {
-  const { commands, rest } = parseComment(`/quorum approve ${words}`);
+  const awaited = { takes: () => false, isOtherApproval: false };
+  const { commands, rest } = parseComment(`/quorum approve ${words}`, "quorum", awaited);
   expect(commands).toMatchObject(approves ? [{ args: "" }] : []);
   expect(rest).toContain(words);
 });

@@ -2,7 +2,12 @@
 // reactions and at most one reply. A button of Quorum's check counts as the command it stands for.
 import { quotedRequestIn } from "../../../core/command/addressee.ts";
 import type { AccessLevel, CommandEffect } from "../../../core/command/command.ts";
-import { explainsCommand, parseCommands, type ParsedCommand } from "../../../core/command/parse.ts";
+import {
+  parseCommands,
+  parseComment,
+  type Awaited,
+  type ParsedCommand,
+} from "../../../core/command/parse.ts";
 import * as replies from "../../../core/command/replies.ts";
 import { commandOf } from "../../../core/command/table.ts";
 import { assert, digest, no, ok, unreachable, type Result } from "../../../core/kernel.ts";
@@ -10,11 +15,14 @@ import { commandRefusalOf } from "../../../core/report/command-replies.ts";
 import { settingsInEffect } from "../../../core/report/settings.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import { issueOf, runOfBranch, runOfCheck, type RunId } from "../../../core/run/names.ts";
-import { isOver } from "../../../core/run/state.ts";
+import { isOver, type Run } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { isOnlyAnswers } from "../../../features/decisions/model.ts";
+import { awaitsWaiver } from "../../../features/measurements/run/run-branch.ts";
 import { isLetter } from "../../../features/messages/model/fixed-rules.ts";
+import { approvablePackages } from "../../../features/new-packages/run.ts";
+import { awaitsProjectApproval } from "../../../features/new-project/run.ts";
 import { unreadReviewText } from "../../../features/review-comments/report.ts";
 import { fixablePulls } from "../../../features/review-comments/run/rounds.ts";
 import { atLeast } from "../api/user-access.ts";
@@ -153,7 +161,7 @@ interface Invocation {
 interface CommentRequest extends Invocation {
   readonly commands: readonly ParsedCommand[];
   readonly said: CommentWords | null;
-  /** Looked for only if there are words. */
+  /** Looked for only if there may be words. */
   readonly run: RunId | null;
 }
 
@@ -165,51 +173,59 @@ async function readRequest(
   const { place, issue, body, app } = comment;
   const commands = parseCommands(body, app);
   // The words in a review are read with that review.
-  const said = comment.thread === undefined && !comment.review ? wordsIn(comment) : null;
+  const isInReview = comment.thread !== undefined || comment.review !== undefined;
+  const said = isInReview ? null : wordsIn(comment);
+  const mayHaveWords = said !== null || (!isInReview && commands.some(isLongApproval));
   const isAddressed = commands.length > 0 || said?.isAddressed === true;
   const isPersonsPull = issue.isPull && !issue.author?.login.endsWith("[bot]");
   if (!isAddressed && (!said || isPersonsPull)) return no("no command");
   if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return no("too old");
   // Under the issue's lock, so that a run which is just starting is found.
   const lock = `${place.repository.id}/${issue.number}`;
-  const run = said && (await context.turns(lock, () => findRun(context, comment)));
+  const run = mayHaveWords ? await context.turns(lock, () => findRun(context, comment)) : null;
   if (!isAddressed && run === null) return no("no command");
   const level = await context.permission(place.repository, comment.sender);
   if (!atLeast(level, isAddressed ? "triage" : "write")) return no("not permitted");
   const request = { context, comment, level, commands, said, run };
-  const ordered = run && (await asCommandIfDue(request, run));
-  if (ordered) return ok(ordered);
+  if (comment.before !== undefined) return ok(request);
   const bare = said?.text.replace(/^@\S+\s+/u, "") ?? "";
-  const isChoice =
-    commands.length === 0 &&
-    comment.before === undefined &&
-    (isLetter(bare) || isOnlyAnswers(bare));
-  const choice = { commands: parseCommands(`/quorum choose ${bare}`), said: null };
-  return ok(isChoice ? { ...request, ...choice } : request);
+  if (commands.length === 0 && (isLetter(bare) || isOnlyAnswers(bare)))
+    return ok({ ...request, commands: parseCommands(`/quorum choose ${bare}`), said: null });
+  const known = run && (await retryUntilLoaded(() => context.runs.read(run)));
+  return ok(known ? { ...request, ...readForRun(comment, known) } : request);
 }
 
-/**
- * "@quorum reject old names" may ask for a change. It is the command where the run takes that.
- * @returns null if the comment has no such line, or if that stays words.
- */
-async function asCommandIfDue(request: CommentRequest, id: RunId): Promise<CommentRequest | null> {
-  const { context, comment } = request;
-  const body = comment.body.replace(/^ {0,3}@\S+ (?:please )?(?:reject|choose)(?= )/imu, "$&:");
-  const commands = parseCommands(body, comment.app);
-  const [first] = commands;
-  if (commands.length === request.commands.length || first?.kind !== "command") return null;
-  const effect = first.command.effect(first.args, { at: context.clock.now(), by: comment.sender });
-  const run = await retryUntilLoaded(() => context.runs.read(id));
-  if (!run || effect.kind !== "tell" || explainsCommand(first.command.verb, first.args))
-    return null;
-  if (commandRefusalOf(run, effect.event) !== null) return null;
-  return { ...request, commands, said: wordsIn({ ...comment, body }) };
+const isLongApproval = (one: ParsedCommand): boolean =>
+  one.kind === "command" && one.command.verb === "approve" && one.args.includes(" ");
+
+/** The commands and words of a comment, given what its run waits for. */
+function readForRun(comment: CommentOutcome, run: Run): Pick<CommentRequest, "commands" | "said"> {
+  const key = `comment:${commentNumber(comment)}`;
+  // A repeated delivery is read like the first, although that has changed the run.
+  const wasWords = run.messages?.some((one) => one.key === `${key}:words`);
+  const wasCommand = run.commands?.some((one) => one.key === key);
+  const awaited: Awaited = {
+    takes(command, args) {
+      if (wasCommand || wasWords) return wasCommand === true;
+      const effect = command.effect(args, { at: run.at, by: comment.sender });
+      return effect.kind === "tell" && commandRefusalOf(run, effect.event) === null;
+    },
+    isOtherApproval:
+      wasCommand === true ||
+      approvablePackages(run).length > 0 ||
+      awaitsProjectApproval(run) ||
+      awaitsWaiver(run),
+  };
+  const parsed = parseComment(comment.body, comment.app, awaited);
+  const said = wordsIn(comment, parsed);
+  const mayHoldBack = said && parsed.qualifiesApproval && run.phase.kind === "approval";
+  return { commands: parsed.commands, said: mayHoldBack ? { ...said, source: "approval" } : said };
 }
 
 async function passOn({ context, comment, level, run }: CommentRequest, said: CommentWords) {
   if (!atLeast(level, "write"))
     return parseCommands(comment.body, comment.app)[0] ? null : no(wordsNeedWriteText);
-  const version = said.source ? `:${digest(comment.at + said.text)}` : "";
+  const version = said.source === "commentEdit" ? `:${digest(comment.at + said.text)}` : "";
   const key = `comment:${comment.commentId}:words${version}`;
   return await tellMessage(context, comment, said, { run, key });
 }
@@ -255,13 +271,16 @@ const answerWith = (words: string): CommandResult =>
 
 /** What follows a refused command may rely on it, so only stops and questions still count. */
 async function carryOutAll(
-  invocation: Invocation,
+  invocation: CommentRequest,
   all: readonly ParsedCommand[],
   heard: Result<string, string> | null,
 ): Promise<Answer> {
   if (invocation.comment.isEdited)
     return { words: `${refusedMark}\n${editedText}`, result: "refused" };
   const words = new Set<string>();
+  // Words that the run refused may have set a condition for the approval on their line.
+  const isUnread = heard?.ok === false && invocation.said?.source === "approval";
+  if (isUnread) return { words: `${refusedMark}\n${heard.error}`, result: "refused" };
   let result = "answered";
   // A command beside held words may just be resuming the run.
   const resumes = all.some(

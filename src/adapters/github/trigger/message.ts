@@ -18,10 +18,13 @@ import type { TriggerContext } from "./start.ts";
 export type CommentWords = Pick<MessageWords, "text" | "isAddressed" | "source">;
 
 /** Null where the text alone shows that it asks nothing of Quorum beyond its commands. */
-export function wordsIn({ body, app }: Pick<CommentOutcome, "body" | "app">): CommentWords | null {
+export function wordsIn(
+  { body, app }: Pick<CommentOutcome, "body" | "app">,
+  parsed = parseComment(body, app),
+): CommentWords | null {
   // A new run reads the whole comment with its issue.
   if (startsRunIn(body, app)) return null;
-  const { commands, rest: all } = parseComment(body, app);
+  const { commands, rest: all } = parsed;
   // A comment with a command is for Quorum, even if one of its lines is for a colleague.
   const isMixed = commands.length > 0 && addresseeOf(all, app) === "colleague";
   const rest = all

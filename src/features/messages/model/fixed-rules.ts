@@ -47,5 +47,7 @@ const question = /^(?:why|what|how|where|when|which|who|is|are|was|does|did|do y
 export function fallbackReadingOf(words: MessageWords, failure: string, isFree: boolean): Reading {
   const isQuestion = question.test(words.text.replace(fillers, "").replace(/^\W+/u, "").trim());
   const isPassedOn = !isQuestion && (words.isAddressed || isFree);
-  return { failure, ...(isPassedOn && { demand: { of: "code", says: "" } }) };
+  // Nobody has ruled out that the words set a condition for the start.
+  const stop = words.source === "approval" && ({ wish: "stop" } as const);
+  return { failure, ...stop, ...(isPassedOn && { demand: { of: "code", says: "" } }) };
 }

@@ -10,8 +10,11 @@ export interface MessageWords {
   readonly on: number;
   /** Otherwise it names nobody, and may be meant for colleagues. */
   readonly isAddressed: boolean;
-  /** Absent for a new comment. The text of an edit of the issue is a diff. */
-  readonly source?: "fix" | "commentEdit" | "issueEdit";
+  /**
+   * Absent for a plain new comment. The text of an edit of the issue is a diff. `approval`: it
+   * shared a line with `/quorum approve`.
+   */
+  readonly source?: "fix" | "commentEdit" | "issueEdit" | "approval";
   readonly quoted?: readonly Quotation[];
   /** The edited issue, if this edit is all that the run did not know of it. */
   readonly issue?: { readonly title: string; readonly body: string };
