@@ -14,6 +14,7 @@ const sectionOf = (text: string, title: string): string =>
 const readings = {
   Shout: "change: Write it in capitals.",
   Why: "reply: Because @octo said so.",
+  Alice: "nothing",
   tomorrow: "nothing",
   "fine by me": "wish: approve",
   "Hold off": "wish: stop",
@@ -251,4 +252,20 @@ it("takes a rejection by mention as the command only while a plan waits", async 
   for (const { id } of first) await s.admin.redeliver(id);
   await s.say(1, "@quorum reject negative numbers");
   expect(s.run(1).messages).toMatchObject([{ text: "@quorum reject negative numbers" }]);
+});
+
+it.each([
+  [["Alice, I disagree"], []],
+  [["Shout", "Alice, I disagree", "Also, Shout"], [["Shout", "Also, Shout"]]],
+  [["Also, mind the outage"], [["Also, mind the outage"]]],
+  [["Well, Hold off"], [["Well, Hold off"]]],
+])("of the review %j, gives the corrector %j", async (bodies, rounds) => {
+  const s = await thread("review");
+  const comments = bodies.map((body) => ({ path: "u1/s1.txt", body }));
+  expect(await s.after(2, () => s.admin.reviewLines(name, "ann", 2, { comments }))).toBe("");
+  await s.pass(6 * minute);
+  const given = s.run(1).remarks?.rounds.map(({ remarks }) => remarks.map(({ text }) => text));
+  expect([given, s.run(1).phase.kind]).toEqual([rounds, "review"]);
+  const answered = (await s.admin.threads(name, 2)).filter((one) => one.comments.length > 1);
+  expect(answered).toHaveLength(rounds.flat().length);
 });

@@ -22,6 +22,7 @@ function originText({ source, isAddressed }: MessageWords): string {
   if (source === "issueEdit") return prompts("issueEdit");
   if (source === "approval") return prompts("approval");
   const addressee = isAddressed ? prompts("addressed") : prompts("unaddressed");
+  if (source === "review") return `${addressee} ${prompts("review")}`;
   return source === "commentEdit" ? `${addressee} ${prompts("commentEdit")}` : addressee;
 }
 

@@ -13,8 +13,13 @@ addressed: >-
   The comment is addressed to Quorum, or stands beside a command, which is carried out separately.
 
 unaddressed: >-
-  The comment names nobody. It is for Quorum if it asks for a change of this work, asks about this
-  work, or answers Quorum. Talk among people, and notes on what a person will do, want nothing.
+  The comment does not name Quorum, so decide first whom it is for. Words to another person, by name
+  ("Alice, I disagree"), by mention or in reply to them, want nothing, even if they propose a change.
+  Nor do notes on what a person will do. Citing a person ("as @bob said") does not address them.
+  Otherwise it is for Quorum if it asks for a change of this work, asks about it, or answers Quorum.
+
+review: >-
+  It is part of a review of Quorum's pull request. Answer `nothing` only if it is not for Quorum.
 
 approval: >-
   The comment continues the line `/quorum approve`, and the work starts after your answer. If it

@@ -24,11 +24,11 @@ export async function readRemarks(
   { pull }: ActionOf<"readRemarks">,
   { run, github, now }: GitHubContext,
 ): ActionOutcome<"readRemarks"> {
-  const { gathering = [], rounds = [] } = run.remarks ?? {};
+  const { gathering = [], rounds = [], screening = [] } = run.remarks ?? {};
   const waiting = gathering.find((one) => one.pull === pull)?.reviews ?? [];
   const { reviews: all = [], state } = await github.pull(pull);
   const wanted = all.filter((one) => waiting.includes(one.id) || isUnread(run, one));
-  const known = rounds.flatMap((one) => one.remarks);
+  const known = [...rounds, ...screening].flatMap((one) => one.remarks);
   const found = state === "closed" ? undefined : await github.remarks?.read(pull, wanted, known);
   const reviews = [...new Set([...waiting, ...wanted.map(({ id }) => id)])];
   return [
@@ -75,12 +75,12 @@ export async function pollNewReviews(
   { reviews = [] }: PullState,
   { run, github, now }: GitHubContext,
 ): Promise<EventOf<"reviewsSeen">[]> {
-  const { versions = {}, rounds = [] } = run.remarks ?? {};
+  const { versions = {}, rounds = [], screening = [] } = run.remarks ?? {};
   const unread = reviews.filter((one) => isUnread(run, one));
   // Earlier releases noted no versions.
   const fresh = reviews.filter((one) => unread.includes(one) || one.version !== versions[one.id]);
   if (fresh.length === 0 || !github.remarks) return [];
-  const known = rounds.flatMap((one) => one.remarks);
+  const known = [...rounds, ...screening].flatMap((one) => one.remarks);
   const { remarks, mayLag } = await github.remarks.read(pull, unread, known);
   const seen = { reviews: fresh.map(({ id }) => id), ...versionsOf(fresh) };
   return [{ kind: "reviewsSeen", at: now(), pull, ...seen, asks: remarks.length > 0 || mayLag }];

@@ -19,6 +19,8 @@ export interface Remark {
   readonly text: string;
   /** The text was too long, and lost its end. */
   readonly isCut?: true;
+  /** It may be meant for a colleague, so the reader of messages sees it before any work starts. */
+  readonly mayBeTalk?: true;
   /** What commits and replies show, where `text` has words that only agents need. */
   readonly summary?: string;
   /** Present for a comment on a line or a file. */

@@ -1,19 +1,15 @@
 // Whom a comment speaks to.
 import { expect, it } from "vitest";
-import { addresseeOf } from "../../../src/core/command/addressee.ts";
+import { addresseeOf, mayNamePerson } from "../../../src/core/command/addressee.ts";
 
 it.each([
   ["@octo I would split this line. What do you think?", "colleague"],
   ["Is this safe, @acme/security?", "colleague"],
-  ["I'd like @octo's opinion first.", "colleague"],
-  ["Alice, I think we should discuss this on Monday", "colleague"],
-  ["Sally, can we talk first?", "colleague"],
   ["Alice, let's talk later. @quorum rename it.", "quorum"],
   ["Helper, what do you think?", "anybody"],
   ["Actually, we can discuss that later. Rename it.", "anybody"],
   ["Agreed, we can talk later, but rename it now.", "anybody"],
   ["Minor, we should discuss this in the README.", "anybody"],
-  ["cc @octo", "colleague"],
   ["@octo do you think @quorum got this right?", "colleague"],
   ["> @quorum rename it\n\n@octo are you sure?", "colleague"],
   ["@Quorum please rename it", "quorum"],
@@ -27,11 +23,30 @@ it.each([
   ["Could you mark the helper as @internal?", "anybody"],
   ["Mark it @internal please", "anybody"],
   ["This breaks with @babel/core 7, fix it", "anybody"],
-  ["What do you think @octo?", "colleague"],
-  ["I leave this to @octo.", "colleague"],
   ["As @octo said, rename it.", "anybody"],
   ["Rename it. cc @octo", "anybody"],
   ["```suggestion\n@cache\n```", "anybody"],
 ])("%j speaks to: %s", (text, addressee) => {
   expect(addresseeOf(text, "helper")).toBe(addressee);
 });
+
+it.each([
+  "I'd like @octo's opinion first.",
+  "Alice, I think we should discuss this on Monday",
+  "Sally, can we talk first?",
+  "cc @octo",
+  "What do you think @octo?",
+  "I leave this to @octo.",
+  "Alice, I disagree",
+  "I disagree, Alice.",
+  "Hallo Jörg, lieber nicht",
+])("leaves %j to a model", (text) => {
+  expect([addresseeOf(text), mayNamePerson(text)]).toEqual(["anybody", true]);
+});
+
+it.each(["Rename it, please.", "Use `@cache`.", "> Alice, no\n\nRename it."])(
+  "%j names nobody",
+  (text) => {
+    expect(mayNamePerson(text)).toBe(false);
+  },
+);

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { addresseeOf } from "../../../src/core/command/addressee.ts";
 import {
   commentAsks,
+  mayBeTalk,
   postsNamedIn,
   quotationsOf,
   summaryAsks,
@@ -33,11 +34,6 @@ it.each([
   [["ann: @octo split it?", "octo: Yes, split it."], { requestsChanges: true }, true],
   [["ann: @octo split it?", "octo: @quorum"], {}, true],
   [["ann: Why?", "quorum: Because.", "ann: Thanks @quorum!"], {}, false],
-  [
-    ["ann: Why?", "quorum: Because.", "ann: Octo, what do you think?", "octo: It can stay."],
-    {},
-    false,
-  ],
   [["ann: Why?", "eve: @ann hello", "ann: It is wrong."], {}, true],
   [["lint[bot]: It leaks.", "ann: +1, please do"], {}, true],
   [["lint[bot]: It leaks.", "ann: Good catch. Please close the file."], {}, true],
@@ -73,6 +69,16 @@ it.each([
 ])("%j points at the words of %j", (text, authors) => {
   const all = ["lint[bot]: A", "eve: B", "fix: C"].map(post);
   expect(postsNamedIn(text, all).map(({ by }) => by)).toEqual(authors);
+});
+
+it.each([
+  [["ann: Why?", "quorum: Because.", "ann: Octo, what do you think?", "octo: It can stay."], true],
+  [["ann: Split it.", "octo: I disagree."], true],
+  [["ann: Why?", "quorum: Because.", "octo: Split it."], false],
+  [["ann: Split it.", "octo: Yes, @quorum do it."], false],
+])("the end of %j may be talk: %s", (lines, is) => {
+  const thread = lines.map(post);
+  expect(thread.map((one) => mayBeTalk(one, thread)).at(-1)).toBe(is);
 });
 
 it("quotes nothing that an outsider wrote or edited after the maintainer", () => {

@@ -8,6 +8,7 @@ import { redact } from "../../../engine/secrets.ts";
 import {
   commentAsks,
   handedOverBy,
+  mayBeTalk,
   mayNamePosts,
   outsidersBefore,
   postsNamedIn,
@@ -151,18 +152,22 @@ async function readRemarks(
   const talk = await openTalk(parts, pull, mayWrite);
   const resolved = talk.comments.length > 0 ? await listResolvedThreads(parts.graph, pull) : [];
   const remarks: Remark[] = [];
-  const asking = new Set<ThreadPost>();
+  const asking = new Map<ThreadPost, Pick<Remark, "mayBeTalk">>();
   for (const review of reviews) {
     const summary = summaryOf(review, talk.app, known);
+    const doubtOn = (post: Post, thread: readonly Post[]) =>
+      !review.requestsChanges && mayBeTalk(post, thread) ? { mayBeTalk: true as const } : {};
     if (summaryAsks(summary, review)) {
-      remarks.push(remarkOf(`review ${review.id}`, summary, await talk.namedIn(summary.text)));
+      const remark = remarkOf(`review ${review.id}`, summary, await talk.namedIn(summary.text));
+      remarks.push({ ...remark, ...doubtOn(summary, []) });
     }
     for (const [id, thread] of talk.threads) {
-      for (const one of askingIn(thread, review, summary, resolved.includes(id))) asking.add(one);
+      for (const one of askingIn(thread, review, summary, resolved.includes(id)))
+        asking.set(one, doubtOn(one, thread));
     }
   }
   for (const one of talk.comments)
-    if (asking.has(one)) remarks.push(await threadRemarkOf(one, talk));
+    if (asking.has(one)) remarks.push({ ...(await threadRemarkOf(one, talk)), ...asking.get(one) });
   const isBare = ({ id, approves, body }: SubmittedReview): boolean =>
     !approves &&
     body === "" &&

@@ -1,5 +1,5 @@
 // Hands a run what a comment says besides its commands, with the words of others that it points at.
-import { addresseeOf, quotedRequestIn } from "../../../core/command/addressee.ts";
+import { addresseeOf, mayNamePerson, quotedRequestIn } from "../../../core/command/addressee.ts";
 import { isAboutCommand, linesOf, parseComment, startsRunIn } from "../../../core/command/parse.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { RunId } from "../../../core/run/names.ts";
@@ -94,8 +94,11 @@ export async function tellMessage(
   const words = { ...said, on: issue.number, ...(isOpen && (await readQuoted(context, comment))) };
   const sent = { at: context.clock.now(), by: sender, key };
   const told = await context.runs.tell(run.started.run, { kind: "messageHeard", ...sent, words });
-  // People who talk on a halted run are told so once.
-  const isNews = said.isAddressed || !run.messages?.some((one) => !one.reading && one.key !== key);
+  // People who talk on a halted run are told so once, unless they may be talking to each other.
+  const wasTold = run.messages?.some(
+    (one) => !one.reading && one.key !== key && (one.isAddressed || !mayNamePerson(one.text)),
+  );
+  const isNews = said.isAddressed || !(wasTold || mayNamePerson(said.text));
   return told.ok ? ok(isNews && isHeld(run, words) ? heldReply(run) : "") : told;
 }
 
@@ -104,7 +107,7 @@ async function answersColleague(context: TriggerContext, comment: CommentOutcome
   const { place, issue, commentId, sender, app } = comment;
   const all = await context.threads(place.repository).read(issue.number);
   const last = all.findLast(({ id }) => id < commentId);
-  if (!last || last.isOwn || addresseeOf(last.body, app) !== "colleague") return false;
+  if (!last || last.isOwn || addresseeOf(last.body, app) === "quorum") return false;
   const names: readonly string[] = last.body.toLowerCase().match(/(?<=@)[\w-]+/gu) ?? [];
   return last.body.includes("?") && names.includes(sender.login.toLowerCase());
 }

@@ -108,6 +108,7 @@ function ordersOf(run: Run, message: Message, at: number): readonly Order[] {
   const { by, on, key, reading: { choice, demand, wish } = {} } = message;
   const sent = (name: string) => ({ at, by, key: `${key}:${name}` });
   const where = on !== run.started.issue.number && { pull: on };
+  if (message.source === "review") return [];
   const orders: Order[] = [];
   if (choice)
     orders.push({ kind: "chosen", ...sent("choose"), unit: null, text: choice, ...where });

@@ -1,4 +1,5 @@
 // What a message means as far as fixed rules tell: before a model is paid, and after it has failed.
+import { mayNamePerson } from "../../../core/command/addressee.ts";
 import { isCourtesy } from "../../review-comments/model/thanks-and-lgtm.ts";
 import { wishes, type MessageWords, type Reading, type Wish } from "./message.ts";
 
@@ -32,6 +33,7 @@ export function wishIn(text: string, awaitsApproval: boolean): Wish | undefined 
 
 /** Null where it takes a model. */
 export function fixedReadingOf(words: MessageWords, awaitsApproval: boolean): Reading | null {
+  if (words.source === "review") return null;
   if (words.source === "fix") return { demand: { of: "code", says: "" } };
   const wish = words.source === "issueEdit" ? undefined : wishIn(words.text, awaitsApproval);
   const changesRun = wish === "stop" || wish === "retry";
@@ -46,7 +48,7 @@ const question = /^(?:why|what|how|where|when|which|who|is|are|was|does|did|do y
  */
 export function fallbackReadingOf(words: MessageWords, failure: string, isFree: boolean): Reading {
   const isQuestion = question.test(words.text.replace(fillers, "").replace(/^\W+/u, "").trim());
-  const isPassedOn = !isQuestion && (words.isAddressed || isFree);
+  const isPassedOn = !isQuestion && (words.isAddressed || (isFree && !mayNamePerson(words.text)));
   // Nobody has ruled out that the words set a condition for the start.
   const stop = words.source === "approval" && ({ wish: "stop" } as const);
   return { failure, ...stop, ...(isPassedOn && { demand: { of: "code", says: "" } }) };

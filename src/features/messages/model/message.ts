@@ -8,13 +8,13 @@ export interface MessageWords {
   readonly text: string;
   /** The issue or pull request on which it was written, and where it is answered. */
   readonly on: number;
-  /** Otherwise it names nobody, and may be meant for colleagues. */
+  /** Otherwise it does not name Quorum, and may be meant for colleagues. */
   readonly isAddressed: boolean;
   /**
    * Absent for a plain new comment. The text of an edit of the issue is a diff. `approval`: it
-   * shared a line with `/quorum approve`.
+   * shared a line with `/quorum approve`. `review`: it is read only to learn whom it is for.
    */
-  readonly source?: "fix" | "commentEdit" | "issueEdit" | "approval";
+  readonly source?: "fix" | "commentEdit" | "issueEdit" | "approval" | "review";
   readonly quoted?: readonly Quotation[];
   /** The edited issue, if this edit is all that the run did not know of it. */
   readonly issue?: { readonly title: string; readonly body: string };

@@ -3,7 +3,11 @@ import type { TimedAction } from "../../../core/run/action.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { markStatusStale } from "../../../core/run/unit/plan.ts";
-import { fixablePulls, queueRounds } from "../../review-comments/run/rounds.ts";
+import {
+  fixablePulls,
+  queueRounds,
+  queueScreenedRemarks,
+} from "../../review-comments/run/rounds.ts";
 import { fixedReadingOf } from "../model/fixed-rules.ts";
 import type { MessageWords, Reading } from "../model/message.ts";
 import { demandText } from "../prompts.ts";
@@ -22,7 +26,8 @@ export function applyMessageEvent(run: Run, event: MessageEvent): Run {
     return updateMessage(run, event.nth, { answered: event.cause });
   const { nth, reading, results } = event;
   if (run.messages?.[nth]?.reading || isOver(run)) return run;
-  const route = reading.demand && { route: routeOf(run, reading.demand) };
+  const isRemark = run.messages?.[nth]?.source === "review";
+  const route = !isRemark && reading.demand && { route: routeOf(run, reading.demand) };
   return markStatusStale(updateMessage(run, nth, { reading, results, ...route }));
 }
 
@@ -58,7 +63,7 @@ export function queueDemands(run: Run): Run {
       ...(quoted && { quoted }),
     };
     return queueRounds(updateMessage(after, nth, { route: "round" }), pull, [remark]);
-  }, run);
+  }, queueScreenedRemarks(run));
 }
 
 /** The pull request on which it was written, or else the one that completes the work. */
@@ -89,7 +94,11 @@ export function messageActions(run: Run): TimedAction[] {
   return nth < 0 ? list : [...list, [{ kind: "readMessage", nth }, 0]];
 }
 
-function replyCauseOf(run: Run, { reading, route, isAddressed }: Message): ReplyCause | null {
+function replyCauseOf(
+  run: Run,
+  { reading, route, isAddressed, source }: Message,
+): ReplyCause | null {
+  if (source === "review") return null;
   if (!reading) return isOver(run) && isAddressed ? "ended" : null;
   const isUndone = route === "waiting" || (route === "solvers" && run.merged === 0);
   return isOver(run) && isUndone ? "ended" : "read";

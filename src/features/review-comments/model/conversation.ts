@@ -1,4 +1,5 @@
 // Which words in reviews are meant for Quorum, and which words of others they point at.
+import { mayNamePerson } from "../../../core/command/addressee.ts";
 import type { Quotation } from "../prompts.ts";
 import { isBareSummary, isCourtesy, isHold } from "./thanks-and-lgtm.ts";
 
@@ -99,6 +100,18 @@ export function commentAsks(comment: Post, thread: readonly Post[], state: Threa
   if (state.requestsChanges) return true;
   if (addresseeIn(comment, earlier) === "colleague") return false;
   return listener === "quorum" || (listener === "outsider" && isRequest(comment));
+}
+
+/** Whether words that seem to ask for something may name a colleague, or reply to one. */
+export function mayBeTalk(post: Post, thread: readonly Post[]): boolean {
+  const earlier = thread.slice(0, thread.indexOf(post));
+  const sinceQuorum = earlier.slice(earlier.findLastIndex(({ author }) => author === "quorum") + 1);
+  return (
+    post.to !== "quorum" &&
+    [...sinceQuorum, post].some(
+      ({ author, by, text }) => author === "writer" && (by !== post.by || mayNamePerson(text)),
+    )
+  );
 }
 
 /** The last word of a writer in a talk among people, which a request for changes hands over. */

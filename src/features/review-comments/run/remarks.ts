@@ -40,6 +40,8 @@ export interface Remarks {
     readonly since: Instant;
     readonly at: Instant;
   }[];
+  /** Remarks that wait together until the reader has seen those that may be talk. */
+  readonly screening?: readonly Pick<RemarkRound, "pull" | "remarks">[];
   readonly rounds: readonly RemarkRound[];
 }
 
@@ -89,6 +91,8 @@ export const openRounds = ({ remarks }: RunWithRemarks, unit: number): readonly 
 /** Whether reviewers have asked for something on a pull request that has no outcome yet. */
 export const awaitsRound = ({ remarks }: RunWithRemarks, pull: number | null): boolean =>
   remarks !== undefined &&
-  [...remarks.gathering, ...remarks.rounds.filter((one) => isRoundOpen(one))].some(
-    (one) => one.pull === pull,
-  );
+  [
+    ...remarks.gathering,
+    ...(remarks.screening ?? []),
+    ...remarks.rounds.filter((one) => isRoundOpen(one)),
+  ].some((one) => one.pull === pull);

@@ -15,6 +15,7 @@ import {
 } from "../../final-pull-request/run/amendments.ts";
 import { isAmendment } from "../../final-pull-request/run/begin.ts";
 import { hasManualCommits } from "../../manual-commits/run.ts";
+import { hasUnreadMessage } from "../../messages/run/state.ts";
 import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";
 import { skipUnit } from "../../whole-program/run/rounds.ts";
 import type { Remark } from "../prompts.ts";
@@ -62,7 +63,49 @@ export function applyRemarkEvent(run: Run, event: RemarkEvent): Run {
   // A poll may have seen another review while these were read.
   const left = reviews.filter((id) => !event.reviews.includes(id));
   const gathering = left.length > 0 ? [...others, { pull, reviews: left, since: at, at }] : others;
-  return queueRounds({ ...run, remarks: { ...noted, gathering } }, pull, event.remarks);
+  return screenRemarks({ ...run, remarks: { ...noted, gathering } }, pull, event.remarks);
+}
+
+const messageFor = ({ messages }: Run, { key, text }: Remark) =>
+  messages?.find((one) => one.key === key && one.text === text);
+
+/** Makes a message of each remark that may be talk. Without any, the corrector starts at once. */
+function screenRemarks(run: Run, pull: number, remarks: readonly Remark[]): Run {
+  const doubtful = remarks.filter(({ mayBeTalk }) => mayBeTalk);
+  if (doubtful.length === 0) return queueRounds(run, pull, remarks);
+  const added = doubtful
+    .filter((one) => !messageFor(run, one))
+    .map(({ key, by, text, thread, quoted = [] }) => ({
+      key,
+      // It orders nothing, so its author needs no id.
+      by: { id: 0, login: by },
+      text,
+      on: pull,
+      isAddressed: false,
+      source: "review" as const,
+      quoted: [...(thread?.earlier ?? []), ...quoted],
+    }));
+  const known = run.remarks ?? noRemarks;
+  const screening = [...(known.screening ?? []), { pull, remarks }];
+  return {
+    ...run,
+    messages: [...(run.messages ?? []), ...added],
+    remarks: { ...known, screening },
+  };
+}
+
+/** Leaves out only what the reader found to want nothing, so that its failure loses no request. */
+export function queueScreenedRemarks(run: Run): Run {
+  if (!run.remarks?.screening || (hasUnreadMessage(run) && !isOver(run))) return run;
+  const { screening, ...known } = run.remarks;
+  const asks = (one: Remark): boolean => {
+    const reading = one.mayBeTalk && messageFor(run, one)?.reading;
+    return !reading || Object.keys(reading).length > 0;
+  };
+  return screening.reduce<Run>(
+    (after, { pull, remarks }) => queueRounds(after, pull, remarks.filter(asks)),
+    { ...run, remarks: known },
+  );
 }
 
 /** @param fields may name the attempt that answers them, where that has started already. */
