@@ -44,8 +44,7 @@ function replyTo(prompt: Prompt, errs: boolean): string {
   if (task.role === "approval") {
     return `approve: ${task.briefs.map((_, i) => letterOf(i)).join(" ")}`;
   }
-  // Outside commands and reviews, these people only talk to each other.
-  if (task.role === "message") return "ANSWER\nnothing";
+  if (task.role === "message") return readingOf(prompt);
   if (unit === null) return asItIs;
   const demands = demandsOf(prompt, unit);
   switch (task.role) {
@@ -56,7 +55,11 @@ function replyTo(prompt: Prompt, errs: boolean): string {
     case "examine": {
       if (task.purpose === "repair" || task.purpose === "review") {
         const patched = treeAfter(tree, task.versions[0]?.edits ?? []) ?? tree;
-        return editsTo(prompt, codeFor(prompt, unit, textsOf(patched), false), patched);
+        const now = textsOf(patched);
+        const outdated = testsFor(unit, demands).filter(
+          ([path, text]) => (now.get(path) ?? text) !== text,
+        );
+        return editsTo(prompt, [...codeFor(prompt, unit, now, false), ...outdated], patched);
       }
       const lines = Object.keys(demands).map(
         (name) => `import { ${name} } from "./${fileOf(unit, name)}";\nshow(() => ${name}(10));\n`,
@@ -72,11 +75,20 @@ function replyTo(prompt: Prompt, errs: boolean): string {
 
 const asItIs = "ANSWER as it is";
 
+/** A comment or an edit that asks for no result is talk among people. */
+function readingOf({ user }: Prompt): string {
+  const demands = Object.entries(demandsIn(section(user, "comment")));
+  const change = demands.map(([name, result]) => demand(name, result)).join(", ");
+  return `ANSWER\n${change ? `change: ${change}.` : "nothing"}`;
+}
+
 const isReviewed = ({ user }: Prompt): boolean => section(user, "review comments") !== "";
 
-/** A unit that amends a pull request has only the issue to go by. */
+/** A unit that amends a pull request has only the issue to go by. An edit wins over the plan. */
 function demandsOf({ user }: Prompt, unit: Unit): Demands {
-  const all = Object.entries(demandsIn(`${section(user, "issue")}\n${unit.does}`));
+  const issue = section(user, "issue");
+  const edited = issue.match(/^\+ .*/gmu) ?? [];
+  const all = Object.entries(demandsIn([issue, unit.does, ...edited].join("\n")));
   return Object.fromEntries(all.filter(([name]) => codePathsOf(unit).includes(fileOf(unit, name))));
 }
 
@@ -114,7 +126,7 @@ function editsTo(prompt: Prompt, files: Files, shown = prompt.about.tree): strin
     ([path, text]) =>
       `${known.has(path) ? `@@ ${path} delete\n` : ""}@@ ${path} new\n${fenced(text)}`,
   );
-  if (isReviewed(prompt)) return `ANSWER anew\nCOMMENT 1: Renamed it.\n${whole.join("\n")}`;
+  if (isReviewed(prompt)) return `ANSWER anew\nCOMMENT 1: Changed it.\n${whole.join("\n")}`;
   const edits = editsBetween(shown, treeAfter(shown, whole.join("\n")) ?? shown);
   return edits === "" ? asItIs : `ANSWER anew\n${edits}`;
 }

@@ -46,7 +46,16 @@ export async function openIssue({ forge: { admin } }: Office, story: Story): Pro
   const sentence = /should say "(.+)"/u.exec(body)?.[1];
   const texts = sentence ? [{ path: "README.md", text: sentence }] : [];
   const twists = [...(story.twists ?? [])];
-  return { story, number, results: { ...asks }, texts, said: [], commits: [], twists };
+  return {
+    story,
+    number,
+    results: { ...asks },
+    texts,
+    said: [],
+    commits: [],
+    lateEdits: 0,
+    twists,
+  };
 }
 
 /** One look at an issue. @returns false when there is no reason to come back. */

@@ -98,7 +98,8 @@ const inPlatform = [
     twists: [someone.chooses("B", "requestTimeout", 45)],
   }),
   platform(3.5, "bob", "Retries", {
-    ends: "answered",
+    text: "The log says that it retried. ".repeat(1500),
+    twists: [someone.editsFirst("refused", "retryDelay", 20), someone.labels("soon", "quorum")],
   }),
   platform(4.5, "ann", "Rounding changes whole amounts", {
     text: "`roundCents(10)` should return 10.",

@@ -60,6 +60,8 @@ export interface Notes {
   readonly texts: { readonly path: string; readonly text: string }[];
   readonly said: { readonly id: number; readonly expects: Expected }[];
   readonly commits: string[];
+  /** How often they changed what the issue asks for after the approval. */
+  lateEdits: number;
   /** The twists that are still to be played. */
   readonly twists: Twist[];
 }

@@ -10,9 +10,9 @@ const pullOf = ({ pull }: Desk) => {
   return pull;
 };
 
-function editTo({ admin, notes, issue }: Desk, name: string, result: number, by?: string) {
+function editTo({ admin, notes, issue }: Desk, name: string, result: number): Promise<void> {
   const body = `On second thought, ${demand(name, result)}.`;
-  return admin.editIssue(issue.repository, by ?? notes.story.owner, issue.number, { body });
+  return admin.editIssue(issue.repository, notes.story.owner, issue.number, { body });
 }
 
 export const editsFirst = (when: Moment, name: string, result: number): Twist =>
@@ -21,11 +21,13 @@ export const editsFirst = (when: Moment, name: string, result: number): Twist =>
     await editTo(desk, name, result);
   });
 
-/** The editor has no write access, so the run goes on with the text that was approved. */
+/** The editor has write access, so the merged code has to follow the new text. */
 export const editsLate = (name: string, result: number): Twist =>
-  twist("working", "edits the issue after the approval", (desk) =>
-    editTo(desk, name, result, stranger),
-  );
+  twist("working", "edits the issue after the approval", async (desk) => {
+    desk.notes.results[name] = result;
+    desk.notes.lateEdits += 1;
+    await editTo(desk, name, result);
+  });
 
 export const commands = (when: Moment, words: string, expects: Expected = "effect"): Twist =>
   twist(when, `comments the command ${words}`, (desk) => desk.command(words, expects));

@@ -4,7 +4,7 @@ import type { Case, Evidence } from "../evidence.ts";
 import { resultOf } from "../program.ts";
 import type { Ending } from "../story.ts";
 import { bot, isStatus, needsIn, stateIn, type Thread } from "../threads.ts";
-import { excerpt, exchangesOf, nameOf, threadsOf } from "./reading.ts";
+import { answersToEdits, excerpt, exchangesOf, nameOf, threadsOf } from "./reading.ts";
 
 export function lost(evidence: Evidence): readonly string[] {
   const unanswered = exchangesOf(evidence)
@@ -52,12 +52,14 @@ function faultsOf(evidence: Evidence, one: Case): readonly string[] {
   });
   // GitHub closes an issue only for a merge into the default branch.
   const isFixed = !story.base && !Object.values(results).includes(null);
-  const { closedAt, posts } = threadsOf(evidence, one).issue;
+  const { issue } = threadsOf(evidence, one);
+  const { closedAt, posts } = issue;
   const isOpen = closedAt === null;
   // An edit of the status notifies nobody.
   const isTold = posts.some((post) => post.by === bot && !isStatus(post));
   return [
     ...wrong,
+    ...(answersToEdits(issue).length < one.lateEdits ? ["an edit was not answered"] : []),
     ...(meant === "answered" && !isTold ? ["nobody was notified of the answer"] : []),
     ...(ending === "merged" ? unlogged(one) : []),
     ...texts

@@ -2,7 +2,7 @@
 import { minuteMs } from "../calendar.ts";
 import type { Evidence } from "../evidence.ts";
 import { bot, isStatus, needsIn, stateIn, type Post, type Thread } from "../threads.ts";
-import { excerpt, exchangesOf, isAnswerIn, nameOf, threadsOf } from "./reading.ts";
+import { answersToEdits, excerpt, exchangesOf, isAnswerIn, nameOf, threadsOf } from "./reading.ts";
 
 /** A status may be edited this much later than a comment that points to it. */
 const lagMs = 2 * minuteMs;
@@ -19,7 +19,9 @@ export function noise(evidence: Evidence): readonly string[] {
   const answers = new Set(exchanges.flatMap((one) => one.answers));
   const others = evidence.cases.flatMap((one) => {
     const { issue, pulls } = threadsOf(evidence, one);
-    const isOther = (post: Post): boolean => post.by === bot && !answers.has(post);
+    const owed = [issue, ...pulls].flatMap((on) => answersToEdits(on).slice(0, one.lateEdits));
+    const isOther = (post: Post): boolean =>
+      post.by === bot && !answers.has(post) && !owed.includes(post);
     const own = issue.posts.filter((post) => isOther(post) && !isStatus(post));
     return [
       ...needless(issue, own, [issue, ...pulls]).map((post) => ({ thread: issue, post })),

@@ -23,6 +23,10 @@ export function threadsOf({ threads }: Evidence, { story, number }: Case) {
 export const isAnswerIn = (body: string, id: number): boolean =>
   new RegExp(`<!-- quorum:(?:answer|reply) [^>]*\\b${id}\\b`, "u").test(body);
 
+/** What Quorum understood of edits of the issue, or on a pull request, what came of them. */
+export const answersToEdits = ({ posts }: Thread): readonly Post[] =>
+  posts.filter(({ by, body }) => by === bot && /<!-- quorum:(?:read|reply) edit:/u.test(body));
+
 /** Quorum's posts in the review thread that a comment began, or whose marker ever named it. */
 const answersTo = ({ posts }: Thread, id: number): readonly Post[] =>
   posts.filter(
