@@ -234,12 +234,15 @@ it.each([
   [" once the release is out", "stopped"],
   [" but only after the release", "stopped"],
   [" and hold it pending the release", "stopped"],
+  [" after the release. @octo please tag it", "stopped"],
   [" but mind the outage", "stopped"],
 ])("reads `/quorum approve%s` before any work, and reaches %s", async (words, phase) => {
   const s = await thread("approval");
   await s.say(1, `/quorum approve${words}`);
   await s.reach(phase);
-  expect(s.read("message")).toContain("continues the line `/quorum approve`");
+  expect(JSON.stringify(s.prompts.find(({ about }) => about.task.role === "message"))).toContain(
+    "continues the line `/quorum approve`",
+  );
   expect(s.prompts.some(({ about }) => about.task.role === "code")).toBe(phase === "review");
 });
 

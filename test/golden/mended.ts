@@ -31,6 +31,30 @@ export const mended = {
     await one.play();
     return one;
   },
+  async screened() {
+    const talk = { ...remark, text: "Bob, why?", mayBeTalk: true } as const;
+    const reviews = [{ id: 9, by, approves: false, body: talk.text }];
+    const one = stage({
+      plan: planOf(unit("u1")),
+      config: { approval: "always" },
+      agents: (agents) => ({ ...agents, interpret: async () => ({ ok: true, value: {} }) }),
+      repository: (inner) => ({
+        ...inner,
+        pull: async (number) => ({ ...(await inner.pull(number)), reviews }),
+        remarks: { read: async () => ({ remarks: [talk], mayLag: false }), reply: async () => {} },
+      }),
+    });
+    const text = { title: "Words", body: "All are right.", updatedAt: one.time.now() };
+    for (const event of [
+      { kind: "issueEdited", ...text, trusted: true, isByStarter: true },
+      { kind: "approved", by },
+    ] as const) {
+      await one.play(60_000);
+      void one.engine().tell(one.started.run, { ...event, at: one.time.now() });
+    }
+    await one.play();
+    return one;
+  },
   async retitled() {
     let title = "Do it";
     const check = (): Check => ({

@@ -311,6 +311,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     body: because,
     updatedAt: at,
     trusted: fc.boolean(),
+    isByStarter: fc.constantFrom(undefined, true),
     material: fc.constantFrom(undefined, {
       texts: [],
       images: [],

@@ -218,7 +218,9 @@ function readForRun(comment: CommentOutcome, run: Run): Pick<CommentRequest, "co
   };
   const parsed = parseComment(comment.body, comment.app, awaited);
   const said = wordsIn(comment, parsed);
-  const mayHoldBack = said && parsed.qualifiesApproval && run.phase.kind === "approval";
+  // A command above the approval may resume the run.
+  const { kind } = "resume" in run.phase ? run.phase.resume : run.phase;
+  const mayHoldBack = said && parsed.qualifiesApproval && kind === "approval";
   return { commands: parsed.commands, said: mayHoldBack ? { ...said, source: "approval" } : said };
 }
 

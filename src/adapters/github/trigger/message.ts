@@ -24,14 +24,15 @@ export function wordsIn(
 ): CommentWords | null {
   // A new run reads the whole comment with its issue.
   if (startsRunIn(body, app)) return null;
-  const { commands, rest: all } = parsed;
+  const { commands, rest: all, qualifiesApproval } = parsed;
   // A comment with a command is for Quorum, even if one of its lines is for a colleague.
-  const isMixed = commands.length > 0 && addresseeOf(all, app) === "colleague";
+  const isMixed =
+    commands.length > 0 && !qualifiesApproval && addresseeOf(all, app) === "colleague";
   const rest = all
     .split("\n")
     .filter((line) => !isMixed || addresseeOf(line, app) !== "colleague")
     .join("\n");
-  const addressee = isAboutCommand(rest) ? "anybody" : addresseeOf(rest, app);
+  const addressee = qualifiesApproval || isAboutCommand(rest) ? "anybody" : addresseeOf(rest, app);
   const { own, quote } = splitQuote(rest);
   const text = redact(sanitize(own).text).trim();
   const pointsAtQuote = addressee === "quorum" && quote !== "" && /^@\S+(?: this)?\W*$/u.test(text);
