@@ -272,3 +272,9 @@ it.each([
   const answered = (await s.admin.threads(name, 2)).filter((one) => one.comments.length > 1);
   expect(answered).toHaveLength(rounds.flat().length);
 });
+
+it("gives solvers no words that may be for a colleague when the model fails", async () => {
+  const s = await thread("approval");
+  expect(await s.say(1, "Bob, I disagree on the outage")).toContain("Nothing was done");
+  expect(s.run(1).messages?.map(({ route }) => route)).toEqual([undefined]);
+});

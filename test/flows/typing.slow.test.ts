@@ -14,7 +14,7 @@ const [done, refused] = [
 ];
 const holding = (text: string) => [expect.stringContaining(text)];
 
-it("reacts within seconds, keeps one status comment, and edits a refusal that is outdated", async () => {
+it("reacts within seconds, keeps one status comment, and edits an outdated refusal", async () => {
   const s = await talk();
   const issue = await s.reach("quorum", "approval");
   expect(await s.reactions(`issues/${issue}`)).toEqual(["eyes"]);

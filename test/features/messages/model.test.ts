@@ -54,7 +54,6 @@ it.each([
 it.each([
   ["@quorum could you rename it?", true, false, true],
   ["@quorum why a loop?", true, true, false],
-  ["Alice, I disagree", false, true, false],
   ["Rename it.", false, true, true],
   ["Rename it.", false, false, false],
 ])(

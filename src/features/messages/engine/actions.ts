@@ -1,4 +1,5 @@
 // Reads a message, carries out what it may order, and posts the reply.
+import { mayNamePerson } from "../../../core/command/addressee.ts";
 import { no, type Result } from "../../../core/kernel.ts";
 import { commandRefusalOf, routeChoice } from "../../../core/report/command-replies.ts";
 import { keyOf, type ActionOf } from "../../../core/run/action.ts";
@@ -47,7 +48,11 @@ export async function readMessage(
   const at = context.now();
   const reading = read.ok
     ? fitToPhase(run, withLatePlanAnswers(run, read.value))
-    : fallbackReadingOf(message, redact(read.error), isBeforeSolving(run));
+    : fallbackReadingOf(
+        message,
+        redact(read.error),
+        isBeforeSolving(run) && !mayNamePerson(message.text),
+      );
   const [orders, results] = [Array<Order>(), Array<string>()];
   for (const wanted of ordersOf(run, { ...message, reading }, at)) {
     const refusal = commandRefusalOf(run, wanted);

@@ -1,5 +1,4 @@
 // What a message means as far as fixed rules tell: before a model is paid, and after it has failed.
-import { mayNamePerson } from "../../../core/command/addressee.ts";
 import { isCourtesy } from "../../review-comments/model/thanks-and-lgtm.ts";
 import { wishes, type MessageWords, type Reading, type Wish } from "./message.ts";
 
@@ -44,11 +43,11 @@ const question = /^(?:why|what|how|where|when|which|who|is|are|was|does|did|do y
 
 /**
  * Agents get the words as they are, unless that would start work for a question or for talk.
- * @param isFree no solver has begun, so passing them on starts nothing.
+ * @param isFree they name nobody else and no solver has begun, so passing them on starts nothing.
  */
 export function fallbackReadingOf(words: MessageWords, failure: string, isFree: boolean): Reading {
   const isQuestion = question.test(words.text.replace(fillers, "").replace(/^\W+/u, "").trim());
-  const isPassedOn = !isQuestion && (words.isAddressed || (isFree && !mayNamePerson(words.text)));
+  const isPassedOn = !isQuestion && (words.isAddressed || isFree);
   // Nobody has ruled out that the words set a condition for the start.
   const stop = words.source === "approval" && ({ wish: "stop" } as const);
   return { failure, ...stop, ...(isPassedOn && { demand: { of: "code", says: "" } }) };
