@@ -1,6 +1,6 @@
 // Which words in a review are for Quorum, and what they point at.
 import { expect, it } from "vitest";
-import { addresseeOf } from "../../../src/core/command/addressee.ts";
+import { addresseeOf, mayNamePerson } from "../../../src/core/command/addressee.ts";
 import {
   commentAsks,
   mayBeTalk,
@@ -18,6 +18,7 @@ function post(line: string, at = 0): Post {
     by,
     author,
     to: addresseeOf(text),
+    mayNamePerson: mayNamePerson(text),
     text,
     createdAt: at,
     updatedAt: at,

@@ -1,5 +1,5 @@
 // Turns what reviews ask of Quorum into remarks, and writes the replies in their threads.
-import { addresseeOf } from "../../../core/command/addressee.ts";
+import { addresseeOf, mayNamePerson } from "../../../core/command/addressee.ts";
 import { parseCommands, parseComment } from "../../../core/command/parse.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
@@ -85,6 +85,7 @@ async function openTalk(
       by: one.user?.login ?? "",
       author: isWrittenBy(self, one) ? "quorum" : isWriter ? "writer" : "outsider",
       to: addresseeOf(one.body, app),
+      mayNamePerson: mayNamePerson(one.body),
       text: safeText(isWriter ? withoutOrders(one.body, app) : one.body),
       createdAt: Date.parse(one.created_at),
       updatedAt: Date.parse(one.updated_at),
@@ -190,6 +191,7 @@ function summaryOf(
     by: by.login,
     author: "writer",
     to: addresseeOf(isFixQueued ? words : body, app),
+    mayNamePerson: mayNamePerson(words),
     text: safeText(words),
     createdAt: at,
     updatedAt: at,

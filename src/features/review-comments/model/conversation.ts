@@ -1,5 +1,4 @@
 // Which words in reviews are meant for Quorum, and which words of others they point at.
-import { mayNamePerson } from "../../../core/command/addressee.ts";
 import type { Quotation } from "../prompts.ts";
 import { isBareSummary, isCourtesy, isHold } from "./thanks-and-lgtm.ts";
 
@@ -13,6 +12,7 @@ export interface Post {
   /** `outsider`: a bot, or a person without write access. */
   readonly author: "quorum" | "writer" | "outsider";
   readonly to: "quorum" | "colleague" | "anybody";
+  readonly mayNamePerson: boolean;
   readonly text: string;
   readonly createdAt: number;
   readonly updatedAt: number;
@@ -109,7 +109,7 @@ export function mayBeTalk(post: Post, thread: readonly Post[]): boolean {
   return (
     post.to !== "quorum" &&
     [...sinceQuorum, post].some(
-      ({ author, by, text }) => author === "writer" && (by !== post.by || mayNamePerson(text)),
+      ({ author, by, mayNamePerson }) => author === "writer" && (by !== post.by || mayNamePerson),
     )
   );
 }
