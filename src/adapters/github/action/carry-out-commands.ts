@@ -121,9 +121,7 @@ async function handleWithRetries(
   const handle = async (): Promise<string | null> => {
     await parts.load(issue);
     const outcome = await item.outcome();
-    return parts.isOver()
-      ? null
-      : await actOnOutcome({ ...context, replying }, outcome, cursor.unsent);
+    return parts.isOver() ? null : await actOnOutcome({ ...context, replying }, outcome, cursor);
   };
   try {
     const result = await retryJobRequest(
@@ -144,14 +142,10 @@ async function handleWithRetries(
   }
 }
 
-async function actOnOutcome(
-  context: TriggerContext,
-  outcome: WebhookOutcome,
-  unsent: FeedCursor["unsent"],
-) {
+async function actOnOutcome(context: TriggerContext, outcome: WebhookOutcome, cursor: FeedCursor) {
   if (outcome.kind === "trigger") return await handleLabel(context, outcome);
-  if (outcome.kind === "comment") return await handleComment(context, outcome, unsent);
-  if (outcome.kind === "ticked") return await handleTicks(context, outcome);
+  if (outcome.kind === "comment") return await handleComment(context, outcome, cursor.unsent);
+  if (outcome.kind === "ticked") return await handleTicks(context, outcome, cursor);
   if (outcome.kind !== "halt") return outcome.kind === "ignored" ? outcome.why : "ignored";
   const result = await handleHalt(context, outcome);
   // A merge by hand closes the issue, and no event tells a job about the merge itself.

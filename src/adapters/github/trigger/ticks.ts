@@ -1,6 +1,7 @@
 // Carries out the ticks in a pull request's description. They are read from its history of edits,
 // which says who ticked what, also where a delivery is late or Quorum has written over a tick.
 import { isDeepStrictEqual } from "node:util";
+import type { Instant } from "../../../core/kernel.ts";
 import { isOver } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { boxesIn } from "../../../features/decisions/run/boxes.ts";
@@ -28,9 +29,15 @@ const sameMs = 2000;
 
 /**
  * Answers each series of ticks once. Throws OutsideError when it has to be tried again.
+ * @param memory for a caller that comes upon the same ticks again. Neither a reply, which can be
+ * deleted, nor a run that is over keeps a refusal.
  * @returns what came of it, for the log.
  */
-export async function handleTicks(context: TriggerContext, ticked: Ticked): Promise<string> {
+export async function handleTicks(
+  context: TriggerContext,
+  ticked: Ticked,
+  memory?: { readonly handled: Record<string, Instant> },
+): Promise<string> {
   const { place, pull } = ticked;
   const run = await retryUntilLoaded(() => context.runs.read(ticked.run));
   if (!run) return "no run";
@@ -47,10 +54,12 @@ export async function handleTicks(context: TriggerContext, ticked: Ticked): Prom
     const comments = await context.threads(place.repository).read(pull);
     for (const series of all) {
       const key = `ticks:${pull}:${series.key}`;
+      if (memory && Object.hasOwn(memory.handled, key)) continue;
       const marker = `<!-- quorum:answer ${key} -->`;
-      if (comments.some(({ isOwn, body }) => isOwn && body.includes(marker))) continue;
-      const words = await carryOut(context, ticked, series, key);
+      const isAnswered = comments.some(({ isOwn, body }) => isOwn && body.includes(marker));
+      const words = isAnswered ? "" : await carryOut(context, ticked, series, key);
       if (words !== "") await postReply(context, { place, issue: { number: pull } }, marker, words);
+      if (memory) memory.handled[key] = series.at;
     }
   });
   return "answered";
