@@ -447,6 +447,8 @@ export interface RemarkPort {
     writtenAt: Instant,
     isIssue?: boolean,
   ): Promise<readonly Quotation[]>;
+  /** Reacts to a comment on a line, unless it was deleted. */
+  acknowledge?(comment: number): Promise<void>;
   /** Creates or rewrites the one reply with this marker, unless its thread was deleted. */
   reply(pull: number, thread: number, marker: string, body: string): Promise<void>;
 }

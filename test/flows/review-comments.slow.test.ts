@@ -85,6 +85,7 @@ it("answers the review of a unit with one attempt, and a reply to each comment",
   ]);
   expect(JSON.stringify(await s.admin.threads(name, 2))).not.toContain("@octo");
   expect((await s.admin.comments(name, 2)).map(visible)).toEqual([
+    expect.stringContaining("@ann Quorum has your review."),
     `> ann: Close.\n\nShouted.\n\n${commit}`,
   ]);
   await s.says("3 comments by ann, octo on #2: new commit");
@@ -278,7 +279,7 @@ it("takes /quorum fix on the issue as a request for its open pull request", asyn
   expect(await s.headOf()).not.toBe(before);
 });
 
-it("verifies the answer to a review in the sandbox, also one of tests alone", async () => {
+it("verifies a change for a review, also one of tests alone, but no mere note", async () => {
   const [own] = units;
   const replaced = (old: string, now: string) =>
     `@@ ${own.path}\n<<<<<<< old\n${old}\n=======\n${now}\n>>>>>>> new`;
@@ -293,6 +294,7 @@ it("verifies the answer to a review in the sandbox, also one of tests alone", as
       return `ANSWER\n${isCode ? replaced(own.old, own.now) : created(own.tests, own.test)}`;
     const added = `test("${stored}", () => equal(round(1.005), 1.01));`;
     const more = created(own.tests, added).replace(" new", " append");
+    if (asked === "Round") return "ANSWER as it is\nCOMMENT 1: It does that already.";
     if (asked === "Test") return `ANSWER\nCOMMENT 1: Added a case.\n${more}`;
     return `ANSWER\nCOMMENT 1: Explained.\n${replaced("in cents.", "in cents, half up.")}`;
   };
@@ -313,4 +315,13 @@ it("verifies the answer to a review in the sandbox, also one of tests alone", as
     "Added a case. changes `test/round.test.js`, not `src/price.js`.",
   ]);
   expect(s.events.filter(({ kind }) => kind === "verified")).toHaveLength(3);
+
+  await s.says("ready for review ·");
+  const [seen, asked] = [s.events.length, s.prompts.length];
+  await s.admin.reviewLines(name, "ann", 2, { comments: [{ path: own.path, body: "Round it." }] });
+  await s.says("nothing was changed");
+  expect(s.prompts).toHaveLength(asked + 1);
+  expect(s.events.slice(seen).filter(({ kind }) => ["tested", "verified"].includes(kind))).toEqual(
+    [],
+  );
 });

@@ -92,6 +92,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   pullReworded: true,
   reviewsSeen: true,
   remarksRead: true,
+  remarksAcknowledged: true,
   remarkAnswered: true,
   fixRequested: true,
   messageHeard: true,

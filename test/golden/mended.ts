@@ -9,28 +9,31 @@ const job = { name: "test", app: "github-actions", suite: 1, url: null, summary:
 const by = { id: 1, login: "ann" };
 const remark = { key: "review 9", by: by.login, text: "Why?" };
 
+async function review(fields: { readonly joins?: true }) {
+  const one = stage({
+    plan: planOf(unit("u1")),
+    repository: (inner) => ({
+      ...inner,
+      async pull(number) {
+        const reviews = [{ id: 9, by, approves: false, body: remark.text }];
+        return { ...(await inner.pull(number)), reviews };
+      },
+      remarks: {
+        read: async () => ({ remarks: [remark], mayLag: false }),
+        reply: async () => {},
+      },
+    }),
+  });
+  while (!one.journal.all().length || !one.run().remarks) await one.play(1000);
+  const asked = { at: one.time.now(), by, key: "comment:1", text: "Say it twice." };
+  void one.engine().tell(one.started.run, { kind: "fixRequested", ...asked, ...fields });
+  await one.play();
+  return one;
+}
+
 export const mended = {
-  async reviewed() {
-    const one = stage({
-      plan: planOf(unit("u1")),
-      repository: (inner) => ({
-        ...inner,
-        async pull(number) {
-          const reviews = [{ id: 9, by, approves: false, body: remark.text }];
-          return { ...(await inner.pull(number)), reviews };
-        },
-        remarks: {
-          read: async () => ({ remarks: [remark], mayLag: false }),
-          reply: async () => {},
-        },
-      }),
-    });
-    while (!one.journal.all().length || !one.run().remarks) await one.play(1000);
-    const asked = { at: one.time.now(), by, key: "comment:1", text: "Say it twice." };
-    void one.engine().tell(one.started.run, { kind: "fixRequested", ...asked });
-    await one.play();
-    return one;
-  },
+  reviewed: () => review({}),
+  acknowledged: () => review({ joins: true }),
   async screened() {
     const talk = { ...remark, text: "Bob, why?", mayBeTalk: true } as const;
     const reviews = [{ id: 9, by, approves: false, body: talk.text }];

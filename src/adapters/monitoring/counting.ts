@@ -40,7 +40,7 @@ export function countEvents({ add }: Meter): Watcher {
     } else countChanges(run, before);
     if (event.kind === "answered") countSample(event.sample);
     if (event.kind === "verified") add("quorum_verifications_total", { verdict: event.verdict });
-    if (event.kind === "gatePosted") {
+    if (event.kind === "gatePosted" && event.conclusion !== "pending") {
       add("quorum_gate_decisions_total", { conclusion: event.conclusion });
     }
   };

@@ -26,6 +26,7 @@ import {
   pastObjections,
   smallFixLinesMax,
   solutionOf,
+  unchangedWinner,
   type Revision,
 } from "./revision.ts";
 import { collectAnswers } from "./samples.ts";
@@ -90,7 +91,9 @@ function decideRevision(
   const task = examinerTask(revision.purpose, [solutionOf(revision)], rules);
   const first = askExaminer(election, { ...task, past: pastObjections(election, 0, revision) }, 0);
   if (first.kind === "failed") return blockElection(`no agent made the change: ${first.cause}`);
-  return first.kind === "open" ? first : voteOn(first, task, election, rules);
+  if (first.kind === "open") return first;
+  const won = unchangedWinner(revision, winnerFrom(election, first.patch, null, rules));
+  return won ? { kind: "elected", won } : voteOn(first, task, election, rules);
 }
 
 /**

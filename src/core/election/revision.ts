@@ -13,6 +13,8 @@ export interface Revision {
    * Whether solvers take over if no corrector succeeds. They would lose what reviewers accepted.
    */
   readonly mayStartOver: boolean;
+  /** Present if a note can settle each remark. An overruled decision needs a change. */
+  readonly remarkKeys?: readonly string[];
   /** The winners on the branch that it builds on. */
   readonly merged?: readonly Winner[];
 }
@@ -95,4 +97,23 @@ export function pastObjections(
   // A corrected objection without a call is not among the faults, because nothing confirms it.
   const raised = before.flatMap(({ answer }) => (answer.kind === "vote" ? answer.objections : []));
   return { corrected: without([...faults, ...raised], dismissed), dismissed };
+}
+
+/** An attempt starts from the earlier edits, so a file that it did not touch has the same edits. */
+export function pathsChanged(before: Winner | null, after: Winner): readonly string[] {
+  const [old, fresh] = [before, after].map((won) => (won ? [...won.code, ...won.tests] : []));
+  const at = (edits: typeof old, path: string): string =>
+    JSON.stringify(edits?.filter((edit) => edit.path === path));
+  const paths = new Set([old, fresh].flatMap((edits = []) => edits.map(({ path }) => path)));
+  return [...paths].filter((path) => at(old, path) !== at(fresh, path));
+}
+
+/**
+ * The winner where the corrector has changed nothing, and has told each reviewer why. That leaves
+ * nothing to vote on, and an earlier winner keeps its votes and flags. Null in any other case.
+ */
+export function unchangedWinner({ won, remarkKeys }: Revision, answered: Winner): Winner | null {
+  const { notes } = answered;
+  if (!notes || !remarkKeys?.every((key) => notes.code?.[key])) return null;
+  return pathsChanged(won, answered).length === 0 ? { ...(won ?? answered), notes } : null;
 }

@@ -124,6 +124,7 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   rewordPull: "Correcting the title or description",
   mergeBase: "Merging the fixed base branch",
   readRemarks: "Reading the review comments",
+  acknowledgeRemarks: "Acknowledging a review",
   answerRemark: "Replying to a review comment",
   readMessage: "Reading a comment",
   answerMessage: "Replying to a comment",

@@ -32,6 +32,7 @@ interface Arguments {
   rewordPull: { nth: number };
   mergeBase: { head: Sha; base: Sha };
   readRemarks: { pull: number };
+  acknowledgeRemarks: { pull: number };
   answerRemark: { round: number; nth: number };
   readMessage: { nth: number };
   answerMessage: { nth: number; cause: ReplyCause };
@@ -65,7 +66,7 @@ export type ActionOf<K extends ActionKind> = {
   [P in K]: { readonly kind: P } & Readonly<Arguments[P]>;
 }[K];
 export type Action = ActionOf<ActionKind>;
-export type GateConclusion = "success" | "failure" | "action_required" | "cancelled";
+export type GateConclusion = "success" | "failure" | "action_required" | "cancelled" | "pending";
 
 /** An action and the instant from which it is due. */
 export type TimedAction = readonly [Action, Instant];
@@ -236,6 +237,13 @@ const table = {
     key: (a) => `readRemarks/pull${a.pull}`,
     access: "read",
     events: ["remarksRead"],
+  },
+  /** Tells reviewers that their remarks have arrived. */
+  acknowledgeRemarks: {
+    key: (a) => `acknowledgeRemarks/pull${a.pull}`,
+    access: "write",
+    flush: true,
+    events: ["remarksAcknowledged"],
   },
   /** Tells a reviewer what came of one remark. */
   answerRemark: {

@@ -80,6 +80,8 @@ type Command =
       readonly planAnswers?: readonly PlanAnswer[];
       /** A local run is done once it is verified, and takes up its work again for the answers. */
       readonly reopens?: true;
+      /** It shares an attempt with other requests that wait. Absent in older journals. */
+      readonly joins?: true;
     }
   /** `pull`: where it was written; absent for the issue. */
   | {
@@ -88,6 +90,7 @@ type Command =
       readonly quoted?: MessageWords["quoted"];
       /** Absent in older journals, where the gate of a final pull request stayed as it was. */
       readonly holdsGate?: true;
+      readonly joins?: true;
       readonly pull?: number;
     }
   | { readonly kind: "messageHeard"; readonly words: MessageWords }

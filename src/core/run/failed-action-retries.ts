@@ -124,8 +124,12 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   mergeDeferred: (key, event) => key.startsWith(`merge/${event.unit}/`),
   mergeResumed: (key, event) =>
     key === `dequeue/${event.unit}` || key.startsWith(`merge/${event.unit}/`),
-  remarksRead: (key, event) => key === keyOf({ ...event, kind: "readRemarks" }),
-  remarkAnswered: (key, event) => key === keyOf({ ...event, kind: "answerRemark" }),
+  remarksRead: (key, event) =>
+    key === keyOf({ ...event, kind: "acknowledgeRemarks" }) ||
+    key === keyOf({ ...event, kind: "readRemarks" }),
+  remarksAcknowledged: (key) => key.startsWith("acknowledgeRemarks/"),
+  remarkAnswered: (key, event) =>
+    key.startsWith("acknowledgeRemarks/") || key === keyOf({ ...event, kind: "answerRemark" }),
   messageRead: (key, event) => key === keyOf({ ...event, kind: "readMessage" }),
   messageAnswered: (key, event) => key === keyOf({ ...event, kind: "answerMessage" }),
   jobsRerun: (key, event) => key.startsWith(`rerunJobs/run${event.id}/`),

@@ -22,7 +22,11 @@ import { readManualCommits } from "../../features/manual-commits/engine.ts";
 import { answerMessage, readMessage } from "../../features/messages/engine/actions.ts";
 import { prepareFiles } from "../../features/new-packages/engine.ts";
 import { mergeBase, rerunJobs, rewordPull } from "../../features/red-ci/engine.ts";
-import { answerRemark, readRemarks } from "../../features/review-comments/engine.ts";
+import {
+  acknowledgeRemarks,
+  answerRemark,
+  readRemarks,
+} from "../../features/review-comments/engine.ts";
 import { learnRisk } from "../../features/risk/engine.ts";
 import { openSetups } from "../../features/setup-agent/engine/known-setups.ts";
 import { loadSpec } from "../../features/specification/engine.ts";
@@ -74,6 +78,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   rewordPull,
   mergeBase,
   readRemarks,
+  acknowledgeRemarks,
   answerRemark,
   readMessage,
   answerMessage,

@@ -19,6 +19,7 @@ import {
 } from "../../core/run/unit/merge-order-and-drafts.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
+import { waitingGate } from "../../features/final-pull-request/report.ts";
 import { pollNewReviews } from "../../features/review-comments/engine.ts";
 import { OutsideError, type PullDraft } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
@@ -247,10 +248,10 @@ export async function postGate(
     head,
     name: gateName,
     externalId: gateCheckId(run.started.run, planUnit.id, head),
-    status: "completed",
-    conclusion,
     ...optionalUnlessRequired(gateName, run.started.rules),
-    ...gateCheck(run, unit),
+    ...(conclusion === "pending"
+      ? waitingGate(run, "a requested change")
+      : { status: "completed", conclusion, ...gateCheck(run, unit) }),
     // A child run has written its own evidence into this check.
     ...(!run.units[unit]?.child && { text: fullEvidence(run, unit) }),
   });

@@ -336,7 +336,9 @@ const correctedCode = ({ before, after }: Confirming): readonly string[] =>
 async function lacksTest({ suite }: Solution, faults: readonly Fault[], confirming: Confirming) {
   const { task, runTests, taken, before } = confirming;
   const changesCode = correctedCode(confirming).length > 0;
-  const isOwed = changesCode && (faults.length > 0 || task.purpose === "revise");
+  const hasAnswers =
+    task.purpose === "revise" || (task.purpose === "review" && !!confirming.shown?.answers[0]);
+  const isOwed = changesCode && (faults.length > 0 || hasAnswers);
   if (!isOwed || !task.withTests || runTests === null) return false;
   if (!suite) return true;
   const { failed, skipped = [] } = (await runTests(suite, before)) ?? {};

@@ -119,7 +119,7 @@ function answerIn(
 const labelsOf = ({ others }: Decision, index: number): readonly string[] =>
   ["", ...others].map((_, n) => `${index + 1}${optionLetter(n)}`);
 
-/** Own words go to an agent who sees neither numbers nor letters, so they must stand alone. */
+/** Own words are recorded as the answer, and read without the list, so they must stand alone. */
 function isUnclear({ kind, numbers, words }: Phrase, decisions: readonly Decision[]): boolean {
   if (kind !== "words") return kind === "unclear";
   const labels = decisions.flatMap(labelsOf);

@@ -242,7 +242,7 @@ function unreviewedGate(run: Run) {
   } as const;
 }
 
-function waitingGate(run: Run, what: string) {
+export function waitingGate(run: Run, what: string) {
   const { started, branchCi, branch } = run;
   const read = branchCi?.head === branch.head ? branchCi : null;
   // GitHub always holds CI that a workflow's token triggered, so the gate asks for approval at

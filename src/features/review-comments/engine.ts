@@ -2,23 +2,29 @@
 // replies.
 import { applyEdits } from "../../core/patch/apply.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import type { ActionOf } from "../../core/run/action.ts";
+import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
+import { winnerOf } from "../../core/run/unit/state.ts";
 import type { ActionOutcome, GitHubContext } from "../../engine/actions/context.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
-import type { PullState, SubmittedReview } from "../../engine/ports.ts";
+import { OutsideError, type PullState, type SubmittedReview } from "../../engine/ports.ts";
+import { listedDecisions, type ListedDecision } from "../decisions/run/listed.ts";
 import {
+  decisionsForm,
+  decisionsText,
+  flagsText,
   notesForm,
   rulesFor,
   quotationsText,
+  readDecisionNotes,
   readNotes,
   remarksRule,
   remarksText,
   type Remark,
 } from "./prompts.ts";
-import { remarkReply, replyMarker, requestedWording } from "./report.ts";
-import { isUnread, openRounds } from "./run/remarks.ts";
+import { receiptText, remarkReply, replyMarker, requestedWording } from "./report.ts";
+import { isUnread, openRounds, receiptOf, receiptsDue } from "./run/remarks.ts";
 
 export async function readRemarks(
   { pull }: ActionOf<"readRemarks">,
@@ -39,6 +45,8 @@ export async function readRemarks(
       reviews,
       ...versionsOf(wanted),
       remarks: found?.remarks ?? [],
+      ...receiptsFor(found?.remarks ?? []),
+      joins: true,
     },
   ];
 }
@@ -48,10 +56,45 @@ function versionsOf(reviews: readonly SubmittedReview[]) {
   return entries.length > 0 && { versions: Object.fromEntries(entries) };
 }
 
+/** What may be talk among people gets its receipt once the reader has found a request in it. */
+function receiptsFor(remarks: readonly Remark[]) {
+  const receipts = remarks.filter(({ mayBeTalk }) => !mayBeTalk).map(receiptOf);
+  return receipts.length > 0 && { receipts };
+}
+
+const reactionsMax = 5;
+
+/** Comments on lines get a reaction. A summary takes none, so it gets a comment. */
+export async function acknowledgeRemarks(
+  action: ActionOf<"acknowledgeRemarks">,
+  { run, github, now }: GitHubContext,
+): ActionOutcome<"acknowledgeRemarks"> {
+  const due = receiptsDue(run).filter(({ pull }) => pull === action.pull);
+  const summaries = due.filter(({ comment }) => comment === undefined);
+  const comments = due.flatMap(({ comment }) => comment ?? []);
+  try {
+    for (const one of summaries)
+      await github.comment(one.pull, `<!-- quorum:heard ${one.key} -->`, receiptText(one));
+    for (const id of comments.slice(0, github.isShortOfWrites?.() ? 1 : reactionsMax))
+      await github.remarks?.acknowledge?.(id);
+  } catch (error) {
+    retryBriefly(error, run.retries.get(keyOf(action))?.times);
+  }
+  return [{ kind: "remarksAcknowledged", at: now(), keys: due.map(({ key }) => key) }];
+}
+
+/** A mere notice must not block the run, as a locked conversation would. It gets three tries. */
+function retryBriefly(error: unknown, failures = 0): void {
+  if (!(error instanceof OutsideError)) throw error;
+  if (failures >= 2) return;
+  throw error.lasting ? new OutsideError(error.message, { outcome: "none" }) : error;
+}
+
 export async function answerRemark(
-  { round, nth }: ActionOf<"answerRemark">,
+  action: ActionOf<"answerRemark">,
   { run, github, now }: GitHubContext,
 ): ActionOutcome<"answerRemark"> {
+  const { round, nth } = action;
   const { pull = 0, remarks = [], outcome } = run.remarks?.rounds[round] ?? {};
   const remark = remarks[nth];
   if (!remark || !outcome) return [];
@@ -61,7 +104,10 @@ export async function answerRemark(
   if (body !== null) {
     await (remark.thread
       ? github.remarks?.reply(pull, remark.thread.id, marker, body)
-      : github.comment(remark.commandOn ?? pull, marker, body));
+      : github.comment(remark.commandOn ?? pull, marker, body).catch((error: unknown) => {
+          if (!remark.answers || outcome.kind !== "pushed") throw error;
+          retryBriefly(error, run.retries.get(keyOf(action))?.times);
+        }));
   }
   return [{ kind: "remarkAnswered", at: now(), round, nth, outcome: outcome.kind }];
 }
@@ -82,7 +128,11 @@ export async function pollNewReviews(
   if (fresh.length === 0 || !github.remarks) return [];
   const known = [...rounds, ...screening].flatMap((one) => one.remarks);
   const { remarks, mayLag } = await github.remarks.read(pull, unread, known);
-  const seen = { reviews: fresh.map(({ id }) => id), ...versionsOf(fresh) };
+  const seen = {
+    reviews: fresh.map(({ id }) => id),
+    ...versionsOf(fresh),
+    ...receiptsFor(remarks),
+  };
   return [{ kind: "reviewsSeen", at: now(), pull, ...seen, asks: remarks.length > 0 || mayLag }];
 }
 
@@ -109,7 +159,14 @@ export function withRemarks(job: AgentAssignment, context: UnitContext): AgentAs
   const { role } = job.task;
   const answers = remarks.length > 0 && role === "examine";
   const quotations = quotationsText(remarks);
+  // Only a person's own words can point at what the pull request shows.
+  const hasOwnWords = remarks.some((one) => !one.answers?.every(({ decision }) => decision));
+  const { decisions = [], winners = [] } = hasOwnWords ? shownOnPull(context) : {};
+  const mayDecide = decisions.length > 0 && remarks.some((one) => !one.answers);
+  const forms = [notesForm, ...(mayDecide ? [decisionsForm] : []), job.asked.form];
   const sections: readonly Section[] = [
+    ["decisions by number", decisionsText(decisions)],
+    ["red flags that the pull request shows", flagsText(winners)],
     ["earlier review comments", remarksText(earlier, false)],
     ["review comments", remarksText(remarks, true)],
     ...(quotations ? [["what the comments point at", quotations] as const] : []),
@@ -117,23 +174,35 @@ export function withRemarks(job: AgentAssignment, context: UnitContext): AgentAs
   const asked = {
     ...job.asked,
     task: [job.asked.task, remarksRule, ...rulesFor(remarks)].join(" "),
-    form: answers ? `${notesForm}\n${job.asked.form}` : job.asked.form,
+    form: answers ? forms.join("\n") : job.asked.form,
     sections: [...job.asked.sections, ...sections],
   };
-  return { ...job, asked, ...(answers && collectNotes(job, remarks)) };
+  return { ...job, asked, ...(answers && collectNotes(job, remarks, decisions)) };
+}
+
+function shownOnPull({ run, index }: UnitContext) {
+  const unit = isFollowUp(run, index) ? undefined : index;
+  const states = run.units.slice(unit, index + 1);
+  const winners = states.flatMap((state) => state.pushedWon ?? winnerOf(state) ?? []);
+  return { decisions: listedDecisions(run, unit), winners };
 }
 
 /** A corrector who leaves a comment without a note is asked for it once. */
 function collectNotes(
   job: AgentAssignment,
   remarks: readonly Remark[],
+  decisions: readonly ListedDecision[],
 ): Pick<AgentAssignment, "check" | "memory"> {
   const noted = {
     notes: {} as Readonly<Record<string, string>>,
     mayAsk: job.task.role === "examine" && job.task.purpose === "review",
   };
   const check: AgentAssignment["check"] = async (reply) => {
-    noted.notes = { ...noted.notes, ...readNotes(reply.body, remarks) };
+    noted.notes = {
+      ...noted.notes,
+      ...readNotes(reply.body, remarks),
+      ...readDecisionNotes(reply.body, remarks, decisions),
+    };
     const { notes, mayAsk } = noted;
     const checked = await job.check(reply);
     if (checked.answer.kind !== "code") return checked;

@@ -1,7 +1,14 @@
 // What agents are told of reviewers' remarks, and the notes with which authors answer them.
+import type { Winner } from "../../core/election/outcome.ts";
+import { redFlags } from "../../core/red-flags/table.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import type { DecisionAnswer } from "../decisions/model.ts";
+import {
+  optionLetter,
+  standingAnswer,
+  type DecisionAnswer,
+  type ListedDecision,
+} from "../decisions/model.ts";
 
 const prompts = openPrompts("src/features/review-comments/prompts.yaml");
 
@@ -17,6 +24,8 @@ export interface Remark {
   readonly key: string;
   readonly by: string;
   readonly text: string;
+  /** The id of a comment on a line or a file. Absent in older journals. */
+  readonly comment?: number;
   /** The text was too long, and lost its end. */
   readonly isCut?: true;
   /** It may be meant for a colleague, so the reader of messages sees it before any work starts. */
@@ -50,6 +59,8 @@ export const remarksRule = prompts("remarksRule");
 
 export const notesForm = prompts("notesForm");
 
+export const decisionsForm = prompts("decisionsForm");
+
 /** @param isNumbered whether authors answer them. */
 export const remarksText = (remarks: readonly Remark[], isNumbered: boolean): string =>
   remarks
@@ -74,6 +85,32 @@ export const quotationsText = (remarks: readonly Remark[]): string =>
     )
     .join("\n\n");
 
+/** With the numbers and letters by which people name them. */
+export const decisionsText = (decisions: readonly ListedDecision[]): string =>
+  decisions
+    .flatMap(({ says, others, answer }, i) => [
+      ...[says, ...others].map((option, n) => `${i + 1}${optionLetter(n)}: ${option}`),
+      `Now: ${answer ?? `${i + 1}a`}`,
+    ])
+    .join("\n");
+
+/** Each red flag with its meaning, and the lines that raised it. */
+export function flagsText(
+  winners: readonly Pick<Winner, "flags" | "warned" | "flagged">[],
+): string {
+  const lines = winners.flatMap(({ flags, warned, flagged = [] }) =>
+    [...flags, ...warned].flatMap((id) => {
+      const { explain, fix } = redFlags.find((one) => one.id === id) ?? {};
+      const name = `${id} (${flags.includes(id) ? "needs an approving review" : "a warning"})`;
+      const places = flagged
+        .filter((one) => one.id === id)
+        .map(({ path, line, text }) => `${path}${line ? ` line ${line}` : ""}: ${text}`);
+      return [name, explain, fix, ...places].filter(Boolean).join("\n  ");
+    }),
+  );
+  return clipText([...new Set(lines)].join("\n"), 6000);
+}
+
 /** The notes before an answer's first edit, by the key of their remark or as in `wordingIn`. */
 export function readNotes(body: string, remarks: readonly Remark[]): Record<string, string> {
   const [prose = ""] = body.split(/^@@ /mu, 1);
@@ -89,6 +126,42 @@ export function readNotes(body: string, remarks: readonly Remark[]): Record<stri
   );
 }
 
+const answerPrefix = ({ key }: Remark): string => `answer of ${key} to `;
+
+/** Notes on the decisions that remarks overrule. They name each by its sentence, as answers do. */
+export function readDecisionNotes(
+  body: string,
+  remarks: readonly Remark[],
+  decisions: readonly ListedDecision[],
+): Record<string, string> {
+  const [prose = ""] = body.split(/^@@ /mu, 1);
+  const lines = prose.matchAll(
+    /^[-*` ]{0,4}COMMENT (\d{1,3}) DECIDES (\d\d?)[*` ]{0,3}:[* ]*(\S.*)$/gimu,
+  );
+  return Object.fromEntries(
+    [...lines].flatMap(([, n, number, words = ""]) => {
+      const [remark, decision] = [remarks[Number(n) - 1], decisions[Number(number) - 1]];
+      if (!remark || remark.answers || !decision) return [];
+      const letter = /^\W{0,2}\d{0,2}([a-z])\W*$/iu.exec(words)?.[1]?.toLowerCase();
+      const answer = letter
+        ? [decision.says, ...decision.others].find((_, i) => optionLetter(i) === letter)
+        : clipText(words.trim(), noteMax);
+      const isNew = answer !== undefined && answer !== standingAnswer(decision);
+      return isNew ? [[answerPrefix(remark) + decision.says, answer]] : [];
+    }),
+  );
+}
+
+export function answersNotedIn(
+  notes: Readonly<Record<string, string>>,
+  remark: Remark,
+): readonly DecisionAnswer[] {
+  const prefix = answerPrefix(remark);
+  return Object.entries(notes).flatMap(([name, answer]) =>
+    name.startsWith(prefix) ? { decision: name.slice(prefix.length), answer } : [],
+  );
+}
+
 /** The title, and the addition to the description, that the notes give for a remark. */
 export const wordingIn = (notes: Readonly<Record<string, string>>, { key }: Remark) => ({
   title: notes[`title of ${key}`],
@@ -101,6 +174,9 @@ export function rulesFor(remarks: readonly Remark[]): readonly string[] {
   return [
     (remarks.some(({ quoted }) => quoted?.length) || say(/^>/mu)) && prompts("quotationsRule"),
     remarks.some(({ thread }) => thread?.earlier.length) && prompts("threadRule"),
+    remarks.some(({ answers }) => answers) &&
+      remarks.some(({ answers }) => !answers) &&
+      prompts("answersRule"),
     say(/```suggestion/u) && prompts("suggestionRule"),
     say(/title|descri|\b(?:pr|pull request)\b/iu) && prompts("wordingRule"),
   ].filter((rule) => rule !== false);

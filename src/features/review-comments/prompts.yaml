@@ -13,6 +13,10 @@ threadRule: >-
   Where people discussed in a thread, what they settled on counts, and what they left open asks for
   no change.
 
+answersRule: >-
+  An answer to a decision is a rule for all inputs of its kind, wherever the old reading shows, also
+  in tests and documents.
+
 suggestionRule: >-
   A `suggestion` block is the exact text for the lines that its comment is on. An empty one deletes
   them.
@@ -29,3 +33,12 @@ notesForm: >-
   COMMENT 1: Renamed `n` to `count`.
 
   COMMENT 2: Left as it is: callers pass null here.
+
+decisionsForm: >-
+  If a comment overrules one of the "decisions by number", whether or not it names the number, add
+  a line with the option's letter, or else with one sentence that says what holds now. The pull
+  request shows it as that person's choice, so write none for a decision that stays.
+
+  COMMENT 1 DECIDES 3: b
+
+  COMMENT 1 DECIDES 4: An empty list gives 0.

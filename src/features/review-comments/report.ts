@@ -4,16 +4,32 @@ import { shortSha } from "../../core/kernel.ts";
 import { code, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
-import { wordingIn, type Remark } from "./prompts.ts";
-import type { RemarkEvent, RoundOutcome } from "./run/remarks.ts";
+import { answersText } from "../decisions/report/understood.ts";
+import { decisionsOnPull } from "../decisions/run/listed.ts";
+import { answersNotedIn, wordingIn, type Remark } from "./prompts.ts";
+import type { Receipt, RemarkEvent, RoundOutcome } from "./run/remarks.ts";
 import { fixablePulls } from "./run/rounds.ts";
 
 export const replyMarker = ({ key }: Pick<Remark, "key">): string => `<!-- quorum:reply ${key} -->`;
 
+const mention = (login: string): string => `@${login.replace(/[^\w-]/gu, "")}`;
+
+export const receiptText = ({ by }: Receipt): string =>
+  `${mention(by)} Quorum has your review. The result follows here, and the gate waits for it.`;
+
+/** The answers to decisions that a new commit carries out; empty if the remark gave none. */
+function carriedOutText(run: Run, remark: Remark, { kind, notes }: RoundOutcome): string {
+  if (kind !== "pushed") return "";
+  const { pull } = run.remarks?.rounds.find(({ remarks }) => remarks.includes(remark)) ?? {};
+  return answersText(remark.answers ?? answersNotedIn(notes, remark), decisionsOnPull(run, pull));
+}
+
 /** The winner's note on the remark, then what its edits show. Null where no reply is due. */
 export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): string | null {
-  // The status comment shows the effect of a command.
-  if (remark.commandOn !== undefined && ["pushed", "blocked"].includes(outcome.kind)) return null;
+  const carriedOut = carriedOutText(run, remark, outcome);
+  // The status comment shows the effect of any other command.
+  const isInStatus = remark.commandOn !== undefined && ["pushed", "blocked"].includes(outcome.kind);
+  if (isInStatus && !carriedOut) return null;
   const note = outcome.notes[remark.key];
   const said =
     remark.answers?.map(({ answer }) => answer).join(" ") ?? remark.summary ?? remark.text;
@@ -32,9 +48,12 @@ export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): st
       "The agent left no note on this comment.",
     remark.isCut && "The comment was too long to read whole: send its end again.",
   ];
+  const where = run.started.followsUp ? " in the follow-up" : "";
+  const done = `${mention(remark.by)} Carried out${where}`;
   const parts = [
-    !remark.thread && quote,
+    remark.answers && carriedOut ? `${done}: ${carriedOut}` : !remark.thread && quote,
     note && sentence(note, 600),
+    !remark.answers && carriedOut && `Recorded as your decision: ${carriedOut}`,
     effects.filter(Boolean).join(" "),
     remark.answers &&
       outcome.kind === "declined" &&

@@ -260,6 +260,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     pull: fc.option(n, { nil: undefined }),
     answers: fc.constantFrom(undefined, [{ decision: null, answer: "Round up." }]),
     reopens: fc.constant(undefined),
+    joins: fc.constantFrom(undefined, true),
   }),
   record("commandRefused", { at, by, key: name, reply: name }),
   record("specLoaded", { at, spec: fc.constant(null) }),

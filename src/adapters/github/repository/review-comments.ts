@@ -19,6 +19,7 @@ import {
 import type { Quotation, Remark } from "../../../features/review-comments/prompts.ts";
 import { replyMarker } from "../../../features/review-comments/report.ts";
 import type { Api } from "../api/request.ts";
+import { anything } from "../api/responses.ts";
 import { makeMayWrite } from "../api/user-access.ts";
 import { reviewIdsFrom } from "../webhook/parse.ts";
 import { writeInThread } from "./command-threads.ts";
@@ -51,6 +52,16 @@ export function makeRemarks(parts: Parts): RemarkPort {
       if (!mayNamePosts(text)) return [];
       const talk = await openTalk(parts, pull, makeMayWrite(api), isIssue);
       return fitQuotations(quotationsOf(await talk.namedIn(text), writtenAt));
+    },
+    async acknowledge(comment) {
+      await api.call({
+        route: "POST /repos/{owner}/{repo}/pulls/comments/{comment_id}/reactions",
+        phase: "talk",
+        doing: "adding a reaction",
+        parameters: { comment_id: comment, content: "eyes" },
+        shape: anything,
+        expected: [404],
+      });
     },
     async reply(pull, thread, marker, body) {
       const [self, all] = [await identity(), await listComments(api, pull)];
@@ -270,6 +281,7 @@ async function threadRemarkOf(comment: ThreadPost, talk: Talk): Promise<Remark> 
   const pointedAt = [...outsidersBefore(comment, thread), ...(await talk.namedIn(comment.text))];
   return {
     ...remarkOf(`comment ${record.id}`, comment, pointedAt),
+    comment: record.id,
     thread: { id, path, line, ...(firstLine && { firstLine }), hunk, earlier },
   };
 }

@@ -437,6 +437,7 @@ async function requestFix(
           ...event,
           text,
           holdsGate: true,
+          joins: true,
           ...where,
           ...(await readQuoted(context, comment)),
         });

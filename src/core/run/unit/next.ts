@@ -4,6 +4,7 @@ import { hasUncheckedContract } from "../../../features/contracts/run/record.ts"
 import { isAmendment } from "../../../features/final-pull-request/run/begin.ts";
 import { isUnprepared, mayPrepare } from "../../../features/new-packages/run.ts";
 import { hasProvers } from "../../../features/proofs/run.ts";
+import { awaitsRound } from "../../../features/review-comments/run/remarks.ts";
 import type { Election } from "../../election/election.ts";
 import { needsPerson } from "../../gate/gate.ts";
 import type { Instant, Sha } from "../../kernel.ts";
@@ -176,7 +177,10 @@ export const awaitsApproval = (run: Run, i: number): boolean =>
     (one) => one.kind !== "reviews" && one.kind !== "ci" && needsPerson(one),
   );
 
-/** A blocked unit's gate fails. In a stopped run, a gate that has buttons is cancelled. */
+/**
+ * A blocked unit's gate fails. In a stopped run, a gate that has buttons is cancelled. One that has
+ * passed waits again when a person asks for a change.
+ */
 export function haltedGateActions(run: Run, unit: number): TimedAction[] {
   const state = run.units[unit];
   if (!state || state.pull === null || state.branch === null) return [];
@@ -184,6 +188,11 @@ export function haltedGateActions(run: Run, unit: number): TimedAction[] {
   const shows = (conclusion: string): boolean => gatePosted === `${head}:${conclusion}`;
   if (run.phase.kind === "stopped" && (shows("action_required") || shows("failure"))) {
     return [[{ kind: "postGate", unit, head, conclusion: "cancelled" }, 0]];
+  }
+  if (run.phase.kind === "units" && shows("success") && awaitsRound(run, state.pull)) {
+    const isUndecided = phase.kind === "elected" && conclusionOf(verdictOf(run, unit)) === null;
+    if (phase.kind === "voting" || isUndecided)
+      return [[{ kind: "postGate", unit, head, conclusion: "pending" }, 0]];
   }
   const isDue = run.phase.kind === "units" && phase.kind === "blocked" && !shows("failure");
   return isDue ? [[{ kind: "postGate", unit, head, conclusion: "failure" }, 0]] : [];

@@ -20,9 +20,11 @@ export function revisionOf(run: Run, i: number): Revision | null {
   const terms = { merged, mayStartOver: rounds.length === 0 && !run.started.followsUp };
   if (failed) return { ...terms, purpose: "repair", won: failed.won };
   if (rounds[0]) {
-    const areAnswers = rounds.every(({ remarks }) => remarks.every(({ answers }) => answers));
-    const purpose = areAnswers ? "revise" : "review";
-    return { ...terms, purpose, won: rounds[0].before?.won ?? null };
+    const remarks = rounds.flatMap((one) => one.remarks);
+    const remarkKeys = remarks.flatMap(({ key, answers }) => (answers ? [] : key));
+    const purpose = remarkKeys.length === 0 ? "revise" : "review";
+    const won = rounds[0].before?.won ?? null;
+    return { ...terms, purpose, won, ...(remarkKeys.length === remarks.length && { remarkKeys }) };
   }
   const correctsPull = i === 0 && correctedPullOf(run) !== null && !run.units[i]?.rebriefed;
   return isAmendment(run, i) || correctsPull ? { ...terms, purpose: "repair", won: null } : null;

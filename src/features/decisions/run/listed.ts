@@ -3,14 +3,20 @@ import { decisionsMax, type Decision } from "../../../core/election/examination.
 import type { Run } from "../../../core/run/state.ts";
 import { activeRevisionOf, isFollowUp } from "../../../core/run/unit/revision.ts";
 import { winnerOf, type UnitState } from "../../../core/run/unit/state.ts";
+import { answersNotedIn } from "../../review-comments/prompts.ts";
 import { isRoundOpen, type RemarkRound } from "../../review-comments/run/remarks.ts";
 import type { ListedDecision } from "../model.ts";
 
 export type { ListedDecision };
 
 const answersOf = (rounds: readonly RemarkRound[]) =>
-  rounds.flatMap(({ remarks }) =>
-    remarks.flatMap(({ by, answers = [] }) => answers.map((one) => ({ ...one, by }))),
+  rounds.flatMap(({ remarks, outcome, queuedAt: at }) =>
+    remarks.flatMap((remark) => {
+      const noted = outcome?.kind === "pushed" ? answersNotedIn(outcome.notes, remark) : [];
+      const answers =
+        remark.answers ?? noted.map((one) => (at === undefined ? one : { ...one, at }));
+      return answers.map((one) => ({ ...one, by: remark.by }));
+    }),
   );
 
 /** The answers on which work has begun, oldest first. */

@@ -9,6 +9,7 @@ import { electedPhase } from "../../../core/run/unit/state.ts";
 import { amendmentUnitOf, requestForAnswers } from "../../final-pull-request/run/amendments.ts";
 import { readPlanChoice } from "../../open-points/run.ts";
 import type { Remark } from "../../review-comments/prompts.ts";
+import { queuedBy } from "../../review-comments/run/remarks.ts";
 import { fixablePulls, queueRounds } from "../../review-comments/run/rounds.ts";
 import {
   answerText,
@@ -68,7 +69,7 @@ export function readChoice(
   const read = readAnswers(event.text, decisions);
   if (!read.ok) return read;
   const answers = read.value.map((one) => ({ ...one, at: event.writtenAt ?? event.at }));
-  return ok({ ...event, answers });
+  return ok({ ...event, answers, joins: true });
 }
 
 function whyNoDecisions(run: Run, { reopens }: Choice): string {
@@ -97,7 +98,7 @@ export function applyOverruling(run: Run, event: Choice): Run {
       before,
     });
   }
-  if (!reopensRun(run, event)) return queueAnswers(run, pull, remark);
+  if (!reopensRun(run, event)) return queueAnswers(run, pull, remark, event);
   const working: Run = { ...run, phase: { kind: "units" } };
   if (run.single) return queueRounds(reopenOnlyUnit(working), pull, [remark]);
   // No gate follows a local run's branch, so the change is a unit with a gate of its own.
@@ -115,12 +116,12 @@ export function applyOverruling(run: Run, event: Choice): Run {
  * Answers that wait for a correction in progress share the next one, and one that is taken back
  * meanwhile costs nothing. Those of older journals, which have no time, keep their own rounds.
  */
-function queueAnswers(run: Run, pull: number, remark: Remark): Run {
+function queueAnswers(run: Run, pull: number, remark: Remark, event: Choice): Run {
   const last = run.remarks?.rounds.at(-1);
   const waits = last?.pull === pull && last.unit === undefined && !last.outcome;
   const all = [...(last?.remarks ?? []), remark];
   if (!run.remarks || !waits || all.some(({ answers }) => answers?.[0]?.at === undefined))
-    return queueRounds(run, pull, [remark]);
+    return queueRounds(run, pull, [remark], queuedBy(event));
   const before = { ...run, remarks: { ...run.remarks, rounds: run.remarks.rounds.slice(0, -1) } };
   const standing = new Map(
     decisionsOnPull(before, pull, true).map((one) => [one.says, standingAnswer(one)]),
@@ -134,7 +135,7 @@ function queueAnswers(run: Run, pull: number, remark: Remark): Run {
     const answers = one.answers?.filter(counts) ?? [];
     return answers.length > 0 ? { ...one, answers, text: answers.map(answerText).join("\n") } : [];
   });
-  return queueRounds(before, pull, remarks);
+  return queueRounds(before, pull, remarks, queuedBy(event));
 }
 
 /** Puts the unit back to where it was pushed, and had yet to pass its gate. */

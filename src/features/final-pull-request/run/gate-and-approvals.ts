@@ -4,6 +4,7 @@ import type { Run } from "../../../core/run/state.ts";
 import { weaknessOfUnit } from "../../../core/run/unit/gate-and-weak-evidence.ts";
 import { hasPendingDemand, lateDemandsOf } from "../../messages/run/state.ts";
 import { lacksProverReport } from "../../proofs/run.ts";
+import { hasReceipts } from "../../review-comments/run/remarks.ts";
 import { isAmendment } from "./begin.ts";
 import { isCiRunning } from "./updates-from-base.ts";
 
@@ -69,7 +70,7 @@ function standingByChecks(run: Run): Standing {
 export function isFirstGate(run: Run): boolean {
   const { review, branch, started } = run;
   if (review?.gate !== null || review.first !== branch.head || lacksProverReport(run)) return false;
-  if (lateDemandsOf(run).length > 0) return false;
+  if (lateDemandsOf(run).length > 0 || hasReceipts(run, run.final?.pull)) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
   const countsApprovals = !!started.config.merge.approvals || hasUnreviewedFix(run);
   if (countsApprovals && review.base) return false;
@@ -83,5 +84,5 @@ export function gateDue(run: Run): string | null {
   const gate = `${branch.head ?? ""}:${finalStandingOf(run)}`;
   // After a retry, the posted gate stays until CI has been read again.
   const isUnread = branchCi === null && review.gate?.startsWith(`${branch.head ?? ""}:`);
-  return gate === review.gate || (isUnread && !run.problem) ? null : gate;
+  return gate === review.gate || (isUnread && !run.problem && !hasPendingDemand(run)) ? null : gate;
 }

@@ -62,7 +62,7 @@ export async function readMessage(
     orders.push(order);
     run = evolve(run, order);
   }
-  return [...orders, { kind: "messageRead", at, nth, reading, results }];
+  return [...orders, { kind: "messageRead", at, nth, reading, results, joins: true }];
 }
 
 async function askModel(

@@ -18,10 +18,10 @@ import {
   type Dialogue,
   type Surroundings,
 } from "../../../engine/agents/conversation.ts";
-import { optionLetter } from "../../decisions/model.ts";
 import { listedDecisions } from "../../decisions/run/listed.ts";
 import { pointMarkdown } from "../../open-points/report.ts";
 import { openPointsIn } from "../../open-points/run.ts";
+import { decisionsText } from "../../review-comments/prompts.ts";
 import type { Reading } from "../model/message.ts";
 import { parseReading, readerQuestion } from "../prompts.ts";
 import type { Message } from "../run/state.ts";
@@ -68,10 +68,7 @@ function sectionsFor(run: Run, { on }: Message): readonly Section[] {
     .filter((_, i) => i === (unit ?? i))
     .flatMap((state) => state.pushedWon ?? winnerOf(state) ?? [])
     .map(({ summary = "", limitations = [], diff }) => [summary, ...limitations, diff].join("\n"));
-  const decisions = listedDecisions(run, unit, true).flatMap(({ says, others, answer }, i) => [
-    ...[says, ...others].map((option, n) => `${i + 1}${optionLetter(n)}: ${option}`),
-    `Now: ${answer ?? `${i + 1}a`}`,
-  ]);
+  const decisions = listedDecisions(run, unit, true);
   const earlier = (run.messages ?? []).flatMap(({ by, text, reading }) =>
     reading ? `${by.login}: ${clipText(text, 2000)}\nRead as: ${JSON.stringify(reading)}` : [],
   );
@@ -84,7 +81,7 @@ function sectionsFor(run: Run, { on }: Message): readonly Section[] {
     ["the commands that a maintainer can write", helpReply(null)],
     ["open points of the approved plan", points.map(pointMarkdown).join("\n")],
     ["the patches so far", clipText(patches.join("\n\n"), sectionCharsMax)],
-    ["decisions that the pull request lists", decisions.join("\n")],
+    ["decisions that the pull request lists", decisionsText(decisions)],
     ["earlier comments", earlier.slice(-8).join("\n\n")],
   ];
 }

@@ -1,7 +1,7 @@
 // Messages as the journal and the run keep them, and whether any of them holds the run back.
 import type { Instant } from "../../../core/kernel.ts";
 import type { Actor } from "../../../core/run/started.ts";
-import type { Remarks } from "../../review-comments/run/remarks.ts";
+import { hasReceipts, isGathering, type Remarks } from "../../review-comments/run/remarks.ts";
 import type { MessageWords, Reading } from "../model/message.ts";
 
 /** A message gets a reply when it is `read`, and one if the run has `ended` without its work. */
@@ -18,6 +18,8 @@ export interface Message extends MessageWords {
    * request, or in a `round` of remarks.
    */
   readonly route?: "plan" | "solvers" | "waiting" | "round";
+  /** Passed on to its round. */
+  readonly queuedAt?: Instant;
   readonly answered?: ReplyCause;
 }
 
@@ -27,6 +29,7 @@ export type MessageEvent = { readonly at: Instant; readonly nth: number } & (
       readonly kind: "messageRead";
       readonly reading: Reading;
       readonly results: readonly string[];
+      readonly joins?: true;
     }
   | { readonly kind: "messageAnswered"; readonly cause: ReplyCause }
 );
@@ -34,6 +37,7 @@ export type MessageEvent = { readonly at: Instant; readonly nth: number } & (
 interface RunWithMessages {
   readonly messages?: readonly Message[];
   readonly remarks?: Remarks;
+  readonly final?: { readonly pull: number } | null;
 }
 
 export const hasUnreadMessage = ({ messages = [] }: RunWithMessages): boolean =>
@@ -48,10 +52,14 @@ export const lateDemandsOf = (run: RunWithMessages) => [
   ...(run.messages ?? [])
     .filter(({ route }) => route === "waiting" || route === "round")
     .map((one) => roundOf(run, one)),
-  ...(run.remarks?.rounds.filter(({ holdsGate }) => holdsGate) ?? []),
+  ...(run.remarks?.rounds ?? []).filter(
+    ({ holdsGate, queuedAt, pull }) =>
+      holdsGate ?? (queuedAt !== undefined && pull === run.final?.pull),
+  ),
 ];
 
 export const hasPendingDemand = (run: RunWithMessages): boolean =>
+  (isGathering(run, run.final?.pull) && hasReceipts(run, run.final?.pull)) ||
   lateDemandsOf(run).some((round) => !round?.outcome);
 
 /** The demands that every agent reads with the issue. A new plan's is its reason for rejection. */

@@ -3,6 +3,7 @@ import type { TimedAction } from "../../../core/run/action.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { markStatusStale } from "../../../core/run/unit/plan.ts";
+import { queuedBy } from "../../review-comments/run/remarks.ts";
 import {
   fixablePulls,
   queueRounds,
@@ -27,7 +28,8 @@ export function applyMessageEvent(run: Run, event: MessageEvent): Run {
   const { nth, reading, results } = event;
   if (run.messages?.[nth]?.reading || isOver(run)) return run;
   const isRemark = run.messages?.[nth]?.source === "review";
-  const route = !isRemark && reading.demand && { route: routeOf(run, reading.demand) };
+  const route = !isRemark &&
+    reading.demand && { route: routeOf(run, reading.demand), ...queuedBy(event) };
   return markStatusStale(updateMessage(run, nth, { reading, results, ...route }));
 }
 
@@ -47,7 +49,7 @@ function routeOf(run: Run, { of }: NonNullable<Reading["demand"]>): NonNullable<
 /** Gives the corrector each demand for which there is a pull request. Runs after each event. */
 export function queueDemands(run: Run): Run {
   return (run.messages ?? []).reduce((after, message, nth) => {
-    const { route, key, by, quoted } = message;
+    const { route, key, by, quoted, queuedAt } = message;
     // No unit of several answers for a demand that the plan lacks, so it is checked at the end.
     const isUnowned = route === "solvers" && !run.single && !isBeforeSolving(run);
     if (isUnowned) return updateMessage(after, nth, { route: "waiting" });
@@ -62,7 +64,8 @@ export function queueDemands(run: Run): Run {
       summary,
       ...(quoted && { quoted }),
     };
-    return queueRounds(updateMessage(after, nth, { route: "round" }), pull, [remark]);
+    const fields = queuedAt === undefined ? {} : { queuedAt };
+    return queueRounds(updateMessage(after, nth, { route: "round" }), pull, [remark], fields);
   }, queueScreenedRemarks(run));
 }
 

@@ -11,12 +11,14 @@ export type RoundOutcome = { readonly notes: Readonly<Record<string, string>> } 
   | { readonly kind: "declined" | "blocked"; readonly because: string }
 );
 
-/** Remarks that one attempt answers. */
+/** Remarks that came together. One attempt answers all rounds that wait when it starts. */
 export interface RemarkRound {
   readonly pull: number;
   readonly remarks: readonly Remark[];
   /** The gate of the final pull request waits for its outcome. */
   readonly holdsGate?: true;
+  /** Absent in older journals, where each round had an attempt of its own. */
+  readonly queuedAt?: Instant;
   /** Absent until an attempt starts for it. */
   readonly unit?: number;
   /** Kept until the outcome: what the unit had pushed, and its phase unless that was blocked. */
@@ -28,6 +30,18 @@ export interface RemarkRound {
 
 /** By the id of a review: the digest of its words, which an edit changes. */
 type Versions = Readonly<Record<number, string>>;
+
+/** A remark of a review, whose author is told that it has arrived. */
+export interface Receipt extends Pick<Remark, "key" | "by"> {
+  /** The id of a comment on a line; absent for a summary. */
+  readonly comment?: number;
+}
+
+export const receiptOf = ({ key, by, comment }: Remark): Receipt => ({
+  key,
+  by,
+  ...(comment && { comment }),
+});
 
 export interface Remarks {
   /** The ids of the reviews that a poll has seen. */
@@ -41,8 +55,9 @@ export interface Remarks {
     readonly at: Instant;
   }[];
   /** Remarks that wait together until the reader has seen those that may be talk. */
-  readonly screening?: readonly Pick<RemarkRound, "pull" | "remarks">[];
+  readonly screening?: readonly Pick<RemarkRound, "pull" | "remarks" | "queuedAt">[];
   readonly rounds: readonly RemarkRound[];
+  readonly receipts?: readonly (Receipt & { readonly pull: number; readonly isSent?: true })[];
 }
 
 export type RemarkEvent = { readonly at: Instant } & (
@@ -53,6 +68,7 @@ export type RemarkEvent = { readonly at: Instant } & (
       readonly versions?: Versions;
       /** Whether any of them asks for something. */
       readonly asks: boolean;
+      readonly receipts?: readonly Receipt[];
     }
   | {
       readonly kind: "remarksRead";
@@ -60,7 +76,10 @@ export type RemarkEvent = { readonly at: Instant } & (
       readonly reviews: readonly number[];
       readonly versions?: Versions;
       readonly remarks: readonly Remark[];
+      readonly receipts?: readonly Receipt[];
+      readonly joins?: true;
     }
+  | { readonly kind: "remarksAcknowledged"; readonly keys: readonly string[] }
   /** `round` and `nth` are indices; `outcome` is what the reply told of. */
   | {
       readonly kind: "remarkAnswered";
@@ -96,3 +115,22 @@ export const awaitsRound = ({ remarks }: RunWithRemarks, pull: number | null): b
     ...(remarks.screening ?? []),
     ...remarks.rounds.filter((one) => isRoundOpen(one)),
   ].some((one) => one.pull === pull);
+
+/** The fields of the round for a request. Events in older journals lack `joins`. */
+export const queuedBy = ({ at, joins }: { readonly at: Instant; readonly joins?: true }) =>
+  joins ? { queuedAt: at } : {};
+
+export const isGathering = ({ remarks }: RunWithRemarks, pull: number | undefined): boolean =>
+  [...(remarks?.gathering ?? []), ...(remarks?.screening ?? [])].some((one) => one.pull === pull);
+
+/** Whether a review has ever asked for something there. Older journals do not tell. */
+export const hasReceipts = ({ remarks }: RunWithRemarks, pull: number | undefined): boolean =>
+  remarks?.receipts?.some((one) => one.pull === pull) ?? false;
+
+/** A remark that was withdrawn, or has its result, needs none any more. */
+export const receiptsDue = (run: RunWithRemarks) =>
+  (run.remarks?.receipts ?? []).filter(({ isSent, pull, key }) => {
+    if (isSent) return false;
+    const round = run.remarks?.rounds.find(({ remarks }) => remarks.some((one) => one.key === key));
+    return round ? !round.outcome : isGathering(run, pull);
+  });

@@ -1,6 +1,7 @@
 // How reviews and `/quorum fix` become rounds of remarks, and how an attempt answers each round.
 import { isChild } from "../../../core/brief/brief.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
+import { pathsChanged } from "../../../core/election/revision.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
@@ -20,8 +21,13 @@ import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";
 import { skipUnit } from "../../whole-program/run/rounds.ts";
 import type { Remark } from "../prompts.ts";
 import {
+  isGathering,
   isRoundOpen,
   isUnread,
+  queuedBy,
+  receiptOf,
+  receiptsDue,
+  type Receipt,
   type RemarkEvent,
   type RemarkRound,
   type Remarks,
@@ -33,7 +39,7 @@ const [quietLooks, gatherLooks] = [0.5, 2.5];
 const remarksPerRound = 20;
 
 const noRemarks: Remarks = { seen: [], gathering: [], rounds: [] };
-const eventKinds = ["reviewsSeen", "remarksRead", "remarkAnswered"];
+const eventKinds = ["reviewsSeen", "remarksRead", "remarksAcknowledged", "remarkAnswered"];
 
 export const isRemarkEvent = (event: Event): event is RemarkEvent =>
   eventKinds.includes(event.kind);
@@ -46,10 +52,17 @@ export function applyRemarkEvent(run: Run, event: RemarkEvent): Run {
     const rounds = known.rounds.with(event.round, { ...round, replied: event.nth + 1 });
     return { ...run, remarks: { ...known, rounds } };
   }
+  const { receipts = [] } = known;
+  if (event.kind === "remarksAcknowledged") {
+    const sent = receipts.map((one) =>
+      event.keys.includes(one.key) ? { ...one, isSent: true as const } : one,
+    );
+    return { ...run, remarks: { ...known, receipts: sent } };
+  }
   const { pull, at } = event;
   const fresh = event.reviews.filter((id) => isUnread(run, { id, version: event.versions?.[id] }));
   const noted = {
-    ...known,
+    ...withReceipts(known, pull, event.receipts ?? []),
     seen: [...new Set([...known.seen, ...fresh])],
     ...(event.versions && { versions: { ...known.versions, ...event.versions } }),
   };
@@ -63,16 +76,25 @@ export function applyRemarkEvent(run: Run, event: RemarkEvent): Run {
   // A poll may have seen another review while these were read.
   const left = reviews.filter((id) => !event.reviews.includes(id));
   const gathering = left.length > 0 ? [...others, { pull, reviews: left, since: at, at }] : others;
-  return screenRemarks({ ...run, remarks: { ...noted, gathering } }, pull, event.remarks);
+  return screenRemarks({ ...run, remarks: { ...noted, gathering } }, event);
+}
+
+function withReceipts(known: Remarks, pull: number, given: readonly Receipt[]): Remarks {
+  const { receipts = [] } = known;
+  const owed = given
+    .filter(({ key }) => !receipts.some((one) => one.key === key))
+    .map((one) => ({ ...one, pull }));
+  return owed.length > 0 ? { ...known, receipts: [...receipts, ...owed] } : known;
 }
 
 const messageFor = ({ messages }: Run, { key, text }: Remark) =>
   messages?.find((one) => one.key === key && one.text === text);
 
 /** Makes a message of each remark that may be talk. Without any, the corrector starts at once. */
-function screenRemarks(run: Run, pull: number, remarks: readonly Remark[]): Run {
+function screenRemarks(run: Run, event: EventOf<"remarksRead">): Run {
+  const { pull, remarks } = event;
   const doubtful = remarks.filter(({ mayBeTalk }) => mayBeTalk);
-  if (doubtful.length === 0) return queueRounds(run, pull, remarks);
+  if (doubtful.length === 0) return queueRounds(run, pull, remarks, queuedBy(event));
   const added = doubtful
     .filter((one) => !messageFor(run, one))
     .map(({ key, by, text, thread, quoted = [] }) => ({
@@ -86,7 +108,7 @@ function screenRemarks(run: Run, pull: number, remarks: readonly Remark[]): Run 
       quoted: [...(thread?.earlier ?? []), ...quoted],
     }));
   const known = run.remarks ?? noRemarks;
-  const screening = [...(known.screening ?? []), { pull, remarks }];
+  const screening = [...(known.screening ?? []), { pull, remarks, ...queuedBy(event) }];
   return {
     ...run,
     messages: [...(run.messages ?? []), ...added],
@@ -103,7 +125,12 @@ export function queueScreenedRemarks(run: Run): Run {
     return !reading || Object.keys(reading).length > 0;
   };
   return screening.reduce<Run>(
-    (after, { pull, remarks }) => queueRounds(after, pull, remarks.filter(asks)),
+    (after, { pull, remarks, ...fields }) => {
+      const asking = remarks.filter(asks);
+      const owed = fields.queuedAt === undefined ? [] : asking.map(receiptOf);
+      const noted = withReceipts(after.remarks ?? known, pull, owed);
+      return queueRounds({ ...after, remarks: noted }, pull, asking, fields);
+    },
     { ...run, remarks: known },
   );
 }
@@ -113,7 +140,7 @@ export function queueRounds(
   run: Run,
   pull: number,
   given: readonly Remark[],
-  fields?: Pick<RemarkRound, "unit" | "before" | "holdsGate">,
+  fields?: Pick<RemarkRound, "unit" | "before" | "holdsGate" | "queuedAt">,
 ): Run {
   const known = run.remarks ?? noRemarks;
   const taken = new Set(known.rounds.flatMap(({ remarks }) => remarks.map(({ key }) => key)));
@@ -144,7 +171,7 @@ export function queueFixRequest(run: Run, event: EventOf<"fixRequested">): Run {
   const commandOn = event.pull ?? run.started.issue.number;
   const remark = { key: `fix ${key}`, by: by.login, text, commandOn, ...(quoted && { quoted }) };
   const holdsGate = event.holdsGate && pull === run.final?.pull;
-  return queueRounds(run, pull, [remark], holdsGate ? { holdsGate } : {});
+  return queueRounds(run, pull, [remark], { ...(holdsGate && { holdsGate }), ...queuedBy(event) });
 }
 
 export function remarkActions(run: Run): TimedAction[] {
@@ -161,7 +188,11 @@ export function remarkActions(run: Run): TimedAction[] {
     ({ outcome, replied, remarks: all }, round): TimedAction[] =>
       outcome && replied < all.length ? [[{ kind: "answerRemark", round, nth: replied }, 0]] : [],
   );
-  return [...reads, ...replies];
+  const [owed] = isOver(run) ? [] : receiptsDue(run);
+  const receipts: TimedAction[] = owed
+    ? [[{ kind: "acknowledgeRemarks", pull: owed.pull }, 0]]
+    : [];
+  return [...receipts, ...reads, ...replies];
 }
 
 // Starts the attempt that answers a round of remarks, and notes what came of it.
@@ -205,8 +236,11 @@ function startRound(run: Run, i: number): Run {
   const decline = (why: string) =>
     updateRounds(run, (_, j) => j === i, endRoundWith(declinedOutcome(why)));
   if (isOver(run)) return decline("the run is over");
-  if (round.pull === run.started.followsUp?.pull) return moveToFollowUp(run, i);
-  if (round.pull === run.final?.pull) return startOnFinal(run, i, round);
+  const isMoreComing = isGathering(run, round.pull) || hasUnreadMessage(run);
+  if (round.queuedAt !== undefined && isMoreComing) return run;
+  const batch = batchOf(run, round);
+  if (round.pull === run.started.followsUp?.pull) return moveToFollowUp(run, i, batch);
+  if (round.pull === run.final?.pull) return startOnFinal(run, batch);
   const unit = run.units.findIndex(({ pull }) => pull === round.pull);
   const [state, planned] = [run.units[unit], run.plan.units[unit]];
   if (!state || !planned) return decline("this pull request is no longer part of the run");
@@ -226,16 +260,28 @@ function startRound(run: Run, i: number): Run {
   const after = withUnit(run, unit, ({ ciLog: _over, failed: _unseen, ...own }, context) =>
     (isPushed ? restartUnit : retryUnit)({ ...own, rebriefed: true, spend: noSpend }, context),
   );
-  return updateRounds(after, joinsRound(i, round), (one) => ({ ...one, unit, before }));
+  return updateRounds(after, joinsAttempt(batch), (one) => ({ ...one, unit, before }));
+}
+
+/** The round and those that wait behind it, as far as one corrector can answer them. */
+function batchOf({ remarks }: Run, first: RemarkRound): readonly RemarkRound[] {
+  const [batch, all] = [[first], remarks?.rounds ?? []];
+  for (const one of all.slice(all.indexOf(first) + 1)) {
+    if (one.pull !== first.pull || one.unit !== undefined || one.outcome) continue;
+    const count = [...batch, one].flatMap((round) => round.remarks).length;
+    if (one.queuedAt === undefined || count > remarksPerRound) break;
+    batch.push(one);
+  }
+  return batch;
 }
 
 /** A later answer waits for the pull request of a follow-up, unless that is blocked before. */
-function moveToFollowUp(run: Run, i: number): Run {
+function moveToFollowUp(run: Run, i: number, batch: readonly RemarkRound[]): Run {
   const { pull, phase } = run.units[0] ?? {};
   const move = (from: Run, to: Partial<RemarkRound>) =>
     updateRounds(
       from,
-      (_, j) => j === i,
+      (one) => batch.includes(one),
       (one) => ({ ...one, ...to }),
     );
   if (pull) return startRound(move(run, { pull }), i);
@@ -243,11 +289,9 @@ function moveToFollowUp(run: Run, i: number): Run {
   return move(withUnit(run, 0, retryUnit), { unit: 0, before: { won: null, phase: null } });
 }
 
-/** The round itself, and those of its pull request whose attempt is blocked. */
-const joinsRound =
-  (i: number, { pull }: RemarkRound) =>
-  (one: RemarkRound, j: number) =>
-    j === i || (one.pull === pull && one.outcome?.kind === "blocked");
+/** The batch itself, and the rounds of its pull request whose attempt is blocked. */
+const joinsAttempt = (batch: readonly RemarkRound[]) => (one: RemarkRound) =>
+  batch.includes(one) || (one.pull === batch[0]?.pull && one.outcome?.kind === "blocked");
 
 /** Lifts a block that waits for a person, because a person has just said what to do. */
 function liftBlock(run: Run): Run {
@@ -261,23 +305,25 @@ function liftBlock(run: Run): Run {
     : run;
 }
 
-function startOnFinal(run: Run, i: number, round: RemarkRound): Run {
+function startOnFinal(run: Run, batch: readonly RemarkRound[]): Run {
   const free = liftBlock(run);
   // An update that is being pushed would move the branch under the attempt.
   if (!mayAmend(free) || free.review?.update?.isVerified) return run;
-  const places = round.remarks.flatMap(({ thread }) => (thread ? placeOf(thread) : []));
+  const remarks = batch.flatMap((one) => one.remarks);
+  const places = remarks.flatMap(({ thread }) => (thread ? placeOf(thread) : []));
   const tests = run.plan.units.flatMap((one) => one.tests);
-  const isCommand = round.remarks.every(({ commandOn }) => commandOn !== undefined);
+  const pinning = remarks.some(({ answers }) => answers) ? requestForAnswers(run).files : [];
+  const isCommand = remarks.every(({ commandOn }) => commandOn !== undefined);
   const after = startAmendment(free, {
     title: isCommand ? "Make the requested change" : "Address review comments",
     asks: "The change for the issue is made. Do what its reviewers ask, and nothing else.",
-    files: [...new Set([...places, ...tests.slice(0, 6)])],
-    ...(round.remarks.every(({ answers }) => answers) && requestForAnswers(run)),
+    files: [...new Set([...places, ...tests.slice(0, 6), ...(pinning ?? [])])],
+    ...(remarks.every(({ answers }) => answers) && requestForAnswers(run)),
     ...(run.problem?.kind === "ci" && { ciLog: ciLogsOf(run.redChecks) }),
     byPerson: true,
   });
   const [unit, before] = [free.units.length, { won: null, phase: null }];
-  return updateRounds(after, joinsRound(i, round), (one) => ({ ...one, unit, before }));
+  return updateRounds(after, joinsAttempt(batch), (one) => ({ ...one, unit, before }));
 }
 
 const placeOf = ({ path, line }: NonNullable<Remark["thread"]>): string =>
@@ -326,13 +372,4 @@ function outcomeOf({ phase, skipped }: UnitState, before: Winner | null): RoundO
   if (paths.length === 0) return { kind: "unchanged", notes };
   const head = phase.kind === "merged" ? phase.head : phase.push?.head;
   return head === undefined ? null : { kind: "pushed", head, paths, notes };
-}
-
-/** An attempt starts from the earlier edits, so a file that it did not touch has the same edits. */
-function pathsChanged(before: Winner | null, after: Winner): readonly string[] {
-  const [old, fresh] = [before, after].map((won) => (won ? [...won.code, ...won.tests] : []));
-  const at = (edits: typeof old, path: string): string =>
-    JSON.stringify(edits?.filter((edit) => edit.path === path));
-  const paths = new Set([old, fresh].flatMap((edits = []) => edits.map(({ path }) => path)));
-  return [...paths].filter((path) => at(old, path) !== at(fresh, path));
 }

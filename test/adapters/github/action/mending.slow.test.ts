@@ -39,7 +39,10 @@ it("answers a review in the job that it starts, which is no CI of the pull reque
   await showOwnJob(s);
   await s.approveCi();
   expect(await s.job(review)).toBe("idle");
-  expect(await s.admin.comments(name, 2)).toEqual([expect.stringContaining("Nothing was changed")]);
+  expect(await s.admin.comments(name, 2)).toEqual([
+    expect.stringContaining("has your review"),
+    expect.stringContaining("Nothing was changed"),
+  ]);
   expect((await s.status(1))?.body).toContain("ready for review ·");
 });
 
