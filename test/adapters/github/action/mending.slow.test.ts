@@ -40,6 +40,7 @@ it("answers a review in the job that it starts, which is no CI of the pull reque
   await s.approveCi();
   expect(await s.job(review)).toBe("idle");
   expect(await s.admin.comments(name, 2)).toEqual([
+    expect.stringContaining("To start CI"),
     expect.stringContaining("has your review"),
     expect.stringContaining("Nothing was changed"),
   ]);
@@ -74,5 +75,8 @@ it("declines the request in an approval that was merged before a job read it", a
   await s.admin.review(name, "ann", 2, "APPROVE", "Good, but rename it.");
   await s.admin.mergePull(name, "ann", 2);
   await s.job();
-  expect(await s.admin.comments(name, 2)).toEqual([expect.stringContaining("merged first")]);
+  expect(await s.admin.comments(name, 2)).toEqual([
+    expect.stringContaining("To start CI"),
+    expect.stringContaining("merged first"),
+  ]);
 });
