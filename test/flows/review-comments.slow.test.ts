@@ -88,7 +88,7 @@ it("answers the review of a unit with one attempt, and a reply to each comment",
     expect.stringContaining("@ann Quorum has your review."),
     `> ann: Close.\n\nShouted.\n\n${commit}`,
   ]);
-  await s.says("3 comments by ann, octo on #2: new commit");
+  await s.says("3 comments by ann, octo about #2: new commit");
 });
 
 it("holds a unit's merge for a question, answers it and pushes nothing", async () => {
