@@ -8,11 +8,13 @@ import { standsAt, type Hub } from "./hub.ts";
 export const isDraftBranch = (branch: string): boolean => branch.endsWith(".draft");
 
 /** The other promises are about the branches and pull requests that can be merged. */
-export const withoutDrafts = (hub: Hub): Hub => ({
+export const withoutDrafts = (hub: Hub): Hub => withoutBranches(hub, isDraftBranch);
+
+export const withoutBranches = (hub: Hub, isLeftOut: (branch: string) => boolean): Hub => ({
   ...hub,
-  pulls: hub.pulls.filter(({ branch }) => !isDraftBranch(branch)),
-  history: hub.history.filter((one) => one.kind !== "ref" || !isDraftBranch(one.branch)),
-  branches: () => new Map([...hub.branches()].filter(([name]) => !isDraftBranch(name))),
+  pulls: hub.pulls.filter(({ branch }) => !isLeftOut(branch)),
+  history: hub.history.filter((one) => one.kind !== "ref" || !isLeftOut(one.branch)),
+  branches: () => new Map([...hub.branches()].filter(([name]) => !isLeftOut(name))),
 });
 
 /** @param finished the issues whose runs are done. */

@@ -11,6 +11,15 @@ interface Commit {
   readonly by: "quorum" | "person";
 }
 
+/** Of a pull request's title and description. */
+export interface Version {
+  readonly title: string;
+  readonly body: string;
+  /** Null for Quorum. */
+  readonly by: { readonly id: number; readonly login: string } | null;
+  readonly at: number;
+}
+
 export interface Pull {
   readonly number: number;
   readonly branch: string;
@@ -24,6 +33,8 @@ export interface Pull {
   mergedOnto: Sha | null;
   changesRequestedBy: string[];
   approvedBy: string[];
+  /** Oldest first; only in worlds where people edit. */
+  versions?: Version[];
 }
 
 interface Comment {

@@ -7,6 +7,7 @@ import type { Entry, Tree } from "../../src/core/tree.ts";
 import { isRight } from "./behaviour.ts";
 import { firstOnly } from "./briefs.ts";
 import { withoutDrafts } from "./delivery.ts";
+import { misedited, withoutFollowUps } from "./editors.ts";
 import { chosenWord } from "./examining.ts";
 import type { Hub } from "./hub.ts";
 import { asksForNumber, unmet } from "./measures.ts";
@@ -33,8 +34,10 @@ export interface Outcome {
 
 /** Judges a world whose time is over. */
 export function outcomeOf(scene: Scene, life: Life): Outcome {
-  const { github, base, problem, purchases } = scene;
-  const run = life.run();
+  const { base, problem, purchases } = scene;
+  const runs = life.on(7);
+  const github = withoutFollowUps(scene.github, runs);
+  const run = runs.find(({ started }) => !started.followsUp);
   const finished = run?.phase.kind === "done";
   const plan = run ? briefedPlan(run) : problem.plan;
   const wrongPlan = plan.units[0]?.does === firstOnly;
@@ -53,6 +56,7 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
       ...life.runs().flatMap((one) => purchases.miscounted(one.started.run, life.events(one))),
       ...(run ? lostMessages(run, github) : []),
       ...(run && final ? lostAnswers(run, final) : []),
+      ...misedited(scene, runs),
       ...purchases.excesses(),
       ...scene.undelivered,
     ],
@@ -62,7 +66,7 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
     children: children.length,
     samples: run?.spend.samples ?? 0,
     calls: run?.spend.calls ?? 0,
-    paths: run ? pathsTaken(run, asked) : [],
+    paths: run ? [...pathsTaken(run, asked), ...(run === runs[0] ? [] : ["follow-up"])] : [],
   };
 }
 

@@ -11,6 +11,7 @@ import { branchOf } from "../../src/features/child-runs/run/parent.ts";
 import { hasManualCommits } from "../../src/features/manual-commits/run.ts";
 import { passesCi } from "./craft.ts";
 import { undelivered } from "./delivery.ts";
+import { hasEditors } from "./editors.ts";
 import { standsAt, type Hub } from "./hub.ts";
 import { letsPass, type Bars } from "./measures.ts";
 import { messageOf, messageTexts } from "./messages.ts";
@@ -53,6 +54,7 @@ export interface Life {
   crashes(): number;
   crash(): void;
   label(delivery: number): void;
+  edited(payload: object): void;
   wake(): void;
   engine(): Engine | null;
 }
@@ -118,7 +120,7 @@ export function disturb(scene: Scene, life: Life): void {
     () => review(life.on(7).slice(0, 1)) && life.wake(),
   );
   const answers = chance.fork("answers");
-  if (answers.chance(0.7))
+  if (answers.chance(0.7) && !hasEditors(scene.seed))
     every(
       () => answers.between(10_000, 2 * minute),
       () => overrule(life, scene, answers),

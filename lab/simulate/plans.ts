@@ -1,5 +1,7 @@
 // What a simulated issue asks for, and what makes its units hard.
 import type { Plan, Unit } from "../../src/core/brief/brief.ts";
+import { assert } from "../../src/core/kernel.ts";
+import { parsePath, withChanges } from "../../src/core/tree.ts";
 import type { Random } from "./random.ts";
 
 /** Errors that all agents of a unit share, so that counting votes does not find them. */
@@ -80,3 +82,18 @@ const randomUnits = (length: number, folder: string, chance: Random): readonly U
     const needs = earlier.filter(() => chance.chance(1.2 / (i + 1)));
     return unit(`u${i + 1}`, needs, chance.between(1, 2), `${folder}${i + 1}`);
   });
+
+const files = {
+  ".github/quorum.yml": "test: test\n",
+  ".github/workflows/ci.yml": "on: pull_request\n",
+};
+
+/** A repository with the settings and the CI from which the real triggers start a run. */
+export function configuredTree() {
+  const changes = Object.entries(files).map(([name, content]) => {
+    const path = parsePath(name);
+    assert(path !== null, "a simulated path is a path");
+    return { path, entry: { mode: "100644", content } as const };
+  });
+  return withChanges(new Map(), changes);
+}

@@ -15,6 +15,7 @@ import {
 } from "../../src/engine/ports.ts";
 import { changesBetween } from "../../src/engine/tree/merge.ts";
 import { isDraftBranch } from "./delivery.ts";
+import { failedWording, readWording, reword, rewrite, type WordingRule } from "./descriptions.ts";
 import { ancestry, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 
@@ -46,6 +47,8 @@ interface World {
   readonly random: Random;
   readonly faults: Faults;
   readonly bug: Bug | null;
+  /** With it, titles and descriptions are kept and checked. */
+  readonly rule?: WordingRule | undefined;
   now(): number;
   /** Resolves after virtual time; never for an incarnation that has crashed. */
   sleep(ms: number): Promise<void>;
@@ -60,7 +63,8 @@ const latencyMs = 60;
 const firstIssue = 500;
 
 export function simulatedRepository(world: World): Repository {
-  const { hub, random, faults, bug } = world;
+  const { hub, random, faults, bug, rule } = world;
+  const pullAt = (number: number) => hub.pulls.find((p) => p.number === number);
 
   const { send = (_, sent) => sent() } = world;
   const call = <T>(write: boolean, effect: () => T): Promise<T> =>
@@ -140,6 +144,7 @@ export function simulatedRepository(world: World): Repository {
         changesRequestedBy: [],
         approvedBy: [],
       });
+      if (rule) rewrite(pullAt(number), world.now(), draft);
       const { head: branch, base } = draft;
       hub.history.push({ kind: "pull", at: world.now(), number, branch, base });
       world.happened({ pull: number });
@@ -204,17 +209,27 @@ export function simulatedRepository(world: World): Repository {
     propose,
     pull: (number) =>
       call(false, () => {
-        const pull = hub.pulls.find((p) => p.number === number);
+        const pull = pullAt(number);
         if (!pull) throw new OutsideError("simulated: 404", { outcome: "none" });
         const { state, mergeCommit, changesRequestedBy, approvedBy } = pull;
         const head = pull.mergedHead ?? standsAt(hub, pull.branch);
         if (!head) throw new Error("A bug in the simulation: a pull request without a branch");
         return { state, head, mergeCommit, changesRequestedBy, approvedBy };
       }),
-    describe: () => call(true, () => {}),
+    describe: (number, draft) =>
+      call(true, () => rule && rewrite(pullAt(number), world.now(), draft)),
+    ...(rule && {
+      wording: {
+        read: (number) => call(false, () => readWording(pullAt(number))),
+        change(number, wording) {
+          faults.count("wording corrected");
+          return call(true, () => reword(pullAt(number), world.now(), wording));
+        },
+      },
+    }),
     close: (number) =>
       call(true, () => {
-        const pull = hub.pulls.find((p) => p.number === number);
+        const pull = pullAt(number);
         if (pull?.state === "open") pull.state = "closed";
       }),
     // The simulated CI has one job.
@@ -225,7 +240,8 @@ export function simulatedRepository(world: World): Repository {
           [...hub.ci].find(([, verdict]) => verdict.green && verdict.at <= world.now());
         const run =
           bug === "checks of an older head" ? (any()?.[1] ?? hub.ci.get(head)) : hub.ci.get(head);
-        if (!run || run.at > world.now()) return [];
+        const failed = rule ? failedWording(hub, head, rule) : [];
+        if (!run || run.at > world.now()) return failed;
         const conclusion = run.green ? "success" : "failure";
         return [
           {
@@ -236,6 +252,7 @@ export function simulatedRepository(world: World): Repository {
             url: null,
             summary: "",
           } as const,
+          ...failed,
         ];
       }),
     merge: (pass) =>

@@ -1,15 +1,17 @@
 // One simulated run from one seed, with faults injected into every port.
+import type { TriggerContext } from "../../src/adapters/github/trigger/start.ts";
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { runId } from "../../src/core/run/names.ts";
 import { journalFormat, type Started } from "../../src/core/run/started.ts";
-import { openEngine } from "../../src/engine/engine.ts";
 import type { Engine } from "../../src/engine/interface.ts";
 import type { Log } from "../../src/engine/log.ts";
 import type { Journal, Ports } from "../../src/engine/ports.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
+import { openRuns } from "../../src/service/runs.ts";
 import { fullVote } from "../panels.ts";
 import { simulatedAgents } from "./agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";
+import { hasEditors, startEditors, withDecision, wordingRuleOf } from "./editors.ts";
 import { hub } from "./hub.ts";
 import { memoryJournal } from "./journal.ts";
 import { asksForNumber, measures, measuring, serving, type Bars } from "./measures.ts";
@@ -24,11 +26,12 @@ import {
   type Life,
   type Scene,
 } from "./outside.ts";
-import { randomProblem } from "./plans.ts";
+import { configuredTree, randomProblem } from "./plans.ts";
 import { hasLongSamples, lateTurn, openPurchases, reportingPurchases } from "./purchases.ts";
 import { random } from "./random.ts";
 import { simulatedRepository, type Bug } from "./repository.ts";
 import { schedule } from "./schedule.ts";
+import { deliverEdit, triggerContext } from "./tick-inbox.ts";
 
 export interface WorldResult extends Outcome {
   readonly seed: number;
@@ -53,10 +56,10 @@ export async function simulateWorld(
   const github = hub(bug === "no quiet time" ? 4000 : 2000);
   const faults: Record<string, number> = {};
   const count = (kind: string): void => void (faults[kind] = (faults[kind] ?? 0) + 1);
-  const drawn = randomProblem(chance.fork("plan"));
+  const drawn = withDecision(seed, randomProblem(chance.fork("plan")));
   const problem = asksForNumber(seed) ? { ...drawn, plan: serving(drawn.plan) } : drawn;
   for (const trouble of Object.values(problem.troubles ?? {})) count(`unit: ${trouble}`);
-  const base = github.commit(new Map(), [], "person");
+  const base = github.commit(hasEditors(seed) ? configuredTree() : new Map(), [], "person");
   github.move("main", null, base, time.now() - minute, "person");
   const verified = new Set<string>();
   const bars: Bars = new Map();
@@ -65,7 +68,12 @@ export async function simulateWorld(
   const scene: Scene = { seed, bug, chance, time, github, count, problem, ...known };
   const life = lives(scene);
   disturb(scene, life);
-  await time.run(() => life.over(), limitMs);
+  const areEditorsDone = startEditors(
+    scene,
+    () => life.on(7),
+    (payload) => life.edited(payload),
+  );
+  await time.run(() => life.over() && areEditorsDone(), limitMs);
   ended?.(life);
   return {
     seed,
@@ -82,7 +90,7 @@ function lives(scene: Scene): Life {
   const pause = (ms: number): Promise<void> =>
     new Promise((resolve) => time.at(time.now() + ms, resolve));
   const [disk, aim] = [chance.fork("disk"), chance.fork("aim")];
-  let current: { alive: boolean; engine: Engine } | null = null;
+  let current: { alive: boolean; engine: Engine; context: TriggerContext } | null = null;
   let crashes = 0;
   const journal = memoryJournal(() => (current ? pauseIn(current, disk.between(1, 5)) : pause(1)));
 
@@ -99,8 +107,16 @@ function lives(scene: Scene): Life {
       scene.count("crash in a long sample");
       void pauseIn(self, aim.between(0, 1000)).then(() => life.crash());
     });
-    const engine = openEngine(portsOf(self), agents, scene.log);
-    current = Object.assign(self, { engine });
+    const [ports, { pace, seed }] = [portsOf(self), startedBy(scene, 0)];
+    const { engine, runs } = openRuns({
+      ports,
+      agents,
+      log: scene.log,
+      pace,
+      seed,
+      models: agents.models,
+    });
+    current = Object.assign(self, { engine, context: triggerContext(scene, ports, runs) });
     engine.resume();
   }
 
@@ -113,6 +129,7 @@ function lives(scene: Scene): Life {
       random: chance.fork(`api/${crashes}`),
       faults,
       bug,
+      rule: wordingRuleOf(scene.seed),
       now: time.now,
       sleep,
       happened: (what) => {
@@ -169,6 +186,7 @@ function lives(scene: Scene): Life {
       if (!current) return scene.count("webhook while down");
       void current.engine.start(startedBy(scene, bug === "a run for each delivery" ? delivery : 0));
     },
+    edited: (payload) => deliverEdit(scene, payload, () => current?.context ?? null),
     wake() {
       deliver(scene, () => {
         if (!current) return scene.count("webhook while down");
@@ -215,6 +233,7 @@ function startedBy(scene: Scene, delivery: number): Started {
     mode: "auto",
     // Numbers are not measured again after an update.
     ...(seed % 2 === 0 && !asksForNumber(seed) && { follows: true }),
+    ...(hasEditors(seed) && { follows: true, hearsTicks: true }),
     ...(seed % 7 !== 0 && { worksAhead: true }),
     ...(seed % 4 === 1 && { solvesIndependently: true }),
     ...(seed % 13 !== 0 && { keepsResults: true }),

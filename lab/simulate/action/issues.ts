@@ -3,6 +3,8 @@ import type { Api } from "../../../src/adapters/github/api/request.ts";
 import type { GraphqlClient } from "../../../src/adapters/github/repository/pull-record.ts";
 import type { AccessLevel } from "../../../src/core/command/command.ts";
 import { assert, ok } from "../../../src/core/kernel.ts";
+import { pullRecord } from "../descriptions.ts";
+import type { Hub } from "../hub.ts";
 import { place, type Scene, type Trigger } from "./scene.ts";
 
 /** What every simulated issue says. */
@@ -50,7 +52,7 @@ export interface Issues {
 const iso = (at: number): string => `${new Date(at).toISOString().slice(0, 19)}Z`;
 const userOf = ({ id, login }: Person) => ({ id, login, type: "User" });
 
-export function openIssues({ time, weather }: Scene): Issues {
+export function openIssues({ time, weather, github, bug }: Scene): Issues {
   const commands: (Command & { readonly shown: object })[] = [];
   const labels: (Said & { readonly name: string })[] = [];
   const said = (issue: number, by: Person): Said => {
@@ -77,7 +79,8 @@ export function openIssues({ time, weather }: Scene): Issues {
     });
   const routes: Routes = {
     "/issues/comments": ({ page }) => pageOf(listed(commands), page).map(({ shown }) => shown),
-    "/pulls": () => [],
+    ...pullRoutes(github, bug === "no permission check"),
+    "/contents/{path}": () => [],
     "/pulls/comments": () => [],
     "/issues/events": ({ page }) => pageOf(events(), page),
     "/issues/{issue_number}": (asked) => issueAt(Number(asked["issue_number"])),
@@ -116,7 +119,20 @@ type Routes = Readonly<Record<string, (parameters: Readonly<Record<string, unkno
 const pageOf = <T>(all: readonly T[], page: unknown): T[] =>
   all.slice((Number(page) - 1) * 100, Number(page) * 100);
 
-function clientOf(routes: Routes, read: Parameters<Issues["client"]>[0]) {
+export const pullRoutes = (hub: Hub, mayAllWrite = false): Routes => ({
+  "/pulls": () => hub.pulls.flatMap((one) => (one.versions ? pullRecord(hub, one) : [])),
+  "/pulls/{pull_number}": (asked) =>
+    hub.pulls.flatMap((one) =>
+      one.number === asked["pull_number"] ? pullRecord(hub, one) : [],
+    )[0],
+  "/collaborators/{username}/permission"({ username }) {
+    const user = Object.values(people).find(({ login }) => login === username);
+    const permission = mayAllWrite || user?.level === "write" ? "write" : "read";
+    return { permission, role_name: user?.level, user };
+  },
+});
+
+export function clientOf(routes: Routes, read: Parameters<Issues["client"]>[0]) {
   const want: Api["want"] = ({ route, parameters = {}, shape }) => {
     const answer = routes[route.replace("GET /repos/{owner}/{repo}", "")];
     assert(answer !== undefined, `the simulation serves ${route}`);

@@ -13,6 +13,7 @@ import { treeDigest } from "../../../src/engine/tree/digest.ts";
 import { githubPace, openRuns } from "../../../src/service/runs.ts";
 import { simulatedAgents } from "../agents.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "../craft.ts";
+import { hasEditors, wordingRuleOf } from "../editors.ts";
 import { hasLongSamples, lateTurn, reportingPurchases } from "../purchases.ts";
 import type { Random } from "../random.ts";
 import { simulatedRepository } from "../repository.ts";
@@ -117,6 +118,7 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
         random: chance,
         faults: { api: 0.02, count: scene.count },
         bug: null,
+        rule: wordingRuleOf(scene.seed),
         now: scene.time.now,
         sleep: scene.sleep,
         happened: ({ head }) => head && own.startCi(head),
@@ -125,6 +127,7 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
       }),
     ),
     place,
+    hearsTicks: () => Promise.resolve(hasEditors(scene.seed)),
     api: () => own.issues.client(machine.read).api,
     ownChecks: () => makeChecks(own.issues.client(machine.read).api, 0),
     threads: () => simulatedThreads(own, (add) => lease.fence(() => machine.receive(write(add)))),

@@ -9,6 +9,7 @@ import { withChanges } from "../../../src/core/tree.ts";
 import type { OpenQuestion } from "../../../src/features/child-runs/run/event.ts";
 import { passesCi } from "../craft.ts";
 import { undelivered } from "../delivery.ts";
+import { hasEditors } from "../editors.ts";
 import { standsAt } from "../hub.ts";
 import type { Random } from "../random.ts";
 import { reviewer } from "../reviewer.ts";
@@ -72,7 +73,7 @@ function reviewPulls(scene: Scene, { archive, trigger }: Around, chance: Random)
   const look = (): void => {
     const runs = [...scene.problems.keys()].flatMap((issue) => archive.on(issue).slice(0, 1));
     const hasAll = runs.length === scene.problems.size;
-    if (hasAll && runs.every(isOver)) return;
+    if (hasAll && runs.every(isOver) && !hasEditors(scene.seed)) return;
     const start = (): void => trigger({ name: "schedule", payload: {} });
     // No event stands for the step, so the job must not come before reads show it.
     if (hasAll && act(runs)) scene.time.at(scene.time.now() + scene.weather.lagMs, start);
@@ -87,7 +88,8 @@ function attend(scene: Scene, around: Around, issue: number, chance: Random): vo
   const { issues, archive, trigger } = around;
   const look = (): void => {
     const [run] = archive.on(issue);
-    if (run && isOver(run)) return;
+    // After a tick, a follow-up may come.
+    if (run && isOver(run) && !hasEditors(scene.seed)) return;
     time.at(time.now() + chance.between(20 * second, 8 * minute), look);
     const last = issues.commands.findLast((one) => one.issue === issue && one.by.level === "write");
     if (!run || (last && !last.reactions.has("+1") && repliesTo(scene, last).length === 0)) return;

@@ -80,6 +80,12 @@ export interface Scene {
 
 /** What starts a job. */
 export interface Trigger {
-  readonly name: "issues" | "issue_comment" | "workflow_run" | "repository_dispatch" | "schedule";
+  readonly name:
+    | "issues"
+    | "issue_comment"
+    | "pull_request"
+    | "workflow_run"
+    | "repository_dispatch"
+    | "schedule";
   readonly payload: object;
 }

@@ -1,5 +1,6 @@
 // Quorum's comments and reactions on simulated issues, as one job reads and writes them.
 import type { Threads } from "../../../src/adapters/github/repository/command-threads.ts";
+import { versionsOf } from "../descriptions.ts";
 import type { Archive } from "./archive.ts";
 import type { Issues } from "./issues.ts";
 import type { Machine } from "./machine.ts";
@@ -17,17 +18,9 @@ export function simulatedThreads(
   { scene, issues, archive, machine }: Around,
   write: (request: () => Promise<void>) => Promise<void>,
 ): Threads {
-  const { github, time, flag } = scene;
+  const { flag } = scene;
   return {
-    read: (issue) =>
-      machine.read(() =>
-        [
-          ...github.comments.map((one) => ({ ...one, isOwn: true, by: null, at: one.createdAt })),
-          ...issues.commands.map((one) => ({ ...one, body: "", isOwn: false, by: one.by.id })),
-        ]
-          .filter((one) => one.issue === issue && one.at + github.lagMs <= time.now())
-          .toSorted((a, b) => a.at - b.at),
-      ),
+    ...threadsOn(scene, machine.read, issues.commands),
     async react({ kind, id }, reaction) {
       const command = issues.commands.find((one) => kind === "comment" && one.id === id);
       const saved = command ? archive.on(command.issue).flatMap((run) => run.commands ?? []) : [];
@@ -36,10 +29,30 @@ export function simulatedThreads(
       }
       await write(async () => void command?.reactions.add(reaction));
     },
+  };
+}
+
+/** The part that only reads. */
+export function threadsOn(
+  { github, time }: Pick<Scene, "github" | "time">,
+  read: Machine["read"],
+  commands: Issues["commands"] = [],
+): Threads {
+  return {
+    read: (issue) =>
+      read(() =>
+        [
+          ...github.comments.map((one) => ({ ...one, isOwn: true, by: null, at: one.createdAt })),
+          ...commands.map((one) => ({ ...one, body: "", isOwn: false, by: one.by.id })),
+        ]
+          .filter((one) => one.issue === issue && one.at + github.lagMs <= time.now())
+          .toSorted((a, b) => a.at - b.at),
+      ),
+    react: () => Promise.resolve(),
     writeInThread: () => Promise.reject(new Error("Nobody writes in review threads here")),
-    branchOf: () => machine.read(() => null),
-    closing: () => machine.read(() => []),
-    descriptions: () => machine.read(() => []),
-    ownPulls: () => machine.read(() => []),
+    branchOf: () => read(() => null),
+    closing: () => read(() => []),
+    descriptions: (pull) => read(() => versionsOf(github, pull, time.now())),
+    ownPulls: () => read(() => []),
   };
 }

@@ -1,6 +1,7 @@
 // The promises that are checked in the end, from GitHub's state and the saved journal.
 import { isCommand } from "../../../src/core/run/commands.ts";
 import { isOver } from "../../../src/core/run/state.ts";
+import { misedited, withoutFollowUps } from "../editors.ts";
 import { misrecorded } from "../outcome.ts";
 import { briefedPlan } from "../reviewer.ts";
 import { childrenIn, violations } from "../violations.ts";
@@ -11,16 +12,18 @@ import type { Scene } from "./scene.ts";
 
 /** @returns one sentence per violation. */
 export function verdict(scene: Scene, archive: Archive, { commands }: Issues): readonly string[] {
-  const { github, base, problems } = scene;
+  const { base, problems } = scene;
+  const github = withoutFollowUps(scene.github, archive.on(7));
+  const labelled = (issue: number) => archive.on(issue).filter(({ started }) => !started.followsUp);
   const expected = [...problems].map(([issue, problem]) => {
-    const [run] = archive.on(issue);
+    const [run] = labelled(issue);
     const plan = run ? briefedPlan(run) : problem.plan;
     const finished = run?.phase.kind === "done";
     return { issue, plan, base, finished, single: plan.units.length === 1 };
   });
   const all = [...expected, ...childrenIn(github, base, archive.on)];
   const runs = all.flatMap(({ issue }) => archive.on(issue));
-  const twice = expected.filter(({ issue }) => archive.on(issue).length > 1);
+  const twice = expected.filter(({ issue }) => labelled(issue).length > 1);
   return [
     ...violations(github, all, scene.verified, scene.hasApp ? "units" : "whole"),
     ...runs.flatMap((run) => misrecorded(run, archive.events(run.started.run))),
@@ -28,6 +31,7 @@ export function verdict(scene: Scene, archive: Archive, { commands }: Issues): r
     ...runs
       .filter((run) => isOver(run) && archive.conversing().includes(run.started.run))
       .map(({ started }) => `${started.run} is over, and its conversations are still saved`),
+    ...misedited(scene, archive.on(7)),
     ...twice.map(({ issue }) => `one label started several runs on issue ${issue}`),
     ...(archive.on(uninvited).length > 0 ? ["a label without permission started a run"] : []),
     ...commands.flatMap((one) => {

@@ -57,8 +57,9 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
       recorded(event, { started: { run, pace } }) {
         if (event.kind === "answered") answers.push({ run, event, at: time.now() });
         if (event.kind !== "looked" && event.kind !== "lineLooked") works();
-        // A poll that failed is retried when the next one would be due.
-        if (event.kind === "faltered") workedAt = time.now() + pace.lookMs;
+        // A poll that failed is retried when the next one would be due. No event tells
+        // whether a check follows a new wording, so that takes a poll too.
+        if (event.kind === "faltered" || event.kind === "pullReworded") workedAt = time.now() + pace.lookMs;
       },
       writes: acts,
       calls(run, microUsd) {

@@ -1,11 +1,11 @@
 // One simulated repository from one seed, in which the Action works on up to three issues.
-import { assert, type Sha } from "../../../src/core/kernel.ts";
+import type { Sha } from "../../../src/core/kernel.ts";
 import { isOver } from "../../../src/core/run/state.ts";
-import { parsePath, withChanges } from "../../../src/core/tree.ts";
 import type { Log } from "../../../src/engine/log.ts";
 import { passesCi } from "../craft.ts";
+import { hasEditors, startEditors, withDecision } from "../editors.ts";
 import { hub } from "../hub.ts";
-import { randomProblem } from "../plans.ts";
+import { configuredTree, randomProblem } from "../plans.ts";
 import { openPurchases } from "../purchases.ts";
 import { random } from "../random.ts";
 import { schedule } from "../schedule.ts";
@@ -35,11 +35,6 @@ const limitMs = 30 * 24 * 60 * minute;
 const jobsMax = 400;
 const silent: Log = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
-const files = {
-  ".github/quorum.yml": "test: test\n",
-  ".github/workflows/ci.yml": "on: pull_request\n",
-};
-
 /** Deterministic in (seed, bug). */
 export async function simulateAction(
   seed: number,
@@ -55,15 +50,22 @@ export async function simulateAction(
   const startCi = ciOf(scene, () => trigger({ name: "workflow_run", payload: {} }));
   const around: Surroundings = { scene, issues, archive, watch, trigger, startCi };
   const arePeopleDone = startPeople(scene, around);
+  const areEditorsDone = startEditors(
+    scene,
+    () => archive.on(7),
+    (payload) => trigger({ name: "pull_request", payload }),
+  );
   const isDone = (): boolean =>
     runner.isQuiet() &&
     arePeopleDone() &&
-    [...problems.keys()].every((issue) => archive.on(issue).some(isOver)) &&
+    areEditorsDone() &&
+    [...problems.keys()].every((issue) => archive.on(issue).slice(0, 1).some(isOver)) &&
     issues.commands.every(
       (one) =>
         one.by.level === "read" || one.reactions.has("+1") || repliesTo(scene, one).length > 0,
     );
   await time.run(() => runner.jobs() >= jobsMax || isDone(), limitMs);
+  if (archive.on(7)[0]?.started.followsUp) scene.count("follow-up");
   return {
     seed,
     violations: [...flagged, ...verdict(scene, archive, issues)],
@@ -79,14 +81,10 @@ function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
   const chance = random(`action/${seed}`);
   const weather = randomWeather(chance.fork("weather"));
   const [time, github] = [schedule(startMs), hub(weather.lagMs)];
-  const changes = Object.entries(files).map(([name, content]) => {
-    const path = parsePath(name);
-    assert(path !== null, "a simulated path is a path");
-    return { path, entry: { mode: "100644", content } as const };
-  });
-  const base = github.commit(withChanges(new Map(), changes), [], "person");
+  const base = github.commit(configuredTree(), [], "person");
   github.move("main", null, base, startMs - minute, "person");
-  const numbers = chance.chance(0.7) ? [7] : [7, 8, 9].slice(0, chance.between(2, 3));
+  const numbers =
+    chance.chance(0.7) || hasEditors(seed) ? [7] : [7, 8, 9].slice(0, chance.between(2, 3));
   const faults: Record<string, number> = {};
   const count = (kind: string): void => void (faults[kind] = (faults[kind] ?? 0) + 1);
   const flagged = new Set<string>();
@@ -102,7 +100,9 @@ function sceneOf(seed: number, bug: ActionBug | null, log: Log) {
     time,
     github,
     base,
-    problems: new Map(numbers.map((n) => [n, randomProblem(chance.fork(`plan/${n}`), 2, 3)])),
+    problems: new Map(
+      numbers.map((n) => [n, withDecision(seed, randomProblem(chance.fork(`plan/${n}`), 2, 3))]),
+    ),
     hasApp: chance.fork("token").chance(0.4),
     verified: new Set(),
     log: { debug: timed("debug"), info: timed("info"), warn: timed("warn"), error: timed("error") },

@@ -13,6 +13,7 @@ const faults = [
   "event doubled",
   "event dropped",
   "event late",
+  "follow-up",
   "job busy",
   "job cancelled",
   "job continued",
@@ -24,10 +25,14 @@ const faults = [
   "outage",
   "pending job replaced",
   "person pushed",
+  "person reworded",
+  "person ticked",
   "reply bought again",
   "save failed",
   "save's answer lost",
   "schedule",
+  "stranger ticked",
+  "wording corrected",
 ];
 
 it("meets every kind of fault and breaks no promise", async () => {
@@ -65,6 +70,11 @@ it.each(actionBugs)("shows the planted bug: %s", async (bug) => {
     found = (await simulateAction(seed, bug)).violations.find((what) => shows.test(what));
   }
   expect(found).toMatch(shows);
+});
+
+it("shows a stranger's tick that takes effect", async () => {
+  const { violations } = await actionCampaign([3, 11, 19], "no permission check", () => 0);
+  expect(JSON.stringify(violations)).toContain("a tick took effect without permission");
 });
 
 it("replays a seed from the command line with the same result", async () => {

@@ -9,6 +9,7 @@ const paths = [
   "decision",
   "early solution",
   "flag approved",
+  "follow-up",
   "new brief",
   "objection",
   "overruled",
@@ -42,15 +43,19 @@ const kinds = [
   "person overruled",
   "person pushed",
   "person retried",
+  "person reworded",
   "person stopped",
+  "person ticked",
   "person wrote",
   "reply bought again",
   "sandbox unavailable",
+  "stranger ticked",
   "webhook doubled",
   "webhook late",
   "webhook lost",
   "webhook reordered",
   "webhook while down",
+  "wording corrected",
 ];
 
 describe("a campaign of 60 worlds", () => {
