@@ -80,9 +80,13 @@ describe("a campaign of 60 worlds", () => {
   });
 
   it("merges each unit once also where one was planned anew", async () => {
-    const report = await campaign([5, 6, 35], null, () => performance.now());
+    const report = await campaign([5, 6, 38], null, () => performance.now());
     expect(report.paths["split"]).toBe(3);
     expect(report.violations).toEqual([]);
+  });
+
+  it("replies once to a tick with several deliveries, although an answer is lost", async () => {
+    expect((await campaign([547, 619, 699], null, () => 0)).violations).toEqual([]);
   });
 
   it("names the seed of a violation", async () => {

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Instant } from "../../../core/kernel.ts";
 import { isOver } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
+import { OutsideError } from "../../../engine/ports.ts";
 import { boxesIn } from "../../../features/decisions/run/boxes.ts";
 import { runForAnswers } from "../../../features/decisions/run/follow-up.ts";
 import { decisionsOnPull } from "../../../features/decisions/run/listed.ts";
@@ -58,11 +59,25 @@ export async function handleTicks(
       const marker = `<!-- quorum:answer ${key} -->`;
       const isAnswered = comments.some(({ isOwn, body }) => isOwn && body.includes(marker));
       const words = isAnswered ? "" : await carryOut(context, ticked, series, key);
-      if (words !== "") await postReply(context, { place, issue: { number: pull } }, marker, words);
+      if (words !== "") {
+        await postReply(context, { place, issue: { number: pull } }, marker, words).catch(
+          (error: unknown) => rethrowOnceListed(context, error, run.started.pace.quietMs),
+        );
+      }
       if (memory) memory.handled[key] = series.at;
     }
   });
   return "answered";
+}
+
+/**
+ * Several deliveries can stand for one series. If its reply may have been written, the next of them
+ * must not get its turn before GitHub lists that reply.
+ */
+async function rethrowOnceListed(context: TriggerContext, error: unknown, quietMs: number) {
+  if (!(error instanceof OutsideError) || error.outcome !== "unknown") throw error;
+  await pause(context, quietMs);
+  throw new OutsideError(error.message, { outcome: "none", retryAfterMs: error.retryAfterMs });
 }
 
 async function readSeries(
