@@ -131,3 +131,19 @@ it("says how long it waits for a CI system that never reports", async () => {
   await one.play(3 * minute);
   expect(one.github.comments[0]?.body).toContain("Travis CI; Quorum goes on without it after");
 });
+
+it("says what the red flag means for which it asks for a review", async () => {
+  const one = stage({
+    plan: planOf(unit("u1")),
+    terms: { notifies: true },
+    agents: (usual) => ({
+      ...usual,
+      async sample(...all) {
+        const answer = await usual.sample(...all);
+        return answer.kind === "code" ? { ...answer, flags: ["build-file"] } : answer;
+      },
+    }),
+  });
+  await one.play(10 * minute);
+  expect(one.github.comments.at(-1)?.body).toMatch(/The change is waiting .*A build file changed/u);
+});

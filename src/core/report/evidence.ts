@@ -32,7 +32,7 @@ export function weakerEvidence(test: TestCommand, hasCi?: boolean): string | nul
   }
   if (test.byExitCode) {
     return (
-      "an exit code, as Quorum cannot read single test results. A person must approve a change " +
+      "an exit code. Quorum cannot read single test results, so a person must approve a change " +
       "unless its new tests make the command fail on the old code."
     );
   }

@@ -283,7 +283,8 @@ function conditionWait(
   }
   if (open.kind === "approval") {
     const ask = `Review ${pull} and approve it, or request changes.`;
-    const flag = redFlags.find(({ id }) => won?.flags.includes(id));
+    // The terminal lists the meanings of flags by itself.
+    const flag = run.started.notifies && redFlags.find(({ id }) => won?.flags.includes(id));
     const meaning = flag ? `. ${flag.explain.replace(/\.$/u, "")}` : "";
     return wait("person", `is waiting because ${open.detail}${meaning}`, ask);
   }

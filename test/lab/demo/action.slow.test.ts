@@ -87,7 +87,8 @@ describe("the Action", () => {
       const threads = theirs.threads.map((thread, i) =>
         i < 2 ? thread : { ...thread, gates: thread.gates.toSpliced(1, 0, "action_required") },
       );
-      expect(mine).toEqual({ ...theirs, threads, markers: [...shared, asked, asked, asked] });
+      const onPull = expect.stringContaining("#4 <!-- quorum:ask ");
+      expect(mine).toEqual({ ...theirs, threads, markers: [...shared, asked, onPull, asked] });
     },
   );
 
