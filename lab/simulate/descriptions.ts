@@ -82,7 +82,7 @@ export function pullRecord(hub: Hub, pull: Pull) {
   return { ...about, ...state, updated_at: time, head: side(pull.branch), base: side(pull.base) };
 }
 
-export const versionsOf = (hub: Hub, number: number, now: number): Version[] =>
-  hub.pulls
-    .find((one) => one.number === number)
-    ?.versions?.filter(({ at }) => at + hub.lagMs <= now) ?? [];
+export const versionsOf = (hub: Hub, number: number, now: number) =>
+  (hub.pulls.find((one) => one.number === number)?.versions ?? [])
+    .filter(({ at }) => at + hub.lagMs <= now)
+    .map((one) => ({ ...one, isDeleted: false }));

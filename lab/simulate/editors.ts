@@ -122,13 +122,15 @@ export function misedited(
   const rule = wordingRuleOf(seed);
   if (!rule) return [];
   const [ticks, replies] = [ticksIn(github).length, repliesIn(github)];
-  const remarks = runs.flatMap((run) => run.remarks?.rounds ?? []).flatMap((one) => one.remarks);
-  const answers = remarks.filter((one) => one.answers);
+  const rounds = runs.flatMap((run) => run.remarks?.rounds ?? []);
+  const answers = rounds.flatMap((one) => one.remarks).filter((one) => one.answers);
   const main = standsAt(github, "main");
   const isChosen = [...((main && github.commits.get(main)?.tree.values()) || [])].some(
     ({ content }) => content === chosenWord,
   );
-  const isRefused = replies.some(({ body }) => body.includes("Nothing was done"));
+  const isRefused =
+    replies.some(({ body }) => body.includes("Nothing was done")) ||
+    rounds.some(({ outcome, replied }) => outcome?.kind === "declined" && replied > 0);
   const isLost = (text: string) =>
     github.pulls.some(({ versions = [] }) => {
       const times = versions.map(({ title, body }) => `${title} ${body}`.split(text).length - 1);

@@ -59,7 +59,8 @@ export function openWatch(scene: Scene, archive: Archive, issues: Issues) {
         if (event.kind !== "looked" && event.kind !== "lineLooked") works();
         // A poll that failed is retried when the next one would be due. No event tells
         // whether a check follows a new wording, so that takes a poll too.
-        if (event.kind === "faltered" || event.kind === "pullReworded") workedAt = time.now() + pace.lookMs;
+        if (event.kind === "faltered" || event.kind === "pullReworded")
+          workedAt = time.now() + pace.lookMs;
       },
       writes: acts,
       calls(run, microUsd) {

@@ -89,6 +89,10 @@ describe("a campaign of 60 worlds", () => {
     expect((await campaign([547, 619, 699], null, () => 0)).violations).toEqual([]);
   });
 
+  it("declines an answer that meets a person's commit, and does not call it needless", async () => {
+    expect((await campaign([723], null, () => 0)).violations).toEqual([]);
+  });
+
   it("names the seed of a violation", async () => {
     const report = await campaign([3], "comment without a look", () => performance.now());
     expect(report.violations[0]).toMatchObject({ seed: 3 });

@@ -334,7 +334,13 @@ function settleRounds(run: Run, unit: number): Run {
   const [state, rounds] = [run.units[unit], run.remarks?.rounds.filter(isMeant) ?? []];
   const before = rounds[0]?.before;
   if (!state || !before) return run;
-  const outcome = outcomeOf(state, before.won);
+  // The attempt found a person's commits, and asked no agent. Older journals' answers have no time.
+  const isDisplaced =
+    hasManualCommits(state) &&
+    rounds.some(({ remarks }) => remarks.some(({ answers }) => answers?.[0]?.at !== undefined));
+  const outcome = isDisplaced
+    ? declinedOutcome("a person's commits came first. Answer again once the gate has passed them")
+    : outcomeOf(state, before.won);
   if (outcome === null) return run;
   if (outcome.kind === "blocked") {
     const isNews = (round: RemarkRound): boolean => isMeant(round) && !round.outcome;
