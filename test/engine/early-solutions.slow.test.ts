@@ -413,6 +413,16 @@ describe("the tests on the base", () => {
     expect(next?.turns?.[0]?.feedback).not.toContain(issue.body);
   });
 
+  it("do not delay a plan that a person must approve, and go on while it waits", async () => {
+    const terms = { mode: "plan", bindsOnlyAnswers: true } as const;
+    const { one, of } = playing({ terms, baseTests: { ms: 3 * minute } });
+    await one.play(2 * minute);
+    expect(one.run()).toMatchObject({ baseTests: "due", phase: { kind: "approval" } });
+    await one.play(10 * minute);
+    expect(one.run()).toMatchObject({ baseTests: "passed", phase: { kind: "approval" } });
+    expect(of("code")).toEqual([]);
+  });
+
   it("cost no model call if they fail at once", async () => {
     const { one } = playing({ baseTests: { ms: 2000, output: "node: not found" } });
     await one.play(minute);

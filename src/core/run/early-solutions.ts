@@ -39,10 +39,12 @@ export const readsIssue = (run: Run, i: number): boolean =>
 export const solvesWholeIssue = (run: Run, i: number): boolean =>
   run.plan.units.length === 1 && readsIssue(run, i);
 
-/** Whether solvers start beside the run's brief. A question is not worth their cost. */
-export const writesEarlySolutions = (run: Run): boolean =>
+/** Whether solvers start beside the run's brief. */
+export const writesEarlySolutions = (run: Run): boolean => startsEarly(run) && !isGated(run);
+
+/** Whether agents may begin before the base's tests end. A question is not worth the risk. */
+export const startsEarly = (run: Run): boolean =>
   !followsPlan(run) &&
-  !isGated(run) &&
   !run.started.corrects &&
   !run.started.followsUp &&
   usesSandbox(run) &&

@@ -65,7 +65,8 @@ function runActions(run: Run): TimedAction[] {
   const untried = run.baseTests === "due" && run.branch.head === null;
   const unloaded = mustLoadSpec(run);
   if (unloaded) list.push([{ kind: "loadSpec" }, 0]);
-  else if (untried && (phase.kind === "briefing" || opens)) list.push([{ kind: "testBase" }, 0]);
+  else if (untried && (["briefing", "approval"].includes(phase.kind) || opens))
+    list.push([{ kind: "testBase" }, 0]);
   const mayAsk = !unloaded && (!untried || run.baseTrial !== undefined);
   if (phase.kind === "briefing") list.push(...briefingActions(run, mayAsk));
   if (started.repository === null) return list;

@@ -5,7 +5,7 @@ import type { Sha } from "../../core/kernel.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { buildFile } from "../../core/red-flags/whole-files.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
-import { solvesWholeIssue, writesEarlySolutions } from "../../core/run/early-solutions.ts";
+import { solvesWholeIssue, startsEarly } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
@@ -95,7 +95,7 @@ export async function testBase(
 
 /** Lets the brief and the early solutions begin while a long suite runs. */
 function watchBaseTests({ run, loaded, ports: { clock }, spending }: ActionContext) {
-  if (!writesEarlySolutions(run)) return undefined;
+  if (!startsEarly(run)) return undefined;
   return watchLongTrials(
     clock,
     run.started.pace.trialMs ?? trialPatienceMs,
