@@ -70,7 +70,7 @@ function describe(run: Run, opening: string, i?: number): string {
     flags.noted,
     // An overview tells what follows from the answers.
     ...(overviewText(run, scope) ? droppedList(run) : decisionList(run, true)),
-    "<sub>Full evidence: the check `quorum/gate`. Questions or changes: mention `@quorum`.</sub>",
+    "Full evidence: the check `quorum/gate`. Questions or changes: mention `@quorum`.",
     forPrograms(i === undefined ? finalRecord(run) : unitRecord(run, i)),
   ];
   const layouts = openingsOf(run, scope).map((summary) => {

@@ -25,7 +25,7 @@ describe("a unit's pull request", () => {
 
       - Evidence: CI only. Nothing was run in a sandbox.
 
-      <sub>Full evidence: the check \`quorum/gate\`. Questions or changes: mention \`@quorum\`.</sub>
+      Full evidence: the check \`quorum/gate\`. Questions or changes: mention \`@quorum\`.
 
       <!--
       <details><summary>Machine-readable summary</summary>
@@ -125,7 +125,7 @@ describe("the final pull request", () => {
 
       - Evidence: CI only. Nothing was run in a sandbox.
 
-      <sub>Full evidence: the check \`quorum/gate\`. Questions or changes: mention \`@quorum\`.</sub>
+      Full evidence: the check \`quorum/gate\`. Questions or changes: mention \`@quorum\`.
 
       <!--
       <details><summary>Machine-readable summary</summary>
