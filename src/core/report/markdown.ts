@@ -221,7 +221,11 @@ const renderedLanguages = /^(?:mermaid|math|geojson|topojson|stl|suggestion)/iu;
 function paragraphLine(line: string, max: number): string {
   const [, row] = /^\|(.+)\| *$/u.exec(line) ?? [];
   if (row !== undefined) {
-    const cells = row.split(/(?<!\\)\|/u).map((cell) => cell.replaceAll("\\|", "|").trim());
+    // GitHub drops surplus cells, so a bar inside code must not start one.
+    const cells = row
+      .replace(/(`[^`]+`|\\\|)|\|/gu, (_, kept?: string) => kept ?? "\n")
+      .split("\n")
+      .map((cell) => cell.replaceAll("\\|", "|").trim());
     const shown = cells.map((cell) => (/^:?-+:?$/u.test(cell) ? cell : withBold(cell, max)));
     return `| ${shown.join(" | ")} |`;
   }

@@ -43,14 +43,28 @@ export function repeatsEarlier(text: string, earlier: readonly string[]): boolea
   });
 }
 
+const negation = /\b(?:no|not|never|cannot|nor|none|nothing|without|only)\b|n['’]t\b/iu;
+
+/** Keywords miss what is short: a denial, a number, an acronym, or a name in code. */
+function hasDetailsOf(clause: string, passage: string): boolean {
+  const names = clause.match(/(?<=`)\w+(?=(?:\(\))?`)|\b(?:[A-Z]{2,}|\d+)\b/gu) ?? [];
+  return (
+    (negation.test(passage) || !negation.test(clause)) &&
+    names.every((name) => ` ${wordsOf(passage)} `.includes(` ${wordsOf(name)} `))
+  );
+}
+
 /** Whether a paragraph, list item or table of the Markdown probably says each of its clauses. */
 export function isToldIn(markdown: string, text: string): boolean {
-  const passages = markdown.split(/\n(?!\|)/u).map(keywordsOf);
+  const passages = markdown.split(/\n(?!\|)/u);
   const clauses = splitSentences(text).flatMap((one) => one.split(/, and |; /u));
   return clauses.every((one) => {
     const own = [...keywordsOf(one)];
     // In a short clause, one other word makes another point.
     const needed = Math.max(1, Math.min(5, own.length), own.length * 0.6);
-    return passages.some((theirs) => own.filter((word) => theirs.has(word)).length >= needed);
+    return passages
+      .filter((passage) => hasDetailsOf(one, passage))
+      .map(keywordsOf)
+      .some((theirs) => own.filter((word) => theirs.has(word)).length >= needed);
   });
 }

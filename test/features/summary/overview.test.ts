@@ -61,6 +61,15 @@ it("lists only the limitations that it does not tell", () => {
   expect(body).toContain("### Limits\n\n- Durations in months are still refused.\n\n");
 });
 
+it.each([
+  ["Durations in weeks are supported.", "Durations in weeks are not supported."],
+  ["Large XML files are refused.", "Large CSV files are refused."],
+  ["Values above 100 are refused.", "Values above 10 are refused."],
+  ["`min` ignores empty lists.", "`max` ignores empty lists."],
+])("does not take %j for %j", (overview, limitation) => {
+  expect(unfoldedPart(bodyWith(overview, { limitations: [limitation] }))).toContain(limitation);
+});
+
 it("folds its end if it is too long, and then lists the limitations that stood there", () => {
   const overview = `It reads days.\n\n### Approach\n\n${"word ".repeat(200)}\n\n${weeks}`;
   const body = bodyWith(overview, { limitations: [weeks] });
@@ -73,6 +82,7 @@ it.each([
   ["# Fixes #2", "### Fixes #&#8203;2"],
   ["| `a \\| b` | @octo |\n|---|--:|", "| <code>a &#x7c; b</code> | @&#8203;octo |\n| --- | --: |"],
   ["**`f` throws** <b>, `2 **3**`", "**`f` throws** &lt;b&gt;, `2 **3**`"],
+  ["| `a || b` | 1 | `2` |", "| <code>a &#x7c;&#x7c; b</code> | 1 | `2` |"],
   ["- [x] [a](b)", String.raw`- \[x\] \[a\](b)`],
 ])("renders %j without mentions, references, links or boxes", (text, shown) => {
   expect(paragraphs(text, 500)).toBe(shown);
