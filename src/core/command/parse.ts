@@ -216,11 +216,13 @@ export function linesOf(comment: string): readonly Line[] {
     .split(/\r\n?|[\n\u2028\u2029]/u);
   const open: OpenMarkup = { fence: null, isComment: false, elements: 0 };
   const lines: Line[] = [];
-  for (const [at, text] of texts.entries()) {
+  for (let at = 0; at < texts.length; at += 1) {
+    const text = texts[at] ?? "";
     const isPlain = open.fence === null && !open.isComment && open.elements === 0;
     const mail = isPlain && text !== "" ? mailAt(texts, at) : null;
     if (mail === "unquoted") break;
-    if (mail === "quoted") continue;
+    if (mail === "wrapped") at += 1;
+    if (mail !== null) continue;
     const isQuote = /^ {0,3}>/.test(text);
     lines.push({
       text,
@@ -261,8 +263,11 @@ const header = /^\*{0,2}(?:From|Von|De|Van|Da) ?:/;
 const nextHeader = /^\*{0,2}(?:Sent|Date|To|Gesendet|Datum|Envoyé|Enviado|Verzonden|Inviato)\b/;
 const mailLineMax = 300;
 
-/** Whether a mail starts at this line. Below a quoted one, its sender may write more. */
-function mailAt(texts: readonly string[], at: number): "quoted" | "unquoted" | null {
+/**
+ * Whether a mail starts at this line. Below a quoted one, its sender may write more. `wrapped`: it
+ * is quoted, and its attribution takes two lines.
+ */
+function mailAt(texts: readonly string[], at: number): "quoted" | "wrapped" | "unquoted" | null {
   const [text = "", next = "", ...rest] = texts
     .slice(at, at + 5)
     .map((one) => one.slice(0, mailLineMax));
@@ -271,7 +276,8 @@ function mailAt(texts: readonly string[], at: number): "quoted" | "unquoted" | n
   // Mail programs wrap a long one.
   if (!isWhole && !attribution.test(`${text} ${next}`.trim())) return null;
   const first = (isWhole ? [next, ...rest] : rest).find((one) => one.trim() !== "");
-  return first?.trimStart().startsWith(">") ? "quoted" : "unquoted";
+  if (!first?.trimStart().startsWith(">")) return "unquoted";
+  return isWhole ? "quoted" : "wrapped";
 }
 
 // How people word a command: with courtesies, or only to explain it.

@@ -1,6 +1,6 @@
 // Commands as people type them, and text that only looks like one.
 import { expect, it } from "vitest";
-import { parseCommands } from "../../../src/core/command/parse.ts";
+import { parseCommands, parseComment } from "../../../src/core/command/parse.ts";
 
 const read = (text: string): readonly string[] =>
   parseCommands(text, "Acme-Bot").map((one) => {
@@ -91,4 +91,9 @@ it("reads several commands in order, and no more than ten", () => {
   const text = "/quorum budget 10\nand then\n/quorum choose Keep it\nas it is\n@quorum retry";
   expect(read(text)).toEqual(["budget 10", "choose Keep it\nas it is", "retry"]);
   expect(read("/quorum why\n".repeat(99)).slice(9)).toEqual(["why", "unclear why"]);
+});
+
+it("leaves out both lines of a mail's wrapped attribution", () => {
+  const mail = `/quorum approve\n\n${attribution.replace("> ", ">\n")}\n\n> Ready.\n\nKeep it.`;
+  expect(parseComment(mail).rest).toBe("> Ready.\n\nKeep it.");
 });
