@@ -1,8 +1,11 @@
 // Review comments on the forge: one attempt for a review, and one true reply to each comment.
 import { afterEach, expect, it } from "vitest";
+import { findRepository } from "../../lab/forge/admin.ts";
 import { readCommit } from "../../lab/forge/objects.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { haltedGateActions } from "../../src/core/run/unit/next.ts";
 import { planOf } from "../core/run/facts.ts";
 import { plainScene, reading, stored, units } from "../injection/scene.ts";
 import { keys } from "../keys.ts";
@@ -324,4 +327,43 @@ it("verifies a change for a review, also one of tests alone, but no mere note", 
   expect(s.events.slice(seen).filter(({ kind }) => ["tested", "verified"].includes(kind))).toEqual(
     [],
   );
+});
+
+it("leaves a person's draft a draft when it pushes a change", async () => {
+  const s = await reviewable();
+  await s.says("ready for review");
+  const { pull } = findRepository(s.forge.world, name)?.issues.get(2) ?? {};
+  assert(!!pull, "the pull request is open");
+  pull.draft = true;
+  const before = await s.headOf();
+  await s.comment("ann", "Shout this.");
+  await s.replied(1);
+  await s.pass(5 * minute);
+  expect(await s.headOf()).not.toBe(before);
+  expect(pull.draft).toBe(true);
+});
+
+it("tells a person who approves by command to use a review", async () => {
+  const s = await reviewable();
+  await s.says("ready for review");
+  await s.admin.comment(name, "ann", 2, "/quorum approve");
+  await s.pass(minute);
+  expect((await s.admin.comments(name, 2)).at(-1)).toContain("submit a review on #2");
+});
+
+it("tells a person that CI, and not the sandbox, has timed out", async () => {
+  const s = await reviewable(pending);
+  await s.pass(120 * minute);
+  expect(await s.says("CI did not report")).toContain("why the checks do not finish");
+});
+
+it("cancels a unit's waiting gate when a person stops the run", async () => {
+  const s = await reviewable({ ...pending, plan: twoUnits });
+  await s.admin.comment(name, "ann", 1, "/quorum stop");
+  await s.says("Stopped by");
+  const [run, head] = [s.run(1), await s.headOf()];
+  const units = run.units.map((one) => ({ ...one, gatePosted: `${head}:pending` }));
+  expect(haltedGateActions({ ...run, units }, 0)).toEqual([
+    [{ kind: "postGate", unit: 0, head, conclusion: "cancelled" }, 0],
+  ]);
 });

@@ -133,6 +133,8 @@ export function draftFolds(run: Run, charsMax: number): readonly string[] {
 export function remedyOf(run: Run, i: number): string | null {
   const state = run.units[i];
   if (state?.phase.kind !== "blocked" || state.phase.paused) return null;
+  if (state.phase.cause.startsWith("CI did not report"))
+    return "Find out on its pull request why the checks do not finish.";
   const evidence = state.best?.evidence ?? (state.phase.draft === null ? null : "unknown");
   return evidence && remedies[evidence];
 }

@@ -165,6 +165,11 @@ function whyNoBriefWaits(run: Run): string | null {
       return "is blocked, and no plan waits for approval. `/quorum why` shows the cause.";
     case "stopped":
       return "is stopped. `/quorum retry` resumes it.";
+    case "review":
+      return (
+        "has no plan that waits. To approve the change or ask for another, submit a review on " +
+        `#${run.final?.pull ?? ""}.`
+      );
     default:
       return unnamedPackages(run) ?? "is already implementing its plan. `/quorum stop` stops it.";
   }

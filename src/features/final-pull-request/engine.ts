@@ -166,7 +166,8 @@ export async function gateFinal(
 ): ActionOutcome<"gateFinal"> {
   const [from, described] = [run.review?.described ?? 0, run.merged];
   const isAmended = run.units.slice(from, described).some(({ skipped }) => !skipped);
-  if (isAmended) await github.describe(pull, pullDraft(run));
+  // Only a person can have made it a draft by now, so it is not marked ready.
+  if (isAmended) await github.describe(pull, { ...pullDraft(run), draft: true });
   const externalId = gateCheckId(
     run.started.run,
     (run.single && run.plan.units[0]?.id) || "final",

@@ -178,15 +178,18 @@ export const awaitsApproval = (run: Run, i: number): boolean =>
   );
 
 /**
- * A blocked unit's gate fails. In a stopped run, a gate that has buttons is cancelled. One that has
- * passed waits again when a person asks for a change.
+ * A blocked unit's gate fails. In a stopped run, a gate that has not passed is cancelled. One that
+ * has passed waits again when a person asks for a change.
  */
 export function haltedGateActions(run: Run, unit: number): TimedAction[] {
   const state = run.units[unit];
   if (!state || state.pull === null || state.branch === null) return [];
   const { branch: head, gatePosted, phase } = state;
   const shows = (conclusion: string): boolean => gatePosted === `${head}:${conclusion}`;
-  if (run.phase.kind === "stopped" && (shows("action_required") || shows("failure"))) {
+  if (
+    run.phase.kind === "stopped" &&
+    (shows("action_required") || shows("failure") || shows("pending"))
+  ) {
     return [[{ kind: "postGate", unit, head, conclusion: "cancelled" }, 0]];
   }
   if (run.phase.kind === "units" && shows("success") && awaitsRound(run, state.pull)) {
