@@ -48,6 +48,16 @@ it("writes a new reply when its last one is old or far up the thread", async () 
   expect(await s.replies(issue)).toHaveLength(3);
 });
 
+it("edits no reply above a later one to the same person", async () => {
+  const s = await talk();
+  const issue = await s.reach("quorum", "approval");
+  await s.say(issue, "/quorum ping");
+  await s.say(issue, "@quorum go ahead");
+  await s.pass(minute);
+  await s.say(issue, "/quorum ping");
+  expect((await s.replies(issue)).join()).not.toContain("Edited to answer");
+});
+
 it("loses no answer and repeats none when a response is lost", async () => {
   let isDue = true;
   const s = await talk({

@@ -40,7 +40,14 @@ export function parseReading(body: string): Reading | null {
       )
       .join("\n");
   const [reply, choice] = [field("reply"), field("choose").replace(/^`([^`]*)`$/u, "$1")];
-  const wish = wishes.find((one) => one === /\w+/u.exec(field("wish").toLowerCase())?.[0]);
+  const named: readonly string[] =
+    field("wish")
+      .toLowerCase()
+      .match(/(?<=^\W*|, | and )\w+/gmu) ?? [];
+  // Only one is carried out, so a stop comes before a retry, and both before the others.
+  const [wish, ...otherWishes] = new Set(
+    (["stop", "retry", ...wishes] as const).filter((one) => named.includes(one)),
+  );
   if (field("wish") && !wish) return null;
   const says = ["replan", "change", "reword"].map(field).join(" ").trim();
   const of = field("replan") ? "plan" : field("reword") ? "wording" : "code";
@@ -49,6 +56,7 @@ export function parseReading(body: string): Reading | null {
     ...(says && { demand: { of, says: clipText(says, 600) } }),
     ...(choice && { choice: clipText(choice, 4000) }),
     ...(wish && { wish }),
+    ...(otherWishes[0] && { otherWishes }),
   };
 }
 

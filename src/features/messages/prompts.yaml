@@ -40,7 +40,7 @@ form: |-
   reword: in place of `change`, if the pull request's title or description is to change
   replan: in place of `change`, if a plan waits for approval and needs other units or another approach
   choose: answers to listed decisions or open points, as in `1b 3a` or `2: their own words`, or to Quorum's open question, as its letter or their own words. Do not repeat them as a change
-  wish: one of approve, merge, budget, run, stop, retry, if they want the plan approved, the pull request merged, more money spent, a new run, all work stopped, or halted work resumed
+  wish: any of approve, merge, budget, run, stop, retry, if they want the plan approved, the pull request merged, more money spent, a new run, all work stopped, or halted work resumed
   reply: last, and at most 80 words: the answer to their question, your question back, or why Quorum cannot do what they ask. State only what you have seen here or looked up, and promise nothing
 
   For "Why a loop here? And n is a poor name, use count":

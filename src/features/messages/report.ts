@@ -42,7 +42,8 @@ const endedText =
   "issue and comment `/quorum run` there.";
 
 function readingTexts(run: Run, message: Message): readonly string[] {
-  const { reading: { reply, demand, wish, failure } = {}, results = [] } = message;
+  const { reading: { reply, demand, wish, otherWishes = [], failure } = {}, results = [] } =
+    message;
   const understood = demand?.says ? `Understood: ${sentence(demand.says, 600)}` : passedOnText;
   const texts = [
     failure && `Quorum could not interpret this: ${sentence(failure, 300)}`,
@@ -50,7 +51,7 @@ function readingTexts(run: Run, message: Message): readonly string[] {
     ...results,
     // Directly below the quoted comment, a "No" would read as the refusal of its request.
     reply && paragraphs(reply, 2000),
-    wish && wishText(run, wish, results),
+    ...new Set([wish, ...otherWishes].map((one) => one && wishText(run, one, results))),
   ].flatMap((text) => text || []);
   const expectsReply = message.isAddressed && message.source !== "issueEdit";
   return texts.length === 0 && expectsReply ? [nothingText] : texts;

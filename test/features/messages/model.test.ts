@@ -69,6 +69,8 @@ it.each([
   ["choose: `1b`\nwish: approve.", { choice: "1b", wish: "approve" }],
   ["change: A.\nreword: B.", { demand: { of: "wording", says: "A. B." } }],
   ["approve", null],
+  ["wish: approve\nwish: budget", { wish: "approve", otherWishes: ["budget"] }],
+  ["wish: budget, stop", { wish: "stop", otherWishes: ["budget"] }],
   ["wish: deploy", null],
   ["kind: answer\nreply: Yes.", null],
 ])("reads the answer %j", (body, reading) => expect(parseReading(body)).toEqual(reading));

@@ -144,6 +144,10 @@ function findEditableReply(
     .findLast((one) => own.includes(markersOf(one).at(-1) ?? ""));
   if (last === undefined || last.at < Date.parse(at) - recentMs) return null;
   if (last.body.includes(keptMark) || words.includes(keptMark)) return null;
+  // Nobody looks for an answer above a later comment of Quorum's to them.
+  const below = all.slice(all.indexOf(last) + 1);
+  if (words !== "" && below.some((one) => one.isOwn && one.body.includes(`@${sender.login} `)))
+    return null;
   const hasRoom = last.body.length + words.length <= sharedCharsMax;
   return hasRoom && markersOf(last).length < answersMax ? last : null;
 }

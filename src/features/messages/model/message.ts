@@ -33,6 +33,8 @@ export interface Reading {
   /** As the arguments of `/quorum choose`. */
   readonly choice?: string;
   readonly wish?: Wish;
+  /** These are only answered. */
+  readonly otherWishes?: readonly Wish[];
   /** Why no model read it. */
   readonly failure?: string;
 }
