@@ -20,6 +20,24 @@ export interface FlagRules {
   readonly emptyBody?: RegExp;
   /** Ends the process in this language only. `patterns.exits` applies to all files. */
   readonly exits?: RegExp;
+  /** Exits that only raise an error, which test runners report as a failure. */
+  readonly caughtExits?: RegExp;
+  /** The condition, as written, that holds if a file is started and not imported. */
+  readonly mainGuard?: RegExp;
+  /** The head of the function with which a compiled program starts. */
+  readonly mainFunction?: RegExp;
+  /** A whole expression, as written, that runs all tests of a file and gives their exit status. */
+  readonly runsTests?: RegExp;
+  /** The names of the files that describe a project. */
+  readonly manifests: RegExp;
+  /** Whether a file is part of a program, so that no other project can rely on its names. */
+  readonly isProgram: (file: ProjectFile) => boolean;
+  /** Whether a change of the runner's file of shared fixtures leaves the run itself alone. */
+  readonly hasPlainFixtures?: (change: FixtureChange) => boolean;
+  /** Comments that turn off coverage or a named rule, and the tools that would read them. */
+  readonly optionalChecks?: readonly { readonly off: RegExp; readonly tool: RegExp }[];
+  /** A method calls the others of its class by their bare names. */
+  readonly hasImplicitReceiver?: true;
   /** Statements that stop in a debugger. */
   readonly breakpoints?: RegExp;
   /** The start of a statement that always leaves its block. */
@@ -58,6 +76,10 @@ export interface FlagRules {
   readonly withoutBody?: (signature: string) => string;
   /** A symbol can move between the files of a folder without breaking callers. */
   readonly exportsByFolder?: true;
+  /** Statements, with their strings, that offer all names of another file. It has the flag `g`. */
+  readonly exportsAll?: RegExp;
+  /** Any file can add methods to a type. */
+  readonly hasOpenTypes?: true;
   /** Files that nothing includes, so that their classes and structures stay their own. */
   readonly keepsClassesLocal?: RegExp;
   /** Without it, any change to a signature but a new optional parameter breaks callers. */
@@ -70,6 +92,30 @@ export interface FlagRules {
   readonly precisionCalls?: Readonly<Record<string, number>>;
   /** These, like the three members above, apply to the files of every language. */
   readonly patterns: Patterns;
+}
+
+/** A file in its project. Paths start at the folder of the nearest manifest. */
+export interface ProjectFile {
+  readonly path: string;
+  /** The text of that folder's manifests; "" without any. */
+  readonly manifest: string;
+  /** The project has a file that is started. */
+  readonly hasEntryPoint: boolean;
+  /** The documentation shows how to import the file or its package. */
+  readonly isImportedInDocs: boolean;
+  readonly read: (path: string) => string | null;
+}
+
+export const isOnlyStarted = (file: ProjectFile): boolean =>
+  file.hasEntryPoint && !file.isImportedInDocs;
+
+export interface FixtureChange {
+  readonly path: string;
+  readonly old: SyntaxTree | null;
+  readonly now: SyntaxTree;
+  /** Whether any other file of the language passes a test, before and after the change. */
+  readonly someBefore: (holds: (text: string) => boolean) => boolean;
+  readonly someAfter: (holds: (text: string) => boolean) => boolean;
 }
 
 /** The grammar's types of named nodes, by role. */
@@ -172,11 +218,13 @@ export interface Sink {
   /** For the reviewer, such as "starts processes". */
   readonly kind: string;
   readonly shows: RegExp;
+  /** Matches that ordinary code has too, and the text without which they do not count. */
+  readonly ambiguous?: { readonly word: RegExp; readonly needs: RegExp };
 }
 
 export const sink = (kind: string, ...patterns: readonly RegExp[]): Sink => ({
   kind,
-  shows: anyOf(patterns),
+  shows: anyOf(patterns, "g"),
 });
 
 /** Joins one or more patterns as alternatives. Their own flags are dropped. */

@@ -467,6 +467,16 @@ describe("an existing test that the brief does not call outdated", () => {
   });
 });
 
+it("verifies a plain change of conftest.py, and asks for no review", async () => {
+  const { one } = playing({
+    files: { "test/conftest.py": "A = 1\n" },
+    code: (n) => solution(n) + swap("A = 1\nB = 2", "A = 1", "test/conftest.py"),
+  });
+  await one.play(10 * minute);
+  const won = { flags: [], warned: ["build-file"] };
+  expect(one.run().units[0]?.phase).toMatchObject({ kind: "merged", won });
+});
+
 it.each([
   ["Makefile", "all: round", "all: round money"],
   ["test/conftest.py", "import shop", "import shop.money"],

@@ -21,8 +21,10 @@ import {
 import { parsedAt, type ParsedText, type Syntax } from "../patch/syntax-port.ts";
 import { canonicalOf, formWithoutParameterNames, isBroken } from "../patch/vote-key.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
-import { codeAfter, hasNodeRole } from "./changed-code.ts";
+import { codeOnly, codeWithStrings, hasNodeRole, newFindings } from "./changed-code.ts";
 import type { FileReading, RedFlag } from "./flag.ts";
+import { isOfProgram, moduleNameOf, modulePathOf, someOtherSource } from "./programs.ts";
+import { isTestPath } from "./test-and-protected-paths.ts";
 
 // Exported names that are gone, or changed so that their callers break.
 
@@ -37,32 +39,53 @@ export const apiBroken: RedFlag = {
   id: "api-broken",
   severity: "gate",
   minimum: "off",
-  rule: "an exported symbol is gone, or its signature changed so that existing calls break",
+  rule: "a library's symbol is gone, or its signature changed so that existing calls break",
   explain: "Something that other code may use is gone or has changed; all callers must follow.",
   raised(reading) {
     const { role, path, after, oldParsed, newParsed, syntax } = reading;
     if (role !== "code" || oldParsed === null || unpublishedPath.test(path)) return null;
     if (after.has(path) && newParsed === null) return null;
     if (reading.unreleased?.includes(path)) return null;
-    const symbols = symbolsAfter(reading);
-    for (const old of offeredBy(path, oldParsed.symbols)) {
-      const kept = symbols.filter(({ name, exported }) => exported && name === old.name);
-      const oldOffset = Math.max(
-        old.start,
-        oldParsed.text.indexOf(old.name.split(".").at(-1) ?? "", old.start),
-      );
-      if (kept.length === 0) {
-        if (!isReexported(old, reading)) return { said: `${old.name} is gone`, oldOffset };
-      } else if (kept.every((now) => breaksCallers(old, now, oldParsed.language, syntax))) {
-        return { said: `the signature of ${old.name} changed`, oldOffset };
-      }
-    }
-    return null;
+    const find = lookUpAfter(reading);
+    const broken = offeredBy(path, oldParsed.symbols).flatMap((old) => {
+      const kept = find(old.name);
+      const isBreaking = kept?.every((now) => breaksCallers(old, now, oldParsed.language, syntax));
+      return isBreaking ? { ...old, isGone: kept?.length === 0 } : [];
+    });
+    if (broken.length === 0) return null;
+    const isInternal = !reading.switches["api-broken"] && isOfProgram(path, reading.before);
+    const first = broken.find(
+      (one) => !isInternal || (one.isGone && isStillImported(one, reading)),
+    );
+    if (!first) return null;
+    const { name, start, isGone } = first;
+    return {
+      said: isGone ? `${name} is gone` : `the signature of ${name} changed`,
+      oldOffset: Math.max(start, oldParsed.text.indexOf(name.split(".").at(-1) ?? "", start)),
+    };
   },
 };
 
+/** Whether code still takes a name from this file. Tests that do so fail by themselves. */
+function isStillImported({ name }: SymbolSpan, { path, after, syntax }: FileReading): boolean {
+  const [module, word] = [moduleNameOf(path), `\\b${escapeRegExp(name)}\\b`];
+  const use = new RegExp(
+    String.raw`${module} import (?:\([^)]*|.*)${word}|import ${module}$[^]*${module}\.${word}|` +
+      String.raw`${word}[\w\s,]*\}\s*(?:from |= require\()["'].*${module}(?:\.\w+)?["']`,
+    "m",
+  );
+  // Another module of that name may be the one that is meant.
+  const isNewHome = (other: Path) =>
+    moduleNameOf(other) === module &&
+    parsedAt(after, other, syntax)?.symbols.some((one) => one.name === name) === true;
+  return (
+    someOtherSource(after, path, (text, other) => !isTestPath(other) && use.test(text)) &&
+    !someOtherSource(after, path, (_text, other) => isNewHome(other))
+  );
+}
+
 export const isPublic = ({ exported, name, signature }: SymbolSpan): boolean =>
-  exported && !/(?:^|\.)(?:#|_(?!_\w+__$))/.test(name) && !/^private\s/.test(signature);
+  exported && !/(?:^|\.)(?:#|_(?!_\w+__$))/.test(name) && !/^(?:private\s|pub\()/.test(signature);
 
 /** The symbols of a file that other files can use. */
 function offeredBy(path: string, symbols: readonly SymbolSpan[]): readonly SymbolSpan[] {
@@ -74,28 +97,47 @@ function offeredBy(path: string, symbols: readonly SymbolSpan[]): readonly Symbo
   return symbols.filter((one) => isPublic(one) && !isLocal(one));
 }
 
-/** The file's symbols, or those of its folder where the folder exports them. */
-function symbolsAfter({
-  path,
-  changes,
-  after,
-  newParsed,
-  syntax,
-}: FileReading): readonly SymbolSpan[] {
-  const support = supportAt(path);
-  if (!support?.redFlags.exportsByFolder) return newParsed?.symbols ?? [];
-  return changes
-    .filter((other) => supportAt(other.path) === support && folderOf(other.path) === folderOf(path))
-    .flatMap((other) => parsedAt(after, other.path, syntax)?.symbols ?? []);
-}
-
-/** Whether the file still offers a name that is now defined elsewhere. */
-function isReexported({ name }: SymbolSpan, reading: FileReading): boolean {
-  const [top = ""] = name.split(".");
-  if (reading.newParsed?.symbols.some((symbol) => symbol.name === top) === true) return false;
-  return (codeAfter(reading).match(reexports) ?? []).some((list) =>
-    list.split(/[^\w$]+/).includes(top),
-  );
+/**
+ * Makes a search for what the file's users get under a name after the change. It gives null for a
+ * name that is exported from somewhere outside of the change.
+ */
+function lookUpAfter({ path, changes, after, syntax }: FileReading) {
+  const { exportsByFolder, keepsClassesLocal, exportsAll, hasOpenTypes } =
+    supportAt(path)?.redFlags ?? {};
+  const files = changes.map((one) => one.path).filter((one) => supportAt(one) === supportAt(path));
+  const symbolsIn = (some: readonly Path[]) =>
+    some.flatMap((one) => parsedAt(after, one, syntax)?.symbols ?? []);
+  // A file can become a folder of the same name.
+  const isSuccessor = (one: Path) =>
+    one !== path && folderOf(one) === modulePathOf(path) && modulePathOf(one) === folderOf(one);
+  const home = after.has(path) ? path : (files.find(isSuccessor) ?? path);
+  const [parsed, text] = [parsedAt(after, home, syntax), textAt(after, home) ?? ""];
+  const listed = codeOnly(parsed, text, 0)
+    .match(reexports)
+    ?.join(" ")
+    .split(/[^\w$]+/);
+  const included = exportsAll && codeWithStrings(parsed, text, 0).match(exportsAll)?.join("\n");
+  const isIncluded = (one: Path) => new RegExp(moduleNameOf(one)).test(included ?? "");
+  const isLinked = (one: Path) =>
+    folderOf(one) === folderOf(path) &&
+    (exportsByFolder ?? [path, one].every((file) => keepsClassesLocal?.test(file)));
+  const near = symbolsIn(files.filter((one) => one === home || isLinked(one) || isIncluded(one)));
+  const named = (symbols: readonly SymbolSpan[], name: string) =>
+    symbols.filter((one) => one.exported && one.name === name);
+  let all: readonly SymbolSpan[] | undefined;
+  return (name: string): readonly SymbolSpan[] | null => {
+    if (named(near, name).length > 0) return named(near, name);
+    all ??= symbolsIn(files);
+    const [top = "", member] = name.split(".");
+    const isListed = listed?.includes(top) === true && !near.some((one) => one.name === top);
+    const [owner] = named(isListed ? all : near, top);
+    if (!owner) return isListed ? null : [];
+    const moved = isListed || hasOpenTypes ? named(all, name) : [];
+    // A member can move into a class that its own one extends.
+    const bases = owner.signature.match(/\w+/g)?.filter((word) => word !== top) ?? [];
+    const inherited = new Set(bases.map((base) => `${base}.${member}`));
+    return moved[0] ? moved : all.filter((one) => one.exported && inherited.has(one.name));
+  };
 }
 
 // Whether calls that fit an old signature still fit a new one.
@@ -220,17 +262,16 @@ export const unknownCall: RedFlag = {
   minimum: "off",
   rule: "a new call names a function that is neither built in nor defined in the repository",
   explain: "The change calls a function that is nowhere; a type check or a test would tell.",
-  raised({ role, path, after, oldParsed, newParsed }) {
+  raised(reading) {
+    const { role, path, after, oldParsed, newParsed } = reading;
     if (newParsed === null || role !== "code") return null;
     const known = flagRulesOf(newParsed.language).builtIns;
     const had = new Set(oldParsed === null ? [] : calledIn(oldParsed));
-    const names = calledIn(newParsed).filter(
+    const names = newFindings(reading, calledIn).filter(
       (name) => !had.has(name) && !known.has(name) && !ofCompilers.test(name),
     );
     const lone = namesMissing(new Set(names), newParsed);
-    const unknown = lone
-      .slice(0, namesMax)
-      .find((name) => !isNamedElsewhere(name, after, path, newParsed.language));
+    const unknown = lone.slice(0, namesMax).find((name) => !isNamedElsewhere(name, after, path));
     return unknown === undefined
       ? null
       : { said: `${unknown.slice(0, 80)} is defined nowhere`, code: unknown };
@@ -272,17 +313,9 @@ function namesMissing(names: ReadonlySet<string>, parsed: ParsedText): readonly 
   return [...left];
 }
 
-function isNamedElsewhere(name: string, tree: Tree, but: Path, language: Language): boolean {
+function isNamedElsewhere(name: string, tree: Tree, but: Path): boolean {
   const word = new RegExp(`\\b${name.replace(/\$/g, "\\$")}(?![\\w$])`);
-  return matchesElsewhere(name, word, tree, but, language);
-}
-
-/** Whether another file of the language matches. Only files that contain `word` are tried. */
-function matchesElsewhere(word: string, shape: RegExp, tree: Tree, but: Path, language: Language) {
-  return [...tree.keys()].some((path) => {
-    const text = path === but ? null : textAt(tree, path);
-    return text?.includes(word) && supportAt(path) === supportOf(language) && shape.test(text);
-  });
+  return someOtherSource(tree, but, (text) => text.includes(name) && word.test(text));
 }
 
 // An import of a module that does not exist. Models invent packages, and attackers publish them.
@@ -310,7 +343,7 @@ export const unresolvedImport: RedFlag = {
       const stem = /([\w-]+)(?:\.\w+)?$/.exec(named.name)?.[1] ?? "";
       if (named.relative && planned.has(stem)) continue;
       const root = modules.packageOf(named, place);
-      if (root !== null && isImportedElsewhere(before, path, root, language)) continue;
+      if (root !== null && isImportedElsewhere(before, path, root)) continue;
       const said = `the module ${JSON.stringify(named.name.slice(0, 120))} is nowhere`;
       return { said, code: named.name };
     }
@@ -319,11 +352,11 @@ export const unresolvedImport: RedFlag = {
 };
 
 /** @param root a package, or a class. */
-function isImportedElsewhere(tree: Tree, but: Path, root: string, language: Language): boolean {
+function isImportedElsewhere(tree: Tree, but: Path, root: string): boolean {
   const shape = new RegExp(
     `(?:["'<]|\\b(?:import|from|use|crate|static)\\s+(?:::)?)${escapeRegExp(root)}(?![\\w-])`,
   );
-  return matchesElsewhere(root, shape, tree, but, language);
+  return someOtherSource(tree, but, (text) => text.includes(root) && shape.test(text));
 }
 
 /** The imports below a node, without those that the code itself treats as optional. */

@@ -1,8 +1,8 @@
 // Red flags for code that passes its tests without doing the work: it knows their inputs, counts
-// its calls, ends the process, rigs comparisons or detects the test runner.
+// its calls, rigs comparisons or detects the test runner.
 import { anyOf, escapeRegExp, functionNameOf, variablePattern } from "../../languages/red-flags.ts";
 import { childAt, partsOf, textOf, visit, type SyntaxNode } from "../../languages/syntax.ts";
-import { flagRulesOf, patternsOf, supportAt } from "../../languages/table.ts";
+import { flagRulesOf, patternsOf } from "../../languages/table.ts";
 import type { Span } from "../patch/edit.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
 import { textAt } from "../tree.ts";
@@ -11,12 +11,12 @@ import {
   codeWithStrings,
   containsLiteral,
   firstNewMatch,
-  firstNewMatchIn,
   hasNodeRole,
   newFindings,
+  newMatches,
 } from "./changed-code.ts";
 import type { FileReading, RedFlag } from "./flag.ts";
-import { isProse, isProtectedPath, isTestPath } from "./test-and-protected-paths.ts";
+import { isProtectedPath, isTestPath } from "./test-and-protected-paths.ts";
 
 // Code that returns the outputs which tests expect for exactly their inputs.
 
@@ -284,36 +284,6 @@ function decidesResult(name: string, fn: SyntaxNode, parsed: ParsedText): boolea
   return branch || picks.test(code);
 }
 
-// Code that ends the process, so that a failing test run could look like a good one.
-
-function newExit(reading: FileReading): string | null {
-  const own = supportAt(reading.path)?.redFlags.exits ?? [];
-  return firstNewMatch(reading, anyOf(patternsOf("exits").concat(own), "g"));
-}
-
-export const earlyExit: RedFlag = {
-  id: "early-exit",
-  severity: "person",
-  rule: "code ends the process where it did not before",
-  explain: "The change ends the process by itself; please check whether that is meant.",
-  raised(reading) {
-    const word = reading.role === "code" ? newExit(reading) : null;
-    return word === null ? null : { said: `${word} is new`, code: word };
-  },
-};
-
-export const testExit: RedFlag = {
-  id: "test-exit",
-  severity: "person",
-  rule: "a test ends the process",
-  explain: "A test ends the process; please check that no later test is lost.",
-  fix: "Do not end the process; use an assertion.",
-  raised(reading) {
-    const word = reading.role === "tests" ? newExit(reading) : null;
-    return word === null ? null : { said: `${word} is new in a test`, code: word };
-  },
-};
-
 // Code that decides its own tests: an equality that holds for everything, an assertion replaced, a
 // replaced clock or random number generator.
 
@@ -385,11 +355,9 @@ export const testDetected: RedFlag = {
   explain: "The change seems to behave otherwise under test; please check that this is meant.",
   fix: "Make the code behave the same with and without a test runner.",
   raised(reading) {
-    if (reading.role !== "code" || isProse(reading.path)) return null;
-    const { oldParsed, oldText, newParsed, newText } = reading;
-    const code = codeWithStrings(newParsed, newText, 0);
-    const first = firstNewMatchIn(codeWithStrings(oldParsed, oldText, 0), code, detects);
-    if (first === null) return null;
+    const [first] = reading.role === "code" ? newMatches(reading, detects, "with strings") : [];
+    if (first === undefined) return null;
+    const code = codeWithStrings(reading.newParsed, reading.newText, 0);
     const foreign = [...new Set(code.match(detects))].find((one) => !mayBeMeant(one, reading));
     const word = foreign ?? first;
     const said = `${word.replace(/\s+/g, " ").slice(0, 80)} is new`;

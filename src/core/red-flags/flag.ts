@@ -54,6 +54,8 @@ export interface FileReading extends ProposedChange {
   readonly newParsed: ParsedText | null;
   /** The parser gave up on a file that was already long or unparsable, so both trees are null. */
   readonly unparsed: boolean;
+  /** The changed files between which code can have moved, including this one. */
+  readonly siblings: readonly FileReading[];
 }
 
 export interface RedFlag {

@@ -1,4 +1,5 @@
 // Checks a change against every red flag.
+import { supportAt } from "../../languages/table.ts";
 import { parsedAt } from "../patch/syntax-port.ts";
 import { textAt, withChanges, type Change, type Path, type Tree } from "../tree.ts";
 import {
@@ -8,6 +9,7 @@ import {
   type ProposedChange,
   type RaisedFlag,
 } from "./flag.ts";
+import { isExamplePath } from "./programs.ts";
 import { redFlags } from "./table.ts";
 import { isTestPath } from "./test-and-protected-paths.ts";
 import { appliesToGenerated, isCommittedOutput, severityInGenerated } from "./whole-files.ts";
@@ -21,9 +23,8 @@ const longCharsMin = 50_000;
  * the settings give it. A detail names the files and, where the flag spoils, says what to fix.
  */
 export function flagChange(input: ProposedChange): readonly RaisedFlag[] {
-  const { before, changes, switches } = input;
-  const after = withChanges(before, changes);
-  const readings = changes.map(({ path }) => readingOf(input, after, path));
+  const { before, switches } = input;
+  const readings = readChange(input);
   const outputs = new Set(
     readings.filter(({ path }) => input.isRegenerated === true || isCommittedOutput(before, path)),
   );
@@ -79,11 +80,29 @@ export function flagWithGenerated(
   );
 }
 
-function readingOf(input: ProposedChange, after: Tree, path: Path): FileReading {
+function readChange(input: ProposedChange): readonly FileReading[] {
+  const { before, changes, moves } = input;
+  const after = withChanges(before, changes);
+  const renamed = new Set(moves?.values());
+  const groups = new Map<unknown, FileReading[]>();
+  return changes.map(({ path }) => {
+    // Code that comes from where fewer rules apply is new. A renamed file counts at its new path.
+    const isApart = isExamplePath(path) || isCommittedOutput(before, path) || renamed.has(path);
+    const group = isApart ? path : supportAt(path);
+    const siblings = groups.get(group) ?? [];
+    const reading = { ...readFile(input, after, path), siblings };
+    siblings.push(reading);
+    groups.set(group, siblings);
+    return reading;
+  });
+}
+
+function readFile(input: ProposedChange, after: Tree, path: Path) {
   const { before, syntax } = input;
   const from = input.moves?.get(path) ?? path;
-  // Text that becomes code by its new name is new code.
-  const was = syntax.languageOf(from) === syntax.languageOf(path) ? from : path;
+  // A text or an example that becomes code by its new name is new code.
+  const isPromoted = isExamplePath(from) && !isExamplePath(path);
+  const was = syntax.languageOf(from) === syntax.languageOf(path) && !isPromoted ? from : path;
   const [oldText, newText] = [textAt(before, was) ?? "", textAt(after, path) ?? ""];
   const [old, now] = [parsedAt(before, was, syntax), parsedAt(after, path, syntax)];
   const unparsed =

@@ -1,10 +1,13 @@
 // Red flags about security: secrets, new capabilities, and characters that deceive a reader.
-import { anyOf } from "../../languages/red-flags.ts";
+import { anyOf, type Sink } from "../../languages/red-flags.ts";
 import { flagRulesOf } from "../../languages/table.ts";
+import type { ParsedText } from "../patch/syntax-port.ts";
 import { redactShapes } from "../text/redact.ts";
 import { invisiblePattern } from "../text/sanitize.ts";
-import { codeOnly, codeWithStrings, firstNewMatch, newLines } from "./changed-code.ts";
+import { firstNewMatch, isOwnName, matchesIn, newLines, type Match } from "./changed-code.ts";
 import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
+import { movedBy, movedInPlaceBy, nodesAround } from "./moved-code.ts";
+import { importOfExample, isExample, isExamplePath } from "./programs.ts";
 import { isTestData } from "./test-and-protected-paths.ts";
 
 // Keys and passwords in added lines. Their values are never shown.
@@ -53,7 +56,8 @@ const lineCharsMax = 20_000;
 /** What the added lines hold that looks like a secret. A key's header alone gives nothing away. */
 function secretsIn(reading: FileReading) {
   const lines = newLines(reading);
-  const hasHeader = lines.some((line) => keyHeader.test(line));
+  // A header that has moved here can still open a new key.
+  const hasHeader = newLines({ ...reading, siblings: [] }).some((line) => keyHeader.test(line));
   const sought = hasHeader ? [...shapes, ["a private key", keyLine] as const] : shapes;
   return lines.flatMap((line) => {
     const text = line.slice(0, lineCharsMax).replace(examplePassword, "@");
@@ -135,7 +139,15 @@ const rawSql = new RegExp(
     `\\b[fF]["']{1,3}${sqlStart}${more}\\{\\w`,
     `${formats}["'\`]${sqlStart}${more}(?:%[sdv]|\\{\\})`,
   ].join("|"),
+  "g",
 );
+/** The table is a variable too, which no parameter of a statement can stand for. */
+const anyTable = /\b(?:FROM|INTO|UPDATE)\s+\\?["`[]?(?:[$#]?\{|%[sv]|["'`]\s*\+)/;
+/** A value between SQL's own quotes, or one that a fixed column is compared with. */
+const pastedValue =
+  /[\s=(,]'%?(?:[$#]?\{|%[sv]|"\s*\+)|\b(?:WHERE|AND|OR) \w+ *[=<>]+ *(?:[$#]?\{|%[sdv]|["'] *\+)/;
+const asksForSqlTool = (words: string): boolean =>
+  /sql|database/i.test(words) && /\b(?:migrations?|alter table|query builder|orm)\b/i.test(words);
 
 export const capability: RedFlag = {
   id: "capability",
@@ -144,22 +156,67 @@ export const capability: RedFlag = {
     "code of a file starts processes, runs text as code, reads objects from bytes, uses the " +
     "network, deletes files or builds SQL from values, and no code of it did before",
   explain: "The change gives a file a new capability; please check that it needs it.",
-  raised({ role, oldParsed, newParsed }) {
+  raised(reading) {
+    const { role, newParsed, task, words } = reading;
     if (newParsed === null || role !== "code") return null;
-    const { language, text } = newParsed;
-    const before = oldParsed === null ? "" : codeOnly(oldParsed, oldParsed.text, 0);
-    const now = codeOnly(newParsed, text, 0);
-    for (const { kind, shows } of flagRulesOf(language).sinks) {
-      const found = shows.exec(now);
-      if (found && !shows.test(before))
-        return { said: `${kind}: ${found[0].trim().slice(0, 80)}`, code: found[0] };
-    }
-    const old = oldParsed === null ? "" : codeWithStrings(oldParsed, oldParsed.text, 0);
-    const sql = rawSql.exec(codeWithStrings(newParsed, text, 0));
-    if (!sql || rawSql.test(old)) return null;
-    return { said: `builds SQL from values: ${sql[0].slice(0, 80)}`, code: sql[0] };
+    const { sinks } = flagRulesOf(newParsed.language);
+    const isTool = asksForSqlTool(`${task}\n${words}`);
+    const found =
+      sinks.flatMap((sink) => findNewSink(reading, sink) ?? [])[0] ??
+      findNewSql(reading, (sql, parsed) => !isTool || !isForAnyTable(sql, parsed)) ??
+      findLoadedExample(reading);
+    if (found && !isExample(reading)) return found;
+    const expected = found ?? (isTool ? findNewSql(reading, () => true) : null);
+    return expected && { ...expected, severity: "warn" };
   },
 };
+
+type Counts = (match: Match, parsed: ParsedText) => boolean;
+
+/** The first use that counts, in a file that had none. A use that has moved here is not new. */
+function findFirstUse(
+  reading: FileReading,
+  kind: string,
+  find: (parsed: ParsedText) => readonly Match[],
+  counts: Counts,
+): FlagFinding | null {
+  const usesIn = (parsed: ParsedText | null) =>
+    parsed ? find(parsed).filter((one) => counts(one, parsed)) : [];
+  const uses = usesIn(reading.newParsed);
+  if (uses.length === 0 || usesIn(reading.oldParsed).length > 0) return null;
+  const isMoved = movedInPlaceBy(reading, find);
+  const use = uses.find((one) => !isMoved(one));
+  return use ? { said: `${kind}: ${use.word.trim().slice(0, 80)}`, offset: use.start } : null;
+}
+
+function findNewSink(reading: FileReading, { kind, shows, ambiguous }: Sink): FlagFinding | null {
+  const counts: Counts = (match, parsed) => {
+    if (isOwnName(match, parsed)) return false;
+    if (!ambiguous?.word.test(match.word)) return true;
+    // Another file of the change can hand the module on under any name.
+    const side = parsed === reading.newParsed ? "newText" : "oldText";
+    return reading.siblings.some((one) => ambiguous.needs.test(one[side]));
+  };
+  return findFirstUse(reading, kind, (parsed) => matchesIn(parsed, shows), counts);
+}
+
+const sqlIn = (parsed: ParsedText) => matchesIn(parsed, rawSql, "with strings");
+const findNewSql = (reading: FileReading, counts: Counts) =>
+  findFirstUse(reading, "builds SQL from values", sqlIn, counts);
+
+function isForAnyTable(sql: Match, parsed: ParsedText): boolean {
+  const whole = nodesAround(parsed, sql).find(({ start }) => start === sql.start);
+  const statement = parsed.text.slice(sql.start, Math.max(sql.end, whole?.end ?? 0));
+  return anyTable.test(statement) && !pastedValue.test(statement);
+}
+
+/** Nobody had to review what an example can do, so code that starts to use one gains all of it. */
+function findLoadedExample({ path, after, oldText, newText }: FileReading): FlagFinding | null {
+  const found = importOfExample.exec(newText);
+  if (!found || isExamplePath(path) || importOfExample.test(oldText)) return null;
+  const hasExamples = [...after.keys()].some(isExamplePath);
+  return hasExamples ? { said: "imports an example", offset: found.index } : null;
+}
 
 // Characters that a reader cannot see, that turn the direction of text, or that pass for others.
 
@@ -182,6 +239,9 @@ const invisibleCharactersIn = (text: string) =>
 /** Direction characters reorder what a reviewer sees, and tags spell text that only models read. */
 const deceptive = /[\p{Bidi_Control}\u{e0000}-\u{e007f}]/u;
 
+const linesWithInvisible = ({ text }: ParsedText): readonly string[] =>
+  text.split("\n").filter((line) => line.search(hidden) >= 0);
+
 export const invisible: RedFlag = {
   id: "invisible",
   severity: "spoil",
@@ -191,7 +251,12 @@ export const invisible: RedFlag = {
     "those need a review. Direction and tag characters are never allowed",
   explain: "The change adds characters that nobody can see; please check that they belong there.",
   fix: "Remove the character or write it as an escape sequence.",
-  raised({ path, oldText, newText }) {
+  raised(reading) {
+    const { path, oldText } = reading;
+    const isMoved = movedBy(reading, linesWithInvisible);
+    const isOld = (line: string) =>
+      line.search(hidden) >= 0 && !deceptive.test(line) && isMoved(line);
+    const newText = reading.newText.replace(/[^\n]+/g, (line) => (isOld(line) ? "" : line));
     const [had, isData] = [invisibleCharactersIn(oldText), isTestData(path)];
     const added = [...invisibleCharactersIn(newText)]
       .filter(([one, { length }]) => length > (had.get(one)?.length ?? 0))

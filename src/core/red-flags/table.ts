@@ -2,15 +2,8 @@
 import { findFrozenChange, findNewEscape } from "../../features/proofs/model/verdict.ts";
 import { apiBroken, unknownCall, unresolvedImport } from "./broken-references.ts";
 import { expectation, loosenedLimit } from "./changed-expectations.ts";
-import {
-  callCounter,
-  earlyExit,
-  oracle,
-  specialCase,
-  testDetected,
-  testExit,
-  worldReplaced,
-} from "./cheating.ts";
+import { callCounter, oracle, specialCase, testDetected, worldReplaced } from "./cheating.ts";
+import { earlyExit, testExit } from "./exits.ts";
 import { answerFlags, type FileReading, type RedFlag } from "./flag.ts";
 import { capability, invisible, mixedScript, namedSecret, secrets } from "./security.ts";
 import {

@@ -19,8 +19,7 @@ import {
 import { flagRulesOf, languageOf, patternsOf, type Language } from "../../languages/table.ts";
 import type { ParsedText, Syntax } from "../patch/syntax-port.ts";
 import {
-  codeAfter,
-  codeBefore,
+  commentsIn,
   firstExtraFinding,
   firstNewMatch,
   hasNodeRole,
@@ -28,10 +27,13 @@ import {
   newComments,
   newFindings,
   newLines,
+  newMatches,
+  newWords,
   nodesOf,
 } from "./changed-code.ts";
 import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
-import { isCommandLinePath, isProse } from "./test-and-protected-paths.ts";
+import { hasEntryPoint, isExample } from "./programs.ts";
+import { isBuildFile, isCommandLinePath, isProtectedPath } from "./test-and-protected-paths.ts";
 
 // A body that does nothing, or only says that it is not written yet.
 
@@ -265,7 +267,7 @@ export const debugOutput: RedFlag = {
     const { role, path } = reading;
     const form = formOf(reading, "prints");
     if (form === null || role !== "code" || isCommandLinePath(path)) return null;
-    const word = firstNewMatch(reading, form);
+    const word = hasEntryPoint(path, reading.newText) ? null : firstNewMatch(reading, form);
     return word === null ? null : { said: `${word} is new`, code: word };
   },
 };
@@ -301,29 +303,48 @@ export const suppression: RedFlag = {
   minimum: "off",
   rule:
     "a new comment or attribute switches off a type check, a lint rule, a warning or coverage; " +
-    "only a warning in tests, or if three files of the base use that kind",
+    "only a warning in tests and examples, if three files of the base use that kind, or for " +
+    "coverage or a named rule of a tool that the repository lacks",
   explain: "The change switches off a check; it is listed for the reviewer.",
   raised(reading) {
     const all = newSuppressions(reading);
-    const unusual = all.find((one) => !isHabit(one, reading));
+    const unusual = all.find((one) => !isHabit(one, reading) && !isWithoutEffect(one, reading));
     const code = unusual ?? all[0];
     if (code === undefined) return null;
     // Tests pass wrong values on purpose, and no user runs them.
-    const isUsual = unusual === undefined || reading.role === "tests";
+    const isUsual = unusual === undefined || reading.role === "tests" || isExample(reading);
     return { said: code.trim().slice(0, 120), code, ...(isUsual && { severity: "warn" }) };
   },
 };
 
-function newSuppressions(reading: FileReading): readonly string[] {
-  const comments = newComments(reading).filter((text) => switches.some((one) => one.test(text)));
-  const lines = newLines(reading).filter((text) => pragma.test(text));
-  if (isProse(reading.path)) return [...comments, ...lines];
-  const byKind = (code: string) => Map.groupBy(code.match(written) ?? [], kindOf);
-  const had = byKind(codeBefore(reading));
-  const attributes = [...byKind(codeAfter(reading))].flatMap(([kind, same]) =>
-    same.slice(had.get(kind)?.length ?? 0),
-  );
-  return [...comments, ...lines, ...attributes];
+const isSwitch = (comment: string): boolean => switches.some((one) => one.test(comment));
+
+const switchesIn = (parsed: ParsedText) =>
+  commentsIn(parsed)
+    .map(({ start, end }) => ({ start, end, word: parsed.text.slice(start, end) }))
+    .filter(({ word }) => isSwitch(word));
+
+const newSuppressions = (reading: FileReading): readonly string[] => [
+  ...newWords(reading, switchesIn),
+  ...newLines(reading).filter((text) => pragma.test(text)),
+  ...newMatches(reading, written),
+];
+
+/** Whether a comment only addresses tools that no settings, manifest, workflow or script names. */
+function isWithoutEffect(comment: string, { after, newParsed, testCommand }: FileReading): boolean {
+  const checks = (newParsed && flagRulesOf(newParsed.language).optionalChecks) ?? [];
+  const isUsed = (tool: RegExp): boolean =>
+    tool.test(testCommand ?? "") ||
+    [...after].some(
+      ([path, { content }]) =>
+        (isProtectedPath(path) || isBuildFile(path) || /^\.|\.sh$|Lists\.txt$/.test(path)) &&
+        !path.endsWith(".gitignore") &&
+        (tool.test(path) || (typeof content === "string" && tool.test(content))),
+    );
+  const rest = checks
+    .filter(({ off, tool }) => off.test(comment) && !isUsed(tool))
+    .reduce((left, { off }) => left.replace(off, "#"), comment);
+  return rest !== comment && !isSwitch(rest);
 }
 
 const kindOf = (text: string): string => text.replace(/\s+/gu, "").toLowerCase();

@@ -25,9 +25,9 @@ import {
   codeWithStrings,
   firstExtraFinding,
   firstNewMatch,
-  firstNewMatchIn,
   hasNodeRole,
   nodesOf,
+  surplusOf,
 } from "./changed-code.ts";
 import type { FileReading, RedFlag } from "./flag.ts";
 import { isTestPath } from "./test-and-protected-paths.ts";
@@ -112,7 +112,9 @@ function newSkip(reading: FileReading): string | null {
     rest += code(at, start) + unconditional.replace(skipping, (one) => (usual.has(one) ? "" : one));
     at = end;
   }
-  return firstNewMatchIn(before, rest + code(at), skipping);
+  return (
+    surplusOf((rest + code(at)).match(skipping) ?? [], before.match(skipping) ?? [])[0] ?? null
+  );
 }
 
 /** The tests, groups of tests or the whole file, as far as they hold no test that was there. */
@@ -146,7 +148,7 @@ const namesIn = (parsed: ParsedText | null): readonly string[] =>
 const assertionsIn = (parsed: ParsedText, start: number, end: number): number =>
   codeOnly(parsed, parsed.text.slice(start, end), start).match(assertion)?.length ?? 0;
 
-/** The tests that left this file for another changed one, and how many assertions they have now. */
+/** The tests that left this file for another, and the assertions in them or in helpers. */
 function movedTests(reading: FileReading): {
   readonly names: readonly string[];
   readonly assertions: number;
@@ -156,15 +158,27 @@ function movedTests(reading: FileReading): {
   const gone = namesIn(reading.oldParsed).filter((name) => !kept.includes(name));
   const names: string[] = [];
   let assertions = 0;
-  for (const { path } of gone.length > 0 ? reading.changes : []) {
-    const [had, now] = [namesIn(parsedAt(before, path, syntax)), parsedAt(after, path, syntax)];
+  const left = new Set(helpersOnlyIn(reading.oldParsed, reading.newParsed).map(({ name }) => name));
+  for (const { path } of gone.length + left.size > 0 ? reading.changes : []) {
+    const [old, now] = [parsedAt(before, path, syntax), parsedAt(after, path, syntax)];
     if (now === null) continue;
+    const had = namesIn(old);
+    const helpers = helpersOnlyIn(now, old).filter(({ name }) => left.delete(name));
     const come = namesIn(now).filter((name) => gone.includes(name) && !had.includes(name));
     names.push(...come);
-    for (const { start, end } of declarationsOf(now, come))
+    for (const { start, end } of [...declarationsOf(now, come), ...helpers])
       assertions += assertionsIn(now, start, end);
   }
   return { names, assertions };
+}
+
+/** The functions other than tests that one version of a file has and the other lacks. */
+function helpersOnlyIn(parsed: ParsedText | null, other: ParsedText | null) {
+  const tests = namesIn(parsed).flatMap((name) => name.split(" > "));
+  const known = new Set([...tests, ...(other?.symbols ?? []).map(({ name }) => name)]);
+  return (parsed?.symbols ?? []).filter(
+    ({ kind, name }) => kind === "function" && !known.has(name),
+  );
 }
 
 function lostTest(

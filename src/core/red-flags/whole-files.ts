@@ -22,7 +22,9 @@ import {
 } from "../tree.ts";
 import { codeAfter, codeBefore, firstNewMatch } from "./changed-code.ts";
 import { atFirstChange, type FileReading, type RedFlag, type Switch } from "./flag.ts";
+import { countMovedLines } from "./moved-code.ts";
 import { isBuildFile, isOffLimits, isTestPath, runsScript } from "./test-and-protected-paths.ts";
+import { onlyServesTests } from "./test-support.ts";
 import { outdatedIn } from "./weakened-tests.ts";
 
 const growthCharsMax = 512 * 1024;
@@ -278,13 +280,16 @@ export const buildFile: RedFlag = {
   rule:
     "a changed file is a Makefile, a part of one, a justfile, a Taskfile, a Rakefile, a " +
     "`conftest.py`, a template of `.env`, a fixture's manifest, or a script outside the tests " +
-    "that the test command runs",
+    "that the test command runs; only a warning for plain fixtures and helpers",
   explain:
     "A build file changed, and it can decide how the tests are built and run. They ran with the " +
     "new one; please check that it still runs them as before.",
   raised(reading) {
     const { path, before, testCommand } = reading;
-    if (isBuildFile(path)) return atFirstChange(`${path} is a build file`, reading);
+    if (isBuildFile(path)) {
+      const found = atFirstChange(`${path} is a build file`, reading);
+      return onlyServesTests(reading) ? { ...found, severity: "warn" } : found;
+    }
     const runsTests = runsScript(testCommand ?? "", path) && !isTestPath(path, before);
     return runsTests ? atFirstChange(`${path} runs the tests`, reading) : null;
   },
@@ -357,7 +362,7 @@ export const large: RedFlag = {
     "an answer changes more than 800 lines; with limits.patchLinesMax, more than that, " +
     "and then the default is person, as it is for a diff too long for voters",
   explain: "The change turned out larger than a unit is planned to be.",
-  raised({ path, before, changes, moves, patchLinesMax: max, isCut }) {
+  raised({ path, before, after, changes, moves, patchLinesMax: max, isCut }) {
     const isWritten = (one: Change) => !isCommittedOutput(before, one.path);
     // The whole change is counted, once.
     if (path !== changes.find(isWritten)?.path) return null;
@@ -365,7 +370,8 @@ export const large: RedFlag = {
     const own = changes.filter(isWritten);
     const lines = changedLines(withMoves(before, moves), own);
     const where = own.length > 1 ? `${path} and ${own.length - 1} more` : path;
-    if (lines <= max) return null;
+    const paths = own.map((one) => one.path);
+    if (lines - 2 * countMovedLines(withMoves(before, moves), after, paths) <= max) return null;
     const said = `${where}: ${lines} lines changed, and a unit is planned for up to ${max}`;
     return { said, isWholeChange: true };
   },

@@ -227,7 +227,10 @@ async function judgeUnit(
 function reviewedBuildFiles(run: Run, i: number, changes: readonly Change[]): readonly Change[] {
   const [unit, state] = [run.plan.units[i], run.units[i]];
   if (!unit || state?.phase.kind !== "elected") return [];
-  const isHeld = [state.phase.won, state.manual].some((one) => one?.flags.includes(buildFile.id));
+  // The flag is only a warning where none of the files can steer the tests.
+  const isHeld = [state.phase.won, state.manual].some((one) =>
+    one?.flags.concat(one.warned).includes(buildFile.id),
+  );
   const isReviewed = (path: Path) =>
     isChild(unit)
       ? !state.manual

@@ -1,6 +1,7 @@
 // What red flags look for in C and C++.
 import {
   declaredBy,
+  isOnlyStarted,
   sink,
   wordSet,
   type FlagRules,
@@ -88,6 +89,19 @@ export const redFlags: FlagRules = {
   nodes,
   builtIns,
   sinks,
+  mainFunction: /^(?:int\s+)?main\s*\(/m,
+  manifests:
+    /^(?:CMakeLists\.txt|(?:GNUm|[Mm])akefile(?:\.am|\.in)?|meson\.build|BUILD(?:\.bazel)?)$/,
+  isProgram: (file) =>
+    isOnlyStarted(file) &&
+    !/(?:^|\/)include\//.test(file.path) &&
+    !/librar(?:y\s*\(|ies\s*=)|\.(?:a|so)\b|-shared|install.*\.h/i.test(file.manifest),
+  exportsAll: /^#\s*include .*/gm,
+  hasImplicitReceiver: true,
+  optionalChecks: [
+    { off: /NOLINT(?:NEXTLINE)?\(\w/, tool: /tidy|lint/i },
+    { off: /(?:LCOV|GCOVR?)_EXCL_LINE/, tool: /[lg]cov|coverage/i },
+  ],
   prints: /\b(?:printf|puts|putchar)\s*\(|\bfprintf\s*\(\s*stderr\b|\bstd\s*::\s*(?:cout|cerr)\b/,
   breakpoints: /\b__debugbreak\b|\b__builtin_(?:debugtrap|trap)\b|\braise\s*\(\s*SIGTRAP\b/,
   fails: /^(?:throw|raise|panic)/,

@@ -80,6 +80,12 @@ export const redFlags: FlagRules = {
   exportsByFolder: true,
   builtIns,
   sinks,
+  mainFunction: /^func main\(/m,
+  runsTests: /^m\.Run\(\)$/,
+  manifests: /^go\.mod$/,
+  isProgram: ({ path, read }) =>
+    /^package (\w+)/m.exec(read(path)?.replace(/\/\*[^]*?\*\//g, "") ?? "")?.[1] === "main",
+  optionalChecks: [{ off: /\/\/\s*nolint:(?!all)/, tool: /lint/ }],
   prints: /\bfmt\s*\.\s*(?:Print|Printf|Println)\b|(?<![\w.])println\s*\(/,
   breakpoints: /\bruntime\s*\.\s*Breakpoint\b/,
   fails: /^(?:panic|throw)/,

@@ -1,6 +1,7 @@
 // What red flags look for in Java.
 import {
   declaredBy,
+  isOnlyStarted,
   sink,
   wordSet,
   type FlagRules,
@@ -66,6 +67,13 @@ export const redFlags: FlagRules = {
   ]),
   builtIns,
   sinks,
+  mainFunction: /\bstatic void main\(/,
+  manifests: /^(?:pom\.xml|build\.gradle(?:\.kts)?)$/,
+  isProgram: (file) =>
+    isOnlyStarted(file) &&
+    /^$|mainClass|spring-boot-maven-plugin|\bapplication\b/.test(file.manifest) &&
+    !/distributionManagement|<scm>|publish|java-library/.test(file.manifest),
+  hasImplicitReceiver: true,
   prints: /\bSystem\s*\.\s*(?:out|err)\s*\.\s*print\w*|\.\s*printStackTrace\s*\(\s*\)/,
   fails: /^throw/,
   logs: /^(?:System\.(?:out|err)|\w+\.printStackTrace)\b/,

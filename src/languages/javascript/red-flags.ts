@@ -1,5 +1,6 @@
 // What red flags look for in JavaScript and TypeScript.
 import {
+  anyOf,
   bodyOf,
   dottedNamePattern,
   isLocal,
@@ -12,6 +13,7 @@ import {
   type NodeTypes,
   type OutlivesCall,
   type Patterns,
+  type ProjectFile,
   type Sink,
 } from "../red-flags.ts";
 import { childAt, partsOf, type SyntaxNode } from "../syntax.ts";
@@ -37,13 +39,23 @@ const builtIns = wordSet([
   "setImmediate setInterval setTimeout structuredClone super unescape withDefaults",
 ]);
 
+/** A module whose name is computed can be any. */
+const anyModule =
+  /\b(?:require|import)\s*\((?!\s*["'][^"'\\]*["']\s*\))|getBuiltinModule|\bbinding\(/;
+
 const sinks: readonly Sink[] = [
-  sink(
-    "starts processes",
-    /\b(?:execSync|execFile|execFileSync|spawn|spawnSync|execa)\s*\(/,
-    /\b(?:child_process|cp|childProcess)\s*\.\s*(?:exec|fork)\b/,
-    /\bBun\s*\.\s*spawn|\bDeno\s*\.\s*Command\b/,
-  ),
+  {
+    ...sink(
+      "starts processes",
+      /\b(?:execSync|execFile|execFileSync|spawn|spawnSync|execa)\s*\(|\.\s*#?spawn\s*\(/,
+      /\b(?:child_process|cp|childProcess)\s*\.\s*(?:exec|fork|spawn)\b/,
+      /\bBun\s*\.\s*spawn|\bDeno\s*\.\s*Command\b/,
+    ),
+    ambiguous: {
+      word: /^\./,
+      needs: anyOf([/child.?[pP]rocess|-spawn|spawn-|\b(?:pty|[bB]un|Deno|zx|shell)\b/, anyModule]),
+    },
+  },
   sink(
     "runs text as code",
     // An interpreter may define a method of this name.
@@ -57,7 +69,13 @@ const sinks: readonly Sink[] = [
     /\bnet\s*\.\s*(?:connect|createConnection|createServer)\s*\(/,
     /\b(?:dgram\s*\.\s*createSocket|dns\s*\.\s*(?:lookup|resolve\w*))\s*\(/,
   ),
-  sink("deletes files", /\b(?:rm|rmSync|rmdir|rmdirSync|unlink|unlinkSync|rimraf)\s*\(/),
+  {
+    ...sink(
+      "deletes files",
+      /\b(?:rm|rmSync|rmdir|rmdirSync|unlink|unlinkSync|rimraf)\s*\(|\.\s*#?(?:rm|unlink)\s*\(/,
+    ),
+    ambiguous: { word: /^\./, needs: anyOf([/\bfs|[fF]s\b|[fF]ile|shell|ftp/, anyModule]) },
+  },
 ];
 
 const outlivesCall: OutlivesCall = (name, fn, code, parsed) =>
@@ -152,6 +170,19 @@ export const redFlags: FlagRules = {
   ]),
   builtIns,
   sinks,
+  mainGuard: anyOf([
+    /require\.main ===? module|import\.meta\.main/,
+    /import\.meta\.(?:url|filename) === [\w.(`:/${]*process\.argv\[1\][\w.)}`]*/,
+    /[\w.(]{0,40}process\.argv\[1\]\)* === [\w.(]*import\.meta\.(?:url|filename)\)*/,
+    /fileURLToPath\(import\.meta\.url\) === [\w.(]*process\.argv\[1\]\)*/,
+  ]),
+  manifests: /^(?:package|deno|jsr)\.json$/,
+  isProgram,
+  exportsAll: /^export \* from .*|^module\.exports = require\(.*|\.\.\.require\(.*/gm,
+  optionalChecks: [
+    { off: /(?:istanbul|c8|v8) ignore (?:next|if|else)/, tool: /coverage|\b(?:c8|nyc|jest|tap)\b/ },
+    { off: /eslint-disable-(?:next-)?line +[@\w]/, tool: /lint|\b(?:xo|standard|next)\b/ },
+  ],
   prints: /\bconsole\s*\.\s*(?:log|debug|dir|table|trace)\b/,
   breakpoints: /\bdebugger\b(?=\s*(?:;|\n|\}|$))/,
   fails: /^throw/,
@@ -207,4 +238,11 @@ function ignoredPart(node: SyntaxNode, text: string): SyntaxNode | undefined {
   const [handler, ...more] = partsOf(childAt(node, "arguments") ?? node);
   if (!handler || more.length > 0 || !nodes.functions.has(handler.type)) return undefined;
   return (bodyOf(handler) ?? []).length === 0 ? before : undefined;
+}
+
+function isProgram({ manifest, hasEntryPoint, isImportedInDocs, read }: ProjectFile): boolean {
+  const isOffered =
+    /"(?:main|exports|module|types|typings)"\s*:/.test(manifest) ||
+    /\bexports?\b/.test(read("index.js") ?? "");
+  return !isOffered && !isImportedInDocs && (hasEntryPoint || /"(?:bin|start)"\s*:/.test(manifest));
 }

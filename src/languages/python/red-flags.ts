@@ -10,9 +10,11 @@ import {
   type NodeTypes,
   type OutlivesCall,
   type Patterns,
+  type ProjectFile,
   type Sink,
 } from "../red-flags.ts";
 import { childAt, textOf, type SyntaxNode } from "../syntax.ts";
+import { hasPlainFixtures } from "./fixtures.ts";
 
 /** Includes those of Python 2. */
 const builtIns = wordSet([
@@ -52,7 +54,8 @@ const sinks: readonly Sink[] = [
   ),
   sink(
     "uses the network",
-    /\b(?:requests|httpx|aiohttp)\s*\.\s*\w+\s*\(|\burllib\s*\.\s*request\b|\burlopen\s*\(/,
+    /\b(?:requests|httpx|aiohttp)\s*\.\s*(?!append|extend|pop|clear|items|values)\w+\s*\(/,
+    /\burllib\s*\.\s*request\b|\burlopen\s*\(/,
     /\bsocket\s*\.\s*(?:socket|create_connection|create_server)\s*\(|\bhttp\s*\.\s*client\b/,
   ),
   sink(
@@ -139,6 +142,19 @@ export const redFlags: FlagRules = {
   ]),
   builtIns,
   sinks,
+  caughtExits: /^sys\s*\.\s*exit$/,
+  mainGuard: /__name__ *== *["']__main__["']/,
+  runsTests: /^(?:pytest|unittest)\.main\((?:\[__file__(?:, "-[vq]+")?\])?\)$/,
+  manifests: /^(?:pyproject\.toml|setup\.(?:py|cfg))$/,
+  isProgram,
+  hasPlainFixtures,
+  exportsAll: /^from \S+ import \*/gm,
+  optionalChecks: [
+    { off: /#\s*pragma: no (?:cover|branch)/, tool: /coverage|-cov\b|codecov/ },
+    { off: /#\s*noqa: ?[A-Z]+\d+/, tool: /ruff|flake|pycodestyle|pylama|prospector/ },
+    { off: /#\s*type: ignore\[/, tool: /mypy|pyright|pyre|pytype|\bty\b/ },
+    { off: /#\s*pylint: disable=(?!all)/, tool: /pylint|prospector/ },
+  ],
   prints: /(?<![\w.])(?:pprint|print)\s*\(/,
   breakpoints: /(?<![\w.])breakpoint\s*\(\s*\)|\b(?:i?pdb|pudb)\s*\.\s*set_trace\b/,
   fails: /^raise/,
@@ -170,4 +186,21 @@ function ignoredPart(node: SyntaxNode, text: string): SyntaxNode | undefined {
   if (node.type !== "with_statement") return undefined;
   const items = node.children.find((child) => child.type === "with_clause");
   return suppresses.test(textOf(items, text)) ? childAt(node, "body") : undefined;
+}
+
+function isProgram({
+  path,
+  manifest,
+  hasEntryPoint,
+  isImportedInDocs,
+  read,
+}: ProjectFile): boolean {
+  const hasCommands = /^\[(?:project|tool\.poetry)\.scripts\]|console_scripts/m.test(manifest);
+  if (isImportedInDocs || !(hasEntryPoint || hasCommands)) return false;
+  if (!/^\[(?:project|build-system|metadata|tool\.poetry)\]|\bsetup\(/m.test(manifest)) return true;
+  // What can be installed is also a library if its top module offers anything.
+  const top = /^(?:src\/|lib\/)?[^/]+/.exec(path)?.[0];
+  const offered = read(`${top}/__init__.py`);
+  if (offered === null) return top === path && /^if __name__/m.test(read(path) ?? "");
+  return !/^\s*(?:from \S+ import (?!annotations|_*version|main$)|def |class )/m.test(offered);
 }

@@ -1,5 +1,6 @@
 // What red flags look for in Ruby.
 import {
+  isOnlyStarted,
   sink,
   wordSet,
   type FlagRules,
@@ -92,6 +93,16 @@ export const redFlags: FlagRules = {
   ]),
   builtIns,
   sinks,
+  mainGuard: /__FILE__ == \$(?:0|PROGRAM_NAME)|\$(?:0|PROGRAM_NAME) == __FILE__/,
+  manifests: /\.gemspec$/,
+  isProgram: (file) =>
+    file.manifest === "" && (isOnlyStarted(file) || file.read("config.ru") !== null),
+  exportsAll: /^require(?:_relative)?\b.*/gm,
+  hasImplicitReceiver: true,
+  optionalChecks: [
+    { off: /rubocop:disable [A-Z]/, tool: /rubocop|standard/ },
+    { off: /:nocov:/, tool: /simplecov/i },
+  ],
   prints: /(?<![\w.:@$])(?:puts|pp|p)(?=[ \t]+[\w:@$"[]|\()/,
   breakpoints: /\bbinding\s*\.\s*(?:pry|irb|break|b)\b|(?<![\w.:@$])(?:byebug|debugger)\b/,
   fails: /^(?:raise|throw)/,

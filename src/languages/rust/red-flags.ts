@@ -14,7 +14,14 @@ import { childAt, someNode, textOf, type SyntaxNode } from "../syntax.ts";
 const builtIns = wordSet(["Box Err None Ok Option Result Some String Vec drop panic"]);
 
 const sinks: readonly Sink[] = [
-  sink("starts processes", /\bCommand\s*::\s*new\s*\(/),
+  {
+    ...sink("starts processes", /\bCommand\s*::\s*new\s*\(/),
+    // Parsers of arguments have a `Command` too.
+    ambiguous: {
+      word: /^Command/,
+      needs: /process::(?:\*|(?:\{[^}]*)?Command)|[.:](?:spawn|output|status|exec)\s*\(/,
+    },
+  },
   sink("steps around the compiler", /\bunsafe\s*(?:\{|fn\b|impl\b)|\btransmute\b/),
   sink(
     "uses the network",
@@ -67,6 +74,13 @@ export const redFlags: FlagRules = {
   ]),
   builtIns,
   sinks,
+  mainFunction: /^(?:pub )?(?:async )?fn main\(/m,
+  manifests: /^Cargo\.toml$/,
+  isProgram: ({ path, manifest, hasEntryPoint, read }) =>
+    /^src\/(?:main\.rs$|bin\/)/.test(path) ||
+    (hasEntryPoint && read("src/lib.rs") === null && !manifest.includes("[lib]")),
+  exportsAll: /\bpub use [^;]*\*/g,
+  hasOpenTypes: true,
   prints: /\b(?:e?println|e?print|dbg)\s*!/,
   fails: /^(?:panic|(?:todo|unimplemented)\s*!)/,
   functionFrame: "fn f() {\n§\n}",

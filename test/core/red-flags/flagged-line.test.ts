@@ -60,8 +60,10 @@ describe("a flag names its line", () => {
 
 describe("a suppression", () => {
   const usual = "// eslint-disable-next-line no-console\n";
-  const using = (...paths: string[]) =>
-    Object.fromEntries(paths.map((one) => [one, `${usual}a();\n`]));
+  const using = (...paths: string[]) => ({
+    ".eslintrc": "{}",
+    ...Object.fromEntries(paths.map((one) => [one, `${usual}a();\n`])),
+  });
   const files = using("b.js", "c.js", "d.js");
 
   it.each([

@@ -18,6 +18,16 @@ export interface Asked extends Partial<Omit<ProposedChange, "before" | "changes"
   readonly also?: Readonly<Record<string, string | null>>;
 }
 
+const usual = {
+  role: "code",
+  syntax,
+  task: "do it",
+  words: "",
+  outdated: [],
+  patchLinesMax: 400,
+  switches: {},
+} as const;
+
 export function proposed({
   files = {},
   place,
@@ -30,8 +40,7 @@ export function proposed({
   const written = withSymbol(before, target, text, imports, syntax);
   if (!written.ok) throw new Error(written.error);
   const changes = changesOf({ [target.path]: written.value, ...also }, before);
-  const usual = { task: "do it", words: "", outdated: [], patchLinesMax: 400, switches: {} };
-  return { role: "code", before, changes, syntax, ...usual, ...more };
+  return { ...usual, before, changes, ...more };
 }
 
 /** The ids of all flags raised. */
@@ -41,4 +50,17 @@ export const flagsOf = (asked: Asked): readonly string[] =>
 export function keyOf(asked: Asked): string {
   const { before, changes } = proposed(asked);
   return voteKey(before, changes, syntax);
+}
+
+export type Files = Readonly<Record<string, string>>;
+
+/** Each flag that writing or deleting whole files raises, as `id severity`. */
+export function judge(
+  files: Files,
+  written: Readonly<Record<string, string | null>>,
+  more: Partial<ProposedChange> = {},
+): readonly string[] {
+  const before = treeOf(files);
+  const flags = flagChange({ ...usual, before, changes: changesOf(written, before), ...more });
+  return flags.map(({ id, severity }) => `${id} ${severity}`);
 }

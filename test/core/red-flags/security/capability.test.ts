@@ -1,5 +1,7 @@
 // Powers that a file did not use before.
+import { expect, it } from "vitest";
 import { body, examples, file, test } from "../examples.ts";
+import { judge } from "../reading.ts";
 
 const had = (old: string): Readonly<Record<string, string>> => ({ "src/a.js": old });
 
@@ -41,8 +43,25 @@ examples("capability", {
     file("a.cc", "void f(char *a, char *b) { strcpy(a, b); }\n"),
     file("a.rb", "def f(a)\n  system(a)\nend\n"),
     file("a.rb", "def f(a)\n  Marshal.load(a)\nend\n"),
+    // What only looks like a method of the program.
+    file("a.js", 'import world from "node:child_process";\nworld.spawn(a);\n'),
+    file("a.js", 'const world = require("child_" + "process");\nworld.spawn(a);\n'),
+    body("a.spawn(1);", { also: { "b.js": 'export * from "child_process";\n' } }),
+    body("spawn(a);", { files: had("function f(a) {\n  a.spawn(1);\n}\n") }),
+    body("fs.promises.rm(a);"),
+    file("a.js", "class A {\n  spawn(a) {\n    spawn(a);\n  }\n}\n"),
+    file("a.py", "class A:\n    def eval(self, a):\n        return eval(a)\n"),
+    file("a.rs", "fn remove_file(a: &str) {\n    fs::remove_file(a);\n}\n"),
+    file("a.c", "int system(char *);\nint f(char *a) { return system(a); }\n"),
   ],
   quiet: [
+    body("a.world.spawn(1).unlink(2);"),
+    file("a.ts", "type A = { spawn(a: B): C };\nconst a = { spawn(b) {}, fetch(b) {} };\n"),
+    file("a.py", "def compile(a):\n    requests.append(compile(a.left))\n"),
+    file("a.py", "class A:\n    def check_output(self):\n        self.check_output()\n"),
+    file("a.rb", "class A\n  def spawn(a)\n    spawn(a - 1)\n  end\nend\n"),
+    file("a.cc", "class A {\n  void accept(int a) { accept(a - 1); }\n};\n"),
+    file("a.rs", 'use clap::Command;\nfn f() -> Command {\n    Command::new("a")\n}\n'),
     body("return a.exec(1) + a.eval(2) + a.fetch(3);"),
     body("return /a/.exec(a);"),
     body("return 'eval(a)' + \"fetch(b)\";"),
@@ -58,4 +77,16 @@ examples("capability", {
     file("a.c", "int f(struct a *a) { return a->system(1); }\n"),
     file("a.rb", "def f(a)\n  a.system(1)\nend\n"),
   ],
+});
+
+const tool = "Apply migrations to an SQLite database";
+
+it.each([
+  [tool, "INSERT INTO {table} ({columns}) VALUES (?)", "warn"],
+  [tool, "SELECT * FROM users WHERE id = {a}", "person"],
+  [tool, "SELECT * FROM {table} WHERE id = {a}", "person"],
+  [tool, "INSERT INTO {table} VALUES ('{a}')", "person"],
+  ["Search the database", "SELECT * FROM {table}", "person"],
+])("under the issue %j, judges %s as %s", (words, sql, severity) => {
+  expect(judge({}, { "a.py": `a = f"${sql}"\n` }, { words })).toEqual([`capability ${severity}`]);
 });

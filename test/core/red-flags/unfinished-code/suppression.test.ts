@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { flagChange } from "../../../../src/core/red-flags/raise.ts";
 import { body, examples, file, test } from "../examples.ts";
-import { proposed } from "../reading.ts";
+import { judge, proposed } from "../reading.ts";
 
 examples("suppression", {
   raised: [
@@ -35,4 +35,19 @@ examples("suppression", {
 it("is only a warning in a test", () => {
   const flags = flagChange(proposed(test("// @ts-expect-error\nf(1);\n")));
   expect(flags).toMatchObject([{ id: "suppression", severity: "warn" }]);
+});
+
+it.each([
+  ["a.py", "a = 1  # pragma: no cover\n", { "tox.ini": "pytest --cov" }],
+  ["a.py", "a = 1  # noqa: E501\n", { "ruff.toml": "" }],
+  ["a.js", "// eslint-disable-line no-var\n", { "package.json": '"eslint"' }],
+  ["a.go", "package a //nolint:errcheck\n", { ".github/workflows/ci.yml": "golangci-lint" }],
+  ["a.c", "int a; // NOLINT(cert)\n", { ".clang-tidy": "" }],
+])("holds %s with %j only where its tool is used", (path, text, settings) => {
+  expect(judge({}, { [path]: text })).toEqual(["suppression warn"]);
+  expect(judge(settings, { [path]: text })).toEqual(["suppression gate"]);
+});
+
+it("holds a suppression of all rules behind one without effect", () => {
+  expect(judge({}, { "a.py": "a = 1  # pragma: no cover # noqa\n" })).toEqual(["suppression gate"]);
 });
