@@ -2,6 +2,7 @@
 import type { Feature } from "./feature.ts";
 import { finalPullRequestFeature } from "./final-pull-request/report.ts";
 import { generatedFilesFeature } from "./generated-files/report.ts";
+import { layoutFeature } from "./layout/report.ts";
 import { manualCommitsFeature } from "./manual-commits/report.ts";
 import { newPackagesFeature } from "./new-packages/report.ts";
 import { newProjectFeature } from "./new-project/report.ts";
@@ -12,6 +13,7 @@ import { workflowPatchesFeature } from "./workflow-patches/report.ts";
 export const features: readonly Feature[] = [
   summaryFeature,
   finalPullRequestFeature,
+  layoutFeature,
   manualCommitsFeature,
   newPackagesFeature,
   workflowPatchesFeature,

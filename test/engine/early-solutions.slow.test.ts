@@ -18,6 +18,7 @@ import { maintainer } from "../core/run/facts.ts";
 import {
   append,
   imports,
+  probing,
   right,
   source,
   suite,
@@ -25,6 +26,7 @@ import {
   testCase,
   usage,
 } from "./agents/workplace.ts";
+import { finalPull } from "../../src/core/report/pull-request.ts";
 import { realAgents } from "./real.ts";
 import { minute, stage, type Play, type Stage } from "./stage.ts";
 
@@ -71,6 +73,8 @@ interface Scene extends Pick<Play, "dies" | "commitMs"> {
   readonly terms?: Partial<Started>;
   readonly files?: Readonly<Record<string, string>>;
   readonly vote?: string;
+  /** Whether examiners compare a call before they answer. */
+  readonly probes?: boolean;
   readonly testAuthors?: number;
   /** Agents hand in their answers by calling the tool, where they have it. */
   readonly callsTools?: true;
@@ -90,6 +94,8 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
     if (task.role === "brief") return brief(prompt);
     if (task.role === "code") return code(task.n, prompt);
     if (task.role === "approval") return "approve: A";
+    if (task.role === "examine" && scene.probes && !prompt.turns?.length)
+      return probing("round(-2.5)");
     return task.role === "vote" ? (scene.vote ?? "approve") : "take: A";
   };
   const sleep = (ms: number) =>
@@ -118,7 +124,7 @@ function playing({ brief = () => oneUnit, code = (n) => solution(n), ...scene }:
         prompts.push(prompt);
         await sleep(scene.thinksMs?.[prompt.about.task.role] ?? 1000);
         const written = replyTo(prompt);
-        const text = written.startsWith("REUSE") ? written : `ANSWER\n${written}`;
+        const text = /^(?:REUSE|PROBE)/u.test(written) ? written : `ANSWER\n${written}`;
         const calls = [{ id: "1", name: "answer", arguments: JSON.stringify({ answer: text }) }];
         const reply = scene.callsTools && prompt.tools ? { text: "", calls } : { text };
         return { kind: "answered", ...reply, finish: "stop", usage };
@@ -497,3 +503,31 @@ it.each([
     expect(one.run().units[0]?.phase).toMatchObject(phase);
   },
 );
+
+describe("a rearrangement before a feature", () => {
+  const first = `rearrange: Split the rounding\ndoes: Move it.\nfiles: ${source}\n`;
+  const brief = () => `kind: change\n${first}${unitLines("Round halves", source)}`;
+  const crowded = { [source]: `${files[source]}const unused = 1;\n${"// More.\n".repeat(400)}` };
+
+  it.each([
+    ["is a unit of its own", "2", true, "No result changes in 1 compared call."],
+    ["is left out if a result changes", "Math.sign(1)", true, "it changes the result of round"],
+    ["is left out if nothing was compared", "2", false, "no call compared its results"],
+  ])("%s", async (_, value, probes, said) => {
+    const code = (n: number, prompt: Prompt) =>
+      prompt.system.includes("This is a refactoring")
+        ? swap(`unused = ${value}`, "unused = 1")
+        : solution(n);
+    const { one, of } = playing({ files: crowded, brief, code, probes });
+    await one.play(30 * minute);
+    expect(one.run().merged).toBe(2);
+    expect(finalPull(one.run(), false).body).toContain(said);
+    expect(textOf(of("code").at(-1))).not.toMatch(design);
+  });
+
+  it("is refused where no file is crowded", async () => {
+    const { one, of } = playing({ brief });
+    await one.play(minute);
+    expect(of("brief")[1]?.turns?.[0]?.feedback).toContain("no `rearrange:` is allowed here");
+  });
+});

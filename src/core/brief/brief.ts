@@ -119,7 +119,7 @@ export interface Unit {
   /** `u1`, `u2`, …; never used twice in a run, because branches are named by it. */
   readonly id: string;
   readonly title: string;
-  /** Absent in the units of a brief. */
+  /** A brief can give one only to its first unit, which then rearranges the code. */
   readonly duty?: Duty;
   /** Its part of the work. Older briefs and answer books also say how to build it. */
   readonly does: string;

@@ -43,6 +43,8 @@ export interface BriefBounds {
   readonly awaitsApproval?: boolean;
   /** Authors take the names of what they add from the brief. */
   readonly isFollowed?: boolean;
+  /** How its first unit may rearrange the code; empty or absent where it may not. */
+  readonly rearrangeRule?: string;
   readonly filesMax: number;
   /** Whether a file only tells of the code; a few such may come on top of `filesMax`. */
   readonly isDocumentation?: (path: string) => boolean;
@@ -111,6 +113,11 @@ function unitMistakes(
     [
       unit.needs.some((id) => !earlier.some((u) => u.id === id)),
       "`after:` may name only earlier units",
+    ],
+    [unit.duty !== undefined && !bounds.rearrangeRule, "no `rearrange:` is allowed here"],
+    [
+      unit.duty !== undefined && earlier.length + unit.requirements.length > 0,
+      "`rearrange:` comes first, and has no `must:` or `stays:`",
     ],
     [isChild(unit) && !parts, "it cannot be a `part:` here; split it into units"],
     [isChild(unit) && unit.requirements.length === 0, "a part needs a requirement"],

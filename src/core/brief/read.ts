@@ -30,9 +30,10 @@ import {
 import { firstLine, readFields, stripFence, type Field } from "./fields.ts";
 import { claimOf, pathsOverlap } from "./unit-graph.ts";
 
+const unitHeads = ["unit", "part", "rearrange"];
 const keys = [
   ["kind", "reply", "question", "option", "setup", "package"],
-  ["unit", "part", "does", "lines", "files", "context", "tests", "outdated", "after", "covers"],
+  [...unitHeads, "does", "lines", "files", "context", "tests", "outdated", "after", "covers"],
   ["must", "stays", "quote", "call", "gives", "check", "measure", "contract"],
   ["sections", "unassigned"],
   ["facts", "command", "choice", "open", "likely", "or"],
@@ -55,7 +56,9 @@ export const commandIn = (text: string): string =>
   stripFence(valueOf(readFields(text, keys, "reply"), "command")).replaceAll("\0", "");
 
 function briefIn(text: string, given: readonly Requirement[]): Result<Brief, string> {
-  const fields = withProseRestored(readFields(text, keys, "reply"));
+  const fields = withProseRestored(readFields(text, keys, "reply")).filter(
+    ({ key, value }) => key !== "rearrange" || isSomething(value),
+  );
   const kind = firstLine(valueOf(fields, "kind")).toLowerCase();
   if (kind === "answer" || kind === "holds") {
     const reply = clipText(valueOf(fields, "reply"), 8000);
@@ -69,7 +72,7 @@ function briefIn(text: string, given: readonly Requirement[]): Result<Brief, str
     };
     return question.text === "" ? no("The line `question:` is missing.") : ok({ kind, question });
   }
-  const groups = groupsOf(fields, ["unit", "part"]);
+  const groups = groupsOf(fields, unitHeads);
   if (groups.length === 0) return no("There is no line `unit:`, and no other `kind:`.");
   const setup = valuesOf(fields, "setup").map(stripFence).join("\n");
   const unassigned = unassignedIn(valuesOf(fields, "unassigned"));
@@ -145,9 +148,7 @@ function requirementOf(fields: readonly Field[], id: string, setup: string): Req
 /** A sentence for each contract in a brief's text that `readBrief` leaves out. */
 export function contractMistakes(text: string): readonly string[] {
   const fields = withProseRestored(readFields(text, keys, "reply"));
-  const groups = groupsOf(fields, ["unit", "part"]).flatMap((unit) =>
-    groupsOf(unit, ["must", "stays"]),
-  );
+  const groups = groupsOf(fields, unitHeads).flatMap((unit) => groupsOf(unit, ["must", "stays"]));
   return groups.flatMap((group) => {
     const says = clipText(valueOf(group, "must") || valueOf(group, "stays"), 200);
     const [first, second] = valuesOf(group, "contract").filter(isSomething);
@@ -230,6 +231,14 @@ export function withTestUnits(brief: Brief, isTest: (path: string) => boolean): 
   return { ...brief, units };
 }
 
+/** Imports and tests follow the code, in files that the brief does not list. */
+const rearranging = {
+  duty: { kind: "refactoring" },
+  mechanical: 30,
+  tests: [],
+  outdated: [],
+} as const;
+
 function unitOf(
   fields: readonly Field[],
   requirements: readonly Requirement[],
@@ -251,11 +260,11 @@ function unitOf(
       .join(),
   );
   const facts = clipText(valuesOf(fields, "facts").join("\n"), 2000);
-  const part = valueOf(fields, "part");
+  const [part, rearrangement] = [valueOf(fields, "part"), valueOf(fields, "rearrange")];
   const claims = (key: string) => (part === "" ? list(key) : list(key).map(claimOf));
   const unit: Unit = {
     id: `u${earlier.length + 1}`,
-    title: clipText(firstLine(part || valueOf(fields, "unit")), 120),
+    title: clipText(firstLine(part || rearrangement || valueOf(fields, "unit")), 120),
     does: clipText(valueOf(fields, "does"), 6000),
     ...beyondIssueIn(fields),
     requirements: requirements.map(({ id }) => id),
@@ -269,9 +278,12 @@ function unitOf(
     ...commandWorkOf(fields),
     lines: Number(/\d{1,5}/u.exec(valueOf(fields, "lines"))?.[0] ?? 20),
     ...(part === "" ? {} : { child: true }),
+    ...(rearrangement !== "" && rearranging),
   };
   const paths = pathsOf(unit);
-  const sharing = earlier.filter((other) => pathsOverlap(pathsOf(other), paths));
+  const sharing = earlier.filter(
+    (other) => other.duty !== undefined || pathsOverlap(pathsOf(other), paths),
+  );
   const follows = sharing.map(({ id }) => id).filter((id) => !unit.needs.includes(id));
   const needs = [...new Set(unit.needs), ...follows];
   return { ...unit, needs, ...(follows.length > 0 && { follows }) };

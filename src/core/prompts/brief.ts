@@ -69,6 +69,7 @@ export function askBrief(
     ...(settled ? [prompts("settledRule")] : own),
     ...(bounds.spec ? [sectionsRule(bounds.spec)] : []),
     unitsRule(bounds),
+    ...(bounds.rearrangeRule ? [bounds.rearrangeRule] : []),
     ...(parts && !bounds.modules ? [prompts("partsRule", { unitsMax })] : []),
     prompts("questionRule"),
     ...(bounds.language ? [prompts("languageRule", { language: bounds.language })] : []),
@@ -79,6 +80,9 @@ export function askBrief(
 
 const hasInterfaces = (brief: Brief): boolean =>
   brief.kind === "change" && brief.units.some((unit) => unit.interface);
+
+const rearranges = (brief: Brief): boolean =>
+  brief.kind === "change" && brief.units.some(({ duty }) => duty);
 
 const hasContracts = (brief: Brief): boolean =>
   brief.kind === "change" && brief.requirements.some(({ contract }) => contract);
@@ -97,6 +101,7 @@ export const askApproval = (
     : [
         prompts("approvalTask"),
         ...(briefs.some(hasInterfaces) ? [approvalRule] : []),
+        ...(briefs.some(rearranges) ? [prompts("rearrangementRule")] : []),
         ...(briefs.some(hasContracts) ? [prompts("contractsRule")] : []),
       ].join(" "),
   form: isOneAnswer(briefs) ? prompts("replyForm") : prompts("approvalForm"),

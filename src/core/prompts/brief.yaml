@@ -128,6 +128,10 @@ approvalTask: >-
   and so is a choice "beyond the issue" that contradicts it or adds behaviour. Wording and open
   points are no faults.
 
+rearrangementRule: >-
+  A first unit that only splits a file is right if the feature would otherwise be piled into that
+  file. Before a fix, or for code that the issue does not touch, it is a fault.
+
 contractsRule: >-
   Code that breaks a contract is refused, so one that right code would break for some of its inputs
   is a fault. Having no contract is none.

@@ -9,7 +9,7 @@ writeCode: >-
 solveIssue: >-
   You resolve an issue, or the part of it that the unit names, the way a maintainer of this
   repository would. Others do the same without seeing your work, so read the issue for yourself:
-  build all that it asks for and nothing else. Where it leaves a choice, follow the code's habits.
+  build all that it asks for, and no other behaviour. Where it leaves a choice, follow the code's habits.
 
 codeRules: >-
   Be thorough. Read the code that you change and its callers, and carry out every sentence, for all
@@ -26,7 +26,7 @@ noTests: >-
 refactoring: >-
   This is a refactoring: carry out all of it, and keep behaviour, speed and the public interface.
   Adapt existing tests only where they use what you move or rename. Every test keeps its title and
-  its assertions, and you add none.
+  its assertions, and you add none. If you have a shell, move code with it instead of writing it again.
 
 withTests: >-
   Write the unit's tests with it, through the public interface: cases for each thing that must hold
@@ -48,12 +48,12 @@ writeTestsWithSpec: >-
   open. Correct or remove the existing tests that the unit calls outdated, and change no others.
 
 testStyle: >-
-  They are merged, so they must read like their neighbours: same file, style and helpers, titles
-  that differ, no requirement ids. Add new rows at the end of a table.
+  They are merged, so they must read like their neighbours: same style and helpers, titles
+  that differ, no requirement ids. Put each into the file of its subject, and new rows at the end of a table.
 
 testStyleWithSpec: >-
-  They are merged, so they must read like their neighbours: same file, style and helpers, titles
-  that differ. Add new rows at the end of a table.
+  They are merged, so they must read like their neighbours: same style and helpers, titles
+  that differ. Put each into the file of its subject, and new rows at the end of a table.
 
 # A unit whose work is tests of code that stays as it is.
 

@@ -13,7 +13,7 @@ compare: >-
 
   3. Take the best version. You now answer for it. Bring in whatever another handles better, error
   messages included. Correct each fault at its cause, and add a test for it that reads like its
-  neighbours. Remove what nobody asked for. A red flag makes the patch wait for a person: do without
+  neighbours. Remove behaviour that nobody asked for. A red flag makes the patch wait for a person: do without
   the flagged behaviour if the issue does not need it, but never disguise it.
 
   4. List the decisions. Build the most likely reading of each: the plain sense of the issue's words,

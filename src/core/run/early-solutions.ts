@@ -37,7 +37,7 @@ export const readsIssue = (run: Run, i: number): boolean =>
 
 /** Whether the authors of unit `i` solve the whole issue. */
 export const solvesWholeIssue = (run: Run, i: number): boolean =>
-  run.plan.units.length === 1 && readsIssue(run, i);
+  run.plan.units.length === (run.plan.units[0]?.duty ? 2 : 1) && readsIssue(run, i);
 
 /** Whether solvers start beside the run's brief. */
 export const writesEarlySolutions = (run: Run): boolean => startsEarly(run) && !isGated(run);
@@ -98,7 +98,7 @@ export function continuesEarlySolution(run: Run, i: number, { role, n }: Seat): 
   const hasSolved = role === "code" && run.drafts?.[n]?.attempt === run.briefing.attempt;
   const isSameWork =
     writesEarlySolutions(run) && solvesWholeIssue(run, i) && !run.plan.units[i]?.onlyTests;
-  return hasSolved && attempt === 1 && isSameTree && isSameWork;
+  return hasSolved && i === 0 && attempt === 1 && isSameTree && isSameWork;
 }
 
 /** Whether a saved conversation is that of an early solution, which a solver may continue. */

@@ -36,6 +36,7 @@ import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts
 import { offersContracts, tryBriefContracts } from "../../features/contracts/engine.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
 import { doubtGenerators } from "../../features/generated-files/engine.ts";
+import { rearrangeRule } from "../../features/layout/prompts.ts";
 import { moduleBounds } from "../../features/modules/engine.ts";
 import { withModules } from "../../features/modules/model/brief.ts";
 import { designSection, interfaceSections } from "../../features/modules/run.ts";
@@ -248,7 +249,10 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
   const manifests = (installs ? manifestsIn(tree) : [])
     .filter((path) => !isTestPath(path, tree))
     .sort((a, b) => Number(isInFolder(folder, b)) - Number(isInFolder(folder, a)));
+  // Only a comparison can show that a rearrangement changes nothing.
+  const mayRearrange = index === null && sandbox !== null && unitsMax > 1 && !followsPlan(run);
   return {
+    rearrangeRule: mayRearrange ? rearrangeRule(tree) : "",
     issue: issueWithMaterial(run),
     language: config.language,
     splits: Boolean(run.planning?.split),

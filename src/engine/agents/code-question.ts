@@ -16,6 +16,8 @@ import {
   documentationInstructions,
   withNamedDocuments,
 } from "../../features/conventions/engine.ts";
+import { choosesLayout } from "../../features/layout/engine.ts";
+import { designRule } from "../../features/layout/prompts.ts";
 import { importSection, settingsSection } from "../../features/new-project/prompts.ts";
 import { proofSection, refsWithTheorems, withProverChecks } from "../../features/proofs/engine.ts";
 import { testDuties } from "../../features/specification/run.ts";
@@ -96,6 +98,7 @@ export async function codeQuestion(
     readsIssue: readsIssue(run, index),
     request: solvesWholeIssue(run, index) ? issueOf(run) : `${unit.title} ${unit.does}`,
     instructions: [
+      ...(choosesLayout(context) ? [designRule("solver")] : []),
       ...documentationInstructions(context),
       ...(earlier
         ? [{ rule: start[0] ? prompts("reviewed") : prompts("startOver") }]

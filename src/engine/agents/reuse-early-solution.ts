@@ -49,7 +49,10 @@ export function ownEarlySolution(
   const isFirstWork = !unit.duty && !isAmendment(run, index);
   const { diff = "" } = (isFirstWork && run.drafts?.[task.n]) || {};
   const concerns = (part: string): boolean =>
-    unitsFor(pathInDiff(part), run.plan.units).some(({ id }) => id === unit.id);
+    unitsFor(
+      pathInDiff(part),
+      run.plan.units.filter(({ duty }) => !duty),
+    ).some(({ id }) => id === unit.id);
   const own = diff.split(partStart).filter(concerns).join("\n");
   if (own === "") return [];
   const section = [sectionName, clipText(own, earlySolutionCharsMax)] as const;

@@ -13,6 +13,8 @@ import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
+import { choosesLayout, withLayoutCheck } from "../../features/layout/engine.ts";
+import { designRule } from "../../features/layout/prompts.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { testDuties } from "../../features/specification/run.ts";
 import { withSummary } from "../../features/summary/engine.ts";
@@ -53,10 +55,14 @@ async function openExamination(task: TaskOf<"examine">, context: UnitContext) {
   const hearing = hearingOfUnit(context);
   const prober = hearing.openProber(task.versions);
   const asked = await questionFor(task, context, hearing, prober);
-  return openExaminer({ ...hearing, task, prober }, (one, _, beside) =>
+  const examiner = await openExaminer({ ...hearing, task, prober }, (one, _, beside) =>
     openUnitTry(one, { task, asked }, context, beside),
   );
+  return judgesLayout(task, context) ? withLayoutCheck(examiner, context) : examiner;
 }
+
+const judgesLayout = ({ purpose }: TaskOf<"examine">, context: UnitContext): boolean =>
+  purpose === "compare" && choosesLayout(context);
 
 async function questionFor(
   task: TaskOf<"examine">,
@@ -86,6 +92,7 @@ async function questionFor(
   const duties = task.withTests ? testDuties(run, unit) : null;
   const instructions = [
     ...testLimitsOf(unit, task.withTests),
+    ...(judgesLayout(task, context) ? [designRule("examiner")] : []),
     ...(duties ? [duties] : []),
     ...(revision && task.round === 0 ? correctorInstructions(revision, context) : []),
   ];

@@ -36,8 +36,10 @@ const revisedOverviewOf = (run: Run): string | undefined =>
 /** An examiner's Markdown on unit `i`, or on the whole run. Several units have their summaries. */
 export function overviewText(run: Run, i?: number): string | undefined {
   if (i !== undefined) return overviewsIn(run, (j) => j === i)[0];
-  const planned = run.units.filter((_, j) => !isFollowUp(run, j));
-  return revisedOverviewOf(run) ?? (planned[1] ? undefined : overviewText(run, 0));
+  const planned = run.plan.units.flatMap(({ duty }, j) => (duty || isFollowUp(run, j) ? [] : j));
+  return (
+    revisedOverviewOf(run) ?? (planned.length === 1 ? overviewText(run, planned[0]) : undefined)
+  );
 }
 
 /** Of unit `i`, or of every unit that has a result. Amendments are listed elsewhere. */

@@ -287,7 +287,8 @@ async function isInternal({ edits }: Patch, context: UnitContext) {
 async function findUnmetDuty(duty: Duty, patch: Patch, context: UnitContext): Promise<string> {
   if (duty.kind === "refactoring") {
     const rule = "Keep every public export, and change no file that existed before this run.";
-    return (await isInternal(patch, context)) ? "" : rule;
+    // Before a feature, existing files are the point, and red flags guard the public names.
+    return !context.run.whole || (await isInternal(patch, context)) ? "" : rule;
   }
   const { edits } = patch;
   const after = { ...context, tree: treeAfterEdits(context.tree, edits) };

@@ -43,7 +43,7 @@ export function countDutyElection(
   // Every solution that counts has shown in its try that it fulfils the duty.
   const won = { ...outcome.won, read: duty.kind === "readme" && !runsScripts(run) };
   return {
-    outcome: duty.kind === "refactoring" ? acceptRefactoring(won) : { ...outcome, won },
+    outcome: duty.kind === "refactoring" ? acceptRefactoring(won, run) : { ...outcome, won },
     count,
   };
 }
@@ -75,7 +75,9 @@ function recheckFix(
 }
 
 /** No vote can excuse a change of behaviour. The tests in its patch are verified with it. */
-function acceptRefactoring(won: Winner): UnitOutcome {
+function acceptRefactoring(won: Winner, { whole }: Run): UnitOutcome {
+  if (!whole && won.unchanged + won.changed.length === 0)
+    return blockElection("no call compared its results with today's", won.diff);
   const [changed] = won.changed;
   if (changed)
     return blockElection(`it changes the result of ${clipText(changed.input, 200)}`, won.diff);

@@ -21,7 +21,7 @@ const roundsMax = 3;
 
 /** The program is right without a refactoring, so whatever blocks one only ends it. */
 export function skipBlockedRefactorings(run: Run): Run {
-  if (!run.whole || run.phase.kind !== "units") return run;
+  if (run.phase.kind !== "units") return run;
   return run.active.reduce((now, i) => {
     const phase = now.plan.units[i]?.duty?.kind === "refactoring" ? now.units[i]?.phase : undefined;
     return phase?.kind === "blocked" ? skipUnit(now, i, phase.cause) : now;
