@@ -121,6 +121,13 @@ const objectionItems = ({ disputed, objections }: Overview, medium: Medium): rea
   ...objections.map((text) => sentenceIn(medium, capitalize(text))),
 ];
 
+/** Whether a row of a table ends with the two results that Quorum saw. */
+function isInTable(markdown: string, { call, before }: Surprise): boolean {
+  const bare = (text: string): string => text.replace(/[\s`'"\\]/gu, "");
+  const end = call && bare(`|${before}|${call.result}|`);
+  return end !== null && markdown.split("\n").some((line) => bare(line).endsWith(end));
+}
+
 const [unexplainedMax, examplesMax] = [3, 2];
 
 /**
@@ -152,7 +159,7 @@ function callerItems(
   const claims = [...decisions.filter((one) => !one.isOutdated), ...remote];
   return [
     ...surprises
-      .filter(({ says }) => !isToldIn(told, says))
+      .filter((one) => !isToldIn(told, one.says) && !isInTable(told, one))
       .map(({ says, call, before }) => {
         const isShown =
           call &&

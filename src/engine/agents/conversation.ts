@@ -436,7 +436,7 @@ async function useTools(uses: readonly ToolUse[], talk: Conversation) {
   if (answer && (!hasFailed || isLast)) {
     progress.results = results;
     if (others.length > 0) await saveProgress(talk);
-    context.onStep?.("is checked");
+    context.onStep?.("has its answer tested");
     return { results, checked: await assignment.check(answer) };
   }
   if (answer) results.push("The answer was not taken, because a step before it failed.");

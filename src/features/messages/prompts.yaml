@@ -24,7 +24,7 @@ review: >-
 approval: >-
   The comment continues the line `/quorum approve`, and the work starts after your answer. If it
   takes the approval back, or makes the start depend on a time, an event or a person ("once the
-  release is out"), answer `wish: stop`, and reply that Quorum cannot watch for that. A condition
+  release is out"), answer `wish: stop`, and reply only that Quorum cannot watch for that. A condition
   on the code ("but keep the old name") is a change.
 
 commentEdit: >-

@@ -4,8 +4,8 @@ open: >-
   Left open by the issue: {{topic}}
 
 shown: >-
-  Left open by the issue: {{topic}} The maintainer gave no answer, but was told to expect the
-  following, so list any other result as a decision: {{likely}}
+  Left open by the issue: {{topic}} The maintainer was told to expect the following. Unless they
+  have decided otherwise since, list any other result as a decision: {{likely}}
 
 answered: >-
   Answered by the maintainer, so it is no decision, and any other result is a fault: {{topic}}

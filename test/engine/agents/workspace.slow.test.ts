@@ -167,7 +167,7 @@ describe.skipIf(!isolates)("an author with a workspace", () => {
       shell("ls\nsrc"),
       swap(right),
     );
-    expect(steps).toEqual(["thinks", "runs ls src", "thinks", "is checked"]);
+    expect(steps).toEqual(["thinks", "runs ls src", "thinks", "has its answer tested"]);
   });
 });
 

@@ -333,7 +333,7 @@ async function judgeProposal(
   const forget = (): void => {
     if (JSON.stringify(memory.best?.proposal) === JSON.stringify(proposal)) memory.best = null;
   };
-  agent.onStep?.("is checked");
+  agent.onStep?.("has its answer tested");
   const { found, report } = await runProposal(proposal, bench, memory);
   if (found === null) {
     forget();
