@@ -31,7 +31,8 @@ export function explainRun(run: Run, now: Instant): string {
     ...draftFolds(run, 12_000),
   );
   const waiting = run.plan.units.length - run.merged - run.active.length;
-  if (waiting > 0 && run.units.length > 1) parts.push(`Waiting for others to be merged: ${many(waiting, "unit")}.`);
+  if (waiting > 0 && run.units.length > 1)
+    parts.push(`Waiting for others to be merged: ${many(waiting, "unit")}.`);
   const judged = flagLine(run);
   if (judged !== null) parts.push(`${capitalize(judged)}.`);
   parts.push(...catchesLine(run));

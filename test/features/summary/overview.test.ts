@@ -70,10 +70,21 @@ it.each([
   expect(unfoldedPart(bodyWith(overview, { limitations: [limitation] }))).toContain(limitation);
 });
 
-it.each([["2.66", false], ["2.65", true]])("with %s in its table, lists a surprise: %s", (after, isListed) => {
+it.each([
+  ["2.66", false],
+  ["2.65", true],
+])("with %s in its table, lists a surprise: %s", (after, isListed) => {
   const call = { input: "show(2.665)", setup: [], script: "", result: "'2.66'" };
   const surprises = [{ says: "Ties go to even.", quote: "", call, before: "'2.67'" }];
-  const examined = { isComplete: true, isVotedOn: true, faults: [], remote: [], decisions: [], probes: [], surprises };
+  const examined = {
+    isComplete: true,
+    isVotedOn: true,
+    faults: [],
+    remote: [],
+    decisions: [],
+    probes: [],
+    surprises,
+  };
   const body = bodyWith(`|Value|Before|After|\n|-|-|-|\n|2.665|2.67|${after}|`, { examined });
   expect(body.includes("Ties go to even.")).toBe(isListed);
 });
