@@ -140,7 +140,7 @@ it("explains a missing key once, to a person with write access, and keeps the la
   expect(started(s)).toHaveLength(1);
 });
 
-it("counts no request against the limit while nothing changes", async () => {
+it("spends requests only on the status while nothing changes", async () => {
   const s = await jobStage();
   await s.labelled();
   const job = s.start(s.last(), { callMs: 30 * minute });
@@ -149,7 +149,12 @@ it("counts no request against the limit while nothing changes", async () => {
   await s.pass(2 * minute);
   const sent = s.admin.requests().slice(before);
   expect(sent.length).toBeGreaterThan(30);
-  expect(sent.filter(({ path, status }) => status !== 304 && !path.includes(".git/"))).toEqual([]);
+  const counted = sent.filter(({ path, status }) => status !== 304 && !path.includes(".git/"));
+  // The status says how long the call has taken, and the list of comments shows that edit.
+  expect(counted.map(({ method, path }) => `${method} ${path.replace(/\d+$/u, "")}`)).toEqual([
+    "PATCH /repos/octo/hello/issues/comments/",
+    "GET /repos/octo/hello/issues/comments",
+  ]);
   job.cancel();
   await job.ended();
 });
