@@ -8,7 +8,7 @@ import { read } from "./titles.ts";
 const filesOf = (...patterns: string[]): string[] =>
   globSync(patterns, { cwd: top }).filter((path) => statSync(join(top, path)).isFile());
 
-const pages = filesOf("*.md", "{docs,sample,test}/*.md", "lab/**/*.md");
+const pages = filesOf("*.md", "{deploy,docs,sample,test}/*.md", "lab/**/*.md");
 const otherFiles = filesOf(
   "*",
   "{src,lab,deploy,scripts,bin,.github}/**",

@@ -29,7 +29,9 @@ const read = (path: string): string => readFileSync(join(top, path), "utf8");
 const settings = read("docs/settings.md");
 const commands = read("docs/commands.md");
 const testRunners = read("docs/languages.md");
-const pages = globSync(["*.md", "docs/*.md", "lab/**/*.md", "sample/answer-book.md"], { cwd: top });
+const pages = globSync(["*.md", "{deploy,docs}/*.md", "lab/**/*.md", "sample/answer-book.md"], {
+  cwd: top,
+});
 
 /** The rows between `<!-- table: name -->` and `<!-- end -->`, without indentation. */
 function table(name: string, page = settings): string {

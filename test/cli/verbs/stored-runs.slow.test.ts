@@ -63,7 +63,7 @@ describe.each(stores)("replay on %s", (store) => {
     const out = join(data, "out");
     expect((await quorum("audit", "--run", a, "--out", out)).code).toBe(0);
     expect(read(out, "report.md")).toContain(`last hash ${hashes.get(a)}`);
-    const [, script = ""] = /```python\n([^`]+)```/.exec(read(top, "docs/security.md")) ?? [];
+    const [, script = ""] = /```python\n([^`]+)```/.exec(read(top, "sample/audit-export.md")) ?? [];
     const python = () => spawnSync("python3", ["-c", script], { cwd: out, encoding: "utf8" });
     expect(python()).toMatchObject({ status: 0, stdout: `${hashes.get(a)}\n` });
     writeFileSync(join(out, "events.jsonl"), read(out, "events.jsonl").replace("Body", "Bodz"));

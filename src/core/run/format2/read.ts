@@ -1,7 +1,7 @@
 // Reads a journal of format 2, which records no outcomes, by deciding its elections again.
 //
-// This folder is frozen: it is a copy of the rules under which those journals were written, and any
-// change of it changes what they mean. Today's rules are in `core/election/`.
+// Do not change this folder: it copies the election under which those journals were written. What
+// it imports is shared with today's runs, so a change there can also change what they mean.
 import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
 import type { Event, EventOf } from "../event.ts";
 import type { Run } from "../state.ts";
