@@ -1,7 +1,7 @@
 // What a script showed, read from the marked lines of its output.
-import { z } from "zod";
 import { crashedText, rowMark, rowsMax, timedOutText } from "../../languages/scripts.ts";
 import { digest } from "../kernel.ts";
+import { jsonIn } from "../text/json.ts";
 
 export interface ScriptRow {
   readonly input: string;
@@ -35,8 +35,8 @@ export function readRows(output: string): {
   let ended = false;
   for (const line of output.split(/\r?\n/u)) {
     const [, kind, json] = marked.exec(line) ?? [];
-    const text = json === undefined ? null : parseString(json);
-    if (text === null) {
+    const text = json === undefined ? null : jsonIn(json);
+    if (typeof text !== "string") {
       if (isUseful(line)) other.push(line);
     } else if (kind === "end") {
       ended = true;
@@ -79,14 +79,6 @@ export function wholeCallOf({ call = "" }: ScriptRow): string | null {
 
 const isUseful = (line: string): boolean =>
   line.trim() !== "" && !line.startsWith(rowMark) && !/^\s+at .*(?:node:|\.quorum-)/u.test(line);
-
-function parseString(json: string): string | null {
-  try {
-    return z.string().parse(JSON.parse(json));
-  } catch {
-    return null;
-  }
-}
 
 function uniqueInput(input: string, taken: ReadonlyMap<string, string>): string {
   for (let count = 1; ; count += 1) {

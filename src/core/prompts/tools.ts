@@ -4,6 +4,7 @@ import { z } from "zod";
 import { readRequests } from "../context/requests.ts";
 import type { SpoiledAnswer } from "../election/election.ts";
 import { clipText } from "../text/clip.ts";
+import { jsonIn } from "../text/json.ts";
 import { openPrompts } from "../text/templates.ts";
 import type { Prompt, Sample, ToolCall } from "./prompt.ts";
 
@@ -76,17 +77,9 @@ function readCall({ name, arguments: json }: ToolCall, offered: readonly ToolNam
   const tool = offered.find((one) => one === name);
   if (!tool) return { kind: "invalid", problem: `The tools are: ${offered.join(", ")}.` };
   const { parameter } = tools[tool];
-  const text = z.object({ [parameter]: z.string() }).safeParse(parseJson(json)).data?.[parameter];
+  const text = z.object({ [parameter]: z.string() }).safeParse(jsonIn(json)).data?.[parameter];
   if (text !== undefined) return useOf(tool, text.replaceAll("\r\n", "\n"));
   return { kind: "invalid", problem: `${tool} takes a JSON object with the text "${parameter}".` };
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }
 
 function useOf(tool: ToolName, text: string): ToolUse {

@@ -11,6 +11,7 @@ import {
   type TestReport,
   type TestStatus,
 } from "../../core/test-output/reader.ts";
+import { jsonIn } from "../../core/text/json.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 
 interface TestResult {
@@ -32,14 +33,6 @@ const nameOf = (file: string, ...titles: readonly string[]): string =>
   )
     .replace(/[\r\n]+/gu, " ")
     .slice(0, nameMax);
-
-function parseJson<T>(shape: z.ZodType<T>, text: string): T | null {
-  try {
-    return shape.parse(JSON.parse(text));
-  } catch {
-    return null; // The report counts as incomplete.
-  }
-}
 
 const jestShape = z.object({
   numTotalTests: z.number(),
@@ -82,7 +75,7 @@ const indentedReports = (lines: readonly string[], start: string): readonly stri
     .map((text) => start + text.slice(0, text.indexOf("\n}") + 2));
 
 function jestDocument(text: string): Document {
-  const report = parseJson(jestShape, text);
+  const report = jestShape.safeParse(jsonIn(text)).data;
   const all = report?.testResults.flatMap((file) => file.assertionResults) ?? [];
   const isFailed = ({ status }: { readonly status: string }): boolean => status === "failed";
   if (all.length !== report?.numTotalTests) return null;
@@ -130,7 +123,7 @@ export const mochaDocuments = (lines: readonly string[]): readonly Document[] =>
   indentedReports(lines, mochaStart).map(mochaDocument);
 
 function mochaDocument(text: string): Document {
-  const report = parseJson(mochaShape, text);
+  const report = mochaShape.safeParse(jsonIn(text)).data;
   if (!report || mochaLists.some(([key]) => report[key].length !== report.stats[key])) return null;
   return mochaLists.flatMap(([key, status]) =>
     report[key].map(({ file, fullTitle, title, err }) => ({

@@ -1,6 +1,7 @@
 // Finds the imports of JavaScript and TypeScript, checks that they exist, and resolves them to
 // the repository's source files.
 import { z } from "zod";
+import { jsonIn } from "../../core/text/json.ts";
 import { findPath, textAt, type Path, type Tree } from "../../core/tree.ts";
 import {
   folderOf,
@@ -132,8 +133,6 @@ interface SourcePackage {
   readonly name: string;
   /** What its users import, the main file first. An application has none. */
   readonly entries: readonly Path[];
-  /** It exports a whole folder, so any file may be public. */
-  readonly hasWildcard: boolean;
 }
 
 export const isCode = (path: string): boolean =>
@@ -161,13 +160,8 @@ export function sourceAt(tree: Tree, path: string): Path | undefined {
 const stringsIn = (value: unknown): readonly string[] =>
   typeof value === "string" ? [value] : Object.values(value ?? {}).flatMap(stringsIn);
 
-function readManifest(text: string | null) {
-  try {
-    return z.record(z.string(), z.unknown()).parse(JSON.parse(text ?? ""));
-  } catch {
-    return {};
-  }
-}
+const readManifest = (text: string | null) =>
+  z.record(z.string(), z.unknown()).safeParse(jsonIn(text ?? "")).data ?? {};
 
 function packageAt(tree: Tree, manifest: Path): SourcePackage {
   const folder = manifest.replace(/package\.json$/u, "");
@@ -178,13 +172,12 @@ function packageAt(tree: Tree, manifest: Path): SourcePackage {
   const targets = stringsIn([main, exports, module]);
   const usual = ["index", "src/index", "source/index", "lib/index", `src/${name}`, "src/main"];
   const first = find([...targets.slice(0, 1), ...(targets.length > 0 ? usual : ["index"])]);
-  const hasWildcard = targets.some((one) => /\w\/\*/u.test(one));
   const readme = [...tree.keys()].find((one) => one.toLowerCase() === `${folder}readme.md`);
   const documented = ((readme && textAt(tree, readme)) ?? "")
     .split(/["']/u)
     .flatMap((one) => (one.startsWith(`${name}/`) ? [one.slice(name.length + 1)] : []));
   const entries = new Set([...first.slice(0, 1), ...find([...targets, ...documented])]);
-  return { folder, name, entries: [...entries], hasWildcard };
+  return { folder, name, entries: [...entries] };
 }
 
 /** The innermost come first. */

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { packageText } from "../../../core/package-files.ts";
 import { clipText } from "../../../core/text/clip.ts";
+import { jsonIn } from "../../../core/text/json.ts";
 import { escapeInvisible } from "../../../core/text/sanitize.ts";
 import { fillTemplate } from "../../../core/text/templates.ts";
 import { findPath, textAt, type Path, type Tree } from "../../../core/tree.ts";
@@ -113,11 +114,7 @@ const resultSchema = z.discriminatedUnion("kind", [
 export function readContractResult(output: string): ContractResult | null {
   const [line, other] = output.split("\n").filter((one) => one.startsWith(contractResultMark));
   if (line === undefined || other !== undefined) return null;
-  try {
-    return resultSchema.parse(JSON.parse(line.slice(contractResultMark.length)));
-  } catch {
-    return null;
-  }
+  return resultSchema.safeParse(jsonIn(line.slice(contractResultMark.length))).data ?? null;
 }
 
 // Preparing inputs for a generator. Chance seldom hits the one number at which code goes wrong, so
