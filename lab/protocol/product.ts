@@ -197,7 +197,7 @@ function perform(product: Product, action: Action, outcome: string, run = produc
     repository: () => repository,
   };
   const spending = { reserve: unused, charge: () => {} };
-  const runs = { start: unused, read: unused, tell: unused };
+  const runs = { start: unused, read: unused, tell: unused, loaded: unused };
   return openPerformer(ports, agentsSaying(outcome), spending, runs)(loadAnew(run), action);
 }
 

@@ -51,6 +51,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
   const recovery = openRecovery(given.journal, clock, log, unloadAll, () => !stopping && resume());
   const ports: Ports = { days: memoryDays(), ...given, clock, journal: recovery.journal };
   const runs = new Map<RunId, LoadedRun>();
+  const find = (id: RunId) => runs.get(id);
   const adopted = new Set<RunId>();
   const folds = openFolds(ports.journal, (id) => dormant.find(id) !== undefined);
   let stopping = false;
@@ -190,7 +191,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     loaded.conversations.removeObsolete(loaded.run, loaded.inFlight);
     if (loaded.run.retries.size > 0) heartbeat.start();
     if (soonest < loaded.timerAt) setTimer(loaded, soonest);
-    const refresh = nextStatusRefresh(loaded);
+    const refresh = nextStatusRefresh(loaded, find);
     if (refresh && refresh.due <= clock.now()) launch(loaded, refresh.action, refresh.key);
     else if (refresh && refresh.due < loaded.timerAt) setTimer(loaded, refresh.due);
     if (isOver(loaded.run)) retire(loaded);
@@ -245,7 +246,7 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     },
     charge: note,
   };
-  const perform = openPerformer(ports, agents, spending, { start, read, tell });
+  const perform = openPerformer(ports, agents, spending, { start, read, tell, loaded: find });
 
   function finishAction(
     loaded: LoadedRun,

@@ -10,6 +10,8 @@ import type {
 import type { Pass } from "../core/gate/gate.ts";
 import type { Instant, Result, Sha } from "../core/kernel.ts";
 import type { Draw, Prompt, Sample, Usage } from "../core/prompts/prompt.ts";
+import type { Backlog, BacklogIssue } from "../features/backlog/model.ts";
+import type { Omission } from "../features/backlog/run/event.ts";
 import type { TokenPrices } from "../features/cost-estimate/run/public-costs.ts";
 import type { WaitListener } from "../core/prompts/call-waits.ts";
 import type { Button } from "../core/report/gate.ts";
@@ -17,7 +19,7 @@ import type { Event } from "../core/run/event.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { RunSnapshot } from "../core/run/snapshot.ts";
 import type { BudgetLimit, SpendSum } from "../core/run/spend.ts";
-import type { Actor } from "../core/run/started.ts";
+import type { Actor, IssueSnapshot } from "../core/run/started.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
 import type { PastCommit } from "../features/conventions/model/titles-and-scopes.ts";
@@ -296,6 +298,16 @@ export interface IssueDraft {
   readonly blockedBy?: readonly number[];
 }
 
+export interface BacklogPort {
+  /** The parts of an issue, not yet in order. Without `body`, its task list is today's. */
+  list(parent: { readonly number: number; readonly body?: string }): Promise<Backlog>;
+  /**
+   * A part with what people who have write access edited or commented; `error` if it is closed.
+   * @param until the comments of its author count if they are older than this.
+   */
+  readPart(part: BacklogIssue, until: Instant): Promise<Result<IssueSnapshot, Omission>>;
+}
+
 export interface MergedBranch {
   readonly name: string;
   /** The commit that was merged. */
@@ -356,6 +368,8 @@ export interface Repository {
   checks(head: Sha): Promise<Checks>;
   /** Absent where only Quorum opens pull requests, and no branch is deleted. */
   readonly leftovers?: Leftovers;
+  /** Absent where issues are files. */
+  readonly backlog?: BacklogPort;
   /** Absent where GitHub Actions does not run. */
   readonly jobs?: Jobs;
   /** Absent where nobody writes review comments. */

@@ -1,4 +1,5 @@
 // The features that add to prompts and pull requests, in the order in which their lines appear.
+import { backlogFeature } from "./backlog/report.ts";
 import type { Feature } from "./feature.ts";
 import { finalPullRequestFeature } from "./final-pull-request/report.ts";
 import { generatedFilesFeature } from "./generated-files/report.ts";
@@ -12,6 +13,7 @@ import { workflowPatchesFeature } from "./workflow-patches/report.ts";
 
 export const features: readonly Feature[] = [
   summaryFeature,
+  backlogFeature,
   finalPullRequestFeature,
   layoutFeature,
   manualCommitsFeature,

@@ -104,6 +104,10 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   childSeen: true,
   childTold: true,
   childClosed: true,
+  backlogReplaced: true,
+  backlogCompared: true,
+  partOmitted: true,
+  budgetReturned: true,
   checked: true,
   failed: true,
 };

@@ -171,6 +171,8 @@ export interface Unit {
   readonly lines: number;
   /** Too large for one unit: a child run splits it and makes one pull request. */
   readonly child?: true;
+  /** In a backlog: the existing issue that its child run works on. */
+  readonly issue?: number;
 }
 
 export interface Plan {

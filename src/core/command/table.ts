@@ -23,7 +23,8 @@ const noArguments = (args: string, effect: CommandEffect): CommandEffect | Comma
 
 // The commands that edit a plan.
 
-const leadingId = /^(?:[\s,;&+>→`*]|->|\b(?:and|with|then)\b)*(?:units? ?|u)?(\d{1,4})(?![\w-])/iu;
+const leadingId =
+  /^(?:[\s,;&+>→`*]|->|\b(?:and|with|then)\b)*(?:units? ?|[u#])?(\d{1,9})(?![\w-])/iu;
 
 /** The ids that a text starts with, such as `U2, 3 and `u4``, and what follows them. */
 function idsIn(text: string, max = Infinity): { units: readonly string[]; rest: string } {

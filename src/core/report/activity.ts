@@ -73,6 +73,8 @@ export function unitsActivity(run: Run, underWay: readonly number[]): string {
     // Each request takes seconds, and would be over before anybody read of it.
     const isPublishing = on === "GitHub" && phase?.kind === "elected" && !deferred;
     const doing = isPublishing ? "is elected, and its pull request is being prepared" : words;
+    const issue = run.plan.units[i]?.issue;
+    if (issue) return `issue ${issue} ${briefly ?? doing}`;
     return `${id ? `unit ${id}` : "the change"} ${briefly ?? doing}`;
   });
   const left = underWay.length - clauses.length;

@@ -83,7 +83,8 @@ const onlyCheckedReply =
   "`/quorum fix`, alone or with a number, fixes what was found.";
 
 function editProblem(run: Run, event: EventOf<"planEdited">): string | null {
-  if (run.phase.kind !== "approval") {
+  const dropsPart = run.started.backlog && event.verb === "drop" && !isOver(run);
+  if (run.phase.kind !== "approval" && !dropsPart) {
     const why = whyInapplicable(run, "rejected");
     return `${why} A plan can be edited only while it waits for approval.`;
   }

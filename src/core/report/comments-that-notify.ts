@@ -11,7 +11,7 @@ import { draftLink } from "./delivery.ts";
 import { asksOf, headlineOf, headlineSentence, waitsBelow } from "./headline.ts";
 import { neutral, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";
-import { unitWait } from "./waits.ts";
+import { unitName, unitWait } from "./waits.ts";
 import { approvalNotice } from "./workflow-token-notes.ts";
 
 interface Need {
@@ -85,7 +85,7 @@ function needsOf(run: Run): readonly Need[] {
       const { length } = unansweredPoints(run);
       const { units } = run.plan;
       const counts = [
-        ...(units.length > 1 ? [many(units.length, "unit")] : []),
+        ...(units.length > 1 ? [many(units.length, run.started.backlog ? "issue" : "unit")] : []),
         ...(length > 0 ? [many(length, "open point")] : []),
       ].join(" and ");
       const words = `${brief} is ready${counts && `, with ${counts}`}. ${next}`;
@@ -98,7 +98,9 @@ function needsOf(run: Run): readonly Need[] {
       return phase.isReplaced ? [] : [{ key: "failed", words: said }];
     case "done":
       // The answer is an edit of the status comment, of which nobody would hear.
-      return run.noChange ? [{ key: "answered", words: headlineSentence(run, 600) }] : [];
+      return run.noChange || (run.started.backlog && !run.final)
+        ? [{ key: "answered", words: headlineSentence(run, 600) }]
+        : [];
     case "units":
       return [...questions, ...run.active.flatMap((i) => unitNeeds(run, i))];
     case "closing":
@@ -142,7 +144,7 @@ function unitNeeds(run: Run, i: number): readonly Need[] {
   if (on !== "person" || ask === null || mayPass(run, i, state)) return [];
   const key = `${id} ${state.attempt} ${ask}`;
   if (heldPull) return [{ key, words: approvalNotice, pull: heldPull }];
-  return [need(key, `${run.single ? "The change" : id} ${words}`, ask)];
+  return [need(key, `${run.single ? "The change" : unitName(run, i)} ${words}`, ask)];
 }
 
 /** Whether a pull request is held by something that may pass, such as a rule about checks. */

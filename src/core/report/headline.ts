@@ -1,4 +1,5 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
+import { backlogProgress } from "../../features/backlog/report.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import {
   finalAsks,
@@ -24,7 +25,7 @@ import { chooseAsk } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";
 import { noteMarkdown, sentence } from "./markdown.ts";
 import { capitalize, dollars, duration, many } from "./numbers.ts";
-import { unitWait } from "./waits.ts";
+import { unitName, unitWait } from "./waits.ts";
 import { approvalRequest, settingAsk } from "./workflow-token-notes.ts";
 
 interface Headline {
@@ -136,9 +137,13 @@ function doneText(run: Run): string {
   if (run.noChange?.kind === "answer") return "the issue is answered; it asks for no change";
   if (run.noChange) return "the code already does what the issue asks, so nothing was changed";
   if (run.final?.merged) return `pull request #${run.final.pull} is merged`;
+  if (!run.final && run.started.backlog) return "no issue led to a change";
   if (!run.final || isMergedByPerson(run)) return "every unit is merged";
-  if (run.single) return `pull request #${run.final.pull} passed the gate and is ready to merge`;
   const { parent } = run.started;
+  if (parent?.isBacklog) {
+    return `the work is in #${run.final.pull}, and reaches you with the rest of #${parent.issue}`;
+  }
+  if (run.single) return `pull request #${run.final.pull} passed the gate and is ready to merge`;
   const whose = parent ? `the gate of #${parent.issue}` : "review";
   return `every unit is merged; pull request #${run.final.pull} is waiting for ${whose}`;
 }
@@ -207,7 +212,7 @@ export function asksOf(run: Run): readonly Ask[] {
           ? []
           : [
               {
-                because: `${run.plan.units[i]?.id ?? ""} ${words}`,
+                because: `${unitName(run, i)} ${words}`,
                 ask,
                 ...(heldPull && { heldPull }),
               },
@@ -221,6 +226,7 @@ export function asksOf(run: Run): readonly Ask[] {
 /** What a child run waits for besides answers; null where the part's own wait says it. */
 export function waitsBelow(run: Run, i: number) {
   const state = run.units[i];
+  if (state?.omission) return [];
   const view = state?.phase.kind === "child" ? state.child?.view : null;
   return view?.needs && !(view.budget && view.standing === "waiting") ? view.needs.waits : null;
 }
@@ -235,7 +241,8 @@ export function statusLine(run: Run): string {
   const { state, merged, units } = headlineOf(run);
   const cap = budgetOf(run).runUsd * 1e6;
   const none = run.noChange ? noChangeLabels[run.noChange.kind] : "no plan yet";
-  const counted = finalProgress(run) ?? `${merged} of ${many(units, "unit")} merged`;
+  const counted =
+    backlogProgress(run) ?? finalProgress(run) ?? `${merged} of ${many(units, "unit")} merged`;
   const progress = units === 0 ? none : counted;
   const { spent, children } = actualSpend(run.spend);
   const total = spent + children.microUsd;

@@ -1,4 +1,5 @@
 // The comment that waits for approval: what will be built, at what cost, and what is still open.
+import { backlogPlan } from "../../features/backlog/report.ts";
 import { contractHint, contractItems } from "../../features/contracts/report.ts";
 import { budgetNotes, estimateSentence } from "../../features/cost-estimate/report.ts";
 import { projectNames } from "../../features/new-project/run.ts";
@@ -35,6 +36,12 @@ interface Frame {
 }
 
 export function planComment(run: Run, { head, notes, details }: Frame): string {
+  if (run.started.backlog) {
+    const remarks = { noun: "note", items: [...planningNotes(run), ...notes], rank: 0 };
+    const conditions = [estimateSentence(run), ...budgetNotes(run), ...targetMarkdown(run)];
+    const rest = [howToAnswer(run), remarks, folded("Details", details.join("\n\n"))];
+    return withinWords([head, ...backlogPlan(run), ...conditions, ...rest], featureWordsMax);
+  }
   const { units } = run.plan;
   const [only] = units.length === 1 ? units : [];
   const wordsMax = only && only.lines <= smallFixLinesMax ? featureWordsMax / 2 : featureWordsMax;

@@ -1,4 +1,5 @@
 // Titles and descriptions of pull requests: what a maintainer must know and decide before a merge.
+import { leavesPartsOpen } from "../../features/backlog/report.ts";
 import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { documentationFaults, templateAbove } from "../../features/conventions/report.ts";
 import { conventionalTitleOf } from "../../features/conventions/run.ts";
@@ -188,9 +189,9 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
 }
 
 /** Names the pull requests in which the change can be read step by step. */
-function stepsText({ units, final }: Run): string {
+function stepsText({ units, final, started }: Run): string {
   const pulls = units.flatMap(({ pull }) => (pull && pull !== final?.pull ? `#${pull}` : []));
-  if (pulls.length < 2) return "";
+  if (pulls.length < 2 || started.backlog) return "";
   const named = pulls.length > 12 ? "" : `: ${pulls.join(", ")}`;
   return ` It was built in ${many(pulls.length, "step")}${named}.`;
 }
@@ -200,6 +201,8 @@ function purposeText(run: Run): string {
   const { issue, parent, followsUp } = run.started;
   if (followsUp) return `Follows up #${followsUp.pull}, for #${issue.number}.`;
   if (parent) return `Part of #${parent.issue}, all of #${issue.number}.`;
+  if (leavesPartsOpen(run)) return `Part of #${issue.number}, which stays open for the rest.`;
+  if (run.started.backlog) return `Fixes #${issue.number}.${staysOpenText(run)}`;
   const closed = [...(omitsPartOfIssue(run) ? [] : [issue.number]), ...childIssues(run)];
   const fixes = `Fixes ${closed.map((number) => `#${number}`).join(", fixes ")}.`;
   if (!omitsPartOfIssue(run)) return fixes + staysOpenText(run);

@@ -109,6 +109,7 @@ const rowsUnfoldedMax = 8;
 function workBlocks(run: Run): readonly string[] {
   const { length } = run.plan.units;
   if (length === 0) return run.forecast ? [] : budgetNotes(run);
+  if (run.started.backlog) return budgetNotes(run);
   const trace = run.requirements.length > 0 ? [traceFold(run)] : [];
   const table = unitTable(run, 8000);
   // Until a lone unit has a pull request, its row would only repeat the sentence above.
@@ -125,14 +126,15 @@ function workBlocks(run: Run): readonly string[] {
 
 /** The answer to `/quorum status`: the line, what is asked of people, and the table. */
 export function statusReply(run: Run): string {
-  const table = run.plan.units.length > 0 ? [unitTable(run, 16_000)] : [];
+  const isListed = run.started.backlog && run.phase.kind !== "approval";
+  const table = run.plan.units.length > 0 && !isListed ? [unitTable(run, 16_000)] : [];
   return [...openingBlocks(run), ...table].join("\n\n");
 }
 
 function firstLine(run: Run): string {
   const { parent } = run.started;
   const of = parent ? `child run of #${parent.issue}, its ${neutral(parent.unit, 12)} · ` : "";
-  const by = `${of}asked by ${neutral(run.started.by.login, 40)}`;
+  const by = `${parent?.isBacklog ? `part of #${parent.issue} · ` : of}asked by ${neutral(run.started.by.login, 40)}`;
   return `**Quorum:** ${statusLine(run)} · ${by}`;
 }
 

@@ -55,6 +55,12 @@ const wait = (on: Wait["on"], words: string, ask: string | null = null): Wait =>
   ask,
 });
 
+/** `u2`, or `Issue 12` in a backlog, to begin a sentence. */
+export function unitName({ plan }: Run, i: number): string {
+  const { id = "", issue } = plan.units[i] ?? {};
+  return issue ? `Issue ${issue}` : id;
+}
+
 /** What unit `i` waits for as the run stands. An index outside the plan waits for nothing. */
 export function unitWait(run: Run, i: number): Wait {
   const state = run.units[i];
@@ -132,7 +138,8 @@ function askOf(run: Run, i: number, state: UnitState, phase: Phase<"blocked">): 
     : `${ask}: it starts another child run.`;
 }
 
-function childWait(run: Run, i: number, { child }: UnitState): Wait {
+function childWait(run: Run, i: number, { child, omission }: UnitState): Wait {
+  if (omission) return wait("GitHub", "is being taken out");
   if (child === null) {
     return wait(
       isHeld(run, i) ? "person" : "units",
@@ -151,6 +158,7 @@ function childWait(run: Run, i: number, { child }: UnitState): Wait {
       ask,
     );
   }
+  if (run.started.backlog) return wait("agents", `is in progress: ${because}`);
   const so = units === 0 ? because : `${merged} of ${many(units, "unit")} merged`;
   return wait("agents", `is handled by a child run in ${place} (${so})`);
 }
@@ -170,6 +178,7 @@ function needsWait(run: Run, i: number): Wait {
     const need = run.plan.units.findIndex((unit) => unit.id === id);
     return run.units[need]?.phase.kind !== "merged";
   });
+  if (open.length === 0 && run.started.backlog) return wait("units", "is waiting for its turn");
   if (open.length === 0) return wait("GitHub", `is waiting for the branch ${run.branch.name}`);
   return wait("units", `is waiting for ${open.join(", ")} to be merged`);
 }

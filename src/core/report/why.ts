@@ -151,6 +151,7 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   startChild: "Starting a child run",
   pollChild: "The next status check of the child run",
   tellChild: "Forwarding a command to the child run",
+  compareBacklog: "Reading the parts of the issue again",
   closeChild: "Closing a pull request of a child run",
   upgrade: "Closing unmerged work from before the update",
   publish: "Updating the status comment",

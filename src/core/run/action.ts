@@ -58,6 +58,7 @@ interface Arguments {
   pollChild: Attempt;
   tellChild: Attempt & { order: "stopped" | "retried" | "failed" };
   closeChild: Attempt & { pull: number };
+  compareBacklog: unknown;
   upgrade: unknown;
 }
 
@@ -377,7 +378,7 @@ const table = {
     access: "write",
     flush: true,
     readsChildRuns: true,
-    events: ["childNamed"],
+    events: ["childNamed", "partOmitted", "lineMoved"],
   },
   /** Starts the child run from the run branch. */
   startChild: {
@@ -394,7 +395,7 @@ const table = {
     access: "poll",
     flush: true,
     readsChildRuns: true,
-    events: ["childSeen"],
+    events: ["childSeen", "partOmitted"],
   },
   /** Stops, resumes or ends the child run. An order sent during `startChild` would be lost. */
   tellChild: {
@@ -412,6 +413,13 @@ const table = {
     flush: true,
     readsChildRuns: true,
     events: ["childClosed"],
+  },
+  /** Looks for parts that were added or edited while a backlog was worked through. */
+  compareBacklog: {
+    key: () => "compareBacklog",
+    access: "read",
+    readsChildRuns: true,
+    events: ["backlogCompared"],
   },
   /** Closes the unmerged work of a run whose journal has format 1. */
   upgrade: {

@@ -30,10 +30,13 @@ function mustClosePulls(run: Run): boolean {
   // A merge closes the issue too, so that is ruled out first. Leaving the merge queue and stopping
   // child runs also come before the closing.
   const isQueued = active.some((i) => units[i]?.pull && mustDequeue(run, i, units[i]));
-  if (mayBeMerged(run) || isQueued || childOrders(run).length > 0) return false;
-  const { seen } = phase.closing;
-  // A pull request that was being opened during the stop is known only later.
-  return seen === null || openPullsOf(run).some((pull) => !seen.includes(pull));
+  return !mayBeMerged(run) && !isQueued && childOrders(run).length === 0 && !hasClosedPulls(run);
+}
+
+/** A pull request that was being opened during the stop is known only later. */
+export function hasClosedPulls(run: Run): boolean {
+  const seen = run.phase.kind === "stopped" && run.phase.closing?.seen;
+  return !!seen && openPullsOf(run).every((pull) => seen.includes(pull));
 }
 
 /** A child run's branches are merged only when those of the top run are. */

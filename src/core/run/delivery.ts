@@ -6,7 +6,7 @@ import { actions, isDeliveryKey, keyOf, type Action, type TimedAction } from "./
 import { bestEarlyAnswer, bestEarlySolution, bestResultOf } from "./best-result.ts";
 import type { DeliveredPart, DeliveryEvent, EarlySolution, Event } from "./event.ts";
 import type { BestResult } from "./result-evidence.ts";
-import type { Delivery, Run } from "./state.ts";
+import { hasMergedWork, type Delivery, type Run } from "./state.ts";
 import { countElection } from "./unit/count.ts";
 import { unitContext, usesSandbox } from "./unit/terms.ts";
 import { unitActions } from "./unit/next.ts";
@@ -71,7 +71,8 @@ const resultsOfUnits = (run: Run): Deliverable["results"] =>
 export const deliverableOf = memoizeWeakly((run: Run): Deliverable | null => {
   if (run.final?.draft === false || run.phase.kind === "done") return null;
   const results = unproposedResults(run).filter((one) => mayBePushed(run, one));
-  const merged = run.final === null && run.started.config.merge.into === "line" ? run.merged : 0;
+  const isUnproposed = run.final === null && run.started.config.merge.into === "line";
+  const merged = isUnproposed && hasMergedWork(run) ? run.merged : 0;
   if (results.length + merged === 0) return null;
   const made = results.map(({ unit, key, evidence }) => [unit, key, evidence]);
   return { key: digest(JSON.stringify([run.merged, made])).slice(0, 12), merged, results };

@@ -11,6 +11,7 @@ import { asksQuestion } from "../brief/issue.ts";
 import type { Seat, Task } from "../election/election.ts";
 import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
+import { isPartOfPlan } from "./started.ts";
 import { isGated, type Run } from "./state.ts";
 import { testWriters, usesSandbox } from "./unit/terms.ts";
 import { markStatusStale } from "./unit/plan.ts";
@@ -20,10 +21,11 @@ import { markStatusStale } from "./unit/plan.ts";
  * approved them all in an older run. Short prompts have nothing else.
  */
 export function followsPlan(run: Run): boolean {
-  const { solvesIndependently, bindsOnlyAnswers, parent, config } = run.started;
+  const { solvesIndependently, bindsOnlyAnswers, config } = run.started;
   if (!solvesIndependently || config.shortPrompts) return true;
   if (isGated(run) && !bindsOnlyAnswers) return true;
-  const isLarge = parent !== undefined || run.spec !== undefined || run.withoutCode !== undefined;
+  const isLarge =
+    isPartOfPlan(run.started) || run.spec !== undefined || run.withoutCode !== undefined;
   return isLarge || hasProvers(run.started);
 }
 
@@ -45,6 +47,7 @@ export const writesEarlySolutions = (run: Run): boolean => startsEarly(run) && !
 /** Whether agents may begin before the base's tests end. A question is not worth the risk. */
 export const startsEarly = (run: Run): boolean =>
   !followsPlan(run) &&
+  !run.started.backlog &&
   !run.started.corrects &&
   !run.started.followsUp &&
   usesSandbox(run) &&

@@ -14,6 +14,7 @@ import { emptyElection, type BlockedElection } from "../election/election.ts";
 import type { BriefOutcome } from "../election/outcome.ts";
 import { environmentCause } from "../election/samples.ts";
 import { runBranch } from "./names.ts";
+import { isPartOfPlan } from "./started.ts";
 import { isGated, type Run } from "./state.ts";
 import { fallBackToCi } from "./test-commands.ts";
 import { restartWithNewBrief } from "./unit/attempts.ts";
@@ -87,18 +88,23 @@ function adoptBrief(
   const { design: _rejected, ...bare } = run.plan;
   const plan = { ...addDesign(run.merged > 0 ? run.plan : bare, design), ...(entry && { entry }) };
   const after = withUnits({ ...run, plan }, units, requirements);
-  const waits = isGated(run) || units[0]?.starter;
+  // The approval of a backlog covers a starter, though not its packages.
+  const waits = isGated(run) || (units[0]?.starter && !run.started.parent?.isBacklog);
   const next = deriveFromPlan(run.planning ? markBriefReplaced(after, null) : after);
   return startReadyUnits({ ...next, phase: { kind: waits ? "approval" : "units" } });
 }
 
 /** Works out what follows from the plan: one pull request or several, and the estimate. */
 export function deriveFromPlan(run: Run): Run {
-  const { config, base, parent } = run.started;
+  const { config, base } = run.started;
   const { units } = run.plan;
   const ownBranch = config.merge.into === "line" && run.branch.head === null;
   const single =
-    ownBranch && !parent && !verifiesWhole(run) && units.length === 1 && !units.some(isChild);
+    ownBranch &&
+    !isPartOfPlan(run.started) &&
+    !verifiesWhole(run) &&
+    units.length === 1 &&
+    !units.some(isChild);
   const name = single ? base.branch : ownBranch ? runBranch(run.started.run) : run.branch.name;
   return { ...run, single, branch: { ...run.branch, name }, forecast: forecastOf(run) };
 }
@@ -131,7 +137,7 @@ function withUnits(run: Run, units: readonly Unit[], proposed: Run["requirements
   const merged = run.plan.units.filter((_, i) => isMerged(run.units[i]));
   const served = ({ id }: { readonly id: string }): boolean =>
     merged.some((unit) => unit.requirements.includes(id));
-  const kept = run.started.parent ? run.requirements : run.requirements.filter(served);
+  const kept = isPartOfPlan(run.started) ? run.requirements : run.requirements.filter(served);
   const behind = (last: number) => (id: string) => `${id[0]}${Number(id.slice(1)) + last}`;
   const unitId = behind(run.branch.head === null ? 0 : highestIdNumber(run.plan.units));
   const requirementId = behind(proposed.length === 0 ? 0 : highestIdNumber(kept));
@@ -177,7 +183,9 @@ export function endRebrief(run: Run, i: number, result: BriefOutcome): Run {
   const { faults } = state;
   const heirs = split.units.map((one, j) => (faults && !run.units[j] ? { ...one, faults } : one));
   const after = { ...split, units: heirs };
-  const branch = { ...run.branch, name: runBranch(run.started.run), lost: true };
+  // What moved a backlog's run branch is no push to the branch that its child run gets now.
+  const unmoved = run.started.parent && { foreign: [] };
+  const branch = { ...run.branch, name: runBranch(run.started.run), lost: true, ...unmoved };
   const isSplit = run.single && !run.review && units.length > 1;
   const grown = isSplit ? { ...after, single: false, branch } : after;
   return startReadyUnits(withUnitAndStatus(grown, i, restartWithNewBrief));

@@ -1,5 +1,6 @@
 // Facts in the past tense; the journal is a list of them, and the fold of the list is the run.
 // Kinds and fields are stored, so they are never renamed. In them, `line` is the run branch.
+import type { BacklogEvent } from "../../features/backlog/run/event.ts";
 import type { CheckResult } from "../../features/check/model.ts";
 import type { ChildEvent } from "../../features/child-runs/run/event.ts";
 import type { ContractEdit, ContractsChecked } from "../../features/contracts/model/event.ts";
@@ -283,6 +284,7 @@ type Fact =
       readonly followsProgress?: true;
     }
   | ChildEvent
+  | BacklogEvent
   | FinalPullEvent
   | SpecLoaded
   | RiskLearned

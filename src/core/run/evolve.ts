@@ -1,4 +1,9 @@
 // The only writer of a run's state: total and pure. An event that no longer fits changes nothing.
+import {
+  advanceBacklog,
+  applyBacklogEvent,
+  isBacklogEvent,
+} from "../../features/backlog/run/transitions.ts";
 import { recordResult } from "../../features/check/run.ts";
 import { applyChildEvent, isChildEvent } from "../../features/child-runs/run/parent.ts";
 import { withChildContracts } from "../../features/contracts/run/edits.ts";
@@ -106,6 +111,7 @@ function applyEvent(run: Run | null, event: Event): Run {
 const steps: readonly ((run: Run, event: Event, before: Run) => Run)[] = [
   (run, event) =>
     run.started.format === 2 ? readFormat2(run, event, routeEvent) : routeEvent(run, event),
+  advanceBacklog,
   queueDemands,
   advanceRounds,
   skipBlockedRefactorings,
@@ -124,6 +130,7 @@ const countsAfterFailure = (event: Event): boolean =>
 
 function routeEvent(run: Run, event: Event): Run {
   if (isChildEvent(event)) return applyChildEvent(withChildContracts(run, event), event);
+  if (isBacklogEvent(event)) return applyBacklogEvent(run, event);
   if (isFinalPullEvent(event)) return applyFinalPullEvent(run, event);
   if (isRemarkEvent(event)) return applyRemarkEvent(run, event);
   if (isMessageEvent(event)) return applyMessageEvent(run, event);

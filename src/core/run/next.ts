@@ -1,4 +1,5 @@
 // The actions that are due, computed from the run's state alone.
+import { briefOfBacklog } from "../../features/backlog/run/parts.ts";
 import { checkActions } from "../../features/check/run.ts";
 import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
 import { briefToFollowUp } from "../../features/decisions/run/follow-up.ts";
@@ -19,7 +20,7 @@ import { earlySolutionActions } from "./early-solutions.ts";
 import { heldUntil } from "./failed-action-retries.ts";
 import { actionsBeforeUpgrade } from "./format1/read.ts";
 import { nextPollAt, statusDueAt, statusRefreshAt } from "./poll-and-status-intervals.ts";
-import type { Run } from "./state.ts";
+import { hasMergedWork, type Run } from "./state.ts";
 import { countBrief } from "./unit/count.ts";
 import { ciRouteOf } from "./unit/terms.ts";
 import { briefActions, haltedGateActions, unitActions } from "./unit/next.ts";
@@ -73,7 +74,7 @@ function runActions(run: Run): TimedAction[] {
   if (mayAsk) list.push(...earlySolutionActions(run));
   list.push(...childOrders(run), ...remedyActions(run), ...fixedBaseActions(run));
   list.push(...remarkActions(run), ...messageActions(run), ...riskActions(run));
-  if (live) list.push(...childClosings(run));
+  if (live || started.backlog) list.push(...childClosings(run));
   if (opens && !untried) {
     // Units begin with the branch, and must know what was written beside the approval.
     if (!hasUnreadMessage(run))
@@ -92,7 +93,8 @@ function briefingActions(run: Run, mayAsk: boolean): TimedAction[] {
   const { attempt, election } = run.briefing;
   const ref = { unit: null, attempt };
   const corrected = correctedPullOf(run);
-  const given = corrected ? briefToCorrect(corrected, run) : briefToFollowUp(run);
+  const given =
+    briefOfBacklog(run) ?? (corrected ? briefToCorrect(corrected, run) : briefToFollowUp(run));
   if (given && run.baseTests === "due") return [];
   const outcome = given ?? countBrief(run, election);
   if (outcome.kind !== "open") return [[{ kind: "decide", ...ref, of: "brief", outcome }, 0]];
@@ -109,7 +111,7 @@ function branchActions(run: Run, head: Sha): TimedAction[] {
   const carriesCi = ciRouteOf(run) === "line";
   if (phase.kind === "units") {
     // With a workflow's token, every merge would ask for an approval that nothing needs yet.
-    const early = carriesCi && !started.workflowToken && final === null && run.merged > 0;
+    const early = carriesCi && !started.workflowToken && final === null && hasMergedWork(run);
     return early ? [[{ kind: "openFinal", draft: true, head }, 0]] : [];
   }
   if (phase.kind !== "closing") return [];
@@ -122,6 +124,7 @@ function branchActions(run: Run, head: Sha): TimedAction[] {
     }
   }
   if (isBranchUnmeasured(run, head)) return [[{ kind: "measureBranch", head }, 0]];
+  if (started.backlog && !run.lateChanges) return [[{ kind: "compareBacklog" }, 0]];
   return [[{ kind: "openFinal", draft: false, head }, 0]];
 }
 

@@ -1,4 +1,5 @@
 // The first event of a run: everything that is frozen when it starts. Fields are never renamed.
+import type { Backlog } from "../../features/backlog/model.ts";
 import type { WrittenProbe } from "../../features/check/model.ts";
 import type { ParentRun } from "../../features/child-runs/run/event.ts";
 import type { Conventions } from "../../features/conventions/model/titles-and-scopes.ts";
@@ -127,7 +128,9 @@ export interface Started {
   readonly corrects?: CorrectedPull;
   /** Present if the run only carries out answers to the decisions of merged work. */
   readonly followsUp?: FollowUp;
-  /** What the issue refers to; a child run has that of the top issue. Absent for nothing. */
+  /** Present if the run works through the parts of its issue. */
+  readonly backlog?: Backlog;
+  /** What the issue refers to; else, in a child run, what its parent's does. */
   readonly material?: Material;
   readonly by: Actor;
   readonly base: { readonly branch: string; readonly head: Sha };
@@ -213,6 +216,9 @@ export interface Started {
   /** Carried on for later runs, which read only the newest journals. */
   readonly inheritedSetup?: Setup;
 }
+
+/** Whether agents wrote the run's issue as a part of their plan. One of a backlog is a person's. */
+export const isPartOfPlan = ({ parent }: Started): boolean => !!parent && !parent.isBacklog;
 
 /** The rules that every new run has, wherever it starts. Older runs keep their own. */
 export const currentRules = {

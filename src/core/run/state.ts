@@ -1,4 +1,5 @@
 // The state of a run: what the fold of its journal says, each phase carrying only its own data.
+import type { LateChanges } from "../../features/backlog/run/event.ts";
 import type { CheckResult } from "../../features/check/model.ts";
 import type {
   Amendments,
@@ -151,6 +152,8 @@ export interface Run {
   /** For early solutions. */
   readonly solverSpend?: SolverSpend;
   readonly planning?: Planning;
+  /** Present once a backlog was read again for its final pull request. */
+  readonly lateChanges?: LateChanges;
   /** Since when the latest brief could be approved. */
   readonly briefAt?: Instant;
   /**
@@ -165,7 +168,7 @@ export interface Run {
   readonly noChange: NoChange | null;
   /**
    * The run has one unit. Its commit is the run branch, its pull request goes to the base branch
-   * (`branch`), and is ready when the gate opens: people merge it.
+   * (`branch`), and is ready when the gate opens: people merge it, or the gate of its backlog.
    */
   readonly single: boolean;
   readonly plan: Plan;
@@ -270,6 +273,16 @@ export interface Run {
 }
 
 export const isOver = ({ phase }: Run): boolean => ["done", "failed"].includes(phase.kind);
+
+export const hasMergedWork = ({ units }: Run): boolean =>
+  units.some(({ phase, skipped }) => phase.kind === "merged" && !skipped);
+
+/** The phase after the issue has changed. That may answer a question; other halts stay. */
+export function backToBriefing(phase: Phase): Phase {
+  const resume = { kind: "briefing" } as const;
+  if (phase.kind === "stopped") return { ...phase, resume };
+  return phase.kind === "blocked" && !phase.question ? { ...phase, resume } : resume;
+}
 
 /** Whether the run's next brief waits for approval, whatever it plans. */
 export const isGated = ({ started, planning }: Run): boolean =>

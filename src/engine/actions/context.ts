@@ -10,7 +10,7 @@ import type { Voter } from "../../features/vote/engine/poll.ts";
 import type { Agents } from "../agents/agents.ts";
 import type { Spending } from "../budget/reserve-and-charge.ts";
 import type { Engine } from "../interface.ts";
-import type { LoadedRun } from "../loop/loaded-run.ts";
+import type { FindLoaded, LoadedRun } from "../loop/loaded-run.ts";
 import type { Ports, Repository } from "../ports.ts";
 import type { Trees } from "../tree/trees.ts";
 import type { ActionSandbox } from "../verification/run-sandbox.ts";
@@ -55,4 +55,4 @@ export interface ActionContext extends TreeContext {
 }
 
 /** The other runs of the engine. */
-export type Runs = Pick<Engine, "start" | "read" | "tell">;
+export type Runs = Pick<Engine, "start" | "read" | "tell"> & { readonly loaded: FindLoaded };

@@ -4,7 +4,7 @@ import type { Sha } from "../../core/kernel.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
 import { gateCheck } from "../../core/report/gate.ts";
-import { unitPull } from "../../core/report/pull-request.ts";
+import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { gateCheckId, gateName, isOwnBranch } from "../../core/run/names.ts";
@@ -21,9 +21,10 @@ import type { UnitState } from "../../core/run/unit/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { waitingGate } from "../../features/final-pull-request/report.ts";
 import { pollNewReviews } from "../../features/review-comments/engine.ts";
+import { retryUntilLoaded } from "../journal/fold.ts";
 import { OutsideError, type PullDraft } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
-import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
+import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import {
   adoptMerge,
   detectBranchMove,
@@ -119,12 +120,18 @@ async function recognizeOwnPush(
 export const findUnrecordedPush = async (unit: number, context: TreeContext) =>
   await recognizeOwnPush(unit, await context.github.head(branchOf(context.run, unit)), context);
 
-const pullDraft = (run: Run, unit: number): PullDraft => ({
-  ...unitPull(run, unit),
-  head: branchOf(run, unit),
-  base: run.branch.name,
-  draft: isDraft(run, unit),
-});
+/** The run of an issue of a backlog, which alone can describe its work; null for any other unit. */
+async function readPartRun({ run, runs }: ActionContext, unit: number): Promise<Run | null> {
+  const id = run.started.backlog && run.units[unit]?.child?.run;
+  return id ? await retryUntilLoaded(() => runs.read(id)) : null;
+}
+
+async function pullDraft(context: ActionContext, unit: number): Promise<PullDraft> {
+  const [{ run }, child] = [context, await readPartRun(context, unit)];
+  const ofChild = child && (child.single ? unitPull(child, 0) : finalPull(child));
+  const place = { head: branchOf(run, unit), base: run.branch.name, draft: isDraft(run, unit) };
+  return { ...(ofChild ?? unitPull(run, unit)), ...place };
+}
 
 /** GitHub may not show the unit's latest push everywhere yet. */
 function isJustPushed({ run, now }: GitHubContext, { phase }: UnitState): boolean {
@@ -134,13 +141,13 @@ function isJustPushed({ run, now }: GitHubContext, { phase }: UnitState): boolea
 
 export async function openUnitPull(
   action: ActionOf<"open">,
-  context: GitHubContext,
+  context: ActionContext,
 ): ActionOutcome<"open"> {
   const { run, github, now } = context;
   const { unit } = action;
   const state = run.units[unit];
   if (!state) return [];
-  const draft = pullDraft(run, unit);
+  const draft = await pullDraft(context, unit);
   const fixes = completesRun(run, unit) && ({ saysFixes: true } as const);
   const opened = { kind: "opened", unit, ...fixes } as const;
   if (state.pull !== null) {
@@ -166,9 +173,12 @@ export async function pollPull(
   if (!state || state.pull === null) return [];
   const pull = await github.pull(state.pull);
   const { attempt } = state;
+  // The child run of a single unit has answered the reviews of this pull request.
+  const isAnswered = state.child?.view?.result && state.child.view.units === 1;
+  const pollReviews = async (number: number) =>
+    isAnswered ? [] : await pollNewReviews(number, pull, context);
   if (pull.state === "merged") {
-    const reviews = await pollNewReviews(state.pull, pull, context);
-    return [...reviews, ...(await adoptMerge(unit, pull, context))];
+    return [...(await pollReviews(state.pull)), ...(await adoptMerge(unit, pull, context))];
   }
   if (pull.state !== "open") {
     const detail = `somebody closed #${state.pull}; \`/quorum retry\` opens it again`;
@@ -198,7 +208,7 @@ export async function pollPull(
   // A re-run would test the same commits, so the unit is rebuilt on the fix.
   const moved = ci.excused?.fixedAt ? await detectBranchMove(context) : null;
   return [
-    ...(await pollNewReviews(state.pull, pull, context)),
+    ...(await pollReviews(state.pull)),
     { kind: "looked", at: now(), unit, head, ...ci, ...reviews },
     ...(moved ? [moved] : []),
     ...(await pollDeferral(action, state, context)),
@@ -233,7 +243,7 @@ async function pollDeferral(
 
 export async function postGate(
   action: ActionOf<"postGate">,
-  context: GitHubContext,
+  context: ActionContext,
 ): ActionOutcome<"postGate"> {
   const { run, github, now } = context;
   const { unit, head, conclusion } = action;
@@ -242,8 +252,9 @@ export async function postGate(
   const pull = run.units[unit]?.pull;
   // The gate asks a person to review the pull request, so it must not stay a draft.
   if (pull && conclusion === "action_required" && isDraftTarget(run, run.branch.name)) {
-    await github.describe(pull, pullDraft(run, unit));
+    await github.describe(pull, await pullDraft(context, unit));
   }
+  const child = await readPartRun(context, unit);
   await github.check({
     head,
     name: gateName,
@@ -252,7 +263,8 @@ export async function postGate(
     ...(conclusion === "pending"
       ? waitingGate(run, "a requested change")
       : { status: "completed", conclusion, ...gateCheck(run, unit) }),
-    // A child run has written its own evidence into this check.
+    // A child run with a branch of its own has written its evidence into this check.
+    ...(child?.single && { text: fullEvidence(child, 0) }),
     ...(!run.units[unit]?.child && { text: fullEvidence(run, unit) }),
   });
   return [{ kind: "gatePosted", at: now(), unit, head, conclusion }];

@@ -34,7 +34,8 @@ export async function openBranch(
   const { run, github, now } = context;
   const { base, config } = run.started;
   if (run.single || config.merge.into === "base") {
-    const head = await github.head(base.branch);
+    // GitHub may not show a parent's latest merge yet.
+    const head = run.started.parent ? action.at : await github.head(base.branch);
     if (head === null) throw branchGoneError(base.branch);
     return [{ kind: "lineOpened", at: now(), head }];
   }
@@ -158,7 +159,7 @@ export async function publishStatus(
     const comment = await (run.started.check.pulls ? publishVote : publishCheck)(context);
     return [{ kind: "published", at: now(), revision, comment }];
   }
-  const steps = workInProgress(context.loaded);
+  const steps = workInProgress(context.loaded, context.runs.loaded);
   // Pushes and pull requests need the last writes. The old count makes the edit due again later.
   const isOnlyProgress =
     run.published?.revision === revision && (hasAgentsAtWork(run) || steps.length > 0);

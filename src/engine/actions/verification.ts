@@ -6,6 +6,7 @@ import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected
 import { buildFile } from "../../core/red-flags/whole-files.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { solvesWholeIssue, startsEarly } from "../../core/run/early-solutions.ts";
+import { isPartOfPlan } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf, mayUseCiAlone } from "../../core/run/test-commands.ts";
 import type { ElectedPhase } from "../../core/run/unit/state.ts";
@@ -26,6 +27,7 @@ import { readMeasure, type MeasureReading } from "../../features/measurements/mo
 import { branchMeasures } from "../../features/measurements/run/run-branch.ts";
 import { measuresOf, type PlannedMeasurement } from "../../features/measurements/run/unit.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
+import { starterIn } from "../../features/new-project/run.ts";
 import { judgeWithProofs } from "../../features/proofs/engine.ts";
 import { hasSpentShare, type SetupAgent } from "../../features/setup-agent/engine/agent.ts";
 import { Aborted } from "../loop/loaded-run.ts";
@@ -87,7 +89,10 @@ export async function testBase(
   const givesUp = hasCi && (run.retries.get(keyOf(action))?.times ?? 0) >= 2;
   if (result.kind === "unusable" || givesUp) {
     const mayAnswer =
-      run.phase.kind === "briefing" && !run.started.parent && asksQuestion(run.started.issue);
+      run.phase.kind === "briefing" &&
+      !run.started.parent &&
+      !run.started.backlog &&
+      asksQuestion(run.started.issue);
     return [{ ...event, because: result.because, ...(mayAnswer && { mayAnswer }) }];
   }
   throw new OutsideError(result.because, { outcome: "none" });
@@ -106,16 +111,17 @@ function watchBaseTests({ run, loaded, ports: { clock }, spending }: ActionConte
 
 /**
  * What a run gives its setup agent: the earlier results, and model calls within the run's budget. A
- * child run gets nothing, because it has its parent's recipe.
+ * child run gets nothing if it has its parent's recipe.
  */
 export function setupMeansOf(
   action: ActionOf<"testBase" | "checkPull">,
   context: ActionContext,
 ): SetupMeans | undefined {
   const { run, loaded, ports, setups, signal } = context;
-  const { repository, parent, hasSetupAgent, seed, imported } = run.started;
+  const { repository, inheritedTest, hasSetupAgent, seed, imported } = run.started;
   const { sandbox } = ports;
-  if (parent || repository === null || sandbox === null) return undefined;
+  if (isPartOfPlan(run.started) || inheritedTest) return undefined;
+  if (repository === null || sandbox === null) return undefined;
   if (!hasSetupAgent && !ports.setups) return undefined;
   async function open(box: Sandbox): Promise<SetupAgent> {
     if (signal.aborted || replaceMissingModels(context)) throw new Aborted();
@@ -195,7 +201,7 @@ async function judgeUnit(
   const merges = run.amendments?.merges;
   if (merges) return await verifyFinalTree(tree, merges.base, { run, trees, sandbox });
   // Without a starter's files, there are no tests to compare with.
-  const setup = run.plan.units[unit]?.starter ? preparedFiles(run, unit) : [];
+  const setup = starterIn(run, unit) ? preparedFiles(run, unit) : [];
   const base = withFiles(await trees.at(run, onto), setup);
   const paths = electedTests(phase, changes, base, manual);
   const elected = { paths, names: phase.won?.cases ?? [] };

@@ -82,6 +82,7 @@ export interface AgentAssignment extends Omit<Dialogue<Answer>, "mustAnswer"> {
 export const issueOf = (run: Run): string =>
   [
     issueText(run.started.issue),
+    ...(backlogAbove(run)?.decided ?? []),
     ...rejectionReasonsText(run),
     ...droppedText(run.planning),
     ...run.decisions.map(({ question, setup, answer }) =>
@@ -95,13 +96,21 @@ export const issueOf = (run: Run): string =>
     ...standingDemandsOf(run).map((one) => decidedText(one, one.by.login)),
   ].join("\n\n");
 
+const backlogAbove = ({ started: { parent } }: Run) => parent?.isBacklog && parent.top;
+
 /** The issue and the texts that it refers to, which count as its words. */
 export const issueWithMaterial = (run: Run): string =>
-  [issueOf(run), quotableText(run.started.material)].filter((text) => text !== "").join("\n\n");
+  [issueOf(run), backlogAbove(run)?.issue, quotableText(run.started.material)]
+    .filter(Boolean)
+    .join("\n\n");
 
 /** What the issue refers to has a section of its own, which can be cut for a small model. */
 export const issueSections = (run: Run): readonly Section[] => [
   ["issue", issueOf(run)],
+  [
+    "the parent issue; what it says of all its parts holds, but others do the other parts",
+    backlogAbove(run)?.issue ?? "",
+  ],
   [
     "what the issue refers to, and part of it",
     materialText(run.started.material, run.unseenImages?.lost),

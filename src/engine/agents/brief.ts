@@ -23,6 +23,7 @@ import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { followsPlan, writesEarlySolutions } from "../../core/run/early-solutions.ts";
+import { isPartOfPlan } from "../../core/run/started.ts";
 import { isGated, type Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
@@ -242,8 +243,9 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
   // A pull request to the base branch cannot become one of several into the run branch.
   const published = run.single && run.units[0]?.branch !== null;
   const free = published ? 1 : Math.max(1, unitsMax - run.plan.units.length + 1);
-  // Child runs work side by side, and their lockfiles could not be merged.
-  const installs = sandbox !== null && !parent && installSettings(config).enabled;
+  // The parts of a plan work side by side, and their lockfiles could not be merged.
+  const installs =
+    sandbox !== null && !isPartOfPlan(run.started) && installSettings(config).enabled;
   const { path: folder = "" } = run.started.project ?? {};
   const scope = { manifests: tree, install: installSettings(config), folder };
   const manifests = (installs ? manifestsIn(tree) : [])
@@ -257,7 +259,8 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     language: config.language,
     splits: Boolean(run.planning?.split),
     hasEarlySolutions: index === null && writesEarlySolutions(run),
-    awaitsApproval: run.phase.kind === "briefing" && (isGated(run) || mayStartProject(run)),
+    awaitsApproval:
+      run.phase.kind === "briefing" && (isGated(run) || (mayStartProject(run) && !parent)),
     isFollowed: followsPlan(run) || !testWriters(config).withTests,
     given: index === null ? (parent?.requirements ?? []) : requirementsOf(run, index),
     unitsMax: index === null ? unitsMax : free,
@@ -309,7 +312,7 @@ function situationSections(context: AgentContext): readonly Section[] {
     ["what Quorum adds", index === null && verifiesWhole(run) ? wholeNote : ""],
     designSection(run),
     ...interfaceSections(run, unit),
-    ["limits of this part", run.started.parent ? prompts("partLimits") : ""],
+    ["limits of this part", isPartOfPlan(run.started) ? prompts("partLimits") : ""],
     ["workflows", mentionsWorkflows(issueOf(run)) ? prompts("workflows") : ""],
     ["merged already, and no part of the brief", merged.map(({ title }) => title).join("\n")],
     ["settled requirements, all that the brief is for", requirementsText(boundsOf(context).given)],

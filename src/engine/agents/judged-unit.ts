@@ -7,6 +7,7 @@ import { editsBetween } from "../../core/patch/between.ts";
 import { buildSection } from "../../core/prompts/examine.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { followsPlan, readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
+import { isPartOfPlan } from "../../core/run/started.ts";
 import { isGated } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { activeRevisionOf } from "../../core/run/unit/revision.ts";
@@ -127,7 +128,7 @@ function unitToJudge(context: UnitContext): string {
     (isGated(run) && followsPlan(run)) ||
     isAmendment(run, index) ||
     openRounds(run, index).length > 0;
-  const isReading = !isAskedByPerson && !unit.duty && !run.started.parent;
+  const isReading = !isAskedByPerson && !unit.duty && !isPartOfPlan(run.started);
   const lines = requirementsOf(run, index).flatMap((one) => [
     requirementsText([withContract({ ...one, example: null }, null, "")]),
     ...(isReading && one.quote ? [`  from the words: ${one.quote}`] : []),

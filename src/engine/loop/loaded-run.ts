@@ -2,6 +2,7 @@
 // progress are aborted or fail.
 import type { Instant } from "../../core/kernel.ts";
 import type { Step } from "../../core/report/activity.ts";
+import { headlineOf } from "../../core/report/headline.ts";
 import {
   actions,
   isDeliveryKey,
@@ -24,6 +25,7 @@ import { hasUnshownProgress } from "../../core/run/poll-and-status-intervals.ts"
 import { isRoutine } from "../../core/run/snapshot.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
+import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import { childOrders, childRunId } from "../../features/child-runs/run/parent.ts";
 import { addSums, Headroom } from "../budget/reasoning-headroom.ts";
 import type { Log } from "../log.ts";
@@ -137,13 +139,20 @@ export function takeDueActions(loaded: LoadedRun, now: Instant) {
   return { ready, soonest };
 }
 
-/** What agents and the sandbox are doing for the run. */
-export const workInProgress = ({ steps }: LoadedRun) =>
-  [...steps].filter(([{ kind }]) => actions[kind].access === "compute");
+export type FindLoaded = (id: RunId) => LoadedRun | undefined;
+
+/** What agents and the sandbox are doing for the run and its descendants. */
+export const workInProgress = ({ run, steps }: LoadedRun, find: FindLoaded): [Action, Step][] => [
+  ...[...steps].filter(([{ kind }]) => actions[kind].access === "compute"),
+  ...liveChildren(run).flatMap(([, known]) => {
+    const child = known.run && find(known.run);
+    return child?.run.started.parent?.run === run.started.run ? workInProgress(child, find) : [];
+  }),
+];
 
 /** A long command adds no event. A run that only waits for its turn, CI or people stays quiet. */
-export function nextStatusRefresh(loaded: LoadedRun): DueAction | null {
-  if (loaded.noted.length > 0 || workInProgress(loaded).length === 0) return null;
+export function nextStatusRefresh(loaded: LoadedRun, find: FindLoaded): DueAction | null {
+  if (loaded.noted.length > 0 || workInProgress(loaded, find).length === 0) return null;
   const one = statusRefreshOf(loaded.run);
   return one && !loaded.inFlight.has(laneOf(one.action, one.key)) ? one : null;
 }
@@ -187,7 +196,10 @@ export function concernsParent(event: Event, before: Run, after: Run): boolean {
   if (event.kind === "faltered" && event.budget) return true;
   if (event.kind === "childSeen" && event.view.shortfall) return true;
   if (before.phase.kind !== after.phase.kind || before.merged !== after.merged) return true;
+  const takesTurns = after.started.parent?.isBacklog;
+  if (takesTurns && ["gatePosted", "pullsClosed", "stopped"].includes(event.kind)) return true;
   if (before.revision === after.revision) return false;
+  if (takesTurns && headlineOf(before).state !== headlineOf(after).state) return true;
   const blocked = (run: Run) => blockedUnits(run).length;
   return event.kind === "childSeen" || blocked(before) !== blocked(after);
 }
@@ -238,7 +250,8 @@ export function awaitsStop({ started }: Run, runs: ReadonlyMap<RunId, LoadedRun>
     action.kind === "tellChild" &&
     action.order !== "retried" &&
     childRunId(parent, action.unit, action.attempt) === started.run;
-  return childOrders(parent).some(([action]) => stops(action)) || awaitsStop(parent, runs);
+  if (childOrders(parent).some(([action]) => stops(action))) return true;
+  return !started.parent?.isBacklog && awaitsStop(parent, runs);
 }
 
 /** Stands for the action where the bug is in the fold, after which no state can be trusted. */

@@ -253,7 +253,9 @@ export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<Sandb
   assert(repository !== null, "a run with a sandbox has a repository");
   // A pull request that is kept up to date needs the dependencies of the base that it has.
   const { review, amendments } = run;
-  const head = (review?.update ?? amendments?.merges)?.base ?? review?.base?.common ?? base.head;
+  // Other issues of a backlog may have added packages while this one waited.
+  const first = (run.single && run.started.parent && run.branch.head) || base.head;
+  const head = (review?.update ?? amendments?.merges)?.base ?? review?.base?.common ?? first;
   const tree = await trees.at(run, head);
   const recipe = testTermsOf(run)?.recipe ?? run.started.inheritedRecipe;
   const project = {

@@ -6,6 +6,8 @@ import type { Event } from "../../core/run/event.ts";
 import { budgetLimits } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import { completePartPoll, openPart, readPartMaterial, steerPart } from "../backlog/engine.ts";
+import { issueOfPart, listedPart } from "../backlog/run/parts.ts";
 import { childClosing, childIssue, childView } from "./report.ts";
 import { budgetOf, childBudget } from "./run/budget.ts";
 import type { ChildRun, ChildView } from "./run/event.ts";
@@ -13,10 +15,13 @@ import { issuesBefore } from "./run/parallel-parts.ts";
 import { childRunId, childStart } from "./run/parent.ts";
 
 export async function openChild(
-  { unit, attempt }: ActionOf<"openChild">,
-  { run, loaded, github, now }: ActionContext,
+  action: ActionOf<"openChild">,
+  context: ActionContext,
 ): ActionOutcome<"openChild"> {
+  const [{ unit, attempt }, { run, loaded, github, now }] = [action, context];
   if (run.units[unit]?.attempt !== attempt) return [];
+  const part = listedPart(run, unit);
+  if (part) return await openPart(action, part, context);
   const { title, body, marker } = childIssue(run, unit);
   const { at: since, issue: parent } = run.started;
   const links = { parent: parent.number, blockedBy: issuesBefore(run, unit) };
@@ -27,16 +32,24 @@ export async function openChild(
 
 export async function startChild(
   { unit, attempt }: ActionOf<"startChild">,
-  { run, runs, now }: ActionContext,
+  context: ActionContext,
 ): ActionOutcome<"startChild"> {
+  const { run, runs, now } = context;
   const state = run.units[unit];
   if (state?.attempt !== attempt || state.child === null) return [];
-  const { title, text: body } = childIssue(run, unit);
-  const started = childStart(run, unit, { number: state.child.issue, title, body }, now());
+  const part = listedPart(run, unit);
+  const issue = issueOfPart(run, unit) ?? plannedIssueOf(run, unit, state.child.issue);
+  const material = part && (await readPartMaterial(part, issue, context));
+  const started = { ...childStart(run, unit, issue, now()), ...material };
   await runs.start(started);
   // It may have started before, on an earlier head of the run branch.
   const { base } = runs.read(started.run)?.started ?? started;
   return [{ kind: "childStarted", at: now(), unit, attempt, run: started.run, base: base.head }];
+}
+
+function plannedIssueOf(run: Run, unit: number, number: number) {
+  const { title, text: body } = childIssue(run, unit);
+  return { number, title, body };
 }
 
 export async function pollChild(
@@ -48,13 +61,17 @@ export async function pollChild(
   await passBudget(state.child, context);
   const { outbox = [] } = state.child;
   for (const command of outbox) await context.runs.tell(state.child.run, command);
+  const part = listedPart(context.run, unit);
+  const before = part && context.runs.read(state.child.run);
+  if (before) await steerPart(unit, before, context);
   const child = context.runs.read(state.child.run);
   const view = child ? childView(child) : missingChildView;
   const more = {
     ...(view.shortfall && { promised: context.loaded.promised }),
     ...(outbox.length > 0 && { delivered: outbox.map(({ key }) => key) }),
   };
-  return [{ kind: "childSeen", at: context.now(), unit, attempt, view, ...more }];
+  const seen = { kind: "childSeen", at: context.now(), unit, attempt, view, ...more } as const;
+  return part && child ? await completePartPoll(seen, part, child, context) : [seen];
 }
 
 export async function tellChild(

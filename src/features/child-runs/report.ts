@@ -15,8 +15,10 @@ import { actualSpend, allInterrupted, type SpendSum } from "../../core/run/spend
 import type { Run } from "../../core/run/state.ts";
 import { surprisesIn } from "../../core/report/review-notes.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
+import { backlogProgress, backlogStatus } from "../backlog/report.ts";
 import { changedContracts } from "../contracts/run/edits.ts";
 import { listedDecisions } from "../decisions/run/listed.ts";
+import { awaitedPackages } from "../new-packages/run.ts";
 import { limitationsIn } from "../summary/report.ts";
 import { hasManualCommits, manualCommits } from "../manual-commits/run.ts";
 import { replacedDesign, revisionsFor } from "../modules/run.ts";
@@ -133,7 +135,10 @@ export function childView(run: Run): ChildView {
   const { spend, final, branch } = run;
   const budget = blockingBudget(run);
   const manual = run.units.filter(hasManualCommits);
-  const touched = branch.foreign.length > 0;
+  // A single unit is proposed straight to the parent's run branch, which others move too.
+  const only = run.single ? run.units[0]?.phase : undefined;
+  const touched = !only && branch.foreign.length > 0;
+  const packages = awaitedPackages(run);
   const interrupted = allInterrupted(spend);
   const shortfall = shortfallOf(run);
   const decisions = state === "done" ? listedDecisions(run) : [];
@@ -146,7 +151,7 @@ export function childView(run: Run): ChildView {
     merged,
     units,
     pull: final === null || final.draft ? null : final.pull,
-    head: branch.head,
+    head: only?.kind === "merged" ? only.head : branch.head,
     ...(run.spec && state === "done" && { coverage: coverageOf(run) }),
     ...(state === "done" && { ...revisionsFor(run), ...replacedDesign(run) }),
     ...(decisions.length > 0 && { decisions }),
@@ -165,6 +170,7 @@ export function childView(run: Run): ChildView {
       questions: allQuestions(run).slice(0, needsMax),
       waits: waitsOf(run).slice(0, needsMax),
       retry: canRetry(run),
+      ...(packages.length > 0 && { packages }),
     },
     ...(shortfall && { shortfall }),
   };
@@ -191,14 +197,18 @@ function waitsOf(run: Run) {
     const own = units[i]?.phase;
     if (own?.kind === "blocked" && own.question) return [];
     const { words, ask } = unitWait(run, i);
-    return waitsBelow(run, i) ?? (ask === null ? [] : wait(`${plan.units[i]?.id} ${words}`, ask));
+    return (
+      waitsBelow(run, i) ??
+      (ask === null ? [] : wait(`${run.single ? "the change" : plan.units[i]?.id} ${words}`, ask))
+    );
   });
 }
 
 /** Whether no descendant can move before a person acts, and the run knows their present state. */
 export function areChildrenIdle(run: Run, read: (id: RunId) => Run | null): boolean {
   if (run.phase.kind !== "units" && run.phase.kind !== "blocked") return true;
-  return liveChildren(run).every(([, known]) => {
+  return liveChildren(run).every(([i, known]) => {
+    if (run.units[i]?.omission) return false;
     const child = known.run && read(known.run);
     if (!child) return true;
     if (known.view?.standing !== "waiting" || known.outbox?.length) return false;
@@ -234,11 +244,16 @@ function partRows(run: Run, which: "active" | "all"): readonly PartRow[] {
     const live = view?.standing === "waiting" ? "needs you" : "working";
     const stage = phase.kind === "child" ? live : phase.kind === "elected" ? "merging" : phase.kind;
     const facts = [
-      child ? stage : "not started",
+      state.skipped ?? (child ? stage : "not started"),
       ...(units > 0 ? [`${merged} of ${many(units, "unit")}`] : []),
       ...(view?.microUsd ? [dollars(view.microUsd - (view.interrupted?.microUsd ?? 0))] : []),
     ].join(", ");
-    const own = { depth: 0, issue: child?.issue ?? null, title: flat(unit.title, 60), facts };
+    const own = {
+      depth: 0,
+      issue: child?.issue ?? unit.issue ?? null,
+      title: flat(unit.title, 60),
+      facts,
+    };
     const below = phase.kind === "child" ? (view?.parts ?? []) : [];
     return [own, ...below.map((row) => ({ ...row, depth: row.depth + 1 }))];
   });
@@ -273,10 +288,18 @@ function partLines(run: Run, charsMax: number, escaped: typeof flat): readonly s
 
 /** One block of about 6,000 characters at most; none for a run without parts. */
 export const partsMarkdown = (run: Run): readonly string[] =>
-  hasParts(run)
-    ? [[`**Parts:** ${totalsText(run)}`, ...partLines(run, 6000, neutral)].join("\n")]
-    : [];
+  run.started.backlog
+    ? backlogStatus(run)
+    : hasParts(run)
+      ? [[`**Parts:** ${totalsText(run)}`, ...partLines(run, 6000, neutral)].join("\n")]
+      : [];
 
 /** The same for a terminal. */
 export const partsText = (run: Run): readonly string[] =>
-  hasParts(run) ? [[`Parts: ${totalsText(run)}`, ...partLines(run, 2000, flat)].join("\n")] : [];
+  hasParts(run)
+    ? [
+        [`Parts: ${backlogProgress(run) ?? totalsText(run)}`, ...partLines(run, 2000, flat)].join(
+          "\n",
+        ),
+      ]
+    : [];

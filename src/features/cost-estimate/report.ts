@@ -72,7 +72,11 @@ function forecastText(run: Run, forecast: RunForecast): string {
     runs > 0
       ? `Based on ${many(runs, "finished run")} with the same models.`
       : `This is a rough default from ${source}: no run with these models is on record.`,
-    ...(children > 0 ? [`Assumes ${many(children, "child run")} of ${unitsPerChild} units.`] : []),
+    ...(run.started.backlog
+      ? ["The size of each issue is guessed from its length."]
+      : children > 0
+        ? [`Assumes ${many(children, "child run")} of ${unitsPerChild} units.`]
+        : []),
     ...(microUsd ? [] : ["The model counts as free, so only a budget in tokens limits it."]),
   ].join(" ");
 }

@@ -32,6 +32,7 @@ import { judgeWithinLimit, type Judgement } from "../../engine/verification/veri
 import { startContracts } from "../contracts/engine.ts";
 import { hasContract } from "../contracts/run/record.ts";
 import { preparedFiles } from "../new-packages/run.ts";
+import { starterIn } from "../new-project/run.ts";
 import { judgeWithProofs } from "../proofs/engine.ts";
 import { hasProvers } from "../proofs/run.ts";
 import { pollNewReviews } from "../review-comments/engine.ts";
@@ -272,7 +273,7 @@ export async function verifyFinalTree(
   { run, trees, sandbox }: Pick<ActionContext, "run" | "trees" | "sandbox">,
 ): Promise<Judgement> {
   // Without a starter's files, there are no tests to compare with.
-  const setup = run.plan.units.flatMap((unit, i) => (unit.starter ? preparedFiles(run, i) : []));
+  const setup = run.plan.units.flatMap((_, i) => (starterIn(run, i) ? preparedFiles(run, i) : []));
   const base = withFiles(await trees.at(run, onto), setup);
   const changes = changesBetween(base, tree);
   const paths = changes.map(({ path }) => path).filter((path) => isTestPath(path, base));

@@ -59,16 +59,18 @@ const readsAtOnce = 4;
 /**
  * Follows the references of the issue and its comments, and then the files that the issues among
  * them show. Throws OutsideError when it has to be tried again.
+ * @param known issues that agents get in another way.
  * @returns a field for the event; none if the issue refers to nothing.
  */
 export async function readMaterial(
   issue: Omit<IssueSnapshot, "number"> & { readonly number: number | null },
   sources: Sources | undefined,
   trust: Trust,
+  known: readonly number[] = [],
 ): Promise<{ readonly material?: Material }> {
   if (sources === undefined) return {};
   const texts = [issue.title, issue.body, ...(issue.comments ?? []).map(({ body }) => body)];
-  const seen = new Set([`#${issue.number}`]);
+  const seen = new Set([issue.number, ...known].map((number) => `#${number}`));
   let left: number = limits.references;
   const follow = async ({ reference, shownIn }: Mention): Promise<readonly Finding[]> => {
     const key = keyOf(reference, sources);

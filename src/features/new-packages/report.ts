@@ -41,7 +41,7 @@ export const unnamedPackages = (run: Run): string | null =>
 function packageList(run: Run, unit?: number): readonly string[] {
   const lines = run.plan.units
     .flatMap(({ packages = [] }, i) =>
-      unit === undefined || i === unit ? packages.map((one) => ({ one, i })) : [],
+      i === (unit ?? i) && !run.units[i]?.omission ? packages.map((one) => ({ one, i })) : [],
     )
     .flatMap(({ one, i }) => {
       const by = approverOf(run, one);

@@ -6,6 +6,7 @@ import { rebriefOrBlock } from "../../core/run/unit/attempts.ts";
 import { markStatusStale, withUnitAndStatus } from "../../core/run/unit/plan.ts";
 import { electedPhase, type UnitState } from "../../core/run/unit/state.ts";
 import { formatPackage, type Package } from "../../languages/packages.ts";
+import { forwardPackages, liveChildren } from "../child-runs/run/commands.ts";
 import type { AdvisoryCheck, FilesPrepared, PreparedFile } from "./model.ts";
 
 /** The login of whoever approved the package; undefined if nobody has. */
@@ -18,21 +19,30 @@ export const unapprovedPackages = (run: Run, i: number): readonly Package[] =>
 /** The packages that can be approved now, also ahead of their unit. */
 export const approvablePackages = (run: Run): readonly Package[] =>
   run.phase.kind === "approval" || run.phase.kind === "units"
-    ? run.plan.units.flatMap((_, i) => unapprovedPackages(run, i))
+    ? [...run.plan.units.flatMap((_, i) => unapprovedPackages(run, i)), ...packagesBelow(run)]
     : [];
 
 /** The packages that a unit is waiting for now. */
 export const awaitedPackages = (run: Run): readonly Package[] =>
   run.phase.kind === "units"
-    ? run.active.flatMap((i) => (isUnprepared(run, i) ? unapprovedPackages(run, i) : []))
+    ? [
+        ...run.active.flatMap((i) => (isUnprepared(run, i) ? unapprovedPackages(run, i) : [])),
+        ...packagesBelow(run),
+      ]
     : [];
+
+/** Those that the issues of a backlog wait for, unless an answer is on its way. */
+const packagesBelow = (run: Run): readonly Package[] =>
+  liveChildren(run).flatMap(
+    ([, { view, outbox }]) => (!outbox?.[0] && view?.needs?.packages) || [],
+  );
 
 const needsFiles = (run: Run, i: number): boolean =>
   (run.plan.units[i]?.packages ?? run.plan.units[i]?.starter) !== undefined;
 
 /** A new brief may have dropped what the unit's files were prepared for. */
 export const preparedFiles = (run: Run, i: number): readonly PreparedFile[] =>
-  needsFiles(run, i) ? (run.units[i]?.prepared?.files ?? []) : [];
+  needsFiles(run, i) && !run.units[i]?.omission ? (run.units[i]?.prepared?.files ?? []) : [];
 
 /** Whether the unit's election cannot start yet. */
 export function isUnprepared(run: Run, i: number): boolean {
@@ -66,11 +76,13 @@ export function recordPreparedFiles(run: Run, event: FilesPrepared): Run {
 }
 
 /** Approves the named packages as the plan has them now. */
-export function approvePackages(run: Run, { by, packages = [] }: EventOf<"approved">): Run {
+export function approvePackages(run: Run, event: EventOf<"approved">): Run {
+  const { by, packages = [] } = event;
   const named = approvablePackages(run).filter(({ name }) => packages.includes(name));
   if (named.length === 0) return run;
   const more = named.map((one) => ({ text: formatPackage(one), by: by.login }));
-  return markStatusStale({ ...run, approvedPackages: [...(run.approvedPackages ?? []), ...more] });
+  const approvedPackages = [...(run.approvedPackages ?? []), ...more];
+  return forwardPackages(markStatusStale({ ...run, approvedPackages }), packages, event);
 }
 
 /** The awaited package that a rejection starts with. */
@@ -80,7 +92,8 @@ export function rejectedPackageName(run: Run, because: string): string | undefin
 }
 
 /** Every unit that waits for the package gets a new brief, and all later agents read why. */
-export function rejectPackage(run: Run, { by, because }: EventOf<"rejected">): Run {
+export function rejectPackage(run: Run, event: EventOf<"rejected">): Run {
+  const { by, because } = event;
   const name = rejectedPackageName(run, because);
   if (name === undefined) return run;
   const answer = ["No.", ...because.split(/\s+/u).slice(1)].join(" ");
@@ -94,7 +107,7 @@ export function rejectPackage(run: Run, { by, because }: EventOf<"rejected">): R
       rebriefOrBlock({ ...s, rebriefed: false }, cause, c),
     );
   }
-  return after;
+  return forwardPackages(after, [name], event);
 }
 
 // What GitHub's advisory database knows against the packages that a unit adds.

@@ -5,7 +5,7 @@ import { formatPackage } from "../../languages/packages.ts";
 import type { Feature } from "../feature.ts";
 import { pointLines } from "../open-points/report.ts";
 import { starterOf } from "./model.ts";
-import { projectNames } from "./run.ts";
+import { projectNames, starterIn } from "./run.ts";
 
 export const noCodeText =
   "the repository has no code; a plan can propose a new project for your approval";
@@ -35,9 +35,9 @@ export function projectText(run: Run): string {
 export const workflowPath = ".github/workflows/test.yml";
 
 /** The CI workflow for a person to commit; null before a new project is set up. */
-export function workflowOf({ plan, merged }: Run): string | null {
-  const starter = plan.units[0]?.starter;
-  if (!starter || merged === 0) return null;
+export function workflowOf(run: Run): string | null {
+  const [starter] = run.plan.units.flatMap((_, i) => starterIn(run, i) ?? []);
+  if (!starter || run.merged === 0) return null;
   const steps = [
     "- uses: actions/checkout@v4",
     "  with:",

@@ -3,7 +3,10 @@ import type { Run } from "../../core/run/state.ts";
 
 /** Whether the run's next brief may choose a starter. */
 export const mayStartProject = (run: Run): boolean =>
-  run.withoutCode !== undefined && run.ciOnly === undefined && run.merged === 0;
+  run.withoutCode !== undefined &&
+  run.ciOnly === undefined &&
+  run.merged === 0 &&
+  !run.started.backlog;
 
 /** The starter and its packages; none unless the run starts a project. */
 export function projectNames({ plan }: Run): readonly string[] {
@@ -16,3 +19,7 @@ export const awaitsProjectApproval = (run: Run): boolean =>
 
 export const approvesProject = (run: Run, names: readonly string[] = []): boolean =>
   projectNames(run).every((name) => names.includes(name));
+
+/** The starter that unit `i` brings, by itself or through its child run. */
+export const starterIn = ({ plan, units }: Run, i: number) =>
+  plan.units[i]?.starter ?? units[i]?.child?.view?.result?.starter;

@@ -5,6 +5,7 @@ import type { DrawnSample, Patch } from "../../core/election/election.ts";
 import { failuresMax } from "../../core/election/samples.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import type { TimedAction } from "../../core/run/action.ts";
+import { isPartOfPlan } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { markStatusStale } from "../../core/run/unit/plan.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -49,7 +50,8 @@ export const pointersOf = ({
 export const mustLoadSpec = (run: Run): boolean =>
   run.phase.kind === "briefing" &&
   !run.specLoaded &&
-  !run.started.parent &&
+  !isPartOfPlan(run.started) &&
+  !run.started.backlog &&
   !run.started.followsUp &&
   !run.format1 &&
   run.spend.calls + run.spend.samples === 0 &&
@@ -140,7 +142,7 @@ export function outlineSections(run: Run, unit: Unit | null): readonly Section[]
 
 /** What can be looked up. A child run holds only its own sections, so it cuts the others anew. */
 export function allSections({ spec, started }: Run, tree: Tree): readonly SpecSection[] {
-  if (!spec || !started.parent) return spec?.sections ?? [];
+  if (!spec || !isPartOfPlan(started)) return spec?.sections ?? [];
   const own = new Map(spec.sections.map((one) => [one.id, one]));
   const all = sectionsIn(tree, spec.paths, specLimits(started.config).section);
   return all.map((one) => own.get(one.id) ?? one);

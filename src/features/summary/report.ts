@@ -69,6 +69,7 @@ function listSummaries(texts: readonly string[]): readonly string[] {
  */
 export function openingsOf(run: Run, i?: number): readonly string[] {
   const overview = overviewText(run, i);
+  if (!overview && i === undefined && run.started.backlog) return [""];
   if (!overview)
     return [listSummaries(summariesOf(run, i).map((text) => sentence(text, charsMax))).join("")];
   const all = paragraphsOf(overview).map((text) => paragraphs(text, overviewCharsMax));

@@ -111,6 +111,7 @@ const view = {
 
 const aboutChildren = [
   record("childNamed", {
+    text: fc.constant(undefined),
     concurrent: fc.constantFrom(true, undefined),
     at,
     unit: place,
@@ -124,6 +125,8 @@ const aboutChildren = [
     arbitrary: record("childSeen", {
       promised: fc.constant({ microUsd: 0, tokens: 0 }),
       delivered: fc.constant(["a"]),
+      grant: fc.constant(undefined),
+      knowsOmission: fc.constant(undefined),
       at,
       unit: place,
       attempt,
@@ -136,6 +139,7 @@ const aboutChildren = [
     attempt,
     order: fc.constantFrom("stopped", "retried", "failed"),
   }),
+  record("partOmitted", { at, unit: place, omission: fc.constant({ because: "it was closed" }) }),
   record("childClosed", { at, unit: place, attempt, pull: n }),
 ];
 

@@ -1,7 +1,7 @@
 // Finds edits of the issues that have a run. No list shows them, and older workflows start
 // no job for one, so a job compares each issue with what its run knows.
 import { isTrivialEdit } from "../../../core/brief/issue.ts";
-import type { Actor } from "../../../core/run/started.ts";
+import { isPartOfPlan, type Actor } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { knownIssueOf } from "../../../features/messages/run/state.ts";
 import { isBeforeApproval } from "../../../features/plan-edits/run/rejections-and-edits.ts";
@@ -17,13 +17,16 @@ import { readEvents } from "./read-commands-and-labels.ts";
 interface Parts {
   readonly api: Api;
   readonly graph: GraphqlClient;
-  readonly place: RepositoryPlace;
 }
 
 /** Throws OutsideError. */
-export async function followIssueEdit(parts: Parts, context: TriggerContext, run: Run) {
+export async function followIssueEdit(
+  parts: Parts & { readonly place: RepositoryPlace },
+  context: TriggerContext,
+  run: Run,
+) {
   const { started, phase } = run;
-  if (started.check || started.parent || isOver(run) || phase.kind === "stopped") return;
+  if (started.check || isPartOfPlan(started) || isOver(run) || phase.kind === "stopped") return;
   const [{ place }, before] = [parts, knownIssueOf(run)];
   const now = await context.issue(place.repository, started.issue.number);
   if (now?.state !== "open" || (isTrivialEdit(before, now) && !run.unreadEdit)) return;
@@ -42,7 +45,12 @@ type IssueText = Pick<IssueNow, "title" | "body">;
  * One of those who made `now` out of `before`; null unless all of them may write. A job sees only
  * the sum of the edits, and a writer's must not make a stranger's count.
  */
-async function findTrustedEditor(parts: Parts, number: number, before: IssueText, now: IssueText) {
+export async function findTrustedEditor(
+  parts: Parts,
+  number: number,
+  before: IssueText,
+  now: IssueText,
+) {
   const editors = await readEditors(parts, number, before.body, now.body);
   editors.push(...(await readRenamers(parts, number, before.title, now.title)));
   const mayWrite = makeMayWrite(parts.api);

@@ -6,6 +6,7 @@ import type { Api } from "../api/request.ts";
 import { makeSources } from "../attachments-and-links.ts";
 import { readAdvisories } from "./advisories.ts";
 import { makeReviews } from "./approving-reviews.ts";
+import { makeBacklog } from "./backlog.ts";
 import { makeRules } from "./branch-rules.ts";
 import { makeCompare, makeRefs } from "./branches-and-pushes.ts";
 import { listWorkflowRuns, makeChecks, type OwnChecks } from "./ci-and-own-checks.ts";
@@ -70,6 +71,7 @@ export function makeRepository({
       workflows: (head) => listWorkflowRuns(api, head),
       jobs,
     }),
+    backlog: makeBacklog(api, graph),
     leftovers: makeLeftovers(api, identity),
     jobs,
     remarks: makeRemarks({ api, graph, identity }),

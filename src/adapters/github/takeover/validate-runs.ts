@@ -118,10 +118,11 @@ function findForeignName(
     return "it names another repository";
   }
   if (run !== id || issue.number !== issueOf(id)) return "it names another run or issue";
-  // A child's issue is opened after its parent's, so no run is its own ancestor.
-  const isTree =
-    (!parent || issueOf(parent.run) < issue.number) &&
-    children.every((child) => issueOf(child) > issue.number);
+  // No run is its own ancestor: a backlog has no parent, and below it, issues only get newer.
+  const isTree = started.backlog
+    ? !parent && !children.includes(run)
+    : (!parent || parent.isBacklog || issueOf(parent.run) < issue.number) &&
+      children.every((child) => issueOf(child) > issue.number);
   return isTree ? null : "its parent and child runs do not form a tree";
 }
 

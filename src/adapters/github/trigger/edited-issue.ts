@@ -3,13 +3,16 @@ import { issueText, isTrivialEdit } from "../../../core/brief/issue.ts";
 import { digest } from "../../../core/kernel.ts";
 import { compareLines } from "../../../core/patch/diff.ts";
 import type { RunId } from "../../../core/run/names.ts";
+import { isPartOfPlan } from "../../../core/run/started.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { redact } from "../../../engine/secrets.ts";
+import { listedNumbers } from "../../../features/backlog/model.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import { knownIssueOf } from "../../../features/messages/run/state.ts";
 import { isBeforeApproval } from "../../../features/plan-edits/run/rejections-and-edits.ts";
 import { atLeast } from "../api/user-access.ts";
 import type { RepositoryPlace, WebhookIssue, WebhookOutcome } from "../webhook/payload.ts";
+import { rereadBacklog } from "./backlog.ts";
 import { postReply } from "./reply.ts";
 import type { TriggerContext } from "./start.ts";
 
@@ -55,7 +58,7 @@ async function tellLateEdit({ runs, clock }: TriggerContext, id: RunId, edit: Is
     editor: by,
   } = edit;
   const [issue, run] = [{ title, body }, await retryUntilLoaded(() => runs.read(id))];
-  if (!run || !by || !before || run.started.parent || isBeforeApproval(run)) return null;
+  if (!run || !by || !before || isPartOfPlan(run.started) || isBeforeApproval(run)) return null;
   if (isTrivialEdit(before, issue) || isTrivialEdit(knownIssueOf(run), issue)) return null;
   const linesIn = (one: typeof issue) =>
     issueText({ title: one.title, body: one.body }).split("\n");
@@ -91,8 +94,10 @@ export async function rereadIssue(
   const read = { at: context.clock.now(), title, body, updatedAt, trusted };
   const event = { kind: "issueEdited", ...read, ...(isByStarter && { isByStarter }) } as const;
   const edited = await retryUntilLoaded(() => context.runs.plansFrom(run, event));
-  const { sources } = context.repository(place.repository);
+  const github = context.repository(place.repository);
   const trust = { author: issue.author, until: updatedAt };
-  const material = edited && (await readMaterial(edited, sources, trust));
+  const parts = listedNumbers(state.started.backlog);
+  const material = edited && (await readMaterial(edited, github.sources, trust, parts));
   await context.runs.tell(run, { ...event, ...material });
+  if (trusted) await rereadBacklog(context.runs, github, run, context.clock.now());
 }

@@ -4,6 +4,7 @@ import { quoteWord } from "../../../core/command/replies.ts";
 import type { InvalidSettings } from "../../../core/config/file.ts";
 import { mistakeList } from "../../../core/report/settings.ts";
 import { shortName, type RunId } from "../../../core/run/names.ts";
+import { withIssueLinks } from "../../../features/backlog/report.ts";
 
 const again = "then add the label again or comment `/quorum run`.";
 
@@ -57,3 +58,7 @@ export const missedLabel = (label: string): string =>
   "label again or comment `/quorum run`.";
 
 export const byRules = (refusal: string): string => `No run was started. ${refusal}, ${again}`;
+
+export const unfitBacklog = (because: string): string =>
+  `No run was started for this issue, because ${withIssueLinks(because)}. When that is ` +
+  "settled, add the label again or comment `/quorum run`.";

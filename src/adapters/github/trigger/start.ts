@@ -24,6 +24,7 @@ import {
 import type { Tree } from "../../../core/tree.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import type { Clock, Repository } from "../../../engine/ports.ts";
+import { listedNumbers, type Backlog } from "../../../features/backlog/model.ts";
 import { readMaterial } from "../../../features/linked-material/engine.ts";
 import type { Api } from "../api/request.ts";
 import { atLeast, makeMayWrite } from "../api/user-access.ts";
@@ -35,6 +36,7 @@ import type {
   WebhookIssue,
   WebhookOutcome,
 } from "../webhook/payload.ts";
+import { hasUnvouchedPart, readBacklog } from "./backlog.ts";
 import {
   readBranchHead,
   readTarget,
@@ -159,14 +161,29 @@ async function checkAndStart(
   }
   const question = await openPullQuestion(context.threads(place.repository), wish, runs);
   if (question !== null) return no(question);
-  const rules = await readRunRules(context.repository(place.repository), base.value.branch, run);
-  const forbidden = runRefusal(place, run, { ...base.value, rules });
+  const github = context.repository(place.repository);
+  const parts = await readBacklog(github, issue);
+  if (!parts.ok) return no(refusals.unfitBacklog(parts.error));
+  const rules = await readRunRules(github, base.value.branch, run);
+  const target = { ...(parts.value ? withRunBranch(base.value) : base.value), rules };
+  const forbidden = runRefusal(place, run, target);
   if (forbidden) return no(refusals.byRules(forbidden));
-  const snapshot = await readIssue(context, wish);
+  const snapshot = await readIssue(context, wish, parts.value);
   if (!snapshot.ok) return no(snapshot.error);
-  const mode = await chooseMode(context, wish, base.value);
-  const target = { ...base.value, rules };
+  const isUnvouched = parts.value && hasUnvouchedPart(parts.value, issue.author, wish.at);
+  const mode = isUnvouched ? "plan" : await chooseMode(context, wish, target);
   return await startWithinLimits(context, { ...wish, mode }, run, target, snapshot.value);
+}
+
+/** A backlog reaches the base branch only through its final pull request. */
+function withRunBranch(target: RunTarget): RunTarget {
+  const { config, notes } = target;
+  if (config.merge.into === "line") return target;
+  return {
+    ...target,
+    config: { ...config, merge: { ...config.merge, into: "line" } },
+    notes: [...notes, "`merge.into: base` does not apply to a backlog."],
+  };
 }
 
 /**
@@ -241,12 +258,13 @@ function startWithinLimits(
   });
 }
 
-type IssueInputs = Pick<Started, "issue" | "material">;
+type IssueInputs = Pick<Started, "issue" | "material" | "backlog">;
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
 export async function readIssue(
   context: TriggerContext,
   wish: Pick<RunRequest, "place" | "issue" | "at">,
+  backlog: Backlog | null = null,
 ): Promise<Result<IssueInputs, string>> {
   const { number, title, body, author } = wish.issue;
   try {
@@ -255,7 +273,9 @@ export async function readIssue(
     const refusal = issueRefusal(issue);
     if (refusal !== null) return no(refusals.wordyIssue(refusal));
     const { sources } = context.repository(wish.place.repository);
-    return ok({ issue, ...(await readMaterial(issue, sources, { author, until: wish.at })) });
+    const trust = { author, until: wish.at };
+    const material = await readMaterial(issue, sources, trust, listedNumbers(backlog));
+    return ok({ issue, ...material, ...(backlog && { backlog }) });
   } catch (error) {
     return refuseIfUnreadable(error);
   }
@@ -395,6 +415,7 @@ export async function readDiscussion(
   api: Api,
   issue: Pick<WebhookIssue, "number" | "author">,
   until: Instant,
+  writersUntil = until,
 ): Promise<Discussion> {
   const all = await api.list({
     route: "GET /repos/{owner}/{repo}/issues/{issue_number}/comments",
@@ -403,11 +424,11 @@ export async function readDiscussion(
     shape: z.array(commentShape),
   });
   const mayWrite = makeMayWrite(api);
-  const counts = async (user: Actor) => user.id === issue.author?.id || (await mayWrite(user));
   const kept: Discussion[number][] = [];
   for (const { user, body, created_at: created, updated_at: updated } of all) {
     if (user === null || user.type === "Bot" || !body || isBareCommand(body)) continue;
-    if (wasWrittenBefore(created, updated, until) && (await counts(user)))
+    const isVouched = user.id === issue.author?.id && wasWrittenBefore(created, updated, until);
+    if (isVouched || (wasWrittenBefore(created, updated, writersUntil) && (await mayWrite(user))))
       kept.push({ by: user.login, body });
   }
   return kept;

@@ -86,6 +86,9 @@ const silentKinds = [
   "checked",
   "formatRaised",
   "solversResumed",
+  "backlogReplaced",
+  "backlogCompared",
+  "budgetReturned",
 ] as const;
 
 const isSilent = (event: Event): event is EventOf<(typeof silentKinds)[number]> =>
@@ -95,6 +98,8 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
   if (isSilent(event)) return null;
   if (isCommand(event)) return commandLine(event, run);
   if (isFinalPullEvent(event)) return finalEventLine(event, run);
+  if (event.kind === "partOmitted")
+    return `${unitIdOf(run, event.unit)} is left out: ${event.omission.because}`;
   if (isChildEvent(event)) return `${unitIdOf(run, event.unit)} ${childText(event)}`;
   switch (event.kind) {
     case "started":

@@ -7,7 +7,7 @@ import { dependentsOf, servingOf } from "../../brief/unit-graph.ts";
 import { emptyCount, type Count } from "../../election/outcome.ts";
 import type { Sha } from "../../kernel.ts";
 import { keepBestResult } from "../best-result.ts";
-import type { Run } from "../state.ts";
+import { hasMergedWork, type Run } from "../state.ts";
 import { beginUnitWork, unitAtStart } from "./attempts.ts";
 import { unitContext } from "./terms.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
@@ -35,11 +35,14 @@ export function startReadyUnits(run: Run): Run {
   if (target === null) return run;
   let after = run;
   run.units.forEach((state, i) => {
-    if (state.phase.kind === "waiting" && state.phase.missing === 0)
+    if (state.phase.kind === "waiting" && state.phase.missing === 0 && !takesTurns(run, i))
       after = startUnit(after, i, target);
   });
   return after;
 }
+
+/** `advanceBacklog` starts the issues of a backlog, one after another. */
+const takesTurns = ({ plan }: Run, i: number): boolean => plan.units[i]?.issue !== undefined;
 
 /** Makes a waiting unit active, with its first election on `target`. */
 export function startUnit(run: Run, i: number, target: Sha): Run {
@@ -92,7 +95,7 @@ export function releaseDependents(run: Run, i: number, target: Sha): Run {
     const missing = state.phase.missing - 1;
     const waiting: UnitState = { ...state, phase: { kind: "waiting", missing } };
     after = { ...after, units: after.units.with(j, waiting) };
-    if (missing === 0) after = startUnit(after, j, target);
+    if (missing === 0 && !takesTurns(run, j)) after = startUnit(after, j, target);
   }
   return after.merged < after.units.length || after.phase.kind !== "units"
     ? after
@@ -101,6 +104,9 @@ export function releaseDependents(run: Run, i: number, target: Sha): Run {
 
 /** All units are merged: the run is done, unless it has yet to verify or propose its branch. */
 export function finishUnitsPhase(run: Run): Run {
+  if (run.started.backlog && !hasMergedWork(run)) {
+    return markStatusStale({ ...run, phase: { kind: "done" } });
+  }
   const added = closingUnits(run);
   if (added.length > 0) {
     const plan = { ...run.plan, units: [...run.plan.units, ...added] };

@@ -1,4 +1,5 @@
 // The state of one unit; each phase carries only its own data.
+import type { Omission } from "../../../features/backlog/run/event.ts";
 import type { ChildRun, DroppedPull } from "../../../features/child-runs/run/event.ts";
 import type { ContractRecord } from "../../../features/contracts/model/event.ts";
 import type { ManualChange } from "../../../features/manual-commits/model.ts";
@@ -65,6 +66,8 @@ export interface UnitState {
   readonly manual?: ManualChange;
   /** Why it ended without a change. Its phase is then `merged`, without a winner. */
   readonly skipped?: string;
+  /** An issue of a backlog that is skipped, or will be as soon as its child run has ended. */
+  readonly omission?: Omission;
   readonly pull: number | null;
   /** The attempt that the pull request's body is evidence of; 0 before there is one. */
   readonly describedAttempt: number;

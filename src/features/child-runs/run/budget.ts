@@ -21,6 +21,9 @@ function freeOf(run: Run, measure: keyof SpendSum, promised = 0): number {
   return Math.max(0, Math.floor(totalOf(run, measure) - used - promised - granted[measure]));
 }
 
+/** Issues take turns, so each gets all but what its parent may need to read a comment. */
+const backlogShare = 0.95;
+
 /**
  * The first grant of a part. Half of the unspent budget is shared by size among the unmerged units
  * and parts; the other half is kept for those that run out.
@@ -32,6 +35,7 @@ export function firstGrantOf(run: Run, part: number | null, promised: SpendSum):
   );
   const share = (measure: keyof SpendSum): number => {
     const free = freeOf(run, measure, promised[measure]);
+    if (run.started.backlog) return Math.floor(free * backlogShare);
     if (part === null) return Math.floor(free / 2);
     const unspent = free + Math.max(0, run.spend.granted[measure] - run.spend.children[measure]);
     const bySize = (unspent * (sizes[part] ?? 0)) / sizes.reduce((a, b) => a + b, 0);
@@ -53,9 +57,58 @@ export function shortfallOf(run: Run): Shortfall | undefined {
   return measure && { measure, limit: Math.round(totalOf(run, measure)) };
 }
 
-/** Whether the child has run out and its next poll will grant it more. */
-export const isFundable = (run: Run, { view }: ChildRun): boolean =>
-  view?.shortfall !== undefined && freeOf(run, view.shortfall.measure) > 0;
+/** Whether the child has run out, and a poll will grant it more: the next, or one in its turn. */
+export function isFundable(run: Run, { view }: ChildRun): boolean {
+  if (!view?.shortfall) return false;
+  const isWorking = (i: number): boolean => run.units[i]?.child?.view?.standing === "working";
+  const awaitsTurn = run.started.backlog !== undefined && run.active.some(isWorking);
+  return awaitsTurn || freeOf(run, view.shortfall.measure) > 0;
+}
+
+/**
+ * What a halted issue of a backlog keeps: what it has used, and an equal share of all that is left.
+ * Null if it has little more than that.
+ * @param promised what its calls in flight may take.
+ */
+export function keptGrantOf(run: Run, i: number, child: Run, promised?: SpendSum): Grant | null {
+  const { grant, view } = run.units[i]?.child ?? {};
+  if (!grant) return null;
+  const keptOf = (measure: keyof SpendSum, has: number): number => {
+    const own = ({ spend }: Run) => spend[measure === "tokens" ? measure : "spent"];
+    const used = own(child) + child.spend.granted[measure] + (promised?.[measure] ?? 0);
+    const others = run.spend.children[measure] - (view?.[measure] ?? 0);
+    const left = Math.max(0, totalOf(run, measure) - own(run) - others - used);
+    const kept = Math.ceil(used + left / (run.units.length - run.merged));
+    return kept < 0.75 * has ? kept : has;
+  };
+  const microUsd = keptOf("microUsd", grant.microUsd);
+  const tokens = grant.tokens && keptOf("tokens", grant.tokens);
+  return microUsd === grant.microUsd && tokens === grant.tokens ? null : { microUsd, tokens };
+}
+
+/** A child run with smaller limits. Its calls can no longer draw on what it had reserved above. */
+export function lowerBudget(run: Run, { microUsd, tokens }: Grant): Run {
+  const { spend, raises = [] } = run;
+  const limits = [
+    { limit: "runUsd", amount: microUsd / 1e6 } as const,
+    ...(tokens === null ? [] : [{ limit: "runTokens", amount: tokens } as const]),
+  ];
+  const reserved = Math.min(
+    spend.reserved,
+    Math.max(spend.spent, microUsd - spend.granted.microUsd),
+  );
+  return { ...run, raises: [...raises, ...limits], spend: { ...spend, reserved } };
+}
+
+/** Makes a poll due for each issue of a backlog that waits for money, as some has become free. */
+export const pollStarvedParts = (run: Run): Run =>
+  (run.started.backlog ? run.active : []).reduce(
+    (after, i) =>
+      withUnit(after, i, (state) =>
+        state.child?.view?.shortfall ? { ...state, child: { ...state.child, seenAt: 0 } } : state,
+      ),
+    run,
+  );
 
 /** Raises the grant of a child that has run out; the next poll, due now, passes it on. */
 export function topUpGrant(run: Run, i: number, promised: SpendSum): Run {
@@ -65,8 +118,9 @@ export function topUpGrant(run: Run, i: number, promised: SpendSum): Run {
     const { measure, limit } = child.view.shortfall;
     const [has, free] = [child.grant[measure], freeOf(run, measure, promised[measure])];
     if (has === null || (limit >= has && free === 0)) return state;
+    const share = run.started.backlog ? backlogShare : 1 / 64;
     // The second term lifts a grant that began near zero in few steps.
-    const more = limit < has ? 0 : Math.min(free, Math.ceil(Math.max(has / 2, free / 64)));
+    const more = limit < has ? 0 : Math.min(free, Math.ceil(Math.max(has / 2, free * share)));
     const grant = { ...child.grant, [measure]: has + more };
     return { ...state, child: markChildResuming({ ...child, grant }) };
   });

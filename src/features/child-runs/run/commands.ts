@@ -17,7 +17,7 @@ function forwardCommand(
   run: Run,
   i: number,
   child: ChildRun,
-  event: EventOf<"chosen" | "retried">,
+  event: EventOf<"chosen" | "retried" | "approved" | "rejected">,
 ): Run {
   const key = event.key ?? `${run.started.run}/${run.revision}`;
   const outbox = [...(child.outbox ?? []), { ...event, key }];
@@ -39,4 +39,14 @@ export function forwardAnswer(run: Run, event: EventOf<"chosen">): Run {
 export const forwardRetry = (run: Run, event: EventOf<"retried">): Run =>
   liveChildren(run)
     .filter(([, { view, told }]) => view?.needs?.retry && told === null)
+    .reduce((after, [i, child]) => forwardCommand(after, i, child, event), run);
+
+/** Passes the approval or rejection of these packages to the child runs that wait for it. */
+export const forwardPackages = (
+  run: Run,
+  names: readonly string[],
+  event: EventOf<"approved" | "rejected">,
+): Run =>
+  liveChildren(run)
+    .filter(([, { view }]) => view?.needs?.packages?.some(({ name }) => names.includes(name)))
     .reduce((after, [i, child]) => forwardCommand(after, i, child, event), run);

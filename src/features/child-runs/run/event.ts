@@ -4,6 +4,8 @@ import type { Decision, Surprise } from "../../../core/election/examination.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import type { BudgetLimit, InterruptedCalls, SpendSum } from "../../../core/run/spend.ts";
+import type { Package } from "../../../languages/packages.ts";
+import type { PartResult } from "../../backlog/run/event.ts";
 import type { ManualCommit } from "../../manual-commits/model.ts";
 import type { DesignNote } from "../../modules/model/interface.ts";
 import type { Coverage, Specification } from "../../specification/model/section.ts";
@@ -15,6 +17,8 @@ export interface ParentRun {
   readonly issue: number;
   readonly unit: string;
   readonly title: string;
+  /** The parent works through a backlog, so the child has an ordinary issue. */
+  readonly isBacklog?: true;
   /** 1 for a child of a run that a person started, 2 for its child, … */
   readonly depth: number;
   /** The issue of the run that a person started, where that is not the parent's. */
@@ -98,6 +102,19 @@ export interface ChildView {
   readonly parts?: readonly PartRow[];
   readonly needs?: Needs;
   readonly shortfall?: Shortfall;
+  /** Present once an issue of a backlog is done. */
+  readonly result?: PartResult;
+}
+
+export const isStoppedWithParent = ({ because }: ChildView): boolean =>
+  /^stopped by \S+: the run of #\d+, which it is a part of/u.test(because);
+
+/** An issue of a backlog with the edits and comments that counted at its turn. */
+interface PartText {
+  readonly number: number;
+  readonly title: string;
+  readonly body: string;
+  readonly comments?: readonly { readonly by: string; readonly body: string }[];
 }
 
 /** The units of a run and its descendants, and what the merged ones cost. */
@@ -127,6 +144,8 @@ interface Needs {
   }[];
   /** Whether `/quorum retry` would resume anything. */
   readonly retry: boolean;
+  /** Those that wait for approval; absent for none. */
+  readonly packages?: readonly Package[];
 }
 
 export interface OpenQuestion {
@@ -145,6 +164,8 @@ type ForwardedCommand = {
   readonly key: string;
 } & (
   | { readonly kind: "retried" }
+  | { readonly kind: "approved"; readonly packages?: readonly string[] }
+  | { readonly kind: "rejected"; readonly because: string }
   | {
       readonly kind: "chosen";
       readonly issue?: number;
@@ -162,6 +183,8 @@ export interface Shortfall {
 /** The child run of a unit's attempt as the unit's own run knows it. */
 export interface ChildRun {
   readonly issue: number;
+  /** Present if it differs from the approved text. */
+  readonly text?: PartText;
   readonly grant: Grant;
   /** Null until it was started: on the run branch as it stood at `base`. */
   readonly run: RunId | null;
@@ -204,6 +227,7 @@ export type ChildEvent =
       /** What the parent's own calls in flight may take. */
       readonly promised: SpendSum;
       readonly concurrent?: true;
+      readonly text?: PartText;
     })
   | (ChildEventFields & {
       readonly kind: "childStarted";
@@ -216,6 +240,10 @@ export type ChildEvent =
       readonly view: ChildView;
       /** What the parent's own calls in flight may take; present if the child needs more budget. */
       readonly promised?: SpendSum;
+      /** What it keeps, if it has just returned the rest. */
+      readonly grant?: Grant;
+      /** The poll began after the part was omitted. */
+      readonly knowsOmission?: true;
       /** Keys of the commands that it received before it was read. */
       readonly delivered?: readonly string[];
     })

@@ -10,21 +10,36 @@ import {
 import type { Sha } from "../../../core/kernel.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { blockedPhase, electedPhase, type UnitState } from "../../../core/run/unit/state.ts";
-import type { ChildEvent, ChildRun, ChildView, Grant, ParentRun } from "./event.ts";
+import { partsAtWork } from "../../backlog/run/parts.ts";
+import {
+  isStoppedWithParent,
+  type ChildEvent,
+  type ChildRun,
+  type ChildView,
+  type Grant,
+  type ParentRun,
+} from "./event.ts";
 
 type ChildEventOf<K extends ChildEvent["kind"]> = Extract<ChildEvent, { readonly kind: K }>;
 
 /** The child's issue exists, and its share of the budget is set aside. */
 export function recordChildIssue(
   state: UnitState,
-  { issue, at, concurrent }: ChildEventOf<"childNamed">,
+  { issue, at, concurrent, text }: ChildEventOf<"childNamed">,
   grant: Grant,
 ): UnitState {
   if (state.phase.kind !== "child" || state.child !== null) return state;
   const none = { run: null, base: null, view: null, told: null, reds: 0, spent: false };
   return {
     ...state,
-    child: { issue, grant, seenAt: at, ...none, ...(concurrent && { concurrent }) },
+    child: {
+      issue,
+      grant,
+      seenAt: at,
+      ...none,
+      ...(concurrent && { concurrent }),
+      ...(text && { text }),
+    },
   };
 }
 
@@ -47,20 +62,24 @@ export function recordChildView(
 ): UnitState {
   const { child } = state;
   if (state.phase.kind !== "child" || child === null || child.base === null) return state;
-  const { view, at, delivered = [] } = event;
+  const { view, at, delivered = [], grant = child.grant } = event;
   const outbox = child.outbox?.filter(({ key }) => !delivered.includes(key));
-  const seenAt = outbox?.length ? 0 : at;
+  // An omitted part is polled until its child run has been told so.
+  const isUntold = state.omission && !event.knowsOmission;
+  const seenAt = outbox?.length || isUntold ? 0 : at;
   // A crash may have come between the order to stop and its record.
-  const isHeld = /^stopped by \S+: the run of #\d+, which it is a part of/u.test(view.because);
-  const told = child.told ?? (isHeld ? "stopped" : null);
-  const after = { ...state, child: { ...child, view, seenAt, told, ...(outbox && { outbox }) } };
+  const told = child.told ?? (isStoppedWithParent(view) ? "stopped" : null);
+  const base = view.result?.base ?? child.base;
+  const seen = { view, seenAt, told, grant, base, ...(outbox && { outbox }) };
+  const after = { ...state, child: { ...child, ...seen } };
+  if (state.omission && view.standing === "done") return giveUpChild(after, state.omission.because);
   if (view.standing === "failed") {
     return giveUpChild(after, `its child run in #${child.issue} is over: ${view.because}`);
   }
   const { head, pull } = view;
   if (view.standing !== "done" || head === null || pull === null) return after;
-  const verifiedOnto = checks ? child.base : null;
-  const push = { head, onto: child.base, at };
+  const verifiedOnto = checks ? base : null;
+  const push = { head, onto: base, at };
   const described = { pull, branch: head, describedAttempt: state.attempt };
   return { ...after, ...described, phase: { ...electedPhase(null), verifiedOnto, push } };
 }
@@ -140,6 +159,9 @@ const widthOf = ({ started }: Run): number =>
 
 /** The parts that part `i` must wait for before it becomes a child run; none if it may start. */
 export function partsAhead(run: Run, i: number): readonly number[] {
+  if (run.started.backlog) {
+    return partsAtWork(run).filter((j) => j !== i && (j < i || run.units[j]?.child));
+  }
   const ahead = run.active.filter((j) => {
     const [planned, state] = [run.plan.units[j], run.units[j]];
     if (j === i || !planned || !state || !isChild(planned)) return false;
@@ -172,7 +194,7 @@ function unitsBeside(plan: Plan, unit: number): readonly Unit[] {
  */
 export function childBaseOf({ plan, units, branch }: Run, i: number, head: Sha): Sha {
   const part = plan.units[i];
-  if (!part || units[i]?.attempt !== 1 || branch.foreign.length > 0) return head;
+  if (!part || part.issue || units[i]?.attempt !== 1 || branch.foreign.length > 0) return head;
   const peers = unitsBeside(plan, i).filter((other) => areIndependent(part, other));
   const merges = peers.flatMap((peer) => {
     const state = units[plan.units.indexOf(peer)];

@@ -13,8 +13,13 @@ import type { Run } from "../../../core/run/state.ts";
 import { ciRouteOf, requirementsOf, usesSandbox } from "../../../core/run/unit/terms.ts";
 import { markStatusStale, withUnit, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
+import { withoutIssueTasks } from "../../backlog/model.ts";
+import { hasWorkingTests } from "../../backlog/run/parts.ts";
+import { adoptResult } from "../../backlog/run/result.ts";
 import { requirementForChild } from "../../contracts/run/record.ts";
 import { expectedUnits } from "../../cost-estimate/run/forecast.ts";
+import { decidedText } from "../../messages/prompts.ts";
+import { standingDemandsOf } from "../../messages/run/state.ts";
 import { designOf, interfacesFor } from "../../modules/run.ts";
 import { rejectionReasonsText } from "../../plan-edits/run/what-approval-covers.ts";
 import { specOfPart } from "../../specification/run.ts";
@@ -24,6 +29,7 @@ import {
   budgetOf,
   childBudget,
   firstGrantOf,
+  pollStarvedParts,
   topUpGrant,
 } from "./budget.ts";
 import type { ChildEvent, ParentRun, TreeProgress } from "./event.ts";
@@ -51,7 +57,8 @@ export function applyChildEvent(run: Run, event: ChildEvent): Run {
     return withUnitAndStatus(run, event.unit, (state) => forgetDroppedPull(state, event));
   }
   if (before?.attempt !== event.attempt) return run;
-  const next = withUnit(run, event.unit, (state) => applyToUnit(run, state, event));
+  const told = event.kind === "childSeen" ? adoptResult(run, event) : run;
+  const next = withUnit(told, event.unit, (state) => applyToUnit(told, state, event));
   if (next === run) return run;
   const promised = event.kind === "childSeen" && event.promised;
   const after = promised ? topUpGrant(next, event.unit, promised) : next;
@@ -63,7 +70,7 @@ export function applyChildEvent(run: Run, event: ChildEvent): Run {
   return budgetMeasures
     .filter((one) => now?.child?.concurrent && counted.spend.granted[one] < run.spend.granted[one])
     .reduce(
-      (all, one) => liftBudgetBlock(all, budgetLimitOf[one]),
+      (all, one) => liftBudgetBlock(pollStarvedParts(all), budgetLimitOf[one]),
       isVisible ? markStatusStale(counted) : counted,
     );
 }
@@ -151,6 +158,7 @@ export function childOrders(run: Run): TimedAction[] {
   return run.active.flatMap((unit): TimedAction[] => {
     const state = run.units[unit];
     if (state?.phase.kind !== "child" || state.child === null) return [];
+    if (state.omission && wanted === null) return [];
     if (state.child.told === wanted || state.child.told === "failed") return [];
     return [[{ kind: "tellChild", unit, attempt: state.attempt, order: wanted ?? "retried" }, 0]];
   });
@@ -225,7 +233,9 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
   const state = run.units[unit];
   const { started, branch } = run;
   assert(state?.child != null && branch.head !== null, `unit ${unit} has no child run to start`);
-  const { follows: _parentsOnly, ...inherited } = started;
+  const { follows: _parentsOnly, backlog, ...inherited } = started;
+  // An earlier issue of a backlog may have brought the first code or the first tests.
+  const findings = backlog && !hasWorkingTests(run) ? undefined : run.findings;
   return {
     ...inherited,
     at: now,
@@ -244,10 +254,10 @@ export function childStart(run: Run, unit: number, issue: IssueSnapshot, now: In
     ciRoute: ciRouteOf(run) === "line" ? "none" : started.ciRoute,
     seed: digest(`${started.seed}/${unit}/${state.attempt}`),
     parent: parentOf(run, unit),
-    sandboxed: usesSandbox(run),
+    sandboxed: usesSandbox(run) || (!!backlog && run.withoutCode !== undefined),
     ...(run.risk && { risk: run.risk }),
-    ...(run.findings && { inheritedTest: run.findings.test }),
-    ...(run.findings?.recipe && { inheritedRecipe: run.findings.recipe }),
+    ...(findings && { inheritedTest: findings.test }),
+    ...(findings?.recipe && { inheritedRecipe: findings.recipe }),
     ...(run.setup && { inheritedSetup: run.setup }),
   };
 }
@@ -263,20 +273,25 @@ function parentOf(run: Run, unit: number): ParentRun {
     depth: (started.parent?.depth ?? 0) + 1,
     ...(started.parent && { root: started.parent.root ?? started.parent.issue }),
     requirements: requirementsOf(run, unit).map((one) => requirementForChild(run, unit, one)),
+    ...(started.backlog ? { isBacklog: true, taken: [] } : partScopeOf(run, unit)),
     ...interfacesFor(run, unit),
     ...(design.length > 0 && { design }),
     ...(run.spec && { spec: specOfPart(run.spec, plan.units[unit]?.sections) }),
-    ...partScopeOf(run, unit),
     top: topOf(run),
   };
 }
 
 /** What every descendant reads of the runs above it, however deep it is. */
 export function topOf(above: Run): NonNullable<ParentRun["top"]> {
-  const { parent, run, issue } = above.started;
-  const top = parent?.top ?? { run: parent?.run ?? run, issue: issueText(issue), decided: [] };
+  const { parent, run, issue, backlog } = above.started;
+  const text = issueText(backlog ? { ...issue, body: withoutIssueTasks(issue.body) } : issue);
+  const top = parent?.top ?? { run: parent?.run ?? run, issue: text, decided: [] };
+  const demands = (backlog ? standingDemandsOf(above) : []).map((one) =>
+    decidedText(one, one.by.login),
+  );
   const own = above.decisions.map(
     ({ question, by, answer }) => `${question} Decided by ${by}: ${answer}`,
   );
-  return { ...top, decided: [...top.decided, ...rejectionReasonsText(above), ...own] };
+  const decided = [...top.decided, ...rejectionReasonsText(above), ...own, ...demands];
+  return { ...top, ...(parent?.isBacklog && { issue: text }), decided };
 }

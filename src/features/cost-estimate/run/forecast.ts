@@ -24,6 +24,8 @@ const defaultSpread = 2.5;
 /** The share of a unit's cost that is left without solvers. */
 const correctionShare = 1 - costShares.solutions / solutionsPerUnit;
 
+/** An issue of a backlog costs this many times its unit, because it has a brief of its own. */
+const withBrief = 1 + costShares.brief / solutionsPerUnit;
 /** The fewest values whose largest covers nine of ten new ones. */
 const rankedMin = 9;
 
@@ -32,8 +34,8 @@ const unitsPerChildMin = 2;
 const linesPerUnit = 100;
 
 /** How many units a part is expected to have, from the brief's estimate of its lines. */
-export const expectedUnits = ({ lines }: Unit): number =>
-  Math.max(unitsPerChildMin, Math.round(lines / linesPerUnit));
+export const expectedUnits = ({ lines, issue }: Unit): number =>
+  Math.max(issue ? 1 : unitsPerChildMin, Math.round(lines / linesPerUnit));
 
 /** What a unit costs in units of the usual size: every agent writes or reads all of its lines. */
 const sizeOf = ({ lines }: Unit): number => Math.max(1, lines / linesPerUnit);
@@ -71,13 +73,15 @@ export function forecastOf(run: Run): RunForecast {
       p90: Math.round(fixed + paidUnits * each.p90),
     };
   };
+  // A backlog is planned without a call.
+  const isPriced = spend.spent > 0 || (run.started.backlog && total("microUsd").median > 0);
   return {
     units,
     ...(extra > 0 && { size: units + extra }),
     children,
     ...(children > 0 && { unitsPerChild: Math.round(inParts / children) }),
     tokens: total("tokens"),
-    microUsd: spend.spent > 0 ? total("microUsd") : null,
+    microUsd: isPriced ? total("microUsd") : null,
     runs: basis.length,
     before,
   };
@@ -92,6 +96,7 @@ function publishedCostOf(run: Run, units: readonly Unit[], key: keyof SpendSum):
   const solutionCosts = publicCostsOf(run);
   if (!solutionCosts) return null;
   const whole = units.reduce((sum, unit) => {
+    if (unit.issue) return sum + unitCostAt(unit.lines, solutionCosts, key) * withBrief;
     const count = isChild(unit) ? expectedUnits(unit) : 1;
     return sum + count * unitCostAt(unit.lines / count, solutionCosts, key);
   }, 0);

@@ -4,6 +4,7 @@ import { isWrongGuess } from "../../../core/election/departures.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import type { EventOf } from "../../../core/run/event.ts";
+import { isPartOfPlan } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/terms.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
@@ -42,8 +43,8 @@ function commandFor(run: Run, { metric }: Measure): string | null {
   return measures[metric] ?? null;
 }
 
-/** A child run leaves it to its parent, whose gate asks once for the whole of the part. */
-export const asksPeople = ({ started }: Run): boolean => started.parent === undefined;
+/** A plan's part leaves it to its parent, whose gate asks once for the whole of the part. */
+export const asksPeople = ({ started }: Run): boolean => !isPartOfPlan(started);
 
 /** Requirements that are complete with unit `i`: every other unit that serves them is merged. */
 function requirementsCompletedBy(run: Run, i: number): readonly Requirement[] {

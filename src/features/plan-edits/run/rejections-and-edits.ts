@@ -8,8 +8,9 @@ import { unitFilesMax } from "../../../core/config/settings.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
 import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run/elected-brief.ts";
 import type { EventOf } from "../../../core/run/event.ts";
-import { isGated, isOver, type Phase, type Run } from "../../../core/run/state.ts";
+import { backToBriefing, isGated, isOver, type Run } from "../../../core/run/state.ts";
 import { markStatusStale, withUnitPlan } from "../../../core/run/unit/plan.ts";
+import { dropParts } from "../../backlog/run/transitions.ts";
 import { knownIssueOf } from "../../messages/run/state.ts";
 import { numberedTopics } from "../../open-points/run.ts";
 import { pointersOf } from "../../specification/run.ts";
@@ -26,7 +27,10 @@ type Edit = EventOf<"planEdited">;
 
 /** The run after the edit; `error` says why there is none, as the rest of a sentence. */
 export function applyPlanEdit(run: Run, edit: Edit): Result<Run, string> {
+  if (run.started.backlog && edit.verb === "drop") return dropParts(run, edit.units, edit.by);
   if (run.phase.kind !== "approval") return no("no plan waits for approval");
+  if (run.started.backlog && edit.verb !== "reorder")
+    return no("each issue of a backlog is planned by itself, at its turn");
   if (run.merged > 0) return no("units are merged already. Use `/quorum reject` with a reason");
   const { units } = run.plan;
   const named = [...new Set(edit.units)].map((id) => units.find((one) => one.id === id) ?? id);
@@ -168,10 +172,4 @@ function frozenChoicesOf(run: Run): string {
   const { issue, config } = run.started;
   const project = config.projects && choiceIn("project", issue);
   return JSON.stringify([pointersOf(run), choiceIn("base", issue), project]);
-}
-
-/** The edit may answer a question; other blocks and a stop stay. */
-function backToBriefing(phase: Phase): Phase {
-  if (phase.kind === "stopped") return { ...phase, resume };
-  return phase.kind === "blocked" && !phase.question ? { ...phase, resume } : resume;
 }

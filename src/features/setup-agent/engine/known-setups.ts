@@ -1,6 +1,7 @@
 // The results of setup agents are kept in the journal by default. Each run records the result that
 // it used, so the newest runs of a repository carry it on.
 import type { RunId } from "../../../core/run/names.ts";
+import { isPartOfPlan } from "../../../core/run/started.ts";
 import { NotLoaded, retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { OutsideError, type Journal, type KnownSetups } from "../../../engine/ports.ts";
@@ -53,7 +54,8 @@ function readSetup(journal: Pick<Journal, "read">, run: RunId): Setup | null | u
       for (const event of events) {
         // Anybody with write access can have written it. Its child runs inherit the mark.
         if (event.kind === "started" && event.imported) return null;
-        if (event.kind === "started" && event.parent) return parseSetup(event.inheritedSetup);
+        if (event.kind === "started" && (isPartOfPlan(event) || event.inheritedTest))
+          return parseSetup(event.inheritedSetup);
         if (event.kind === "rehearsed") return parseSetup(event.setup);
         if (event.kind === "checked") return null;
       }

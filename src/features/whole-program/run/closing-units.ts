@@ -31,7 +31,9 @@ import { refactoringLimits } from "../prompts.ts";
 
 /** A top run that starts a project, or has a specification and tests that run in the sandbox. */
 export const verifiesWhole = (run: Run): boolean =>
-  !run.started.parent && (run.withoutCode ? !run.ciOnly : !!run.spec && !!run.findings);
+  !run.started.parent &&
+  !run.started.backlog &&
+  (run.withoutCode ? !run.ciOnly : !!run.spec && !!run.findings);
 
 /** The files that users import; all planned source files where the brief names none. */
 export function entryOf({ plan }: Run): readonly string[] {

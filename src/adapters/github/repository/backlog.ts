@@ -1,0 +1,187 @@
+// Reads the parts of an issue: its sub-issues, the issues of its task list, and what blocks them.
+// Source: GitHub docs, "REST API endpoints for sub-issues" and "… for issue dependencies".
+import { z } from "zod";
+import { isTrivialEdit } from "../../../core/brief/issue.ts";
+import { no, ok } from "../../../core/kernel.ts";
+import type { BacklogPort } from "../../../engine/ports.ts";
+import { redact } from "../../../engine/secrets.ts";
+import {
+  backlogIssuesMax,
+  openTasksIn,
+  partName,
+  type Backlog,
+  type BacklogIssue,
+  type LeftOut,
+} from "../../../features/backlog/model.ts";
+import type { Omission } from "../../../features/backlog/run/event.ts";
+import { findTrustedEditor } from "../action/read-issue-edits.ts";
+import type { Api } from "../api/request.ts";
+import { makeMayWrite } from "../api/user-access.ts";
+import { readDiscussion } from "../trigger/start.ts";
+import type { GraphqlClient } from "./pull-record.ts";
+
+const issueShape = z.object({
+  number: z.int(),
+  title: z.string(),
+  body: z.string().nullish(),
+  state: z.string(),
+  state_reason: z.string().nullish(),
+  updated_at: z.string(),
+  repository_url: z.string(),
+  user: z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable(),
+  pull_request: z.unknown().optional(),
+  sub_issues_summary: z.object({ total: z.number() }).nullish(),
+  issue_dependencies_summary: z.object({ total_blocked_by: z.number() }).nullish(),
+});
+type Issue = z.output<typeof issueShape>;
+
+export const makeBacklog = (api: Api, graph: GraphqlClient): BacklogPort => ({
+  async list({ number, body }) {
+    const text = body ?? (await readIssue(api, number))?.body ?? "";
+    return await listParts(api, number, text);
+  },
+  async readPart({ issue: approved }, until) {
+    const { number } = approved;
+    const found = await readIssue(api, number);
+    if (found?.number !== number) return no({ because: goneText, isClosed: true });
+    if (found.state !== "open") return no(closingOf(found));
+    const latest = textOf(found);
+    const isFollowed =
+      !isTrivialEdit(approved, latest) &&
+      (await findTrustedEditor({ api, graph }, number, approved, latest)) !== null;
+    const comments = await readDiscussion(api, { number, author: found.user }, until, Infinity);
+    return ok({ ...(isFollowed ? latest : approved), ...(comments.length > 0 && { comments }) });
+  },
+});
+
+const goneText = "it does not exist, or was moved";
+const elsewhereText = "it belongs to another repository, and a run works in only one";
+
+/** The journal holds no secret, and its text has to equal a later reading. */
+const textOf = ({ number, title, body }: Issue) => ({
+  number,
+  title: redact(title),
+  body: redact(body ?? ""),
+});
+
+function closingOf({ state_reason: reason }: Issue): Omission {
+  if (reason === "not_planned") return { because: "it was closed as not planned", isClosed: true };
+  if (reason === "duplicate") return { because: "it was closed as a duplicate", isClosed: true };
+  return { because: "it was closed", isClosed: true, isDone: true };
+}
+
+const isDone = (issue: Issue): boolean => issue.state !== "open" && !!closingOf(issue).isDone;
+
+/** Null if it is gone. One stray 404 must not take a part out, so it is asked for twice. */
+async function readIssue(api: Api, number: number): Promise<Issue | null> {
+  const ask = () =>
+    api.call({
+      route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
+      doing: `reading #${number}`,
+      parameters: { issue_number: number },
+      shape: issueShape,
+      expected: [301, 404, 410],
+    });
+  const answer = await ask().then((first) => (first.ok ? first : ask()));
+  return answer.ok ? answer.value : null;
+}
+
+const routes = {
+  "sub-issues": "GET /repos/{owner}/{repo}/issues/{issue_number}/sub_issues",
+  blockers: "GET /repos/{owner}/{repo}/issues/{issue_number}/dependencies/blocked_by",
+} as const;
+
+/** Empty on a server without the route. @param count what the issue's own summary says. */
+async function readRelated(api: Api, what: keyof typeof routes, number: number, count?: number) {
+  if (count === 0) return [];
+  return await api.listIfPermitted({
+    route: routes[what],
+    doing: `reading the ${what} of #${number}`,
+    parameters: { issue_number: number },
+    shape: z.array(issueShape),
+  });
+}
+
+const isHere = ({ repository: { owner, name } }: Api, repository: string): boolean =>
+  repository.toLowerCase() === `${owner}/${name}`.toLowerCase();
+
+function partOf(api: Api, { number, repository_url: url }: Issue): LeftOut["part"] {
+  const repository = url.split("/").slice(-2).join("/");
+  return isHere(api, repository) ? number : `${repository}#${number}`;
+}
+
+/** An earlier run opened it for a part of its own plan, which ended with that run. */
+const isOwnIssue = ({ user, body }: Issue): boolean =>
+  user?.type === "Bot" && (body ?? "").startsWith("<!-- quorum:child ");
+
+interface OpenPart {
+  readonly issue: Issue;
+  /** What blocks it or a part above it, and its own open sub-issues. */
+  readonly needs: readonly Issue[];
+}
+
+/** Reads little more than the limit allows, however many parts there are. */
+async function listParts(api: Api, parent: number, body: string): Promise<Backlog> {
+  const [open, leftOut]: [OpenPart[], LeftOut[]] = [[], []];
+  const seen = new Set<LeftOut["part"]>([parent]);
+  const isFull = (): boolean => open.length > backlogIssuesMax;
+
+  async function visit(issue: Issue, above: readonly Issue[]): Promise<void> {
+    const part = partOf(api, issue);
+    if (seen.has(part) || isFull() || isOwnIssue(issue) || isDone(issue)) return;
+    seen.add(part);
+    if (issue.state !== "open")
+      return void leftOut.push({ part, because: closingOf(issue).because, standing: "closed" });
+    if (typeof part === "string") return void leftOut.push({ part, because: elsewhereText });
+    const count = issue.issue_dependencies_summary?.total_blocked_by;
+    const blockers = [...above, ...(await readRelated(api, "blockers", part, count))];
+    const below = await readRelated(api, "sub-issues", part, issue.sub_issues_summary?.total);
+    const inner = below.filter((one) => one.state === "open" && !isOwnIssue(one));
+    const outer = blockers.filter((one) => !below.some(({ number }) => number === one.number));
+    for (const one of below) await visit(one, outer);
+    open.push({ issue, needs: [...blockers.filter((one) => !isDone(one)), ...inner] });
+  }
+
+  for (const one of await readRelated(api, "sub-issues", parent)) await visit(one, []);
+  const others: LeftOut[] = [];
+  for (const [n, { text, target }] of openTasksIn(body).entries()) {
+    if (!target) others.push({ part: text, because: "it is no issue" });
+    else if (target.repository && !isHere(api, target.repository)) {
+      const part = `${target.repository}#${target.number}`;
+      if (!seen.has(part)) others.push({ part, because: elsewhereText });
+    } else if (n >= 3 * backlogIssuesMax) {
+      others.push({ part: target.number, because: "the task list is too long" });
+    } else if (!seen.has(target.number) && !isFull()) {
+      const [part, issue] = [target.number, await readIssue(api, target.number)];
+      if (!issue) others.push({ part, because: goneText });
+      else if (!issue.pull_request) await visit(issue, []);
+      else if (issue.state === "open") others.push({ part, because: "it is a pull request" });
+    }
+  }
+  // Tasks alone make no backlog: without an open issue among them, they are a checklist.
+  return await toBacklog(api, open, open.length > 0 ? [...leftOut, ...others] : leftOut);
+}
+
+async function toBacklog(api: Api, open: readonly OpenPart[], known: readonly LeftOut[]) {
+  const [issues, leftOut]: [BacklogIssue[], LeftOut[]] = [[], [...known]];
+  const mayWrite = makeMayWrite(api);
+  const listed = new Set<LeftOut["part"]>(open.map(({ issue }) => issue.number));
+  for (const { issue, needs } of open) {
+    const outside = needs.find((one) => !listed.has(partOf(api, one)));
+    // A list past the limit is incomplete, and must stay long enough to be refused.
+    if (outside && open.length <= backlogIssuesMax) {
+      const why = outside.state === "open" ? "is no part of this run" : "was closed unfinished";
+      const because = `it needs ${partName(partOf(api, outside))}, which ${why}`;
+      leftOut.push({ part: issue.number, because });
+      continue;
+    }
+    const { id = 0, login = "", type } = issue.user ?? {};
+    const isWriter = type === "User" && (await mayWrite({ id, login }));
+    issues.push({
+      issue: textOf(issue),
+      needs: [...new Set(needs.map(({ number }) => number))].toSorted((a, b) => a - b),
+      ...(!isWriter && { outsider: { id, login, updatedAt: Date.parse(issue.updated_at) } }),
+    });
+  }
+  return { issues, leftOut };
+}

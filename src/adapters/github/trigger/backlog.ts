@@ -1,0 +1,44 @@
+// The parts of an issue when its run starts, and again before the plan is approved.
+import { ok, type Instant, type Result } from "../../../core/kernel.ts";
+import type { RunId } from "../../../core/run/names.ts";
+import type { Actor, IssueSnapshot } from "../../../core/run/started.ts";
+import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
+import type { Repository } from "../../../engine/ports.ts";
+import { withoutParts, type Backlog, type LeftOut } from "../../../features/backlog/model.ts";
+import { isSameBacklog } from "../../../features/backlog/run/transitions.ts";
+import { isBeforeApproval } from "../../../features/plan-edits/run/rejections-and-edits.ts";
+import type { Runs } from "../runs-port.ts";
+
+/** Null for an issue without open parts. `error` is an unescaped clause. Throws OutsideError. */
+export async function readBacklog(
+  github: Repository,
+  { number, body }: IssueSnapshot,
+  dropped: readonly LeftOut[] = [],
+): Promise<Result<Backlog | null, string>> {
+  const found = await github.backlog?.list({ number, body });
+  const isOpen = found && (found.issues[0] ?? found.leftOut.some(({ standing }) => !standing));
+  return isOpen ? withoutParts(found, dropped) : ok(null);
+}
+
+/** A label vouches for what the issue's author had written by then, and for no other outsider. */
+export const hasUnvouchedPart = ({ issues }: Backlog, author: Actor | null, at: Instant): boolean =>
+  issues.some(
+    ({ outsider }) => outsider && (outsider.id !== author?.id || outsider.updatedAt >= at),
+  );
+
+/** A run whose parts have changed makes a new plan, to be approved anew. Throws OutsideError. */
+export async function rereadBacklog(runs: Runs, github: Repository, id: RunId, at: Instant) {
+  const run = await retryUntilLoaded(() => runs.read(id));
+  if (!run || run.started.parent || !isBeforeApproval(run)) return;
+  const { issue, backlog: known, config } = run.started;
+  const dropped = known?.leftOut.filter(({ standing }) => standing === "dropped");
+  const read = await readBacklog(github, issue, dropped);
+  const backlog = read.ok ? read.value : null;
+  if (read.ok && (known && backlog ? isSameBacklog(known, backlog) : !known && !backlog)) return;
+  if (backlog && config.merge.into === "line") {
+    await runs.tell(id, { kind: "backlogReplaced", at, backlog });
+  } else {
+    const because = `the parts of the issue have changed${read.ok ? "" : `, and ${read.error}`}`;
+    await runs.tell(id, { kind: "failed", at, because });
+  }
+}

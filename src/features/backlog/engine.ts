@@ -1,0 +1,133 @@
+// What a parent does for the issues of a backlog, beyond what it does for any child run.
+import { isTrivialEdit } from "../../core/brief/issue.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import { hasClosedPulls } from "../../core/run/cleanup.ts";
+import type { EventOf } from "../../core/run/event.ts";
+import { isVote } from "../../core/run/names.ts";
+import type { IssueSnapshot, Started } from "../../core/run/started.ts";
+import { isOver, type Run } from "../../core/run/state.ts";
+import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
+import { childView } from "../child-runs/report.ts";
+import { keptGrantOf } from "../child-runs/run/budget.ts";
+import { readMaterial } from "../linked-material/engine.ts";
+import { knownIssueOf } from "../messages/run/state.ts";
+import { partName, type BacklogIssue } from "./model.ts";
+import type { Omission } from "./run/event.ts";
+import { isHaltedView, issueOfPart, nextPart } from "./run/parts.ts";
+import { resultOfPart } from "./run/result.ts";
+
+/** It is the part's turn. Its issue exists, but may have been closed, edited or started since. */
+export async function openPart(
+  { unit, attempt }: ActionOf<"openChild">,
+  part: BacklogIssue,
+  context: ActionContext,
+): ActionOutcome<"openChild"> {
+  const { run, loaded, github, now } = context;
+  const omit = (omission: Omission) =>
+    [{ kind: "partOmitted", at: now(), unit, omission }] as const;
+  const issue = part.issue.number;
+  if (hasOwnRun(issue, context)) return omit({ because: "it has a run of its own" });
+  const read = await github.backlog?.readPart(part, run.started.at);
+  if (read?.ok === false) return omit(read.error);
+  const moved = await detectBranchMove(context);
+  const isNew = read && (read.value.comments ?? !isTrivialEdit(read.value, part.issue));
+  const terms = { issue, promised: loaded.promised, ...(isNew && { text: read.value }) };
+  const named = { kind: "childNamed", at: now(), unit, attempt, concurrent: true } as const;
+  return [...(moved ? [moved] : []), { ...named, ...terms }];
+}
+
+const hasOwnRun = (issue: number, { run, runs, ports }: ActionContext): boolean =>
+  ports.journal.ofIssue(run.started.repository?.id ?? 0, issue).some(({ run: id, ended }) => {
+    const other = ended || isVote(id) ? null : runs.read(id);
+    return other !== null && !isOver(other) && other.phase.kind !== "stopped";
+  });
+
+/** What the part refers to. Its agents know the parent's text anyway. */
+export async function readPartMaterial(
+  { material, outsider }: BacklogIssue,
+  issue: IssueSnapshot,
+  { run: { started }, github }: ActionContext,
+): Promise<Pick<Started, "material">> {
+  if (!github.backlog) return material ? { material } : {};
+  const trust = { author: outsider ?? null, until: started.at };
+  return await readMaterial(issue, github.sources, trust, [started.issue.number]);
+}
+
+/** Ends the child run of an omitted part, and keeps any other on the head of the run branch. */
+export async function steerPart(unit: number, child: Run, context: ActionContext): Promise<void> {
+  const { loaded, runs, now } = context;
+  const [{ units, branch, started }, id, at] = [loaded.run, child.started.run, now()];
+  const because = units[unit]?.omission?.because;
+  if (because === undefined) {
+    const { head } = branch;
+    const isBehind = head && child.branch.head && !child.branch.heads.includes(head);
+    if (child.single && isBehind) await runs.tell(id, { kind: "lineMoved", at, head });
+  } else if (!isClosing(child)) {
+    await runs.tell(id, { kind: "stopped", at, by: started.by, because, closesPulls: true });
+  } else if (hasClosedPulls(child)) await runs.tell(id, { kind: "failed", at, because });
+}
+
+const isClosing = ({ phase }: Run): boolean => phase.kind === "stopped" && !!phase.closing;
+
+/** Adds to a poll of the child run what follows from it for the backlog. */
+export async function completePartPoll(
+  seen: EventOf<"childSeen">,
+  part: BacklogIssue,
+  child: Run,
+  context: ActionContext,
+): ActionOutcome<"pollChild"> {
+  const { run, github } = context;
+  const { at, unit, view } = seen;
+  if (run.units[unit]?.omission) return [{ ...seen, knowsOmission: true }];
+  if (child.noChange) {
+    const omission = {
+      because: "it needs no change, as its thread explains",
+      isDone: true,
+    } as const;
+    return [{ kind: "partOmitted", at, unit, omission }, seen];
+  }
+  if (isClosing(child) || view.standing === "failed") {
+    const read = await github.backlog?.readPart(part, run.started.at);
+    if (read?.ok === false) return [{ kind: "partOmitted", at, unit, omission: read.error }, seen];
+  }
+  if (view.standing !== "done" || !view.head || !run.branch.head) {
+    return [{ ...seen, ...(await takeBackBudget(unit, child, context)) }];
+  }
+  const { base } = await github.compare(run.branch.head, view.head);
+  return [{ ...seen, view: { ...view, result: resultOfPart(child, base) } }];
+}
+
+/** A child has nearly the whole budget, which must not lie idle while it waits for a person. */
+async function takeBackBudget(unit: number, child: Run, { run, runs, now }: ActionContext) {
+  const id = child.started.run;
+  const isWanted = nextPart(run) >= 0 || run.active.length > 1;
+  const current = runs.read(id) ?? child;
+  if (!isWanted || !isHaltedView(childView(current))) return {};
+  const grant = keptGrantOf(run, unit, current, runs.loaded(id)?.promised);
+  if (grant) await runs.tell(id, { kind: "budgetReturned", at: now(), ...grant });
+  return grant && { grant };
+}
+
+/** Before the final pull request says what it closes, the list is read once more. */
+export async function compareBacklog(
+  _action: ActionOf<"compareBacklog">,
+  { run, github, runs, now }: ActionContext,
+): ActionOutcome<"compareBacklog"> {
+  const { issues = [], leftOut = [] } = run.started.backlog ?? {};
+  const known = [...issues.map(({ issue }) => issue.number), ...leftOut.map(({ part }) => part)];
+  const found = await github.backlog?.list({ number: run.started.issue.number });
+  const open = [
+    ...(found?.issues ?? []).map(({ issue }) => issue.number),
+    ...(found?.leftOut ?? []).flatMap(({ part, standing }) => (standing ? [] : part)),
+  ];
+  const edited = run.units.flatMap(({ child, skipped }, i) => {
+    const used = issueOfPart(run, i);
+    const latest = found?.issues.find(({ issue }) => issue.number === used?.number)?.issue;
+    if (skipped || !used || !latest || isTrivialEdit(used, latest)) return [];
+    const worked = child?.run && runs.read(child.run);
+    return worked && isTrivialEdit(knownIssueOf(worked), latest) ? [] : used.number;
+  });
+  const added = open.filter((part) => !known.includes(part)).map(partName);
+  return [{ kind: "backlogCompared", at: now(), added, edited }];
+}

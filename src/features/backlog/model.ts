@@ -1,0 +1,140 @@
+// A backlog is the list of issues that one run works through: how it is found in a task list, and
+// how it is put in order.
+import { issueRefusal } from "../../core/brief/issue.ts";
+import { no, ok, type Instant, type Result } from "../../core/kernel.ts";
+import { visibleBlocks } from "../../core/text/sanitize.ts";
+import type { Material } from "../linked-material/model/material.ts";
+
+export interface Backlog {
+  /** In the order of work, so each comes after all that it needs. */
+  readonly issues: readonly BacklogIssue[];
+  readonly leftOut: readonly LeftOut[];
+}
+
+export interface BacklogIssue {
+  readonly issue: { readonly number: number; readonly title: string; readonly body: string };
+  /** The numbers of the issues that must be done first. */
+  readonly needs: readonly number[];
+  /** What an issue file refers to. On GitHub, that is read at the issue's turn. */
+  readonly material?: Material;
+  /** Present if its author has no write access. */
+  readonly outsider?: { readonly id: number; readonly login: string; readonly updatedAt: Instant };
+}
+
+export interface LeftOut {
+  /** The number of an issue of this repository, or unescaped words for any other part. */
+  readonly part: number | string;
+  /** A clause that is not escaped. */
+  readonly because: string;
+  readonly standing?: "closed" | "dropped";
+}
+
+/** As many as GitHub allows below one parent. */
+export const backlogIssuesMax = 100;
+
+const tooManyIssuesText =
+  `it has more than ${backlogIssuesMax} open parts, which is the most that one run takes. ` +
+  "Divide them among several parent issues";
+
+export const neededText = (number: number): string => `it needs #${number}, which is left out`;
+
+/**
+ * Orders the issues by their dependencies, and otherwise as they are given. One that needs an issue
+ * outside the list is left out. `error` is a clause that is not escaped.
+ */
+export function arrangeBacklog(
+  given: readonly BacklogIssue[],
+  known: readonly LeftOut[],
+): Result<Backlog, string> {
+  if (given.length > backlogIssuesMax) return no(tooManyIssuesText);
+  const open = new Map(given.map((one) => [one.issue.number, one]));
+  const [issues, leftOut]: [BacklogIssue[], LeftOut[]] = [[], [...known]];
+  while (open.size > 0) {
+    const next = [...open.values()].find(({ needs }) => !needs.some((one) => open.has(one)));
+    if (!next) return no(cycleText(open));
+    const part = next.issue.number;
+    open.delete(part);
+    const lacked = next.needs.find((one) => !issues.some(({ issue }) => issue.number === one));
+    if (lacked !== undefined) leftOut.push({ part, because: neededText(lacked) });
+    else if (issueRefusal(next.issue)) leftOut.push({ part, because: "it is too long to read" });
+    else issues.push(next);
+  }
+  if (issues.length > 0) return ok({ issues, leftOut });
+  const causes = leftOut.slice(0, 5).map(({ part, because }) => `${partName(part)}: ${because}`);
+  return no(`none of its parts can be worked on (${causes.join("; ")})`);
+}
+
+export const partName = (part: LeftOut["part"]): string =>
+  typeof part === "number" ? `#${part}` : part;
+
+/** Each of these issues needs another of them, so following the needs leads into a cycle. */
+function cycleText(open: ReadonlyMap<number, BacklogIssue>): string {
+  const path: number[] = [];
+  let [at = 0] = open.keys();
+  while (!path.includes(at)) {
+    path.push(at);
+    at = open.get(at)?.needs.find((one) => open.has(one)) ?? at;
+  }
+  const others = [...path.slice(path.indexOf(at) + 1), at].map(partName).join(", which needs ");
+  return `its parts form a cycle: #${at} needs ${others}. Remove one of these dependencies`;
+}
+
+/** The numbers of all its issues, also of those that are left out. */
+export const listedNumbers = (backlog: Backlog | null | undefined): readonly number[] => [
+  ...(backlog?.issues ?? []).map(({ issue }) => issue.number),
+  ...(backlog?.leftOut ?? []).flatMap(({ part }) => (typeof part === "number" ? part : [])),
+];
+
+/** The backlog without these parts and all that need them. */
+export const withoutParts = ({ issues, leftOut }: Backlog, gone: readonly LeftOut[]) =>
+  arrangeBacklog(
+    issues.filter(({ issue }) => !gone.some(({ part }) => part === issue.number)),
+    [...leftOut.filter((one) => !gone.some(({ part }) => part === one.part)), ...gone],
+  );
+
+// Task lists.
+
+interface Task {
+  readonly text: string;
+  readonly isTicked: boolean;
+  /** The issue that it stands for. `repository` is `owner/name`, and absent in `#12`. */
+  readonly target?: { readonly number: number; readonly repository?: string };
+}
+
+const taskLine = /^[ \t]*(?:[-+*]|\d{1,9}[.)])[ \t]+\[([ xX])\][ \t]+(\S.*)/u;
+const name = String.raw`[\w.-]+/[\w.-]+`;
+const reference = String.raw`(?:(${name})?#|https?://[^/\s]+/(${name})/issues/)(\d{1,9})\b`;
+/** An issue that is merely mentioned within a sentence is no part. */
+const targetForms = [
+  new RegExp(String.raw`^[*_\[<]*${reference}`, "u"),
+  new RegExp(String.raw`(?:\(|[-–—:] )${reference}\)?\.?$`, "u"),
+];
+
+function readTask(line: string): Task | null {
+  const [, box, whole] = taskLine.exec(line) ?? [];
+  if (whole === undefined) return null;
+  const text = whole.slice(0, 500).trimEnd();
+  const [, short, linked, number] = targetForms.map((one) => one.exec(text)).find(Boolean) ?? [];
+  const repository = short ?? linked;
+  const target = number && { number: Number(number), ...(repository && { repository }) };
+  return { text, isTicked: box !== " ", ...(target && { target }) };
+}
+
+/** The unticked tasks of a list that consists mostly of issues. A mere checklist gives none. */
+export function openTasksIn(body: string): readonly Task[] {
+  const tasks = visibleBlocks(body)
+    .flatMap(({ kind, text }) => (kind === "prose" || isOldTaskList(text) ? text.split("\n") : []))
+    .flatMap((line) => readTask(line) ?? []);
+  const issues = tasks.filter(({ target }) => target).length;
+  return issues >= 2 && 2 * issues > tasks.length ? tasks.filter((one) => !one.isTicked) : [];
+}
+
+/** GitHub used to show such a code block as a list of issues. */
+const isOldTaskList = (block: string): boolean => block.startsWith("```[tasklist]");
+
+/** A parent's text as the agents of its parts read it, which does not grow with the list. */
+export const withoutIssueTasks = (body: string): string =>
+  body
+    .split("\n")
+    .filter((line) => !readTask(line)?.target)
+    .join("\n");

@@ -1,0 +1,131 @@
+// What people read about a backlog: its list in the plan and in the status, and what the final pull
+// request closes. Each stays short with a hundred issues.
+import { fitLines, folded, neutral } from "../../core/report/markdown.ts";
+import { dollars, many } from "../../core/report/numbers.ts";
+import type { Run } from "../../core/run/state.ts";
+import type { UnitState } from "../../core/run/unit/state.ts";
+import type { Feature } from "../feature.ts";
+import { partName, type LeftOut } from "./model.ts";
+import { listedPart, partsAtWork } from "./run/parts.ts";
+
+/** Escapes a clause of ours, in which the numbers of issues stay links. */
+export const withIssueLinks = (clause: string): string =>
+  clause
+    .slice(0, 2000)
+    .split(" ")
+    .map((word) => (/^\(?#\d+[,.:;)]*$/u.test(word) ? word : neutral(word)))
+    .join(" ");
+
+const partsOf = ({ plan, units }: Run) =>
+  plan.units.flatMap(({ issue, title }, i) => {
+    const state = units[i];
+    return issue && state ? { i, issue, state, name: `#${issue} ${neutral(title, 60)}` } : [];
+  });
+
+const isMerged = ({ phase, skipped }: UnitState): boolean => phase.kind === "merged" && !skipped;
+
+const rowsUnfoldedMax = 8;
+
+function listBlock(heading: string, rows: readonly string[], charsMax = 14_000): readonly string[] {
+  if (rows.length === 0) return [];
+  const list = fitLines(rows, charsMax).join("\n");
+  const isLong = rows.length > rowsUnfoldedMax;
+  return [isLong ? folded(`${heading} (${rows.length})`, list) : `**${heading}**\n${list}`];
+}
+
+/** Every part that the run does not deliver. */
+const allLeftOut = (run: Run): readonly LeftOut[] => [
+  ...(run.started.backlog?.leftOut ?? []),
+  ...partsOf(run).flatMap(({ issue, state: { omission } }): readonly LeftOut[] => {
+    const closed = omission?.isClosed && ({ standing: "closed" } as const);
+    return omission ? [{ part: issue, because: omission.because, ...closed }] : [];
+  }),
+  ...(run.lateChanges?.added ?? []).map((part) => ({
+    part,
+    because: "it was added after the approval, so it needs a run of its own",
+  })),
+];
+
+function leftOutBlocks(run: Run): readonly string[] {
+  const rows = allLeftOut(run).map(({ part, because }) => {
+    // The words of a task must not close an issue from the final pull request.
+    const name = /^#\d+$/u.test(partName(part)) ? partName(part) : neutral(partName(part), 100);
+    return `- ${name}: ${withIssueLinks(because)}.`;
+  });
+  const edited = (run.lateChanges?.edited ?? []).map(partName).join(", ");
+  const note = `**Note:** The work does not include the later edits of ${edited}.`;
+  return [...listBlock("Left out", rows, 8000), ...(edited ? [note] : [])];
+}
+
+/** The whole list, for the person who approves it. */
+export function backlogPlan(run: Run): readonly string[] {
+  const parts = partsOf(run);
+  const rows = parts.map(({ i, name }) => {
+    const needs = listedPart(run, i)?.needs ?? [];
+    const after = needs.length > 5 ? many(needs.length, "issue") : needs.map(partName).join(", ");
+    return `- ${name}${after && ` (after ${after})`}`;
+  });
+  const foreign = parts.flatMap(({ i, issue }) =>
+    listedPart(run, i)?.outsider ? `#${issue}` : [],
+  );
+  const caution = `**Read first:** ${foreign.join(", ")}, written by people without write access.`;
+  return [
+    `**Plan: ${many(parts.length, "issue")}, one after another.** Each is planned at its turn, ` +
+      "and one final pull request brings them all to you. To take one out, now or later: " +
+      `\`/quorum drop #${parts.at(-1)?.issue}\`.`,
+    ...listBlock("Issues", rows, 30_000),
+    ...(foreign.length > 0 ? [caution] : []),
+    ...leftOutBlocks(run),
+  ];
+}
+
+/** `3 of 5 issues merged`; null for any other run. */
+export function backlogProgress(run: Run): string | null {
+  if (!run.started.backlog) return null;
+  const wanted = partsOf(run).filter(({ state }) => !state.omission);
+  if (run.review && !run.final?.merged)
+    return `${many(wanted.length, "issue")} in #${run.final?.pull}`;
+  const merged = wanted.filter(({ state }) => isMerged(state));
+  return `${merged.length} of ${many(wanted.length, "issue")} merged`;
+}
+
+/** The list in the status comment. */
+export function backlogStatus(run: Run): readonly string[] {
+  const parts = partsOf(run).filter(({ state }) => !state.omission);
+  const working = partsAtWork(run);
+  const halted = parts.filter(({ i }) => run.active.includes(i) && !working.includes(i));
+  const rows = parts.map((part) => {
+    const { i, name, state } = part;
+    const begun = halted.includes(part) ? "needs you" : "in progress";
+    const open = run.active.includes(i) ? begun : "not started";
+    const { microUsd = 0, interrupted } = state.child?.view ?? {};
+    const cost = microUsd > 0 ? `, ${dollars(microUsd - (interrupted?.microUsd ?? 0))}` : "";
+    return `- ${name}: ${isMerged(state) ? `merged in #${state.pull}` : open}${cost}`;
+  });
+  const first = halted.find(({ state }) => state.phase.kind !== "elected")?.issue;
+  const hint = `To finish without #${first} and what needs it, comment \`/quorum drop #${first}\`.`;
+  return [
+    ...(first && run.phase.kind === "units" ? [hint] : []),
+    ...listBlock("Issues", rows),
+    ...leftOutBlocks(run),
+  ];
+}
+
+/** Whether a part stays open, so that the parent has to as well. */
+export const leavesPartsOpen = (run: Run): boolean =>
+  allLeftOut(run).some(({ standing }) => standing !== "closed");
+
+/** Each row closes an issue, so titles give way before any row does. */
+function deliveredBlocks(run: Run): readonly string[] {
+  const merged = partsOf(run).filter(({ state }) => isMerged(state));
+  const hasRoom = merged.map(({ name }) => name).join().length < 8000;
+  const rows = merged.map(({ issue, name, state: { pull, child } }) => {
+    const inner = (child?.view?.issues ?? []).map((one) => `, fixes #${one}`).join("");
+    return `- Fixes ${hasRoom ? name : `#${issue}`} (#${pull})${inner}`;
+  });
+  return [...listBlock("Issues", rows, Infinity), ...leftOutBlocks(run)];
+}
+
+export const backlogFeature: Feature = {
+  pullRequestLines: (run, unit) => (unit === undefined ? deliveredBlocks(run) : []),
+};

@@ -1,0 +1,43 @@
+// What the journals of a backlog and of its child runs record beyond those of other runs.
+import type { Unit } from "../../../core/brief/brief.ts";
+import type { Instant, Sha } from "../../../core/kernel.ts";
+import type { BaseTestFindings } from "../../../core/verify/usable-test-command.ts";
+import type { PreparedFile } from "../../new-packages/model.ts";
+import type { Backlog } from "../model.ts";
+
+/** Why a part ends without a change. */
+export interface Omission {
+  /** A clause that is not escaped. */
+  readonly because: string;
+  /** Its work is there all the same, so the parts that need it go on. */
+  readonly isDone?: true;
+  readonly isClosed?: true;
+}
+
+/** How the list differs in the end from the one that was worked through. */
+export interface LateChanges {
+  /** The names of the parts, not escaped. */
+  readonly added: readonly string[];
+  readonly edited: readonly number[];
+}
+
+export type BacklogEvent = { readonly at: Instant } & (
+  | { readonly kind: "backlogReplaced"; readonly backlog: Backlog }
+  | ({ readonly kind: "backlogCompared" } & LateChanges)
+  | { readonly kind: "partOmitted"; readonly unit: number; readonly omission: Omission }
+  /** A child run that has halted keeps this much, and leaves the rest to the issues after it. */
+  | { readonly kind: "budgetReturned"; readonly microUsd: number; readonly tokens: number | null }
+);
+
+/** What a parent needs to verify, update and describe the work of a finished issue. */
+export interface PartResult {
+  /** The newest commit of the run branch that the work contains. */
+  readonly base: Sha;
+  readonly unit: Required<Pick<Unit, "files" | "tests" | "outdated" | "packages">>;
+  readonly starter?: NonNullable<Unit["starter"]>;
+  readonly prepared: readonly PreparedFile[];
+  readonly approvedPackages: readonly { readonly text: string; readonly by: string }[];
+  /** As in the child's state. */
+  readonly findings?: BaseTestFindings;
+  readonly ciOnly?: string;
+}

@@ -1,0 +1,63 @@
+// What a finished issue hands to its backlog. The parent planned none of it, but verifies it again
+// whenever a branch moves, and so needs its packages, its test command and the tests it replaced.
+import { codePathsOf } from "../../../core/brief/brief.ts";
+import type { Sha } from "../../../core/kernel.ts";
+import type { EventOf } from "../../../core/run/event.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { winnerOf } from "../../../core/run/unit/state.ts";
+import type { PreparedFile } from "../../new-packages/model.ts";
+import { preparedFiles } from "../../new-packages/run.ts";
+import type { PartResult } from "./event.ts";
+import { hasWorkingTests } from "./parts.ts";
+
+/** @param child a run that is done. */
+export function resultOfPart(child: Run, base: Sha): PartResult {
+  const { plan, units, findings, ciOnly, approvedPackages = [] } = child;
+  const winners = units.flatMap((state) => winnerOf(state) ?? []);
+  const written = (kind: "code" | "tests") =>
+    winners.flatMap((won) => won[kind].map(({ path }) => path));
+  const unit = {
+    files: [...new Set([...written("code"), ...plan.units.flatMap(codePathsOf)])],
+    tests: [...new Set(written("tests"))],
+    outdated: [...plan.units, ...winners].flatMap(({ outdated = [] }) => outdated),
+    packages: plan.units.flatMap(({ packages = [] }) => packages),
+  };
+  const starter = plan.units[0]?.starter;
+  const terms = { ...(starter && { starter }), ...(findings && { findings }) };
+  const prepared = joinPreparedFiles(child);
+  return { base, unit, prepared, approvedPackages, ...terms, ...(ciOnly && { ciOnly }) };
+}
+
+/** The last version of each file, in the place of what the first one replaced. */
+function joinPreparedFiles(run: Run): readonly PreparedFile[] {
+  const timeOf = (i: number): number => run.units[i]?.prepared?.at ?? 0;
+  const all = [...run.units.keys()]
+    .toSorted((a, b) => timeOf(a) - timeOf(b))
+    .flatMap((i) => preparedFiles(run, i));
+  return [...Map.groupBy(all, ({ path }) => path).values()].map((versions) =>
+    versions.reduce((first, { entry }) => ({ ...first, entry })),
+  );
+}
+
+/** The parent after a poll that found the child done; the same run after any other. */
+export function adoptResult(
+  before: Run,
+  { at, unit: i, attempt, view }: EventOf<"childSeen">,
+): Run {
+  const [{ result }, planned, state] = [view, before.plan.units[i], before.units[i]];
+  if (!result || !planned || state?.phase.kind !== "child" || state.omission) return before;
+  const { ciOnly: _outdated, ...run } = before;
+  const { base: onto, prepared: files, findings, ciOnly } = result;
+  const made = { at, unit: i, attempt, onto, files, because: null };
+  const cause = findings ? undefined : (ciOnly ?? before.ciOnly);
+  // The suite grows with each issue, and its time limit has to follow.
+  const known = (hasWorkingTests(run) && run.findings) || findings;
+  return {
+    ...run,
+    plan: { ...run.plan, units: run.plan.units.with(i, { ...planned, ...result.unit }) },
+    units: run.units.with(i, { ...state, prepared: { kind: "filesPrepared", ...made } }),
+    approvedPackages: [...(run.approvedPackages ?? []), ...result.approvedPackages],
+    ...(findings && known && { findings: { ...known, test: findings.test } }),
+    ...(cause && { ciOnly: cause }),
+  };
+}

@@ -1,0 +1,137 @@
+// How a backlog moves: its list is replaced before the approval, and afterwards one part after the
+// other starts, and ends with a result or without one.
+import { isSameIssue } from "../../../core/brief/issue.ts";
+import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
+import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run/elected-brief.ts";
+import type { Event } from "../../../core/run/event.ts";
+import { backToBriefing, type Run } from "../../../core/run/state.ts";
+import {
+  markStatusStale,
+  releaseDependents,
+  startUnit,
+  withUnit,
+  withUnitAndStatus,
+  withUnitPlan,
+} from "../../../core/run/unit/plan.ts";
+import { lowerBudget } from "../../child-runs/run/budget.ts";
+import { giveUpChild } from "../../child-runs/run/parallel-parts.ts";
+import { dropUnits } from "../../plan-edits/model.ts";
+import { markBriefReplaced, withPlanning } from "../../plan-edits/run/what-approval-covers.ts";
+import { neededText, withoutParts, type Backlog } from "../model.ts";
+import type { BacklogEvent, Omission } from "./event.ts";
+import { listedPart, nextPart, partsAtWork } from "./parts.ts";
+
+export const isBacklogEvent = (event: Event): event is BacklogEvent =>
+  ["backlogReplaced", "backlogCompared", "partOmitted", "budgetReturned"].includes(event.kind);
+
+export function applyBacklogEvent(run: Run, event: BacklogEvent): Run {
+  switch (event.kind) {
+    case "backlogReplaced":
+      return replaceBacklog(run, event.backlog);
+    case "backlogCompared":
+      return { ...run, lateChanges: { added: event.added, edited: event.edited } };
+    case "partOmitted":
+      return omitPart(run, event.unit, event.omission);
+    case "budgetReturned":
+      return lowerBudget(run, event);
+  }
+}
+
+/** Whether an approval of one list covers the other. An outsider may have undone an edit. */
+export function isSameBacklog(a: Backlog, b: Backlog): boolean {
+  const outlineOf = ({ issues, leftOut }: Backlog): string =>
+    JSON.stringify([
+      issues.map(({ issue, needs, outsider }) => [issue.number, needs, outsider?.updatedAt]),
+      leftOut.map(({ part }) => String(part)).toSorted(),
+    ]);
+  return (
+    outlineOf(a) === outlineOf(b) &&
+    a.issues.every(({ issue }, i) => isSameIssue(issue, b.issues[i]?.issue ?? issue))
+  );
+}
+
+function replaceBacklog(before: Run, backlog: Backlog): Run {
+  const { spec: _ofTheParent, ...run } = before;
+  const { kind } = "resume" in run.phase ? run.phase.resume : run.phase;
+  if (kind !== "approval" && kind !== "briefing") return before;
+  const listed = { ...run, started: { ...run.started, backlog } };
+  const again = withPlanning(withoutBrief(restartBriefing(listed)), {
+    note: "the parts of the issue have changed, so the plan is made from them as they are now",
+    split: null,
+    dropped: [],
+    isGated: true,
+  });
+  return markStatusStale({ ...again, phase: backToBriefing(run.phase) });
+}
+
+/** `/quorum drop`, which also takes out what needs these parts. `error` ends a sentence. */
+export function dropParts(
+  run: Run,
+  ids: readonly string[],
+  by: { readonly id: number; readonly login: string },
+): Result<Run, string> {
+  const because = `${by.login} dropped it`;
+  const places = [...new Set(ids)].map((id) => run.plan.units.findIndex((one) => one.id === id));
+  const parts = places.flatMap((i) => run.plan.units[i]?.issue ?? []);
+  const { backlog } = run.started;
+  if (!backlog || parts.length < places.length) return no("only issues of the plan can be dropped");
+  if (run.branch.head !== null) {
+    const late = places.find((i) => !mayOmit(run, i));
+    return late === undefined
+      ? ok(places.reduce((after, i) => omitPart(after, i, { because }), run))
+      : no(`#${run.plan.units[late]?.issue} is finished or left out already`);
+  }
+  const gone = parts.map((part) => ({ part, because, standing: "dropped" }) as const);
+  const rest = withoutParts(backlog, gone);
+  if (!rest.ok) return no("no issue would be left. `/quorum stop` stops the run");
+  const kept = new Set(rest.value.issues.map(({ issue }) => issue.number));
+  const units = dropUnits(
+    run.plan.units,
+    run.plan.units.filter(({ issue = 0 }) => !kept.has(issue)),
+  );
+  if (!units.ok) return units;
+  const listed = { ...run, started: { ...run.started, backlog: rest.value } };
+  const after = deriveFromPlan(withUnitPlan(listed, { units: units.value }));
+  return ok(markBriefReplaced(markStatusStale(after), by.id));
+}
+
+/** A finished part may be in the middle of its merge. */
+function mayOmit({ units }: Run, i: number): boolean {
+  const { phase, omission } = units[i] ?? {};
+  return !omission && ["waiting", "child", "blocked"].includes(phase?.kind ?? "");
+}
+
+/** Marks the part, and those that cannot do without it. The next poll ends a child run. */
+function omitPart(run: Run, i: number, omission: Omission): Run {
+  const number = run.plan.units[i]?.issue;
+  if (number === undefined || !mayOmit(run, i)) return run;
+  const marked = withUnitAndStatus(run, i, (state) => ({
+    ...state,
+    omission,
+    child: state.child && { ...state.child, seenAt: 0 },
+  }));
+  return (omission.isDone ? [] : (run.dependents[i] ?? []))
+    .filter((j) => listedPart(run, j)?.needs.includes(number))
+    .reduce((after, j) => omitPart(after, j, { because: neededText(number) }), marked);
+}
+
+/** Ends the omitted parts, and starts the next one if none is at work. Runs after each event. */
+export function advanceBacklog(before: Run): Run {
+  const { head } = before.branch;
+  if (!before.started.backlog || before.phase.kind !== "units" || head === null) return before;
+  const run = before.units.reduce((after, _, i) => skipIfOmitted(after, i, head), before);
+  const next = partsAtWork(run).length > 0 ? -1 : nextPart(run);
+  return next < 0 ? run : markStatusStale(startUnit(run, next, head));
+}
+
+function skipIfOmitted(run: Run, i: number, head: Sha): Run {
+  const { omission, phase, child } = run.units[i] ?? {};
+  if (!omission || phase?.kind === "merged" || (phase?.kind === "child" && child)) return run;
+  const after = withUnit(run, i, (state) => ({
+    ...giveUpChild(state, omission.because),
+    skipped: omission.because,
+    pull: null,
+    phase: { kind: "merged", won: null, proof: null, measured: null, head, commit: head },
+  }));
+  return releaseDependents(markStatusStale(after), i, head);
+}
