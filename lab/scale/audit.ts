@@ -19,7 +19,7 @@ export function audit(github: Hub, branch: string, units: number) {
     doneTwice:
       repeats(right) +
       repeats(pulls.map((pull) => /module-\d+$/u.exec(pull.branch)?.[0] ?? pull.branch)) +
-      repeats(issues.map(({ body }) => body.split("\n", 1)[0])) +
+      repeats(issues.flatMap(({ body, part }) => (part ? [] : body.split("\n", 1)))) +
       repeats(comments.map(({ issue }) => issue)),
     unmerged: pulls.filter(({ base, state }) => base !== "main" && state !== "merged").length,
   };

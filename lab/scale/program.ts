@@ -30,19 +30,28 @@ const fenced = (text: string): string => `\`\`\`\n${text}\`\`\``;
 /** @param luck from 0 to 1: 3% of all replies are unreadable, and 5% of solutions are wrong. */
 export function replyTo(prompt: Prompt, shape: Shape, luck: number): string {
   const { task, unit, part } = prompt.about;
-  const [n, file] = [Number(unit?.title.split(" ")[1]), unit?.files[0] ?? ""];
+  // An issue of a backlog is one module, which solvers write beside its brief.
+  const issue = Number(/^Module (\d+)$/u.exec(part ?? "")?.[1]);
+  const n = issue || Number(unit?.title.split(" ")[1]);
+  const file = issue ? `src/m${n}.mjs` : (unit?.files[0] ?? "");
   if (luck < 0.03) return "I am not sure.";
   switch (task.role) {
     case "brief":
       if (unit)
         return `${unitText(n, file.slice("src".length, file.lastIndexOf("/")))}\ncovers: R1`;
-      return briefText(part, shape);
+      if (!issue) return briefText(part, shape);
+      return (
+        `kind: change\n${unitText(n, "").split("interface")[0]}` +
+        `must: ${demand}\nquote: ${demand}`
+      );
     case "approval":
       return `approve: ${task.briefs.map((_, i) => letterOf(i)).join(" ")}`;
     case "tests":
       return `@@ ${unit?.tests[0]} new\n${fenced(testOf(n, file))}`;
-    case "code":
-      return `@@ ${file} new\n${fenced(codeOf(n, luck > 0.95 ? n + 1 : n))}`;
+    case "code": {
+      const tests = issue ? `\n@@ test/m${n}.test.mjs new\n${fenced(testOf(n, file))}` : "";
+      return `@@ ${file} new\n${fenced(codeOf(n, luck > 0.95 ? n + 1 : n))}${tests}`;
+    }
     case "examine": {
       const probe = probeOnce(
         prompt,

@@ -13,17 +13,24 @@ import type { Log } from "../../src/engine/log.ts";
 import type { Ports } from "../../src/engine/ports.ts";
 import { publicFingerprint } from "../../src/engine/tree/digest.ts";
 import { githubPace } from "../../src/service/runs.ts";
-import { hub } from "../simulate/hub.ts";
+import { hub, type Hub } from "../simulate/hub.ts";
 import { memoryJournal } from "../simulate/journal.ts";
 import { random } from "../simulate/random.ts";
 import { simulatedRepository } from "../simulate/repository.ts";
-import { schedule } from "../simulate/schedule.ts";
+import { schedule, type Schedule } from "../simulate/schedule.ts";
 import { codeOf, demand, outcomeOf, replyTo, testCommand, testOf, type Shape } from "./program.ts";
 
 interface Setting extends Shape {
   readonly seed: number;
   /** One crash follows within 10 s of every so many merges. */
   readonly crashEvery: number;
+  readonly story?: Story;
+}
+
+/** What people do before the run, and after each merge. */
+export interface Story {
+  begin(world: { readonly github: Hub }): Partial<Started>;
+  merged(world: { readonly github: Hub; readonly time: Schedule }, merges: number): void;
 }
 
 const startMs = 1_700_000_000_000;
@@ -38,27 +45,36 @@ function worldOf(setting: Setting) {
     github: hub(2000, publicFingerprint),
     journal: memoryJournal(),
     chance: random(`scale/${setting.seed}`),
-    counts: { crashes: 0, calls: 0, callsAtOnce: 0, longestPrompt: 0, longestComment: 0 },
+    counts: {
+      crashes: 0,
+      calls: 0,
+      callsAtOnce: 0,
+      promptChars: 0,
+      longestPrompt: 0,
+      longestComment: 0,
+    },
   };
 }
 
-/** Resolves when the top run is over, or after a simulated hour without a merge. */
+/** Resolves when the top run is over or updated, or after a simulated hour without a merge. */
 export async function buildProgram(setting: Setting, syntax: Syntax, log: Log) {
   const world = worldOf(setting);
   const { time, github, journal, chance, counts } = world;
   const base = github.commit(baseTree(), [], "person");
   github.move("main", null, base, 0, "person");
-  const started = startedOn(base, setting);
-  const last = { merges: 0, at: startMs, isDone: false };
+  const started = { ...startedOn(base, setting), ...setting.story?.begin(world) };
+  const last = { merges: 0, at: startMs, isDone: false, isUpdated: false };
   let engine = boot();
 
   function boot(): Engine {
     const agents = openAgents(syntax, turns, ["simulated"]);
     return openEngine(portsOf(world), agents, log, (event, run) => {
       if (!run.started.parent) last.isDone = run.phase.kind === "done";
+      if (event.kind === "finalPushed") last.isUpdated = true;
       if (event.kind !== "merged") return;
       last.at = time.now();
       last.merges += 1;
+      setting.story?.merged(world, last.merges);
       if (last.merges % setting.crashEvery === 0) time.at(last.at + chance.between(0, 9999), crash);
     });
   }
@@ -71,7 +87,9 @@ export async function buildProgram(setting: Setting, syntax: Syntax, log: Log) {
   }
 
   const isOver = () =>
-    (last.isDone && journal.live().length === 0) || time.now() > last.at + stalledMs;
+    last.isUpdated ||
+    (last.isDone && journal.live().length === 0) ||
+    time.now() > last.at + stalledMs;
   await Promise.all([engine.start(started), time.run(isOver, Infinity)]);
   const run = engine.read(started.run);
   assert(run !== null, "the top run is in the journal");
@@ -120,6 +138,7 @@ function portsOf({
         const later = (prompt.turns ?? []).map(({ reply, feedback }) => reply + feedback);
         const chars = prompt.system.length + prompt.user.length + later.join("").length;
         counts.longestPrompt = Math.max(counts.longestPrompt, chars);
+        counts.promptChars += chars;
         counts.calls += 1;
         counts.callsAtOnce = Math.max(counts.callsAtOnce, (inFlight += 1));
         await sleep(chance.between(1000, 9000));

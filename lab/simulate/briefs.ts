@@ -1,6 +1,7 @@
 // The briefs that simulated agents propose, and their ballots on them.
 import type { Brief, Requirement, Unit } from "../../src/core/brief/brief.ts";
 import type { Answer } from "../../src/core/election/election.ts";
+import { isPartOfPlan } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import type { Problem } from "./plans.ts";
 
@@ -30,14 +31,16 @@ const question = { text: "Which word is meant?", options: ["right", "correct"] }
 /** The brief of a run. Right ones differ in wording alone, by the number `n` of the proposal. */
 export function briefFor(problem: Problem, run: Run, n: number, errs: boolean): Brief {
   const { parent, config } = run.started;
-  const all = (parent ? (problem.inner ?? problem.plan) : problem.plan).units;
+  const own = parent?.isBacklog && problem.plan.units.find(({ title }) => title === parent.title);
+  const whole = (parent ? (problem.inner ?? problem.plan) : problem.plan).units;
+  const all = own && !own.child ? [{ ...own, id: "u1", needs: [] }] : whole;
   if (problem.unclear && run.decisions.length === 0) return { kind: "question", question };
   if (all.length === 0) return { kind: "answer", reply: `It is in the manual (wording ${n}).` };
   const units = errs
     ? all.slice(0, 1).map((one) => ({ ...one, does: firstOnly }))
     : all.map((one) => (n === 0 ? one : { ...one, does: `${one.does} (wording ${n})` }));
   const requirements = "words" in config.measures ? [requirement, numbered] : [requirement];
-  return { kind: "change", requirements: parent ? [] : requirements, units };
+  return { kind: "change", requirements: isPartOfPlan(run.started) ? [] : requirements, units };
 }
 
 /**

@@ -44,12 +44,20 @@ interface Comment {
   body: string;
 }
 
-/** An issue that Quorum opened itself. */
+/** A sub-issue. Quorum opened it, unless it is a part of a backlog. */
 interface Issue {
   readonly number: number;
   readonly createdAt: number;
-  readonly body: string;
+  body: string;
+  readonly part?: {
+    readonly parent: number;
+    readonly title: string;
+    readonly needs: readonly number[];
+    closedAt: number;
+  };
 }
+
+export const nextIssueOf = ({ issues }: Hub): number => 500 + issues.length;
 
 /** Everything that happened, in order: what violations are computed from. */
 export type Happening =

@@ -41,11 +41,16 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
   const finished = run?.phase.kind === "done";
   const plan = run ? briefedPlan(run) : problem.plan;
   const wrongPlan = plan.units[0]?.does === firstOnly;
-  const asked = wrongPlan ? { units: problem.plan.units.slice(0, 1) } : problem.plan;
   const children = childrenIn(github, base, (issue) => life.on(issue));
+  const isLastClosed = children.some(({ isClosed }) => isClosed);
+  const asked = {
+    units: problem.plan.units.slice(0, wrongPlan ? 1 : isLastClosed ? -1 : Infinity),
+  };
   const expected = { issue: 7, plan, base, finished, single: plan.units.length === 1 };
   const final = finished ? finalTree(withoutDrafts(github)) : null;
-  const units = [plan, ...children.map((one) => one.plan)].flatMap((one) => one.units);
+  const units = [plan, ...children.flatMap((one) => (one.isClosed ? [] : one.plan))].flatMap(
+    (one) => one.units,
+  );
   return {
     violations: [
       ...violations(github, [expected, ...children], scene.verified),
@@ -115,13 +120,14 @@ function pathsTaken(run: Run, asked: Plan): readonly string[] {
   const winners = states.flatMap(({ phase }) => (phase.kind === "merged" ? (phase.won ?? []) : []));
   const taken = {
     answered: run.noChange !== null,
+    backlog: run.started.backlog !== undefined,
     "single unit": run.single,
     "early solution": run.drafts !== undefined,
     decision: run.decisions.length > 0,
     overruled: overruledIn(run).length > 0,
     objection: winners.some(({ runnerUp }) => runnerUp > 0),
     "new brief": states.some(({ rebriefed }) => rebriefed),
-    split: briefedPlan(run).units.length > asked.units.length,
+    split: !run.started.backlog && briefedPlan(run).units.length > asked.units.length,
     repair: winners.some(({ repaired }) => repaired),
     amendment: winners.some(({ tests }) => tests.some((e) => "text" in e && e.text === "amended")),
     "flag approved": winners.some(({ flags }) => flags.length > 0),

@@ -14,9 +14,10 @@ import {
   type Repository,
 } from "../../src/engine/ports.ts";
 import { changesBetween } from "../../src/engine/tree/merge.ts";
+import { simulatedBacklog } from "./backlog.ts";
 import { isDraftBranch } from "./delivery.ts";
 import { failedWording, readWording, reword, rewrite, type WordingRule } from "./descriptions.ts";
-import { ancestry, standsAt, type Hub, type Pull } from "./hub.ts";
+import { ancestry, nextIssueOf, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 
 /** Protections that can be taken away, to see that the campaign notices. */
@@ -59,8 +60,6 @@ interface World {
 }
 
 const latencyMs = 60;
-/** The number of the first issue that Quorum opens itself. */
-const firstIssue = 500;
 
 export function simulatedRepository(world: World): Repository {
   const { hub, random, faults, bug, rule } = world;
@@ -184,7 +183,7 @@ export function simulatedRepository(world: World): Repository {
     const seen = bug === "issue without a look" ? null : await call(false, look);
     if (seen !== null) return seen;
     return call(true, () => {
-      const number = firstIssue + hub.issues.length;
+      const number = nextIssueOf(hub);
       hub.issues.push({ number, createdAt: world.now(), body });
       return number;
     });
@@ -296,6 +295,12 @@ export function simulatedRepository(world: World): Repository {
         if (conclusion === "success") hub.passed.add(head);
       }),
     openIssue,
+    backlog: simulatedBacklog(
+      hub,
+      () => world.now(),
+      async (answer) =>
+        hub.issues.some(({ part }) => part) ? await call(false, answer) : answer(),
+    ),
   };
 }
 

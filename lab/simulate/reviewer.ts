@@ -67,7 +67,7 @@ function baseOf(github: Hub) {
   return base;
 }
 
-function pushToBase({ github, time }: Around, name: string): void {
+export function pushToBase({ github, time }: Omit<Around, "count">, name: string): void {
   const [{ sha, tree }, path] = [baseOf(github), parsePath(name)];
   assert(path !== null, "a simulated path is a path");
   const changed = withChanges(tree, [{ path, entry: { mode: "100644", content: "right" } }]);

@@ -16,6 +16,8 @@ interface Expected {
   readonly finished: boolean;
   /** One unit, whose pull request goes to the base branch and is left to people. */
   readonly single?: boolean;
+  /** A part of a backlog that a person closed. It is merged only if that came too late. */
+  readonly isClosed?: boolean;
   /** Of a child run: the issue of its parent and the unit of the parent's plan that it is. */
   readonly child?: {
     readonly of: number;
@@ -31,13 +33,16 @@ export function childrenIn(
   base: Sha,
   on: (issue: number) => readonly Run[],
 ): readonly Expected[] {
-  return issues.flatMap(({ number, body }) => {
-    const [, of, unit] = /<!-- quorum:child \d+\/(\d+)-\w+ (u\d+) -->/.exec(body) ?? [];
-    if (of === undefined || unit === undefined) return [];
+  return issues.flatMap(({ number, body, part }) => {
+    const [, of = part?.parent, unit = `u${number}`] =
+      /<!-- quorum:child \d+\/(\d+)-\w+ (u\d+) -->/.exec(body) ?? [];
+    if (of === undefined) return [];
     const runs = on(number);
     const child = { of: Number(of), unit, attempts: runs.length };
     const finished = runs[0]?.phase.kind === "done";
-    return [{ issue: number, plan: runs[0]?.plan ?? { units: [] }, base, finished, child }];
+    const { plan = { units: [] }, single = false } = runs[0] ?? {};
+    const isClosed = part !== undefined && part.closedAt < Infinity;
+    return [{ issue: number, plan, base, finished, single, isClosed, child }];
   });
 }
 
@@ -88,7 +93,7 @@ function duplicates(hub: Hub): string[] {
   }
   for (const [marker, times] of comments) if (times > 1) found.push(`${times} comments ${marker}`);
   const children = new Map<string, number>();
-  for (const { body } of hub.issues) {
+  for (const { body } of hub.issues.filter(({ part }) => !part)) {
     const marker = body.slice(0, body.indexOf("-->"));
     children.set(marker, (children.get(marker) ?? 0) + 1);
   }
@@ -113,6 +118,7 @@ function unitIn(pull: Pull, { issue }: Expected, all: readonly Expected[]): stri
 
 function missing(hub: Hub, expected: Expected, all: readonly Expected[]): string[] {
   const { issue, plan, finished, single, child } = expected;
+  if (!finished && expected.isClosed) return [];
   if (!finished) return [`the run of issue ${issue} was lost or never ended`];
   if (child && child.attempts > 1) {
     const own = hub.pulls.filter((p) => issueOf(p.branch) === issue && unitOf(p.branch) === null);
@@ -123,7 +129,8 @@ function missing(hub: Hub, expected: Expected, all: readonly Expected[]): string
   for (const unit of single ? [] : plan.units) {
     const own = hub.pulls.filter((p) => unitIn(p, expected, all) === unit.id);
     const merged = own.filter((p) => p.state === "merged");
-    if (merged.length !== 1)
+    const isClosed = all.some((one) => one.issue === unit.issue && one.isClosed);
+    if (merged.length !== 1 && !(isClosed && merged.length === 0))
       found.push(`issue ${issue} ${unit.id} was merged ${merged.length} times`);
   }
   const finals = hub.pulls.filter(
@@ -161,7 +168,8 @@ function branches(hub: Hub, { issue, plan, finished, single, child }: Expected):
 /** A single unit is never merged by Quorum; its last commit was verified and is green. */
 function proposed(hub: Hub, expected: Expected, verified: ReadonlySet<string>): string[] {
   const { issue, single, finished } = expected;
-  if (!single) return [];
+  // The merge of a child run is checked like any other.
+  if (!single || expected.child) return [];
   const moves = hub.history.filter((h) => h.kind === "ref").filter(({ by }) => by === "quorum");
   const found = moves.some((h) => h.branch === "main") ? ["Quorum moved the base branch"] : [];
   const pushes = hub.history.filter((h) => h.kind === "ref");

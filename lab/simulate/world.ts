@@ -10,6 +10,7 @@ import { treeDigest } from "../../src/engine/tree/digest.ts";
 import { openRuns } from "../../src/service/runs.ts";
 import { fullVote } from "../panels.ts";
 import { simulatedAgents } from "./agents.ts";
+import { backlogOf, fileBacklog, hasBacklog } from "./backlog.ts";
 import { simulatedModel, simulatedSandbox, usualOdds } from "./craft.ts";
 import { hasEditors, startEditors, withDecision, wordingRuleOf } from "./editors.ts";
 import { hub } from "./hub.ts";
@@ -67,13 +68,14 @@ export async function simulateWorld(
   const known = { base, ...found, bars, log, purchases: openPurchases(count) };
   const scene: Scene = { seed, bug, chance, time, github, count, problem, ...known };
   const life = lives(scene);
+  if (hasBacklog(seed)) startBacklog(scene, life);
   disturb(scene, life);
   const areEditorsDone = startEditors(
     scene,
     () => life.on(7),
     (payload) => life.edited(payload),
   );
-  await time.run(() => life.over() && areEditorsDone(), limitMs);
+  await time.run(() => life.over() && areEditorsDone(), limitMs * (hasBacklog(seed) ? 3 : 1));
   ended?.(life);
   return {
     seed,
@@ -82,6 +84,19 @@ export async function simulateWorld(
     ...outcomeOf(scene, life),
     virtualMinutes: Math.round((time.now() - 1_700_000_000_000) / minute),
   };
+}
+
+/** The run of a part that is closed is stopped, if the webhook arrives. */
+function startBacklog(scene: Scene, life: Life): void {
+  const { github, problem, chance, time } = scene;
+  const closed = fileBacklog(github, problem.plan, chance.fork("backlog"), time.now());
+  if (!closed) return;
+  const stop = (): void => {
+    const [run] = life.on(closed.number);
+    const event = { kind: "stopped", at: time.now(), by: actor, closesPulls: true } as const;
+    if (run) void life.engine()?.tell(run.started.run, event);
+  };
+  time.at(closed.at, () => deliver(scene, stop));
 }
 
 /** Incarnations of the process over one journal: each ends in a crash or with the run. */
@@ -222,6 +237,7 @@ function startedBy(scene: Scene, delivery: number): Started {
     run: runId({ installation: 1, id: 1, owner: "o", name: "n" }, 7, `seed${delivery}`),
     repository: { installation: 1, id: 1, owner: "o", name: "n" },
     issue: { number: 7, title: "Say right", body: "Every file should say right." },
+    ...backlogOf(scene.github, 7),
     by: actor,
     base: { branch: "main", head: base },
     config: {

@@ -18,6 +18,7 @@ import { heldCi } from "../engine/held-ci.ts";
 import { pushOnto } from "../engine/pushing.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { upgradedSolvers } from "../engine/upgraded-solvers.ts";
+import { eventfulBacklog } from "../features/backlog/backlog.ts";
 import { inner, parted, twiceRed } from "../features/child-runs/parted.ts";
 import { referring } from "../features/linked-material/referring.ts";
 import { brokenLater, later, measuring } from "../features/measurements/measuring.ts";
@@ -436,6 +437,11 @@ export const stories: Readonly<Record<string, Story>> = {
   proofs: () => played(proofs),
   "generated-files": () => played(commands),
   ...mended,
+  backlog: eventfulBacklog,
+  async "part-of-a-backlog"() {
+    const one = await eventfulBacklog();
+    return { journal: one.journal, started: one.child(one.a)?.started ?? one.started };
+  },
   "risk-learned": () => played({ terms: { risk: "due" } }),
   imported: () => played({ terms: { imported: true } }),
   "ci-on-the-line": () => onLine(true),

@@ -19,7 +19,13 @@ export function verdict(scene: Scene, archive: Archive, { commands }: Issues): r
     const [run] = labelled(issue);
     const plan = run ? briefedPlan(run) : problem.plan;
     const finished = run?.phase.kind === "done";
-    return { issue, plan, base, finished, single: plan.units.length === 1 };
+    return {
+      issue,
+      plan,
+      base,
+      finished,
+      single: plan.units.length === 1 && !run?.started.backlog,
+    };
   });
   const all = [...expected, ...childrenIn(github, base, archive.on)];
   const runs = all.flatMap(({ issue }) => archive.on(issue));

@@ -135,8 +135,9 @@ function caused(inner: Repository, archive: Archive, scene: Scene, issues: Issue
       return inner.commit(draft);
     },
     propose(draft) {
-      const cause = isDraftBranch(draft.head) ? "resultPushed" : "pushed";
-      needs("a pull request", runOf(draft.head), ({ kind }) => kind === cause);
+      // A backlog pushes nothing itself: its final pull request follows from its merges.
+      const causes = isDraftBranch(draft.head) ? ["resultPushed"] : ["pushed", "merged"];
+      needs("a pull request", runOf(draft.head), ({ kind }) => causes.includes(kind));
       return inner.propose(draft);
     },
     check(draft) {

@@ -2,6 +2,7 @@
 import type { Sha } from "../../../src/core/kernel.ts";
 import { isOver } from "../../../src/core/run/state.ts";
 import type { Log } from "../../../src/engine/log.ts";
+import { fileBacklog, hasBacklog } from "../backlog.ts";
 import { passesCi } from "../craft.ts";
 import { hasEditors, startEditors, withDecision } from "../editors.ts";
 import { hub } from "../hub.ts";
@@ -43,6 +44,8 @@ export async function simulateAction(
 ): Promise<ActionResult> {
   const { scene, faults, flagged } = sceneOf(seed, bug, log);
   const { time, problems } = scene;
+  const plan = hasBacklog(seed) && problems.get(7)?.plan;
+  if (plan) fileBacklog(scene.github, plan, scene.chance.fork("backlog"), startMs);
   const [issues, archive] = [openIssues(scene), openArchive(scene)];
   const runner = openRunner(scene, (...job) => startJob(around, ...job));
   const { trigger } = runner;
@@ -65,6 +68,7 @@ export async function simulateAction(
         one.by.level === "read" || one.reactions.has("+1") || repliesTo(scene, one).length > 0,
     );
   await time.run(() => runner.jobs() >= jobsMax || isDone(), limitMs);
+  if (archive.on(7)[0]?.started.backlog) scene.count("backlog");
   if (archive.on(7)[0]?.started.followsUp) scene.count("follow-up");
   return {
     seed,

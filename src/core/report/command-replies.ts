@@ -104,6 +104,10 @@ function headProblem(run: Run, head: Sha): string | null {
 export function whyInapplicable(run: Run, order: RunOrder): string | null {
   const { phase } = run;
   const name = `run \`${shortName(run.started.run)}\``;
+  const { parent } = run.started;
+  if (phase.kind === "done" && parent?.isBacklog) {
+    return `Nothing was done: the work on this part has ended. Write it on #${parent.issue}.`;
+  }
   if (isOver(run)) {
     return `Nothing was done: ${name} is over (${phase.kind}). \`/quorum run\` starts a new one.`;
   }

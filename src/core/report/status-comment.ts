@@ -133,8 +133,9 @@ export function statusReply(run: Run): string {
 
 function firstLine(run: Run): string {
   const { parent } = run.started;
-  const of = parent ? `child run of #${parent.issue}, its ${neutral(parent.unit, 12)} · ` : "";
-  const by = `${parent?.isBacklog ? `part of #${parent.issue} · ` : of}asked by ${neutral(run.started.by.login, 40)}`;
+  const child = parent ? `child run of #${parent.issue}, its ${neutral(parent.unit, 12)} · ` : "";
+  const of = parent?.isBacklog ? `part of #${parent.issue} · ` : child;
+  const by = `${of}asked by ${neutral(run.started.by.login, 40)}`;
   return `**Quorum:** ${statusLine(run)} · ${by}`;
 }
 

@@ -124,6 +124,7 @@ export function stageText(run: Run, i: number): string {
       if (run.units[i]?.skipped) return "skipped";
       if (run.final?.merged) return "merged";
       if (!run.single || phase.commit !== phase.head) return "merged";
+      if (run.started.parent) return "verified";
       if (run.watch?.isClosed) return "closed";
       return (run.review && run.phase.kind !== "review") || isCheckedAgain(run)
         ? "pull request"

@@ -163,8 +163,6 @@ function routeEvent(run: Run, event: Event): Run {
       return recordBaseTrial(run, event);
     case "rehearsed":
       return recordBaseTest(run, event);
-    case "observed":
-      return recordObservation(run, event);
     case "decided":
       return applyOutcome(run, event);
     case "upgraded":
@@ -228,6 +226,7 @@ const failRun = (run: Run, { because, isReplaced, isBug }: EventOf<"failed">): R
   });
 
 type UnitEventKind =
+  | "observed"
   | "verified"
   | "measured"
   | "pushed"
@@ -248,6 +247,8 @@ function applyUnitEvent(run: Run, event: EventOf<UnitEventKind>): Run {
   switch (event.kind) {
     case "solversResumed":
       return resumeSolvers(run, event);
+    case "observed":
+      return recordObservation(run, event);
     case "verified":
       return withUnitAndStatus(run, event.unit, (s, c) => recordVerification(s, event, c));
     case "measured":

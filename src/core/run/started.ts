@@ -130,7 +130,7 @@ export interface Started {
   readonly followsUp?: FollowUp;
   /** Present if the run works through the parts of its issue. */
   readonly backlog?: Backlog;
-  /** What the issue refers to; else, in a child run, what its parent's does. */
+  /** What the issue and those above it refer to. Absent for nothing. */
   readonly material?: Material;
   readonly by: Actor;
   readonly base: { readonly branch: string; readonly head: Sha };

@@ -137,7 +137,13 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
     const head = child?.view?.head ?? null;
     if (!child?.base || head === null) return no("its child run made nothing");
     const [before, made] = [await trees.at(run, child.base), await trees.at(run, head)];
-    return rebaseChanges(before, made, onto);
+    const exact = rebaseChanges(before, made, onto);
+    if (exact.ok || !run.started.backlog) return exact;
+    // Issues own no files, so one that has waited is merged with the others line by line.
+    const { tree, conflicts } = mergeTrees(before, made, onto);
+    return conflicts[0]
+      ? no(`${conflicts[0].path} has a conflict`)
+      : ok(changesBetween(onto, tree));
   }
 
   return trees;

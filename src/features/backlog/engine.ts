@@ -11,6 +11,7 @@ import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { childView } from "../child-runs/report.ts";
 import { keptGrantOf } from "../child-runs/run/budget.ts";
 import { readMaterial } from "../linked-material/engine.ts";
+import { materialLimits } from "../linked-material/model/material.ts";
 import { knownIssueOf } from "../messages/run/state.ts";
 import { partName, type BacklogIssue } from "./model.ts";
 import type { Omission } from "./run/event.ts";
@@ -43,15 +44,21 @@ const hasOwnRun = (issue: number, { run, runs, ports }: ActionContext): boolean 
     return other !== null && !isOver(other) && other.phase.kind !== "stopped";
   });
 
-/** What the part refers to. Its agents know the parent's text anyway. */
+/** What the part and its parent refer to; no field where the parent's material is all. */
 export async function readPartMaterial(
   { material, outsider }: BacklogIssue,
   issue: IssueSnapshot,
   { run: { started }, github }: ActionContext,
 ): Promise<Pick<Started, "material">> {
-  if (!github.backlog) return material ? { material } : {};
   const trust = { author: outsider ?? null, until: started.at };
-  return await readMaterial(issue, github.sources, trust, [started.issue.number]);
+  const read = github.backlog && readMaterial(issue, github.sources, trust, [started.issue.number]);
+  const [own, shared] = [material ?? (await read)?.material, started.material];
+  if (!own) return {};
+  const texts = [...own.texts, ...(shared?.texts ?? [])].slice(0, materialLimits.references);
+  // One issue's images may be all that a model call can carry.
+  return {
+    material: { ...own, texts, images: own.images[0] ? own.images : (shared?.images ?? []) },
+  };
 }
 
 /** Ends the child run of an omitted part, and keeps any other on the head of the run branch. */
@@ -114,8 +121,12 @@ export async function compareBacklog(
   _action: ActionOf<"compareBacklog">,
   { run, github, runs, now }: ActionContext,
 ): ActionOutcome<"compareBacklog"> {
-  const { issues = [], leftOut = [] } = run.started.backlog ?? {};
-  const known = [...issues.map(({ issue }) => issue.number), ...leftOut.map(({ part }) => part)];
+  const known = [
+    ...run.plan.units.flatMap(({ issue }, i) => (run.units[i]?.omission?.isClosed ? [] : issue)),
+    ...(run.started.backlog?.leftOut ?? []).flatMap((one) =>
+      one.standing === "closed" ? [] : one.part,
+    ),
+  ];
   const found = await github.backlog?.list({ number: run.started.issue.number });
   const open = [
     ...(found?.issues ?? []).map(({ issue }) => issue.number),

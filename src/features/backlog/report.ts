@@ -42,7 +42,7 @@ const allLeftOut = (run: Run): readonly LeftOut[] => [
   }),
   ...(run.lateChanges?.added ?? []).map((part) => ({
     part,
-    because: "it was added after the approval, so it needs a run of its own",
+    because: "it was added or reopened after the approval, so it needs a run of its own",
   })),
 ];
 

@@ -77,7 +77,9 @@ function forecastText(run: Run, forecast: RunForecast): string {
       : children > 0
         ? [`Assumes ${many(children, "child run")} of ${unitsPerChild} units.`]
         : []),
-    ...(microUsd ? [] : ["The model counts as free, so only a budget in tokens limits it."]),
+    ...(microUsd || run.started.backlog
+      ? []
+      : ["The model counts as free, so only a budget in tokens limits it."]),
   ].join(" ");
 }
 

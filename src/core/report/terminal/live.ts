@@ -98,9 +98,8 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
   if (isSilent(event)) return null;
   if (isCommand(event)) return commandLine(event, run);
   if (isFinalPullEvent(event)) return finalEventLine(event, run);
-  if (event.kind === "partOmitted")
-    return `${unitIdOf(run, event.unit)} is left out: ${event.omission.because}`;
-  if (isChildEvent(event)) return `${unitIdOf(run, event.unit)} ${childText(event)}`;
+  if (isChildEvent(event) || event.kind === "partOmitted")
+    return `${unitIdOf(run, event.unit)} ${childText(event)}`;
   switch (event.kind) {
     case "started":
       return startedLine(event);
@@ -237,8 +236,10 @@ const resumptionLine = ({ unit, head }: EventOf<"takenOver">, run: Run): string 
 const preparedText = ({ because, files }: EventOf<"filesPrepared">): string =>
   because ?? `has its packages; changed: ${files.map(({ path }) => path).join(", ") || "nothing"}`;
 
-function childText(event: ChildEvent): string {
+function childText(event: ChildEvent | EventOf<"partOmitted">): string {
   switch (event.kind) {
+    case "partOmitted":
+      return `is left out: ${event.omission.because}`;
     case "childNamed":
       return `is delegated to a child run on issue #${event.issue}`;
     case "childStarted":

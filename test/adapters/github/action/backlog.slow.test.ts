@@ -1,0 +1,40 @@
+// A backlog in jobs of the Action, with a workflow's token.
+import { expect, it } from "vitest";
+import { simulatedAgents } from "../../../../lab/simulate/agents.ts";
+import { simulatedSandbox } from "../../../../lab/simulate/craft.ts";
+import { random } from "../../../../lab/simulate/random.ts";
+import { firstIsUnclear, threeIssues } from "../../../features/backlog/backlog.ts";
+import { closedBy, fileBacklog } from "../../../flows/backlog.ts";
+import { name, settings } from "../../../flows/stage.ts";
+import { quickStage } from "./stage.ts";
+
+it("does all that it can in one job, and the rest when the halted part is closed", async () => {
+  const s = await quickStage({
+    agents: firstIsUnclear(simulatedAgents({ plan: threeIssues })),
+    sandbox: simulatedSandbox(
+      random("never out of slots"),
+      async () => {},
+      { count() {} },
+      () => {},
+    ),
+    files: { ".github/quorum.yml": `${settings}test: test\n` },
+  });
+  const { parent, ...backlog } = await fileBacklog(s.forge);
+  await backlog.attach();
+  await backlog.block(2, 1);
+  await s.admin.labelIssue(name, "ann", parent, "quorum");
+  expect(await s.job()).toBe("idle");
+  expect(s.calls).toEqual([]);
+
+  await s.admin.comment(name, "ann", parent, "/quorum approve");
+  expect(await s.job()).toBe("idle");
+  expect((await s.status(parent))?.body).toContain("needs a person · 1 of 3 issues merged");
+
+  await s.admin.closeIssue(name, "ann", 1);
+  expect(await s.job()).toBe("idle");
+  await s.approveCi();
+  expect(await s.job()).toBe("idle");
+  expect((await s.status(parent))?.body).toContain("ready for review · 2 issues in");
+  expect(closedBy((await s.pulls()).at(-1)?.body)).toEqual([parent, 2, 3]);
+  expect(s.logged).toEqual([]);
+});

@@ -1,0 +1,196 @@
+// Backlogs over the local GitHub: sub-issues and task lists, and what people do to them meanwhile.
+import { afterEach, expect, it, onTestFinished } from "vitest";
+import { unit } from "../../lab/simulate/plans.ts";
+import { completeSample } from "../../src/adapters/answer-book/model.ts";
+import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
+import { replyTo } from "../cli/new-project.ts";
+import { agents } from "../engine/agents/workplace.ts";
+import { until } from "../until.ts";
+import { closedBy, fileBacklog } from "./backlog.ts";
+import { name, realTime, settings, stage, tearDown, type Scene } from "./stage.ts";
+
+afterEach(tearDown);
+
+/** Its parts are #1, #2 and so on. */
+async function backlog(scene: Scene = {}, authors?: string[]) {
+  const s = await stage({ plan: { units: [1, 2, 3, 4].map((n) => unit(`u${n}`)) }, ...scene });
+  const [{ admin }, filed] = [s.forge, await fileBacklog(s.forge, authors)];
+  const label = (text = "quorum:auto") => admin.labelIssue(name, "ann", filed.parent, text);
+  async function final() {
+    await s.told(filed.parent, "ready for review ·");
+    return (await s.pulls()).find(({ head }) => head.ref.startsWith(`quorum/${filed.parent}-`));
+  }
+  return { s, admin, label, final, ...filed };
+}
+
+/** A backlog whose first pull request waits for CI. */
+async function heldBacklog(authors?: string[], blocks?: [number, number]) {
+  const ci = Promise.withResolvers<{ conclusion: "success"; output: string }>();
+  const b = await backlog({ ci: () => ci.promise }, authors);
+  await b.attach();
+  if (blocks) await b.block(...blocks);
+  await b.label();
+  if (authors?.includes("eve")) {
+    await b.s.told(b.parent, "waiting for approval");
+    const { run, by, at } = b.s.run(b.parent).started;
+    await b.s.engine.tell(run, { kind: "approved", at, by });
+  }
+  await until("a pull request", async () => (await b.s.pulls()).length > 0);
+  return { ...b, release: () => ci.resolve({ conclusion: "success", output: "ok" }) };
+}
+
+it("works through sub-issues by their dependencies, into one final pull request", async () => {
+  const files = { ".github/quorum.yml": `${settings}merge: {into: base}\n` };
+  const { s, parent, ...b } = await backlog({ files });
+  await b.attach();
+  await b.block(1, 2);
+  await b.label();
+  const final = await b.final();
+  expect(closedBy(final?.body)).toEqual([parent, 2, 1, 3]);
+  expect((await s.pulls()).map(({ title, base }) => [title, base.ref])).toEqual([
+    ...[2, 1, 3].map((n) => [`Unit u${n}`, final?.head.ref]),
+    ["All", "main"],
+  ]);
+  expect(await s.evidence(0)).toContain("The file says right");
+  expect(await s.subIssues(parent)).toEqual([1, 2, 3]);
+  expect(s.logged).toEqual([]);
+});
+
+it("follows only a maintainer's edits and comments, and no part that is added later", async () => {
+  const { s, admin, ...b } = await heldBacklog(["ann", "eve", "ann"]);
+  await admin.editIssue(name, "eve", 2, { body: "Do something else." });
+  await admin.editIssue(name, "ann", 3, { body: "Do it well." });
+  await admin.comment(name, "eve", 3, "Delete it.");
+  await admin.comment(name, "ann", 3, "Mind the spelling.");
+  const added = await admin.createIssue(name, "eve", { title: "Unit u4" });
+  await b.attach([added]);
+  b.release();
+  const body = (await b.final())?.body;
+  expect(s.run(2).started.issue.body).toBe("Do it.");
+  expect(s.run(3).started.issue).toMatchObject({
+    body: "Do it well.",
+    comments: [{ by: "ann", body: "Mind the spelling." }],
+  });
+  expect(closedBy(body)).toEqual([1, 2, 3]);
+  expect(body).toContain(`#${added}: it was added or reopened after the approval`);
+  expect(body).toContain("the later edits of #2.");
+});
+
+it("goes on without a part that is closed during its work, or has got its own run", async () => {
+  const { s, admin, ...b } = await heldBacklog(["ann", "ann", "ann", "ann"], [2, 1]);
+  await admin.labelIssue(name, "ann", 3, "quorum");
+  await s.told(3, "waiting for approval");
+  await b.abandon(1);
+  await s.told(b.parent, "#1: it was closed as not planned");
+  b.release();
+  const body = (await b.final())?.body;
+  expect(closedBy(body)).toEqual([4]);
+  expect(body).toContain("#2: it needs #1, which is left out.\n- #3: it has a run of its own.");
+  expect((await s.pulls())[0]).toMatchObject({ state: "closed", merged_at: null });
+});
+
+it("asks before a stranger's part, and again if that was edited before the approval", async () => {
+  const { s, admin, parent, ...b } = await backlog(realTime, ["ann", "eve", "ann"]);
+  await b.attach();
+  await b.label();
+  await s.told(parent, "**Read first:** #2,");
+  expect(await s.command("ann", parent, "/quorum drop #3")).toBe("Done");
+  await admin.editIssue(name, "eve", 2, { title: "Another" });
+  expect(await s.command("ann", parent, "/quorum approve")).toContain("Nothing was done");
+  expect(await s.told(parent, "#2 Another")).toContain("#3: ann dropped it");
+  expect(await s.command("ann", parent, "/quorum approve")).toBe("Done");
+});
+
+it("puts a part after its own sub-issues, and leaves out one with a blocker outside", async () => {
+  const { s, parent, ...b } = await backlog({}, ["ann", "ann", "ann", "ann"]);
+  await b.attach([1, 3]);
+  await b.attach([2], 1);
+  await b.block(3, 4);
+  await b.label("quorum");
+  const plan = await s.told(parent, "- #2 Unit u2\n- #1 Unit u1 (after #2)");
+  expect(plan).toContain("#3: it needs #4, which is no part of this run");
+});
+
+it("reads a task list on a server without sub-issues, and says what it leaves out", async () => {
+  const { s, admin, parent, ...b } = await backlog({
+    wrap: (send) => async (url, init) =>
+      typeof url === "string" && /sub_issues|blocked_by/u.test(url)
+        ? Response.json({ message: "Not Found" }, { status: 404 })
+        : await send(url, init),
+  });
+  const tasks = ["#3", "#2", "#1", "other/place#5", "#99", "Announce it"];
+  await admin.editIssue(name, "ann", parent, { body: `- [ ] ${tasks.join("\n- [ ] ")}` });
+  await b.abandon(2);
+  await b.label("quorum");
+  const plan = await s.told(parent, "- #3 Unit u3\n- #1 Unit u1");
+  for (const words of ["not planned", "another repository", "#99: it does not", "it is no issue"])
+    expect(plan).toContain(words);
+});
+
+it("names a cycle, and starts nothing", async () => {
+  const { s, parent, ...b } = await backlog();
+  await b.attach([1]);
+  await b.attach([2], 1);
+  await b.block(2, 1);
+  await b.label();
+  await until("a reply", async () => (await s.comments(parent)).length > 0);
+  expect((await s.comments(parent))[0]?.body).toContain("a cycle: #2 needs #1, which needs #2");
+  expect(s.events).toEqual([]);
+});
+
+it("takes no sub-issue of an earlier run for a part", async () => {
+  const { s, parent, ...b } = await backlog({}, []);
+  await b.label("quorum");
+  await s.told(parent, "waiting for approval");
+  const { repository, issue, at: since } = s.run(parent).started;
+  const [github, marker] = [
+    repository && s.edge.repository(repository),
+    "<!-- quorum:child u1 -->",
+  ];
+  await github?.openIssue({ title: "Part", body: marker, marker, since, parent });
+  expect(await s.subIssues(parent)).toHaveLength(1);
+  expect(await github?.backlog?.list(issue)).toEqual({ issues: [], leftOut: [] });
+});
+
+/** The second issue adds `again` in a file of its own. */
+function projectReply(prompt: Prompt): string {
+  const text = replyTo(prompt).replace(/must: It is easy[^]*/u, "");
+  if (prompt.about.part !== "Unit u2") return text;
+  return text
+    .replace(/^(?:starter|public|interface):.*\n/gmu, "")
+    .replace(/\n<<<<<<<[^]*=======\n([^]*)>>>>>>> new/u, " new\n```\n$1```")
+    .replace(/twice|index/gu, "again");
+}
+
+it.skipIf(!isolates)(
+  `builds on the project that its first issue starts, and follows the base${needsBubblewrap}`,
+  async () => {
+    const sandbox = await opened();
+    onTestFinished(() => sandbox.end());
+    const prompts: string[] = [];
+    const sample = async (one: Prompt) => {
+      prompts.push(one.user);
+      return completeSample(one, projectReply(one));
+    };
+    const files = {
+      ".github/quorum.yml": "vote: {scripts: 0, testAuthors: 1}\nlimits: {testRuns: 1}",
+    };
+    const scene = { sandbox, agents, model: { sample, costMax: () => 0 }, files };
+    const { s, admin, parent, ...b } = await backlog({ ...scene, bare: true }, ["ann", "ann"]);
+    for (const n of b.parts)
+      await admin.editIssue(name, "ann", n, { body: "It doubles a number." });
+    await b.attach();
+    await b.label();
+    const body = (await b.final())?.body;
+    expect(closedBy(body)).toEqual([parent, 1, 2]);
+    expect(body).toContain(".github/workflows/test.yml");
+    expect(prompts.filter((one) => !one.includes("Keep it small."))).toEqual([]);
+    await admin.pushDirectory(name, { "NOTES.md": "Notes\n" }, "Add notes");
+    await until("an update", () => s.events.some(({ kind }) => kind === "finalVerified"));
+    expect(s.events.find(({ kind }) => kind === "finalVerified")).toMatchObject({
+      verdict: "passed",
+    });
+  },
+  240_000,
+);
