@@ -153,27 +153,38 @@ it("takes no sub-issue of an earlier run for a part", async () => {
   expect(await github?.backlog?.list(issue)).toEqual({ issues: [], leftOut: [] });
 });
 
+const ofProject = /^(?:starter|public|interface):.*\n/gmu;
+
 /** The second issue adds `again` in a file of its own. */
 function projectReply(prompt: Prompt): string {
   const text = replyTo(prompt).replace(/must: It is easy[^]*/u, "");
   if (prompt.about.part !== "Unit u2") return text;
   return text
-    .replace(/^(?:starter|public|interface):.*\n/gmu, "")
+    .replace(ofProject, "")
     .replace(/\n<<<<<<<[^]*=======\n([^]*)>>>>>>> new/u, " new\n```\n$1```")
     .replace(/twice|index/gu, "again");
 }
 
-it.skipIf(!isolates)(
-  `builds on the project that its first issue starts, and follows the base${needsBubblewrap}`,
-  async () => {
+const withoutTests = {
+  "package.json": '{"type": "module", "scripts": {"test": "node --test"}}',
+  "src/index.js": "export {};\n",
+};
+
+it.skipIf(!isolates).each(["code", "tests"])(
+  `builds on the first %s, which its first issue brings, and follows the base${needsBubblewrap}`,
+  async (first) => {
     const sandbox = await opened();
     onTestFinished(() => sandbox.end());
     const prompts: string[] = [];
     const sample = async (one: Prompt) => {
       prompts.push(one.user);
-      return completeSample(one, projectReply(one));
+      return completeSample(
+        one,
+        first === "code" ? projectReply(one) : projectReply(one).replace(ofProject, ""),
+      );
     };
     const files = {
+      ...(first === "tests" && withoutTests),
       ".github/quorum.yml": "vote: {scripts: 0, testAuthors: 1}\nlimits: {testRuns: 1}",
     };
     const scene = { sandbox, agents, model: { sample, costMax: () => 0 }, files };
@@ -184,7 +195,8 @@ it.skipIf(!isolates)(
     await b.label();
     const body = (await b.final())?.body;
     expect(closedBy(body)).toEqual([parent, 1, 2]);
-    expect(body).toContain(".github/workflows/test.yml");
+    expect(body?.includes(".github/workflows/test.yml")).toBe(first === "code");
+    expect(body).toMatch(/passes: \d+ tests/u);
     expect(prompts.filter((one) => !one.includes("Keep it small."))).toEqual([]);
     await admin.pushDirectory(name, { "NOTES.md": "Notes\n" }, "Add notes");
     await until("an update", () => s.events.some(({ kind }) => kind === "finalVerified"));

@@ -15,9 +15,13 @@ export const winnersIn = (run: Run, i?: number): readonly Winner[] =>
   run.units.flatMap((state, j) => (j === (i ?? j) ? (winnerOf(state) ?? []) : []));
 
 /** Each verification ran the suite with all earlier units, so the largest stands for the run. */
-const proofIn = (run: Run, i?: number): TestEvidence | undefined =>
+const proofIn = (run: Run, i?: number): Pick<TestEvidence, "tests" | "red"> | undefined =>
   run.units
-    .flatMap(({ phase }, j) => (j === (i ?? j) && "proof" in phase ? (phase.proof ?? []) : []))
+    .flatMap(({ phase, child, skipped }, j) =>
+      j === (i ?? j) && "proof" in phase && !skipped
+        ? (phase.proof ?? child?.view?.result?.proof ?? [])
+        : [],
+    )
     .toSorted((a, b) => a.tests - b.tests)
     .at(-1);
 
@@ -35,7 +39,7 @@ export function testedSentences(run: Run, i: number | undefined, medium: Medium)
   const { tests = 0, red = [] } = proof ?? {};
   const outcome = red[0] ? "has no new failure" : "passes";
   const fresh = new Set(winners.flatMap(({ cases }) => cases)).size;
-  const own = fresh > 0 && fresh <= tests ? `, ${fresh} of them new` : "";
+  const own = fresh > 0 && fresh <= tests && !run.started.backlog ? `, ${fresh} of them new` : "";
   const count = tests > 0 ? `: ${many(tests, "test")}${own}` : "";
   // A later commit may rewrite a test that the same pull request has added.
   const outdated = winners.flatMap((won, n) =>

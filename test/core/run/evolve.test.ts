@@ -6,6 +6,7 @@ import type { DueAction } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import { allDueActions, dueActionsIn, type RunPlace } from "../../../src/core/run/next.ts";
+import { hasUnshownProgress } from "../../../src/core/run/poll-and-status-intervals.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { anyEvent } from "./anything.ts";
 import {
@@ -92,6 +93,9 @@ describe("the fold", () => {
           const unitOnly = votedOnly(event, before, run);
           if (unitOnly === null) cache = askedOfAll(run);
           else cache.set(unitOnly, dueActionsIn(run, unitOnly));
+          // As in the engine, the first vote since the status was written makes that due.
+          if (hasUnshownProgress(run) !== hasUnshownProgress(before))
+            cache.set("run", dueActionsIn(run, "run"));
           const all = ["run" as const, ...run.active].flatMap((p) => cache.get(p) ?? []);
           expect(all).toEqual(allDueActions(run));
         }

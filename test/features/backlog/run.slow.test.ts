@@ -85,6 +85,34 @@ describe("an issue that waits for an answer", () => {
   });
 });
 
+it("merges an issue of several units that has waited with what changed in its file", async () => {
+  const base = treeOf({ "shared.md": "u1\n\n\n\n\nu2\n" });
+  const [path] = base.keys();
+  const one = backlogStage({
+    base,
+    inner,
+    plan: planOf(asPart(unit("u1")), unit("u2")),
+    sandbox: (usual) => ({
+      run: (job) =>
+        usual.run({ ...job, tree: new Map([...job.tree].filter(([at]) => at !== path)) }),
+    }),
+    agents: (usual) =>
+      firstIsUnclear({
+        ...usual,
+        async sample(action, place, call) {
+          const answer = await usual.sample(action, place, call);
+          if (answer.kind !== "code" || action.unit !== 0 || !path) return answer;
+          const old = place.run.started.issue.title.slice(-2);
+          const others = answer.edits.filter((edit) => edit.path !== path);
+          return { ...answer, edits: [...others, { kind: "replace", path, old, new: "done" }] };
+        },
+      }),
+  });
+  await one.play(30 * minute);
+  await one.tell({ kind: "chosen", ...one.said(), issue: one.a, unit: null, text: "A" });
+  expect(one.summary().files).toContainEqual([path, "done\n\n\n\n\ndone\n"]);
+});
+
 it("starts no second issue after a stop and a retry", async () => {
   const active: number[] = [];
   const one = backlogStage({ watch: (_, run) => active.push(run.active.length) });

@@ -6,6 +6,7 @@ import type { Event } from "../../../src/core/run/event.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
 import { planOf } from "../../core/run/facts.ts";
 import { agentsOfParts, childPart, inner } from "../../features/child-runs/parted.ts";
+import { fileBacklog } from "../backlog.ts";
 import { checking, push, reports } from "../checking.ts";
 import { name, settings, type Scene } from "../stage.ts";
 import { minute, type VirtualStage } from "../virtual.ts";
@@ -27,9 +28,10 @@ export interface Story {
 const count = (s: VirtualStage, kind: Event["kind"]): number =>
   s.events.filter((event) => event.kind === kind).length;
 
-async function labelled(s: VirtualStage, people: People): Promise<number> {
+async function labelled(s: VirtualStage, people: People, filed?: number): Promise<number> {
   const { admin } = s.forge;
-  const issue = await admin.createIssue(name, "ann", { title: "Do it", body: "Please." });
+  const issue =
+    filed ?? (await admin.createIssue(name, "ann", { title: "Do it", body: "Please." }));
   const label = async (): Promise<void> => {
     await admin.unlabelIssue(name, "ann", issue, "quorum:auto");
     await admin.labelIssue(name, "ann", issue, "quorum:auto");
@@ -297,4 +299,21 @@ const checked: Story = {
   runs: 2,
 };
 
-export const stories = { linked, interrupted, ruled, mended, halted, checked };
+/** Two sub-issues, of which the first is blocked by the second. */
+const backlog: Story = {
+  scene: () => ({}),
+  async play(s, people) {
+    const filed = await fileBacklog(s.forge, ["ann", "ann"]);
+    await s.pass(minute);
+    await filed.attach();
+    await filed.block(1, 2);
+    await s.pass(minute);
+    const issue = await labelled(s, people, filed.parent);
+    await people.until("it is ready", () => s.run(issue).phase.kind === "review");
+    expect(s.run(issue).plan.units.map((one) => one.issue)).toEqual([2, 1]);
+  },
+  pulls: ["run → main open", "run → run merged", "run → run merged"],
+  runs: 3,
+};
+
+export const stories = { linked, interrupted, ruled, mended, halted, checked, backlog };

@@ -2,7 +2,7 @@
 // Source: GitHub docs, "REST API endpoints for sub-issues" and "… for issue dependencies".
 import { z } from "zod";
 import { isTrivialEdit } from "../../../core/brief/issue.ts";
-import { no, ok } from "../../../core/kernel.ts";
+import { no, ok, type Result } from "../../../core/kernel.ts";
 import type { BacklogPort } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import {
@@ -72,19 +72,22 @@ function closingOf({ state_reason: reason }: Issue): Omission {
 
 const isDone = (issue: Issue): boolean => issue.state !== "open" && !!closingOf(issue).isDone;
 
-/** Null if it is gone. One stray 404 must not take a part out, so it is asked for twice. */
-async function readIssue(api: Api, number: number): Promise<Issue | null> {
-  const ask = () =>
+/** Null if GitHub refuses both times. One stray refusal must not take a part out. */
+async function askTwice<T>(ask: () => Promise<Result<T, unknown>>): Promise<T | null> {
+  const answer = await ask().then((first) => (first.ok ? first : ask()));
+  return answer.ok ? answer.value : null;
+}
+
+const readIssue = (api: Api, number: number): Promise<Issue | null> =>
+  askTwice(() =>
     api.call({
       route: "GET /repos/{owner}/{repo}/issues/{issue_number}",
       doing: `reading #${number}`,
       parameters: { issue_number: number },
       shape: issueShape,
       expected: [301, 404, 410],
-    });
-  const answer = await ask().then((first) => (first.ok ? first : ask()));
-  return answer.ok ? answer.value : null;
-}
+    }),
+  );
 
 const routes = {
   "sub-issues": "GET /repos/{owner}/{repo}/issues/{issue_number}/sub_issues",
@@ -94,12 +97,14 @@ const routes = {
 /** Empty on a server without the route. @param count what the issue's own summary says. */
 async function readRelated(api: Api, what: keyof typeof routes, number: number, count?: number) {
   if (count === 0) return [];
-  return await api.listIfPermitted({
+  const call = {
     route: routes[what],
     doing: `reading the ${what} of #${number}`,
-    parameters: { issue_number: number },
+    parameters: { issue_number: number, per_page: 100 },
     shape: z.array(issueShape),
-  });
+  };
+  const first = await askTwice(() => api.call({ ...call, expected: [403, 404, 410] }));
+  return first?.length === call.parameters.per_page ? await api.list(call) : (first ?? []);
 }
 
 const isHere = ({ repository: { owner, name } }: Api, repository: string): boolean =>

@@ -37,6 +37,8 @@ export interface PartResult {
   readonly starter?: NonNullable<Unit["starter"]>;
   readonly prepared: readonly PreparedFile[];
   readonly approvedPackages: readonly { readonly text: string; readonly by: string }[];
+  /** The size of the suite in its last verification, and the tests that failed before it too. */
+  readonly proof?: { readonly tests: number; readonly red?: readonly string[] };
   /** As in the child's state. */
   readonly findings?: BaseTestFindings;
   readonly ciOnly?: string;

@@ -23,7 +23,15 @@ export function resultOfPart(child: Run, base: Sha): PartResult {
     packages: plan.units.flatMap(({ packages = [] }) => packages),
   };
   const starter = plan.units[0]?.starter;
-  const terms = { ...(starter && { starter }), ...(findings && { findings }) };
+  const [proof] = units
+    .flatMap(({ phase }) => (phase.kind === "merged" && phase.proof) || [])
+    .map(({ tests, red = [] }) => ({ tests, red }))
+    .toSorted((a, b) => b.tests - a.tests);
+  const terms = {
+    ...(proof && { proof }),
+    ...(starter && { starter }),
+    ...(findings && { findings }),
+  };
   const prepared = joinPreparedFiles(child);
   return { base, unit, prepared, approvedPackages, ...terms, ...(ciOnly && { ciOnly }) };
 }
