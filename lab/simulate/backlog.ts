@@ -7,7 +7,7 @@ import { nextIssueOf, type Hub } from "./hub.ts";
 import type { Random } from "./random.ts";
 
 /** Never a world with editors, or with a measured number. */
-export const hasBacklog = (seed: number): boolean => [5, 6].includes(seed % 16);
+export const hasBacklog = (seed: number): boolean => [13, 14].includes(seed % 16);
 
 /** @returns the new sub-issues, which have the titles of the units. */
 export function fileParts(hub: Hub, parent: number, { units }: Plan) {

@@ -125,8 +125,12 @@ export function simulatedRepository(world: World): Repository {
     return call(true, () => {
       const twin = pullBy(draft.head, draft.base);
       if (twin) return ok(twin.number);
+      const isOfPart = hub.issues.some(
+        ({ number, part }) => part && draft.head.startsWith(`quorum/${number}-`),
+      );
       const closed = hub.pulls.find(
-        (p) => p.branch === draft.head && (p.base === "main" || isDraftBranch(p.branch)),
+        (p) =>
+          p.branch === draft.head && (p.base === "main" || isDraftBranch(p.branch) || isOfPart),
       );
       if (closed?.state === "closed") closed.state = "open";
       if (closed) return ok(closed.number);

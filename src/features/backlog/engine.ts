@@ -72,7 +72,12 @@ export async function steerPart(unit: number, child: Run, context: ActionContext
     if (child.single && isBehind) await runs.tell(id, { kind: "lineMoved", at, head });
   } else if (!isClosing(child)) {
     await runs.tell(id, { kind: "stopped", at, by: started.by, because, closesPulls: true });
-  } else if (hasClosedPulls(child)) await runs.tell(id, { kind: "failed", at, because });
+  } else if (hasClosedPulls(child)) {
+    // A failed run would not close a pull request that it is opening right now.
+    const steps = [...(runs.loaded(id)?.steps.keys() ?? [])];
+    if (steps.some(({ kind }) => kind === "open" || kind === "openFinal")) return;
+    await runs.tell(id, { kind: "failed", at, because });
+  }
 }
 
 const isClosing = ({ phase }: Run): boolean => phase.kind === "stopped" && !!phase.closing;

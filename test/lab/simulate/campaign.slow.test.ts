@@ -6,6 +6,7 @@ import { troubles } from "../../../lab/simulate/plans.ts";
 const paths = [
   "amendment",
   "answered",
+  "backlog",
   "decision",
   "early solution",
   "flag approved",

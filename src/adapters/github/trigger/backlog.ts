@@ -1,9 +1,8 @@
 // The parts of an issue when its run starts, and again before the plan is approved.
 import { ok, type Instant, type Result } from "../../../core/kernel.ts";
-import type { RunId } from "../../../core/run/names.ts";
 import type { Actor, IssueSnapshot } from "../../../core/run/started.ts";
-import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
-import type { Repository } from "../../../engine/ports.ts";
+import type { Run } from "../../../core/run/state.ts";
+import type { Clock, Repository } from "../../../engine/ports.ts";
 import { withoutParts, type Backlog, type LeftOut } from "../../../features/backlog/model.ts";
 import { isSameBacklog } from "../../../features/backlog/run/transitions.ts";
 import { isBeforeApproval } from "../../../features/plan-edits/run/rejections-and-edits.ts";
@@ -27,10 +26,14 @@ export const hasUnvouchedPart = ({ issues }: Backlog, author: Actor | null, at: 
   );
 
 /** A run whose parts have changed makes a new plan, to be approved anew. Throws OutsideError. */
-export async function rereadBacklog(runs: Runs, github: Repository, id: RunId, at: Instant) {
-  const run = await retryUntilLoaded(() => runs.read(id));
-  if (!run || run.started.parent || !isBeforeApproval(run)) return;
-  const { issue, backlog: known, config } = run.started;
+export async function rereadBacklog(
+  { runs, clock }: { readonly runs: Runs; readonly clock: Clock },
+  github: Repository,
+  run: Run,
+  issue: IssueSnapshot,
+) {
+  if (run.started.parent || !isBeforeApproval(run)) return;
+  const [{ run: id, backlog: known, config }, at] = [run.started, clock.now()];
   const dropped = known?.leftOut.filter(({ standing }) => standing === "dropped");
   const read = await readBacklog(github, issue, dropped);
   const backlog = read.ok ? read.value : null;
