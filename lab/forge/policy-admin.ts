@@ -45,6 +45,18 @@ export function policyOf(act: InRepository, pullOf: (scene: Scene, number: numbe
     /** Opens or resolves a conversation, or records deployments. No webhook tells of it. */
     amendPull: (name: string, number: number, change: Pick<Pull, "unresolved" | "deployed">) =>
       onPull((_, pull) => void Object.assign(pull, change))(name, number),
+    /** From the bottom up. Each gets the branch of the one below as its base, without a webhook. */
+    stack: (name: string, members: readonly number[]) =>
+      act(name, null, (scene) => {
+        const pulls = members.map((number) => pullOf(scene, number));
+        for (const [i, pull] of pulls.entries()) {
+          pull.baseRef = pulls[i - 1]?.headRef ?? pull.baseRef;
+          pull.stack = { trunk: (pulls[0] ?? pull).baseRef, members };
+        }
+      }),
+    unstack: onPull((scene, pull) => {
+      for (const number of pull.stack?.members ?? []) delete pullOf(scene, number).stack;
+    }),
     /** Selects "Update branch". */
     updateBranch: onPull((scene, pull) => updateBranch(scene, pull, null)),
     requestedReviewers: onPull((_, pull) => pull.requested ?? []),

@@ -141,6 +141,8 @@ export interface Pull {
   /** The environments that its head was deployed to. */
   deployed?: readonly string[];
   queued?: QueueEntry;
+  /** `members` are numbers, from the bottom up. */
+  stack?: { readonly trunk: string; readonly members: readonly number[] };
 }
 
 export interface Review {

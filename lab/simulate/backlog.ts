@@ -54,7 +54,8 @@ export const simulatedBacklog = (
   readPart: ({ issue }) =>
     read(() => {
       const found = hub.issues.find(({ number }) => number === issue.number);
-      return found?.part && found.part.closedAt > now()
+      if (!found) return ok(issue);
+      return found.part && found.part.closedAt > now()
         ? ok({ ...issue, body: found.body })
         : no({ because: "it was closed", isClosed: true, isDone: true } as const);
     }),

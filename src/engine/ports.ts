@@ -254,6 +254,8 @@ export interface PullState {
   readonly base?: string;
   /** It conflicts with its base, or a rule demands that it be up to date. */
   readonly blocksMerge?: boolean;
+  /** Its place among the open pull requests of one of GitHub's stacks. */
+  readonly stack?: "lowest" | "upper";
   /** Logins whose latest review requests changes. */
   readonly changesRequestedBy: readonly string[];
   /** Logins of people whose latest review approves exactly this head. */

@@ -187,13 +187,18 @@ function liveRun(run: RunSnapshot): LiveRun[] {
   const isWorking = ["briefing", "units", "closing", "checking"].includes(phase);
   const about = { id, repository, issue, base, isWorking, isStalled };
   return [
-    { ...about, ...(isCheck && { isCheck }), ...(completingPull !== null && { completingPull }) },
+    {
+      ...about,
+      ...(phase === "waiting" && { isWaiting: true }),
+      ...(isCheck && { isCheck }),
+      ...(completingPull !== null && { completingPull }),
+    },
   ];
 }
 
 function standingOf({ phase, isInReview }: RunSnapshot): RunStanding["standing"] {
   if (phase === "done" || phase === "failed") return "over";
-  if (phase === "stopped") return "stopped";
+  if (phase === "stopped" || phase === "waiting") return phase;
   return isInReview ? "review" : "live";
 }
 

@@ -6,9 +6,9 @@ import { name } from "./stage.ts";
 /** The parts have the titles of simulated units, and are older than their parent. */
 export async function fileBacklog({ admin, url }: Forge, authors = ["ann", "ann", "ann"]) {
   const headers = { authorization: `token ${await admin.createUserToken("ann")}` };
-  async function send(method: string, path: string, body?: object): Promise<number> {
+  async function send(method: string, path: string, body?: object, at = name): Promise<number> {
     const init = { method, headers, ...(body && { body: JSON.stringify(body) }) };
-    const answer = await fetch(`${url}/repos/${name}/issues/${path}`, init);
+    const answer = await fetch(`${url}/repos/${at}/issues/${path}`, init);
     return z.object({ id: z.number() }).parse(await answer.json()).id;
   }
   const parts: number[] = [];
@@ -22,8 +22,12 @@ export async function fileBacklog({ admin, url }: Forge, authors = ["ann", "ann"
       for (const one of numbers)
         await send("POST", `${to}/sub_issues`, { sub_issue_id: await send("GET", `${one}`) });
     },
-    block: async (issue: number, by: number) =>
-      send("POST", `${issue}/dependencies/blocked_by`, { issue_id: await send("GET", `${by}`) }),
+    block: async (issue: number, by: number, at = name) =>
+      send("POST", `${issue}/dependencies/blocked_by`, {
+        issue_id: await send("GET", `${by}`, undefined, at),
+      }),
+    unblock: async (issue: number, by: number) =>
+      send("DELETE", `${issue}/dependencies/blocked_by/${await send("GET", `${by}`)}`),
     abandon: (issue: number) =>
       send("PATCH", `${issue}`, { state: "closed", state_reason: "not_planned" }),
   };
@@ -31,3 +35,15 @@ export async function fileBacklog({ admin, url }: Forge, authors = ["ann", "ann"
 
 export const closedBy = (body: string | null | undefined): number[] =>
   [...(body ?? "").matchAll(/fixes #(\d+)/giu)].map(([, number]) => Number(number));
+
+/** A maintainer's pull request that closes an issue. @returns its number. */
+export async function proposeFix({ admin }: Forge, issue: number): Promise<number> {
+  const head = `fix-${issue}`;
+  await admin.pushCommit(name, "ann", { branch: head, message: "Work" }, { [head]: "done" });
+  return await admin.openPull(name, "ann", {
+    title: "Work",
+    body: `Fixes #${issue}`,
+    head,
+    base: "main",
+  });
+}

@@ -106,6 +106,8 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   childClosed: true,
   backlogReplaced: true,
   backlogCompared: true,
+  blockersRead: true,
+  unblocked: true,
   partOmitted: true,
   budgetReturned: true,
   checked: true,

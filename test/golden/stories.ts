@@ -50,6 +50,18 @@ async function played(play: Play, ms = 24 * 60 * minute): Promise<Stage> {
   return one;
 }
 
+async function waitsForBlocker(): Promise<Stage> {
+  const blockers = [{ issue: 3, standing: "open" }] as const;
+  const one = await played(
+    { terms: { wait: { blockers, author: null, labels: [], parts: [] } } },
+    minute,
+  );
+  const found = { blockers: [{ issue: 3, standing: "unmerged" }] } as const;
+  void one.engine().tell(one.started.run, { kind: "blockersRead", at: one.time.now(), found });
+  await one.play(minute);
+  return one;
+}
+
 /** Plays on until the run is as wanted, for an hour at most. */
 async function until(one: Stage, wanted: (run: Run) => boolean): Promise<void> {
   await one.play(1000);
@@ -441,6 +453,14 @@ export const stories: Readonly<Record<string, Story>> = {
   async "part-of-a-backlog"() {
     const one = await eventfulBacklog();
     return { journal: one.journal, started: one.child(one.a)?.started ?? one.started };
+  },
+  "waits-for-blocker": waitsForBlocker,
+  async unblocked() {
+    const one = await waitsForBlocker();
+    const { wait: _over, ...started } = one.started;
+    void one.engine().tell(started.run, { kind: "unblocked", at: one.time.now(), started });
+    await one.play(60 * minute);
+    return one;
   },
   "risk-learned": () => played({ terms: { risk: "due" } }),
   imported: () => played({ terms: { imported: true } }),

@@ -62,6 +62,13 @@ export function presentPullShort(world: World, repository: Repository, pull: Pul
     author_association: associationOf(repository, issue.author),
     auto_merge: null,
     draft: pull.draft,
+    ...(pull.stack && {
+      stack: {
+        base: { ref: pull.stack.trunk, sha: pull.baseSha },
+        size: pull.stack.members.length,
+        position: pull.stack.members.indexOf(issue.number) + 1,
+      },
+    }),
   };
 }
 

@@ -17,6 +17,7 @@ import { refRoutes } from "./refs.ts";
 import { repositoryRoutes } from "./repositories.ts";
 import { reviewCommentRoutes } from "./review-comments.ts";
 import { rulesRoutes } from "./rules.ts";
+import { stackRoutes } from "./stacks.ts";
 import { subIssuesRoutes } from "./sub-issues.ts";
 import { userAccessRoutes } from "./user-access.ts";
 
@@ -39,6 +40,7 @@ export const routes: readonly Route[] = [
   ...dispatchRoutes,
   ...subIssuesRoutes,
   ...pullsRoutes,
+  ...stackRoutes,
   ...reviewCommentRoutes,
   ...checksRoutes,
   ...actionsRoutes,

@@ -134,13 +134,17 @@ async function reviewThreads(repository: Repository, { variables }: Asked): Prom
 }
 
 /** Keywords link only a pull request into the default branch. Merged ones stay in the list. */
-async function closers(repository: Repository, { variables }: Asked): Promise<JsonObject> {
+async function closers(
+  repository: Repository,
+  { variables, query: text }: Asked,
+): Promise<JsonObject> {
   const nameWithOwner = `${repository.owner.login}/${repository.name}`;
   const nodes = [...repository.issues.values()].flatMap(({ number, body, state, pull }) => {
     const isLinked = closingNumbers(body ?? "").includes(Number(variables["number"]));
     if (!isLinked || pull?.baseRef !== repository.defaultBranch) return [];
-    if (state === "closed" && pull.mergedAt === null) return [];
-    return { number, state: state === "open" ? "OPEN" : "MERGED", repository: { nameWithOwner } };
+    const shown = pull.mergedAt === null ? state.toUpperCase() : "MERGED";
+    if (shown === "CLOSED" && !text.includes("includeClosedPrs: true")) return [];
+    return { number, state: shown, repository: { nameWithOwner } };
   });
   return { issue: { closedByPullRequestsReferences: { nodes } } };
 }
@@ -153,9 +157,10 @@ const operations: Readonly<Record<string, Operation>> = {
   userContentEdits: query(reads("pull_requests"), contentEdits),
   lastEditedAt: query(reads("issues"), lastEdit),
   ...mutation("markPullRequestReadyForReview", markReady),
-  ...mutation("enqueuePullRequest", (scene, pull, { variables }) =>
-    enqueue(scene, pull, variables["head"]),
-  ),
+  ...mutation("enqueuePullRequest", (scene, pull, { variables }) => {
+    if (pull.stack) throw new Refusal(422, "A stack merges asynchronously.");
+    return enqueue(scene, pull, variables["head"]);
+  }),
   ...mutation("dequeuePullRequest", (scene, pull) => dequeue(scene, pull)),
 };
 

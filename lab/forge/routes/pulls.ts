@@ -9,7 +9,7 @@ import { presentReview } from "../present/issue.ts";
 import { presentPull, presentPullShort } from "../present/pull.ts";
 import { addReview, dismissReview, editPull, headBranch, openPull } from "../pulls.ts";
 import { resolveCommit } from "../refs.ts";
-import { notFound } from "../refusal.ts";
+import { notFound, Refusal } from "../refusal.ts";
 import {
   answer,
   nothing,
@@ -139,6 +139,8 @@ const mergeRoutes: readonly Route[] = [
     }),
     async (doing) => {
       const { repository, params, input } = doing;
+      if (pullIn(repository, params).stack)
+        throw new Refusal(403, "A stack merges asynchronously.");
       const sha = await mergePull(doing, pullIn(repository, params), {
         method: input.merge_method,
         sha: input.sha,

@@ -5,12 +5,16 @@ import { presentIssue } from "../present/issue.ts";
 import { notFound, unprocessable } from "../refusal.ts";
 import { answer, issueIn, page, reading, writing, type Route } from "../route.ts";
 import type { Repository } from "../store.ts";
+import type { World } from "../world.ts";
 
 const path = "/repos/{owner}/{repo}/issues/{issue_number}/sub_issues";
 const blockers = "/repos/{owner}/{repo}/issues/{issue_number}/dependencies/blocked_by";
 
 const byId = (repository: Repository, id: number) =>
   [...repository.issues.values()].find((one) => one.id === id && one.pull === null);
+
+const homeOf = ({ store }: World, id: number) =>
+  [...store.repositories.values()].find((one) => byId(one, id));
 
 /** Source: GitHub docs, "REST API endpoints for sub-issues" and "… for issue dependencies". */
 export const subIssuesRoutes: readonly Route[] = [
@@ -41,14 +45,22 @@ export const subIssuesRoutes: readonly Route[] = [
   reading(blockers, reads("issues"), (request) => {
     const { world, repository, params } = request;
     const { items, headers } = page(request, issueIn(repository, params).blockedBy ?? []);
-    return { status: 200, body: items.map((one) => presentIssue(world, repository, one)), headers };
+    const body = items.map((one) => presentIssue(world, homeOf(world, one.id) ?? repository, one));
+    return { status: 200, body, headers };
+  }),
+  writing(`DELETE ${blockers}/{issue_id}`, writes("issues", "triage"), z.unknown(), (doing) => {
+    const { world, repository, params } = doing;
+    const issue = issueIn(repository, params);
+    issue.blockedBy = (issue.blockedBy ?? []).filter(({ id }) => `${id}` !== params["issue_id"]);
+    return answer(presentIssue(world, repository, issue));
   }),
   writing(
     `POST ${blockers}`,
     writes("issues", "triage"),
     z.object({ issue_id: z.number().int() }),
     ({ world, repository, params, input }) => {
-      const [issue, blocker] = [issueIn(repository, params), byId(repository, input.issue_id)];
+      const issue = issueIn(repository, params);
+      const blocker = byId(homeOf(world, input.issue_id) ?? repository, input.issue_id);
       if (blocker === undefined) throw notFound();
       // Assumed: the documentation lists 422 without its causes.
       if (blocker === issue || issue.blockedBy?.includes(blocker)) {

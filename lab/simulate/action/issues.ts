@@ -5,7 +5,7 @@ import type { AccessLevel } from "../../../src/core/command/command.ts";
 import { assert, ok } from "../../../src/core/kernel.ts";
 import { pullRecord } from "../descriptions.ts";
 import type { Hub } from "../hub.ts";
-import { place, type Scene, type Trigger } from "./scene.ts";
+import { minute, place, startMs, type Scene, type Trigger } from "./scene.ts";
 
 /** What every simulated issue says. */
 export const wording = { title: "Say right", body: "Every file should say right." };
@@ -49,10 +49,13 @@ export interface Issues {
   };
 }
 
+/** In every ninth world, #1 blocks #7 for the first 20 minutes. */
+export const blockedUntil = (seed: number): number => (seed % 9 === 4 ? startMs + 20 * minute : 0);
+
 const iso = (at: number): string => `${new Date(at).toISOString().slice(0, 19)}Z`;
 const userOf = ({ id, login }: Person) => ({ id, login, type: "User" });
 
-export function openIssues({ time, weather, github, bug }: Scene): Issues {
+export function openIssues({ time, weather, github, bug, seed }: Scene): Issues {
   const commands: (Command & { readonly shown: object })[] = [];
   const labels: (Said & { readonly name: string })[] = [];
   const said = (issue: number, by: Person): Said => {
@@ -80,6 +83,10 @@ export function openIssues({ time, weather, github, bug }: Scene): Issues {
   const routes: Routes = {
     "/issues/comments": ({ page }) => pageOf(listed(commands), page).map(({ shown }) => shown),
     ...pullRoutes(github, bug === "no permission check"),
+    "/issues/{issue_number}/dependencies/blocked_by": (asked) =>
+      asked["issue_number"] === 7 && time.now() < blockedUntil(seed)
+        ? [{ ...issueAt(1), repository_url: `/${place.repository.owner}/${place.repository.name}` }]
+        : [],
     "/contents/{path}": () => [],
     "/pulls/comments": () => [],
     "/issues/events": ({ page }) => pageOf(events(), page),
@@ -146,6 +153,7 @@ export function clientOf(routes: Routes, read: Parameters<Issues["client"]>[0]) 
     isPermitted: () => Promise.resolve(true),
     listIfPermitted: want,
     fetch: () => Promise.reject(new Error("The feed downloads nothing")),
+    wait: () => Promise.reject(new Error("The feed does not wait")),
     isShortOfWrites: () => false,
     token: () => Promise.resolve(""),
   };

@@ -111,6 +111,10 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
     return await answer.finally(watch.writes);
   };
   const event = { name, payload: parsePayload(payload) };
+  const here = {
+    ...place,
+    repository: { ...place.repository, installation: Number(scene.hasApp) },
+  };
   return ({ lease }) => ({
     repository: watch.caused(
       simulatedRepository({
@@ -126,14 +130,14 @@ function connector(own: Own, { name, payload }: Trigger): JobParts["connect"] {
           isWrite ? lease.fence(() => machine.receive(write(request))) : machine.receive(request()),
       }),
     ),
-    place,
+    place: here,
     hearsTicks: () => Promise.resolve(hasEditors(scene.seed)),
     api: () => own.issues.client(machine.read).api,
     ownChecks: () => makeChecks(own.issues.client(machine.read).api, 0),
     threads: () => simulatedThreads(own, (add) => lease.fence(() => machine.receive(write(add)))),
     feed: makeFeed({
       ...own.issues.client(machine.read),
-      place: { ...place, repository: { ...place.repository, installation: Number(scene.hasApp) } },
+      place: here,
       own: identity,
       labels: defaultLabels,
       event,

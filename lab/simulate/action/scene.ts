@@ -8,6 +8,7 @@ import type { Random } from "../random.ts";
 import type { Schedule } from "../schedule.ts";
 
 export const second = 1000;
+export const startMs = 1_700_000_000_000;
 export const minute = 60 * second;
 export const place = {
   repository: { installation: 0, id: 1, owner: "o", name: "n" },

@@ -53,6 +53,7 @@ export function threadsOn(
     branchOf: () => read(() => null),
     closing: () => read(() => []),
     descriptions: (pull) => read(() => versionsOf(github, pull, time.now())),
+    linkedPulls: () => read(() => []),
     ownPulls: () => read(() => []),
   };
 }

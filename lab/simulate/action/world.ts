@@ -11,11 +11,11 @@ import { openPurchases } from "../purchases.ts";
 import { random } from "../random.ts";
 import { schedule } from "../schedule.ts";
 import { openArchive } from "./archive.ts";
-import { openIssues } from "./issues.ts";
+import { blockedUntil, openIssues } from "./issues.ts";
 import { startJob, type Surroundings } from "./job.ts";
 import { repliesTo, startPeople } from "./people.ts";
 import { openRunner } from "./runner.ts";
-import { minute, randomWeather, second, type ActionBug, type Scene } from "./scene.ts";
+import { minute, randomWeather, second, startMs, type ActionBug, type Scene } from "./scene.ts";
 import { verdict } from "./verdict.ts";
 import { openWatch } from "./watch.ts";
 
@@ -30,7 +30,6 @@ interface ActionResult {
   readonly virtualMinutes: number;
 }
 
-const startMs = 1_700_000_000_000;
 /** Where all events are dropped, each step waits six hours for the schedule. */
 const limitMs = 30 * 24 * 60 * minute;
 const jobsMax = 400;
@@ -58,6 +57,14 @@ export async function simulateAction(
     () => archive.on(7),
     (payload) => trigger({ name: "pull_request", payload }),
   );
+  if (blockedUntil(seed) > 0) {
+    time.at(blockedUntil(seed), () => {
+      if (archive.on(7).some(({ started }) => started.wait)) scene.count("blocked issue");
+      if (archive.on(7).some(({ spend }) => spend.reserved > 0))
+        scene.flag("a blocked issue spent");
+      trigger({ name: "schedule", payload: {} });
+    });
+  }
   const isDone = (): boolean =>
     runner.isQuiet() &&
     arePeopleDone() &&

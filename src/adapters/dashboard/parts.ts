@@ -135,6 +135,7 @@ export function paginate<T>(all: readonly T[], query: URLSearchParams, size = 50
 const tones: Readonly<Record<RunSummary["state"], Tone>> = {
   working: "busy",
   "waiting for approval": "warn",
+  "waiting for another issue": "warn",
   "needs a person": "warn",
   "ready for review": "good",
   stopped: "plain",

@@ -126,7 +126,7 @@ export function openGithubEdge(
   const arrived = (): void => dispatcher.wake();
   let state: "new" | "started" | "draining" = "new";
   const shared = { gates, checks, takeovers, inbox, runs, clock, log, labels, arrived, share };
-  const findLost = makeSweep({ ...outside, ...shared, learn: places.learn, relay });
+  const findLost = makeSweep({ ...outside, ...shared, learn: places.learn, relay, context });
   const sweep = () => findLost().then(() => lifecycle.sweep());
   let stopSweeping = (): Promise<void> => Promise.resolve();
 

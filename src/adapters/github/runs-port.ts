@@ -35,9 +35,9 @@ export interface RunStanding {
   readonly id: RunId;
   /**
    * `review`: its final pull request is open, and it looks after that. `stopped`: a person stopped
-   * it, and can retry it or start a new run.
+   * it, and can retry it or start a new run. `waiting`: other issues block its own.
    */
-  readonly standing: "live" | "review" | "stopped" | "over";
+  readonly standing: "live" | "review" | "stopped" | "waiting" | "over";
 }
 
 export interface LiveRun {
@@ -48,6 +48,8 @@ export interface LiveRun {
   readonly base: string;
   /** It waits for no person, so it may call models. */
   readonly isWorking: boolean;
+  /** Other issues block its own. */
+  readonly isWaiting?: true;
   /** GitHub refused its status comment or its leaving the merge queue; a wake tries again. */
   readonly isStalled: boolean;
   /** The open pull request of its last unit, if merging that closes the issue. */

@@ -28,7 +28,7 @@ const short = row("histogram", [0.005, 0.025, 0.1, 0.25, 0.5, 1, 2.5, 10, 30]);
 const long = row("histogram", [0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 120, 300, 900, 3600]);
 
 const runPhase =
-  "briefing approval units closing review checking blocked stopped done failed".split(" ");
+  "waiting briefing approval units closing review checking blocked stopped done failed".split(" ");
 const activePhase = ["child", "voting", "elected", "briefing", "blocked"];
 const role = "reading brief approval tests code examine vote script review repair amend".split(" ");
 const flag = [...redFlags.map(({ id }) => id), "check", "lint"];

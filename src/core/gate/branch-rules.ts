@@ -74,6 +74,8 @@ export function strictestRules(layers: readonly Partial<BranchRules>[]): BranchR
 /** A merge that GitHub will do later, or will allow once the branch's rules are satisfied. */
 export interface Deferral {
   readonly queued: boolean;
+  /** It is above others in a stack, which GitHub would merge with it. */
+  readonly isStacked?: true;
   /** GitHub's words. */
   readonly because: string;
 }

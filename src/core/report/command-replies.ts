@@ -1,4 +1,5 @@
 // Replies to commands that do not apply to the run's current state.
+import { startAnywayText } from "../../features/blockers/report.ts";
 import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import { applyContractEdit, contractAnswerProblem } from "../../features/contracts/run/edits.ts";
 import { withUnderstood } from "../../features/decisions/report/understood.ts";
@@ -151,7 +152,7 @@ function objectionTo(run: Run, order: RunOrder): string | null {
         ? "is already stopped. `/quorum retry` resumes it."
         : null;
     case "retried":
-      return canRetry(run) || run.planning?.takesRetry
+      return canRetry(run) || run.planning?.takesRetry || run.phase.kind === "waiting"
         ? null
         : "is neither blocked nor stopped. `/quorum status` says what it is doing.";
     default:
@@ -164,6 +165,8 @@ function whyNoBriefWaits(run: Run): string | null {
   switch (run.phase.kind) {
     case "approval":
       return null;
+    case "waiting":
+      return `waits for another issue, and has no plan yet. ${startAnywayText(run)}`;
     case "briefing":
       return "has no plan yet. The status comment shows it as soon as the agents agree on one.";
     case "blocked":

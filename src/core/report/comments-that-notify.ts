@@ -1,4 +1,5 @@
 // The short new comments that tell a person what waits for them: an edit notifies nobody.
+import { blockersMarkdown, isWaitStuck } from "../../features/blockers/report.ts";
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { unansweredPoints } from "../../features/open-points/report.ts";
 import { digest } from "../kernel.ts";
@@ -80,6 +81,10 @@ function needsOf(run: Run): readonly Need[] {
   const { ask: next = "", heldPull } = asksOf(run)[0] ?? {};
   const said = `${headlineSentence(run, 600)} ${next}`;
   switch (phase.kind) {
+    case "waiting": {
+      const words = ["This issue cannot start yet.", ...blockersMarkdown(run)].join("\n\n");
+      return isWaitStuck(run) ? [{ key: "blockers", words }] : [];
+    }
     case "approval": {
       const brief = run.planning?.note ? "A new plan" : "The plan";
       const { length } = unansweredPoints(run);
@@ -151,5 +156,6 @@ function unitNeeds(run: Run, i: number): readonly Need[] {
 const mayPass = (run: Run, i: number, { phase, deferred }: UnitState): boolean =>
   phase.kind === "elected" &&
   !phase.status?.excused &&
+  !deferred?.isStacked &&
   conclusionOf(verdictOf(run, i)) !== "action_required" &&
   !/review|approv/iu.test(deferred?.because ?? "");

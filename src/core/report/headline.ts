@@ -1,5 +1,6 @@
 // The run in one line: its state, what it is doing, and what a person is asked to do.
 import { backlogProgress } from "../../features/backlog/report.ts";
+import { isWaitStuck, waitHeadline } from "../../features/blockers/report.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import {
   finalAsks,
@@ -32,6 +33,7 @@ interface Headline {
   readonly state:
     | "working"
     | "waiting for approval"
+    | "waiting for another issue"
     | "needs a person"
     | "ready for review"
     | "stopped"
@@ -71,6 +73,10 @@ export function headlineSentence(run: Run, charsMax: number): string {
 function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
   const { phase } = run;
   switch (phase.kind) {
+    case "waiting": {
+      const state = isWaitStuck(run) ? "needs a person" : "waiting for another issue";
+      return { state, doing: waitHeadline(run) };
+    }
     case "briefing":
       return { state: "working", doing: readingProgress(run) ?? briefingActivity(run) };
     case "checking":
@@ -194,6 +200,7 @@ export function asksOf(run: Run): readonly Ask[] {
       return [{ ask: `Comment ${start} to start a new run.` }];
     case "done":
       return doneAsks(run);
+    case "waiting":
     case "checking":
     case "briefing":
       return [];
@@ -247,6 +254,7 @@ export function statusLine(run: Run): string {
   const { spent, children } = actualSpend(run.spend);
   const total = spent + children.microUsd;
   const spend = total > 0 ? [`${dollars(total)} of ${dollars(cap)}`] : [];
+  if (run.started.wait) return state;
   if (run.phase.kind === "approval") return [state, ...spend].join(" · ");
   return [state, progress, ...spend, duration(run.at - run.started.at)].join(" · ");
 }

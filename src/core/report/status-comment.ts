@@ -1,4 +1,5 @@
 // The one comment that follows a run, and the short answer to `/quorum status`.
+import { blockersMarkdown } from "../../features/blockers/report.ts";
 import { hasParts, partsMarkdown } from "../../features/child-runs/report.ts";
 import { budgetNotes, estimateMarkdown } from "../../features/cost-estimate/report.ts";
 import { materialNotes } from "../../features/linked-material/report.ts";
@@ -34,6 +35,7 @@ const asksMax = 3;
  */
 export function statusComment(run: Run, wait: string | null = null): string {
   if (run.phase.kind === "approval") return approvalComment(run);
+  if (run.started.wait) return [statusMarker(run.started.run), ...openingBlocks(run)].join("\n\n");
   return [
     statusMarker(run.started.run),
     ...openingBlocks(run, wait),
@@ -65,6 +67,7 @@ export const pausedComment = (run: Run): string =>
 const openingBlocks = (run: Run, wait: string | null = null): readonly string[] => [
   firstLine(run),
   headlineSentence(run, 1200),
+  ...blockersMarkdown(run),
   ...(wait ? [sentence(wait, 300)] : []),
   ...(run.noChange ? [paragraphs(run.noChange.reply, 30_000), "---", changeAfterAllHint] : []),
   ...draftMarkdown(run),

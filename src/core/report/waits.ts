@@ -12,6 +12,7 @@ import { excuseAsk } from "../../features/red-ci/report.ts";
 import { formatPackage } from "../../languages/packages.ts";
 import { isChild } from "../brief/brief.ts";
 import type { Election, OpenElection, Role } from "../election/election.ts";
+import type { Deferral } from "../gate/branch-rules.ts";
 import { conditionNames, needsPerson, type GateCondition } from "../gate/gate.ts";
 import { shortSha, unreachable } from "../kernel.ts";
 import { redFlags } from "../red-flags/table.ts";
@@ -26,6 +27,7 @@ import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import type { UnitPhase, UnitState } from "../run/unit/state.ts";
 import { chooseAsk, ciBlockOf, readableCause, remedyOf } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";
+import { code } from "./markdown.ts";
 import { many } from "./numbers.ts";
 import { approvalRequest } from "./workflow-token-notes.ts";
 
@@ -221,17 +223,7 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
   const open = verdict.conditions.find((c) => c.state !== "holds");
   const turn = nextToMerge(run);
   const first = turn === null || turn === i ? "" : `, after ${run.plan.units[turn]?.id ?? ""}`;
-  if (!open && deferred) {
-    const deed = /^At least \d+ approving review/u.test(deferred.because)
-      ? "Review and approve"
-      : "Satisfy them on";
-    const ask = `${deed} #${state.pull ?? ""}. Quorum then merges it.`;
-    return wait(
-      "person",
-      `is waiting for the rules of ${run.branch.name}: ${deferred.because}`,
-      ask,
-    );
-  }
+  if (!open && deferred) return deferralWait(run, `#${state.pull ?? ""}`, deferred);
   if (!open) return wait("units", `is waiting for its turn to merge${first}`);
   if (phase.push.onto !== run.branch.head && open.kind === "current") {
     // Acceptance and measurements are asked for only after the unit is rebased.
@@ -243,6 +235,16 @@ function electedWait(run: Run, i: number, state: UnitState, phase: Phase<"electe
     return wait("units", `is waiting for its turn to be rebased on the run branch${first}`);
   }
   return conditionWait(run, state, phase.push.head, open);
+}
+
+function deferralWait({ branch }: Run, pull: string, { because, isStacked }: Deferral) {
+  const ask = (words: string, deed: string) =>
+    wait("person", `${words}: ${because}`, `${deed}. Quorum then merges it.`);
+  if (isStacked)
+    return ask("is not merged", `Unstack ${pull}, with ${code(branch.name)} as its base`);
+  const needsReview = /^At least \d+ approving review/u.test(because);
+  const deed = needsReview ? "Review and approve" : "Satisfy them on";
+  return ask(`is waiting for the rules of ${branch.name}`, `${deed} ${pull}`);
 }
 
 /** Why a unit is not pushed yet. */

@@ -1,4 +1,5 @@
 // The answer to `/quorum why`: what the run and each unit wait for, and what would move them.
+import { blockersMarkdown } from "../../features/blockers/report.ts";
 import { catchesLine } from "../../features/contracts/report.ts";
 import type { Instant } from "../kernel.ts";
 import type { ActionKind } from "../run/action.ts";
@@ -19,6 +20,7 @@ import { unitWait } from "./waits.ts";
  */
 export function explainRun(run: Run, now: Instant): string {
   const parts = [`**Quorum:** ${statusLine(run)}`, headlineSentence(run, 1200)];
+  if (run.phase.kind === "waiting") return [...parts, ...blockersMarkdown(run)].join("\n\n");
   const held = heldActionLines(run, "run", now);
   if (held.length > 0) parts.push(held.join("\n"));
   parts.push(...evidenceOf(run));

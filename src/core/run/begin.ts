@@ -67,6 +67,8 @@ export function beginRun(started: Started): Run {
     redChecks: [],
     at: started.at,
   };
+  // A blocker may bring the tests or the CI that the run lacks today.
+  if (started.wait) return { ...empty, phase: { kind: "waiting" } };
   const refusal = started.check
     ? started.check.refusal
     : (whyUnverifiable(started) ?? issueRefusal(started.issue));

@@ -1,6 +1,7 @@
 // Facts in the past tense; the journal is a list of them, and the fold of the list is the run.
 // Kinds and fields are stored, so they are never renamed. In them, `line` is the run branch.
 import type { BacklogEvent } from "../../features/backlog/run/event.ts";
+import type { BlockerReading } from "../../features/blockers/model.ts";
 import type { CheckResult } from "../../features/check/model.ts";
 import type { ChildEvent } from "../../features/child-runs/run/event.ts";
 import type { ContractEdit, ContractsChecked } from "../../features/contracts/model/event.ts";
@@ -285,6 +286,8 @@ type Fact =
     }
   | ChildEvent
   | BacklogEvent
+  | { readonly kind: "blockersRead"; readonly at: Instant; readonly found: BlockerReading }
+  | { readonly kind: "unblocked"; readonly at: Instant; readonly started: Started }
   | FinalPullEvent
   | SpecLoaded
   | RiskLearned

@@ -4,6 +4,7 @@ import {
   applyBacklogEvent,
   isBacklogEvent,
 } from "../../features/backlog/run/transitions.ts";
+import { applyBlockerEvent, isBlockerEvent } from "../../features/blockers/run.ts";
 import { recordResult } from "../../features/check/run.ts";
 import { applyChildEvent, isChildEvent } from "../../features/child-runs/run/parent.ts";
 import { withChildContracts } from "../../features/contracts/run/edits.ts";
@@ -131,6 +132,7 @@ const countsAfterFailure = (event: Event): boolean =>
 function routeEvent(run: Run, event: Event): Run {
   if (isChildEvent(event)) return applyChildEvent(withChildContracts(run, event), event);
   if (isBacklogEvent(event)) return applyBacklogEvent(run, event);
+  if (isBlockerEvent(event)) return applyBlockerEvent(run, event);
   if (isFinalPullEvent(event)) return applyFinalPullEvent(run, event);
   if (isRemarkEvent(event)) return applyRemarkEvent(run, event);
   if (isMessageEvent(event)) return applyMessageEvent(run, event);

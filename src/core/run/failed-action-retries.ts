@@ -157,6 +157,8 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   partOmitted: isActionOfUnit,
   backlogCompared: (key) => key === "compareBacklog",
   backlogReplaced: null,
+  blockersRead: null,
+  unblocked: null,
   budgetReturned: null,
   published: (key) => key === "publish",
   resumed: null,

@@ -1,5 +1,6 @@
 // The first event of a run: everything that is frozen when it starts. Fields are never renamed.
 import type { Backlog } from "../../features/backlog/model.ts";
+import type { BlockerWait } from "../../features/blockers/model.ts";
 import type { WrittenProbe } from "../../features/check/model.ts";
 import type { ParentRun } from "../../features/child-runs/run/event.ts";
 import type { Conventions } from "../../features/conventions/model/titles-and-scopes.ts";
@@ -130,6 +131,8 @@ export interface Started {
   readonly followsUp?: FollowUp;
   /** Present if the run works through the parts of its issue. */
   readonly backlog?: Backlog;
+  /** Present until the issues that block this one are done. All else is read again then. */
+  readonly wait?: BlockerWait;
   /** What the issue and those above it refer to. Absent for nothing. */
   readonly material?: Material;
   readonly by: Actor;

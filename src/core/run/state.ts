@@ -41,6 +41,7 @@ import type { UnitState } from "./unit/state.ts";
 
 /**
  * What a run waits for.
+ * - waiting: the code of the issues that block its own
  * - briefing: proposals, then ballots
  * - approval: `/quorum approve`
  * - units: elections, verification, CI and merges
@@ -51,6 +52,7 @@ import type { UnitState } from "./unit/state.ts";
  * - stopped: `/quorum retry`
  */
 export type Phase =
+  | { readonly kind: "waiting" }
   | { readonly kind: "briefing" }
   | { readonly kind: "approval" }
   | { readonly kind: "units" }

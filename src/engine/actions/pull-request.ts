@@ -225,8 +225,10 @@ async function pollDeferral(
   const { unit } = action;
   const deferred = deferralOf(state);
   if (!deferred || state.pull === null) return [];
+  if (deferred.isStacked && (await github.pull(state.pull)).stack === "upper") return [];
   const found = await github.mergeState(state.pull);
   const resumed = { kind: "mergeResumed", at: now(), unit } as const;
+  if (deferred.isStacked) return [resumed];
   if (found === "closed" || found === (deferred.queued ? "queued" : "blocked")) return [];
   if (!deferred.queued) return [resumed];
   requireSecondLook(

@@ -220,6 +220,7 @@ export function areChildrenIdle(run: Run, read: (id: RunId) => Run | null): bool
 const standings = {
   working: "working",
   "waiting for approval": "waiting",
+  "waiting for another issue": "waiting",
   "needs a person": "waiting",
   "ready for review": "done",
   stopped: "waiting",

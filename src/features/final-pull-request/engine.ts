@@ -248,7 +248,15 @@ async function readOpenPull(
   const known = review?.base?.head === head ? review.base : null;
   const { base, common, commits, overlaps } =
     known?.base === target ? known : await compareWithBase(target, head, context);
-  const reading = { head, base, common, commits, overlaps, blocksMerge };
+  const reading = {
+    head,
+    base,
+    common,
+    commits,
+    overlaps,
+    blocksMerge,
+    ...(pull.stack && { stack: pull.stack }),
+  };
   const found = { head, base: reading, approvedBy, changesRequestedBy };
   const asked = { head, branch: branch.name, last, demanded: started.ciRoute !== "none" };
   const ci = await pollCi({ ...asked, pull: number, isIdle: true }, context);

@@ -65,7 +65,12 @@ export function finalAsks(
   if (finalHeadline(run).state === "working") return [];
   if (finalExcuseAsks(run).length > 0) return finalExcuseAsks(run);
   const unapproved = unapprovedCiOf(run);
-  const because = `The change is not in ${run.started.base.branch} yet.`;
+  const stack = run.review?.base?.stack;
+  const because = [
+    `The change is not in ${run.started.base.branch} yet.`,
+    ...(stack ? ["Its pull request is in a stack, so Quorum does not keep it up to date."] : []),
+    ...(stack === "upper" ? ["Merging it also merges the pull requests below it."] : []),
+  ].join(" ");
   return [
     ...(unapproved ? [approvalRequest(run, run.final?.pull ?? null, unapproved)] : []),
     { because, ask: `Review and merge ${pullOf(run)}.` },

@@ -3,6 +3,7 @@ import { paragraphs, prose, sentence } from "../../core/report/markdown.ts";
 import { blockedUnits } from "../../core/run/next.ts";
 import { allQuestions } from "../../core/run/question.ts";
 import type { Run } from "../../core/run/state.ts";
+import { startAnywayText } from "../blockers/report.ts";
 import { fixablePulls } from "../review-comments/run/rounds.ts";
 import { messageCharsMax, type MessageWords, type Wish } from "./model/message.ts";
 import type { Message, ReplyCause } from "./run/state.ts";
@@ -87,6 +88,7 @@ function nextText(run: Run, { route, reading, results = [] }: Message): string {
 /** What a person must do before agents work again; empty if nothing. */
 function haltText(run: Run): string {
   const { phase } = run;
+  if (phase.kind === "waiting") return `The run waits for another issue. ${startAnywayText(run)}`;
   if (phase.kind === "stopped") return "The run is stopped: `/quorum retry` resumes it.";
   if (phase.kind === "blocked" && phase.budget) return `The budget is used up. ${budgetText}`;
   if (allQuestions(run).length > 0) return "The run still waits for an answer to its question.";

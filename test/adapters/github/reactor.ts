@@ -1,4 +1,5 @@
 // The handler of webhooks before a repository and runs in memory.
+import { clientOf } from "../../../lab/simulate/action/issues.ts";
 import { makeReplyLimit } from "../../../src/adapters/github/trigger/reply.ts";
 import { makeWebhookHandler } from "../../../src/adapters/github/webhook/handle.ts";
 import { defaultLabels, type IssueNow } from "../../../src/adapters/github/webhook/payload.ts";
@@ -44,6 +45,7 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
         branchOf: () => Promise.resolve(null),
         closing: () => Promise.resolve([]),
         descriptions: () => Promise.resolve([]),
+        linkedPulls: unused,
         ownPulls: () => Promise.resolve([]),
       }),
       permission: (_ref, { login }) =>
@@ -52,7 +54,10 @@ export function reactor({ level = "write", repository: more = {}, issue = null }
           : Promise.resolve(levels[login] ?? level),
       recentChecks: () => Promise.resolve([]),
       discussion: () => Promise.resolve([]),
-      api: unused,
+      api: () =>
+        clientOf({ "/issues/{issue_number}/dependencies/blocked_by": () => [] }, async (read) =>
+          read(),
+        ).api,
       branches: unused,
       labeller: unused,
       issue: () => Promise.resolve(issue),

@@ -316,4 +316,26 @@ const backlog: Story = {
   runs: 3,
 };
 
-export const stories = { linked, interrupted, ruled, mended, halted, checked, backlog };
+/** An issue waits for its blocker, and its pull request is then the only member of a stack. */
+const stacked: Story = {
+  scene: () => ({
+    plan: { units: [unit("u1")] },
+    files: { ".github/quorum.yml": `${settings}merge: {into: base, approvals: 1}\n` },
+  }),
+  async play(s, people) {
+    const { admin } = s.forge;
+    const filed = await fileBacklog(s.forge, ["ann"]);
+    await s.pass(minute);
+    await filed.block(2, 1);
+    await labelled(s, people, 2);
+    await admin.closeIssue(name, "ann", 1);
+    await people.until("u1 is proposed", () => count(s, "opened") > 0);
+    await admin.stack(name, [3]);
+    await admin.review(name, "octo", 3, "APPROVE");
+    await people.until("it is done", () => s.run(2).phase.kind === "done");
+  },
+  pulls: ["u1 → main merged"],
+  runs: 1,
+};
+
+export const stories = { linked, interrupted, ruled, mended, halted, checked, backlog, stacked };

@@ -26,6 +26,7 @@ import type { Runs } from "../runs-port.ts";
 import { makePullChecks } from "../trigger/pull-checks-and-forks.ts";
 import { makeReplyLimit } from "../trigger/reply.ts";
 import type { TriggerContext } from "../trigger/start.ts";
+import { followBlockers } from "../trigger/waiting-runs.ts";
 import type { Labels, RepositoryPlace } from "../webhook/payload.ts";
 import { openRequests, type JobRequests } from "./carry-out-commands.ts";
 import { openSession, type JobSession, type SessionParts } from "./lease.ts";
@@ -206,12 +207,9 @@ function assembleJob(parts: JobParts, session: JobSession) {
     (_, pull) => load(pull).then(() => !isOver),
     github.ownChecks,
   );
+  const retry = (step: () => Promise<void>) => retryJobRequest(parts, step, () => !isOver);
   const followPulls = (): Promise<void> =>
-    retryJobRequest(
-      parts,
-      () => checks.sweep(github.place),
-      () => !isOver,
-    ).catch((error: unknown) => {
+    retry(() => checks.sweep(github.place)).catch((error: unknown) => {
       if (!isOver) log.warn({ because: causeOf(error) }, "pull requests not checked");
     });
   return {
@@ -219,6 +217,7 @@ function assembleJob(parts: JobParts, session: JobSession) {
     github,
     requests,
     followPulls,
+    followBlockers: () => followBlockers(context, github.place, log, { retry }),
     async followEdits(): Promise<void> {
       for (const run of opened.engine.live()) {
         await github.followEdit?.(context, run).catch((error: unknown) => {
@@ -311,6 +310,7 @@ function watchPulls({ clock, times, repository }: JobParts, job: Job): () => boo
       const isDue = clock.now() >= readAt + times.eventsMs * (isChecking ? 1 : 10);
       if (isBusy || isDue) isCurrent = false;
       if (!isDue && (isBusy || isCurrent)) continue;
+      await job.followBlockers();
       await job.followEdits();
       await job.followPulls();
       [isCurrent, readAt] = [!isBusy, clock.now()];

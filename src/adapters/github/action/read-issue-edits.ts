@@ -27,6 +27,7 @@ export async function followIssueEdit(
 ) {
   const { started, phase } = run;
   if (started.check || isPartOfPlan(started) || isOver(run) || phase.kind === "stopped") return;
+  if (started.wait) return;
   const [{ place }, before] = [parts, knownIssueOf(run)];
   const now = await context.issue(place.repository, started.issue.number);
   if (now?.state !== "open" || (isTrivialEdit(before, now) && !run.unreadEdit)) return;

@@ -71,6 +71,7 @@ export interface Api {
   readonly fetch: typeof fetch;
   token(phase: TokenPhase): Promise<string>;
   isShortOfWrites(): boolean;
+  wait(ms: number): Promise<void>;
   /** False where the installation has not granted what the phase needs. */
   isPermitted(phase: TokenPhase): Promise<boolean>;
   /** Like list, but empty where the installation lacks the permission or the feature. */
@@ -324,7 +325,13 @@ export function makeApi(parts: Parts, repository: RepositoryRef): Api {
   const token = (phase: TokenPhase) => parts.tokens.token(repository, phase);
 
   const requests = { call, want, list, isPermitted, listIfPermitted, fetch: plainFetch };
-  return { repository, ...requests, token, isShortOfWrites: () => rateLimit.isShort() };
+  return {
+    repository,
+    ...requests,
+    token,
+    wait: (ms) => wait(clock, ms),
+    isShortOfWrites: () => rateLimit.isShort(),
+  };
 }
 
 async function readAllPages<T>(call: Api["call"], one: Call<readonly T[]>): Promise<readonly T[]> {

@@ -45,6 +45,7 @@ export const pull = z.object({
   draft: z.boolean().optional(),
   merged_at: z.string().nullable(),
   mergeable_state: z.string().optional(),
+  stack: z.object({ base: z.object({ ref: z.string() }) }).nullish(),
   user: z.object({ login: z.string() }).nullish(),
   head: side,
   base: side,

@@ -1,7 +1,8 @@
 // The conversations in which people give commands: their comments, reactions and pull requests.
 import { z } from "zod";
-import type { Instant } from "../../../core/kernel.ts";
+import { ok, type Instant, type Result } from "../../../core/kernel.ts";
 import { issueOf, runOfBranch } from "../../../core/run/names.ts";
+import { OutsideError } from "../../../engine/ports.ts";
 import type { Api } from "../api/request.ts";
 import * as answers from "../api/responses.ts";
 import { isWrittenBy, type BotIdentity } from "./comments.ts";
@@ -39,6 +40,8 @@ export interface Threads {
   descriptions(pull: number): ReturnType<typeof readEditHistory>;
   /** The open pull requests that would close an issue, as `#7` or `owner/name#7`. */
   closing(issue: number): Promise<readonly string[]>;
+  /** Also those that are merged or closed. Throws OutsideError where GitHub does not say. */
+  linkedPulls(issue: number): Promise<readonly LinkedPull[]>;
   /** The open pull requests from the branches of an issue's runs, as `#7`. */
   ownPulls(issue: number): Promise<readonly string[]>;
 }
@@ -81,7 +84,16 @@ export function makeThreads(
     },
     branchOf: async (pull) => branchIn(await readPull(api, pull)),
     descriptions: (pull) => readEditHistory(graph, "pullRequest", pull),
-    closing: (issue) => listClosingPulls(api, graph, issue),
+    async closing(issue) {
+      const found = await listClosingPulls(api, graph, issue);
+      const open = found.ok ? found.value.filter(({ state }) => state === "OPEN") : [];
+      return open.map(({ place, number }) => `${place}#${number}`);
+    },
+    async linkedPulls(issue) {
+      const found = await listClosingPulls(api, graph, issue);
+      if (found.ok) return found.value;
+      throw new OutsideError(`GitHub does not say what closed #${issue}`, { outcome: "none" });
+    },
     async ownPulls(issue) {
       const doing = `looking for open pull requests for #${issue}`;
       const all = await listPulls(api, doing, { state: "open" });
@@ -101,23 +113,30 @@ const readIssueComments = (api: Api, issue: number) =>
     shape: z.array(commentShape),
   });
 
+interface LinkedPull {
+  readonly number: number;
+  readonly state: string;
+  /** `owner/name` of another repository, or else empty. */
+  readonly place: string;
+}
+
 const linkedPullShape = z.object({
   number: z.number(),
   state: z.string(),
   repository: z.object({ nameWithOwner: z.string().regex(/^[\w.-]+\/[\w.-]+$/) }),
 });
 
-/** Linked by a keyword or by hand. Empty where GitHub rejects the query, as an old server may. */
+/** Linked by a keyword or by hand. An old server may reject the query. */
 async function listClosingPulls(
   api: Api,
   graph: GraphqlClient,
   number: number,
-): Promise<readonly string[]> {
+): Promise<Result<readonly LinkedPull[], string>> {
   const found = await graph.read({
     doing: `looking for pull requests that close #${number}`,
     fields:
-      "issue(number: $number) { closedByPullRequestsReferences(first: 20) " +
-      "{ nodes { number state repository { nameWithOwner } } } }",
+      "issue(number: $number) { closedByPullRequestsReferences(first: 50, " +
+      "includeClosedPrs: true) { nodes { number state repository { nameWithOwner } } } }",
     variables: { number },
     shape: z.object({
       issue: z
@@ -127,13 +146,14 @@ async function listClosingPulls(
         .nullable(),
     }),
   });
-  const nodes = found.ok ? (found.value.issue?.closedByPullRequestsReferences.nodes ?? []) : [];
+  if (!found.ok) return found;
+  const nodes = found.value.issue?.closedByPullRequestsReferences.nodes ?? [];
   const here = `${api.repository.owner}/${api.repository.name}`.toLowerCase();
-  return nodes.flatMap((one) => {
-    if (one?.state !== "OPEN") return [];
-    const { nameWithOwner: place } = one.repository;
-    return `${place.toLowerCase() === here ? "" : place}#${one.number}`;
+  const pulls = nodes.flatMap((one) => {
+    const place = one?.repository.nameWithOwner ?? "";
+    return one ? { ...one, place: place.toLowerCase() === here ? "" : place } : [];
   });
+  return ok(pulls);
 }
 
 const threadCommentShape = commentShape.extend({ in_reply_to_id: z.number().nullish() });

@@ -20,6 +20,7 @@ import {
   type GraphqlClient,
   type PullRecord,
 } from "./pull-record.ts";
+import { mergeStackMember, placeInStack } from "./stacks.ts";
 
 type MergeResult = Awaited<ReturnType<Repository["merge"]>>;
 
@@ -44,12 +45,13 @@ export function makeMerges(parts: Parts): Pick<Repository, "merge" | "mergeState
         const moved = isBehind ? no("head moved" as const) : await fastForward(api, pass);
         if (moved) return moved;
       }
+      if (placeInStack(pull) === "upper") return no(inStack);
       const { mergeQueue, methods } = await parts.rules(pass.target);
       if (isBehind && !mergeQueue) return no("head moved");
       await markPullReady(graph, pull);
       return await (mergeQueue
-        ? enqueue(graph, pull, pass)
-        : mergeByAllowedMethod(parts, pass, methods));
+        ? enqueue(parts, pull, pass)
+        : mergeByAllowedMethod(parts, pull, pass, methods));
     },
     mergeState: (number) => readMergeState(graph, number),
     async dequeue(number) {
@@ -66,6 +68,12 @@ export function makeMerges(parts: Parts): Pick<Repository, "merge" | "mergeState
   };
 }
 
+const inStack = {
+  queued: false,
+  isStacked: true,
+  because: "it is in a stack, and GitHub would merge the pull requests below it too",
+} as const;
+
 /** The result where there is nothing to merge any more; null where the merge may be sent. */
 async function findEarlyResult(
   api: Api,
@@ -75,7 +83,8 @@ async function findEarlyResult(
   requireOwnBranch(pull.head.ref);
   assert(pull.head.repo?.id === api.repository.id, "a pass for a fork's pull request");
   if (pull.state === "closed" && pull.merged_at === null) return no("closed");
-  if (pull.base.ref !== pass.target) return no("retargeted");
+  if (pull.base.ref !== pass.target)
+    return no(pull.state === "open" && placeInStack(pull) === "upper" ? inStack : "retargeted");
   if (pull.head.sha !== pass.head) return no("head moved");
   if (pull.merged_at === null) return null;
   const commit = await readMergeCommit(api, pull);
@@ -85,12 +94,17 @@ async function findEarlyResult(
 
 async function mergeByAllowedMethod(
   parts: Parts,
+  pull: PullRecord,
   pass: Pass,
   methods: readonly MergeMethod[],
 ): Promise<MergeResult> {
   for (const method of methods) {
-    const answer = await sendMerge(parts.api, pass, method);
-    if (answer.ok) return answer;
+    const answer = await sendMerge(parts.api, pull, pass, method);
+    if (answer.ok) return answer.value === "queued" ? no(inQueue) : ok(answer.value);
+    // An asynchronous merge has no status that tells of a moved head.
+    const late =
+      pull.stack && (await findEarlyResult(parts.api, await readPull(parts.api, pass.pull), pass));
+    if (late) return late;
     const { status, message } = answer.error;
     if (status === 409 || /base branch was modified/i.test(message)) return no("head moved");
     // The rules that Quorum can read are not always all of them.
@@ -103,21 +117,22 @@ const wrongMethodMessage = /(?:commits|merges) are not allowed|not contain merge
 
 async function sendMerge(
   api: Api,
+  { stack }: PullRecord,
   pass: Pass,
   method: MergeMethod,
-): Promise<Result<Sha, ExpectedRefusal>> {
+): Promise<Result<Sha | "queued", ExpectedRefusal>> {
+  const fields = {
+    merge_method: method,
+    // A unit's title is an agent's text: it must not close an issue or call somebody.
+    ...(method === "rebase" ? {} : { commit_title: commitTitleOf(pass) }),
+    ...(method !== "rebase" && pass.credits && { commit_message: pass.credits }),
+  };
+  if (stack) return await mergeStackMember(api, pass, { ...fields, merge_action: "direct_merge" });
   const answer = await api.call({
     route: "PUT /repos/{owner}/{repo}/pulls/{pull_number}/merge",
     phase: "merge",
     doing: `merging pull request #${pass.pull}`,
-    parameters: {
-      pull_number: pass.pull,
-      sha: pass.head,
-      merge_method: method,
-      // A unit's title is an agent's text: it must not close an issue or call somebody.
-      ...(method === "rebase" ? {} : { commit_title: commitTitleOf(pass) }),
-      ...(method !== "rebase" && pass.credits && { commit_message: pass.credits }),
-    },
+    parameters: { pull_number: pass.pull, sha: pass.head, ...fields },
     shape: answers.merged,
     expected: [405, 409, 422],
   });
@@ -126,15 +141,20 @@ async function sendMerge(
 
 const inQueue = { queued: true, because: "it is in the merge queue" };
 
-async function enqueue(graph: GraphqlClient, pull: PullRecord, pass: Pass): Promise<MergeResult> {
+async function enqueue({ api, graph }: Parts, pull: PullRecord, pass: Pass): Promise<MergeResult> {
+  if (pull.stack) {
+    const sent = await mergeStackMember(api, pass, { merge_action: "merge_queue" });
+    if (sent.ok) return sent.value === "queued" ? no(inQueue) : ok(sent.value);
+    return await explainUnqueued(graph, pass, sent.error.message);
+  }
   const doing = `adding pull request #${pass.pull} to the merge queue`;
   const call = "enqueuePullRequest(input: {pullRequestId: $id, expectedHeadOid: $head})";
   const done = await graph.mutate(doing, call, { id: pull.node_id, head: pass.head });
-  if (done.ok) return no(inQueue);
-  return /conflict/i.test(done.error)
-    ? no("head moved")
-    : await deferOrFail(graph, pass, done.error);
+  return done.ok ? no(inQueue) : await explainUnqueued(graph, pass, done.error);
 }
+
+const explainUnqueued: typeof deferOrFail = async (graph, pass, message) =>
+  /conflict/i.test(message) ? no("head moved") : await deferOrFail(graph, pass, message);
 
 /** A rule that people can satisfy on the pull request defers the merge; any other one fails it. */
 async function deferOrFail(

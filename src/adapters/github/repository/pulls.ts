@@ -31,6 +31,7 @@ import {
   type GraphqlClient,
   type PullRecord,
 } from "./pull-record.ts";
+import { placeInStack } from "./stacks.ts";
 
 type Pulls = Pick<Repository, "propose" | "pull" | "describe" | "close" | "openPulls" | "wording">;
 
@@ -68,7 +69,8 @@ export function makePulls(api: Api, reviews: ReviewReader, graph: GraphqlClient)
       const state = pull.merged_at === null ? pull.state : "merged";
       const mergeCommit = await readMergeCommit(api, pull);
       const blocksMerge = ["behind", "dirty"].includes(pull.mergeable_state ?? "");
-      const against = { base: pull.base.ref, blocksMerge };
+      const stack = placeInStack(pull);
+      const against = { base: pull.base.ref, blocksMerge, ...(stack && { stack }) };
       return {
         state,
         head: pull.head.sha,

@@ -69,6 +69,9 @@ const startedShape = z.object({
   parent: z.object({ run: z.string(), depth: z.int().min(1).max(4) }).optional(),
 });
 
+/** One that a stop has overtaken changes nothing, and is repeated after the retry. */
+const beginningsMax = 5;
+
 /** Does not fold the events. @returns them as the App stores them, or why it does not. */
 export function vetRun(
   id: RunId,
@@ -87,6 +90,15 @@ export function vetRun(
   const config = vetConfig(started.config);
   if (!config.ok) return no(`its settings are not valid (${config.error[0]})`);
   if (rest.some(exceedsBudget)) return no("it raises a budget beyond the maximum");
+  // A run that has waited begins a second time, under the same checks.
+  const others = rest.filter(({ kind }) => kind !== "unblocked");
+  if (rest.length - others.length > beginningsMax) return no("it begins too often");
+  for (const [i, event] of rest.entries()) {
+    if (event.kind !== "unblocked") continue;
+    const vetted = vetRun(id, [event.started, ...others], terms);
+    if (!vetted.ok) return vetted;
+    rest[i] = { ...event, started: vetted.value[0] };
+  }
   const { workflowToken: token, ...given } = started;
   // A run keeps the route to CI that its pushes had, and its note on workflows that it ignores.
   const keepsToken = token?.unstarted?.length || rest.some(({ kind }) => kind === "pushed");
@@ -119,10 +131,11 @@ function findForeignName(
   }
   if (run !== id || issue.number !== issueOf(id)) return "it names another run or issue";
   // No run is its own ancestor: a backlog has no parent, and below it, issues only get newer.
-  const isTree = started.backlog
-    ? !parent && !children.includes(run)
-    : (!parent || parent.isBacklog || issueOf(parent.run) < issue.number) &&
-      children.every((child) => issueOf(child) > issue.number);
+  const isTree =
+    started.backlog || started.wait
+      ? !parent && !children.includes(run)
+      : (!parent || parent.isBacklog || issueOf(parent.run) < issue.number) &&
+        children.every((child) => issueOf(child) > issue.number);
   return isTree ? null : "its parent and child runs do not form a tree";
 }
 

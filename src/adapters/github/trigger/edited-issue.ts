@@ -59,6 +59,8 @@ async function tellLateEdit({ runs, clock }: TriggerContext, id: RunId, edit: Is
   } = edit;
   const [issue, run] = [{ title, body }, await retryUntilLoaded(() => runs.read(id))];
   if (!run || !by || !before || isPartOfPlan(run.started) || isBeforeApproval(run)) return null;
+  // A run that waits for its blockers reads the issue when it begins.
+  if (run.started.wait) return null;
   if (isTrivialEdit(before, issue) || isTrivialEdit(knownIssueOf(run), issue)) return null;
   const linesIn = (one: typeof issue) =>
     issueText({ title: one.title, body: one.body }).split("\n");
@@ -87,7 +89,7 @@ export async function rereadIssue(
   const carried = { ...issue, updatedAt: Date.parse(at) };
   const newest = carried.updatedAt > now.updatedAt ? carried : now;
   const state = await retryUntilLoaded(() => context.runs.read(run));
-  if (!state) return;
+  if (!state || state.started.wait) return;
   const [known, { updatedAt }] = [knownIssueOf(state), newest];
   const { title, body } = isTrivialEdit(known, newest) ? known : newest;
   const isByStarter = editor?.id === state.started.by.id && isTrivialEdit(issue, newest);

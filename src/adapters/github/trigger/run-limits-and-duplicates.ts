@@ -43,6 +43,22 @@ export async function openPullQuestion(
 const defaultLimits = { runsAtOnceMax: 50, runsPerPersonHourMax: 60 };
 const hourMs = 3_600_000;
 
+/** Null unless as many runs work as the repository allows. */
+export function busyRefusal(runs: Runs, config: Config, repository: number): string | null {
+  const atOnceMax = config.trigger?.runsAtOnceMax ?? defaultLimits.runsAtOnceMax;
+  const working = runs
+    .live(repository)
+    .filter((one) => one.isWorking)
+    .filter((one) => !one.base.startsWith("quorum/"));
+  if (working.length < atOnceMax) return null;
+  const issues = working.slice(0, pullsShownMax).map((one) => `#${one.issue}`);
+  return (
+    `No run was started: this repository has reached its limit of ${atOnceMax} working at once ` +
+    `(\`trigger.runsAtOnceMax\`), with ${issues.join(", ")}. When one is finished, is stopped ` +
+    "or waits for approval, comment `/quorum run`."
+  );
+}
+
 /** Why the repository's limits allow no further run now; null if they do. */
 export function limitRefusal(
   runs: Runs,
@@ -51,19 +67,8 @@ export function limitRefusal(
   now: Instant,
 ): string | null {
   const [repository, by] = [wish.place.repository.id, wish.sender];
-  const atOnceMax = config.trigger?.runsAtOnceMax ?? defaultLimits.runsAtOnceMax;
-  const working = runs
-    .live(repository)
-    .filter((one) => one.isWorking)
-    .filter((one) => !one.base.startsWith("quorum/"));
-  if (working.length >= atOnceMax) {
-    const issues = working.slice(0, pullsShownMax).map((one) => `#${one.issue}`);
-    return (
-      `No run was started: this repository has reached its limit of ${atOnceMax} working at once ` +
-      `(\`trigger.runsAtOnceMax\`), with ${issues.join(", ")}. When one is finished, is stopped ` +
-      "or waits for approval, comment `/quorum run`."
-    );
-  }
+  const busy = busyRefusal(runs, config, repository);
+  if (busy !== null) return busy;
   const hourMax = config.trigger?.runsPerPersonHourMax ?? defaultLimits.runsPerPersonHourMax;
   const oldest = runs.startedBy(repository, by.id, now - hourMs).at(hourMax - 1);
   if (oldest === undefined) return null;

@@ -37,6 +37,7 @@ import type {
   WebhookOutcome,
 } from "../webhook/payload.ts";
 import { hasUnvouchedPart, readBacklog } from "./backlog.ts";
+import { openBlockers } from "./blockers.ts";
 import {
   readBranchHead,
   readTarget,
@@ -76,7 +77,7 @@ interface RunRequest extends Pick<Started, "corrects" | "followsUp"> {
   /** What set it off, the same text for the same webhook: the run's name is made from it. */
   readonly cause: string;
   readonly at: Instant;
-  /** The sender knows that the issue has an open pull request. */
+  /** The sender knows that the issue has an open pull request or a blocker. */
   readonly isConfirmed?: true;
   readonly isBot?: true;
 }
@@ -125,7 +126,7 @@ const templateLabelText = (label: string): string =>
 
 /**
  * Starts at most one run for one cause, and none while another is live on the issue; one that is
- * stopped or in review gives way. Throws OutsideError when it has to be tried again.
+ * stopped, waiting or in review gives way. Throws OutsideError when it has to be tried again.
  * @returns what came of it, for the log; `error` is what to tell the person.
  */
 export const requestRun = (context: TriggerContext, wish: RunRequest) =>
@@ -150,29 +151,60 @@ async function checkAndStart(
   if (!atLeast(level, "write")) return no(refusals.notAllowed(sender.login));
   const live = runs.find((one) => one.standing === "live");
   if (live) return no(refusals.alreadyRunning(live.id));
-  const unfit = unfitIssueRefusal(issue);
-  if (unfit !== null) return no(unfit);
-  if ((await context.runs.hasRoom?.()) === false) return no(refusals.noRoom());
-  const main = await readBase(context.repository(place.repository), place.defaultBranch);
-  const base = main.ok ? await readTarget(context, wish, main.value) : main;
+  const base = await readRunTarget(context, wish);
   if (!base.ok) return no(base.error);
   if (wish.isBot && (runs.length > 0 || !isListedBot(base.value.config, sender))) {
     return no(unlistedBotText(sender));
   }
+  const wait =
+    !wish.isConfirmed &&
+    (await openBlockers(context, place.repository).findWait(issue, base.value.head));
+  if (wait) {
+    const asked = { ...wish, mode: wish.isBot ? "plan" : wish.mode };
+    const read = { issue: { number: issue.number, title: issue.title, body: issue.body }, wait };
+    return await startWithinLimits(context, asked, run, { ...base.value, rules: null }, read);
+  }
+  const work = await readWork(context, wish, run, base.value);
+  if (!work.ok) return work;
+  const { mode, target, read } = work.value;
+  return await startWithinLimits(context, { ...wish, mode }, run, target, read);
+}
+
+/** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
+export async function readRunTarget(
+  context: TriggerContext,
+  wish: Omit<RunRequest, "cause">,
+): Promise<Result<RunTarget, string>> {
+  const unfit = unfitIssueRefusal(wish.issue);
+  if (unfit !== null) return no(unfit);
+  if ((await context.runs.hasRoom?.()) === false) return no(refusals.noRoom());
+  const main = await readBase(context.repository(wish.place.repository), wish.place.defaultBranch);
+  return main.ok ? await readTarget(context, wish, main.value) : main;
+}
+
+/** What a run works from, and whether it needs an approval. Fails like `readRunTarget`. */
+export async function readWork(
+  context: TriggerContext,
+  wish: Omit<RunRequest, "cause">,
+  run: RunId,
+  base: RunTarget,
+) {
+  const { place, issue } = wish;
+  const runs = context.runs.runsOf(place.repository.id, issue.number);
   const question = await openPullQuestion(context.threads(place.repository), wish, runs);
   if (question !== null) return no(question);
   const github = context.repository(place.repository);
   const parts = await readBacklog(github, issue);
   if (!parts.ok) return no(refusals.unfitBacklog(parts.error));
-  const rules = await readRunRules(github, base.value.branch, run);
-  const target = { ...(parts.value ? withRunBranch(base.value) : base.value), rules };
+  const rules = await readRunRules(github, base.branch, run);
+  const target = { ...(parts.value ? withRunBranch(base) : base), rules };
   const forbidden = runRefusal(place, run, target);
   if (forbidden) return no(refusals.byRules(forbidden));
   const snapshot = await readIssue(context, wish, parts.value);
   if (!snapshot.ok) return no(snapshot.error);
   const isUnvouched = parts.value && hasUnvouchedPart(parts.value, issue.author, wish.at);
   const mode = isUnvouched ? "plan" : await chooseMode(context, wish, target);
-  return await startWithinLimits(context, { ...wish, mode }, run, target, snapshot.value);
+  return ok({ mode, target, read: snapshot.value } as const);
 }
 
 /** A backlog reaches the base branch only through its final pull request. */
@@ -201,7 +233,7 @@ export function startFollowUp(
   return context.turns(`${id}/${issue.number}`, async () => {
     const runs = context.runs.runsOf(id, issue.number);
     if (runs.some((one) => one.id === run)) return no("Nothing was done. Please answer again.");
-    if (runs.some(({ standing }) => standing === "live" || standing === "review"))
+    if (runs.some(({ standing }) => standing !== "over" && standing !== "stopped"))
       return no(
         `Nothing was done: #${issue.number} has an open run. Answer again when it is done.`,
       );
@@ -236,7 +268,7 @@ export function startFollowUp(
 
 /** Of two requests at once, the second must see the first's run. */
 function startWithinLimits(
-  ...[context, wish, run, target, read]: Parameters<typeof startRun>
+  ...[context, wish, run, target, read]: Parameters<typeof firstEventOf>
 ): Promise<Result<string, string>> {
   const [{ place }, { issue }] = [wish, read];
   return context.turns(`starts ${place.repository.id}`, async () => {
@@ -254,11 +286,11 @@ function startWithinLimits(
         isReplaced: true,
       });
     }
-    return ok(await startRun(context, wish, run, target, read));
+    return ok(await context.runs.start(await firstEventOf(context, wish, run, target, read)));
   });
 }
 
-type IssueInputs = Pick<Started, "issue" | "material" | "backlog">;
+type IssueInputs = Pick<Started, "issue" | "material" | "backlog" | "wait">;
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
 export async function readIssue(
@@ -287,7 +319,7 @@ export async function readIssue(
  */
 async function chooseMode(
   context: TriggerContext,
-  wish: RunRequest,
+  wish: Omit<RunRequest, "cause">,
   { config, chosen }: RunTarget,
 ): Promise<RunRequest["mode"]> {
   if (wish.isBot || wish.mode === "plan" || config.approval === "always") return "plan";
@@ -328,20 +360,20 @@ export async function readBase(
   }
 }
 
-async function startRun(
+export async function firstEventOf(
   context: TriggerContext,
   wish: Omit<RunRequest, "issue" | "cause" | "at">,
   run: RunId,
   base: RunTarget & { readonly rules: RunRules | null },
   read: IssueInputs,
-): Promise<string> {
+): Promise<Started> {
   const { place, sender, mode } = wish;
   const { config } = base;
   const { url = "" } = context.repository(place.repository);
   const recent = await context.recentChecks(place.repository, base.head);
   const otherCi = otherSystems(recent, [...base.tree.keys()]);
   const notes = [...base.notes, ...guideNotes(base.tree, config)];
-  return await context.runs.start({
+  return {
     kind: "started",
     format: journalFormat,
     at: context.clock.now(),
@@ -367,7 +399,7 @@ async function startRun(
     ciSkipsDrafts: skipsDrafts(base.tree),
     ...(base.rules && { rules: base.rules }),
     ...(await retryUntilLoaded(() => context.runs.terms(config))),
-  });
+  };
 }
 
 /** Four characters of [a-z0-9], the same for the same text. */

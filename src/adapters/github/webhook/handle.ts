@@ -13,6 +13,7 @@ import type { PullChecks } from "../trigger/pull-checks-and-forks.ts";
 import { handleLabel, type TriggerContext } from "../trigger/start.ts";
 import { handleHalt } from "../trigger/stop.ts";
 import { handleTicks } from "../trigger/ticks.ts";
+import { followBlockers, mayEndWait } from "../trigger/waiting-runs.ts";
 import { readWebhook } from "./parse.ts";
 import {
   parsePayload,
@@ -68,6 +69,11 @@ export function makeWebhookHandler(parts: HandlerParts): (event: WebhookEvent) =
         parts.checks.follow(place, pull.pull_request),
       );
     }
+    const defaultBranch = payload.repository?.default_branch;
+    if (repository && defaultBranch && !excuse)
+      await followBlockers(context, { repository, defaultBranch }, parts.log, {
+        isConcerned: mayEndWait(payload),
+      });
     const fields = { delivery: event.delivery, event: event.name, outcome: outcome.kind, result };
     if (outcome.kind === "ignored") parts.log.debug(fields, "webhook handled");
     else parts.log.info(fields, "webhook handled");

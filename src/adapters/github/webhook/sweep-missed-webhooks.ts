@@ -12,6 +12,8 @@ import type { Takeovers } from "../takeover/watch.ts";
 import type { NeutralGates } from "../trigger/neutral-gate.ts";
 import type { PullChecks } from "../trigger/pull-checks-and-forks.ts";
 import { missedLabel } from "../trigger/refusal-texts.ts";
+import type { TriggerContext } from "../trigger/start.ts";
+import { followBlockers } from "../trigger/waiting-runs.ts";
 import { identifyDelivery, labelKey, parsePayload, type Labels } from "./payload.ts";
 import { makeRedeliver, redeliveryReachMs } from "./redeliver.ts";
 
@@ -25,6 +27,8 @@ interface SweepParts {
   readonly gates: Pick<NeutralGates, "sweep">;
   readonly checks: Pick<PullChecks, "sweep">;
   readonly takeovers: Pick<Takeovers, "sweep" | "seen">;
+  /** For the runs that wait for other issues. */
+  readonly context?: TriggerContext;
   api(ref: RepositoryRef): Api;
   repository(ref: RepositoryRef): Repository;
   learn(ref: RepositoryRef): void;
@@ -77,6 +81,7 @@ export function makeSweep(parts: SweepParts): () => Promise<void> {
           const { defaultBranch, installation, id, owner, name } = repo;
           const place = { repository: { installation, id, owner, name }, defaultBranch };
           await guarded(`checks in ${id}`, () => parts.checks.sweep(place));
+          if (parts.context) await followBlockers(parts.context, place, parts.log);
         });
       }
     });

@@ -234,6 +234,7 @@ export function outcomeText(run: Run, reviews: readonly AwaitedReview[] = []): r
       return left > 0 ? [...still, `… and ${many(left, "more unit")}.`] : still;
     }
     case "approval":
+    case "waiting":
     case "briefing":
     case "checking":
     case "closing":

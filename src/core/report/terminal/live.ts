@@ -88,6 +88,8 @@ const silentKinds = [
   "solversResumed",
   "backlogReplaced",
   "backlogCompared",
+  "blockersRead",
+  "unblocked",
   "budgetReturned",
 ] as const;
 

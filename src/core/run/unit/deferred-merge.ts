@@ -12,8 +12,8 @@ export function recordDeferral(run: Run, event: DeferralEvent): Run {
   return withUnitAndStatus(run, event.unit, (state) => {
     const { deferred: _earlier, ...rest } = state;
     if (event.kind === "mergeResumed" || state.phase.kind === "merged") return rest;
-    const { at, head, queued, because } = event;
-    return { ...rest, deferred: { at, head, queued, because } };
+    const { at, head, queued, because, isStacked } = event;
+    return { ...rest, deferred: { at, head, queued, because, ...(isStacked && { isStacked }) } };
   });
 }
 

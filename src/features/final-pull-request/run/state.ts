@@ -39,6 +39,8 @@ export interface BaseReading extends BaseMerge {
   readonly overlaps: boolean;
   /** GitHub refuses a merge: there is a conflict, or a rule demands an up-to-date branch. */
   readonly blocksMerge: boolean;
+  /** As in `PullState`. */
+  readonly stack?: "lowest" | "upper";
 }
 
 /** When the final pull request was polled. */

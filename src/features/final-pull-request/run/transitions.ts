@@ -107,6 +107,7 @@ function applyReading(before: Run, found: FinalReading, at: Instant): Run {
   const read = withCi(compared, found, at);
   const isNews =
     finalStandingOf(read) !== finalStandingOf(before) ||
+    base.stack !== known?.stack ||
     base.commits.length !== (known?.commits.length ?? 0) ||
     (read.branchCi?.excused && read.branchCi.because) !==
       (before.branchCi?.excused && before.branchCi.because) ||

@@ -32,6 +32,8 @@ function isUpdateWanted(run: Run): boolean {
   const { base, updates, verified, first, approvedBy } = review;
   const setting = started.config.pulls?.update ?? "always";
   if (setting === "never" || started.rules?.own.linearHistory) return false;
+  // A stack must stay linear, and the base of an upper member is work that nobody has approved.
+  if (base.stack) return false;
   if (base.head !== branch.head || verified.head !== branch.head) return false;
   if (base.common === base.base || base.common === base.head) return false;
   if (updates?.base === base.base) return false;

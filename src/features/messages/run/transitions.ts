@@ -79,10 +79,10 @@ function pullFor(run: Run, { on }: Message): number | undefined {
   return run.review || unitsLeft <= (hasFinal ? 0 : 1) ? open[0] : undefined;
 }
 
-/** Whether the words need a model, and the run may call none before a person acts. */
-export function isHeld({ phase }: Run, words: MessageWords): boolean {
+/** Whether the words need a model, and the run may call none for now. */
+export function isHeld({ phase, started }: Run, words: MessageWords): boolean {
   const isHalted = phase.kind === "stopped" || (phase.kind === "blocked" && !!phase.budget);
-  return isHalted && fixedReadingOf(words, false) === null;
+  return (isHalted || !!started.wait) && fixedReadingOf(words, false) === null;
 }
 
 /** Messages are read one after the other, because a later one may refer to an earlier one. */

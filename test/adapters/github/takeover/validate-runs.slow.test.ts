@@ -81,3 +81,17 @@ it.each([
   const project = { name: "web", by: "line", format: null, lint: null, ...given } as const;
   expect(vetRun(started.run, [{ ...started, project }], terms).ok).toBe(isValid);
 });
+
+it("checks the beginning after a wait like the first one", () => {
+  const { started, terms } = recorded("unblocked");
+  const { wait: _over, ...again } = started;
+  const vet = (next: typeof again) =>
+    vetRun(started.run, [started, { kind: "unblocked", at: 0, started: next }], terms);
+  const vetted = vet(again);
+  expect(vetted.ok && foldAll(vetted.value)).toMatchObject({
+    phase: { kind: "briefing" },
+    started: { imported: true, repository: terms.repository },
+  });
+  const elsewhere = { ...again, repository: { ...terms.repository, id: 999 } };
+  expect(vet(elsewhere)).toEqual({ ok: false, error: "it names another repository" });
+});

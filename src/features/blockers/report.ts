@@ -1,0 +1,52 @@
+// What a waiting run says of its blockers, and how a person can start it without them.
+import { neutral } from "../../core/report/markdown.ts";
+import type { Run } from "../../core/run/state.ts";
+import { partName } from "../backlog/model.ts";
+import { endsByItself, type Blocker } from "./model.ts";
+
+/** Whether the wait will not end unless a person acts. */
+export const isWaitStuck = ({ started: { wait } }: Run): boolean =>
+  !!wait && (wait.refusal !== undefined || !wait.blockers.every(endsByItself));
+
+export const startAnywayText = ({ started: { mode } }: Run): string =>
+  `To start without waiting, comment \`/quorum run ${mode === "auto" ? "auto " : ""}anyway\`.`;
+
+/** Not escaped. */
+export function waitHeadline({ started: { wait, base } }: Run): string {
+  if (wait?.refusal) return "no issue blocks this one any more, but the work cannot begin yet";
+  return `nothing is spent until the code that this issue needs is in ${base.branch}`;
+}
+
+/** Paragraphs; none unless the run waits. */
+export function blockersMarkdown(run: Run): readonly string[] {
+  const { wait } = run.started;
+  if (run.phase.kind !== "waiting" || !wait) return [];
+  if (wait.refusal) return [wait.refusal];
+  const lines = wait.blockers.map((one) => {
+    const name = typeof one.issue === "number" ? `#${one.issue}` : neutral(one.issue, 160);
+    return `- Blocked by ${name}, which ${standingText(one)}.`;
+  });
+  const next = isWaitStuck(run)
+    ? "Remove a relationship that no longer applies, then comment `/quorum retry`."
+    : "Quorum starts by itself when that is closed and merged, or the relationship is removed.";
+  return [lines.join("\n"), `${next} ${startAnywayText(run)} \`/quorum stop\` ends the wait.`];
+}
+
+function standingText({ standing, through = [] }: Blocker): string {
+  switch (standing) {
+    case "open":
+      return "is open";
+    case "unmerged":
+      return "is closed, but its code is not in the base branch yet";
+    case "unsolved":
+      return "was closed without a merged change";
+    case "abandoned":
+      return "was closed as not planned or as a duplicate, so it brings no code";
+    case "elsewhere":
+      return "belongs to another repository. Quorum cannot tell when its code can be used here";
+    case "cycle": {
+      const names = [...through.slice(0, 20).map(partName), "this issue"];
+      return `waits for ${names.join(", which waits for ")}. In this cycle, none can start`;
+    }
+  }
+}

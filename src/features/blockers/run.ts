@@ -1,0 +1,37 @@
+// A run that waits for its blockers, and begins afresh when their code has landed.
+import { beginRun } from "../../core/run/begin.ts";
+import type { Event, EventOf } from "../../core/run/event.ts";
+import type { Run } from "../../core/run/state.ts";
+import { markStatusStale } from "../../core/run/unit/plan.ts";
+
+type BlockerEvent = EventOf<"blockersRead" | "unblocked">;
+
+export const isBlockerEvent = (event: Event): event is BlockerEvent =>
+  event.kind === "blockersRead" || event.kind === "unblocked";
+
+export function applyBlockerEvent(run: Run, event: BlockerEvent): Run {
+  const { started, phase, published, revision, asked, commands, messages, raises } = run;
+  if (phase.kind !== "waiting" || !started.wait) return run;
+  if (event.kind === "blockersRead") {
+    const { refusal: _earlier, ...wait } = started.wait;
+    return markStatusStale({ ...run, started: { ...started, wait: { ...wait, ...event.found } } });
+  }
+  const { at, imported, pushUnverified } = started;
+  const kept = {
+    at,
+    ...(imported && { imported }),
+    ...(pushUnverified !== undefined && { pushUnverified }),
+  };
+  // The conversation goes on: its status comment, and what people have said and granted.
+  return markStatusStale({
+    ...beginRun({ ...event.started, ...kept }),
+    published,
+    revision,
+    retries: run.retries,
+    resumedAt: run.resumedAt,
+    ...(asked && { asked }),
+    ...(commands && { commands }),
+    ...(messages && { messages }),
+    ...(raises && { raises }),
+  });
+}

@@ -1,0 +1,171 @@
+// An issue that another one blocks, over the local GitHub.
+import { afterEach, expect, it } from "vitest";
+import { until } from "../until.ts";
+import { fileBacklog, proposeFix } from "./backlog.ts";
+import { done, oneUnit, phase } from "./held.ts";
+import { name, settings, stage, tearDown } from "./stage.ts";
+
+afterEach(tearDown);
+
+/** #1 blocks #2, and eve wrote both. */
+async function blocked() {
+  const s = await stage({ plan: oneUnit });
+  const [{ admin }, filed] = [s.forge, await fileBacklog(s.forge, ["eve", "eve"])];
+  await filed.block(2, 1);
+  return {
+    ...filed,
+    s,
+    admin,
+    async label(words = "Blocked by #1, which is open.") {
+      await admin.labelIssue(name, "ann", 2, "quorum:auto");
+      return await s.told(2, words);
+    },
+    begun: () => until("#2 begins", () => !s.run(2).started.wait),
+    configure: (text: string) =>
+      admin.pushCommit(
+        name,
+        "ann",
+        { branch: "main", message: "Set" },
+        { ".github/quorum.yml": text },
+      ),
+  };
+}
+
+it("spends nothing until the code has landed, and begins once on the latest base", async () => {
+  const { s, admin, ...b } = await blocked();
+  expect(await b.label()).toContain("**Quorum:** waiting for another issue");
+  const pull = await proposeFix(s.forge, 1);
+  await admin.closeIssue(name, "ann", 1);
+  await s.told(2, "#1, which is closed, but its code is not in the base branch yet");
+  await b.configure(`${settings}budget: {runUsd: 7}\n`);
+  await admin.editIssue(name, "ann", 2, { body: "Do it in cents." });
+  expect(new Set(s.events.map(({ kind }) => kind))).toEqual(
+    new Set(["started", "published", "blockersRead"]),
+  );
+
+  const head = await admin.mergePull(name, "ann", pull, "squash");
+  await b.begun();
+  for (const { id } of admin.deliveries().toReversed()) await admin.redeliver(id);
+  await done(s, 2);
+  expect(s.run(2).started).toMatchObject({
+    base: { head },
+    config: { budget: { runUsd: 7 } },
+    issue: { body: "Do it in cents." },
+  });
+  expect(s.events.filter(({ kind }) => ["started", "unblocked"].includes(kind))).toHaveLength(2);
+  expect(s.logged).toEqual([]);
+});
+
+it("follows Quorum's own pull request for the blocker", async () => {
+  const { s, admin, ...b } = await blocked();
+  await b.label();
+  await admin.labelIssue(name, "ann", 1, "quorum:auto");
+  await s.told(1, "ready for review ·");
+  expect(phase(s, 2)).toBe("waiting");
+  const head = await admin.mergePull(name, "ann", s.run(1).final?.pull ?? 0);
+  await b.begun();
+  expect(s.run(2).started.base.head).toBe(head);
+});
+
+it("waits for code that was merged into another branch than its base", async () => {
+  const { s, admin, ...b } = await blocked();
+  await admin.pushCommit(name, "ann", { branch: "release", message: "Old" }, { old: "old" });
+  await b.configure(`${settings}base: release\n`);
+  await admin.mergePull(name, "ann", await proposeFix(s.forge, 1));
+  await b.label("its code is not in the base branch yet");
+  const pull = await admin.openPull(name, "ann", { title: "Up", head: "main", base: "release" });
+  const head = await admin.mergePull(name, "ann", pull);
+  await b.begun();
+  expect(s.run(2).started.base).toEqual({ branch: "release", head });
+});
+
+it("lets no stranger end the wait or change the task, and keeps a maintainer's words", async () => {
+  const { s, admin, ...b } = await blocked();
+  await b.label();
+  await admin.editIssue(name, "eve", 2, { body: "Do something else." });
+  await admin.comment(name, "eve", 2, "/quorum run auto anyway");
+  await admin.closeIssue(name, "eve", 1);
+  await s.told(2, "#1, which was closed without a merged change");
+  expect(await s.command("ann", 2, "@quorum use whole cents")).toContain("has kept your words");
+  await s.command("ann", 2, "/quorum budget 90");
+  expect(s.run(2).spend.calls).toBe(0);
+  await b.unblock(2, 1);
+  await s.edge.sweep();
+  await until("the edit is noted", () => s.run(2).unreadEdit === "late");
+  expect(s.run(2)).toMatchObject({
+    started: { issue: { body: "Do it." } },
+    messages: [{ by: { login: "ann" } }],
+    raises: [{ amount: 90 }],
+  });
+});
+
+it("tells of a blocker that was given up, and starts on a command", async () => {
+  const { s, ...b } = await blocked();
+  await b.label();
+  await b.abandon(1);
+  expect(await s.told(2, "closed as not planned")).toContain("`/quorum run auto anyway`");
+  await until("ann is told", async () =>
+    (await s.comments(2)).some(({ body }) => body.includes("@ann This issue cannot start yet")),
+  );
+  await s.command("ann", 2, "/quorum run auto anyway");
+  await done(s, 2);
+});
+
+it("names a cycle and a blocker of another repository", async () => {
+  const { s, admin, ...b } = await blocked();
+  await admin.createRepository({
+    owner: "octo",
+    name: "lib",
+    private: false,
+    defaultBranch: "main",
+  });
+  await b.block(
+    2,
+    await admin.createIssue("octo/lib", "ann", { title: "A", body: "" }),
+    "octo/lib",
+  );
+  await b.block(1, 3);
+  await b.block(3, 2);
+  const status = await b.label("needs a person");
+  expect(status).toContain("#1, which waits for #3, which waits for this issue. In this cycle");
+  expect(status).toMatch(/octo\/lib.*1.?, which belongs to another repository/u);
+  expect(await s.command("ann", 2, "/quorum why")).toContain("In this cycle");
+});
+
+it("does not begin after a stop, until a retry", async () => {
+  const { s, admin, ...b } = await blocked();
+  await b.label();
+  await s.command("ann", 2, "/quorum stop");
+  await admin.closeIssue(name, "ann", 1);
+  await s.edge.sweep();
+  expect(await s.told(2, "Stopped by ann")).not.toContain("Blocked by");
+  expect(s.run(2).started.wait).toBeDefined();
+  await s.command("ann", 2, "/quorum retry");
+  await done(s, 2);
+});
+
+it("checks the requester and the settings again before it begins", async () => {
+  const { s, admin, ...b } = await blocked();
+  await b.label();
+  await b.configure("nonsense: 1\n");
+  await admin.setPermission(name, "ann", "read");
+  await admin.closeIssue(name, "octo", 1);
+  await s.told(2, "write access");
+  await admin.setPermission(name, "ann", "write");
+  await s.edge.sweep();
+  expect(await s.told(2, "nonsense")).toContain("needs a person");
+  await b.configure(settings);
+  await done(s, 2);
+});
+
+it("does not wait for its own parts, and asks before a part that was added meanwhile", async () => {
+  const { s, admin, ...b } = await blocked();
+  await b.attach([3], 2);
+  await b.block(2, 3);
+  await b.block(3, 1);
+  expect(await b.label()).not.toContain("#3");
+  await b.attach([await admin.createIssue(name, "ann", { title: "More", body: "Do it." })], 2);
+  await admin.closeIssue(name, "ann", 1);
+  await s.told(2, "waiting for approval");
+  expect(s.run(2).plan.units.map(({ issue }) => issue)).toEqual([3, 4]);
+});
