@@ -200,16 +200,21 @@ function parseName(name: string): Name {
 function valuesOf(verb: Verb, name: string, args: readonly string[]): OptionValues | null {
   try {
     const { values, positionals, tokens } = parseArgs({
-      args: [...args],
+      args: repeatOptions(verb, args),
       options: { ...verb.options, help: { type: "boolean" } },
       allowPositionals: verb.takesOperands === true,
       tokens: true,
     });
     if (values.help) return null;
-    const wrong = optionProblem(tokens);
+    const wrong = optionProblem(verb, tokens);
     if (wrong !== null) throw new Misuse(`\`${name}\`: ${wrong}\n\n${helpAsInvoked(verb.usage)}`);
     const given = Object.fromEntries(
-      Object.entries(values).map(([k, v]) => [k, typeof v === "boolean" ? v : String(v)]),
+      Object.entries(values).map(([option, last]) => {
+        const all = tokens.flatMap(
+          (one) => ("name" in one && one.name === option && one.value) || [],
+        );
+        return [option, all.length > 1 ? all : last];
+      }),
     );
     return verb.takesOperands ? { ...given, operands: positionals } : given;
   } catch (error) {
@@ -220,14 +225,25 @@ function valuesOf(verb: Verb, name: string, args: readonly string[]): OptionValu
   }
 }
 
+/** Reads `--issue a b`, as a shell makes it of a pattern, as `--issue a --issue=b`. */
+const repeatOptions = ({ options }: Verb, args: readonly string[]): string[] =>
+  args.map((word, i) => {
+    const at = args.findLastIndex((one, j) => j <= i && one.startsWith("-"));
+    const [, name = "", hasValue] = /^--([\w-]+)(=)?/u.exec(args[at] ?? "") ?? [];
+    return options[name]?.takesSeveral && i > at + (hasValue ? 0 : 1) ? `--${name}=${word}` : word;
+  });
+
 /** An option that is there twice, where only the last would count, or has a value of nothing. */
-function optionProblem(tokens: readonly { kind: string; name?: string; value?: unknown }[]) {
+function optionProblem(
+  { options }: Verb,
+  tokens: readonly { kind: string; name?: string; value?: unknown }[],
+) {
   const given = new Set<string>();
   for (const { kind, name, value } of tokens) {
     if (kind !== "option" || name === undefined) continue;
     if (given.has(name)) return `--${name} is given twice; give it once`;
     if (typeof value === "string" && value.trim() === "") return `--${name} needs a value`;
-    given.add(name);
+    if (!options[name]?.takesSeveral) given.add(name);
   }
   return null;
 }

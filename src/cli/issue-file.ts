@@ -59,6 +59,11 @@ export function issueOf(values: OptionValues): ReturnType<typeof splitIssue> {
   const file = textOf(values, "issue");
   if (file === null)
     throw new Misuse("Which issue? Give --issue FILE.md (its first line is the title).");
+  return issueIn(file);
+}
+
+/** Throws Refusal. */
+export function issueIn(file: string): ReturnType<typeof splitIssue> {
   const text = decodeTypedText(readIssue(file));
   if (text === null) {
     throw new Refusal(

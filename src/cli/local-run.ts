@@ -5,9 +5,14 @@ import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { machineClock } from "../adapters/clock.ts";
 import { baseBranch, createCopy, reopenCopy } from "../adapters/git/copy.ts";
-import { approvePull, firstIssue, gitRepository } from "../adapters/git/repository.ts";
+import {
+  approvePull,
+  firstIssue,
+  gitRepository,
+  writeRecords,
+} from "../adapters/git/repository.ts";
 import type { Runs } from "../adapters/github/runs-port.ts";
-import { readBase } from "../adapters/github/trigger/start.ts";
+import { readBase, withRunBranch } from "../adapters/github/trigger/start.ts";
 import { readHistoryTerms } from "../adapters/github/trigger/terms.ts";
 import { openJournal } from "../adapters/sqlite/journal.ts";
 import type { Question } from "../core/brief/brief.ts";
@@ -37,6 +42,7 @@ import type { Engine } from "../engine/interface.ts";
 import { commitResult } from "../engine/actions/delivery.ts";
 import type { Ports, Sources } from "../engine/ports.ts";
 import { openTrees } from "../engine/tree/trees.ts";
+import type { Backlog } from "../features/backlog/model.ts";
 import { areChildrenIdle, partsText } from "../features/child-runs/report.ts";
 import { estimateLines } from "../features/cost-estimate/report.ts";
 import { readMaterial } from "../features/linked-material/engine.ts";
@@ -45,6 +51,7 @@ import { workflowOf } from "../features/new-project/report.ts";
 import { coverageDocument, coverageFile } from "../features/specification/report.ts";
 import type { Checkout } from "./checkout/checkout.ts";
 import { chooseScope, localRef } from "./checkout/project.ts";
+import { joinIssues } from "./issue-series.ts";
 import { openLocalEngine, type LocalSettings } from "./local-engine.ts";
 import type { Progress, ProgressStatus } from "./progress.ts";
 import { awaitIdle, isIdle, openQuestion, resumeLocalRun, type Person } from "./resume.ts";
@@ -254,13 +261,18 @@ export function copyIn(folder: string, checkout: Checkout): string {
   return resolve(folder, "forge", owner, `${name}.git`);
 }
 
+interface HostTerms {
+  readonly project?: string | null;
+  readonly sources?: Sources;
+  readonly followsUp?: FollowUp | undefined;
+  readonly readBacklog?: () => Promise<Backlog | null>;
+}
+
 /** Hosts a local run on that copy, which is in `dir`. */
 export function gitHost(
   folder: string,
   checkout: Checkout,
-  project: string | null = null,
-  sources?: Sources,
-  followsUp?: FollowUp,
+  { project = null, sources, followsUp, readBacklog }: HostTerms = {},
 ): LocalHost & { readonly dir: string } {
   const ref = localRef(checkout);
   const root = resolve(folder, "forge");
@@ -279,19 +291,25 @@ export function gitHost(
       const base = await readBase(repository, baseBranch);
       if (!base.ok) throw new Refusal(`Quorum started no run. ${base.error}`);
       const { head, tree } = base.value;
-      const chosen = chooseScope(base.value.config, tree, { project, issue });
-      const notes = [...(base.value.notes ?? []), ...guideNotes(tree, chosen.config)];
+      const backlog = await readBacklog?.();
+      const parts = backlog?.issues ?? [];
+      // The parts are numbered by their places, so their parent and all pull requests come after.
+      const number = firstIssue + parts.length;
+      if (backlog) writeRecords(dir, { pulls: [], issues: [{ number, body: "" }] });
+      const target = backlog ? withRunBranch(base.value) : base.value;
+      const chosen = chooseScope(target.config, tree, { project, issue: joinIssues(issue, parts) });
+      const notes = [...(target.notes ?? []), ...guideNotes(tree, chosen.config)];
       const trust = { author: null, until: Infinity };
       const material = await readMaterial({ number: null, ...issue }, sources, trust);
       await runs.start({
         kind: "started",
         format: journalFormat,
         at: machineClock.now(),
-        run: runId(ref, firstIssue, randomBytes(2).toString("hex")),
+        run: runId(ref, number, randomBytes(2).toString("hex")),
         repository: ref,
-        issue: { number: firstIssue, ...issue },
+        issue: { number, ...issue },
         ...material,
-        ...(followsUp && { followsUp }),
+        ...(followsUp ? { followsUp } : backlog && { backlog }),
         by: localUser,
         base: { branch: baseBranch, head },
         ...chosen,

@@ -12,6 +12,7 @@ import { digest, shortSha } from "../core/kernel.ts";
 import { questionText } from "../core/report/blocked.ts";
 import { blockingBudget } from "../core/report/budget.ts";
 import { headlineOf, statusLine } from "../core/report/headline.ts";
+import { many } from "../core/report/numbers.ts";
 import type { AwaitedReview } from "../core/report/terminal/ending.ts";
 import { isDelivering } from "../core/run/delivery.ts";
 import type { CommandEvent } from "../core/run/event.ts";
@@ -125,10 +126,13 @@ async function overruleDecisions(app: LocalApp, run: Run, text: string, person: 
     throw new Refusal("--choose was not used: the run has listed no decision. Leave it out.");
   }
   // The command with which a question was answered may be repeated after the run's end.
+  const parts = run.units.flatMap(({ child }) => (child?.run && app.engine.read(child.run)) ?? []);
   const isOldAnswer =
     !namesDecision(text) &&
     isOver(run) &&
-    run.decisions.some(({ answer }) => text.endsWith(answer) || /^(?:Q\S+ )?[a-z]$/iu.test(text));
+    [run, ...parts]
+      .flatMap(({ decisions }) => decisions)
+      .some(({ answer }) => text.endsWith(answer) || /^(?:Q\S+ )?[a-z]$/iu.test(text));
   if (read === null || isOldAnswer) return false;
   const problem = answerProblem(text) ?? (read.ok ? null : read.error);
   if (problem !== null) throw new Refusal(`--choose was not used: ${problem}.`);
@@ -200,9 +204,14 @@ async function askForApproval(
   return false;
 }
 
-async function decidePackages({ runs }: LocalApp, run: Run, { approve, reject }: PackageChoices) {
+async function decidePackages(
+  { runs, engine }: LocalApp,
+  run: Run,
+  { approve, reject }: PackageChoices,
+) {
   // The same command resumes a run, so it may repeat an approval.
-  const planned = packageNamesOf(run.plan.units.flatMap(({ packages = [] }) => packages));
+  const units = [run, ...engine.live()].flatMap(({ plan }) => plan.units);
+  const planned = packageNamesOf(units.flatMap(({ packages = [] }) => packages));
   const open = packageNamesOf(approvablePackages(run));
   const packages = approve.filter((name) => open.includes(name) || !planned.includes(name));
   const problem = approvalProblem(run, packages);
@@ -328,6 +337,8 @@ const inputsShape = z.object({
   head: z.string(),
   title: z.string(),
   body: z.string(),
+  /** The issues of a backlog. */
+  parts: z.array(z.object({ title: z.string(), body: z.string() })).optional(),
   /** The command that judges a change. */
   judge: z.string(),
   /** What `--project` said. */
@@ -392,8 +403,16 @@ export function requireSameInputs(folder: string, kept: RunInputs, now: Partial<
 
 function inputDifference(kept: RunInputs, now: RunInputs): string | null {
   if (kept.repo !== now.repo) return `on ${kept.repo}, not on ${now.repo}.`;
-  if (kept.title !== now.title || kept.body !== now.body)
-    return `for another issue, or another text of it: “${kept.title}”.`;
+  const [before, given] = [
+    [kept, ...(kept.parts ?? [])],
+    [now, ...(now.parts ?? [])],
+  ];
+  if (before.length !== given.length)
+    return `for ${many(kept.parts?.length ?? 1, "issue")}, not for ${now.parts?.length ?? 1}.`;
+  const other = before.find(
+    ({ title, body }, i) => title !== given[i]?.title || body !== given[i].body,
+  );
+  if (other) return `for another issue, or another text of it: “${other.title}”.`;
   if (kept.head !== now.head)
     return `that began at ${shortSha(kept.head)}; HEAD is ${shortSha(now.head)} now.`;
   if (kept.project !== now.project)

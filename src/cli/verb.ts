@@ -8,6 +8,8 @@ export type OptionValues = Readonly<
 
 interface Option {
   readonly type: "string" | "boolean";
+  /** It may be repeated, and the words that follow it are further values. */
+  readonly takesSeveral?: true;
   /** What stands for its value in the help, such as `PATH`. */
   readonly value?: string;
   /** What it does, for the help and the manual. */
@@ -60,6 +62,10 @@ export function textOf(values: OptionValues, name: string): string | null {
   const text = values[name];
   return typeof text === "string" ? text : null;
 }
+
+/** The values of an option that takes several. */
+export const textsOf = (values: OptionValues, name: string): readonly string[] =>
+  [values[name]].flat().filter((one) => typeof one === "string");
 
 export function operandsOf({ operands }: OptionValues): readonly string[] {
   return typeof operands === "object" ? operands : [];

@@ -66,5 +66,9 @@ export const decidedBook = (unitCount: number): string =>
     odds: { truncated: 0, overlong: 0, misformatted: 0, refusing: 0 },
     choice: { other: 0, none: 0 },
     brief: only(["kind: change", ...briefs.slice(0, unitCount)].join("\n")),
+    parts: ["Round halves away from zero", "Export"].map((part, i) => ({
+      part,
+      ...only(`kind: change\n${briefs[i]?.replace("after: 1\n", "")}`),
+    })),
     units,
   });

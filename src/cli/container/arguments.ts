@@ -80,8 +80,8 @@ export function commandArguments(verb: string, values: OptionValues): readonly s
   const { operands, ...options } = values;
   return [
     verb,
-    ...Object.entries(options).map(([name, value]) =>
-      value === true ? `--${name}` : `--${name}=${String(value)}`,
+    ...Object.entries(options).flatMap(([name, value]) =>
+      value === true ? `--${name}` : [value].flat().map((one) => `--${name}=${String(one)}`),
     ),
     ...(typeof operands === "object" ? ["--", ...operands] : []),
   ];

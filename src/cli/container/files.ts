@@ -23,7 +23,7 @@ import { worktreesOf } from "../checkout/elsewhere.ts";
 import { git } from "../checkout/git.ts";
 import { decodeTypedText } from "../typed-text.ts";
 import { callersFolder } from "../terminal.ts";
-import { operandsOf, Refusal, textOf, type OptionValues } from "../verb.ts";
+import { operandsOf, Refusal, textOf, textsOf, type OptionValues } from "../verb.ts";
 import { requireGit } from "../versions.ts";
 import { fewestMounts, insidePath, type Mount } from "./paths.ts";
 
@@ -189,13 +189,16 @@ export function showNamedFiles(files: Files, verb: string, given: OptionValues) 
     turn: ".",
     probe: callersFolder(),
   })) {
-    const file = textOf(given, name);
-    if (file !== null && file !== "-") values[name] = files.showFile(resolve(folder, file));
+    const shown = textsOf(given, name).map((file) =>
+      file === "-" ? file : files.showFile(resolve(folder, file)),
+    );
+    if (shown.length > 0) values[name] = shown.length > 1 ? shown : shown[0];
   }
-  const [issue, keep] = [textOf(given, "issue"), textOf(given, "keep")];
-  if (verb === "run" && issue !== null && existsSync(issue) && statSync(issue).isFile()) {
-    showAttachments(files, realpathSync.native(issue));
+  for (const issue of verb === "run" ? textsOf(given, "issue") : []) {
+    if (existsSync(issue) && statSync(issue).isFile())
+      showAttachments(files, realpathSync.native(issue));
   }
+  const keep = textOf(given, "keep");
   if (keep !== null) values["keep"] = files.showWritable(resolve(keep));
   for (const name of ["QUORUM_REGISTRIES_PATH", "NODE_EXTRA_CA_CERTS"]) {
     const file = process.env[name]?.trim();

@@ -18,7 +18,8 @@ import { resultsFolder } from "../container/host.ts";
 import { openCostHistory } from "../cost-history.ts";
 import { findKeptRun } from "../follow-up.ts";
 import { runInterruptibly } from "../interrupt.ts";
-import { issueOf, withTitle, type splitIssue } from "../issue-file.ts";
+import { withTitle } from "../issue-file.ts";
+import { backlogOf, joinIssues, seriesLines, seriesOf, type IssueSeries } from "../issue-series.ts";
 import { localSources } from "../issue-sources.ts";
 import { readAhead } from "../local-engine.ts";
 import {
@@ -59,7 +60,8 @@ export const verb = {
     issue: {
       type: "string",
       value: "FILE.md",
-      help: "the issue: its first line or heading is the title, the rest its text",
+      takesSeveral: true,
+      help: "the issue, with its title in the first line; several files or a folder are a backlog",
     },
     test: {
       type: "string",
@@ -111,11 +113,11 @@ export const verb = {
       requireLinux();
       requireGit();
       const checkout = openCheckout(repoOf(values));
-      const issue = issueOf(values);
+      const series = seriesOf(values);
       const config = settingsOf(checkout);
       const [test, project] = [textOf(values, "test"), textOf(values, "project")];
       const provisions = provisionsOf(checkout);
-      const options = optionsOf(values, { checkout, issue, judge: test ?? config.test });
+      const options = optionsOf(values, { checkout, series, judge: test ?? config.test });
       const timing = values["timing"] === true ? openTiming() : null;
       const progress = openProgress(machineClock);
       const doing = <T>(what: string, job: () => Promise<T>) =>
@@ -131,7 +133,7 @@ export const verb = {
         const testBase = async (): Promise<void> => {
           printInputs(checkout, provisions);
           say("installing any dependencies and testing the base, which can take minutes");
-          const scope = { test, project, issue };
+          const scope = { test, project, issue: joinIssues(series.issue, series.parts) };
           let activities = ["installing any dependencies"];
           const testing: typeof ahead.start = (base) => {
             activities = ["running the tests on the base"];
@@ -166,8 +168,8 @@ export const verb = {
           interrupt.next(next);
           console.log(`the copy and the journal are kept in ${folder}`);
           if (options.keep === null) say(`to resume after a crash, add --keep ${folder}`);
-          const issueFile = textOf(values, "issue") ?? "";
-          const given = { checkout, issue, issueFile, test, folder, options, chosen, stop };
+          seriesLines(series).forEach(say);
+          const given = { checkout, series, test, folder, options, chosen, stop };
           const reading = await doing("reading the code", () => ahead.open());
           const run = await workOnIssue({ ...given, ...ready, reading, progress });
           if (timing) console.log(`\n${timing.report(testCommands(run))}`);
@@ -201,7 +203,7 @@ function optionsOf(
   values: OptionValues,
   now: {
     readonly checkout: Checkout;
-    readonly issue: ReturnType<typeof splitIssue>;
+    readonly series: IssueSeries;
     /** Null if it is detected; a kept run then continues with the command that it has. */
     readonly judge: string | null;
   },
@@ -224,16 +226,18 @@ function optionsOf(
   const wanted = process.env["QUORUM_SEED"]?.trim();
   const seed = wanted || saved?.seed || randomBytes(8).toString("hex");
   const { path: repo, head } = now.checkout;
+  const { issue, parts } = now.series;
+  const texts = { ...issue, parts: parts[0] && parts.map((one) => one.issue) };
   const inputs = {
     repo,
     head,
-    ...now.issue,
+    ...texts,
     project: textOf(values, "project") ?? undefined,
     judge: now.judge ?? saved?.judge ?? "the detected command",
     seed,
   };
   // A follow-up has today's commit and settings.
-  const fixed = found?.followsUp ? { ...now.issue, project: inputs.project } : inputs;
+  const fixed = found?.followsUp ? { ...texts, project: inputs.project } : inputs;
   if (keep !== null && saved !== null) requireSameInputs(keep, saved, fixed);
   const options = { keep, inputs, saved, choice, packages, budget: amountOf(values) };
   if (!found?.followsUp) return options;
@@ -268,8 +272,7 @@ const resumeHint = (folder: string, kept: boolean): string =>
 
 interface Work extends Pick<LocalWork, "sandbox" | "hasShownFindings" | "reading" | "progress"> {
   readonly checkout: Checkout;
-  readonly issue: ReturnType<typeof splitIssue>;
-  readonly issueFile: string;
+  readonly series: IssueSeries;
   readonly test: string | null;
   readonly folder: string;
   readonly options: RunOptions;
@@ -277,15 +280,21 @@ interface Work extends Pick<LocalWork, "sandbox" | "hasShownFindings" | "reading
   readonly stop: AbortSignal;
 }
 
-async function workOnIssue({ checkout, issueFile, folder, options, chosen, ...rest }: Work) {
+async function workOnIssue({ checkout, series, folder, options, chosen, ...rest }: Work) {
   const { seed } = options.inputs;
-  const sources = localSources({ issueFile, checkout, folder }, process.env);
-  const host = gitHost(folder, checkout, options.inputs.project, sources, options.followsUp);
+  const sourcesOf = (issueFile: string) =>
+    localSources({ issueFile, checkout, folder }, process.env);
+  const host = gitHost(folder, checkout, {
+    project: options.inputs.project ?? null,
+    sources: sourcesOf(series.file),
+    followsUp: options.followsUp,
+    readBacklog: () => backlogOf(series, sourcesOf),
+  });
   const approves: LocalWork["approves"] = (text, name, review) =>
     approveOnTerminal(review ? `${text}\n${diffHint(review, host.dir)}` : text, name, rest.stop);
   const local: LocalWork = {
     ...rest,
-    issue: withTitle(rest.issue),
+    issue: withTitle(series.issue),
     folder,
     model: chosen.model,
     models: chosen.models,

@@ -46,6 +46,8 @@ export function overviewText(run: Run, i?: number): string | undefined {
 function summariesOf(run: Run, i?: number): readonly string[] {
   const revised = i === undefined && revisedOverviewOf(run);
   if (revised) return revised.split(/\n\s*\n|\n```/u, 1);
+  // A backlog has its list of issues.
+  if (i === undefined && run.started.backlog) return [];
   const shown = run.plan.units.flatMap((unit, j) => {
     const state = run.units[j];
     const won = winnerOf(state);
@@ -69,7 +71,6 @@ function listSummaries(texts: readonly string[]): readonly string[] {
  */
 export function openingsOf(run: Run, i?: number): readonly string[] {
   const overview = overviewText(run, i);
-  if (!overview && i === undefined && run.started.backlog) return [""];
   if (!overview)
     return [listSummaries(summariesOf(run, i).map((text) => sentence(text, charsMax))).join("")];
   const all = paragraphsOf(overview).map((text) => paragraphs(text, overviewCharsMax));

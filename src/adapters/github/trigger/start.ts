@@ -208,8 +208,8 @@ export async function readWork(
 }
 
 /** A backlog reaches the base branch only through its final pull request. */
-function withRunBranch(target: RunTarget): RunTarget {
-  const { config, notes } = target;
+export function withRunBranch<T extends Pick<Started, "config" | "notes">>(target: T): T {
+  const { config, notes = [] } = target;
   if (config.merge.into === "line") return target;
   return {
     ...target,

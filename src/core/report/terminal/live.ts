@@ -47,6 +47,8 @@ export function eventLine(event: Event, run: Run): string | null {
  * gates as on GitHub, but those words would say that something has left the machine.
  */
 export function localEventLine(event: Event, run: Run): string | null {
+  // The issues of a backlog print their own lines.
+  if (run.started.backlog && isChildEvent(event)) return null;
   switch (event.kind) {
     case "pushed":
       return `${unitIdOf(run, event.unit)} committed as ${shortSha(event.head)} in the local copy`;
@@ -434,6 +436,7 @@ function briefOutcome(run: Run): string {
   const { kind } = run.phase;
   if (kind === "blocked" || kind === "done") return headlineOf(run).doing;
   if (kind !== "approval" && kind !== "units") return "";
+  if (run.started.backlog) return `${many(run.plan.units.length, "issue")}, one after another`;
   const units = run.plan.units.map(({ id, needs, title }) => {
     if (run.single) return title;
     return needs.length > 0 ? `${id} ← ${needs.join("+")}` : id;

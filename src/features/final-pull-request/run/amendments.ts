@@ -84,11 +84,14 @@ export function startAmendment(before: Run, feedback: AmendmentRequest): Run {
 
 /** An answer to a decision may outdate any test that the pull request has added. */
 export function requestForAnswers({ units }: Run): AmendmentRequest {
-  const tests = units.flatMap((state) => winnerOf(state)?.tests ?? []);
+  const tests = units.flatMap(
+    (state) =>
+      winnerOf(state)?.tests.map(({ path }) => path) ?? state.child?.view?.result?.unit.tests ?? [],
+  );
   return {
     title: "Change the decisions that were overruled",
     asks: "The change for the issue is made. Carry out the maintainer's answers, and nothing else.",
-    files: [...new Set(tests.map(({ path }) => path))],
+    files: [...new Set(tests)],
   };
 }
 
