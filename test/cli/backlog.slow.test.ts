@@ -43,6 +43,7 @@ it.skipIf(!isolates)(
     expect(swapped.err).toContain("holds a run for another issue");
     const done = await inProcess(["run", "--issue", one, two, ...flags]);
     expect(follow(done, "diff")).toMatch(/export \{ round \}[^]*Math\.sign/u);
+    expect(done.out).toContain("1. (#1) Text counts as its number.");
     expect(done.out).not.toMatch(/^#1 u1/mu);
 
     const answered = await inProcess([...args, "--choose", "1b"]);

@@ -58,6 +58,20 @@ export interface Decision extends Claim {
   readonly isDisputed: boolean;
   /** Its call has had another result since people saw it, so `says` may no longer hold. */
   readonly isOutdated?: true;
+  /** In the list of a backlog: the issue that left it open, and its id as a point of that issue. */
+  readonly issue?: number;
+  readonly id?: string;
+}
+
+/** What a patch does to a point that an earlier issue of its backlog left open. */
+export interface Overruling {
+  readonly id: string;
+  /** The later issue's words. Without any, only the result has changed, and the point stays. */
+  readonly quote: string;
+  /** What the point's call gives now, if that has changed. */
+  readonly result?: string;
+  /** Present if a person had decided the point. */
+  readonly answer?: { readonly by: string; readonly says: string };
 }
 
 export const decisionsMax = 8;
@@ -102,6 +116,7 @@ export interface Examination {
   readonly dismissed: readonly Objection[];
   /** All so far, the most doubtful first. */
   readonly decisions: readonly Decision[];
+  readonly overruled?: readonly Overruling[];
   readonly probes: readonly string[];
   readonly comparison: Comparison;
 }

@@ -11,6 +11,7 @@ import type {
   Departure,
   Fault,
   Objection,
+  Overruling,
   Surprise,
 } from "./examination.ts";
 
@@ -136,6 +137,7 @@ export interface Winner
     readonly surprises?: readonly Surprise[];
     readonly remote: readonly Claim[];
     readonly decisions: readonly Decision[];
+    readonly overruled?: readonly Overruling[];
     readonly probes: readonly string[];
     /** The objections that were not corrected. A revision runs them again. */
     readonly dismissed?: readonly Objection[];

@@ -144,6 +144,7 @@ function reportOf(
   }));
   const all = examinedPatches(election).flatMap(({ examination }) => examination ?? []);
   const { decisions = unchecked, dismissed = [], probes = [], surprises } = all.at(-1) ?? {};
+  const { overruled } = all.at(-1) ?? {};
   const reports = [...(revised?.examined ? [revised.examined] : []), ...all];
   const faults = distinctClaims(reports.flatMap((one) => one.faults).toReversed()).toReversed();
   const noted = election.samples
@@ -175,6 +176,7 @@ function reportOf(
       remote,
       decisions,
       probes,
+      ...(overruled && { overruled }),
       ...(surprises && { surprises }),
       ...(open[0] && { dismissed: open }),
     },

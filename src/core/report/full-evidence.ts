@@ -39,7 +39,10 @@ export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string
   const limits = limitationsIn(run, scope).map((text) => sentence(text, 400));
   const sections: readonly (readonly [string, readonly string[]])[] = [
     ["How it was checked", checkBlocks(run, scope, only)],
-    ["Decisions", [decisionEvidence(run, scope).join("\n"), ...decisionList(run)]],
+    [
+      "Decisions",
+      [fitLines(decisionEvidence(run, scope), 5 * share).join("\n"), ...decisionList(run)],
+    ],
     ["Limits", [bulletList(limits, share)]],
     [
       "What changes for callers",

@@ -6,6 +6,7 @@ import type { ParentRun } from "../../features/child-runs/run/event.ts";
 import type { Conventions } from "../../features/conventions/model/titles-and-scopes.ts";
 import type { DecisionAnswer, ListedDecision } from "../../features/decisions/model.ts";
 import type { Material } from "../../features/linked-material/model/material.ts";
+import type { EarlierIssue } from "../../features/memory/model.ts";
 import type { Risk } from "../../features/risk/model.ts";
 import type { Setup } from "../../features/setup-agent/model.ts";
 import type { Unit } from "../brief/brief.ts";
@@ -87,6 +88,8 @@ export interface FollowUp {
   /** What people had answered by then, to decisions and to questions. */
   readonly answers: readonly DecisionAnswer[];
   readonly settled: readonly Readonly<Record<"by" | "question" | "answer", string>>[];
+  /** The issues of the backlog that was merged. */
+  readonly earlier?: readonly EarlierIssue[];
   /** The command that started it, as the event `chosen` would have it. */
   readonly choice: {
     readonly kind: "chosen";

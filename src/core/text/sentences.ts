@@ -19,7 +19,7 @@ export const splitSentences = (line: string): readonly string[] =>
     .split("\n")
     .filter((one) => one !== "");
 
-const keywordsOf = (text: string): ReadonlySet<string> =>
+export const keywordsOf = (text: string): ReadonlySet<string> =>
   new Set(
     wordsOf(text)
       .match(/\S{4,}/gu)

@@ -11,6 +11,7 @@ import { withUnseenImages } from "../../core/run/samples.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { findLostLines } from "../../features/final-pull-request/engine.ts";
+import { recallIssues } from "../../features/memory/engine.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
 import { dutyOf } from "../../features/whole-program/run/closing-units.ts";
 import type { CallModel } from "../agents/agents.ts";
@@ -43,6 +44,7 @@ export async function drawSample(
     tree,
     ...base,
     lostInMerge: await findLostLines(action.onto, context),
+    earlier: await recallIssues(run, action.onto, context.runs),
     images: shown,
     sandbox: usesSandbox(run) ? sandbox : null,
   };

@@ -8,6 +8,7 @@ import type { RaisedFlag } from "../../core/red-flags/flag.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
+import type { EarlierIssue } from "../../features/memory/model.ts";
 import type { Reading } from "../../features/messages/model/message.ts";
 import type { Message } from "../../features/messages/run/state.ts";
 import type { SavedConversation } from "../loop/conversations.ts";
@@ -21,6 +22,8 @@ export interface Workplace {
   readonly base?: Tree;
   /** For an amendment that resolves conflicts with the base: what it has to restore. */
   readonly lostInMerge?: readonly LostLines[];
+  /** The issues of a backlog that the tree was built from. */
+  readonly earlier?: readonly EarlierIssue[];
   /** Those that the issue shows. */
   readonly images?: readonly Image[];
   /** Null where nothing may be run. */

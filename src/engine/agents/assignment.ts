@@ -32,6 +32,7 @@ import { answerText } from "../../features/decisions/model.ts";
 import { answersIn } from "../../features/decisions/run/listed.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
+import { isIssueRequest, lookUpIssues, withEarlierIssues } from "../../features/memory/prompts.ts";
 import { decidedText, quotedText } from "../../features/messages/prompts.ts";
 import { standingDemandsOf } from "../../features/messages/run/state.ts";
 import { isNewCode } from "../../features/modules/model/brief.ts";
@@ -308,7 +309,14 @@ export async function converse(
     images: assignment.opening || assignment.task.role === "reading" ? [] : images,
     lookUp: (lines, files, charsMax) => serveRequests(lines, files, context, charsMax),
   };
-  const { asked, draft, task, opening } = assignment;
+  const { draft, task, opening } = assignment;
+  const earlier = (task.role !== "reading" && context.earlier) || [];
+  const asked = earlier[0]
+    ? withEarlierIssues(assignment.asked, earlier, {
+        words: issueOf(run),
+        isFinished: !run.started.parent,
+      })
+    : assignment.asked;
   const works = !opening && (draft !== undefined || task.role === "vote");
   const sections = [...asked.sections, ...(works ? await conditionSections(context, draft) : [])];
   // An early solution is saved in the seat of the first unit's solver, who may get other work.
@@ -329,19 +337,22 @@ export async function converse(
 
 const charsPerRequest = 5000;
 
-/** Look-ups, which need no sandbox: in the files, and in the sections of a specification. */
+/** Look-ups, which need no sandbox: in the files, a specification and earlier issues. */
 async function serveRequests(
   lines: readonly string[],
   files: Tree,
   context: AgentContext,
   charsMax: number,
 ) {
-  const { read, tree, run } = context;
+  const { read, tree, run, earlier = [] } = context;
+  const recalled = earlier[0] ? lines.filter(isIssueRequest) : [];
   const asked = run.spec ? lines.filter(isSectionRequest) : [];
-  const others = lines.filter((line) => !asked.includes(line));
-  const share = (Math.min(charsMax, 60_000) * asked.length) / lines.length;
+  const others = lines.filter((line) => !asked.includes(line) && !recalled.includes(line));
+  const share = ({ length }: readonly string[]) =>
+    (Math.min(charsMax, 60_000) * length) / lines.length;
   const sections =
-    asked.length > 0 ? `${lookUpSections(asked, allSections(run, tree), share)}\n\n` : "";
+    lookUpIssues(recalled, earlier, share(recalled)) +
+    (asked.length > 0 ? `${lookUpSections(asked, allSections(run, tree), share(asked))}\n\n` : "");
   const chars = Math.min(charsMax - sections.length, charsPerRequest * (lines.length + 2));
   return sections + (await read(files, (sources) => lookUp(others, sources, chars)));
 }

@@ -290,7 +290,7 @@ async function confirmDecisions(
     : [...added, ...without(old, added).filter(({ isOutdated }) => !isOutdated)];
   const disputed = [...objections, ...old.filter(({ isDisputed }) => isDisputed)];
   return all
-    .slice(0, decisionsMax)
+    .slice(0, Math.max(decisionsMax, old.length))
     .map((one) =>
       disputed.some((it) => isSameClaim(one, it)) ? { ...one, isDisputed: true } : one,
     );

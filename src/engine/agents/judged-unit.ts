@@ -18,6 +18,7 @@ import { withContract } from "../../features/contracts/model/brief.ts";
 import { documentationInstructions } from "../../features/conventions/engine.ts";
 import { answersIn, decisionsBefore } from "../../features/decisions/run/listed.ts";
 import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
+import { earlierDemands } from "../../features/memory/model.ts";
 import { comparableCells } from "../../features/modules/engine.ts";
 import { planAnswersIn } from "../../features/open-points/run.ts";
 import { provedSection } from "../../features/proofs/engine.ts";
@@ -144,6 +145,7 @@ function demandsText(context: UnitContext): string {
   const rounds = run.remarks?.rounds ?? [];
   return [
     issueWithMaterial(run),
+    ...earlierDemands(context.earlier),
     unitSpecText(run, unit),
     ...(readsIssue(run, index) ? contractsToMeet(context) : [unitWithRequirements(context)]),
     unit.interface ?? "",

@@ -23,7 +23,7 @@ export const outdatedWith = (unit: Unit, { outdated = [] }: Pick<Patch, "outdate
 });
 
 /** No line is read after the first edit, because the text of a file may hold anything. */
-function readNames(body: string, line: RegExp) {
+export function readNames(body: string, line: RegExp) {
   const end = /^\s*@@\s|$(?![^])/mu.exec(body)?.index ?? body.length;
   const head = body.slice(0, end);
   const names = [...head.matchAll(line)]

@@ -15,6 +15,7 @@ import { shortList } from "../../core/verify/compare-reports.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { choosesLayout, withLayoutCheck } from "../../features/layout/engine.ts";
 import { designRule } from "../../features/layout/prompts.ts";
+import { withOverruling } from "../../features/memory/engine.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { testDuties } from "../../features/specification/run.ts";
 import { withSummary } from "../../features/summary/engine.ts";
@@ -58,7 +59,8 @@ async function openExamination(task: TaskOf<"examine">, context: UnitContext) {
   const examiner = await openExaminer({ ...hearing, task, prober }, (one, _, beside) =>
     openUnitTry(one, { task, asked }, context, beside),
   );
-  return judgesLayout(task, context) ? withLayoutCheck(examiner, context) : examiner;
+  const checked = judgesLayout(task, context) ? withLayoutCheck(examiner, context) : examiner;
+  return withOverruling(checked, context, prober);
 }
 
 const judgesLayout = ({ purpose }: TaskOf<"examine">, context: UnitContext): boolean =>
@@ -157,7 +159,9 @@ function needsTests({ withTests }: TaskOf<"examine">, { run, index, unit }: Unit
   const areInCode = unit.onlyTests || unit.duty?.kind === "refactoring";
   if (!withTests || areInCode || openRounds(run, index).length > 0) return false;
   const revision = activeRevisionOf(run, index);
-  return revision?.won ? revision.won.tests.length > 0 : !revision?.merged?.length;
+  return revision?.won
+    ? revision.won.tests.length > 0
+    : !revision?.merged?.length && !run.started.backlog;
 }
 
 /** A solution counts even with tests that fail on it. The patch that may be merged does not. */

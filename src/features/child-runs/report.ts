@@ -21,6 +21,7 @@ import { listedDecisions } from "../decisions/run/listed.ts";
 import { awaitedPackages } from "../new-packages/run.ts";
 import { limitationsIn } from "../summary/report.ts";
 import { hasManualCommits, manualCommits } from "../manual-commits/run.ts";
+import { memoryOfChild } from "../memory/run.ts";
 import { replacedDesign, revisionsFor } from "../modules/run.ts";
 import { coverageOf } from "../specification/run.ts";
 import { isFundable, shortfallOf } from "./run/budget.ts";
@@ -157,6 +158,7 @@ export function childView(run: Run): ChildView {
     ...(decisions.length > 0 && { decisions }),
     ...(surprises.length > 0 && { surprises }),
     ...(limitations.length > 0 && { limitations }),
+    ...(state === "done" && memoryOfChild(run)),
     ...changedContracts(run),
     touched,
     ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),

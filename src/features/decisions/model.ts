@@ -127,11 +127,13 @@ function isUnclear({ kind, numbers, words }: Phrase, decisions: readonly Decisio
   if (numbers.length === 0) return /^(?:not |change |overrule )?#?\d[\d\s,.?]*$/iu.test(words);
   // Such as "agreed" below a quoted option, or a second answer that was taken for more words.
   const isAssent = /\p{L}{2}|👍|\+1/u.test(words) && isCourtesy(words);
-  return isAssent || /[?？]$| [1-8]: /u.test(words.replace(/`[^`]{1,200}`/gu, "code"));
+  const prose = words.replace(/`[^`]{1,200}`/gu, "code");
+  const hasSecond = decisions.some((_, i) => prose.includes(` ${i + 1}: `));
+  return isAssent || hasSecond || /[?？]$| [1-8]: /u.test(prose);
 }
 
 function unclearText({ numbers, words }: Phrase, decisions: readonly Decision[]): string {
-  const named = numbers[0] ?? Number(/\d/u.exec(optionsIn(words)[0] ?? words)?.[0]);
+  const named = numbers[0] ?? Number(/\d\d?/u.exec(optionsIn(words)[0] ?? words)?.[0]);
   const number = decisions[named - 1] ? named : 1;
   const labels = (decisions.map(labelsOf)[number - 1] ?? []).map((one) => `\`${one}\``);
   const quoted = clipText(words.replace(/[`<\p{C}]/gu, ""), 80);

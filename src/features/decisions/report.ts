@@ -1,5 +1,6 @@
 // The decisions of a change as people read them: a sentence each, with the other readings below it.
 import { explainsItself } from "../../core/comparison/pasteable-calls.ts";
+import { decisionsMax } from "../../core/election/examination.ts";
 import { fitLines } from "../../core/report/markdown.ts";
 import {
   callSentence,
@@ -13,10 +14,17 @@ import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { boxOf, showsBoxes, tickHint } from "./run/boxes.ts";
 import { optionLetter } from "./model.ts";
-import { listedDecisions, type ListedDecision } from "./run/listed.ts";
+import {
+  countUnlistedDecisions,
+  listedDecisions,
+  listsManyIssues,
+  type ListedDecision,
+} from "./run/listed.ts";
 
 /** So many of the most doubtful are never folded. */
-const unfoldedMin = 3;
+const unfoldedMinOf = (run: Run): number => (listsManyIssues(run) ? decisionsMax : 3);
+
+const listCharsOf = (run: Run): number => (listsManyIssues(run) ? 15_000 : 10_000);
 
 /** Whether the patch still does what the decision's sentence says. */
 const stands = ({ answer, says, isOutdated }: ListedDecision): boolean =>
@@ -40,14 +48,16 @@ function readingText(decision: ListedDecision, medium: Medium): string {
 }
 
 function statementOf(decision: ListedDecision, i: number, medium: Medium): string {
-  const { says, others, call } = decision;
+  const { says, others, call, issue } = decision;
   // Earlier releases had each other reading end with what "the call" would give.
   const isCited = others.some((text) => /\bthe call\b/u.test(text));
   const isShown =
     call &&
+    i < decisionsMax &&
     (isCited || (explainsItself(call) && !(stands(decision) && statesResult(says, call.result))));
   const example = isShown ? ` ${callSentence(medium, call)}` : "";
-  return `${i + 1}. ${readingText(decision, medium)}${example}`;
+  const origin = issue ? `(#${issue}) ` : "";
+  return `${i + 1}. ${origin}${readingText(decision, medium)}${example}`;
 }
 
 function optionsOf(decision: ListedDecision, i: number, medium: Medium, hasBoxes = false) {
@@ -84,7 +94,8 @@ function alternativesBlock(run: Run, i: number | undefined): string {
   const options = listedDecisions(run, i).flatMap((one, n) =>
     optionsOf(one, n, onGitHub, hasBoxes),
   );
-  const body = `${howToOverrule(run, i, hasBoxes)}\n\n${fitLines(options, 10_000).join("\n")}`;
+  const list = fitLines(options, listCharsOf(run)).join("\n");
+  const body = `${howToOverrule(run, i, hasBoxes)}\n\n${list}`;
   return onGitHub.folded("Choose another reading", body);
 }
 
@@ -107,20 +118,25 @@ export function decisionsSection(
   }));
   const all = decisions.map((one, n) => (isOnGitHub ? statementOf : withOptions)(one, n, medium));
   if (all.length === 0) return [];
-  const items = fitLines(all, 10_000);
+  const items = isOnGitHub ? fitLines(all, listCharsOf(run)) : all;
+  const unlisted = countUnlistedDecisions(run);
+  const place = isOnGitHub || !listsManyIssues(run) ? "" : " in the full evidence";
   const alternatives = isOnGitHub ? [alternativesBlock(run, i)] : [];
   const sections = items.map((_, last) => {
     const rest = items.slice(last + 1);
     const blocks = [
       ...(isOnGitHub ? ["Where the issue leaves it open:"] : []),
       items.slice(0, last + 1).join("\n"),
-      ...(rest[0] ? [medium.folded(many(rest.length, "more decision"), rest.join("\n"))] : []),
+      ...(rest[0]
+        ? [medium.folded(many(all.length - last - 1, "more decision") + place, rest.join("\n"))]
+        : []),
+      ...(unlisted > 0 ? [`The list leaves out the ${unlisted} least doubtful.`] : []),
       ...alternatives,
     ];
     return medium.section("Decisions", blocks.join("\n\n"));
   });
   return sections
-    .filter((text, last) => last < unfoldedMin || countUnfoldedWords(text) <= wordsMax)
+    .filter((text, last) => last < unfoldedMinOf(run) || countUnfoldedWords(text) <= wordsMax)
     .slice(-1);
 }
 

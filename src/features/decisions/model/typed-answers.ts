@@ -41,7 +41,7 @@ const forms = (
     ["undo", `${numbers}${link}${undo}`],
     [
       "pick",
-      `${lead}(?:for |on |change |keep (?=\\d[a-z])|back to )?${numbers}${link}${lead}${letter}`,
+      `${lead}(?:for |on |change |keep (?=\\d+[a-z])|back to )?${numbers}${link}${lead}${letter}`,
     ],
     ["pick", `${lead}${letter}${gap}(?:for|on) (?:both )?${gap}${numbers}`],
     ["keep", `(?:keep|leave) ${gap}(?:${objects}|${theRest})(?: ${asIs})?`],
@@ -123,8 +123,11 @@ function fixedPhrasesIn(words: string): readonly Phrase[] | null {
 }
 
 /** Where own words end before their line does. */
-const nextAnswer =
-  /[;；](?= ?\d\d?(?:[a-d]\b|:))|(?:,(?= \d[a-d])|(?<!\d)[,.])(?= \d:? ?[a-d](?:$|[,;.]| \d))/iu;
+const nextAnswer = new RegExp(
+  String.raw`[;；](?= ?\d\d?(?:[a-d]\b|:))|` +
+    String.raw`(?:,(?= \d\d?[a-d])|(?<!\d)[,.])(?= \d\d?:? ?[a-d](?:$|[,;.]| \d))`,
+  "iu",
+);
 const bareLetter = atStart(`${lead}${letter}${gap}[.!,]?(?: ?(?:please|thanks)[.!]?)?$`);
 /** Each phrase of a line takes a level of the stack. */
 const lineCharsMax = 4000;
@@ -132,13 +135,13 @@ const lineCharsMax = 4000;
 /** The author's own phrases. A letter without a number takes that of the quote above it. */
 export function phrasesIn(reply: string): readonly Phrase[] {
   // A reply by email has the earlier comment and a signature below it.
-  const [above = ""] = reply.split(/^(?:-- ?(?!\s{1,4}\d(?::|[a-d]\b))|On .* wrote:)$/mu, 1);
+  const [above = ""] = reply.split(/^(?:-- ?(?!\s{1,4}\d\d?(?::|[a-d]\b))|On .* wrote:)$/mu, 1);
   const lines = above.replace(/~~[^~\n]{1,200}~~|<!-- quorum:[\w ]{1,40}-->/gu, "").split("\n");
   let [quoted, isInQuote]: [readonly number[], boolean] = [[], false];
   return lines.flatMap((typed): readonly Phrase[] => {
     const words = withoutListMarks(typed.trim());
     if (words.startsWith(">")) {
-      const named = numbersIn(/^[>\s*[\]x-]+(\d)[.a-d](?!\w)/u.exec(words)?.[1]);
+      const named = numbersIn(/^[>\s*[\]x-]+(\d\d?)[.a-d](?!\w)/u.exec(words)?.[1]);
       [quoted, isInQuote] = [[...new Set([...(isInQuote ? quoted : []), ...named])], true];
       return [];
     }
@@ -156,18 +159,18 @@ export function phrasesIn(reply: string): readonly Phrase[] {
 
 /** Of boxes that were copied, only the ticked ones count. In `1. 3b`, the 1 numbers the line. */
 function withoutListMarks(line: string): string {
-  const [, tick, option = ""] = /^[-*] \[([ x])\][ *`]{1,6}(\d[a-d])\b/iu.exec(line) ?? [];
+  const [, tick, option = ""] = /^[-*] \[([ x])\][ *`]{1,6}(\d\d?[a-d])\b/iu.exec(line) ?? [];
   if (tick) return tick === " " ? "" : option;
-  return line.replace(/^\d[.)] (?=[*`]{0,2}\d[a-d][*`]{0,2}$)/iu, "");
+  return line.replace(/^\d\d?[.)] (?=[*`]{0,2}\d\d?[a-d][*`]{0,2}$)/iu, "");
 }
 
 const pointers = [
   // A number or letter alone, or a verdict that does not say what is wanted.
   /^[(*]{0,2}(?:(?:not|maybe|like|all|both|rest):? )?[a-d](?:[)*.?]{0,3}$| or [a-d]\b| but )/iu,
-  /^(?:(?:not |maybe |like )?[b-d] (?:is|would|seems|if|with)\b|\d[a-d]{2,3}$)/iu,
+  /^(?:(?:not |maybe |like )?[b-d] (?:is|would|seems|if|with)\b|\d\d?[a-d]{2,3}$)/iu,
   /^(?:(?:yes|no|nope|not|wrong|change|this|that|it|one|other|the|undo|please)\b\W{0,3}){1,4}$/iu,
   /\b(?:option|alternative) \(?[a-d1-4]\b|\b(?:second|third|other) (?:option|alternative)\b/iu,
-  /\b(?:decision|point) #?\d\b|\b[b-d] (?:for|on) #?\d\b/iu,
+  /\b(?:decision|point) #?\d\d?\b|\b[b-d] (?:for|on) #?\d\d?\b/iu,
 ];
 
 /** Whether words make sense only beside the list with its numbers and letters. */
@@ -180,5 +183,5 @@ export const optionsIn = (words: string): readonly string[] =>
     ...narrow(words)
       .toLowerCase()
       .replace(/`[^`]{1,200}`/gu, (span) => (span.length > 4 ? "" : span))
-      .matchAll(/(?<![\w."'])(\d)(?:([a-d])|:? ([b-d]))(?![\w"'])/gu),
+      .matchAll(/(?<![\w."'])(\d\d?)(?:([a-d])|:? ([b-d]))(?![\w"'])/gu),
   ].map(([, digit, tight, spaced]) => `${digit}${tight ?? spaced}`);

@@ -8,6 +8,7 @@ import type { FollowUp } from "../../../core/run/started.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { amendmentUnitOf, requestForAnswers } from "../../final-pull-request/run/amendments.ts";
+import { earlierIssuesOf } from "../../memory/run.ts";
 import { queueRounds } from "../../review-comments/run/rounds.ts";
 import { standingAnswer, type DecisionAnswer } from "../model.ts";
 import { carriedAnswers, decisionsOnPull } from "./listed.ts";
@@ -62,12 +63,18 @@ export function followUpOf(
   const request = requestForAnswers(run);
   const files = [...(request.files ?? []), ...(earlier?.unit.tests ?? [])];
   const unit = amendmentUnitOf(run, { ...request, files });
+  // The decisions hold the calls already, whose scripts are long.
+  const issues = earlierIssuesOf(run).map((one) => ({
+    ...one,
+    points: one.points.map((point) => ({ ...point, call: null })),
+  }));
   return ok({
     pull: earlier?.pull ?? pulls[0] ?? 0,
     run: earlier?.run ?? run.started.run,
     decisions,
     answers: [...(earlier?.answers ?? []), ...carriedAnswers(run)],
     settled: run.decisions,
+    ...(issues[0] && { earlier: issues }),
     choice: choice.value,
     unit: {
       ...unit,

@@ -3,6 +3,7 @@ import { decisionsMax, type Decision } from "../../../core/election/examination.
 import type { Run } from "../../../core/run/state.ts";
 import { activeRevisionOf, isFollowUp } from "../../../core/run/unit/revision.ts";
 import { winnerOf, type UnitState } from "../../../core/run/unit/state.ts";
+import { standingPoints } from "../../memory/run.ts";
 import { answersNotedIn } from "../../review-comments/prompts.ts";
 import { isRoundOpen, type RemarkRound } from "../../review-comments/run/remarks.ts";
 import type { ListedDecision } from "../model.ts";
@@ -46,10 +47,13 @@ const mergedDecisions = ({ started }: Run): readonly Decision[] =>
   );
 
 /** Each unit's most doubtful decision comes before any unit's second. */
-function decisionsOfRun(run: Run): readonly Decision[] {
-  const ranked = run.units
+function allDecisionsOf(run: Run): readonly Decision[] {
+  const ofUnits: readonly (readonly Decision[])[] = run.started.backlog
+    ? standingPoints(run).map(({ decisions }) => decisions)
+    : run.units.map(decisionsOfUnit);
+  const ranked = ofUnits
     .filter((_, i) => !isFollowUp(run, i))
-    .flatMap((state) => decisionsOfUnit(state).map((decision, rank) => ({ decision, rank })))
+    .flatMap((own) => own.map((decision, rank) => ({ decision, rank })))
     .toSorted(
       (a, b) => a.rank - b.rank || Number(b.decision.isDisputed) - Number(a.decision.isDisputed),
     );
@@ -60,8 +64,21 @@ function decisionsOfRun(run: Run): readonly Decision[] {
     ...later.flatMap(decisionsOfUnit),
   ];
   // A map keeps the first place of a key, and its last value.
-  return [...new Map(all.map((one) => [one.says, one])).values()].slice(0, decisionsMax);
+  return [...new Map(all.map((one) => [one.says, one])).values()];
 }
+
+/** An answer names a decision with two digits at most. */
+const backlogDecisionsMax = 99;
+
+/** Whether the decisions are those of a backlog's issues. */
+export const listsManyIssues = ({ started }: Run): boolean =>
+  Boolean(started.backlog ?? started.followsUp?.earlier);
+
+const decisionsOfRun = (run: Run): readonly Decision[] =>
+  allDecisionsOf(run).slice(0, listsManyIssues(run) ? backlogDecisionsMax : decisionsMax);
+
+export const countUnlistedDecisions = (run: Run): number =>
+  Math.max(0, run.started.backlog ? allDecisionsOf(run).length - backlogDecisionsMax : 0);
 
 /**
  * Of the pull request of unit `i`, or of the whole run.
@@ -104,9 +121,14 @@ export function decisionsOnPull(run: Run, pull: number | undefined, withPending 
 /** The decisions of the work that unit `i` now changes or replaces. */
 export function decisionsBefore(run: Run, i: number): readonly Decision[] {
   const won = activeRevisionOf(run, i)?.won ?? run.units[i]?.pushedWon;
-  return (
-    won?.examined?.decisions ?? (isFollowUp(run, i) ? decisionsOfRun(run) : mergedDecisions(run))
-  );
+  const known =
+    won?.examined?.decisions ?? (isFollowUp(run, i) ? decisionsOfRun(run) : mergedDecisions(run));
+  if (!listsManyIssues(run)) return known;
+  // A corrector reads each of them and Quorum runs its call, so it gets only some of a long list.
+  const answered = answersIn(run).map(({ decision }) => decision);
+  return decisionsOfRun(run)
+    .filter(({ says }, n) => n < decisionsMax || answered.includes(says))
+    .map((one) => known.find(({ says }) => says === one.says) ?? one);
 }
 
 /** Quorum does not merge these into the base branch by itself. */

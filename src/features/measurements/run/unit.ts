@@ -9,6 +9,7 @@ import type { Run } from "../../../core/run/state.ts";
 import { usesSandbox } from "../../../core/run/unit/terms.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import { disputedDecisions } from "../../decisions/run/listed.ts";
+import { changedAnswerLines } from "../../memory/run.ts";
 import {
   isAboutReadme,
   unverifiedLines,
@@ -92,6 +93,7 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
       ? ["an example gives another result than the plan says"]
       : []),
     ...(won?.examined?.isComplete === false ? ["no agent could examine the change"] : []),
+    ...changedAnswerLines(run, i),
     ...disputedDecisions(run, i).map(({ says }) => `agents differ on a decision: ${says}`),
     ...(revised ? [`a new plan changes existing tests: ${outdated.join(", ")}`] : []),
     ...(won?.outdated ? [`its author changes existing tests: ${won.outdated.join(", ")}`] : []),

@@ -1,0 +1,179 @@
+// Fetches the earlier issues for an agent, and finds out which of their points a patch overrules.
+import { isQuoted } from "../../core/brief/issue.ts";
+import { matchesSteady } from "../../core/comparison/script-output.ts";
+import type { Overruling } from "../../core/election/examination.ts";
+import type { Sha } from "../../core/kernel.ts";
+import { treeAfterEdits } from "../../core/patch/apply.ts";
+import { examinationTexts } from "../../core/prompts/examine.ts";
+import type { Run } from "../../core/run/state.ts";
+import { activeRevisionOf } from "../../core/run/unit/revision.ts";
+import type { Tree } from "../../core/tree.ts";
+import type { Runs } from "../../engine/actions/context.ts";
+import {
+  issueOf,
+  issueWithMaterial,
+  type AgentAssignment,
+  type UnitContext,
+} from "../../engine/agents/assignment.ts";
+import { readNames } from "../../engine/agents/outdated-tests.ts";
+import { hasResult, type Prober } from "../../engine/agents/prober.ts";
+import { retryUntilLoaded } from "../../engine/journal/fold.ts";
+import { allEnded } from "../../engine/verification/sandbox.ts";
+import { listedDecisions } from "../decisions/run/listed.ts";
+import { pointsOf, selectRelevant, type EarlierIssue, type Point } from "./model.ts";
+import { overrulingTexts, pointLine } from "./prompts.ts";
+import { earlierIssuesOf, withAnswer } from "./run.ts";
+
+/** @param onto the commit that the agent works on. */
+export async function recallIssues(
+  run: Run,
+  onto: Sha,
+  runs: Pick<Runs, "read">,
+): Promise<readonly EarlierIssue[]> {
+  const { parent, base, issue } = run.started;
+  if (!parent) return withLateAnswers(run);
+  const id = (parent.isBacklog || parent.depth > 1) && parent.top?.run;
+  const top = id && (await retryUntilLoaded(() => runs.read(id)));
+  if (!top) return [];
+  // While an issue waits for a person, others are merged that its code does not have yet.
+  const { heads } = top.branch;
+  const lacked = heads.slice(
+    0,
+    Math.max(
+      0,
+      heads.findIndex((one) => one === onto || one === base.head),
+    ),
+  );
+  const { needs = [] } =
+    top.started.backlog?.issues.find((one) => one.issue.number === issue.number) ?? {};
+  return earlierIssuesOf(top, lacked).map((one) => ({
+    ...one,
+    isNeeded: needs.includes(one.number),
+  }));
+}
+
+/** The issues of finished work, with the answers that were given on the final pull request. */
+function withLateAnswers(run: Run): readonly EarlierIssue[] {
+  const earlier = earlierIssuesOf(run);
+  const listed = earlier.length > 0 ? listedDecisions(run, undefined, true) : [];
+  return earlier.map((issue) => {
+    const own = listed.filter((one) => one.issue === issue.number);
+    const points = issue.points.map((point) => {
+      const decision = own.find(({ id }) => id === point.id);
+      return decision?.answer ? withAnswer({ ...point, call: null }, decision) : point;
+    });
+    return { ...issue, points, isNeeded: own.some(({ pending }) => pending !== undefined) };
+  });
+}
+
+const overrulesLine = /^[-*` ]{0,4}overrules:(.*)\n?/gimu;
+
+/**
+ * Lets the examiner of a later issue name the points that it overrules, each with that issue's
+ * words. Quorum also runs the calls that showed them, so that none changes only in silence.
+ */
+export function withOverruling(
+  assignment: AgentAssignment,
+  context: UnitContext,
+  prober: Prober,
+): AgentAssignment {
+  const [{ run, index, tree, earlier = [] }, { asked, task }] = [context, assignment];
+  const points = pointsOf(earlier);
+  if (!run.started.parent || points.length === 0 || task.role !== "examine") return assignment;
+  const { overruled: known = [] } =
+    task.versions[0]?.examination ?? activeRevisionOf(run, index)?.won?.examined ?? {};
+  const watched = new Set([
+    ...points.filter(({ id }) => known.some((one) => one.id === id)),
+    ...selectRelevant(earlier, issueOf(run)).points,
+  ]);
+  const overruling = { quotes: {} as Record<string, string>, isTold: false };
+  return {
+    ...assignment,
+    asked: { ...asked, formNotes: [...(asked.formNotes ?? []), overrulingTexts.form] },
+    memory: { ...assignment.memory, overruling },
+    async check(reply) {
+      const { names: lines, rest: body } = readNames(reply.body, overrulesLine);
+      const { quotes, unfounded } = readQuotes(lines, points, issueWithMaterial(run));
+      Object.assign(overruling.quotes, quotes);
+      const mode = reply.mode ?? (body !== reply.body && body.trim() === "" ? "as it is" : null);
+      const checked = await assignment.check({ ...reply, body, mode });
+      const { answer: patch, feedback } = checked;
+      if (patch.kind !== "code" || !patch.examination) return checked;
+      const results = await findChangedResults(
+        [...watched],
+        tree,
+        treeAfterEdits(tree, patch.edits),
+        prober,
+      );
+      const overruled = points.flatMap((one) =>
+        overrulingOf(one, overruling.quotes[one.id], results.get(one.id), known),
+      );
+      const answer = {
+        ...patch,
+        examination: { ...patch.examination, ...(overruled[0] && { overruled }) },
+      };
+      const unnamed = points
+        .filter(
+          ({ id }) =>
+            results.has(id) && !overruling.quotes[id] && !known.some((one) => one.id === id),
+        )
+        .map((one) => `${pointLine(one)}, and now \`${results.get(one.id)?.slice(0, 400)}\``);
+      const problems = [
+        ...(unfounded[0] ? [overrulingTexts.unfounded(unfounded)] : []),
+        ...(unnamed[0] ? [overrulingTexts.changed(unnamed)] : []),
+      ];
+      if (problems.length === 0 || overruling.isTold) return { ...checked, answer };
+      overruling.isTold = true;
+      const problem = [feedback?.problem ?? [], problems].flat().join("\n");
+      return { answer, feedback: { problem, next: examinationTexts.nextExamination } };
+    },
+  };
+}
+
+function readQuotes(lines: readonly string[], points: readonly Point[], issue: string) {
+  const [quotes, unfounded]: [Record<string, string>, string[]] = [{}, []];
+  for (const line of lines) {
+    const [, id = "", words = ""] = /^\W*(\d+\.\d+)[\s:,–—-]*(.*)/u.exec(line) ?? [];
+    const quote = /^["“](.*)["”]/u.exec(words)?.[1] ?? words;
+    if (points.some((one) => one.id === id) && isQuoted(quote, issue)) quotes[id] = quote;
+    else unfounded.push(line);
+  }
+  return { quotes, unfounded };
+}
+
+/** What an earlier examiner named holds, unless a correction has restored the result. */
+function overrulingOf(
+  { id, by, says }: Point,
+  named: string | undefined,
+  result: string | undefined,
+  known: readonly Overruling[],
+): readonly Overruling[] {
+  const quote = named ?? known.find((one) => one.id === id && (result || !one.result))?.quote ?? "";
+  return quote || result
+    ? [{ id, quote, ...(result && { result }), ...(by && { answer: { by, says } }) }]
+    : [];
+}
+
+/** Each is a job in the sandbox after every answer. One usually has all calls of its issue. */
+const scriptsMax = 8;
+
+/** By the point's id, what its call gives with the patch, if today it gives what it gave then. */
+async function findChangedResults(
+  points: readonly Point[],
+  today: Tree,
+  patched: Tree,
+  prober: Prober,
+) {
+  const scripts = new Set(points.flatMap(({ call }) => (prober.canRun && call?.script) || []));
+  const wanted = [...scripts].slice(0, scriptsMax);
+  const changed = points.map(async ({ id, call }) => {
+    if (!call || !wanted.includes(call.script)) return [];
+    const holdsOn = async (tree: Tree) =>
+      matchesSteady((await prober.run(call, tree, false)).result, call.result);
+    if ((await holdsOn(patched)) || !(await holdsOn(today))) return [];
+    const now = await prober.run(call, patched);
+    // A call whose code has moved shows nothing.
+    return hasResult(now) ? [[id, now.result] as const] : [];
+  });
+  return new Map((await allEnded(changed)).flat());
+}

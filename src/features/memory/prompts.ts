@@ -1,0 +1,105 @@
+// How agents are shown the earlier issues, and how they look up what is left out.
+import { sharesOf } from "../../core/context/view.ts";
+import { claimLine } from "../../core/election/examination.ts";
+import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
+import { clipText } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+import { selectRelevant, type EarlierIssue, type Point } from "./model.ts";
+
+const prompts = openPrompts("src/features/memory/prompts.yaml");
+
+const [issuesCharsMax, lineCharsMax] = [20_000, 600];
+
+export const overrulingTexts = {
+  form: prompts("form"),
+  unfounded: (lines: readonly string[]) => prompts("unfounded", { lines: lines.join("\n") }),
+  changed: (lines: readonly string[]) => prompts("changed", { lines: lines.join("\n") }),
+};
+
+export const pointLine = ({ id, by, says, call }: Point): string =>
+  `${id} (${by ? `decided by ${by}` : "guessed"}) ${claimLine({ says, call, quote: "" })}`;
+
+const titleLine = ({ number, text }: EarlierIssue): string =>
+  clipText(`#${number} ${text.split("\n", 1).join("")}`, 120);
+
+/**
+ * The question with the rules of a series and, below its issue, the most relevant earlier ones.
+ * @param words what the agent works on.
+ * @param isFinished all issues are done, and the agent changes their result.
+ */
+export function withEarlierIssues(
+  asked: AgentQuestion,
+  earlier: readonly EarlierIssue[],
+  { words, isFinished }: { readonly words: string; readonly isFinished: boolean },
+): AgentQuestion {
+  const { shown, named, points } = selectRelevant(earlier, words);
+  const shares = sharesOf(
+    shown.map(({ text }) => text.length),
+    issuesCharsMax,
+  );
+  const issues = shown.map(({ number, text }, i): Section => {
+    const kept = text.slice(0, shares[i]).toWellFormed();
+    return [
+      `earlier issue #${number}, which is done`,
+      kept === text ? text : `${kept}\n${prompts("cut", { number })}`,
+    ];
+  });
+  const lines = points.map((one) => clipText(pointLine({ ...one, call: null }), lineCharsMax));
+  const rules = [
+    prompts("terms"),
+    isFinished ? prompts("forFinishedWork") : prompts("forLaterIssue"),
+    prompts("lookUps"),
+  ].join(" ");
+  const { task, taskWithoutProbes = task, sections } = asked;
+  return {
+    ...asked,
+    task: `${task}\n${rules}`,
+    taskWithoutProbes: `${taskWithoutProbes}\n${rules}`,
+    sections: sections.toSpliced(
+      1,
+      0,
+      ...issues,
+      ["some other earlier issues", named.map(titleLine).join("\n")],
+      ["points that earlier issues left open", lines.join("\n")],
+    ),
+  };
+}
+
+const request = /^(?:READ (?:issue )?#(\d+)(?:\.\d+)?|FIND (.+) IN #issues|LIST #issues)$/u;
+
+export const isIssueRequest = (line: string): boolean => request.test(line);
+
+export function lookUpIssues(
+  lines: readonly string[],
+  earlier: readonly EarlierIssue[],
+  charsMax: number,
+): string {
+  const results = lines.map(
+    (line) => `${line}\n${resultOf(line, earlier) || "No earlier issue matches."}`,
+  );
+  const shares = sharesOf(
+    results.map(({ length }) => length),
+    charsMax,
+  );
+  return results.map((text, i) => `${clipText(text, shares[i] ?? 0)}\n\n`).join("");
+}
+
+const wholeText = ({ text, points }: EarlierIssue): string =>
+  [text, "", ...points.map(pointLine)].join("\n");
+
+function resultOf(line: string, earlier: readonly EarlierIssue[]): string {
+  const [, number, wanted] = request.exec(line) ?? [];
+  if (number)
+    return earlier
+      .filter((one) => one.number === Number(number))
+      .map(wholeText)
+      .join("");
+  if (!wanted) return earlier.map(titleLine).join("\n");
+  const matches = earlier.toReversed().flatMap((one) =>
+    wholeText(one)
+      .split("\n")
+      .filter((text) => text.toLowerCase().includes(wanted.toLowerCase()))
+      .map((text) => `#${one.number}: ${clipText(text, lineCharsMax)}`),
+  );
+  return clipText(matches.join("\n"), 6000);
+}

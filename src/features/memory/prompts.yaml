@@ -1,0 +1,39 @@
+# What the agents of a backlog are told about its earlier issues.
+
+terms: >-
+  The code was built from a series of earlier issues. What they demand, and what a person decided
+  about them, still holds, also for new code, so a fault may quote it. Where two disagree,
+  the later wins. All else that the series put into code and tests is an agent's guess, listed or
+  not.
+
+forLaterIssue: >-
+  Where the present issue settles such a point, the guess goes everywhere: old code, tests and
+  documents change too, so that no second name, format or rule stays beside the demanded one. That
+  is no regression, and tests of the guess are outdated. Otherwise new code follows the guess, and
+  it is no new decision or open point. A person's decision changes only if the issue cannot be met
+  without that.
+
+forFinishedWork: >-
+  Later issues were built on the guesses of earlier ones. So a maintainer's answer holds also in the
+  code, tests and documents of all later issues, wherever they follow or copy the old reading.
+
+lookUps: >-
+  Only a part of the series is shown. For more, reply with nothing but lines such as `READ #12` (an
+  issue and its points), `FIND literal text IN #issues` or `LIST #issues`. They are no shell
+  commands.
+
+cut: >-
+  [READ #{{number}} shows the rest]
+
+form: >-
+  Before the edits, write a line such as `overrules: 12.3 "the issue's exact words"` for each
+  numbered point of an earlier issue that the patch changes, and for each guess that this issue now
+  settles. Such a guess is no longer put to the maintainer. A changed decision of a person is.
+
+unfounded: |-
+  These lines `overrules:` lack the number of a point, or exact words of the present issue:
+  {{lines}}
+
+changed: |-
+  Your patch changes the calls that showed these earlier points. If the issue overrules one, add its line `overrules:`. If not, make sure that its sentence still holds:
+  {{lines}}

@@ -1,0 +1,54 @@
+// What a backlog remembers from issue to issue, and what its final pull request makes of that.
+import { expect, it } from "vitest";
+import { assert } from "../../../src/core/kernel.ts";
+import { finalPull } from "../../../src/core/report/pull-request.ts";
+import { followUpOf } from "../../../src/features/decisions/run/follow-up.ts";
+import { listedDecisions } from "../../../src/features/decisions/run/listed.ts";
+import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
+import { pointsOf } from "../../../src/features/memory/model.ts";
+import { changedAnswerLines } from "../../../src/features/memory/run.ts";
+import { minute } from "../../engine/stage.ts";
+import { choice } from "../decisions/facts.ts";
+import { overrulingBacklog } from "./story.ts";
+
+it("gives an issue those that are done, and stores none in its journal", async () => {
+  const { a, b, c, recalled, ...one } = await overrulingBacklog();
+  expect(recalled.get(c)).toEqual([]);
+  expect(recalled.get(b)).toMatchObject([{ number: a, isNeeded: true }, { number: c }]);
+  expect(recalled.get(b)?.[0]?.points.slice(3)).toMatchObject([
+    { id: `${a}.4`, says: `Guess 4 of ${a}.` },
+    { id: `${a}.5`, by: one.said().by.login, says: "Which word? Answer: right" },
+  ]);
+  expect(JSON.stringify(one.child(b))).not.toContain(`Guess 4 of ${a}`);
+});
+
+it("lists the decisions that stand, and shows that a person was overruled", async () => {
+  const { a, c, ...one } = await overrulingBacklog();
+  const { body } = finalPull(one.run());
+  expect(body).not.toContain(`Guess 1 of ${a}`);
+  expect(body).toContain(`1. (#${a}) After a later change, “Guess 2 of ${a}” may no longer hold.`);
+  expect(body).toContain(`11. (#${c}) Guess 4 of ${c}.`);
+  const lines = changedAnswerLines(one.child(one.b) ?? one.run(), 0);
+  expect(lines.join()).toContain(`overrules what ann decided in issue ${a}`);
+});
+
+it("carries out answers at the end with the same memory, also after a crash", async () => {
+  const { a, b, c, recalled, ...one } = await overrulingBacklog();
+  const before = listedDecisions(one.run()).map(({ says }) => says);
+  one.die();
+  await one.play(minute);
+  const read = readOverruling(one.run(), choice("4: Say more, 11b", one.said()));
+  assert(read?.ok === true, JSON.stringify(read));
+  await one.tell(read.value);
+  expect(recalled.get(7)?.map(({ isNeeded }) => isNeeded)).toEqual([true, false, true]);
+  expect(pointsOf(recalled.get(7) ?? []).flatMap(({ id, by }) => (by ? id : []))).toEqual([
+    `${a}.3`,
+    `${c}.4`,
+  ]);
+  const after = listedDecisions(one.run());
+  expect(after.map(({ says }) => says)).toEqual(before);
+  expect(after[10]).toMatchObject({ issue: c, answer: `Not: Guess 4 of ${c}.` });
+  expect(followUpOf(one.run(), [], choice("10b"))).toMatchObject({
+    value: { earlier: [a, b, c].map((number) => ({ number })) },
+  });
+});
