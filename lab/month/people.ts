@@ -117,7 +117,14 @@ async function accept({ chance }: Office, { admin, notes }: Desk, thread: PullTh
   const passed = (name: string): boolean =>
     pull.checks.some((one) => one.name === name && ["success", "neutral"].includes(one.result));
   if (!passed("test")) return;
-  if (repository === repositories.ledger || pull.base.startsWith("quorum/")) {
+  const asks = pull.checks.some(
+    (one) => one.name === "quorum/gate" && one.result === "action_required",
+  );
+  if (
+    (asks && !passed("quorum/gate")) ||
+    repository === repositories.ledger ||
+    pull.base.startsWith("quorum/")
+  ) {
     const approvals = posts.filter(({ review }) => review === "approved");
     if (approvals.length < triesMax) await admin.review(repository, owner, number, "APPROVE");
     return;

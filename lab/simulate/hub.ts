@@ -98,6 +98,8 @@ export interface Hub {
   readonly ci: Map<Sha, { readonly at: number; readonly green: boolean }>;
   /** Commits that the gate passed, by its check or by a merge request. */
   readonly passed: Set<Sha>;
+  /** Runs whose final gate allowed a merge while nobody had approved their pull request. */
+  readonly passedUnreviewed: Set<string>;
   branch(name: string, now: number): Sha | null;
   branches(): ReadonlyMap<string, Sha>;
   commit(tree: Tree, parents: readonly Sha[], by: Commit["by"]): Sha;
@@ -121,6 +123,7 @@ export function hub(lagMs: number, identify = treeDigest): Hub {
     history,
     ci: new Map(),
     passed: new Set(),
+    passedUnreviewed: new Set(),
     branch(name, now) {
       const moves = refs.get(name) ?? [];
       for (let i = moves.length - 1; i >= 0; i -= 1) {

@@ -7,6 +7,7 @@ import type { Entry, Tree } from "../../src/core/tree.ts";
 import { isRight } from "./behaviour.ts";
 import { firstOnly } from "./briefs.ts";
 import { withoutDrafts } from "./delivery.ts";
+import { unreviewedFlags } from "./doubts.ts";
 import { misedited, withoutFollowUps } from "./editors.ts";
 import { chosenWord } from "./examining.ts";
 import type { Hub } from "./hub.ts";
@@ -61,6 +62,7 @@ export function outcomeOf(scene: Scene, life: Life): Outcome {
       ...life.runs().flatMap((one) => purchases.miscounted(one.started.run, life.events(one))),
       ...(run ? lostMessages(run, github) : []),
       ...(run && final ? lostAnswers(run, final) : []),
+      ...unreviewedFlags(github, life.runs()),
       ...misedited(scene, runs),
       ...purchases.excesses(),
       ...scene.undelivered,
@@ -130,6 +132,7 @@ function pathsTaken(run: Run, asked: Plan): readonly string[] {
     split: !run.started.backlog && briefedPlan(run).units.length > asked.units.length,
     repair: winners.some(({ repaired }) => repaired),
     amendment: winners.some(({ tests }) => tests.some((e) => "text" in e && e.text === "amended")),
+    "doubts gathered": states.some((one) => one.doubts ?? one.child?.view?.doubts),
     "flag approved": winners.some(({ flags }) => flags.length > 0),
   };
   return Object.entries(taken).flatMap(([path, was]) => (was ? [path] : []));

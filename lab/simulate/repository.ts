@@ -17,6 +17,7 @@ import { changesBetween } from "../../src/engine/tree/merge.ts";
 import { simulatedBacklog } from "./backlog.ts";
 import { isDraftBranch } from "./delivery.ts";
 import { failedWording, readWording, reword, rewrite, type WordingRule } from "./descriptions.ts";
+import { recordGate } from "./doubts.ts";
 import { ancestry, nextIssueOf, standsAt, type Hub, type Pull } from "./hub.ts";
 import type { Random } from "./random.ts";
 
@@ -294,10 +295,7 @@ export function simulatedRepository(world: World): Repository {
         return ok(made);
       }),
     comment,
-    check: ({ head, conclusion }) =>
-      call(true, () => {
-        if (conclusion === "success") hub.passed.add(head);
-      }),
+    check: (draft) => call(true, () => recordGate(hub, draft)),
     openIssue,
     backlog: simulatedBacklog(
       hub,

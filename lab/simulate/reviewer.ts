@@ -44,6 +44,11 @@ export function reviewer(around: Around, chance: Random): (runs: readonly Run[])
     const [first] = pulls;
     if (!first || pulls.length < open.length || !pulls.every((one) => isReady(one, open)))
       return false;
+    const unreviewed = pulls.find(
+      ({ number, approvedBy }) =>
+        approvedBy.length === 0 &&
+        open.some((run) => isAsked(run, number) && run.review?.gate?.endsWith(":unreviewed")),
+    );
     if (movesBase) {
       movesBase = false;
       around.count("base moved");
@@ -52,6 +57,9 @@ export function reviewer(around: Around, chance: Random): (runs: readonly Run[])
       closes = false;
       around.count("person closed");
       first.state = "closed";
+    } else if (unreviewed) {
+      around.count("person approved");
+      unreviewed.approvedBy.push("maintainer");
     } else for (const pull of pulls) merge(around, pull);
     return true;
   };

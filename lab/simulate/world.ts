@@ -251,6 +251,7 @@ function startedBy(scene: Scene, delivery: number): Started {
     ...(seed % 2 === 0 && !asksForNumber(seed) && { follows: true }),
     ...(hasEditors(seed) && { follows: true, hearsTicks: true }),
     ...(seed % 7 !== 0 && { worksAhead: true }),
+    ...(seed % 7 > 2 && { gathersDoubts: true }),
     ...(seed % 4 === 1 && { solvesIndependently: true }),
     ...(seed % 13 !== 0 && { keepsResults: true }),
     ciRoute: "units",

@@ -10,6 +10,7 @@ import {
   firstIssue,
   gitRepository,
   writeRecords,
+  isPullApproved,
 } from "../adapters/git/repository.ts";
 import type { Runs } from "../adapters/github/runs-port.ts";
 import { readBase, withRunBranch } from "../adapters/github/trigger/start.ts";
@@ -80,6 +81,7 @@ export interface LocalHost extends Pick<Ports, "repository"> {
   reopen?(): Promise<void>;
   /** Stores an approving review. */
   readonly approve?: (review: AwaitedReview) => void;
+  readonly isApproved?: (review: AwaitedReview) => boolean;
   /** Stops delivering events to the run. */
   close?(): Promise<void>;
 }
@@ -107,7 +109,7 @@ export async function workLocally(work: LocalWork, host: LocalHost): Promise<Loc
   const known = journal.all().at(-1) ?? null;
   const ended = awaitIdle();
   const read = (id: RunId): Run | null => opened.engine.read(id);
-  const reviews = openReviews(read, host.approve);
+  const reviews = openReviews(read, host.approve, host.isApproved);
   const show = makeEventPrinter(
     work,
     host,
@@ -283,6 +285,7 @@ export function gitHost(
     repository: () => repository,
     lineOf: localEventLine,
     approve: ({ pull, head }) => approvePull(dir, pull, head, localUser.login),
+    isApproved: ({ pull, head }) => isPullApproved(dir, pull, head),
     reopen: () => reopenCopy(dir, join(root, "forge.state")),
     async start(runs, issue) {
       // A process that was killed before it recorded a run may have left a partial copy.

@@ -13,7 +13,7 @@ import { questionText } from "../core/report/blocked.ts";
 import { blockingBudget } from "../core/report/budget.ts";
 import { headlineOf, statusLine } from "../core/report/headline.ts";
 import { many } from "../core/report/numbers.ts";
-import type { AwaitedReview } from "../core/report/terminal/ending.ts";
+import { finalReviewName, type AwaitedReview } from "../core/report/terminal/ending.ts";
 import { isDelivering } from "../core/run/delivery.ts";
 import type { CommandEvent } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
@@ -151,10 +151,11 @@ async function applyDecisions(
 ): Promise<boolean> {
   if (awaitsProjectApproval(run)) return decideProject(app, run, { approve, reject });
   const open = packageNamesOf(approvablePackages(run));
-  const isUnit = (name: string) =>
+  const isReview = (name: string) =>
+    name === finalReviewName ||
     run.plan.units.some(({ id }) => id === name.replace(/(?:\.u\d+)+$/u, ""));
   const packages = approve.filter(
-    (name) => open.includes(name) || !(isUnit(name) || projectNames(run).includes(name)),
+    (name) => open.includes(name) || !(isReview(name) || projectNames(run).includes(name)),
   );
   const reviews = app.reviews.waiting(run).filter(({ name }) => approve.includes(name));
   const decided = await decidePackages(app, run, { approve: packages, reject });
@@ -271,7 +272,12 @@ export async function resumeLocalRun(
   const isRepeated = given !== null && run.commands?.at(-1)?.key.endsWith(digest(given));
   const choice = isRepeated ? null : given;
   const overrules = choice !== null && (await overruleDecisions(app, run, choice, person));
-  if (isOver(run) && !overrules) return run;
+  if (isOver(run) && !overrules) {
+    const [[review], names] = [app.reviews.waiting(run), person.packages?.approve ?? []];
+    if (review && (names.includes(review.name) || names.includes(finalReviewName)))
+      app.reviews.approve(review);
+    return run;
+  }
   const raises = budget !== null && budget.amount !== budgetOf(run)[budget.limit];
   if (raises) await raiseBudget(app, run, budget);
   engine.resume();
@@ -304,7 +310,8 @@ export function awaitIdle() {
         if (
           app.reviews.renew(run) ||
           (await acts?.(run)) ||
-          (await Promise.race([failed.promise, askForApproval(app, run, approves)]))
+          ((await Promise.race([failed.promise, askForApproval(app, run, approves)])) &&
+            !isOver(run))
         ) {
           next = Promise.withResolvers<Run>();
           continue;

@@ -89,14 +89,18 @@ async function readAnswer(
 /**
  * Keeps the approving reviews of a local run. The gate reads them from the pull request.
  * @param store absent where reviews are given elsewhere.
+ * @param isStored is asked once the run is done, when no gate reads reviews any more.
  */
 export function openReviews(
   read: (id: RunId) => Run | null,
   store?: (review: AwaitedReview) => void,
+  isStored?: (review: AwaitedReview) => boolean,
 ) {
   const approved = new Set<string>();
   const waiting = (run: Run): readonly AwaitedReview[] =>
-    store ? awaitedReviewsOf(run, read) : [];
+    (store ? awaitedReviewsOf(run, read) : []).filter(
+      (one) => run.phase.kind !== "done" || !isStored?.(one),
+    );
 
   /** Repeats approvals for rebased units. Returns whether a run that looks idle will continue. */
   function renew(run: Run): boolean {

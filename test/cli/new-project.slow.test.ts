@@ -1,4 +1,5 @@
 // A local run from a repository without code to a finished package that needs no registry.
+import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { scratch } from "../adapters/sandbox/install/registry.ts";
@@ -27,24 +28,29 @@ it.skipIf(!isolates)(
     await expect(build(folder, approving("go"))).rejects.toThrow("needs --approve javascript");
 
     // A change that does not exist yet cannot be approved.
-    const waiting = await build(folder, { ...approving("javascript", "u1"), choice: "1b" });
+    const asked: string[] = [];
+    const early = { ...approving("javascript", "u1", "all"), choice: "1b" };
+    const waiting = await build(folder, early, (prompt) => {
+      asked.push(prompt.user);
+      return replyTo(prompt);
+    });
     expect(waiting.run.decisions).toMatchObject([{ answer: "A text is read as a number." }]);
-    expect(waiting.screen).toMatch(/1 of 2 units merged[^]*easy to read[^]*--approve u1\n/);
+    expect(waiting.screen).toMatch(
+      /needs a person · (\d) of \1 units merged[^]*easy to read[^]*--approve u1\n/,
+    );
     expect(waiting.run.units[0]?.spend.tokens).toBe(0);
 
+    expect(waiting.screen).not.toContain("ready to merge");
+    const twin = scratch();
+    cpSync(folder, twin, { recursive: true });
+    expect((await build(twin, approving("all"))).screen).toContain("verified and ready to merge");
+    expect((await build(twin)).screen).toContain("verified and ready to merge");
+
     const said: string[] = [];
-    const asked: string[] = [];
-    const { run, copy, screen } = await build(
-      folder,
-      {
-        approves: (_, name) => Promise.resolve(name === "u1"),
-        say: (line) => void said.push(line),
-      },
-      (prompt) => {
-        asked.push(prompt.user);
-        return replyTo(prompt);
-      },
-    );
+    const { run, copy, screen } = await build(folder, {
+      approves: (_, name) => Promise.resolve(name === "u1"),
+      say: (line) => void said.push(line),
+    });
     expect(said.join()).not.toMatch(/estimated cost| 0 calls/);
     expect(asked.join()).toMatch(/"name": "doubler"[^]*from "doubler"[^]*the new examples ran/);
     expect(screen).toMatch(/conformance tests? passed[^]*README's examples ran/);

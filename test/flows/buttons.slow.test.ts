@@ -4,7 +4,7 @@ import { z } from "zod";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import { phase } from "./held.ts";
 import { otherCi } from "./other-ci.ts";
-import { name, tearDown, twoUnits, type Scene } from "./stage.ts";
+import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { hourlySweeps } from "./thrift.ts";
 import { minute, virtualStage, type VirtualStage } from "./virtual.ts";
 
@@ -15,7 +15,8 @@ const gateOn = (sha: string) => ({ repository: name, sha, name: "quorum/gate" })
 /** A run whose first unit has passed CI and waits for an approval. */
 async function asking(scene: Scene = {}) {
   const agents = simulatedAgents({ plan: twoUnits, troubles: { "Unit u1": "too large" } });
-  const s = await virtualStage({ agents, ...scene });
+  const files = { ".github/quorum.yml": `${settings}redFlags: {large: person}\n` };
+  const s = await virtualStage({ agents, files, ...scene });
   const issue = await s.labelled();
   await s.within(minute, async () => (await s.pulls()).length > 0);
   await s.pass(minute);

@@ -1,5 +1,7 @@
 // `merge.approvals`: people's approvals of the exact commit, before anything reaches the base.
 import { afterEach, expect, it } from "vitest";
+import { simulatedAgents } from "../../lab/simulate/agents.ts";
+import { flagging } from "../engine/flagging.ts";
 import { oneUnit } from "./held.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { hourlySweeps } from "./thrift.ts";
@@ -73,4 +75,23 @@ it.each([
   expect(await gate()).toMatchObject({ conclusion: "action_required" });
   await approve("octo");
   expect(await gate()).toMatchObject({ conclusion: "neutral" });
+});
+
+const agents = flagging("capability")(simulatedAgents({ plan: twoUnits }));
+
+it("asks once for the red flags of all units, and only people with write access", async () => {
+  const { pull, gate, approve } = await proposed("", { plan: twoUnits, agents });
+  expect((await pull()).body).toMatch(/`capability`[^]*u1\/s1.txt:1[^]*u2\/s1.txt:1/);
+  await approve("eve");
+  expect(await gate()).toMatchObject({ conclusion: "action_required" });
+  await approve("ann");
+  expect(await gate()).toMatchObject({ conclusion: "success" });
+});
+
+it("keeps flagged code from a workflow that only the final pull request starts", async () => {
+  const preview = "on: {pull_request: {branches: [main]}}\njobs: {a: {steps: [{run: deploy}]}}\n";
+  const files = { ".github/workflows/preview.yml": preview };
+  const { s, issue } = await proposed("", { plan: twoUnits, agents, files });
+  expect((await s.status(issue))?.body).toContain("an approving review is needed: capability");
+  expect(s.run(issue).merged).toBe(0);
 });

@@ -33,27 +33,17 @@ describe("a review", () => {
 });
 
 describe("an acceptance that only a person can see", () => {
-  it("holds the unit until somebody who may write approves what it came to", async () => {
+  it("is left for the final gate, and the evidence does not call it given", async () => {
     const read = { read: true, says: "it reads well" };
     const agents = demanding(simulatedAgents({ plan: brokenLater }), read);
-    const { s, issue, pull, admin, release } = await held({ agents });
+    const { s, issue, release } = await held({ agents });
     release();
-    const body = await s.told(issue, "it reads well. Review");
-    const evidence = async () => (await s.check(pull.head.sha, "quorum/gate"))?.output.text;
-    await expect.poll(evidence).toMatch(/\| R1.*\| u1.*awaiting review/u);
-    expect(body).toContain(`#${pull.number}, then approve it or request changes.`);
-    await admin.review(name, "eve", pull.number, "APPROVE");
-    await admin.settled();
-    await until("the gate waits for a person", async () => {
-      const check = await s.check(pull.head.sha, "quorum/gate");
-      return check?.conclusion === "action_required";
-    });
-    expect((await s.pulls())[0]?.merged_at).toBeNull();
-    await admin.review(name, "ann", pull.number, "APPROVE");
     await done(s, issue);
     const final = (await s.pulls()).find((one) => one.base.ref === "main");
     const last = await s.check(final?.head.sha ?? "", "quorum/gate");
-    expect(last?.output.text).toContain("accepted by a person when its unit was merged");
+    expect(last?.output.text).toContain("check during review");
+    expect(last?.conclusion).toBe("action_required");
+    expect(last?.output.summary).toContain("it reads well");
   });
 });
 

@@ -1,6 +1,6 @@
 // Runs worth keeping: played in virtual time, recorded once, folded for ever.
 import { runWithProvider } from "../../lab/provider/run.ts";
-import { unit } from "../../lab/simulate/plans.ts";
+import { asPart, unit } from "../../lab/simulate/plans.ts";
 import { defaultConfig, type Config } from "../../src/core/config/settings.ts";
 import { noRules } from "../../src/core/gate/branch-rules.ts";
 import { no, sha } from "../../src/core/kernel.ts";
@@ -14,6 +14,7 @@ import { wanted } from "../core/run/answers.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { caching } from "../engine/caching.ts";
 import { diamond, eventful } from "../engine/eventful.ts";
+import { flagging } from "../engine/flagging.ts";
 import { heldCi } from "../engine/held-ci.ts";
 import { pushOnto } from "../engine/pushing.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
@@ -256,6 +257,14 @@ export const stories: Readonly<Record<string, Story>> = {
     await until(one, (run) => run.units[2]?.phase.kind === "elected");
     return one;
   },
+  "gathered-doubts": () =>
+    played({
+      plan: planOf(asPart(unit("u1")), unit("u2", ["u1"])),
+      inner: planOf(unit("u1")),
+      agents: flagging("api-broken"),
+      config: { vote: defaultConfig.vote },
+      terms: { gathersDoubts: true, hasCiAfterMerge: true },
+    }),
   drafted: () =>
     played({
       plan: planOf(unit("u1")),

@@ -1,6 +1,7 @@
 // The promises that are checked in the end, from GitHub's state and the saved journal.
 import { isCommand } from "../../../src/core/run/commands.ts";
 import { isOver } from "../../../src/core/run/state.ts";
+import { unreviewedFlags } from "../doubts.ts";
 import { misedited, withoutFollowUps } from "../editors.ts";
 import { misrecorded } from "../outcome.ts";
 import { briefedPlan } from "../reviewer.ts";
@@ -37,6 +38,7 @@ export function verdict(scene: Scene, archive: Archive, { commands }: Issues): r
     ...runs
       .filter((run) => isOver(run) && archive.conversing().includes(run.started.run))
       .map(({ started }) => `${started.run} is over, and its conversations are still saved`),
+    ...unreviewedFlags(github, runs),
     ...misedited(scene, archive.on(7)),
     ...twice.map(({ issue }) => `one label started several runs on issue ${issue}`),
     ...(archive.on(uninvited).length > 0 ? ["a label without permission started a run"] : []),

@@ -161,6 +161,9 @@ export function approvePull(dir: string, number: number, head: Sha, by: string):
   savePull(dir, { ...pullOf(dir, number), review: { head, by } });
 }
 
+export const isPullApproved = (dir: string, number: number, head: Sha): boolean =>
+  pullOf(dir, number).review?.head === head;
+
 async function proposePull(
   dir: string,
   { head, base }: PullDraft,

@@ -171,9 +171,9 @@ export const verb = {
           seriesLines(series).forEach(say);
           const given = { checkout, series, test, folder, options, chosen, stop };
           const reading = await doing("reading the code", () => ahead.open());
-          const run = await workOnIssue({ ...given, ...ready, reading, progress });
+          const { run, reviews } = await workOnIssue({ ...given, ...ready, reading, progress });
           if (timing) console.log(`\n${timing.report(testCommands(run))}`);
-          return run.phase.kind === "done" ? 0 : 1;
+          return run.phase.kind === "done" && reviews.length === 0 ? 0 : 1;
         } finally {
           chosen.close();
         }
@@ -321,7 +321,7 @@ async function workOnIssue({ checkout, series, folder, options, chosen, ...rest 
   const place = { repo: checkout.path, git: host.dir, journal, seed, folder, kept, question };
   writeResults(run, place);
   console.log(`\n${asInvoked(endingText(run, { ...place, reviews, children }))}`);
-  return run;
+  return { run, reviews };
 }
 
 /** Prints the run's inputs before the first sample. */

@@ -25,6 +25,7 @@ import { callsNewCode } from "../comparison/pasteable-calls.ts";
 import type { Run } from "../run/state.ts";
 import { ciHasReported } from "../run/unit/gate-and-weak-evidence.ts";
 import { winnerOf, type TestEvidence, type UnitState } from "../run/unit/state.ts";
+import { gathersDoubts } from "../run/unit/terms.ts";
 import { clipAround, listFirst } from "../text/clip.ts";
 import { code, fitLines, folded, neutral, prose, sentence } from "./markdown.ts";
 import { many } from "./numbers.ts";
@@ -231,7 +232,8 @@ function untestedResult(run: Run, r: Requirement, states: readonly UnitState[]):
     return { result: merged ? "its examples ran" : "not yet", shown: merged };
   }
   if (measure === null || plannedMeasurementOf(run, r) === null) {
-    if (run.single || !asksPeople(run)) return { result: "check during review", shown: true };
+    if (run.single || !asksPeople(run) || gathersDoubts(run))
+      return { result: "check during review", shown: true };
     return { result: merged ? acceptedText : "awaiting review", shown: merged };
   }
   const bar = `${measure.metric} ${measure.op} ${measure.value}`;

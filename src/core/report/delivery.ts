@@ -2,6 +2,7 @@
 // missing, and why.
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
 import { savingsOf } from "../../features/cost-estimate/report.ts";
+import { gatheredDoubts } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { examinedPatches } from "../election/election.ts";
 import { needsPerson } from "../gate/gate.ts";
 import { bestResultOf } from "../run/best-result.ts";
@@ -17,6 +18,7 @@ import { unitContext, usesSandbox } from "../run/unit/terms.ts";
 import { verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
 import { readableCause } from "./blocked.ts";
 import { blockingBudget } from "./budget.ts";
+import { doubtsMarkdown } from "./doubts.ts";
 import { flagMeanings } from "./gate.ts";
 import { headlineOf } from "./headline.ts";
 import { code, fitLines, flat, plainIn, prose, sentence } from "./markdown.ts";
@@ -50,9 +52,10 @@ const evidenceTexts: Readonly<Record<Evidence, { has: string; lacks: string }>> 
 };
 
 /** `verified`, `verified but for a doubt` or `an unverified draft`. */
-function standingOf({ parts }: Pick<PushedResult, "parts">): string {
+function standingOf(run: Run, { parts }: Pick<PushedResult, "parts">): string {
   if (parts.some(({ evidence }) => evidence !== "verified")) return "an unverified draft";
-  return parts.some(({ flags }) => flags.length > 0) ? "verified but for a doubt" : "verified";
+  const hasDoubt = parts.some(({ flags }) => flags.length > 0) || gatheredDoubts(run).length > 0;
+  return hasDoubt ? "verified but for a doubt" : "verified";
 }
 
 /** A label and its words, which are not escaped. */
@@ -108,7 +111,7 @@ const absentCount = (run: Run, { parts }: PushedResult): number =>
 function headingOf(run: Run, draft: PushedResult): string {
   const absent = absentCount(run, draft);
   const rest = absent > 0 ? `, and lacks ${absent} of ${many(run.plan.units.length, "unit")}` : "";
-  return `${standingOf(draft)}${rest}`;
+  return `${standingOf(run, draft)}${rest}`;
 }
 
 /** The draft for a terminal. The cause of the halt stands above it. */
@@ -185,7 +188,8 @@ export function draftPull(run: Run, draft: PushedResult) {
       "Quorum does not merge it, and `quorum/gate` does not pass on it.",
     ...causes.map((cause) => `**Why it went no further:** ${sentence(cause, 600)}`),
     ...(draft.merged > 0 ? [`It has ${mergedText(run, draft.merged)}.`] : []),
-    ...fitLines(blocks, 40_000, (left) => `… and ${many(left, "more unit")}.`),
+    ...doubtsMarkdown(gatheredDoubts(run)),
+    ...fitLines(blocks, 30_000, (left) => `… and ${many(left, "more unit")}.`),
     "### What you can do",
     `${byQuorum}\n` +
       "- **Finish it yourself.** Review it like anybody's unfinished work, and continue on a " +
@@ -239,7 +243,7 @@ export function undeliveredText(run: Run): string | null {
 export function draftLink(run: Run): readonly string[] {
   const draft = currentDeliveryOf(run);
   if (draft === null) return [];
-  return [`**Best result so far:** #${draft.pull ?? ""}, which is ${standingOf(draft)}.`];
+  return [`**Best result so far:** #${draft.pull ?? ""}, which is ${standingOf(run, draft)}.`];
 }
 
 export function draftMarkdown(run: Run): readonly string[] {

@@ -1,17 +1,22 @@
 // The check run `quorum/gate` in words: the verdict as a title, every condition as a line, the
 // meaning of red flags, and the buttons.
 import { advisoryList } from "../../features/new-packages/report.ts";
-import { lintWarning } from "../election/election.ts";
-import { regressionFlag, unmetFlag, type Winner } from "../election/outcome.ts";
+import type { Winner } from "../election/outcome.ts";
+import { reasonsOf } from "../gate/doubts.ts";
 import { conditionNames, needsPerson, type GateCondition, type GateVerdict } from "../gate/gate.ts";
 import { unreachable } from "../kernel.ts";
-import { placeText } from "../red-flags/flag.ts";
-import { redFlags } from "../red-flags/table.ts";
 import type { Run } from "../run/state.ts";
-import { conclusionOf, verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
+import {
+  awaitedChildDoubts,
+  defersDoubts,
+  doubtsOfUnit,
+  conclusionOf,
+  verdictOf,
+} from "../run/unit/gate-and-weak-evidence.ts";
 import { awaitsApproval } from "../run/unit/next.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { canRetry } from "./command-replies.ts";
+import { doubtsMarkdown, lineBullet, meaningOf } from "./doubts.ts";
 import { code, fitLines, flat, neutral } from "./markdown.ts";
 import { scoreText } from "./numbers.ts";
 import { approvalAsk, unstartedNote } from "./workflow-token-notes.ts";
@@ -55,8 +60,11 @@ function verdictWords(run: Run, i: number): CheckText {
     const fix = c.state === "holds" ? "" : asked || fixOf(c);
     return `- ${marks[c.state]} ${conditionNames[c.kind]}${detail}${fix}`;
   });
+  const left = defersDoubts(run, i) ? reasonsOf(doubtsOfUnit(run, i)).join("; ") : "";
   const summary = [
     lines.join("\n"),
+    ...(left === "" ? [] : [`Left for the review of the whole change: ${neutral(left, 2000)}.`]),
+    ...doubtsMarkdown(awaitedChildDoubts(run, i)),
     ...advisoryList(run, i),
     ...unstartedNote(run),
     ...(won
@@ -109,25 +117,6 @@ function fixOf(condition: GateCondition): string {
   }
 }
 
-const lintMeaning = "- `lint`: The linter has complaints about this change that were not fixed.";
-
-const regressionMeaning =
-  `- \`${regressionFlag}\`: A voter found that ` +
-  "this change breaks something that works today, " +
-  "and that was not corrected. Merge it only if you accept what is listed " +
-  "under “Check these first”.";
-
-const unmetMeaning =
-  `- \`${unmetFlag}\`: A voter found that a result is not what the issue asks for, and that ` +
-  "was not corrected. It is listed under “Check these first”.";
-
-/** The flags that no rule of the table of red flags raises. */
-const otherMeanings = new Map<string, string>([
-  [regressionFlag, regressionMeaning],
-  [unmetFlag, unmetMeaning],
-  [lintWarning, lintMeaning],
-]);
-
 /**
  * A bullet on what each flag of a winner means, with the unit's lines that raised it.
  * @param show makes a path or a line of code inert where the text is shown.
@@ -139,11 +128,9 @@ export function flagMeanings(
 ): readonly string[] {
   const all = [winnerOf(state), state?.manual].flatMap((one) => one?.flagged ?? []);
   return [...new Set(flags)].flatMap((id) => {
-    const meaning = otherMeanings.get(id) ?? explainFlags([id])[0];
+    const meaning = meaningOf(id);
     const own = all.filter((one) => one.id === id);
-    const lines = own.map(
-      (one) => `  - ${show(placeText(one))}${one.text && `: ${show(one.text)}`}`,
-    );
+    const lines = own.map((one) => lineBullet(one, show));
     const shown = fitLines(lines, 700, (left) => `  - … and ${left} more`);
     return meaning === undefined ? [] : [meaning, ...shown].join("\n");
   });
@@ -156,12 +143,6 @@ export function flagLine(run: Run): string | null {
   );
   const words = [...new Set(ids)].slice(0, 8).map((id) => neutral(id, 40));
   return words.length === 0 ? null : `red flags on elected code: ${words.join(", ")}`;
-}
-
-/** What each of some flags means, for whoever reviews; unknown ones are left out. */
-export function explainFlags(ids: readonly string[]): readonly string[] {
-  const known = redFlags.filter(({ id }) => ids.includes(id));
-  return known.map(({ id, explain }) => `- \`${id}\`: ${explain}`);
 }
 
 /** The gate on commits that it does not judge, where a branch rule requires it all the same. */

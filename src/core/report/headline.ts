@@ -244,8 +244,8 @@ const waiverAsk = ({ branch }: Run): string =>
   `\`${branch.name}\` and comment \`/quorum retry\` to measure again.`;
 
 /** `working · 2 of 5 units merged · $0.12 of $5.00 · 3 min 12 s`; money only if any is spent. */
-export function statusLine(run: Run): string {
-  const { state, merged, units } = headlineOf(run);
+export function statusLine(run: Run, state = headlineOf(run).state): string {
+  const { merged, units } = headlineOf(run);
   const cap = budgetOf(run).runUsd * 1e6;
   const none = run.noChange ? noChangeLabels[run.noChange.kind] : "no plan yet";
   const counted =

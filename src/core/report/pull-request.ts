@@ -3,6 +3,7 @@ import { leavesPartsOpen } from "../../features/backlog/report.ts";
 import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { documentationFaults, templateAbove } from "../../features/conventions/report.ts";
 import { conventionalTitleOf } from "../../features/conventions/run.ts";
+import { gatheredDoubts } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
 import { omitsPartOfIssue } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { coverageTotals } from "../../features/specification/report.ts";
@@ -13,10 +14,12 @@ import type { Unit } from "../brief/brief.ts";
 import { assert } from "../kernel.ts";
 import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
+import { awaitedChildDoubts, defersDoubts } from "../run/unit/gate-and-weak-evidence.ts";
 import { completesRun } from "../run/unit/merge-order-and-drafts.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { requirementsOf } from "../run/unit/terms.ts";
 import { decisionList, traceTable } from "./brief.ts";
+import { doubtsMarkdown } from "./doubts.ts";
 import { flagMeanings } from "./gate.ts";
 import { code, fenced, fitBlocks, fitLines, folded, neutral, plainIn } from "./markdown.ts";
 import { countUnfoldedWords, onGitHub } from "./medium.ts";
@@ -60,6 +63,8 @@ function describe(run: Run, opening: string, i?: number): string {
   const flags = flagBlocks(run, i);
   const above = [
     opening,
+    // They come early, because a description that is too long loses its later parts.
+    ...doubtsMarkdown(i === undefined ? gatheredDoubts(run) : awaitedChildDoubts(run, i)),
     ...(scope === undefined ? coverageTotals(run) : []),
     ...features.flatMap((feature) => feature.pullRequestLines?.(run, i) ?? []),
     flags.needed,
@@ -132,8 +137,10 @@ function flagBlocks(run: Run, i?: number) {
       3000,
     ).join("\n");
   const [flags, warned] = [list(raised("flags")), list(raised("warned"))];
+  const isLeft = i !== undefined && defersDoubts(run, i);
+  const purpose = isLeft ? "for the review of the whole change" : "that need your approval";
   return {
-    needed: flags && `**Red flags that need your approval**\n${flags}`,
+    needed: flags && `**Red flags ${purpose}**\n${flags}`,
     noted: warned && folded("Red flags for your information", warned),
   };
 }
@@ -181,7 +188,9 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
   const subject = plainIn(run, issue.title, 120) || `Issue ${issue.number}`;
   const title = conventionalTitleOf(run, subject) ?? subject;
   if (draft) {
-    const parts = [`Part of #${issue.number}. ${early}`, forPrograms(finalRecord(run))];
+    // Whoever lets CI start on the draft must know what it will run.
+    const doubts = doubtsMarkdown(gatheredDoubts(run));
+    const parts = [`Part of #${issue.number}. ${early}`, ...doubts, forPrograms(finalRecord(run))];
     return { title, body: templateAbove(run, parts) + parts.join("\n\n") };
   }
   const merger = parent ? ` The gate of #${parent.issue} merges it.` : "";

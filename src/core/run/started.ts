@@ -156,6 +156,8 @@ export interface Started {
   readonly announcesReady?: true;
   /** Units are solved while one that they need waits for a review. In older runs they wait. */
   readonly worksAhead?: true;
+  /** Doubts about units are gathered for the final gate. In older runs each unit waits. */
+  readonly gathersDoubts?: true;
   /** A brief's wrong guess at a result needs no review. In older runs it holds the gate. */
   readonly acceptsGuesses?: true;
   /** An agent plans refactorings for a whole program. Not in older runs, or with an answer book. */
@@ -171,6 +173,8 @@ export interface Started {
   /** Edits of a pull request's description reach Quorum, so its decisions have boxes to tick. */
   readonly hearsTicks?: true;
   readonly ciRoute: CiRoute;
+  /** Without a person, the run branch or its pull request starts a workflow that units do not. */
+  readonly hasCiAfterMerge?: true;
   /** The CI systems besides GitHub Actions that the base showed; absent for none. */
   readonly otherCi?: readonly string[];
   /** A workflow's condition depends on whether a pull request is a draft. Absent: not known. */
@@ -230,6 +234,7 @@ export const isPartOfPlan = ({ parent }: Started): boolean => !!parent && !paren
 export const currentRules = {
   keepsResults: true,
   worksAhead: true,
+  gathersDoubts: true,
   acceptsGuesses: true,
   bindsOnlyAnswers: true,
 } as const satisfies Partial<Started>;

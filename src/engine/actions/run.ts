@@ -18,6 +18,7 @@ import { isDraftTarget } from "../../core/run/unit/merge-order-and-drafts.ts";
 import type { Tree } from "../../core/tree.ts";
 import { publishCheck } from "../../features/check/engine/pull-request.ts";
 import { finalGate } from "../../features/final-pull-request/report.ts";
+import { gatheredDoubts } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { publishVote } from "../../features/vote/engine/pull-requests.ts";
 import { workInProgress } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
@@ -104,6 +105,10 @@ export async function openFinal(
     body,
     draft: !mustBeReady && (draft || isDraftTarget(run, base)),
   };
+  const isGated = run.phase.kind === "closing";
+  // Otherwise the last unit's passed gate would let the doubts be merged for a moment.
+  const isGatedFirst = isGated && gatheredDoubts(run).length > 0;
+  if (isGatedFirst) await postFinalGate(action, context);
   const made = await github.propose(wanted);
   if (!made.ok) {
     if ((await github.head(head)) === null) return [missingBranchEvent(run, now())];
@@ -112,8 +117,7 @@ export async function openFinal(
     throw new OutsideError(message, { outcome: "none", lasting: !made.error.mayLag });
   }
   if (run.final !== null && !draft) await github.describe(made.value, wanted);
-  const isGated = run.phase.kind === "closing";
-  if (isGated) await postFinalGate(action, context);
+  if (isGated && !isGatedFirst) await postFinalGate(action, context);
   if (!draft) await closeMergedUnits(action, context);
   const gated = isGated && draft && { gated: action.head };
   return [{ kind: "finalOpened", at: now(), pull: made.value, draft, ...gated }];

@@ -18,6 +18,7 @@ import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { backlogProgress, backlogStatus } from "../backlog/report.ts";
 import { changedContracts } from "../contracts/run/edits.ts";
 import { listedDecisions } from "../decisions/run/listed.ts";
+import { gatheredDoubts } from "../final-pull-request/run/gate-and-approvals.ts";
 import { awaitedPackages } from "../new-packages/run.ts";
 import { limitationsIn } from "../summary/report.ts";
 import { hasManualCommits, manualCommits } from "../manual-commits/run.ts";
@@ -145,6 +146,7 @@ export function childView(run: Run): ChildView {
   const decisions = state === "done" ? listedDecisions(run) : [];
   const surprises = state === "done" ? surprisesIn(run) : [];
   const limitations = state === "done" ? limitationsIn(run) : [];
+  const doubts = state === "done" ? gatheredDoubts(run) : [];
   return {
     standing: standings[state],
     because: flat(doing, 300),
@@ -159,6 +161,7 @@ export function childView(run: Run): ChildView {
     ...(surprises.length > 0 && { surprises }),
     ...(limitations.length > 0 && { limitations }),
     ...(state === "done" && memoryOfChild(run)),
+    ...(doubts.length > 0 && { doubts }),
     ...changedContracts(run),
     touched,
     ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),

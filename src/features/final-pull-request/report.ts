@@ -2,6 +2,7 @@
 // check run `quorum/gate`, and the list of amendments.
 import { shortSha } from "../../core/kernel.ts";
 import { problemRemedy } from "../../core/report/blocked.ts";
+import { doubtsMarkdown } from "../../core/report/doubts.ts";
 import { code, flat, neutral, plainIn, prose } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import {
@@ -19,10 +20,9 @@ import { hasProvers, hasUngatedUnit, lacksProverReport } from "../proofs/run.ts"
 import { finalExcuseAsks } from "../red-ci/report.ts";
 import { isAmendment } from "./run/begin.ts";
 import {
-  amendmentFlags,
-  amendmentWeakness,
   approvalsMissing,
   finalStandingOf,
+  gatheredDoubts,
   isFirstGate,
 } from "./run/gate-and-approvals.ts";
 import type { FinalPullEvent } from "./run/state.ts";
@@ -71,9 +71,11 @@ export function finalAsks(
     ...(stack ? ["Its pull request is in a stack, so Quorum does not keep it up to date."] : []),
     ...(stack === "upper" ? ["Merging it also merges the pull requests below it."] : []),
   ].join(" ");
+  const hasDoubts = approvalsMissing(run) > 0 && gatheredDoubts(run).length > 0;
+  const first = hasDoubts ? " Its gate lists doubts, which need an approving review first." : "";
   return [
     ...(unapproved ? [approvalRequest(run, run.final?.pull ?? null, unapproved)] : []),
-    { because, ask: `Review and merge ${pullOf(run)}.` },
+    { because, ask: `Review and merge ${pullOf(run)}.${first}` },
   ];
 }
 
@@ -233,17 +235,14 @@ export function finalGate(run: Run, draft: boolean) {
 
 function unreviewedGate(run: Run) {
   const missing = many(approvalsMissing(run), "more approving review");
-  const flags = neutral(amendmentFlags(run).join(", "), 300);
-  const weakness = run.started.config.merge.approvals ? null : amendmentWeakness(run);
-  const other = weakness
-    ? `A fix was added later, and ${weakness}, so the gate`
-    : "`merge.approvals`";
-  const why = flags ? `A later fix has red flags (${flags}), so the gate` : other;
+  const doubts = doubtsMarkdown(gatheredDoubts(run));
+  const who = run.started.config.merge.approvals ? "`merge.approvals`" : "The gate";
+  const demand = `${who} requires ${missing} of this commit, by people with write access.`;
   return {
     status: "completed",
     conclusion: "action_required",
     title: `Waiting: ${missing}`,
-    summary: `${why} requires ${missing} of this commit, by people with write access.`,
+    summary: [demand, ...doubts].join("\n\n"),
   } as const;
 }
 

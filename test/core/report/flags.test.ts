@@ -1,6 +1,6 @@
 // Describes the red flags of elected code.
 import { describe, expect, it } from "vitest";
-import { explainFlags, flagLine } from "../../../src/core/report/gate.ts";
+import { flagMeanings, flagLine } from "../../../src/core/report/gate.ts";
 import { elect, opened, planOf, plus, unit } from "../run/facts.ts";
 
 describe("the report on red flags", () => {
@@ -13,7 +13,7 @@ describe("the report on red flags", () => {
 
   it("says what flags mean, in the table's order, and nothing of unknown ones", () => {
     expect(
-      explainFlags(["swallowed", "large", "constructor"]).map((line) => line.slice(0, 14)),
+      flagMeanings(["large", "swallowed", "constructor"]).map((line) => line.slice(0, 14)),
     ).toEqual(["- `large`: The", "- `swallowed`:"]);
   });
 });

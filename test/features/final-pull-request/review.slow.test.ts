@@ -113,7 +113,7 @@ it("holds the gate for an approval of the head once an amendment has a red flag"
   });
   expect(readyFinalGate(polled(pushed, "green"))).toMatchObject({
     conclusion: "action_required",
-    summary: expect.stringContaining("red flags (api-broken)"),
+    summary: expect.stringMatching(/`api-broken`: .*\n {2}- a later fix/),
   });
   expect(readyFinalGate(polled(pushed, "green", ["ann"])).conclusion).toBe("success");
 });
@@ -156,7 +156,7 @@ it.each<[string, object, number]>([
   };
   expect(gateWith(kind, tests)).toMatchObject({
     conclusion: "action_required",
-    summary: expect.stringContaining(`A fix was added later, and ${weakness}`),
+    summary: expect.stringContaining(`${weakness} (a later fix)`),
   });
   expect(gateWith(kind, tests, ["ann"]).conclusion).toBe("success");
   expect(gateWith({}, 1).conclusion).toBe("success");

@@ -20,7 +20,7 @@ import {
 } from "../../../features/conventions/model/titles-and-scopes.ts";
 import type { Api } from "../api/request.ts";
 import type { RepositoryPlace } from "../webhook/payload.ts";
-import { ciRoute, ciWithToken } from "./workflow-filters.ts";
+import { ciRoute, ciWithToken, startsAfterMerge } from "./workflow-filters.ts";
 
 interface Base {
   readonly branch: string;
@@ -41,9 +41,14 @@ export function ciTerms(
   run: RunId,
   { branch, tree, config, rules }: Base,
   more: { readonly url: string; readonly hasOtherCi: boolean },
-): Pick<Started, "ciRoute" | "workflowToken"> {
+): Pick<Started, "ciRoute" | "hasCiAfterMerge" | "workflowToken"> {
   const branches = branchesOf(branch, run);
-  if (!usesWorkflowToken(place.repository)) return { ciRoute: ciRoute(tree, config, branches) };
+  if (!usesWorkflowToken(place.repository)) {
+    return {
+      ciRoute: ciRoute(tree, config, branches),
+      ...(startsAfterMerge(tree, branches) && { hasCiAfterMerge: true }),
+    };
+  }
   const { route, unstarted, finalCovers } = ciWithToken(tree, config, branches);
   const isRuled =
     rules !== null &&

@@ -61,6 +61,20 @@ function routeOf(all: readonly Triggers[], config: Config, branches: Branches): 
   return late ? "line" : "none";
 }
 
+/** Whether a merge into the run branch brings code to a workflow that has not run it as a unit. */
+export const startsAfterMerge = (tree: Tree, { base, line, unit }: Branches): boolean =>
+  [...workflowsOf(tree).values()].some((on) => {
+    if (pushStarts(on, unit)) return false;
+    const pulls = ["pull_request", "pull_request_target"].flatMap(
+      (one) => filtersOf(on, one) ?? [],
+    );
+    const startsLater = (read: Filters): boolean =>
+      passesBranchFilter(read, line)
+        ? (read.types?.includes("closed") ?? false)
+        : passesBranchFilter(read, base);
+    return pushStarts(on, line) || pulls.some(startsLater);
+  });
+
 /**
  * The route with a workflow's token, for which only `pull_request` starts anything.
  * @returns also the paths of the workflows that only an App would start, and whether the final

@@ -3,6 +3,7 @@ import { partsText } from "../../../features/child-runs/report.ts";
 import { branchOf } from "../../../features/child-runs/run/parent.ts";
 import { contractsText } from "../../../features/contracts/report.ts";
 import { overruleHint } from "../../../features/decisions/report.ts";
+import { gatheredDoubts } from "../../../features/final-pull-request/run/gate-and-approvals.ts";
 import { generatedText } from "../../../features/generated-files/report.ts";
 import { packageNamesOf } from "../../../features/new-packages/report.ts";
 import { awaitedPackages } from "../../../features/new-packages/run.ts";
@@ -18,7 +19,8 @@ import { currentDeliveryOf } from "../../run/delivery.ts";
 import { draftBranch, runBranch, type RunId } from "../../run/names.ts";
 import { allQuestions, questionOf } from "../../run/question.ts";
 import type { Run } from "../../run/state.ts";
-import { verdictOf } from "../../run/unit/gate-and-weak-evidence.ts";
+import { awaitedChildDoubts, verdictOf } from "../../run/unit/gate-and-weak-evidence.ts";
+import { doubtsText } from "../doubts.ts";
 import { reviewNotesText } from "../review-notes.ts";
 import { draftsOf, questionText, remedyOf } from "../blocked.ts";
 import { blockingBudget, doubledBudgetText, interruptedCost, usageText } from "../budget.ts";
@@ -67,8 +69,12 @@ export function endingText(run: Run, place: LocalRunPlace): string {
     ...partsText(run),
   ];
   const reviews = place.reviews ?? awaitedReviewsOf(run, () => null);
+  const isDone = run.phase.kind === "done";
+  const state = isDone && reviews.length > 0 ? "needs a person" : headlineOf(run).state;
+  const doubts = isDone ? "" : doubtsText(gatheredDoubts(run));
   const steps = [
     ...outcomeText(run, reviews),
+    ...(doubts === "" ? [] : [`The merged units will need your review at the end:\n${doubts}`]),
     ...resultParagraphs(run, place),
     ...draftsOf(run).map(({ id, name }) => `Best draft of ${name}: ${draftFile(folder, id)}`),
     ...approvalParagraphs(run, place, reviews),
@@ -79,9 +85,9 @@ export function endingText(run: Run, place: LocalRunPlace): string {
   // A run without a result has no evidence, so only its journal tells more.
   const hasEvidence = notes.length > 0;
   return [
-    `Quorum: ${statusLine(run)}\n${usageText(run.spend)}${interruptedCost(run.spend)}`,
+    `Quorum: ${statusLine(run, state)}\n${usageText(run.spend)}${interruptedCost(run.spend)}`,
     ...(hasEvidence ? [joinNotes([...notes, `Full evidence: ${evidenceFile(folder)}`])] : []),
-    steps.join(run.phase.kind === "done" && !run.noChange ? "\n" : "\n\n"),
+    steps.join(state === "done" && !run.noChange ? "\n" : "\n\n"),
     replayText(place),
   ].join("\n\n");
 }
@@ -218,6 +224,7 @@ export function outcomeText(run: Run, reviews: readonly AwaitedReview[] = []): r
     case "done":
       if (run.noChange)
         return [`${capitalize(headlineOf(run).doing)}.`, visible(run.noChange.reply)];
+      if (reviews.length > 0) return [`The change is on the branch ${resultBranchOf(run)}.`];
       return [`The change is verified and ready to merge from the branch ${resultBranchOf(run)}.`];
     case "failed":
       return [`The run failed: ${sentence(phase.because, 1200)}`];
@@ -323,12 +330,27 @@ export interface AwaitedReview {
   readonly subject: string;
 }
 
-/** The approving reviews that the units of a local run and of its child runs wait for. */
+/** What `--approve` takes for the review of a finished run. */
+export const finalReviewName = "all";
+
+/** One review covers all gathered doubts. If they are about one unit, it goes by that name. */
+function finalReviewOf(run: Run): readonly AwaitedReview[] {
+  const { started, final, branch } = run;
+  const doubts = started.gathersDoubts ? gatheredDoubts(run) : [];
+  if (!doubts[0] || !final || final.merged || branch.head === null) return [];
+  const name = doubts.length === 1 ? doubts[0].unit : finalReviewName;
+  const range = `${shortSha(started.base.head)}..${shortSha(branch.head)}`;
+  const text = `Before you merge it, the change needs your review:\n${doubtsText(doubts)}`;
+  return [{ name, pull: final.pull, head: branch.head, range, text, subject: branch.head }];
+}
+
+/** The approving reviews that a local run, its units and those of its child runs need. */
 export function awaitedReviewsOf(
   run: Run,
   read: (id: RunId) => Run | null,
   prefix = "",
 ): readonly AwaitedReview[] {
+  if (run.phase.kind === "done" && !run.started.parent) return finalReviewOf(run);
   if (run.phase.kind !== "units") return [];
   return run.active.flatMap((i) => {
     const [unit, state] = [run.plan.units[i], run.units[i]];
@@ -346,6 +368,7 @@ export function awaitedReviewsOf(
     const text = [
       `${name} “${flat(unit.title, 80)}”: ${flat(reasons.join("; "), 4000)}`,
       ...flagMeanings([...(phase.won?.flags ?? []), ...(manual?.flags ?? [])], state, exact),
+      ...[doubtsText(awaitedChildDoubts(run, i))].filter(Boolean),
     ].join("\n");
     const subject = JSON.stringify([
       pull,

@@ -7,6 +7,8 @@ import { advisoryFlags } from "../../../features/new-packages/run.ts";
 import { hasProvers, isProofUnit, onlyProves } from "../../../features/proofs/run.ts";
 import { awaitsRound } from "../../../features/review-comments/run/remarks.ts";
 import { isChild } from "../../brief/brief.ts";
+import { hasLostVote } from "../../election/outcome.ts";
+import { holdsRunBranch, reasonsOf, type Doubts } from "../../gate/doubts.ts";
 import { evaluateGate, needsPerson, type GateInput, type GateVerdict } from "../../gate/gate.ts";
 import { isKnownSystem } from "../../gate/what-counts-as-ci.ts";
 import type { Sha } from "../../kernel.ts";
@@ -14,7 +16,8 @@ import { isProse } from "../../red-flags/test-and-protected-paths.ts";
 import { withoutShellSyntax } from "../../text/sanitize.ts";
 import type { GateConclusion } from "../action.ts";
 import type { Run } from "../state.ts";
-import { ciRouteOf, usesSandbox } from "./terms.ts";
+import { winnerOf, type UnitState } from "./state.ts";
+import { ciRouteOf, gathersDoubts, usesSandbox } from "./terms.ts";
 
 /** The gate's verdict on a unit as it stands. */
 export const verdictOf = (run: Run, i: number): GateVerdict => evaluateGate(gateInputOf(run, i));
@@ -28,6 +31,7 @@ export function gateInputOf(run: Run, i: number): GateInput {
   const { pastesTitles = true } = run.started.conventions ?? {};
   const title = pastesTitles ? withoutShellSyntax(planned) : planned;
   const reworded = run.rewordings?.findLast((one) => one.pull === state?.pull && one.title);
+  const isDeferred = defersDoubts(run, i);
   return {
     title: reworded?.title ?? conventionalTitleOf(run, title, i) ?? title,
     // GitHub's message for a squash keeps the trailers of a person's commits.
@@ -49,18 +53,75 @@ export function gateInputOf(run: Run, i: number): GateInput {
     ciDemanded: demandsCi(run),
     status: phase?.status ?? null,
     hasRemarks: awaitsRound(run, state?.pull ?? null) || hasUnreadMessage(run),
-    flags: [
-      ...(phase?.won?.flags ?? []),
-      ...(state?.manual?.flags ?? []),
-      ...childFlags(state),
-      ...advisoryFlags(state),
-      ...[(phase && weaknessOfUnit(run, i)) ?? []].flat(),
-    ],
+    flags: isDeferred ? [] : approvalReasons(run, i),
     approvalsMin: run.branch.name === base.branch && !parent ? (config.merge.approvals ?? 0) : 0,
     measures: measuredBarsOf(run, i, phase?.push?.onto ?? null),
-    toAccept: linesToAccept(run, i),
+    toAccept: isDeferred ? [] : linesToAccept(run, i),
   };
 }
+
+function approvalReasons(run: Run, i: number): readonly string[] {
+  const state = run.units[i];
+  const phase = state?.phase.kind === "elected" ? state.phase : null;
+  return [
+    ...(phase?.won?.flags ?? []),
+    ...outsideFlags(state),
+    ...[(phase && weaknessOfUnit(run, i)) ?? []].flat(),
+    ...reasonsOf(awaitedChildDoubts(run, i)),
+  ];
+}
+
+/** The flags on commits of others and on packages. No voter has judged that code. */
+const outsideFlags = (state: UnitState | undefined): readonly string[] => [
+  ...(state?.manual?.flags ?? []),
+  ...childFlags(state),
+  ...advisoryFlags(state),
+];
+
+/** Whether a later gate asks about the unit's doubts. If one of them cannot wait, none does. */
+export function defersDoubts(run: Run, i: number): boolean {
+  const [state, { config, hasCiAfterMerge }] = [run.units[i], run.started];
+  if (!gathersDoubts(run) || outsideFlags(state).length > 0) return false;
+  const terms = {
+    switches: config.redFlags,
+    namesTests: usesSandbox(run) && !run.findings?.test.byExitCode,
+    // A system that is silent on units may still build the final pull request.
+    reachesMoreCi: hasCiAfterMerge === true || (run.silentCi ?? []).length > 0,
+  };
+  return !winnerOf(state)?.flags.some((id) => holdsRunBranch(id, terms));
+}
+
+/**
+ * The doubts about the unit's own change, if there are any.
+ * @param toAccept what a person has to accept besides red flags and weak evidence.
+ */
+export function doubtsOfUnit(
+  run: Run,
+  i: number,
+  toAccept = linesToAccept(run, i),
+): readonly Doubts[] {
+  const [state, won] = [run.units[i], winnerOf(run.units[i])];
+  const flags = [...(won?.flags ?? []), ...outsideFlags(state)];
+  const objections = won && hasLostVote(won) ? won.objections : [];
+  const notes = [weaknessOfUnit(run, i) ?? [], toAccept, objections].flat();
+  if (!state || flags.length + notes.length === 0) return [];
+  const lines = [won, state.manual]
+    .flatMap((one) => one?.flagged ?? [])
+    .filter(({ id }) => flags.includes(id));
+  const issue = state.child?.issue ?? run.started.issue.number;
+  return [{ issue, unit: run.plan.units[i]?.id ?? "", pull: state.pull, flags, lines, notes }];
+}
+
+/** What the unit's child run has gathered. */
+export const childDoubts = ({ units, plan }: Run, i: number): readonly Doubts[] =>
+  (units[i]?.child?.view?.doubts ?? []).map((one) => ({
+    ...one,
+    unit: `${plan.units[i]?.id ?? ""}.${one.unit}`,
+  }));
+
+/** The same if the unit's own gate asks about it, because it is the last before the base branch. */
+export const awaitedChildDoubts = (run: Run, i: number): readonly Doubts[] =>
+  gathersDoubts(run) ? [] : childDoubts(run, i);
 
 function checksOf({ findings }: Run): Pick<GateInput, "checks"> {
   if (findings?.test.isBuildOnly) return { checks: "the checks that need no tests" };
@@ -114,7 +175,7 @@ function weaknessOfRun(run: Run): string | null {
 /**
  * Why this unit needs a review, or null. The units of a child run have passed a gate of their own.
  */
-export function weaknessOfUnit(run: Run, i: number): string | null {
+function weaknessOfUnit(run: Run, i: number): string | null {
   const [unit, state, test] = [run.plan.units[i], run.units[i], run.findings?.test];
   if (state?.phase.kind !== "elected" && state?.phase.kind !== "merged") return null;
   // The runs of earlier releases, which did not time their tests, keep their rules.

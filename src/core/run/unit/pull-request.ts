@@ -1,6 +1,7 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
 import { handleRedChildCi } from "../../../features/child-runs/run/parallel-parts.ts";
 import { blockUntilBranchRead, hasManualCommits } from "../../../features/manual-commits/run.ts";
+import { linesToAccept } from "../../../features/measurements/run/unit.ts";
 import { ciLogsOf } from "../../../features/red-ci/model/failure-logs.ts";
 import { isChild } from "../../brief/brief.ts";
 import { awaitsCi, awaitsStart, readingOf } from "../../gate/ci-passed-or-failed.ts";
@@ -9,9 +10,11 @@ import type { EventOf } from "../event.ts";
 import { withSilentCi } from "../poll-and-status-intervals.ts";
 import { withMergeCommit, type Run } from "../state.ts";
 import { blockKeepingWinner, evidenceMax, startNextAttempt } from "./attempts.ts";
+import { defersDoubts, doubtsOfUnit, gateInputOf } from "./gate-and-weak-evidence.ts";
 import { completesRun } from "./merge-order-and-drafts.ts";
 import { markStatusStale, releaseDependents, withUnit, withUnitAndStatus } from "./plan.ts";
 import { blockedPhase, winnerOf, type TransitionContext, type UnitState } from "./state.ts";
+import { gathersDoubts } from "./terms.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
 export function recordUnitPush(state: UnitState, event: EventOf<"pushed">): UnitState {
@@ -153,6 +156,13 @@ export function recordUnitMerge(run: Run, event: Omit<EventOf<"merged">, "kind" 
 function finishUnit(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "commit">): Run {
   const pull = run.single ? (run.units[i]?.pull ?? null) : null;
   const final = pull === null ? run.final : { pull, draft: false };
-  const after = withUnitAndStatus({ ...run, final }, i, (s) => markUnitMerged(s, merge));
+  const merged = withUnitAndStatus({ ...run, final }, i, (s) => markUnitMerged(s, merge));
+  // A unit that had to wait for its review may have been merged by hand without one.
+  const { status } = gateInputOf(run, i);
+  const isAccepted =
+    !defersDoubts(run, i) && status?.head === merge.head && status.approvedBy.length > 0;
+  const [doubts] =
+    gathersDoubts(run) && !isAccepted ? doubtsOfUnit(merged, i, linesToAccept(run, i)) : [];
+  const after = doubts ? withUnit(merged, i, (s) => ({ ...s, doubts })) : merged;
   return releaseDependents(after, i, run.branch.head ?? merge.commit);
 }

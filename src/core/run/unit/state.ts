@@ -11,6 +11,7 @@ import type { Election, QuestionRow } from "../../election/election.ts";
 import type { Winner } from "../../election/outcome.ts";
 import type { Deferral } from "../../gate/branch-rules.ts";
 import type { CiReading } from "../../gate/ci-passed-or-failed.ts";
+import type { Doubts } from "../../gate/doubts.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Edit } from "../../patch/edit.ts";
 import type { PartRun } from "../../verify/affected-tests.ts";
@@ -62,6 +63,8 @@ export interface UnitState {
   readonly prepared?: FilesPrepared;
   /** Those who pressed Approve on the gate of this head. */
   readonly approval?: { readonly head: Sha; readonly by: readonly string[] };
+  /** What it was merged with, and the final gate has to ask about. */
+  readonly doubts?: Doubts;
   /** What people changed on the branch. */
   readonly manual?: ManualChange;
   /** Why it ended without a change. Its phase is then `merged`, without a winner. */

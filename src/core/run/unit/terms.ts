@@ -20,6 +20,12 @@ export function testWriters({ vote, roles, shortPrompts }: Started["config"]) {
   return { testAuthors, withTests: testAuthors === 0 };
 }
 
+/** Whether units go into a run branch, so that a later gate can ask about their doubts. */
+export const gathersDoubts = ({ started, single }: Run): boolean =>
+  started.gathersDoubts === true &&
+  started.config.merge.into === "line" &&
+  (!single || started.parent !== undefined);
+
 /** What the transitions of one unit need to know. */
 export function unitContext(run: Run, i: number): TransitionContext {
   const planUnit = run.plan.units[i];
@@ -34,7 +40,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
     rebriefs:
       !planUnit.starter && !run.started.followsUp && vote.replan && (!duty || duty.kind === "fix"),
     keepsResults: run.started.keepsResults === true,
-    single: run.single,
+    single: run.single && !gathersDoubts(run),
   };
 }
 

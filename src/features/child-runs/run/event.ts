@@ -1,6 +1,7 @@
 // What a run and its child runs know of each other: facts in the journals of both.
 import type { Question, Requirement } from "../../../core/brief/brief.ts";
 import type { Decision, Overruling, Surprise } from "../../../core/election/examination.ts";
+import type { Doubts } from "../../../core/gate/doubts.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import type { BudgetLimit, InterruptedCalls, SpendSum } from "../../../core/run/spend.ts";
@@ -86,6 +87,8 @@ export interface ChildView {
   /** In a backlog: what people settled besides, and what it did to the points of earlier issues. */
   readonly settled?: readonly { readonly by: string; readonly says: string }[];
   readonly overruled?: readonly Overruling[];
+  /** What no person has accepted of its units and of those of its descendants, once it is done. */
+  readonly doubts?: readonly Doubts[];
   /** Requirements that it was given, and whose contracts people changed or removed. */
   readonly contracts?: readonly Requirement[];
   /** Somebody else pushed to its run branch: a person must approve what is in it. */

@@ -1,7 +1,9 @@
 // What the gate says of the final pull request's head after it became ready, and which approvals it
 // lacks.
+import type { Doubts } from "../../../core/gate/doubts.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { weaknessOfUnit } from "../../../core/run/unit/gate-and-weak-evidence.ts";
+import { childDoubts, doubtsOfUnit } from "../../../core/run/unit/gate-and-weak-evidence.ts";
+import { gathersDoubts } from "../../../core/run/unit/terms.ts";
 import { hasPendingDemand, lateDemandsOf } from "../../messages/run/state.ts";
 import { lacksProverReport } from "../../proofs/run.ts";
 import { hasReceipts } from "../../review-comments/run/remarks.ts";
@@ -14,7 +16,7 @@ import { isCiRunning } from "./updates-from-base.ts";
  * - unapproved: CI waits for a person to let it start
  * - unjudged: the run is stopped, or CI did not report in time
  * - passed: by the sandbox and CI
- * - unreviewed: one of the last two, but without the approvals that settings or red flags require
+ * - unreviewed: one of the last two, but without the approvals that settings or doubts require
  */
 type Standing = "failed" | "waiting" | "unapproved" | "unjudged" | "passed" | "unreviewed";
 
@@ -26,32 +28,24 @@ export function finalStandingOf(run: Run): Standing {
 
 /** How many more people must approve the final pull request's head. */
 export function approvalsMissing(run: Run): number {
-  const forFlags = hasUnreviewedFix(run) ? 1 : 0;
-  const required = Math.max(run.started.config.merge.approvals ?? 0, forFlags);
-  return Math.max(0, required - (run.review?.approvedBy.length ?? 0));
+  return Math.max(0, approvalsRequired(run) - (run.review?.approvedBy.length ?? 0));
 }
 
-const hasUnreviewedFix = (run: Run): boolean =>
-  amendmentFlags(run).length > 0 || amendmentWeakness(run) !== null;
+const approvalsRequired = (run: Run): number =>
+  Math.max(run.started.config.merge.approvals ?? 0, gatheredDoubts(run).length > 0 ? 1 : 0);
 
-/** Why the evidence for a pushed amendment is too weak, by the rule for units; null if none is. */
-export function amendmentWeakness(run: Run): string | null {
-  const [first = null] = run.units.flatMap(({ phase }, i) =>
-    isAmendment(run, i) && phase.kind === "merged" ? (weaknessOfUnit(run, i) ?? []) : [],
-  );
-  return first;
-}
-
-/** The red flags of pushed amendments, which had no gate of their own to ask for a person. */
-export function amendmentFlags(run: Run): readonly string[] {
-  const flags = run.units.flatMap(({ phase, conflicts = [] }, i) => {
-    if (!isAmendment(run, i) || phase.kind !== "merged" || !phase.won) return [];
-    const edited = [...phase.won.code, ...phase.won.tests].map(({ path }): string => path);
-    const lost = conflicts.filter((path) => !edited.includes(path));
-    return [...phase.won.flags, ...lost.map((path) => `the change to ${path} was lost in a merge`)];
+/** The doubts about what is on the run branch that no earlier gate has put to a person. */
+export const gatheredDoubts = (run: Run): readonly Doubts[] =>
+  run.units.flatMap(({ phase, skipped, doubts, conflicts = [] }, i) => {
+    if (phase.kind !== "merged" || skipped !== undefined) return [];
+    if (!isAmendment(run, i))
+      return gathersDoubts(run) ? childDoubts(run, i).concat(doubts ?? []) : [];
+    const edited = phase.won && [...phase.won.code, ...phase.won.tests];
+    const lost = conflicts
+      .filter((path) => edited?.every((edit) => edit.path !== path))
+      .map((path) => `the change to ${path} was lost in a merge`);
+    return doubtsOfUnit(run, i, lost);
   });
-  return [...new Set(flags)];
-}
 
 function standingByChecks(run: Run): Standing {
   const { review, branch, branchCi, problem, phase } = run;
@@ -68,12 +62,11 @@ function standingByChecks(run: Run): Standing {
 
 /** Whether the gate with which the pull request became ready still holds. */
 export function isFirstGate(run: Run): boolean {
-  const { review, branch, started } = run;
+  const { review, branch } = run;
   if (review?.gate !== null || review.first !== branch.head || lacksProverReport(run)) return false;
   if (lateDemandsOf(run).length > 0 || hasReceipts(run, run.final?.pull)) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
-  const countsApprovals = !!started.config.merge.approvals || hasUnreviewedFix(run);
-  if (countsApprovals && review.base) return false;
+  if (approvalsRequired(run) > 0 && review.base) return false;
   return finalStandingOf(run) !== "failed";
 }
 

@@ -6,7 +6,7 @@ import type { Sha } from "../../../core/kernel.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import { isPartOfPlan } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { usesSandbox } from "../../../core/run/unit/terms.ts";
+import { gathersDoubts, usesSandbox } from "../../../core/run/unit/terms.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import { disputedDecisions } from "../../decisions/run/listed.ts";
 import { changedAnswerLines } from "../../memory/run.ts";
@@ -79,9 +79,9 @@ const linesForPerson = (run: Run, r: Requirement): readonly string[] => [
     : []),
 ];
 
-/** What a person must have seen before the gate merges unit `i`; people merge a single unit. */
+/** What a person must accept of unit `i`; nothing if people merge its pull request themselves. */
 export function linesToAccept(run: Run, i: number): readonly string[] {
-  if (run.single) return [];
+  if (run.single && !gathersDoubts(run)) return [];
   const lines = requirementsCompletedBy(run, i).flatMap((r) => linesForPerson(run, r));
   const phase = run.units[i]?.phase;
   const won = phase?.kind === "elected" ? phase.won : null;

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { simulatedAgents } from "../../../../lab/simulate/agents.ts";
 import { simulatedSandbox } from "../../../../lab/simulate/craft.ts";
 import { random } from "../../../../lab/simulate/random.ts";
+import { flagging } from "../../../engine/flagging.ts";
 import { firstIsUnclear, threeIssues } from "../../../features/backlog/backlog.ts";
 import { closedBy, fileBacklog } from "../../../flows/backlog.ts";
 import { name, settings } from "../../../flows/stage.ts";
@@ -10,7 +11,7 @@ import { quickStage } from "./stage.ts";
 
 it("does all that it can in one job, and the rest when the halted part is closed", async () => {
   const s = await quickStage({
-    agents: firstIsUnclear(simulatedAgents({ plan: threeIssues })),
+    agents: firstIsUnclear(flagging("capability")(simulatedAgents({ plan: threeIssues }))),
     sandbox: simulatedSandbox(
       random("never out of slots"),
       async () => {},
@@ -36,5 +37,13 @@ it("does all that it can in one job, and the rest when the halted part is closed
   expect(await s.job()).toBe("idle");
   expect((await s.status(parent))?.body).toContain("ready for review · 2 issues in");
   expect(closedBy((await s.pulls()).at(-1)?.body)).toEqual([parent, 2, 3]);
+
+  const final = (await s.pulls()).at(-1);
+  const gate = () => s.check(final?.head.sha ?? "", "quorum/gate");
+  expect(final?.body).toMatch(/`capability`[^]*issue #2, in[^]*issue #3, in/);
+  expect(await gate()).toMatchObject({ conclusion: "action_required" });
+  await s.admin.review(name, "ann", final?.number ?? 0, "APPROVE");
+  expect(await s.job()).toBe("idle");
+  expect(await gate()).toMatchObject({ conclusion: "success" });
   expect(s.logged).toEqual([]);
 });

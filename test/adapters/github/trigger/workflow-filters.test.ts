@@ -5,6 +5,7 @@ import {
   admitsBranch,
   ciRoute,
   matchesBranchPattern,
+  startsAfterMerge,
 } from "../../../../src/adapters/github/trigger/workflow-filters.ts";
 import { renderWorkflow } from "../../../../src/cli/init/workflow.ts";
 import { parseConfig } from "../../../../src/core/config/parse.ts";
@@ -136,4 +137,17 @@ describe("a filter pattern", () => {
     });
     expect(spent).toBeLessThan(2000);
   });
+});
+
+it.each([
+  ["[push, pull_request]", false],
+  ["{push: {branches: [main]}, pull_request: null}", false],
+  ["{push: {branches: ['quorum/**']}, pull_request: {branches: [main]}}", false],
+  ["{push: {branches-ignore: ['**.u*']}, pull_request: null}", true],
+  ["{pull_request: {branches: [main]}}", true],
+  ["{pull_request_target: {branches: [main]}}", true],
+  ["{pull_request: {types: [closed]}}", true],
+])("a merge into the run branch brings code to more CI with %s: %s", (on, starts) => {
+  const tree = treeOf({ ".github/workflows/ci.yml": `on: ${on}\njobs: {}\n` });
+  expect(startsAfterMerge(tree, branches)).toBe(starts);
 });

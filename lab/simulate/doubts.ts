@@ -1,0 +1,28 @@
+// Checks that no final gate passes flagged code that no person has approved.
+import type { Run } from "../../src/core/run/state.ts";
+import type { Repository } from "../../src/engine/ports.ts";
+import type { Hub } from "./hub.ts";
+
+/** Notes what a check run allows. */
+export function recordGate(hub: Hub, check: Parameters<Repository["check"]>[0]): void {
+  const { head, conclusion, externalId } = check;
+  if (conclusion === "success") hub.passed.add(head);
+  const [, run, name] = /^(\d+\/(.+)):final:/.exec(externalId) ?? [];
+  if (!run || (conclusion !== "success" && conclusion !== "neutral")) return;
+  const pull = hub.pulls.find(({ branch }) => branch === `quorum/${name}`);
+  if (!pull?.approvedBy.length) hub.passedUnreviewed.add(run);
+}
+
+/** It goes by the winners and by GitHub's reviews, not by what the runs have gathered. */
+export function unreviewedFlags(hub: Hub, runs: readonly Run[]): readonly string[] {
+  const isFlagged = ({ units, amendments }: Run): boolean =>
+    units.slice(0, amendments?.from).some(({ phase, pull, child, skipped }) => {
+      if (phase.kind !== "merged" || skipped !== undefined) return false;
+      if (hub.pulls.some((one) => one.number === pull && one.approvedBy.length > 0)) return false;
+      const below = runs.find(({ started }) => started.run === child?.run);
+      return below ? isFlagged(below) : (phase.won?.flags.length ?? 0) > 0;
+    });
+  return runs
+    .filter((run) => hub.passedUnreviewed.has(run.started.run) && isFlagged(run))
+    .map(({ started }) => `the final gate of ${started.run} passed a red flag without a review`);
+}
