@@ -9,7 +9,7 @@ import { newPackagesFeature } from "./new-packages/report.ts";
 import { newProjectFeature } from "./new-project/report.ts";
 import { proofsFeature } from "./proofs/report.ts";
 import { summaryFeature } from "./summary/report.ts";
-import { workflowPatchesFeature } from "./workflow-patches/report.ts";
+import { withheldPatchesFeature } from "./withheld-patches/report.ts";
 
 export const features: readonly Feature[] = [
   summaryFeature,
@@ -18,7 +18,7 @@ export const features: readonly Feature[] = [
   layoutFeature,
   manualCommitsFeature,
   newPackagesFeature,
-  workflowPatchesFeature,
+  withheldPatchesFeature,
   generatedFilesFeature,
   newProjectFeature,
   proofsFeature,

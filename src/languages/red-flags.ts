@@ -84,7 +84,7 @@ export interface FlagRules {
   readonly keepsClassesLocal?: RegExp;
   /** Without it, any change to a signature but a new optional parameter breaks callers. */
   readonly dynamicCalls?: DynamicCalls;
-  /** Manifests, lockfiles and tool settings that Quorum never writes, in lowercase. */
+  /** Manifests, lockfiles and tool settings that agents may not write freely, in lowercase. */
   readonly protectedFiles?: ReadonlySet<string>;
   /** By function name, the argument that is a timeout or tolerance; -1 is the last. */
   readonly toleranceCalls?: Readonly<Record<string, number>>;

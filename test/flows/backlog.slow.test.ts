@@ -8,6 +8,7 @@ import { replyTo } from "../cli/new-project.ts";
 import { agents } from "../engine/agents/workplace.ts";
 import { until } from "../until.ts";
 import { closedBy, fileBacklog } from "./backlog.ts";
+import { edit } from "./scripted.ts";
 import { name, realTime, settings, stage, tearDown, type Scene } from "./stage.ts";
 
 afterEach(tearDown);
@@ -205,4 +206,43 @@ it.skipIf(!isolates).each(["code", "tests"])(
     });
   },
   240_000,
+);
+
+it.skipIf(!isolates)(
+  `keeps an issue's new export through a conflict with the base${needsBubblewrap}`,
+  async () => {
+    const sandbox = await opened();
+    onTestFinished(() => sandbox.end());
+    const manifest = (main: string) => ({
+      "package.json": `{\n"name": "own",\n"main": "${main}",\n${withoutTests["package.json"].slice(1)}`,
+    });
+    const exporting = edit("package.json", '"own",', '"own", "exports": {"./*": "./src/*"},');
+    let hasConflict = false;
+    const sample = async (one: Prompt) => {
+      const text = projectReply(one).replace(ofProject, "").replace("../src/", "own/");
+      const corrects = hasConflict && ["code", "examine"].includes(one.about.task.role);
+      if (corrects && !one.turns?.length) return completeSample(one, `ANSWER\n${exporting}`);
+      return completeSample(one, text.startsWith("@@ src/index.js") ? exporting + text : text);
+    };
+    const files = {
+      ...withoutTests,
+      ...manifest("a.js"),
+      ".github/quorum.yml": "vote: {scripts: 0, testAuthors: 1}\nlimits: {testRuns: 1}",
+    };
+    const scene = { sandbox, agents, model: { sample, costMax: () => 0 }, files };
+    const { s, admin, parent, ...b } = await backlog({ ...scene, bare: true }, ["ann", "ann"]);
+    for (const n of b.parts)
+      await admin.editIssue(name, "ann", n, { body: "It doubles a number." });
+    await b.attach();
+    await b.label();
+    const body = (await b.final())?.body;
+    expect(closedBy(body)).toEqual([parent, 1, 2]);
+    expect(body).toContain("`manifest`");
+    hasConflict = true;
+    const earlier = s.events.length;
+    await admin.pushDirectory(name, manifest("b.js"), "Change the entry");
+    const verified = () => s.events.slice(earlier).find(({ kind }) => kind === "verified");
+    await until("the correction is verified", () => verified() !== undefined);
+    expect(verified()).toMatchObject({ verdict: "passed", tests: 2 });
+  },
 );

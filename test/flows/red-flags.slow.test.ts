@@ -25,11 +25,25 @@ it("refuses a workflow change, and hands the person a patch that applies", async
     execFileSync("git", ["-C", s.forge.repositoryDir("octo/hello"), ...args], { encoding: "utf8" });
   expect(git("diff", "--name-only", "main", pull.head.sha)).toBe("round.js\n");
 
-  const input = /A workflow change for you[^]*?```diff\n([^]*?)```/u.exec(pull.body ?? "")?.[1];
+  const input = /A change for you[^]*?```diff\n([^]*?)```/u.exec(pull.body ?? "")?.[1];
   const cwd = scratch();
   write(cwd, { [workflow]: ci });
   execFileSync("git", ["apply"], { cwd, input });
   expect(execFileSync("cat", [workflow], { cwd, encoding: "utf8" })).toContain("[push, pull_");
+});
+
+it("holds a new export for a review, and hands over a script of the same file", async () => {
+  const manifest = '{\n  "main": "a.js",\n  "type": "module",\n  "scripts": {}\n}\n';
+  const allowed = edit("package.json", '  "main": "a.js",', '  "main": "round.js",');
+  const code = fix("round.js") + allowed;
+  const first = `ANSWER\n${code}${edit("package.json", '  "scripts": {}', '  "scripts": {"a": "b"}')}`;
+  const script = { unit: "files: round.js, package.json\ntests: none", code, first };
+  const files = { ...base, "package.json": manifest };
+  const s = await scripted({ ...script, later: `ANSWER\n${allowed}` }, { files });
+  await s.labelled("quorum:auto", request);
+  const { gate, body } = await s.gated();
+  expect(gate).toContain("an approving review is needed: manifest");
+  expect(body).toContain('\n   "main": "round.js",\n   "type": "module",\n-  "scripts": {}\n+');
 });
 
 it.each([

@@ -15,6 +15,7 @@ import {
   type SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
 import type { Install } from "../../languages/tooling.ts";
+import { openManifestActivation } from "./edited-manifests.ts";
 import { holdFolder, layerIn } from "./install/cache.ts";
 import { environmentOf, runOnline, withoutProxySettings } from "./install/install.ts";
 import { cacheKey, openInstaller } from "./install/installer.ts";
@@ -118,6 +119,7 @@ export function openProjects(
 ): Required<Pick<Sandbox, "run" | "prepare">> {
   const installer = openInstaller(workshop, settings);
   const [serve, browserOf] = [openServices(workshop, settings), openBrowser(workshop.folder)];
+  const activate = openManifestActivation();
   const plan = (project: SandboxProject, options?: HostingOptions) =>
     planFor(workshop, settings, checkout, project, { ...options, browser: browserOf(project) });
 
@@ -204,7 +206,11 @@ export function openProjects(
         }
         provisions.push(await library(job, job.project, releases));
         if (!job.registries)
-          return await runBuilt(withRefresh(job), combineProvisions(...provisions), scope);
+          return await runBuilt(
+            activate(withRefresh(job)),
+            combineProvisions(...provisions),
+            scope,
+          );
         const registries = [job, ...installsOf(job.project)].flatMap((one) => one.registries ?? []);
         // The variables of installs would keep the package manager offline.
         const env = { ...host.provision.env, ...withoutProxySettings(job.project.recipe?.env) };

@@ -2,7 +2,7 @@
 // that a program wrote.
 import { isMinified } from "../context/code-index.ts";
 import { diffOf } from "../patch/diff.ts";
-import { isMarkedGenerated } from "../patch/workflow-and-generated-files.ts";
+import { isMarkedGenerated } from "../patch/generated-files.ts";
 import { clipText } from "../text/clip.ts";
 import type { Change, Path, Tree } from "../tree.ts";
 

@@ -5,7 +5,7 @@ import type { MeasureReading } from "../../features/measurements/model.ts";
 import type { SectionReadings } from "../../features/specification/model/section.ts";
 import type { Brief, Question } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
-import type { Generation } from "../patch/workflow-and-generated-files.ts";
+import type { Generation } from "../patch/generated-files.ts";
 import type { FlaggedLine } from "../red-flags/flag.ts";
 import type { Examination, Objection, PastObjections, Vote } from "./examination.ts";
 
@@ -65,7 +65,7 @@ export interface Patch {
   /** What its author wrote in the fields that other features ask for, by their names. */
   readonly stated?: Readonly<Record<string, string>>;
   readonly diff: string;
-  /** The diff of its edits of workflow files, which were refused. */
+  /** The diff of its edits of protected files, which were refused. */
   readonly withheld?: string;
   readonly lines: number;
   /** Red flags that ask for a person at the gate, and those that are only shown. */

@@ -25,7 +25,7 @@ requirementsExample: |-
 
 keysRule: >-
   files: the path#symbol or path of all that changes besides tests, new files and documents too,
-  with commas; none where only tests change. Its authors are shown these. Manifests and CI cannot
+  with commas; none where only tests change. Its authors are shown these. Protected files cannot
   change. tests: where its tests belong, and snapshots that change, or `none`.
 
   Optional: context: what else its authors must see. facts: places and commands that you had to search or

@@ -7,7 +7,7 @@ import { memoizeByText, memoizeWeakly } from "../kernel.ts";
 import { isScript, withMoves } from "../patch/apply.ts";
 import { changedLines } from "../patch/diff.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
-import { isMarkedGenerated } from "../patch/workflow-and-generated-files.ts";
+import { isMarkedGenerated } from "../patch/generated-files.ts";
 import {
   hasFolder,
   isSameEntry,
@@ -22,8 +22,15 @@ import {
 } from "../tree.ts";
 import { codeAfter, codeBefore, firstNewMatch } from "./changed-code.ts";
 import { atFirstChange, type FileReading, type RedFlag, type Switch } from "./flag.ts";
+import { findProtectedPart, isDeclarativeEdit } from "./manifest-edits.ts";
 import { countMovedLines } from "./moved-code.ts";
-import { isBuildFile, isOffLimits, isTestPath, runsScript } from "./test-and-protected-paths.ts";
+import {
+  isBuildFile,
+  isOffLimits,
+  isPartlyEditable,
+  isTestPath,
+  runsScript,
+} from "./test-and-protected-paths.ts";
 import { onlyServesTests } from "./test-support.ts";
 import { outdatedIn } from "./weakened-tests.ts";
 
@@ -159,7 +166,7 @@ export const generated: RedFlag = {
 
 /** These say what may never be committed, whoever wrote it. */
 const binding = wordSet([
-  "file-kind test-touched protected secret proof-escape proof-frozen build-file generated",
+  "file-kind test-touched protected secret proof-escape proof-frozen build-file manifest generated",
 ]);
 /** An author can cause these through a template or a command, where no rule would see them. */
 const needsPerson = wordSet([
@@ -253,10 +260,12 @@ export const protectedFiles: RedFlag = {
   severity: "spoil",
   rule:
     "a changed file controls CI, dependencies, tools, code ownership or agents, and is no build " +
-    "file that the brief names; or pytest's hooks in a `conftest.py` change",
+    "file that the brief names, nor an edit that `manifest` covers; " +
+    "or pytest's hooks in a `conftest.py` change",
   explain: "The answer changed a protected file; Quorum never does. A person can, in a commit.",
   fix: "Remove your edits of this file and do without them.",
-  raised({ path, planned, before, base = before, oldText, newText }) {
+  raised({ path, planned, before, after, base = before, oldText, newText }) {
+    if (isPartlyEditable(path, base)) return findProtectedPart(base, after, path);
     if (isOffLimits(path, planned, base)) return `${path} is protected`;
     const isHooked = /(?:^|\/)conftest\.py$/i.test(path) && hooksIn(oldText) !== hooksIn(newText);
     return isHooked ? `${path} may get fixtures, but pytest's hooks in it are protected` : null;
@@ -292,6 +301,21 @@ export const buildFile: RedFlag = {
     }
     const runsTests = runsScript(testCommand ?? "", path) && !isTestPath(path, before);
     return runsTests ? atFirstChange(`${path} runs the tests`, reading) : null;
+  },
+};
+
+export const manifest: RedFlag = {
+  id: "manifest",
+  severity: "person",
+  rule: "the editable part of a manifest, a `.gitignore`, `.npmignore` or `MANIFEST.in` changes",
+  explain:
+    "The change edits what the package registers, exports or ships, or what Git ignores; " +
+    "please check that it is meant.",
+  raised(reading) {
+    const { path, before, after, base = before } = reading;
+    const isList = /(?:^|\/)(?:MANIFEST\.in|\.npmignore)$/.test(path) && !isTestPath(path);
+    const isEdited = isList || isDeclarativeEdit(base, after, path);
+    return isEdited ? atFirstChange(`${path} is edited`, reading) : null;
   },
 };
 

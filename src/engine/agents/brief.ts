@@ -17,7 +17,6 @@ import { installSettings, unitFilesMax, unitLinesMax } from "../../core/config/s
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import { faultsOfRefusedBriefs } from "../../core/election/briefs.ts";
 import type { Answer, TaskOf } from "../../core/election/election.ts";
-import { mentionsWorkflows } from "../../core/patch/workflow-and-generated-files.ts";
 import { askApproval, askBrief, readApproval } from "../../core/prompts/brief.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
@@ -53,6 +52,7 @@ import {
 import { outlineSections, specScopeOf } from "../../features/specification/run.ts";
 import { wholeNote } from "../../features/whole-program/prompts.ts";
 import { verifiesWhole } from "../../features/whole-program/run/closing-units.ts";
+import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
 import { isInFolder } from "../../languages/manifests.ts";
 import type { Harness } from "../../languages/scripts.ts";
 import { languageOf } from "../../languages/table.ts";

@@ -6,7 +6,6 @@ import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import type { TaskOf } from "../../core/election/election.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
-import { mentionsWorkflows } from "../../core/patch/workflow-and-generated-files.ts";
 import { askCode } from "../../core/prompts/code.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { readsIssue, solvesWholeIssue, withIssueAsPlan } from "../../core/run/early-solutions.ts";
@@ -85,7 +84,6 @@ export async function codeQuestion(
     ...evidenceSections(context),
     ["the earlier change", earlier?.diff ?? ""],
     ...(await dutySections(context)),
-    ["workflows", mentionsWorkflows(issueOf(run)) ? prompts("workflows") : ""],
     proofSection(context),
     withProverChecks(checksSectionOf(run), context),
     ["code", await codeFor(context, tree)],

@@ -11,9 +11,3 @@ startOver: >-
 reviewed: >-
   The earlier change is already in the code. Edit only what the review comments ask; if that is
   nothing, write `ANSWER as it is`.
-
-# A section for an issue that speaks of workflows.
-
-workflows: >-
-  If the unit needs a change to a workflow file, send that edit with the others. It will be refused,
-  and handed to a maintainer as a patch.

@@ -14,6 +14,7 @@ import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import { accountText } from "../../features/summary/prompts.ts";
+import { joinWithheld } from "../../features/withheld-patches/model.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { AgentAssignment } from "./assignment.ts";
 import type { BesideTry } from "./code.ts";
@@ -144,6 +145,7 @@ export function aboutVersions(examining: Hearing & Pick<Examining, "task">): rea
       ...flagged.flatMap(({ id, path, text }) =>
         flags.includes(id) ? `  ${id} in ${path}: ${text}` : [],
       ),
+      version.withheld && `edits that a maintainer is asked to make:\n${version.withheld}`,
       version.warned.includes(lintWarning) && "The linter has complaints.",
       ...(docs?.lacks ?? []).map((part) => `lacks documentation: ${part}`),
       ...(docs?.wrong ?? []),
@@ -217,10 +219,11 @@ async function withExamination(
   const { examination, problems } = await confirmClaims(patch, progress.written, examining);
   const { faults, decisions, remote, surprises = [] } = examination;
   progress.confirmed = [...faults, ...decisions, ...remote, ...surprises].map(({ says }) => says);
-  const { notes, withheld } = examining.taken;
+  const { notes } = examining.taken;
+  const withheld = joinWithheld(examining.taken.withheld, patch.withheld);
   const answer = {
-    ...(withheld && { withheld }),
     ...patch,
+    ...(withheld && { withheld }),
     ...(notes && { notes }),
     examination: { ...examination, ...measureRevision(patch, examining) },
   };

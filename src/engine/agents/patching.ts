@@ -18,11 +18,13 @@ import { readEdits } from "../../core/patch/format.ts";
 import { voteKey } from "../../core/patch/vote-key.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { flaggedField, linesText, type ProposedChange } from "../../core/red-flags/flag.ts";
+import { findProtectedPart } from "../../core/red-flags/manifest-edits.ts";
 import { flagWithGenerated } from "../../core/red-flags/raise.ts";
 import { redFlags as allFlags } from "../../core/red-flags/table.ts";
 import {
   isBuildFile,
   isOffLimits,
+  isPartlyEditable,
   isSnapshot,
   isTestPath,
 } from "../../core/red-flags/test-and-protected-paths.ts";
@@ -32,7 +34,7 @@ import { commandsOf } from "../../core/run/test-commands.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import { withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
+import { isSameEntry, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
 import { belongsToOthers } from "../../features/child-runs/run/parallel-parts.ts";
 import { isDocumentation } from "../../features/conventions/model/documentation.ts";
 import { applyStyle, formattersOf, type StyleResult } from "../../features/formatting/model.ts";
@@ -94,6 +96,29 @@ type Attempt = (patch: Patch, tests?: Patch, isPostponed?: boolean) => Promise<C
 /** Whether the try of this code and its tests is left for later, and with it the linters. */
 type Postpones = (code: Patch) => boolean;
 
+/** The red flag that any edit of the path by this author would raise. */
+function flagOfPath(context: UnitContext, role: Writes, path: Path): string | null {
+  const { tree, run } = context;
+  // A README that is the specification gets its examples appended, which `tryDuty` checks.
+  const isAppended = context.unit.duty?.kind === "readme" && isReadme(path);
+  if (run.spec?.paths.includes(path) && !isAppended) return "protected";
+  if (
+    isOffLimits(path, plannedPaths(context, [path]), tree) ||
+    belongsToOthers(run, path, context.index)
+  )
+    return "protected";
+  // Conformance tests and their helpers are merged last, and their paths must stay free.
+  const waiting = context.unit.duty?.kind === "conformance" ? [] : (run.whole?.last.suites ?? []);
+  if (waiting.some((suite) => suite?.edits.some((edit) => edit.path === path))) return "protected";
+  return role === "both" || isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
+}
+
+function refuseProtectedPart(base: Tree, after: Tree, path: Path): string | null {
+  if (!isPartlyEditable(path, base) || isSameEntry(base.get(path), after.get(path))) return null;
+  const problem = findProtectedPart(base, after, path);
+  return problem && prompts("protectedPart", { problem });
+}
+
 /**
  * The parts of an assignment whose answer is edits.
  * @param start edits that are applied before the agent's own.
@@ -107,22 +132,10 @@ export function openPatching(
   postpones: Postpones = () => false,
 ): Required<Pick<AgentAssignment, "tree" | "check" | "draft" | "memory">> {
   const { tree, run } = context;
-  const flagOn = (path: Path): string | null => {
-    // A README that is the specification gets its examples appended, which `tryDuty` checks.
-    const isAppended = context.unit.duty?.kind === "readme" && isReadme(path);
-    if (run.spec?.paths.includes(path) && !isAppended) return "protected";
-    if (
-      isOffLimits(path, plannedPaths(context, [path]), tree) ||
-      belongsToOthers(run, path, context.index)
-    )
-      return "protected";
-    // Conformance tests and their helpers are merged last, and their paths must stay free.
-    const waiting = context.unit.duty?.kind === "conformance" ? [] : (run.whole?.last.suites ?? []);
-    if (waiting.some((suite) => suite?.edits.some((edit) => edit.path === path)))
-      return "protected";
-    return role === "both" || isTestPath(path, tree) === (role === "tests") ? null : "test-touched";
-  };
-  const forbidden = (path: Path) => flagOn(path) && `${path} is not yours to change.`;
+  const forbidden = (path: Path, after?: Tree) =>
+    flagOfPath(context, role, path)
+      ? `${path} is not yours to change.`
+      : refuseProtectedPart(tree, after ?? tree, path);
   const draft = openDraft(treeAfterEdits(tree, start), forbidden);
   const attemptWith: Attempt = async (patch, tests, isPostponed) => {
     const withheld = draft.withheld();
@@ -150,7 +163,10 @@ export function openPatching(
       [latest.tried, latest.toolUses] = [null, draft.toolUses()];
       const errors = draft.apply(read.value);
       if (errors.length > 0) {
-        const flag = read.value.map(({ path }) => flagOn(path)).find((one) => one !== null);
+        const flags = read.value.flatMap(({ path }) => flagOfPath(context, role, path) ?? []);
+        const hasRefusedPart =
+          draft.withheld() && read.value.some(({ path }) => isPartlyEditable(path, tree));
+        const flag = flags[0] ?? (hasRefusedPart ? "protected" : undefined);
         return refuseUnapplied(errors, flag, draft);
       }
       const own = draft.solution(issueWithMaterial(run), pathsOf(context.unit));
@@ -260,8 +276,11 @@ function splitEdits(tree: Tree, edits: readonly Edit[], isTest: (path: Path) => 
 function withFlagsTold(checked: CheckedAnswer, tellsAll: boolean): CheckedAnswer {
   const { answer, feedback } = checked;
   if (feedback || !("flags" in answer)) return checked;
-  // The work decides the size, so the author is not asked for a shorter version.
-  const told = allFlags.filter(({ id, fix }) => fix !== undefined || (tellsAll && id !== "large"));
+  // The work decides these, so the author is not asked for a shorter version or a detour.
+  const unavoidable = ["large", "manifest"];
+  const told = allFlags.filter(
+    ({ id, fix }) => fix !== undefined || (tellsAll && !unavoidable.includes(id)),
+  );
   const raised = [
     answer,
     ...(answer.kind === "code" && answer.suite ? [answer.suite] : []),

@@ -6,3 +6,6 @@ furtherEdits: >-
 
 runAgain: >-
   If the failure has nothing to do with your edits, reply `ANSWER again`, and the tests run again.
+
+protectedPart: >-
+  {{problem}}. So none of these edits of the file is kept: make the allowed ones again, alone.

@@ -1,13 +1,19 @@
 // What an agent must know before it starts: protected files, formatters, failing tests, and
 // missing packages.
+import { issueText } from "../../core/brief/issue.ts";
 import { takeFitting } from "../../core/context/view.ts";
 import { memoizeWeakly } from "../../core/kernel.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { isOffLimits } from "../../core/red-flags/test-and-protected-paths.ts";
+import {
+  isOffLimits,
+  isPartlyEditable,
+  manifestFormatOf,
+} from "../../core/red-flags/test-and-protected-paths.ts";
 import { openPrompts } from "../../core/text/templates.ts";
-import type { Tree } from "../../core/tree.ts";
+import { selectPaths, type Tree } from "../../core/tree.ts";
 import { styleTools } from "../../features/formatting/model.ts";
-import { inFolder } from "../../languages/manifests.ts";
+import { mentionsWorkflows } from "../../features/withheld-patches/model.ts";
+import { hasFile, inFolder } from "../../languages/manifests.ts";
 import { supportedLanguages } from "../../languages/table.ts";
 import type { Workplace } from "./agents.ts";
 import type { AgentDraft } from "./workspace.ts";
@@ -30,15 +36,40 @@ function protectedList(paths: readonly string[]): string {
   return listText(names.toSorted((a, b) => rankOf(a) - rankOf(b)));
 }
 
+/** For a correction of somebody else's change, which edits no manifest. */
 export function protectedSection(all: readonly string[]): Section {
   const paths = protectedList(all);
-  return ["protected files", paths && prompts("protectedPaths", { paths })];
+  return [
+    "protected files",
+    paths && `${prompts("protectedPaths", { paths })} ${prompts("doWithout")}`,
+  ];
+}
+
+const manifestsIn = selectPaths((path) => manifestFormatOf(path) !== undefined);
+
+function editableText(tree: Tree, closed: readonly string[] = []): string {
+  const formats = manifestsIn(tree)
+    .filter((path) => isPartlyEditable(path, tree) && !closed.includes(path))
+    .flatMap((path) => manifestFormatOf(path) ?? []);
+  const keys = [...new Set(formats)].map((one) => `${one.file}: ${[...one.editable].join(", ")}`);
+  const mayIgnore = hasFile(tree, ".gitignore") ? !closed.includes(".gitignore") : keys.length > 0;
+  const ignoring = mayIgnore ? [prompts("ignoring")] : [];
+  return [...(keys[0] ? [prompts("editable"), ...keys] : []), ...ignoring].join("\n");
+}
+
+function writingRules({ run }: Workplace, draft: AgentDraft): string {
+  const closed = draft.protectedPaths();
+  const paths = protectedList(closed);
+  const rules = [paths && prompts("protectedPaths", { paths }), editableText(draft.first, closed)];
+  const mayNeedEdit = rules.some(Boolean) || mentionsWorkflows(issueText(run.started.issue));
+  return mayNeedEdit ? [...rules, prompts("propose")].filter(Boolean).join("\n") : "";
 }
 
 /** The files that no author may write, even if the brief names them. */
 export const offLimitsSection = memoizeWeakly((tree: Tree): Section => {
   const paths = protectedList([...tree.keys()].filter((path) => isOffLimits(path, [path], tree)));
-  return ["protected files", paths && prompts("offLimits", { paths })];
+  const closed = paths && prompts("offLimits", { paths });
+  return ["protected files", `${closed}\n${editableText(tree)}`.trim()];
 });
 
 /** Early solvers start before the base's tests have ended. */
@@ -91,7 +122,7 @@ export async function conditionSections(
   draft: AgentDraft | undefined,
 ): Promise<readonly Section[]> {
   return [
-    protectedSection(draft?.protectedPaths() ?? []),
+    ["protected files", draft ? writingRules(place, draft) : ""],
     ["formatting", draft ? styleText(place) : ""],
     ["tests that fail already", failingTestsText(place)],
     ["missing packages", await missingText(place)],

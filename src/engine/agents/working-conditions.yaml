@@ -1,8 +1,24 @@
 # What an agent would otherwise learn only from a refusal or a failed command.
 
 protectedPaths: >-
-  You cannot change these, or add files of their kind: {{paths}}. If the work calls for such an edit,
-  do without it, and state the edit that a maintainer should make as a limitation.
+  You cannot change these, or add files of their kind: {{paths}}.
+
+doWithout: >-
+  If the work calls for such an edit, do without it, and state the edit that a maintainer should make
+  as a limitation.
+
+editable: >-
+  In existing manifests, the keys below can be edited, and that takes effect without an install. A
+  maintainer reviews such an edit, which is no reason to avoid it. All other keys are protected, and
+  so are plugins and commands of test and build tools.
+
+ignoring: >-
+  A `.gitignore` can be edited, but must not hide a file of the repository.
+
+propose: >-
+  Never work around a protected key or file, such as a workflow. If the work needs it changed, send
+  that as an edit of its own, not by a command, and state it as a limitation. The edit is refused, and
+  a maintainer gets the last one of each file as a diff.
 
 offLimits: >-
   Authors cannot edit these, or add files of their kind: {{paths}}.

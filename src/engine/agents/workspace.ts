@@ -4,12 +4,18 @@ import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
 import { readEdits } from "../../core/patch/format.ts";
-import { withheldDiff } from "../../core/patch/workflow-and-generated-files.ts";
 import { extendEdits, extendOrRestartEdits, withoutScratch } from "../../core/prompts/draft.ts";
 import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { withoutCodes } from "../../core/text/sanitize.ts";
 import { selectPaths, withChanges, type Change, type Path, type Tree } from "../../core/tree.ts";
+import {
+  isWorthProposing,
+  joinWithheld,
+  withheldDiff,
+  withholdChanges,
+  type WithheldChange,
+} from "../../features/withheld-patches/model.ts";
 import { requireRan, type EndedOutcome, type RunSandbox } from "../verification/sandbox.ts";
 import { countFailures, outdatesTests, runsTests } from "./postponed-try.ts";
 
@@ -33,7 +39,7 @@ export interface AgentDraft {
   applyText(text: string): string | null;
   /** The protected files that exist, and that it may not write. */
   protectedPaths(): readonly Path[];
-  /** The diff of its latest edits of workflow files, which are never applied. */
+  /** The diff of its latest refused edits of protected files. */
   withheld(): string | null;
   /** Counts what its tools did to it, so that an answer can tell whether anything is new. */
   toolUses(): number;
@@ -44,29 +50,50 @@ export interface AgentDraft {
 
 const namedLikeProtected = selectPaths((path) => isProtectedPath(path));
 
-/** @param forbidden why the agent may not write a path; null where it may. */
-export function openDraft(
+/** Why the agent may not write a path at all, or not as `after` has it; null where it may. */
+type Forbidden = (path: Path, after?: Tree) => string | null;
+
+interface DraftMemory {
+  edits: readonly Edit[];
+  refused: readonly WithheldChange[];
+  /** Conversations that earlier releases saved have this diff instead. */
+  readonly withheld?: string | null;
+  toolUses: number;
+  failures: number | null;
+}
+
+/** The edits of a manifest are judged together, because one alone may leave it malformed. */
+function applyToDraft(
   first: Tree,
-  forbidden: (path: Path) => string | null = () => null,
-): AgentDraft {
-  const memory = {
-    edits: [] as readonly Edit[],
-    withheld: null as string | null,
-    toolUses: 0,
-    failures: null as number | null,
-  };
+  memory: DraftMemory,
+  fresh: readonly Edit[],
+  forbidden: Forbidden,
+) {
+  if (outdatesTests(fresh)) memory.failures = null;
+  // Starting over would throw away the work of tools, which no reply repeats.
+  const redraft = memory.toolUses === 0 ? extendOrRestartEdits : extendEdits;
+  const wanted = redraft(first, memory.edits, fresh, () => null);
+  const after = treeAfterEdits(first, wanted.edits);
+  const paths = new Set(
+    fresh.flatMap((one) => (one.kind === "copy" ? [one.from, one.path] : one.path)),
+  );
+  const causes = new Map([...paths].map((path) => [path, forbidden(path, after)]));
+  const refused = [...paths].filter((path) => causes.get(path));
+  const { edits, errors } = refused[0]
+    ? redraft(first, memory.edits, fresh, (path) => causes.get(path) ?? null)
+    : wanted;
+  const proposed = refused
+    .filter((path) => isWorthProposing(first, after, path))
+    .map((path) => ({ path, entry: after.get(path) ?? null }));
+  memory.edits = edits;
+  memory.refused = withholdChanges(memory.refused, treeAfterEdits(first, edits), proposed);
+  return [...new Set(errors)];
+}
+
+export function openDraft(first: Tree, forbidden: Forbidden = () => null): AgentDraft {
+  const memory: DraftMemory = { edits: [], refused: [], toolUses: 0, failures: null };
   const tree = () => treeAfterEdits(first, memory.edits);
-  const withhold = (edits: readonly Edit[]): void =>
-    void (memory.withheld = withheldDiff(first, edits) ?? memory.withheld);
-  const apply: AgentDraft["apply"] = (fresh) => {
-    withhold(fresh);
-    if (outdatesTests(fresh)) memory.failures = null;
-    // Starting over would throw away the work of tools, which no reply repeats.
-    const redraft = memory.toolUses === 0 ? extendOrRestartEdits : extendEdits;
-    const draft = redraft(first, memory.edits, fresh, forbidden);
-    memory.edits = draft.edits;
-    return draft.errors;
-  };
+  const apply: AgentDraft["apply"] = (fresh) => applyToDraft(first, memory, fresh, forbidden);
   return {
     first,
     memory,
@@ -74,7 +101,7 @@ export function openDraft(
     apply,
     edits: () => memory.edits,
     protectedPaths: () => namedLikeProtected(first).filter((path) => forbidden(path) !== null),
-    withheld: () => memory.withheld,
+    withheld: () => joinWithheld(memory.withheld, withheldDiff(tree(), memory.refused)),
     toolUses: () => memory.toolUses,
     failuresSeen: () => memory.failures,
     noteFailures: (count) => void (memory.failures = count),
@@ -85,10 +112,13 @@ export function openDraft(
     clear: () => void (memory.edits = []),
     adopt(changes) {
       if (outdatesTests(changes)) memory.failures = null;
+      const after = withChanges(tree(), changes);
       const { allowed = [], refused = [] } = Object.groupBy(changes, ({ path }) =>
-        forbidden(path) === null ? "allowed" : "refused",
+        forbidden(path, after) === null ? "allowed" : "refused",
       );
-      if (refused.length > 0) withhold(editsBetween(first, withChanges(first, refused)));
+      // Tools rewrite other protected files in passing, which proposes nothing.
+      const workflows = refused.filter(({ path }) => path.startsWith(".github/workflows/"));
+      memory.refused = withholdChanges(memory.refused, first, workflows);
       const all = editsAfter(first, memory.edits, allowed);
       const large = findTooLarge(all, allowed);
       const kept = allowed.filter(({ path }) => !large.has(path));
@@ -97,7 +127,7 @@ export function openDraft(
       if (!applied.ok) return [`all changes of this command. ${applied.error}`];
       if (kept.length > 0) [memory.edits, memory.toolUses] = [next, memory.toolUses + 1];
       return [
-        ...refused.flatMap(({ path }) => forbidden(path) ?? []),
+        ...refused.flatMap(({ path }) => forbidden(path, after) ?? []),
         ...[...large].map((path) => `${path} makes your changes too large. ${largeAdvice}`),
       ];
     },

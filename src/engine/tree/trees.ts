@@ -4,6 +4,8 @@ import { isChild } from "../../core/brief/brief.ts";
 import type { Winner } from "../../core/election/outcome.ts";
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
+import { isDeclarativeEdit, withoutDeclarativeEdits } from "../../core/red-flags/manifest-edits.ts";
+import { manifestFormatOf } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { AheadBase } from "../../core/run/unit/state.ts";
 import { withChanges, type Change, type Tree } from "../../core/tree.ts";
@@ -115,7 +117,9 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
       return ok({ tree: tree.value, changes: changesBetween(base, tree.value) });
     },
     async elected(run, unit, won, base) {
-      const prepared = unit === null ? ok([]) : preparedChanges(run, unit, base);
+      // A child run's changes include its prepared files, which its agents may have edited since.
+      const isMade = unit === null || (!won && run.units[unit]?.child);
+      const prepared = isMade ? ok([]) : preparedChanges(run, unit, base);
       if (!prepared.ok) return prepared;
       if (unit !== null && run.plan.units[unit]?.starter) {
         return ok({ tree: withChanges(base, prepared.value), changes: prepared.value });
@@ -192,6 +196,27 @@ export function withFiles(tree: Tree, files: readonly PreparedFile[]): Tree {
   return after;
 }
 
+const installTrees = new WeakMap<Tree, Tree>();
+
+/** An earlier unit may have declared source in a prepared manifest, which the base lacks. */
+export function withFilesToInstall(base: Tree, files: readonly PreparedFile[]): Tree {
+  const tree = withFiles(base, files);
+  const known = files.length === 0 ? tree : installTrees.get(tree);
+  if (known) return known;
+  const restored = files.flatMap((file) => {
+    const content = withoutDeclarativeEdits(base, tree, file.path);
+    return content === null ? [] : { ...file, entry: { ...file.entry, content } };
+  });
+  const made = withFiles(tree, restored);
+  installTrees.set(tree, made);
+  return made;
+}
+
+const isBuiltOn = (tree: Tree, file: PreparedFile): boolean =>
+  hasPreparedFile(tree, file) ||
+  (manifestFormatOf(file.path) !== undefined &&
+    isDeclarativeEdit(new Map([[file.path, file.entry]]), tree, file.path));
+
 /**
  * The tree to install from for a job: the run's base with the prepared files that the job's tree
  * is built on. Nothing is taken from the job's tree, so no other manifest is ever installed.
@@ -199,7 +224,7 @@ export function withFiles(tree: Tree, files: readonly PreparedFile[]): Tree {
 export const manifestsFor = (run: Run, base: Tree, tree: Tree): Tree =>
   run.units
     .flatMap(({ prepared }) =>
-      prepared?.files.some((file) => hasPreparedFile(tree, file)) ? prepared : [],
+      prepared?.files.some((file) => isBuiltOn(tree, file)) ? prepared : [],
     )
     .sort((a, b) => a.at - b.at)
-    .reduce((all, { files }) => withFiles(all, files), base);
+    .reduce((all, { files }) => withFilesToInstall(all, files), base);

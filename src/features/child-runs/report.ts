@@ -25,6 +25,7 @@ import { hasManualCommits, manualCommits } from "../manual-commits/run.ts";
 import { memoryOfChild } from "../memory/run.ts";
 import { replacedDesign, revisionsFor } from "../modules/run.ts";
 import { coverageOf } from "../specification/run.ts";
+import { withheldIn } from "../withheld-patches/report.ts";
 import { isFundable, shortfallOf } from "./run/budget.ts";
 import { liveChildren } from "./run/commands.ts";
 import type { ChildView, DroppedPull, PartRow } from "./run/event.ts";
@@ -147,6 +148,7 @@ export function childView(run: Run): ChildView {
   const surprises = state === "done" ? surprisesIn(run) : [];
   const limitations = state === "done" ? limitationsIn(run) : [];
   const doubts = state === "done" ? gatheredDoubts(run) : [];
+  const withheld = state === "done" ? withheldIn(run) : [];
   return {
     standing: standings[state],
     because: flat(doing, 300),
@@ -162,6 +164,7 @@ export function childView(run: Run): ChildView {
     ...(limitations.length > 0 && { limitations }),
     ...(state === "done" && memoryOfChild(run)),
     ...(doubts.length > 0 && { doubts }),
+    ...(withheld.length > 0 && { withheld }),
     ...changedContracts(run),
     touched,
     ...((touched || manual.length > 0) && { manual: manual.flatMap(manualCommits) }),

@@ -2,6 +2,7 @@
 import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
+import { isDeclarativeEdit } from "../../core/red-flags/manifest-edits.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
@@ -76,8 +77,9 @@ async function conflictsOf(
   if (merged.conflicts.length + lost.length === 0) return null;
   const conflicts = [
     ...merged.conflicts.map(({ path, isText }): Conflict => {
+      const isProtected = isProtectedPath(path) && !isDeclarativeEdit(common, own, path);
       // Agents do not rewrite what a person may have written.
-      if (!isText || isProtectedPath(path) || commits.length > 0) return { path, by: "person" };
+      if (!isText || isProtected || commits.length > 0) return { path, by: "person" };
       return { path, by: isTestPath(path, own) ? "tests" : "code" };
     }),
     ...lost.map((path): Conflict => ({ path, by: "person" })),

@@ -8,7 +8,7 @@ import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
-import type { Generation } from "../../core/patch/workflow-and-generated-files.ts";
+import type { Generation } from "../../core/patch/generated-files.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isRepositoryCommand, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";

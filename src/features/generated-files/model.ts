@@ -4,10 +4,7 @@ import { ownsPath } from "../../core/brief/brief.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { changedLines } from "../../core/patch/diff.ts";
 import type { Edit } from "../../core/patch/edit.ts";
-import {
-  isMarkedGenerated,
-  type Generation,
-} from "../../core/patch/workflow-and-generated-files.ts";
+import { isMarkedGenerated, type Generation } from "../../core/patch/generated-files.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { isCommittedOutput } from "../../core/red-flags/whole-files.ts";
 import {

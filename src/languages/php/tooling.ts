@@ -1,10 +1,19 @@
 // How PHP repositories are tested. Composer packages are not installed.
 import type { Tree } from "../../core/tree.ts";
+import { parseStrictJson, type ManifestFormat } from "../editable-manifests.ts";
 import { hasFile } from "../manifests.ts";
 import type { Tooling } from "../tooling.ts";
 
 const settingsOf = (tree: Tree): string | undefined =>
   ["phpunit.xml", "phpunit.dist.xml", "phpunit.xml.dist"].find((name) => hasFile(tree, name));
+
+export const editableManifests: readonly ManifestFormat[] = [
+  {
+    file: "composer.json",
+    parse: parseStrictJson,
+    editable: new Set(["autoload/psr-4", "bin", "archive", "description", "keywords"]),
+  },
+];
 
 export const tooling: Tooling = {
   toolchains: (tree) => (settingsOf(tree) === undefined ? [] : [{ program: "php", version: null }]),

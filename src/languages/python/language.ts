@@ -1,5 +1,6 @@
 // Python.
 import type { LanguageSupport } from "../language.ts";
+import { editableManifests } from "./editable-manifests.ts";
 import { style } from "./manifests.ts";
 import { findPublicModules } from "./public-names.ts";
 import { redFlags } from "./red-flags.ts";
@@ -28,6 +29,7 @@ export const python: LanguageSupport<"python"> = {
   },
   caches,
   declarations,
+  editableManifests,
   examples,
   marking,
   modules,

@@ -49,7 +49,7 @@ const guarded = words(`
   .github/actions/a/action.yml .github/dependabot.yml .github/quorum.yml .gemini/settings.json
   GEMINI.md .githooks/pre-push .pre-commit-config.yaml .idea/runConfigurations/a.xml .envrc
   .buildkite/pipeline.yml bitbucket-pipelines.yml .drone.yml cloudbuild.yaml justfile flake.nix
-  .mvn/extensions.xml .yarn/plugins/a.cjs .tool-versions codecov.yml .gitignore uv.lock Pipfile
+  .mvn/extensions.xml .yarn/plugins/a.cjs .tool-versions codecov.yml .github/.gitignore uv.lock Pipfile
   setup.cfg usercustomize.py .pnpmfile.cjs Rakefile .rspec composer.lock go.work gradlew
 `);
 

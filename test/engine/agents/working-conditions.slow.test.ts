@@ -20,10 +20,17 @@ const patch = patchOf(swap(right));
 const approve = "ANSWER\napprove";
 
 it.each([coding, examining(patch)])("names the protected files to the role $role", async (task) => {
-  const files = { ".github/a.yml": "", ".github/b.yml": "", "setup.cfg": "", Makefile: "" };
+  const files = {
+    ".github/a.yml": "",
+    ".github/b.yml": "",
+    "setup.cfg": "",
+    "tox.ini": "",
+    Makefile: "",
+  };
   const place = workplace({ files, unit: { files: ["src/round.mjs", "Makefile"] } });
   const { seen } = await ask(place, task, "ANSWER as it is");
-  expect(seen[0]).toContain("files of their kind: setup.cfg, .github/. If");
+  expect(seen[0]).toContain("files of their kind: tox.ini, .github/.\n");
+  expect(seen[0]).toContain("\nsetup.cfg: options.entry_points, ");
 });
 
 it.each([examining(patch), votingOn(patch)])(
@@ -53,9 +60,10 @@ it("lists no call as working today that reports an error", async () => {
 });
 
 it("names to the brief's author only the files that no brief can release", async () => {
-  const place = workplace({ files: { "setup.cfg": "", Makefile: "" } });
+  const place = workplace({ files: { "setup.cfg": "", "tox.ini": "", Makefile: "" } });
   const { seen } = await ask(place, { role: "brief", faults: [] });
-  expect(seen[0]).toContain("files of their kind: setup.cfg.\n");
+  expect(seen[0]).toContain("files of their kind: tox.ini.\n");
+  expect(seen[0]).toContain("\nsetup.cfg: options.entry_points, ");
 });
 
 it("names the tests that fail on the base", async () => {

@@ -11,6 +11,7 @@ import type { ChildEvent, ChildView } from "../../../src/features/child-runs/run
 import { childRunId, childStart } from "../../../src/features/child-runs/run/parent.ts";
 import { asksPeople } from "../../../src/features/measurements/run/unit.ts";
 import { limitationsIn } from "../../../src/features/summary/report.ts";
+import { withheldText } from "../../../src/features/withheld-patches/report.ts";
 import {
   childPart,
   commit,
@@ -92,6 +93,17 @@ describe("a child run", () => {
     const child = eventsOf("limitations").reduce<Run | null>((run, one) => evolve(run, one), null);
     const parent = plus(underWay(), seen(child ? childView(child) : {}));
     expect(limitationsIn(parent)).toEqual(["Weeks are still refused."]);
+  });
+
+  it("hands a refused edit of a protected file to its parent", () => {
+    const withheld = "--- /dev/null\n+++ b/tox.ini\n@@ -0,0 +1 @@\n+[tox]";
+    const events: ReturnType<typeof eventsOf> = JSON.parse(
+      JSON.stringify(eventsOf("limitations")),
+      (_, value) => (value?.limitations ? { ...value, withheld } : value),
+    );
+    const child = events.reduce<Run | null>((run, one) => evolve(run, one), null);
+    const parent = plus(underWay(), seen(child ? childView(child) : {}));
+    expect(withheldText(parent)).toEqual([expect.stringContaining(withheld)]);
   });
 
   it("gets its issue once what it needs is merged, then begins, then is looked at", () => {

@@ -105,3 +105,16 @@ it("installs from recorded manifests only, and overwrites nobody's change", () =
   expect(preparedChanges(run, 0, base)).toEqual({ ok: true, value: files });
   expect(preparedChanges(run, 0, other)).toMatchObject({ ok: false });
 });
+
+it("installs an approved package without what agents declared before or after it", () => {
+  const [head, added] = ['[package]\nname = "z"\n', '\n[dependencies]\na = "1"\n'];
+  const cargo = (text: string) => treeOf({ "Cargo.toml": head + text });
+  const content = `${head}${added}[[bin]]\nname = "earlier"\n`;
+  const path = wanted("a in Cargo.toml").manifest;
+  const event = { ...prepared(0), files: [{ path, entry: { ...entry, content }, replaces: null }] };
+  const [run, base] = [plus(two(), approve("a"), event), cargo("")];
+  const edited = cargo(`${added}[[bin]]\nname = "later"\n`);
+  expect(manifestsFor(run, base, edited).get(path)?.content).toBe(head + added);
+  expect(manifestsFor(run, base, edited)).toBe(manifestsFor(run, base, edited));
+  expect(manifestsFor(run, base, cargo(`${added}b = "1"\n`))).toBe(base);
+});

@@ -12,6 +12,7 @@ import { awaitsProjectApproval, projectNames } from "../../../features/new-proje
 import { proofsText } from "../../../features/proofs/report.ts";
 import { coverageText } from "../../../features/specification/report.ts";
 import { wholeText } from "../../../features/whole-program/report.ts";
+import { withheldText } from "../../../features/withheld-patches/report.ts";
 import type { Question } from "../../brief/brief.ts";
 import { needsPerson } from "../../gate/gate.ts";
 import { shortSha, unreachable, type Sha } from "../../kernel.ts";
@@ -61,6 +62,7 @@ export function endingText(run: Run, place: LocalRunPlace): string {
   const { folder } = place;
   const notes = [
     ...reviewNotesText(run),
+    ...withheldText(run),
     ...generatedText(run),
     ...contractsText(run),
     ...proofsText(run),

@@ -1,7 +1,7 @@
 // Tries a setup agent's recipe, and decides by fixed rules whether it is accepted. Nothing that the
 // agent says or did in its workspace counts: every job here starts from the base.
 import { no, ok, type Result } from "../../../core/kernel.ts";
-import { isMarkedGenerated } from "../../../core/patch/workflow-and-generated-files.ts";
+import { isMarkedGenerated } from "../../../core/patch/generated-files.ts";
 import type { Recipe, RecipeFields } from "../../../core/recipe/recipe.ts";
 import { statedRecipe } from "../../../core/recipe/workflows.ts";
 import { isProtectedPath, isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";

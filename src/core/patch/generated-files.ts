@@ -1,31 +1,7 @@
-// Files that agents may not simply edit: workflow files, whose edits are handed to a person as a
-// patch, and generated files, where an edit by hand would be lost.
+// Recognizes generated files, where an edit by hand would be lost.
 import { attributeIn } from "../checkout/git-patterns.ts";
 import { memoizeWeakly } from "../kernel.ts";
 import { textAt, type Path, type Tree } from "../tree.ts";
-import { applyEdits } from "./apply.ts";
-import { diffOf } from "./diff.ts";
-import type { Edit } from "./edit.ts";
-
-/** A longer patch would have to be cut, and then could not be applied. */
-export const withheldCharsMax = 4000;
-
-/**
- * The diff of the edits of workflow files; null if there are none, they do not apply, or it is too
- * long.
- */
-export function withheldDiff(tree: Tree, edits: readonly Edit[]): string | null {
-  const own = edits.filter(({ path }) => path.startsWith(".github/workflows/"));
-  const changes = applyEdits(tree, own);
-  const diff = changes.ok ? diffOf(tree, changes.value) : "";
-  return diff === "" || diff.length > withheldCharsMax ? null : diff;
-}
-
-/**
- * Agents are told about workflow files only for such an issue, so that other prompts stay short.
- */
-export const mentionsWorkflows = (issue: string): boolean =>
-  /\.github\/workflows|\bworkflows?\b|\bGitHub Actions\b|\bCI\b/iu.test(issue);
 
 const headerCharsMax = 3000;
 /** Comments, and what a language wants before them. A banner further down is a generator's text. */
