@@ -51,10 +51,15 @@ export function replyTo({ about: { task, unit }, turns = [], user }: Prompt): st
 }
 
 /** Starts or resumes the run on `folder`/repo. */
-export async function build(folder: string, person: Partial<LocalWork> = {}, reply = replyTo) {
+export async function build(
+  folder: string,
+  person: Partial<LocalWork> = {},
+  reply = replyTo,
+  terms?: Parameters<typeof gitHost>[2],
+) {
   const checkout = openCheckout(join(folder, "repo"));
   const sandbox = await openLocalSandbox(provisionsOf(checkout));
-  const host = gitHost(folder, checkout);
+  const host = gitHost(folder, checkout, terms);
   const work: LocalWork = {
     folder,
     sandbox,

@@ -23,6 +23,7 @@ import { eventfulBacklog } from "../features/backlog/backlog.ts";
 import { inner, parted, twiceRed } from "../features/child-runs/parted.ts";
 import { referring } from "../features/linked-material/referring.ts";
 import { brokenLater, later, measuring } from "../features/measurements/measuring.ts";
+import { overrulingBacklog } from "../features/memory/story.ts";
 import { needy } from "../features/setup-agent/needy.ts";
 import { probes, regression } from "../flows/checking.ts";
 import { commands } from "./commands.ts";
@@ -459,6 +460,7 @@ export const stories: Readonly<Record<string, Story>> = {
   "generated-files": () => played(commands),
   ...mended,
   backlog: eventfulBacklog,
+  "overruled-in-a-backlog": overrulingBacklog,
   async "part-of-a-backlog"() {
     const one = await eventfulBacklog();
     return { journal: one.journal, started: one.child(one.a)?.started ?? one.started };

@@ -6,7 +6,6 @@ import { followUpOf } from "../../../src/features/decisions/run/follow-up.ts";
 import { listedDecisions } from "../../../src/features/decisions/run/listed.ts";
 import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
 import { pointsOf } from "../../../src/features/memory/model.ts";
-import { changedAnswerLines } from "../../../src/features/memory/run.ts";
 import { minute } from "../../engine/stage.ts";
 import { choice } from "../decisions/facts.ts";
 import { overrulingBacklog } from "./story.ts";
@@ -28,8 +27,7 @@ it("lists the decisions that stand, and shows that a person was overruled", asyn
   expect(body).not.toContain(`Guess 1 of ${a}`);
   expect(body).toContain(`1. (#${a}) After a later change, “Guess 2 of ${a}” may no longer hold.`);
   expect(body).toContain(`11. (#${c}) Guess 4 of ${c}.`);
-  const lines = changedAnswerLines(one.child(one.b) ?? one.run(), 0);
-  expect(lines.join()).toContain(`overrules what ann decided in issue ${a}`);
+  expect(body).toContain(`overrules what ann decided in issue ${a}`);
 });
 
 it("carries out answers at the end with the same memory, also after a crash", async () => {

@@ -1,0 +1,79 @@
+// Real agents and tests on two issues: the second overrules one guess of the first and copies
+// another, which the maintainer answers at the end.
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import type { LocalWork } from "../../../src/cli/local-run.ts";
+import type { Prompt } from "../../../src/core/prompts/prompt.ts";
+import { scratch } from "../../adapters/sandbox/install/registry.ts";
+import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
+import * as halves from "../../cli/halves.ts";
+import { build } from "../../cli/new-project.ts";
+import { fenced, swap } from "../../engine/agents/workplace.ts";
+
+const issues = [
+  { issue: { number: 1, title: "parse", body: "Add it, with an error code." }, needs: [] },
+  { issue: { number: 2, title: "check", body: "Add it. All errors are E_PARSE." }, needs: [1] },
+];
+
+const moduleOf = (name: string, code: string): string =>
+  `@@ src/${name}.js new\n` +
+  fenced(`export const ${name} = (text) => ({ text, code: "${code}", line: 0 });`) +
+  `@@ test/${name}.test.js new\n` +
+  fenced(`import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ${name} } from "../src/${name}.js";
+test("${name} code", () => assert.equal(${name}("").code, "${code}"));
+test("${name} line", () => assert.equal(${name}("").line, 0));`);
+
+const replace = (name: string, old: string, text: string): string =>
+  [`src/${name}.js`, `test/${name}.test.js`].map((path) => swap(text, old, path)).join("");
+
+const guesses = `setup: import { parse } from "./src/parse.js";
+decision: The code is BAD.\ncall: parse("").code\nor: The code is a number.
+decision: Lines count from 0.\ncall: parse("").line\nor: Lines count from 1.`;
+
+function reply({ about: { task, part }, turns = [] }: Prompt): string {
+  if (task.role === "brief") {
+    const paths = `files: src/${part}.js\ntests: test/${part}.test.js`;
+    return `kind: change\nunit: Add ${part}\ndoes: It.\n${paths}\nmust: It exists.\nquote: Add it`;
+  }
+  if (task.role === "approval") return "demand: Add it => A:R1\napprove: A";
+  if (task.role === "vote") return "approve";
+  if (turns.at(-1)?.feedback.includes("1.1 (guessed)")) return 'overrules: 1.1 "are E_PARSE"';
+  if (turns.length > 0) return "ANSWER as it is";
+  if (part === "parse") return task.role === "code" ? moduleOf(part, "BAD") : guesses;
+  if (part === null) {
+    const edits = ["parse", "check"].map((name) => replace(name, " 0", " 1")).join("");
+    return `outdated: parse line\noutdated: check line\n${edits}`;
+  }
+  if (task.role !== "code") return "ANSWER as it is";
+  return `outdated: parse code\n${moduleOf(part, "E_PARSE")}${replace("parse", "BAD", "E_PARSE")}`;
+}
+
+it.skipIf(!isolates)(
+  `replaces a guess in the work of both issues${needsBubblewrap}`,
+  async () => {
+    const folder = scratch();
+    halves.repository(join(folder, "repo"), halves.configured);
+    halves.write(join(folder, "repo"), halves.installed);
+    const work = (person: Partial<LocalWork>) =>
+      build(folder, { ...person, hasSetupAgent: true }, reply, {
+        readBacklog: async () => ({ issues, leftOut: [] }),
+      });
+
+    const { screen } = await work({});
+    expect(screen).toContain("1. (#1) Lines count from 0.");
+    expect(screen).not.toContain("The code is BAD");
+    expect(screen).toContain("changes existing tests: parse code");
+
+    const { run, copy, screen: answered } = await work({ choice: "1b" });
+    expect(halves.git(copy, "grep", "-c", '"E_PARSE", line: 1', run.branch.name)).toMatch(
+      /check\.js:1\n.*parse\.js:1/u,
+    );
+    const approve = /--approve (\S+)/u.exec(answered)?.slice(1) ?? [];
+    expect((await work({ packages: { approve, reject: null } })).screen).toContain(
+      "ready to merge",
+    );
+  },
+  240_000,
+);
