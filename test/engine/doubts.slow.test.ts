@@ -36,6 +36,12 @@ it.each<[string, string, number, Play]>([
   ["test-weakened", "by default", 0, {}],
   ["build-file", "by default", 0, {}],
   ["capability", "if the merge starts more CI", 0, { terms: { hasCiAfterMerge: true } }],
+  [
+    "capability",
+    "with install scripts",
+    0,
+    { config: { install: { ...defaultConfig.install, scripts: true } } },
+  ],
   ["api-broken", "if the merge starts more CI", 2, { terms: { hasCiAfterMerge: true } }],
   ["stub", "with a severity in the settings", 0, { config: { redFlags: { stub: "person" } } }],
   ["stub", "on the way into the base", 0, { config: { merge: { into: "base" } } }],
@@ -78,6 +84,25 @@ it("works through large issues that rewrite tests, despite crashes, and asks onc
   expect(one.status()).toContain("need an approving review");
   await approve(one);
   expect(one.run().review?.gate).toMatch(/:passed$/);
+});
+
+it("leaves no unit's passed gate on the heads of the early draft", async () => {
+  const gates = new Map<string, string | null>();
+  const one = await flagged("stub", {
+    plan: planOf(unit("u1"), unit("u2", ["u1"]), unit("u3", ["u2"])),
+    terms: { ciRoute: "line" },
+    repository: (usual) => ({
+      ...usual,
+      check(draft) {
+        gates.set(draft.head, draft.conclusion);
+        return usual.check(draft);
+      },
+    }),
+  });
+  const heads = one
+    .run()
+    .units.flatMap(({ phase }) => (phase.kind === "merged" ? phase.commit : []));
+  expect(heads.map((head) => gates.get(head))).toEqual(Array(3).fill("action_required"));
 });
 
 const withPart = { plan: planOf(asPart(unit("u1"))), inner: planOf(unit("u1"), unit("u2")) };

@@ -57,8 +57,8 @@ interface MergeTerms {
   readonly switches: Switches;
   /** Verification knows tests by name, and so notices when the process ends before they ran. */
   readonly namesTests: boolean;
-  /** The merge brings the code to CI that the unit's own branch and pull request do not start. */
-  readonly reachesMoreCi: boolean;
+  /** Once merged, the code may run where it could not before: in more CI, or in an install. */
+  readonly runsOutside: boolean;
 }
 
 /** Whether a red flag needs its review before the unit is merged into a run branch. */
@@ -66,4 +66,4 @@ export const holdsRunBranch = (id: string, terms: MergeTerms): boolean =>
   terms.switches[id] !== undefined ||
   falsifying.has(id) ||
   (id === "early-exit" && !terms.namesTests) ||
-  (terms.reachesMoreCi && !safeToRun.has(id));
+  (terms.runsOutside && !safeToRun.has(id));

@@ -3,6 +3,7 @@ import { briefOfBacklog } from "../../features/backlog/run/parts.ts";
 import { checkActions } from "../../features/check/run.ts";
 import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
 import { briefToFollowUp } from "../../features/decisions/run/follow-up.ts";
+import { gatheredDoubts } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { finalPullActions, mayBeMerged } from "../../features/final-pull-request/run/next.ts";
 import { isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
 import { hasUnreadMessage } from "../../features/messages/run/state.ts";
@@ -112,7 +113,10 @@ function branchActions(run: Run, head: Sha): TimedAction[] {
   if (phase.kind === "units") {
     // With a workflow's token, every merge would ask for an approval that nothing needs yet.
     const early = carriesCi && !started.workflowToken && final === null && hasMergedWork(run);
-    return early ? [[{ kind: "openFinal", draft: true, head }, 0]] : [];
+    // Each merge gives the draft a head with a unit's passed gate, which must not cover doubts.
+    const isUngated =
+      final?.draft && !run.amendments && final.gated !== head && gatheredDoubts(run).length > 0;
+    return early || isUngated ? [[{ kind: "openFinal", draft: true, head }, 0]] : [];
   }
   if (phase.kind !== "closing") return [];
   if (carriesCi) {

@@ -105,9 +105,9 @@ export async function openFinal(
     body,
     draft: !mustBeReady && (draft || isDraftTarget(run, base)),
   };
-  const isGated = run.phase.kind === "closing";
   // Otherwise the last unit's passed gate would let the doubts be merged for a moment.
-  const isGatedFirst = isGated && gatheredDoubts(run).length > 0;
+  const isGatedFirst = gatheredDoubts(run).length > 0;
+  const isGated = isGatedFirst || run.phase.kind === "closing";
   if (isGatedFirst) await postFinalGate(action, context);
   const made = await github.propose(wanted);
   if (!made.ok) {

@@ -210,6 +210,8 @@ const wholeCi = "CI on the whole change";
 
 /** Success only if the gate passed every unit, and nothing else was put on the run branch. */
 export function finalGate(run: Run, draft: boolean) {
+  if (draft && run.phase.kind === "units")
+    return { ...unreviewedGate(run), title: "Waiting: the remaining units, then a review" };
   if (draft) return waitingGate(run, wholeCi);
   if (run.started.parent)
     return waitingGate(run, `the gate of the run in #${run.started.parent.issue}`);

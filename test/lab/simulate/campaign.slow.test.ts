@@ -8,6 +8,7 @@ const paths = [
   "answered",
   "backlog",
   "decision",
+  "doubts gathered",
   "early solution",
   "flag approved",
   "follow-up",

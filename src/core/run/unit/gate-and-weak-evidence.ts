@@ -82,11 +82,13 @@ const outsideFlags = (state: UnitState | undefined): readonly string[] => [
 export function defersDoubts(run: Run, i: number): boolean {
   const [state, { config, hasCiAfterMerge }] = [run.units[i], run.started];
   if (!gathersDoubts(run) || outsideFlags(state).length > 0) return false;
+  // A system that is silent on units may still build the final pull request.
+  const reachesMoreCi = hasCiAfterMerge === true || (run.silentCi ?? []).length > 0;
   const terms = {
     switches: config.redFlags,
     namesTests: usesSandbox(run) && !run.findings?.test.byExitCode,
-    // A system that is silent on units may still build the final pull request.
-    reachesMoreCi: hasCiAfterMerge === true || (run.silentCi ?? []).length > 0,
+    // A child run installs from the run branch, and install scripts can reach registries.
+    runsOutside: reachesMoreCi || config.install?.scripts === true,
   };
   return !winnerOf(state)?.flags.some((id) => holdsRunBranch(id, terms));
 }
