@@ -74,7 +74,8 @@ export function usageText(spend: Spend): string {
   const tokens = `${inputTokens.toLocaleString("en-US")} input tokens${cached}`;
   const own = [many(calls, "model call"), tokens, many(testRuns, "full test run")].join(" · ");
   if (children.tokens === 0) return own;
-  return `${own}, and ${children.tokens.toLocaleString("en-US")} tokens in child runs`;
+  const inChildren = `${children.tokens.toLocaleString("en-US")} tokens in child runs`;
+  return calls === 0 ? inChildren : `${own}, and ${inChildren}`;
 }
 
 /** `, plus up to $0.30 for 2 interrupted calls`, to follow a cost; empty without such calls. */
