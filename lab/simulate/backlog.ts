@@ -10,7 +10,7 @@ import type { Random } from "./random.ts";
 export const hasBacklog = (seed: number): boolean => [13, 14].includes(seed % 16);
 
 /** @returns the new sub-issues, which have the titles of the units. */
-export function fileParts(hub: Hub, parent: number, { units }: Plan) {
+export function fileParts(hub: Hub, parent: number, { units }: Plan): Hub["issues"] {
   const first = nextIssueOf(hub);
   for (const [i, { title, does: body, needs: ids }] of units.entries()) {
     const needs = ids.map((id) => first + units.findIndex((one) => one.id === id));
