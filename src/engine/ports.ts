@@ -301,13 +301,24 @@ export interface IssueDraft {
 }
 
 export interface BacklogPort {
-  /** The parts of an issue, not yet in order. Without `body`, its task list is today's. */
-  list(parent: { readonly number: number; readonly body?: string }): Promise<Backlog>;
+  /**
+   * The parts of an issue, not yet in order. Without `body`, its task list is today's.
+   * @param hasLanded whether the code of a completed blocker is there; by default it is.
+   */
+  list(
+    parent: { readonly number: number; readonly body?: string },
+    hasLanded?: (issue: number) => Promise<boolean>,
+  ): Promise<Backlog>;
   /**
    * A part with what people who have write access edited or commented; `error` if it is closed.
    * @param until the comments of its author count if they are older than this.
+   * @param head if given, a completed part is done only if its code has landed there.
    */
-  readPart(part: BacklogIssue, until: Instant): Promise<Result<IssueSnapshot, Omission>>;
+  readPart(
+    part: BacklogIssue,
+    until: Instant,
+    head?: Sha,
+  ): Promise<Result<IssueSnapshot, Omission>>;
 }
 
 export interface MergedBranch {

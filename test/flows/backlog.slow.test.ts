@@ -3,11 +3,12 @@ import { afterEach, expect, it, onTestFinished } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { currentRules } from "../../src/core/run/started.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { replyTo } from "../cli/new-project.ts";
 import { agents } from "../engine/agents/workplace.ts";
 import { until } from "../until.ts";
-import { closedBy, fileBacklog } from "./backlog.ts";
+import { closedBy, fileBacklog, proposeFix } from "./backlog.ts";
 import { edit } from "./scripted.ts";
 import { name, realTime, settings, stage, tearDown, type Scene } from "./stage.ts";
 
@@ -101,6 +102,58 @@ it("asks before a stranger's part, and again if that was edited before the appro
   expect(await s.command("ann", parent, "/quorum approve")).toContain("Nothing was done");
   expect(await s.told(parent, "#2 Another")).toContain("#3: ann dropped it");
   expect(await s.command("ann", parent, "/quorum approve")).toBe("Done");
+});
+
+it("keeps its plan after a comment on a stranger's part, not after an undone edit", async () => {
+  const { s, admin, parent, ...b } = await backlog(realTime, ["ann", "eve"]);
+  await b.attach();
+  await b.label();
+  await s.told(parent, "waiting for approval");
+  for (const body of ["Other.", "Do it."]) await admin.editIssue(name, "eve", 2, { body });
+  const editedAt = Date.now();
+  expect(await s.command("ann", parent, "/quorum approve")).toContain("Nothing was done");
+  await s.told(parent, "the parts of the issue have changed");
+  await until("GitHub's next second", () => Date.now() > editedAt + 1000);
+  await admin.comment(name, "eve", 2, "Any news?");
+  await admin.labelIssue(name, "tom", 2, "bug");
+  expect(await s.command("ann", parent, "/quorum approve")).toBe("Done");
+});
+
+it.each([true, false])("finds parts at the approval only in a new run: %s", async (isNew) => {
+  const { s, parent, ...b } = await backlog(realTime);
+  onTestFinished(() => void Object.assign(currentRules, { readsParts: true }));
+  if (!isNew) Reflect.deleteProperty(currentRules, "readsParts");
+  await b.label("quorum");
+  await s.told(parent, "waiting for approval");
+  await b.attach();
+  const reply = await s.command("ann", parent, "/quorum approve");
+  expect(reply).toContain(isNew ? "Nothing was done" : "Done");
+  expect("backlog" in s.run(parent).started).toBe(isNew);
+});
+
+it("plans no part whose completed blocker has not landed", async () => {
+  const { s, admin, ...b } = await backlog({}, ["eve", "ann", "ann", "ann", "ann", "ann"]);
+  await b.attach([1, 4, 5, 6]);
+  for (const n of [1, 2, 3]) await b.block(n + 3, n);
+  await admin.closeIssue(name, "eve", 1);
+  await proposeFix(s.forge, 2);
+  await admin.closeIssue(name, "ann", 2);
+  await admin.mergePull(name, "ann", await proposeFix(s.forge, 3));
+  await b.label("quorum");
+  const plan = await s.told(b.parent, "- #6 Unit u6");
+  for (const n of [1, 2])
+    expect(plan).toContain(`#${n + 3}: it needs #${n}, which was closed, but`);
+});
+
+it.each([
+  ["eve", false],
+  ["ann", true],
+])("works on what needs a part that %s closed: %s", async (closer, goesOn) => {
+  const { s, admin, ...b } = await heldBacklog(["ann", "eve", "ann"], [3, 2]);
+  await admin.closeIssue(name, closer, 2);
+  b.release();
+  expect(closedBy((await b.final())?.body)).toEqual(goesOn ? [b.parent, 1, 3] : [1]);
+  expect(s.logged).toEqual([]);
 });
 
 it("puts a part after its own sub-issues, and leaves out one with a blocker outside", async () => {

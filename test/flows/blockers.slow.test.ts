@@ -99,6 +99,17 @@ it("lets no stranger end the wait or change the task, and keeps a maintainer's w
   });
 });
 
+it.each(["open", "closed"])("is not held by a stranger's %s pull request", async (state) => {
+  const { s, admin, ...b } = await blocked();
+  await b.label();
+  const pull = await admin.openForkPull(name, "eve", "Mine", { mine: "x" });
+  await admin.editIssue(name, "eve", pull, { body: "Fixes #1" });
+  if (state === "closed") await admin.closeIssue(name, "eve", pull);
+  await admin.closeIssue(name, "ann", 1);
+  await b.begun();
+  expect(phase(s, 2)).not.toBe("waiting");
+});
+
 it("tells of a blocker that was given up, and starts on a command", async () => {
   const { s, ...b } = await blocked();
   await b.label();

@@ -134,6 +134,8 @@ export interface Started {
   readonly followsUp?: FollowUp;
   /** Present if the run works through the parts of its issue. */
   readonly backlog?: Backlog;
+  /** Parts that the issue has at the approval make a backlog. Older runs keep their plan. */
+  readonly readsParts?: true;
   /** Present until the issues that block this one are done. All else is read again then. */
   readonly wait?: BlockerWait;
   /** What the issue and those above it refer to. Absent for nothing. */
@@ -237,6 +239,7 @@ export const currentRules = {
   gathersDoubts: true,
   acceptsGuesses: true,
   bindsOnlyAnswers: true,
+  readsParts: true,
 } as const satisfies Partial<Started>;
 
 /** A model as a run uses it from its start to its end. */

@@ -24,18 +24,25 @@ export async function openPart(
   part: BacklogIssue,
   context: ActionContext,
 ): ActionOutcome<"openChild"> {
-  const { run, loaded, github, now } = context;
+  const { loaded, now } = context;
   const omit = (omission: Omission) =>
     [{ kind: "partOmitted", at: now(), unit, omission }] as const;
   const issue = part.issue.number;
   if (hasOwnRun(issue, context)) return omit({ because: "it has a run of its own" });
-  const read = await github.backlog?.readPart(part, run.started.at);
+  const read = await readPart(part, context);
   if (read?.ok === false) return omit(read.error);
   const moved = await detectBranchMove(context);
   const isNew = read && (read.value.comments ?? !isTrivialEdit(read.value, part.issue));
   const terms = { issue, promised: loaded.promised, ...(isNew && { text: read.value }) };
   const named = { kind: "childNamed", at: now(), unit, attempt, concurrent: true } as const;
   return [...(moved ? [moved] : []), { ...named, ...terms }];
+}
+
+/** Where the code of a closed part is matters only to those that need it. */
+function readPart(part: BacklogIssue, { run: { started, branch }, github }: ActionContext) {
+  const isNeeded = started.backlog?.issues.some(({ needs }) => needs.includes(part.issue.number));
+  const head = isNeeded ? (branch.head ?? started.base.head) : undefined;
+  return github.backlog?.readPart(part, started.at, head);
 }
 
 const hasOwnRun = (issue: number, { run, runs, ports }: ActionContext): boolean =>
@@ -100,7 +107,7 @@ export async function completePartPoll(
     return [{ kind: "partOmitted", at, unit, omission }, seen];
   }
   if (isClosing(child) || view.standing === "failed") {
-    const read = await github.backlog?.readPart(part, run.started.at);
+    const read = await readPart(part, context);
     if (read?.ok === false) return [{ kind: "partOmitted", at, unit, omission: read.error }, seen];
   }
   if (view.standing !== "done" || !view.head || !run.branch.head) {

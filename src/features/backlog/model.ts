@@ -18,7 +18,14 @@ export interface BacklogIssue {
   /** What an issue file refers to. On GitHub, that is read at the issue's turn. */
   readonly material?: Material;
   /** Present if its author has no write access. */
-  readonly outsider?: { readonly id: number; readonly login: string; readonly updatedAt: Instant };
+  readonly outsider?: {
+    readonly id: number;
+    readonly login: string;
+    /** Also moves with a comment or a label. */
+    readonly updatedAt: Instant;
+    /** Of its title or text; 0 for never. */
+    readonly editedAt: Instant;
+  };
 }
 
 export interface LeftOut {

@@ -243,23 +243,27 @@ function threadItems(parts: Parts, comment: Comment): FeedItem[] {
 
 /** Marks an issue whose title or text changed after the trigger: nobody asked for this version. */
 async function withEdits<T extends Extract<WebhookOutcome, { kind: "trigger" | "comment" }>>(
-  { api, graph }: Parts,
+  parts: Parts,
   outcome: T,
   updatedAt: string,
 ): Promise<T> {
   const [{ number }, at] = [outcome.issue, Date.parse(outcome.at)];
   if (Date.parse(updatedAt) <= at) return outcome;
+  const isEdited = ((await readLastEdit(parts, number)) ?? at) >= at;
+  return isEdited ? { ...outcome, issue: { ...outcome.issue, isEdited: true } } : outcome;
+}
+
+/** When an issue's title or text last changed; 0 for never, and null if GitHub does not say. */
+export async function readLastEdit({ api, graph }: Pick<Parts, "api" | "graph">, number: number) {
   const edited = await graph.read({
     doing: `reading when #${number} was edited`,
     fields: "issue(number: $number) { lastEditedAt }",
     variables: { number },
     shape: z.object({ issue: z.object({ lastEditedAt: z.string().nullable() }) }),
   });
-  const isRenamed = (await readEvents(api, at, number)).some(({ event }) => event === "renamed");
-  const isEdited = !edited.ok || Date.parse(edited.value.issue.lastEditedAt ?? "") >= at;
-  return isEdited || isRenamed
-    ? { ...outcome, issue: { ...outcome.issue, isEdited: true } }
-    : outcome;
+  if (!edited.ok) return null;
+  const renamed = (await readEvents(api, 0, number)).findLast(({ event }) => event === "renamed");
+  return Math.max(renamed?.at ?? 0, Date.parse(edited.value.issue.lastEditedAt ?? "") || 0);
 }
 
 // A repository's newest comments and issue events. The addresses never change, so a list that is

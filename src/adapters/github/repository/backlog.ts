@@ -7,14 +7,15 @@ import {
   backlogIssuesMax,
   openTasksIn,
   partName,
-  type Backlog,
   type BacklogIssue,
   type LeftOut,
 } from "../../../features/backlog/model.ts";
+import { readLastEdit } from "../action/read-commands-and-labels.ts";
 import { findTrustedEditor } from "../action/read-issue-edits.ts";
 import type { Api } from "../api/request.ts";
 import { makeMayWrite } from "../api/user-access.ts";
 import { readDiscussion } from "../trigger/start.ts";
+import { findCode, type CodeReaders } from "./landed-code.ts";
 import type { GraphqlClient } from "./pull-record.ts";
 import {
   closingOf,
@@ -26,15 +27,21 @@ import {
   type Issue,
 } from "./related-issues.ts";
 
-export const makeBacklog = (api: Api, graph: GraphqlClient): BacklogPort => ({
-  async list({ number, body }) {
+export const makeBacklog = (
+  { api, ...readers }: CodeReaders,
+  graph: GraphqlClient,
+): BacklogPort => ({
+  async list({ number, body }, hasLanded) {
     const text = body ?? (await readIssue(api, number))?.body ?? "";
-    return await listParts(api, number, text);
+    const { open, leftOut } = await listParts(api, number, text);
+    return await toBacklog(api, graph, await withoutMetNeeds(api, open, hasLanded), leftOut);
   },
-  async readPart({ issue: approved }, until) {
+  async readPart({ issue: approved }, until, head) {
     const { number } = approved;
     const found = await readIssue(api, number);
     if (found?.number !== number) return no({ because: goneText, isClosed: true });
+    if (head && isDone(found) && (await findCode({ api, ...readers }, number, head)) !== "landed")
+      return no({ because: `it ${unlandedText}`, isClosed: true });
     if (found.state !== "open") return no(closingOf(found));
     const latest = textOf(found);
     const isFollowed =
@@ -45,6 +52,7 @@ export const makeBacklog = (api: Api, graph: GraphqlClient): BacklogPort => ({
   },
 });
 
+const unlandedText = "was closed, but this run does not have its code";
 const goneText = "it does not exist, or was moved";
 const elsewhereText = "it belongs to another repository, and a run works in only one";
 
@@ -66,7 +74,7 @@ interface OpenPart {
 }
 
 /** Reads little more than the limit allows, however many parts there are. */
-async function listParts(api: Api, parent: number, body: string): Promise<Backlog> {
+async function listParts(api: Api, parent: number, body: string) {
   const [open, leftOut]: [OpenPart[], LeftOut[]] = [[], []];
   const seen = new Set<LeftOut["part"]>([parent]);
   const isFull = (): boolean => open.length > backlogIssuesMax;
@@ -84,7 +92,7 @@ async function listParts(api: Api, parent: number, body: string): Promise<Backlo
     const inner = below.filter((one) => one.state === "open" && !isOwnIssue(one));
     const outer = blockers.filter((one) => !below.some(({ number }) => number === one.number));
     for (const one of below) await visit(one, outer);
-    open.push({ issue, needs: [...blockers.filter((one) => !isDone(one)), ...inner] });
+    open.push({ issue, needs: [...blockers, ...inner] });
   }
 
   for (const one of await readRelated(api, "sub-issues", parent)) await visit(one, []);
@@ -104,10 +112,31 @@ async function listParts(api: Api, parent: number, body: string): Promise<Backlo
     }
   }
   // Tasks alone make no backlog: without an open issue among them, they are a checklist.
-  return await toBacklog(api, open, open.length > 0 ? [...leftOut, ...others] : leftOut);
+  return { open, leftOut: open.length > 0 ? [...leftOut, ...others] : leftOut };
 }
 
-async function toBacklog(api: Api, open: readonly OpenPart[], known: readonly LeftOut[]) {
+/** The code of another repository cannot land here, so there the closing counts. */
+async function withoutMetNeeds(
+  api: Api,
+  open: readonly OpenPart[],
+  hasLanded?: (issue: number) => Promise<boolean>,
+) {
+  const done = open.flatMap(({ needs }) => needs.filter(isDone));
+  const met = new Set(done.map((one) => partOf(api, one)));
+  for (const part of met)
+    if (typeof part === "number" && (await hasLanded?.(part)) === false) met.delete(part);
+  return open.map(({ issue, needs }) => ({
+    issue,
+    needs: needs.filter((one) => !met.has(partOf(api, one))),
+  }));
+}
+
+async function toBacklog(
+  api: Api,
+  graph: GraphqlClient,
+  open: readonly OpenPart[],
+  known: readonly LeftOut[],
+) {
   const [issues, leftOut]: [BacklogIssue[], LeftOut[]] = [[], [...known]];
   const mayWrite = makeMayWrite(api);
   const listed = new Set<LeftOut["part"]>(open.map(({ issue }) => issue.number));
@@ -115,17 +144,20 @@ async function toBacklog(api: Api, open: readonly OpenPart[], known: readonly Le
     const outside = needs.find((one) => !listed.has(partOf(api, one)));
     // A list past the limit is incomplete, and must stay long enough to be refused.
     if (outside && open.length <= backlogIssuesMax) {
-      const why = outside.state === "open" ? "is no part of this run" : "was closed unfinished";
+      const closed = isDone(outside) ? unlandedText : "was closed unfinished";
+      const why = outside.state === "open" ? "is no part of this run" : closed;
       const because = `it needs ${partName(partOf(api, outside))}, which ${why}`;
       leftOut.push({ part: issue.number, because });
       continue;
     }
     const { id = 0, login = "", type } = issue.user ?? {};
     const isWriter = type === "User" && (await mayWrite({ id, login }));
+    const updatedAt = Date.parse(issue.updated_at);
+    const editedAt = isWriter ? 0 : await readLastEdit({ api, graph }, issue.number);
     issues.push({
       issue: textOf(issue),
       needs: [...new Set(needs.map(({ number }) => number))].toSorted((a, b) => a - b),
-      ...(!isWriter && { outsider: { id, login, updatedAt: Date.parse(issue.updated_at) } }),
+      ...(!isWriter && { outsider: { id, login, updatedAt, editedAt: editedAt ?? updatedAt } }),
     });
   }
   return { issues, leftOut };

@@ -47,6 +47,7 @@ export function makeRepository({
   const graph = makeGraphqlClient(api, graphqlUrl(apiUrl));
   const rules = makeRules(api, graph);
   const url = `${gitUrl(apiUrl)}/${api.repository.owner}/${api.repository.name}`;
+  const [compare, threads] = [makeCompare(api, identity), makeThreads(api, graph, identity)];
   const [ci, jobs] = [makeChecks(api, appId, buttons), makeWorkflowJobs(api)];
   return {
     url,
@@ -54,13 +55,13 @@ export function makeRepository({
     rules,
     sharedFiles: (paths) => readSharedFiles(api, paths),
     tree: makeTreeReader(api, appTreeLimits, gitUrl(apiUrl), keepTree),
-    compare: makeCompare(api, identity),
+    compare,
     isShortOfWrites: () => api.isShortOfWrites(),
     comment: makeCommenter(api, identity),
     ...makeHistory(api, identity, url),
     past: makePastReader(api, gitUrl(apiUrl)),
     sources: makeSources(api, gitUrl(apiUrl)),
-    threads: makeThreads(api, graph, identity),
+    threads,
     ...makeIssues(api, identity),
     ...makeRefs(api),
     ...makePulls(api, makeReviews(api), graph),
@@ -71,7 +72,7 @@ export function makeRepository({
       workflows: (head) => listWorkflowRuns(api, head),
       jobs,
     }),
-    backlog: makeBacklog(api, graph),
+    backlog: makeBacklog({ api, threads, github: { compare } }, graph),
     leftovers: makeLeftovers(api, identity),
     jobs,
     remarks: makeRemarks({ api, graph, identity }),

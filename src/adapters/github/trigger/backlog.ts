@@ -1,20 +1,24 @@
 // The parts of an issue when its run starts, and again before the plan is approved.
-import { ok, type Instant, type Result } from "../../../core/kernel.ts";
+import { ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
+import type { RepositoryRef } from "../../../core/run/names.ts";
 import type { Actor, IssueSnapshot } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
-import type { Clock, Repository } from "../../../engine/ports.ts";
+import type { Clock } from "../../../engine/ports.ts";
 import { withoutParts, type Backlog, type LeftOut } from "../../../features/backlog/model.ts";
 import { isSameBacklog } from "../../../features/backlog/run/transitions.ts";
 import { isBeforeApproval } from "../../../features/plan-edits/run/rejections-and-edits.ts";
-import type { Runs } from "../runs-port.ts";
+import { findBlockerCode, type BlockerContext } from "./blockers.ts";
 
 /** Null for an issue without open parts. `error` is an unescaped clause. Throws OutsideError. */
 export async function readBacklog(
-  github: Repository,
+  context: BlockerContext,
+  { ref, head }: { readonly ref: RepositoryRef; readonly head: Sha },
   { number, body }: IssueSnapshot,
   dropped: readonly LeftOut[] = [],
 ): Promise<Result<Backlog | null, string>> {
-  const found = await github.backlog?.list({ number, body });
+  const hasLanded = async (issue: number) =>
+    (await findBlockerCode(context, ref, issue, head)) === "landed";
+  const found = await context.repository(ref).backlog?.list({ number, body }, hasLanded);
   const isOpen = found && (found.issues[0] ?? found.leftOut.some(({ standing }) => !standing));
   return isOpen ? withoutParts(found, dropped) : ok(null);
 }
@@ -27,15 +31,16 @@ export const hasUnvouchedPart = ({ issues }: Backlog, author: Actor | null, at: 
 
 /** A run whose parts have changed makes a new plan, to be approved anew. Throws OutsideError. */
 export async function rereadBacklog(
-  { runs, clock }: { readonly runs: Runs; readonly clock: Clock },
-  github: Repository,
+  context: BlockerContext & { readonly clock: Clock },
+  ref: RepositoryRef,
   run: Run,
   issue: IssueSnapshot,
 ) {
-  if (run.started.parent || !isBeforeApproval(run)) return;
-  const [{ run: id, backlog: known, config }, at] = [run.started, clock.now()];
+  const { run: id, backlog: known, config, base, parent, readsParts } = run.started;
+  if (parent || !(known ?? readsParts) || !isBeforeApproval(run)) return;
+  const [{ runs }, at] = [context, context.clock.now()];
   const dropped = known?.leftOut.filter(({ standing }) => standing === "dropped");
-  const read = await readBacklog(github, issue, dropped);
+  const read = await readBacklog(context, { ref, head: base.head }, issue, dropped);
   const backlog = read.ok ? read.value : null;
   if (read.ok && (known && backlog ? isSameBacklog(known, backlog) : !known && !backlog)) return;
   if (backlog && config.merge.into === "line") {

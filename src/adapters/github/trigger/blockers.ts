@@ -1,21 +1,17 @@
 // Reads which blockers still hold an issue up. A closed one does until its code is in the base.
-import { z } from "zod";
-import { parseSha, type Sha } from "../../../core/kernel.ts";
+import type { Sha } from "../../../core/kernel.ts";
 import type { RepositoryRef } from "../../../core/run/names.ts";
-import { isOver } from "../../../core/run/state.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
-import { ifLasting } from "../../../engine/ports.ts";
 import { backlogIssuesMax, listedNumbers } from "../../../features/backlog/model.ts";
 import type { Blocker, BlockerWait } from "../../../features/blockers/model.ts";
 import type { Api } from "../api/request.ts";
-import { makeMayWrite } from "../api/user-access.ts";
-import { readMergeCommit, readPull } from "../repository/pull-record.ts";
+import { findCode } from "../repository/landed-code.ts";
 import { isDone, partOf, readRelated, type Issue } from "../repository/related-issues.ts";
 import type { Runs } from "../runs-port.ts";
 import type { WebhookIssue } from "../webhook/payload.ts";
 import type { ReplyContext } from "./reply.ts";
 
-interface BlockerContext extends Pick<ReplyContext, "repository" | "threads"> {
+export interface BlockerContext extends Pick<ReplyContext, "repository" | "threads"> {
   readonly runs: Runs;
   readonly load?: (issue: number) => Promise<void>;
   api(ref: RepositoryRef): Api;
@@ -62,7 +58,7 @@ export function openBlockers(context: BlockerContext, ref: RepositoryRef) {
         const through = await findCycle(issue, [number, ...parts]);
         found.push(through ? { issue, standing: "cycle", through } : { issue, standing: "open" });
       } else {
-        const standing = await findCode(context, ref, issue, head);
+        const standing = await findBlockerCode(context, ref, issue, head);
         if (standing === "unmerged" || (standing === "unsolved" && wasAwaited))
           found.push({ issue, standing });
       }
@@ -82,38 +78,15 @@ export function openBlockers(context: BlockerContext, ref: RepositoryRef) {
   return { read, findWait };
 }
 
-const eventShape = z.object({
-  event: z.string(),
-  commit_id: z.string().nullish(),
-  actor: z.object({ id: z.number(), login: z.string(), type: z.string() }).nullable(),
-});
-
-/** Where the code of a completed issue is. If nothing shows any, the word of its closer counts. */
-async function findCode(context: BlockerContext, ref: RepositoryRef, issue: number, head: Sha) {
-  const [api, github] = [context.api(ref), context.repository(ref)];
-  const events = await api.list({
-    route: "GET /repos/{owner}/{repo}/issues/{issue_number}/events",
-    doing: `reading what closed #${issue}`,
-    parameters: { issue_number: issue },
-    shape: z.array(eventShape),
-  });
-  const { actor = null, commit_id: closer } = events.findLast((e) => e.event === "closed") ?? {};
-  const pulls = (await context.threads(ref).linkedPulls(issue)).filter(({ place }) => !place);
-  const commits = closer ? [parseSha(closer)] : [];
-  for (const { number } of pulls.filter(({ state }) => state === "MERGED"))
-    commits.push(await readMergeCommit(api, await readPull(api, number)));
-  const isInBase = async (commit: Sha | null): Promise<boolean> =>
-    !!commit && (await github.compare(head, commit).catch(ifLasting(() => null)))?.base === commit;
-  if (commits.length > 0) {
-    // Once code has landed, a pull request that is still open is a rival solution.
-    return (await Promise.all(commits.map(isInBase))).includes(true) ? "landed" : "unmerged";
-  }
-  if (pulls.some(({ state }) => state === "OPEN")) return "unmerged";
-  const run = await readTopRun(context, ref, issue);
-  if (run && !isOver(run) && run.units.length > 0)
-    return run.phase.kind === "stopped" ? "unsolved" : "unmerged";
-  if (pulls.length > 0) return "unsolved";
-  return actor?.type === "Bot" || (await makeMayWrite(api)(actor)) ? "landed" : "unsolved";
+export function findBlockerCode(
+  context: BlockerContext,
+  ref: RepositoryRef,
+  issue: number,
+  head: Sha,
+) {
+  const [api, github, threads] = [context.api(ref), context.repository(ref), context.threads(ref)];
+  const readRun = () => readTopRun(context, ref, issue);
+  return findCode({ api, github, threads, readRun }, issue, head);
 }
 
 /** The run that holds Quorum's work on an issue. GitHub links no pull request into its branch. */

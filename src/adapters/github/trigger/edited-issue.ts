@@ -100,6 +100,6 @@ export async function rereadIssue(
   const trust = { author: issue.author, until: updatedAt };
   const parts = listedNumbers(state.started.backlog);
   const material = edited && (await readMaterial(edited, github.sources, trust, parts));
-  if (trusted) await rereadBacklog(context, github, state, edited ?? state.started.issue);
+  if (trusted) await rereadBacklog(context, place.repository, state, edited ?? state.started.issue);
   await context.runs.tell(run, { ...event, ...material });
 }

@@ -194,7 +194,7 @@ export async function readWork(
   const question = await openPullQuestion(context.threads(place.repository), wish, runs);
   if (question !== null) return no(question);
   const github = context.repository(place.repository);
-  const parts = await readBacklog(github, issue);
+  const parts = await readBacklog(context, { ref: place.repository, head: base.head }, issue);
   if (!parts.ok) return no(refusals.unfitBacklog(parts.error));
   const rules = await readRunRules(github, base.branch, run);
   const target = { ...(parts.value ? withRunBranch(base) : base), rules };

@@ -41,7 +41,7 @@ export function applyBacklogEvent(run: Run, event: BacklogEvent): Run {
 export function isSameBacklog(a: Backlog, b: Backlog): boolean {
   const outlineOf = ({ issues, leftOut }: Backlog): string =>
     JSON.stringify([
-      issues.map(({ issue, needs, outsider }) => [issue.number, needs, outsider?.updatedAt]),
+      issues.map(({ issue, needs, outsider }) => [issue.number, needs, outsider?.editedAt]),
       leftOut.map(({ part }) => String(part)).toSorted(),
     ]);
   return (
