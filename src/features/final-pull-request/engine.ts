@@ -1,6 +1,6 @@
 // The actions that poll the final pull request and keep it up to date, verified and open.
 import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
-import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
+import { assert, no, ok, parseSha, type Result, type Sha } from "../../core/kernel.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
 import { isDeclarativeEdit } from "../../core/red-flags/manifest-edits.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
@@ -37,7 +37,7 @@ import { starterIn } from "../new-project/run.ts";
 import { judgeWithProofs } from "../proofs/engine.ts";
 import { hasProvers } from "../proofs/run.ts";
 import { pollNewReviews } from "../review-comments/engine.ts";
-import { readyFinalGate, updateMessage } from "./report.ts";
+import { readyFinalGate, replacedGate, updateMessage } from "./report.ts";
 import type { BaseReading, Conflict, FinalReading } from "./run/state.ts";
 
 /** How often an inconclusive verification is repeated before it counts as the result. */
@@ -171,19 +171,19 @@ export async function gateFinal(
   const isAmended = run.units.slice(from, described).some(({ skipped }) => !skipped);
   // Only a person can have made it a draft by now, so it is not marked ready.
   if (isAmended) await github.describe(pull, { ...pullDraft(run), draft: true });
-  const externalId = gateCheckId(
-    run.started.run,
-    (run.single && run.plan.units[0]?.id) || "final",
-    head,
-  );
-  await github.check({
-    head,
+  const gateOn = (commit: Sha) => ({
+    head: commit,
     name: gateName,
-    externalId,
+    externalId: gateCheckId(
+      run.started.run,
+      (run.single && run.plan.units[0]?.id) || "final",
+      commit,
+    ),
     ...optionalUnlessRequired(gateName, run.started.rules),
-    ...readyFinalGate(run),
-    text: fullEvidence(run),
   });
+  await github.check({ ...gateOn(head), ...readyFinalGate(run), text: fullEvidence(run) });
+  const waiting = parseSha(run.review?.gate?.replace(/:waiting$/u, "") ?? "");
+  if (waiting && waiting !== head) await github.check({ ...gateOn(waiting), ...replacedGate });
   return [{ kind: "finalGated", at: now(), gate, described }];
 }
 

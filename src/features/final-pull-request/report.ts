@@ -101,6 +101,14 @@ export function haltAsk(run: Run): string | null {
     : `${fix}, then comment \`/quorum retry\`.`;
 }
 
+/** Ends a gate that still waits on an earlier commit. */
+export const replacedGate = {
+  status: "completed",
+  conclusion: "cancelled",
+  title: "A later commit has replaced this one",
+  summary: "The pull request's newest commit has the current gate.",
+} as const;
+
 /** The gate once the pull request is ready: for a newer head, or one that has failed since. */
 export function readyFinalGate(run: Run) {
   const status = "completed";
