@@ -13,7 +13,11 @@ import { questionText } from "../core/report/blocked.ts";
 import { blockingBudget } from "../core/report/budget.ts";
 import { headlineOf, statusLine } from "../core/report/headline.ts";
 import { many } from "../core/report/numbers.ts";
-import { finalReviewName, type AwaitedReview } from "../core/report/terminal/ending.ts";
+import {
+  finalReviewName,
+  localStateOf,
+  type AwaitedReview,
+} from "../core/report/terminal/ending.ts";
 import { isDelivering } from "../core/run/delivery.ts";
 import type { CommandEvent } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
@@ -266,7 +270,8 @@ export async function resumeLocalRun(
   const unreadable = engine.unreadable(id);
   if (unreadable !== null) throw new Refusal(unreadable);
   if (run === null) throw new Error("A bug in Quorum: the journal lost the run that it named");
-  person.say(`resuming the run in ${folder}: ${statusLine(run)}`);
+  const state = localStateOf(run, app.reviews.waiting(run));
+  person.say(`resuming the run in ${folder}: ${statusLine(run, state)}`);
   const { choice: given = null, budget = null } = person;
   // The same command resumes a run, so it may repeat the answers to its decisions.
   const isRepeated = given !== null && run.commands?.at(-1)?.key.endsWith(digest(given));

@@ -1,6 +1,7 @@
 // Backlogs over the local GitHub: sub-issues and task lists, and what people do to them meanwhile.
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
+import { backlogForecastOf } from "../../src/features/cost-estimate/run/forecast.ts";
 import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { currentRules } from "../../src/core/run/started.ts";
@@ -57,6 +58,13 @@ it("works through sub-issues by their dependencies, into one final pull request"
   expect(await s.evidence(0)).toContain("The file says right");
   expect(await s.subIssues(parent)).toEqual([1, 2, 3]);
   expect(s.logged).toEqual([]);
+
+  const run = s.run(parent);
+  const units = run.units.map((one, i) =>
+    i < 2 ? one : { ...one, phase: { kind: "child" } as const },
+  );
+  const [first = 0, second = 0] = units.map(({ child }) => child?.view?.tokens);
+  expect(backlogForecastOf({ ...run, units }, "tokens")?.median).toBe(1.5 * (first + second));
 });
 
 it("follows only a maintainer's edits and comments, and no part that is added later", async () => {

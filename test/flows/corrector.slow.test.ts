@@ -22,7 +22,7 @@ import { until } from "../until.ts";
 import { reports } from "./checking.ts";
 import { created, failure, mendingStage } from "./mending.ts";
 import { edit, rounding } from "./scripted.ts";
-import { name, stage, tearDown } from "./stage.ts";
+import { name, settings, stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
 
@@ -151,7 +151,8 @@ it("starts from the elected patch when a closed pull request is retried", async 
     return purposeOf(prompt) === "code" ? `ANSWER\n${created("a.py", "x = 1  # noqa")}` : null;
   }
   const plan = planOf({ ...unit("u1"), files: ["a.py"] }, unit("u2", ["u1"]));
-  const s = await mendingStage({ plan }, mind);
+  const held = { ".github/quorum.yml": `${settings}redFlags: {suppression: person}\n` };
+  const s = await mendingStage({ plan, files: held }, mind);
   await s.begin();
   await s.within(600_000, () => s.run(1).units[0]?.pull === 2);
   const [won, asked] = [winnerOf(s.run(1).units[0]), s.prompts.length];

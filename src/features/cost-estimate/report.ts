@@ -11,7 +11,7 @@ import {
 import { isOver, type Run } from "../../core/run/state.ts";
 import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { budgetOf } from "../child-runs/run/budget.ts";
-import { firstEstimateOf, publicCostsOf } from "./run/forecast.ts";
+import { backlogForecastOf, firstEstimateOf, publicCostsOf } from "./run/forecast.ts";
 
 const tokensText = (n: number): string => `${n.toLocaleString("en-US")} tokens`;
 const roughTokensText = (n: number): string => tokensText(Number(n.toPrecision(2)));
@@ -123,7 +123,10 @@ function budgetWarnings(run: Run, forecast: RunForecast): readonly string[] {
   if (run.units.length > 0 && areElected) return [];
   const { runUsd, runTokens } = budgetOf(run);
   const above = (key: keyof SpendSum, limit: number | null, shown: typeof dollars) => {
-    const [cost, lost] = [forecast[key], allInterrupted(run.spend)[key]];
+    const [cost, lost] = [
+      backlogForecastOf(run, key) ?? forecast[key],
+      allInterrupted(run.spend)[key],
+    ];
     if (cost === null || limit === null || cost.p90 + lost <= limit) return [];
     const verb = cost.median + lost > limit ? "will probably" : "may";
     return [`this run ${verb} reach its budget of ${shown(limit)} before it is done.`];

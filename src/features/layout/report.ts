@@ -1,20 +1,27 @@
-// Tells the reader of the final pull request which part of its diff only moves code.
-import { sentence } from "../../core/report/markdown.ts";
+// Tells the reader of a result which part of its diff only moves code.
+import { onGitHub, sentenceIn, type Medium } from "../../core/report/medium.ts";
 import { many } from "../../core/report/numbers.ts";
+import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import type { Feature } from "../feature.ts";
 
+/** @param isOwn the text is for the rearrangement's own pull request. */
+export function rearrangementLines(
+  { plan, units: [state] }: Run,
+  medium: Medium,
+  isOwn = false,
+): readonly string[] {
+  const [first, won] = [plan.units[0], winnerOf(state)];
+  if (first?.duty?.kind !== "refactoring") return [];
+  if (state?.skipped)
+    return [`The planned rearrangement was left out: ${sentenceIn(medium, state.skipped)}`];
+  if (!won) return [];
+  const step = isOwn
+    ? "This only moves code."
+    : `The first commit only moves code: ${sentenceIn(medium, first.title)}`;
+  return [`${step} No result changes in ${many(won.unchanged, "compared call")}.`];
+}
+
 export const layoutFeature: Feature = {
-  pullRequestLines({ plan, units: [state] }, i) {
-    const [first, won] = [plan.units[0], winnerOf(state)];
-    if (first?.duty?.kind !== "refactoring" || (i ?? 0) !== 0) return [];
-    if (state?.skipped)
-      return [`The planned rearrangement was left out: ${sentence(state.skipped)}`];
-    if (!won) return [];
-    const step =
-      i === 0
-        ? "This only moves code."
-        : `The first commit only moves code: ${sentence(first.title)}`;
-    return [`${step} No result changes in ${many(won.unchanged, "compared call")}.`];
-  },
+  pullRequestLines: (run, i) => (i ? [] : rearrangementLines(run, onGitHub, i === 0)),
 };

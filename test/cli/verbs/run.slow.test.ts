@@ -97,8 +97,8 @@ describe.skipIf(!isolates)(`a run on somebody's own repository${needsBubblewrap}
 
   it("that only a person may pass ends, names the branch and says how to approve it", () => {
     expect(flagged).toMatchObject({ code: 1, err: "" });
-    expect(flagged.out).toMatch(/an approving review is needed: suppression\.\n/);
-    expect(flagged.out).toMatch(/diff HEAD\.\.\.quorum\/1-\w+\.u1-round-halves/);
+    expect(flagged.out).toMatch(/the change needs your review:\n- `suppression`/);
+    expect(flagged.out).toMatch(/diff HEAD\.\.\.quorum\/1-\w+\n/);
     expect(flagged.out).toContain("To approve: run the same command with --approve u1");
   });
 

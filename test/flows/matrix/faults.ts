@@ -8,6 +8,8 @@ export interface Fault {
   readonly named?: RegExp;
   /** How long the forge's reads show what was before a write. */
   readonly readLagMs?: number;
+  /** The request takes effect, but Quorum cannot read the answer. */
+  readonly losesAnswer?: true;
 }
 
 const refusal = (status: number, message: string, headers = {}): Fault => ({
@@ -16,6 +18,7 @@ const refusal = (status: number, message: string, headers = {}): Fault => ({
 
 /** The request takes effect, and then the same happens. */
 const after = (fault: Fault): Fault => ({
+  losesAnswer: true,
   async respond(send) {
     await (await send()).arrayBuffer();
     return await fault.respond(send);
@@ -42,6 +45,7 @@ const html: Fault = {
 };
 
 const truncated: Fault = {
+  losesAnswer: true,
   async respond(send) {
     const response = await send();
     const bytes = await response.bytes();

@@ -159,7 +159,9 @@ it.skipIf(isFull).each(rotating)("the story $title meets $named", async ({ story
 it.runIf(isFull).each(distinct)("every operation meets %s", async (_name, fault) => {
   const fired: string[] = [];
   for (const story of Object.values(stories)) fired.push(...(await play(story, fault)));
-  expect([...new Set(fired)].toSorted()).toEqual(operationsInSource());
+  // Only the answer to an asynchronous merge has the address at which it can be polled.
+  const isReached = (one: string) => !fault.losesAnswer || !one.endsWith("merge-async/{uuid}");
+  expect([...new Set(fired)].toSorted()).toEqual(operationsInSource().filter(isReached));
 });
 
 it("every operation works with the responses of the newest API version", async () => {

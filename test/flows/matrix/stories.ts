@@ -330,8 +330,9 @@ const stacked: Story = {
     await labelled(s, people, 2);
     await admin.closeIssue(name, "ann", 1);
     await people.until("u1 is proposed", () => count(s, "opened") > 0);
-    await admin.stack(name, [3]);
-    await admin.review(name, "octo", 3, "APPROVE");
+    const pull = s.run(2).units[0]?.pull ?? 0;
+    await admin.stack(name, [pull]);
+    await admin.review(name, "octo", pull, "APPROVE");
     await people.until("it is done", () => s.run(2).phase.kind === "done");
   },
   pulls: ["u1 → main merged"],

@@ -5,6 +5,7 @@ import { contractsText } from "../../../features/contracts/report.ts";
 import { overruleHint } from "../../../features/decisions/report.ts";
 import { gatheredDoubts } from "../../../features/final-pull-request/run/gate-and-approvals.ts";
 import { generatedText } from "../../../features/generated-files/report.ts";
+import { rearrangementLines } from "../../../features/layout/report.ts";
 import { packageNamesOf } from "../../../features/new-packages/report.ts";
 import { awaitedPackages } from "../../../features/new-packages/run.ts";
 import { projectText, workflowOf, workflowPath } from "../../../features/new-project/report.ts";
@@ -30,6 +31,7 @@ import { draftText, pushedText, undeliveredText } from "../delivery.ts";
 import { fullEvidence } from "../full-evidence.ts";
 import { flagMeanings } from "../gate.ts";
 import { headlineOf, statusLine, waitsBelow } from "../headline.ts";
+import { inTerminal } from "../medium.ts";
 import { exact, fenced, flat, prose, visible } from "../markdown.ts";
 import { capitalize, many } from "../numbers.ts";
 import { unitWait } from "../waits.ts";
@@ -62,6 +64,7 @@ export function endingText(run: Run, place: LocalRunPlace): string {
   const { folder } = place;
   const notes = [
     ...reviewNotesText(run),
+    ...rearrangementLines(run, inTerminal),
     ...withheldText(run),
     ...generatedText(run),
     ...contractsText(run),
@@ -72,7 +75,7 @@ export function endingText(run: Run, place: LocalRunPlace): string {
   ];
   const reviews = place.reviews ?? awaitedReviewsOf(run, () => null);
   const isDone = run.phase.kind === "done";
-  const state = isDone && reviews.length > 0 ? "needs a person" : headlineOf(run).state;
+  const state = localStateOf(run, reviews);
   const doubts = isDone ? "" : doubtsText(gatheredDoubts(run));
   const steps = [
     ...outcomeText(run, reviews),
@@ -381,3 +384,7 @@ export function awaitedReviewsOf(
     return [{ name, pull, head, range: `${shortSha(onto)}..${shortSha(head)}`, text, subject }];
   });
 }
+
+/** A local run has no final gate, so one that is done may still wait for its review. */
+export const localStateOf = (run: Run, reviews: readonly AwaitedReview[]) =>
+  run.phase.kind === "done" && reviews.length > 0 ? "needs a person" : headlineOf(run).state;

@@ -87,6 +87,18 @@ export function forecastOf(run: Run): RunForecast {
   };
 }
 
+/** The cost of a whole backlog, going by its merged issues; null before there are two. */
+export function backlogForecastOf({ started, units }: Run, key: keyof SpendSum): Forecast | null {
+  const wanted = started.backlog ? units.filter(({ omission }) => !omission) : [];
+  const costs = wanted.flatMap(({ phase, child }) =>
+    phase.kind === "merged" ? (child?.view?.[key] ?? []) : [],
+  );
+  if (costs.length < 2) return null;
+  const [paid, left] = [costs.reduce((a, b) => a + b), wanted.length - costs.length];
+  const { median, p90 } = percentiles(costs);
+  return { median: paid + left * median, p90: paid + left * p90 };
+}
+
 /** Public figures are of agents that explore, which those with short prompts do not. */
 export const publicCostsOf = ({ started }: Run) =>
   started.config.shortPrompts ? undefined : started.solutionCosts;
