@@ -56,6 +56,7 @@ async function played(
   microUsd: number,
   plan = sixUnits,
   agents = payingForCode,
+  ms = 3_600_000,
 ): Promise<[Stage, ReturnType<typeof till>["books"]]> {
   const { books, journal, model } = till();
   const { budget: usual, limits: limited } = stage().started.config;
@@ -64,7 +65,7 @@ async function played(
     limits: { ...limited, samplesInFlightMax: 100 },
   };
   const one = stage({ plan, agents, config, journal, model });
-  await one.play(3_600_000);
+  await one.play(ms);
   return [one, books];
 }
 
@@ -104,13 +105,15 @@ describe("the money of a run", () => {
 describe("many calls at once", () => {
   it("share what was set aside: one flush for a block of them, and each waits for it", async () => {
     // Elections stay open, so that no flush is for a push.
-    const [, books] = await played(5_000_000, planWith(100), (usual) => ({
+    const agents: typeof payingForCode = (usual) => ({
       ...usual,
       sample: (action, ...rest) =>
         action.task.role === "examine"
           ? new Promise(() => {})
           : payingForCode(usual).sample(action, ...rest),
-    }));
+    });
+    // It ends before the status is renewed, which flushes too.
+    const [, books] = await played(5_000_000, planWith(100), agents, 120_000);
     expect(books).toMatchObject({ asked: 200, uncovered: 0 });
     expect(books.flushes).toBeLessThan(20);
   });
