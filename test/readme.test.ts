@@ -191,7 +191,9 @@ function metricTable(): string {
   const rows = Object.entries<MetricRow>(metricDefinitions).map(
     ([name, { type, labels, help }]) => {
       const shown = Object.entries(labels).map(([label, values]) =>
-        values && values.length <= 10 ? `\`${label}\`: ${values.join(", ")}` : `\`${label}\``,
+        values && (values.length <= 10 || label === "phase")
+          ? `\`${label}\`: ${values.join(", ")}`
+          : `\`${label}\``,
       );
       const word = type === "shared" ? "shared gauge" : type;
       return `| \`${name}\` | ${word} | ${shown.join("<br>")} | ${help} |`;
