@@ -204,7 +204,9 @@ export function unitSections(
   words = unitForAuthors(context),
 ): readonly Section[] {
   const { run, index } = context;
-  const others = run.plan.units.filter((_, i) => i !== index).slice(0, 40);
+  const others = run.plan.units
+    .filter((_, i) => i !== index && !run.units[i]?.skipped)
+    .slice(0, 40);
   return [
     ...issueSections(run),
     projectSection(run),

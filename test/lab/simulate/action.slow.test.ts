@@ -41,8 +41,8 @@ it("meets every kind of fault and breaks no promise", async () => {
     (seed) => isFull || seed <= 25 || seed === 151 || seed === 196,
   );
   // A job loses its journal before a reaction, and dies after it has stopped a child run.
-  // In 163, the reply to a tick is written but its answer is lost.
-  seeds.push(294, 1922, ...(isFull ? [] : [163]));
+  // In 163, the reply to a tick is written but its answer is lost. In 1843, its job is replaced.
+  seeds.push(294, 1843, 1922, ...(isFull ? [] : [163]));
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));

@@ -20,7 +20,9 @@ export async function readTickItems(
     return itemOf({ kind: "ticked", place, run, pull, since }, updatedAt, body);
   });
   if (own.kind !== "ticked" || !own.edit) return listed;
-  return [itemOf(own, own.edit.at, JSON.stringify(own.edit)), ...listed];
+  // This job may have replaced that of an earlier tick, which the history did not show in time.
+  const wider = { ...own, since: Math.min(since, own.since) };
+  return [itemOf(wider, own.edit.at, JSON.stringify(own.edit)), ...listed];
 }
 
 const itemOf = (
