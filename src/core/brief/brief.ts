@@ -106,7 +106,7 @@ export const measureLine = ({ metric, op, value }: Measure): string => `${metric
 
 // Units: changes that are each elected, verified and reviewed alone.
 
-/** The purpose of a unit that Quorum itself adds, to verify and finish the whole program. */
+/** The purpose of a unit that verifies or finishes a whole program, or only rearranges code. */
 export type Duty =
   | { readonly kind: "conformance" | "readme" | "refactoring" }
   /** Names of the conformance tests that must pass. */

@@ -1,4 +1,4 @@
-// The decisions of a change as people read them: a sentence each, with the other readings below it.
+// The decisions of a change as people read them: a sentence each, and their other readings.
 import { explainsItself } from "../../core/comparison/pasteable-calls.ts";
 import { decisionsMax } from "../../core/election/examination.ts";
 import { fitLines } from "../../core/report/markdown.ts";

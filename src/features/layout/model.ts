@@ -1,5 +1,5 @@
-// Finds the files into which a program is being piled. A grown repository has none, so nobody is
-// invited to rearrange it.
+// Finds the files into which a program is being piled. Most grown repositories have none, so nobody
+// is invited to rearrange them.
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { textAt, type Path, type Tree } from "../../core/tree.ts";
 import { languageOf } from "../../languages/table.ts";
