@@ -2,7 +2,7 @@
 // guides and hooks. A missing or malformed file is null, never an error.
 import { parse as parseToml } from "smol-toml";
 import { parse as parseYaml } from "yaml";
-import { digest } from "../core/kernel.ts";
+import { memoizeWeakly, digest } from "../core/kernel.ts";
 import { decodeText } from "../core/text/encoding.ts";
 import { parseStoredPath, type Tree } from "../core/tree.ts";
 import type { FoundCommand } from "./tooling.ts";
@@ -132,6 +132,20 @@ function stepsIn(tree: Tree, path: string): readonly string[] {
     .flatMap(([, job]) => entriesOf(field(job, "steps")))
     .flatMap(([, step]) => stringsOf(field(step, "run")));
 }
+
+/** The commands of each job in the workflows, without the steps that have a condition. */
+export const commandsByJob = memoizeWeakly((tree: Tree): readonly (readonly string[])[] =>
+  [...tree.keys()]
+    .filter((path) => isWorkflowFile(path) && (tree.get(path)?.content.length ?? 0) <= charsMax)
+    .flatMap((path) => entriesOf(field(readYaml(tree, path), "jobs")))
+    .map(([, job]) =>
+      entriesOf(field(job, "steps"))
+        .flatMap(([, step]) =>
+          field(step, "if") === undefined ? stringsOf(field(step, "run")) : [],
+        )
+        .flatMap(plainCommandsIn),
+    ),
+);
 
 /** Fenced, indented and inline code. */
 function codeIn(tree: Tree, path: string): readonly string[] {

@@ -21,6 +21,8 @@ export interface Testing {
   readonly standalonePaths?: RegExp;
   /** Recognizes more such files by their content. */
   readonly isStandalone?: (path: string, text: string) => boolean;
+  /** Recognizes a file of cases that the runner collects from any folder and that is not code. */
+  readonly isCaseData?: (path: string, text: string) => boolean;
   /** Test files that may share helpers, and so are left out only with all that use them. */
   readonly compiledTests?: { readonly paths: RegExp; readonly sharesFolder: boolean };
   /** Leaves single cases out of a test file that has to stay. */

@@ -9,15 +9,20 @@ const prompts = openPrompts("src/core/prompts/weak-evidence.yaml");
 /** An agent that runs a longer suite in its shell wastes more time than it can gain. */
 const longMs = 60_000;
 
-/** @param setup the settings' `setup`. */
+/**
+ * @param setup the settings' `setup`.
+ * @param findings the lines that say what the sandbox has prepared.
+ */
 export const checksSection = (
   test: TestCommand | undefined,
   shellMs: number,
   setup: string | null = null,
+  findings: readonly string[] = [],
 ): Section => [
   "how Quorum checks a change",
   test
     ? [
+        ...toolchainNote(findings),
         ...buildNote(test, setup),
         ...evidenceNote(test),
         ...setAsideNote(test),
@@ -25,6 +30,11 @@ export const checksSection = (
       ].join(" ")
     : "",
 ];
+
+function toolchainNote(findings: readonly string[]): readonly string[] {
+  const used = findings.flatMap((line) => /^toolchain: (.+?) from /u.exec(line)?.[1] ?? []);
+  return used.length > 0 ? [prompts("toolchains", { used: used.join(", ") })] : [];
+}
 
 function buildNote({ build, isBuildOnly }: TestCommand, setup: string | null): readonly string[] {
   const steps = new Set([setup ?? [], build ? shortCommandText(build) : []].flat());

@@ -1,5 +1,8 @@
 # What agents are told about the build, and where tests are missing, nameless or long.
 
+toolchains: >-
+  The code runs on {{used}}; the repository may support older versions too.
+
 built: >-
   Quorum runs `{{build}}` on each version before tests and scripts. In your shell, run it yourself
   after an edit if you need its output.

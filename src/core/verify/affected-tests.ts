@@ -53,7 +53,7 @@ export function affectedTests(
   const tests = new Set(caseFilesIn(tree));
   if ([...reached].some((path) => !tests.has(path) && sharedSetup.test(path))) return null;
   const affected = [...reached].filter((path) => tests.has(path));
-  return affected.length === 0 ? null : affected;
+  return affected.length === 0 ? null : [...affected, ...caseDataIn(tree)];
 }
 
 /** The files that import each name. All tries on one commit share it. */
@@ -126,14 +126,22 @@ const nameOf = memoizeByText((path) =>
   path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf(".")),
 );
 
+const isCaseData = (path: Path, content: unknown): boolean =>
+  typeof content === "string" &&
+  supportedLanguages.some(({ testing }) => testing.isCaseData?.(path, content));
+
+/** Their imports are not read, so they may reach any file. Authors may edit them with the code. */
+const caseDataIn = selectPaths((path, { content }) => isCaseData(path, content));
+
 const standaloneIn = selectPaths(
   (path, { mode, content }) =>
-    isTestPath(path) &&
-    (isCaseFile(path) ||
-      supportAt(path)?.testing.isStandalone?.(
-        path,
-        typeof content === "string" && mode.startsWith("100") ? content : "",
-      ) === true),
+    isCaseData(path, content) ||
+    (isTestPath(path) &&
+      (isCaseFile(path) ||
+        supportAt(path)?.testing.isStandalone?.(
+          path,
+          typeof content === "string" && mode.startsWith("100") ? content : "",
+        ) === true)),
 );
 
 const testName = /^(?:unit)?test_|_test$/u;
@@ -315,7 +323,8 @@ export function deletionsToNarrow(
   );
   const kept = [...files.filter((path) => isWanted.has(path)), ...reading, ...holding.flat()];
   if (kept.length === 0 || holding.some(({ length }) => length === 0)) return [];
-  const part = partWith(kept, files, tree, command);
+  const edited = caseDataIn(tree).filter((path) => textAt(tree, path) !== textAt(base, path));
+  const part = partWith([...kept, ...edited], files, tree, command);
   return [...part.deletions, ...casesBeside(kept, part.files, tree, [...testNames, command])];
 }
 

@@ -7,7 +7,13 @@ import type { Section } from "../../core/prompts/question.ts";
 import { checksSection } from "../../core/prompts/weak-evidence.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
 import { findPath, type Path, type Tree } from "../../core/tree.ts";
-import { slowCases, suiteFilesIn, withoutCases } from "../../core/verify/affected-tests.ts";
+import {
+  samplePart,
+  slowCases,
+  suiteFilesIn,
+  withoutCases,
+  type Omission,
+} from "../../core/verify/affected-tests.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import {
   baselineOf,
@@ -45,6 +51,7 @@ export const checksSectionOf = (run: Run): Section =>
     testTermsOf(run)?.test,
     commandLimitMs(run.started.config.limits),
     run.started.config.setup,
+    run.findings?.lines,
   );
 
 /** The report of a tree's tests. Throws OutsideError where the sandbox cannot run them. */
@@ -101,7 +108,7 @@ interface Trying {
  * @param required test files that run even where the suite is too long for all that are wanted.
  */
 export async function runFirstJob(
-  { run, tree, sandbox: given }: Workplace & { readonly sandbox: RunSandbox },
+  { run, tree, onStep, sandbox: given }: Workplace & { readonly sandbox: RunSandbox },
   { outdated, onlyTests }: Pick<Unit, "outdated" | "onlyTests">,
   code: readonly Edit[],
   tests: readonly Edit[],
@@ -113,25 +120,37 @@ export async function runFirstJob(
   const change = tests.length > 0 ? withTests : { base: tree, tree: changed };
   const near = partOf(run, change, wanted.length > 0 ? wanted : null, required);
   const sandbox = near ? withoutFiles(given, near.deletions) : given;
-  const whole = testsOn(sandbox, tree);
+  const all = testsOn(sandbox, tree);
+  const whole: RunTests = (of, time, scope) => {
+    if (of !== tree && !scope?.startsWith("part") && hasLongSuite(run))
+      onStep?.("waits for the whole test suite, which takes minutes");
+    return all(of, time, scope);
+  };
   const isWhole = wanted.length === 0 || near !== null;
   const trying = { run, base: tree, changed, outdated, code, tests, whole, isPartial: !isWhole };
   const slow = isWhole || onlyTests ? [] : await slowCasesToOmit(trying, required);
-  const deletions = isWhole ? [] : [...narrowingOf(run, withTests)(wanted, outdated), ...slow];
+  const narrow = (...more: readonly Path[]) => [
+    ...narrowingOf(run, withTests)([...wanted, ...more], outdated).filter(
+      ({ path }) => !code.some((edit) => edit.path === path),
+    ),
+    ...slow,
+  ];
+  const deletions = isWhole ? [] : narrow();
   const part = testsWithout(whole, deletions);
   const [onBase, first] = await Promise.all([
     workingBase(trying, sandbox),
     readTests(part ?? whole, changed),
   ]);
-  return { trying, part, deletions, slow, onBase, first };
+  return { trying, part, deletions, narrow, slow, onBase, first };
 }
 
 /**
  * Runs the tests with code, new tests, or both, and compares them with the unchanged tree. A result
- * of only some files that would refuse the edits is replaced by that of the whole suite.
+ * of only some files that would refuse the edits is replaced by that of the whole suite, or
+ * checked on a part again if the suite is long.
  */
 export async function tryTests(...given: Parameters<typeof runFirstJob>): Promise<TriedTests> {
-  const { trying, part, deletions, slow, onBase, first } = await runFirstJob(...given);
+  const { trying, part, deletions, narrow, slow, onBase, first } = await runFirstJob(...given);
   const { base: tree, changed, code, tests, whole } = trying;
   const [, { onlyTests }] = given;
   if (part === null) return compareRuns(trying, whole, onBase, first);
@@ -153,8 +172,36 @@ export async function tryTests(...given: Parameters<typeof runFirstJob>): Promis
     const mayBeHidden = tests.length > 0 && !isShown && slow.length > 0;
     const isInDoubt = isRefusal || mayBeHidden || isSurprise(tried, trying, mustPass);
     if (tried.hitLimit || !isInDoubt) return tried;
+    const settled = isRefusal || mayBeHidden ? null : await settleInPart(trying, narrow);
+    if (settled) return settled;
   }
   return compareRuns(trying, whole, onBase, await readTests(whole, changed));
+}
+
+const longSuiteMs = 120_000;
+
+const hasLongSuite = ({ findings }: Run): boolean =>
+  !findings?.test.part && (findings?.test.time?.baseMs ?? 0) > longSuiteMs;
+
+/**
+ * Settles a surprise without a long suite. The same files run with and without the edits, fully
+ * built, so what comes from leaving files out shows on both sides.
+ * @returns null where the whole suite is short, or only it can tell.
+ */
+async function settleInPart(trying: Trying, narrow: (...more: Path[]) => readonly Omission[]) {
+  const { run, base, changed, tests, whole } = trying;
+  const test = run.findings?.test;
+  if (!test || !hasLongSuite(run)) return null;
+  // Any test may read a fixture.
+  const files = suiteFilesIn(changed);
+  if (!tests.every(({ path }) => files.includes(path))) return null;
+  // The base lacks the new files, and many runners print no report without a test.
+  const sample = samplePart(base, { command: test.command, folder: run.started.project?.path });
+  const part = testsWithout(whole, narrow(...sample.files.slice(0, 1)));
+  if (part === null) return null;
+  const before = reportIn(await part(base, 1, "part alone"));
+  if (!before.complete || namesWith(before, "passed").length === 0) return null;
+  return compareRuns(trying, part, before, reportIn(await part(changed, 1, "part alone")));
 }
 
 /**

@@ -2,6 +2,7 @@
 // and nox sessions, and its formatters and linters.
 import type { Tree } from "../../core/tree.ts";
 import {
+  commandsByJob,
   entriesOf,
   field,
   hasFile,
@@ -127,7 +128,7 @@ interface Requirements {
   readonly lines: readonly string[];
   /** The requirements files that those include, directly or not. */
   readonly files: readonly string[];
-  /** The extras and groups that tox or nox name. */
+  /** The extras and groups that tox, nox or the workflows name. */
   readonly named: readonly string[];
 }
 
@@ -142,7 +143,7 @@ export function requirementsOf(tree: Tree): Requirements {
   const project = readToml(tree, "pyproject.toml");
   const tool = field(project, "tool");
   const sessions = sessionsOf(tree);
-  const named = sessions.flatMap(({ groups }) => groups);
+  const named = [...sessions.flatMap(({ groups }) => groups), ...extrasInWorkflows(tree, project)];
   const values = (table: unknown) => neededByTests(table, named).map(([, value]) => value);
   const files = [...tree.keys()].flatMap((path) => {
     const purpose = purposeOf(path);
@@ -172,6 +173,25 @@ export function requirementsOf(tree: Tree): Requirements {
     ...sessions.flatMap(({ requirements }) => requirements.map(withOptionSpace)),
   ].filter((line) => !/[{\n]/.test(line));
   return { lines: [...new Set(lines)], files: includedFiles(tree, lines), named };
+}
+
+/** The extras that every job which runs pytest installs. Others may be huge, or in conflict. */
+function extrasInWorkflows(tree: Tree, project: unknown): readonly string[] {
+  const offered = [
+    ...entriesOf(field(project, "project", "optional-dependencies")),
+    ...entriesOf(field(project, "tool", "poetry", "extras")),
+  ].flatMap(([name]) => (/^docs?$/.test(name) ? [] : name));
+  if (offered.length === 0) return [];
+  const extrasOf = (command: string): readonly string[] => {
+    if (!/\b(?:(?:poetry|pip3?) install|(?:poetry|uv) sync|uv run) /.test(command)) return [];
+    if (command.includes("--all-extras")) return command.includes("--no-extra") ? [] : offered;
+    const lists = command.match(/(?<= (?:-E|--extras?)[ =])(?:"[^"]*"|\S+)|(?<=\.\[)[^\]]*/g);
+    return lists?.join().match(/[\w.-]+/g) ?? [];
+  };
+  const jobs = commandsByJob(tree)
+    .filter((commands) => commands.some((one) => /^(?!.*\binstall\b).*\bpytest\b/.test(one)))
+    .map((commands) => commands.map(extrasOf).find(({ length }) => length > 0) ?? []);
+  return offered.filter((name) => jobs.length > 0 && jobs.every((one) => one.includes(name)));
 }
 
 /** tox and pip take `-rFILE`, which uv refuses. */

@@ -266,7 +266,7 @@ function nameOf(testcase: string): string {
   if (group === "") return name && `${name.replaceAll(".", "/")}.py`;
   const parts = group.split(".");
   const depth = parts.findLastIndex((part, i) => i === 0 || !/^_?\p{Lu}/u.test(part)) + 1;
-  const file = `${parts.slice(0, depth).join("/")}.py`.replace(/\/(rst|txt|md)\.py$/u, ".$1");
+  const file = `${parts.slice(0, depth).join("/")}.py`.replace(/\/(rst|txt|md|ya?ml)\.py$/u, ".$1");
   return [file, ...parts.slice(depth), ...name.split("::")].join(nameSeparator);
 }
 

@@ -103,7 +103,7 @@ function discoveryArguments(tree: Tree): readonly (readonly string[])[] {
 /** Every test runs once, whatever fails, and a coverage threshold does not fail a partial run. */
 function pytestOptions(tree: Tree): readonly string[] {
   const addopts = (option: string) =>
-    new RegExp(`^[\\w.]*addopts(?:[^\\n#]|\\n[ \\t-])*?(?:${option})\\b`, "m");
+    new RegExp(`^[\\w.]*addopts(?:[^\\n#]|#[^\\n]*(?=\\n)|\\n(?=[\\s#-]))*?(?:${option})\\b`, "m");
   const { lines } = requirementsOf(tree);
   return [
     "--continue-on-collection-errors",

@@ -47,6 +47,11 @@ export const testing: Testing = {
     },
   },
   standalonePaths: /(?:[._](?:test|spec)|(?:^|\/)(?:unit)?test_[^/]*)\.py$/,
+  // The format of pytest-mypy-plugins, which starts mypy for each case.
+  isCaseData: (path, text) =>
+    /(?:^|\/)test[-_][^/]*\.ya?ml$/u.test(path) &&
+    /^- +case:/mu.test(text) &&
+    /^ +main:/mu.test(text),
   namesStartWithFile: true,
   fileNames: [/^(?:tests?|test_.*|conftest)\.py$/i],
   ambiguousNames: /^(?!conftest\.py$)[^.]*\.py$/,

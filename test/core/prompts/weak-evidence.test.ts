@@ -13,3 +13,8 @@ it.each([
 ])("names the build %j after the setup %j", (detected, setup, sentence) => {
   expect(checksSection({ ...test, build: detected }, 1000, setup)[1]).toContain(sentence);
 });
+
+it("names the runtime's version, without its place on the host", () => {
+  const lines = ["toolchain: Python 3.11.7 from /opt/python", "install: uv, from uv.lock"];
+  expect(checksSection({ ...test, build }, 1000, null, lines)[1]).toContain("on Python 3.11.7;");
+});

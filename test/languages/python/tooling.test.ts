@@ -39,6 +39,15 @@ describe("the test command", () => {
     expect(first?.command).toContain("--maxfail=0 --no-cov");
   });
 
+  it.each([
+    ["\n  # coverage:\n\n  --cov=a", true],
+    ["-q\n  # --cov=a\n", false],
+    ["-q # why\n\nother = --cov=a", false],
+  ])("reads past the comments in the options %j", (options, isOff) => {
+    const [first] = candidates({ "setup.cfg": `[tool:pytest]\naddopts = ${options}` });
+    expect(first?.command.includes("--no-cov")).toBe(isOff);
+  });
+
   it("follows a hint that runs tests", () => {
     const hints = ["pip install pytest", "uv run pytest -q unit | tee log"].map((command) => ({
       command,
@@ -89,6 +98,21 @@ describe("the install", () => {
     [nox('install("-U", "-e", ".[x]", "pytest"); s.run("pytest")'), ["-e .[x]", "pytest"]],
   ])("of %j has %j", (files, lines) => {
     expect(requirementsOf(repository(files)).lines).toEqual(lines);
+  });
+
+  it.each([
+    [["poetry install --all-extras; poetry run pytest"], ["laws", "gpu"]],
+    [["pip install -e '.[laws,unknown]'; pytest"], ["laws"]],
+    [["uv run --extra laws pytest", "uv sync --all-extras; pytest"], ["laws"]],
+    [["poetry install --all-extras; pip install pytest; mkdocs build"], []],
+  ])("takes from the jobs %j the extras %j", (scripts, extras) => {
+    const jobs = Object.fromEntries(scripts.map((run, i) => [`j${i}`, { steps: [{ run }] }]));
+    const files = {
+      ...toml("[tool.poetry.extras]", "laws = []", "gpu = []", "docs = []"),
+      "poetry.lock": "",
+      ".github/workflows/ci.yml": JSON.stringify({ jobs }),
+    };
+    expect(install(files)?.command.match(/(?<=--extras=)\w+/gu) ?? []).toEqual(extras);
   });
 
   it("depends on included files", () => {

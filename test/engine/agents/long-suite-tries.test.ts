@@ -1,0 +1,79 @@
+// Which files of a long pytest suite run in a try, and which for the winner.
+import { expect, it } from "vitest";
+import { treeAfterEdits } from "../../../src/core/patch/apply.ts";
+import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
+import { tryTests } from "../../../src/engine/agents/test-runs-in-tries.ts";
+import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
+import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
+import { pathAt, treeOf } from "../../core/patch/trees.ts";
+import { workplace } from "./workplace.ts";
+
+const [plain, typed] = ["def test_it(): pass\n", "- case: it\n  main: import lib\n"];
+const far = pathAt("typesafety/test_far.yml");
+const tree = treeOf({ "tests/test_a.py": plain, "tests/test_b.py": plain, [far]: typed });
+
+function casesOf(path: string, text: string): readonly string[] {
+  const group = path.replace(/\.py$/u, "").replaceAll("/", ".");
+  if (text === "import absent") return [`<testcase classname="" name="${group}"><error/>`];
+  return (text.match(/(?<=^def |^- case: )\w+/gmu) ?? []).map(
+    (name) =>
+      `<testcase classname="${group}" name="${name}">${/control/u.test(name) ? "<failure/>" : ""}`,
+  );
+}
+
+function repository(baseMs: number) {
+  let farRuns = 0;
+  async function runTests(job: SandboxJob) {
+    farRuns += Number(job.tree.has(far));
+    const cases = [...job.tree].flatMap(([path, { content }]) => casesOf(path, String(content)));
+    const body = cases.map((one) => `${one}</testcase>`).join("");
+    const totals = `tests="${cases.length}" failures="${body.split("/>").length - 1}"`;
+    const suite = `<testsuite name="pytest" ${totals}>${body}</testsuite>`;
+    const output = `<?xml version="1.0" encoding="utf-8"?><testsuites>${suite}</testsuites>`;
+    return { kind: "finished", code: Number(body.includes("/>")), output, ms: 1 } as const;
+  }
+  const test = { command: "pytest", source: "", build: null, time: { baseMs, limitMs: 600_000 } };
+  const counts = { passed: 3, failed: 0, skipped: 0 };
+  const run = { ...workplace().run, findings: { test, counts, red: [], lines: [], warnings: [] } };
+  const sandbox = openRunSandboxes({ run: runTests })(run, () => {});
+  return { run, tree, sandbox, farRuns: () => farRuns };
+}
+
+const create = (path: string, text: string) => [
+  { kind: "create", path: pathAt(path), text } as const,
+];
+const [code, unit, own] = [
+  create("typesafety/test_new.yml", typed),
+  { outdated: [] },
+  "tests/test_own.py",
+];
+
+it("runs other cases in YAML only on the base and on the winner", async () => {
+  const [place, tests] = [repository(500_000), create(own, plain)];
+  const { fresh } = await tryTests(place, unit, code, tests);
+  expect(fresh.toSorted()).toEqual([`${own} > test_it`, "typesafety/test_new.yml > it"]);
+  expect(place.farRuns()).toBe(1);
+  const changed = treeAfterEdits(tree, [...code, ...tests]);
+  const elected = { paths: [pathAt(own)], names: fresh };
+  const candidate = { ...unit, base: tree, tree: changed, elected, runs: 3 };
+  const { verdict } = await judgeWithinLimit(place.run, candidate, place.sandbox, [own]);
+  expect([verdict, place.farRuns()]).toEqual(["passed", 2]);
+});
+
+it.each([
+  [500_000, 1],
+  [10_000, 2],
+])("refuses a file that does not load; a suite of %i ms runs %i times", async (baseMs, runs) => {
+  const place = repository(baseMs);
+  const { broken } = await tryTests(place, unit, code, create(own, "import absent"));
+  expect([broken, place.farRuns()]).toEqual([expect.stringContaining("does not load"), runs]);
+});
+
+it("says so when only the whole of a long suite can tell", async () => {
+  const steps: string[] = [];
+  const place = { ...repository(500_000), onStep: (step: string) => void steps.push(step) };
+  await tryTests(place, unit, code, create(own, plain));
+  expect(steps).toEqual([]);
+  await tryTests(place, unit, code, create("tests/rows.json", "[]"));
+  expect(steps).toEqual(["waits for the whole test suite, which takes minutes"]);
+});
