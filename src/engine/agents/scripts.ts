@@ -1,4 +1,4 @@
-// Scripts in the sandbox: those that agents write, and the one made of a brief's examples.
+// Runs the script that is made of a brief's examples in the sandbox.
 import { codePathsOf, type Requirement, type Unit } from "../../core/brief/brief.ts";
 import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
 import { todayKey, type Cell, type Observation } from "../../core/election/election.ts";
@@ -26,23 +26,16 @@ export function examplesScript(harness: Harness, requirements: readonly Requirem
   return examples[0] ? harness.scriptOf(examples[0].setup, calls) : "";
 }
 
-/** Runs each script twice on a version; what differs between the two does not count. */
+/** Runs a script twice on a version; what differs between the two does not count. */
 export async function cellsOf(
   today: Side,
   harness: Harness,
   version: Tree,
-  scripts: readonly string[],
+  script: string,
 ): Promise<readonly Cell[]> {
-  const cells = scripts.map(async (text, script) => {
-    if (text === "") return [];
-    const rows = await observeSteadily(
-      { harness, script: text },
-      { ...today, tree: version },
-      today,
-    );
-    return rows.map((row) => ({ script, ...row }));
-  });
-  return (await Promise.all(cells)).flat();
+  if (script === "") return [];
+  const rows = await observeSteadily({ harness, script }, { ...today, tree: version }, today);
+  return rows.map((row) => ({ script: 0, ...row }));
 }
 
 /** Runs the brief's examples and each author's tests on an answer that is to be counted. */
@@ -54,8 +47,8 @@ export async function runOnVersion(
   const unit = run.plan.units[action.unit];
   assert(unit !== undefined && sandbox !== null, "only a planned unit is observed, in a sandbox");
   const [code, harness] = [version?.edits ?? [], harnessOf(tree, unit)];
-  const scripts = harness ? [examplesScript(harness, requirementsOf(run, action.unit))] : [];
-  const shown = harness && cellsOf({ tree, sandbox }, harness, treeAfterEdits(tree, code), scripts);
+  const script = harness ? examplesScript(harness, requirementsOf(run, action.unit)) : "";
+  const shown = harness && cellsOf({ tree, sandbox }, harness, treeAfterEdits(tree, code), script);
   const runs = suites.map((suite) => runAuthorsTests({ ...place, sandbox }, unit, code, suite));
   const [cells, tried] = await Promise.all([shown, Promise.all(runs)]);
   return {

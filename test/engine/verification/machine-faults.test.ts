@@ -122,7 +122,7 @@ it("gives a script that was stopped more time, instead of a row that did not end
     job: (tree) => ({ tree, command: "run" }),
     scriptOf: () => "",
   };
-  expect(await cellsOf({ tree: change, sandbox }, harness, change, ["f()"])).toEqual([
+  expect(await cellsOf({ tree: change, sandbox }, harness, change, "f()")).toEqual([
     { script: 0, input: "f()", result: "1" },
   ]);
   const seconds = run.started.config.limits.scriptSeconds;
