@@ -12,6 +12,7 @@ import {
 import { readFile, truncate } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
+import { jsonIn } from "../core/text/json.ts";
 import type { IncomingDelivery } from "../engine/inbox.ts";
 
 export const spoolFiles = (folder: string) =>
@@ -80,13 +81,7 @@ const incomingShape = z.object({
 });
 
 /** A line that was cut off was never acknowledged. */
-function parseLine(line: string): readonly IncomingDelivery[] {
-  try {
-    return [incomingShape.parse(JSON.parse(line))];
-  } catch {
-    return [];
-  }
-}
+const parseLine = (line: string) => incomingShape.safeParse(jsonIn(line)).data ?? [];
 
 /**
  * Passes on all deliveries of files that nobody appends to, oldest first, and then empties them.

@@ -34,5 +34,5 @@ export const markup = (parts: TemplateStringsArray, ...values: readonly HtmlValu
 /** A style sheet or script of this package, unescaped. The path must come from our own code. */
 export const markupFile = (path: string): Html => new Html(packageText(path));
 
-export const joinMarkup = (values: readonly HtmlValue[], separator = ""): Html =>
-  new Html(values.map(markupOf).join(markupOf(separator)));
+export const joinMarkup = (values: readonly HtmlValue[]): Html =>
+  new Html(values.map(markupOf).join(""));

@@ -1,5 +1,6 @@
 // A text file as numbered lines, with the ranges of its symbols, imports and doc comments; and
 // which files are likely to import each other.
+import { folderOf } from "../../languages/modules.ts";
 import type { SymbolSpan } from "../../languages/syntax.ts";
 import { languageOf, supportAt, supportedLanguages } from "../../languages/table.ts";
 import type { Skim, Syntax } from "../patch/syntax-port.ts";
@@ -242,8 +243,6 @@ function mentions(text: string, word: string): boolean {
 }
 
 const lastFolder = (folder: string): string => folder.slice(folder.lastIndexOf("/") + 1);
-
-const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf("/")));
 
 /** The nearer files first: those that have more folders in common with `from`. */
 export function nearestFirst(paths: readonly Path[], from: Path): readonly Path[] {

@@ -9,6 +9,7 @@ import { awaitsPoll } from "../../features/final-pull-request/run/next.ts";
 import { isCiRunning } from "../../features/final-pull-request/run/updates-from-base.ts";
 import { awaitsCi } from "../gate/ci-passed-or-failed.ts";
 import { memoizeWeakly, type Instant, type Sha } from "../kernel.ts";
+import { jsonIn } from "../text/json.ts";
 import { actions, type DueAction } from "./action.ts";
 import { retriesMax } from "./failed-action-retries.ts";
 import { runBranch, runOfBranch, type RepositoryRef, type RunId } from "./names.ts";
@@ -94,12 +95,8 @@ function prospectsOf(run: Run): Pick<RunSnapshot, "dueAt" | "computes" | "gated"
 
 /** Null for text that is damaged, or that another version of Quorum wrote. */
 export function parseSnapshot(json: string | null | undefined): RunSnapshot | null {
-  try {
-    const parsed = JSON.parse(json ?? "null") as Partial<RunSnapshot> | null;
-    return parsed?.format === format ? (parsed as RunSnapshot) : null;
-  } catch {
-    return null;
-  }
+  const parsed = jsonIn(json ?? "null") as Partial<RunSnapshot> | null | undefined;
+  return parsed?.format === format ? (parsed as RunSnapshot) : null;
 }
 
 // Telling a run that has work to do from one that only waits for people or CI.

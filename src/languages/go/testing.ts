@@ -11,6 +11,7 @@ import {
   type TestFailure,
   type TestStatus,
 } from "../../core/test-output/reader.ts";
+import { jsonIn } from "../../core/text/json.ts";
 import { field, stringsOf } from "../manifests.ts";
 import { appendLines, type Testing } from "../testing.ts";
 
@@ -100,14 +101,10 @@ interface Event {
 /** What one line of -json says that a package printed; null when the line is no such event. */
 function parseEvent(text: string): Event | null {
   if (!text.startsWith("{") || !text.includes('"Action":')) return null;
-  try {
-    const value: unknown = JSON.parse(text);
-    // The compiler's output has an ImportPath instead.
-    const [of] = stringsOf(field(value, "Package") ?? field(value, "ImportPath"));
-    return of === undefined ? null : { of, output: stringsOf(field(value, "Output")).join("") };
-  } catch {
-    return null;
-  }
+  const value = jsonIn(text);
+  // The compiler's output has an ImportPath instead.
+  const [of] = stringsOf(field(value, "Package") ?? field(value, "ImportPath"));
+  return of === undefined ? null : { of, output: stringsOf(field(value, "Output")).join("") };
 }
 
 /** A line of -json as the text that it stands for; any other line as it is. */

@@ -17,6 +17,7 @@ import {
   type TestReport,
   type TestStatus,
 } from "../../core/test-output/reader.ts";
+import { jsonIn } from "../../core/text/json.ts";
 
 // Reads minitest's verbose output: a name, what the test prints, its result; then a sum.
 
@@ -197,13 +198,8 @@ const documentsIn = (lines: readonly string[]) =>
     .flatMap((line) =>
       line.split(/\{"version":"[\w.]+",(?="(?:messages|seed|examples)")/u).slice(1),
     )
-    .map((text) => {
-      try {
-        return document.parse(JSON.parse(`{${text.slice(0, text.lastIndexOf("}") + 1)}`));
-      } catch {
-        return null;
-      }
-    });
+    .map((text) => jsonIn(`{${text.slice(0, text.lastIndexOf("}") + 1)}`))
+    .map((json) => document.safeParse(json).data ?? null);
 
 /** Null if the output has no such report. */
 const readRspecJson = (lines: readonly string[]): TestReport | null =>

@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { isWorkingResult } from "../../../core/comparison/script-output.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
+import { jsonIn } from "../../../core/text/json.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { compareProbe } from "../../../engine/agents/probes.ts";
 import { requireRan } from "../../../engine/verification/sandbox.ts";
@@ -52,13 +53,9 @@ async function listNames(modules: PublicModules, { tree, sandbox }: CheckContext
   const { output } = requireRan(await sandbox.command(modules.job(tree)));
   return output.split("\n").flatMap((line): readonly PublicName[] => {
     if (!line.startsWith(namesMark)) return [];
-    try {
-      const { module, names } = listShape.parse(JSON.parse(line.slice(namesMark.length)));
-      return names.map((name) => ({ module, ...name }));
-    } catch {
-      // The repository's code can print anything.
-      return [];
-    }
+    // The repository's code can print anything.
+    const list = listShape.safeParse(jsonIn(line.slice(namesMark.length))).data;
+    return list?.names.map((name) => ({ module: list.module, ...name })) ?? [];
   });
 }
 
