@@ -23,7 +23,12 @@ import { canonicalOf, formWithoutParameterNames, isBroken } from "../patch/vote-
 import { textAt, type Path, type Tree } from "../tree.ts";
 import { codeOnly, codeWithStrings, hasNodeRole, newFindings } from "./changed-code.ts";
 import type { FileReading, RedFlag } from "./flag.ts";
-import { isOfProgram, moduleNameOf, modulePathOf, someOtherSource } from "./programs.ts";
+import {
+  isOfProgram,
+  moduleNameOf,
+  modulePathOf,
+  someOtherSource,
+} from "./entry-points-and-examples.ts";
 import { isTestPath } from "./test-and-protected-paths.ts";
 
 // Exported names that are gone, or changed so that their callers break.

@@ -16,7 +16,13 @@ import {
 } from "./changed-code.ts";
 import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
 import { movedInPlaceBy, nodesAround, symbolAround } from "./moved-code.ts";
-import { hasEntryPoint, importOf, isOfProgram, moduleNameOf, someOtherSource } from "./programs.ts";
+import {
+  hasEntryPoint,
+  importOf,
+  isOfProgram,
+  moduleNameOf,
+  someOtherSource,
+} from "./entry-points-and-examples.ts";
 import { isCommandLinePath, isTestPath } from "./test-and-protected-paths.ts";
 
 export const earlyExit: RedFlag = {

@@ -9,7 +9,7 @@ import {
   type ProposedChange,
   type RaisedFlag,
 } from "./flag.ts";
-import { isExamplePath } from "./programs.ts";
+import { isExamplePath } from "./entry-points-and-examples.ts";
 import { redFlags } from "./table.ts";
 import { isTestPath } from "./test-and-protected-paths.ts";
 import { appliesToGenerated, isCommittedOutput, severityInGenerated } from "./whole-files.ts";

@@ -7,7 +7,7 @@ import { invisiblePattern } from "../text/sanitize.ts";
 import { firstNewMatch, isOwnName, matchesIn, newLines, type Match } from "./changed-code.ts";
 import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
 import { movedBy, movedInPlaceBy, nodesAround } from "./moved-code.ts";
-import { importOfExample, isExample, isExamplePath } from "./programs.ts";
+import { importOfExample, isExample, isExamplePath } from "./entry-points-and-examples.ts";
 import { isTestData } from "./test-and-protected-paths.ts";
 
 // Keys and passwords in added lines. Their values are never shown.

@@ -3,7 +3,7 @@ import { folderOf } from "../../languages/modules.ts";
 import { flagRulesOf } from "../../languages/table.ts";
 import { textAt, type Tree } from "../tree.ts";
 import type { FileReading } from "./flag.ts";
-import { someOtherSource } from "./programs.ts";
+import { someOtherSource } from "./entry-points-and-examples.ts";
 import { isBuildFile, isProtectedPath } from "./test-and-protected-paths.ts";
 
 const tasksAsData =

@@ -32,7 +32,7 @@ import {
   nodesOf,
 } from "./changed-code.ts";
 import type { FileReading, FlagFinding, RedFlag } from "./flag.ts";
-import { hasEntryPoint, isExample } from "./programs.ts";
+import { hasEntryPoint, isExample } from "./entry-points-and-examples.ts";
 import { isBuildFile, isCommandLinePath, isProtectedPath } from "./test-and-protected-paths.ts";
 
 // A body that does nothing, or only says that it is not written yet.
