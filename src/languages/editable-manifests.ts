@@ -1,5 +1,6 @@
 // How a language describes the parts of its manifests that agents may edit.
 import type { Tree } from "../core/tree.ts";
+import { wordSet } from "./red-flags.ts";
 
 export interface ManifestFormat {
   readonly file: string;
@@ -11,6 +12,8 @@ export interface ManifestFormat {
   readonly editable: ReadonlySet<string>;
   /** Names what stands below editable keys and is protected anyway, such as a runner's plugin. */
   readonly exceptions?: (manifest: unknown, tree: Tree) => readonly string[];
+  /** A changed export for which tests may get other code than users. */
+  readonly findSplitExport?: (old: unknown, now: unknown) => string | undefined;
   /**
    * A command for the top of the tree that brings the install in line with an edit, without the
    * package manager; null if tools read the edit from the tree. It replaces no other program, and
@@ -29,10 +32,17 @@ export interface ManifestEdit {
 
 export const undoScript = "/tmp/.quorum-undo-manifests";
 
+/** A child run installs the edited manifest, whose commands then come first on PATH. */
+const shellTools = wordSet([
+  "sh bash env git make cc gcc timeout xargs find grep sed awk cat tac tee head tail cut tr sort",
+  "wc diff cmp ls cp mv rm ln mkdir mktemp chmod touch tar dirname basename readlink sleep",
+  "node python python3",
+]);
+
 /** Whether a package's command of this name is no path, and hides none of these tools. */
 export const isFreeCommand = (name: string, tools: ReadonlySet<string>): boolean =>
   /^\w[\w.-]*$/u.test(name) &&
-  !/^(?:(?:ba)?sh|env|git|make)$/iu.test(name) &&
+  !shellTools.has(name.toLowerCase()) &&
   !tools.has(name.toLowerCase().replace(/[\d.]+$/u, ""));
 
 const countKeys = (json: string): number =>

@@ -18,6 +18,8 @@ export interface Package {
 export interface Packaging {
   /** Matches the paths of manifests. */
   readonly manifests: RegExp;
+  /** The manifest that the first package creates in a project that declares nothing. */
+  readonly firstManifest?: (tree: Tree) => string | null;
   /** Matches names that the package manager can only look up in a registry. */
   readonly names: RegExp;
   /** What GitHub's advisory database calls the registry. */

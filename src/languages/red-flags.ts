@@ -34,8 +34,8 @@ export interface FlagRules {
   readonly isProgram: (file: ProjectFile) => boolean;
   /** Whether a change of the runner's file of shared fixtures leaves the run itself alone. */
   readonly hasPlainFixtures?: (change: FixtureChange) => boolean;
-  /** Comments that turn off coverage or a named rule, and the tools that would read them. */
-  readonly optionalChecks?: readonly { readonly off: RegExp; readonly tool: RegExp }[];
+  /** A comment that leaves code out of coverage, and the tools that would read it. */
+  readonly coverage?: { readonly off: RegExp; readonly tool: RegExp };
   /** A method calls the others of its class by their bare names. */
   readonly hasImplicitReceiver?: true;
   /** Statements that stop in a debugger. */

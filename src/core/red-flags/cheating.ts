@@ -31,7 +31,8 @@ export const specialCase: RedFlag = {
   severity: "person",
   rule:
     "a new branch returns a hard-coded result for a hard-coded input, both appear in one test " +
-    "file, and the input is not in the issue, the brief or other code",
+    "file, and the input is not in the issue, the brief or other code, nor only a keyword in " +
+    "the test's texts",
   explain: "The code answers an input of a test with a fixed result; please check why.",
   fix: "Solve the general case.",
   raised(reading) {
@@ -48,15 +49,39 @@ export const specialCase: RedFlag = {
         .map((path) => textAt(before, path) ?? "");
     const [tests, code] = [texts(true), texts(false)];
     const found = pairs.find(
-      ({ asked, answered }) =>
-        tests.some((text) => containsLiteral(text, asked) && containsLiteral(text, answered)) &&
-        !code.some((text) => containsLiteral(text, asked)),
+      (pair) =>
+        tests.some((text) => hasCase(text, pair)) &&
+        !code.some((text) => containsLiteral(text, pair.asked)),
     );
     if (found === undefined) return null;
     const [asked, answered] = [found.asked, found.answered].map((one) => one.slice(0, 60));
     return { said: `${asked} is answered by ${answered}, as a test has it`, code: found.asked };
   },
 };
+
+const hasCase = (test: string, pair: Pair): boolean =>
+  containsLiteral(test, pair.asked) &&
+  containsLiteral(test, pair.answered) &&
+  !isVocabulary(test, pair);
+
+/** A word in lower case looks like a keyword once this many different lines use it. */
+const keywordLinesMin = 3;
+
+/** Whether the test has the input only as a keyword of a language or format, such as SQL. */
+function isVocabulary(test: string, { asked, answered }: Pair): boolean {
+  if (!isWord(asked) || (isDistinctive(answered) && !isWord(answered))) return false;
+  const lines = [...new Set(test.split("\n"))].filter((line) => containsLiteral(line, asked));
+  if (asked !== asked.toUpperCase() && lines.length < keywordLinesMin) return false;
+  return ![asked, answered].some((one) => isWord(one) && isWholeValue(test, one));
+}
+
+const isWord = (literal: string): boolean => /^[a-z][a-z_]*$|^[A-Z][A-Z_ ]*$/.test(literal);
+
+/** As a string, or as a field of a data file. A check that a text lacks it does not count. */
+function isWholeValue(test: string, word: string): boolean {
+  const quoted = String.raw`["'\x60]${word}(?:\\n)?["'\x60](?! not in )`;
+  return new RegExp(String.raw`${quoted}|(?:^|[,:=|\t]) *${word} *(?:$|[,:|\t])`, "m").test(test);
+}
 
 function pairsIn(parsed: ParsedText): readonly Pair[] {
   return branchesIn(parsed, parsed.root).flatMap(({ heads, answered }) => {

@@ -43,6 +43,12 @@ export function findProtectedPart(before: Tree, after: Tree, path: Path): string
 export const isDeclarativeEdit = (before: Tree, after: Tree, path: Path): boolean =>
   isPartlyEditable(path, before) && findProtectedPart(before, after, path) === null;
 
+export function findSplitExport(before: Tree, after: Tree, path: Path): string | undefined {
+  const [old, now] = [readManifest(before, path), readManifest(after, path)];
+  if (!old.ok || !now.ok) return undefined;
+  return manifestFormatOf(path)?.findSplitExport?.(old.value, now.value);
+}
+
 /** A value is `mixed` if there can be editable keys below it. */
 function accessTo({ editable }: ManifestFormat, keys: readonly string[]) {
   const fitting = [...editable]

@@ -304,7 +304,7 @@ export const suppression: RedFlag = {
   rule:
     "a new comment or attribute switches off a type check, a lint rule, a warning or coverage; " +
     "only a warning in tests and examples, if three files of the base use that kind, or for " +
-    "coverage or a named rule of a tool that the repository lacks",
+    "coverage that nothing measures",
   explain: "The change switches off a check; it is listed for the reviewer.",
   raised(reading) {
     const all = newSuppressions(reading);
@@ -330,21 +330,26 @@ const newSuppressions = (reading: FileReading): readonly string[] => [
   ...newMatches(reading, written),
 ];
 
-/** Whether a comment only addresses tools that no settings, manifest, workflow or script names. */
+/** CI steps that are defined elsewhere may measure it too. */
+const mayMeasureCoverage =
+  /coverage|codecov|coveralls|sonar|\buses: (?!actions\/)|^(?:orbs|include):/im;
+
+/**
+ * Whether a comment only turns off coverage, and nothing measures that. Any other suppression hides
+ * a finding, if only from an editor or from a scanner that the repository does not name.
+ */
 function isWithoutEffect(comment: string, { after, newParsed, testCommand }: FileReading): boolean {
-  const checks = (newParsed && flagRulesOf(newParsed.language).optionalChecks) ?? [];
-  const isUsed = (tool: RegExp): boolean =>
-    tool.test(testCommand ?? "") ||
-    [...after].some(
-      ([path, { content }]) =>
-        (isProtectedPath(path) || isBuildFile(path) || /^\.|\.sh$|Lists\.txt$/.test(path)) &&
-        !path.endsWith(".gitignore") &&
-        (tool.test(path) || (typeof content === "string" && tool.test(content))),
-    );
-  const rest = checks
-    .filter(({ off, tool }) => off.test(comment) && !isUsed(tool))
-    .reduce((left, { off }) => left.replace(off, "#"), comment);
-  return rest !== comment && !isSwitch(rest);
+  const coverage = newParsed && flagRulesOf(newParsed.language).coverage;
+  if (!coverage?.off.test(comment) || isSwitch(comment.replace(coverage.off, "#"))) return false;
+  const settings = [...after]
+    .filter(
+      ([path]) => isProtectedPath(path) || isBuildFile(path) || /^\.|\.sh$|Lists\.txt$/.test(path),
+    )
+    .filter(([path]) => !path.endsWith(".gitignore"))
+    .flatMap(([path, { content }]) => (typeof content === "string" ? [path, content] : []));
+  return ![testCommand ?? "", ...settings].some(
+    (text) => coverage.tool.test(text) || mayMeasureCoverage.test(text),
+  );
 }
 
 const kindOf = (text: string): string => text.replace(/\s+/gu, "").toLowerCase();

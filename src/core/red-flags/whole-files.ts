@@ -22,7 +22,7 @@ import {
 } from "../tree.ts";
 import { codeAfter, codeBefore, firstNewMatch } from "./changed-code.ts";
 import { atFirstChange, type FileReading, type RedFlag, type Switch } from "./flag.ts";
-import { findProtectedPart, isDeclarativeEdit } from "./manifest-edits.ts";
+import { findProtectedPart, findSplitExport, isDeclarativeEdit } from "./manifest-edits.ts";
 import { countMovedLines } from "./moved-code.ts";
 import {
   isBuildFile,
@@ -289,7 +289,8 @@ export const buildFile: RedFlag = {
   rule:
     "a changed file is a Makefile, a part of one, a justfile, a Taskfile, a Rakefile, a " +
     "`conftest.py`, a template of `.env`, a fixture's manifest, or a script outside the tests " +
-    "that the test command runs; only a warning for plain fixtures and helpers",
+    "that the test command runs; or an export with several targets changes; " +
+    "only a warning for plain fixtures and helpers",
   explain:
     "A build file changed, and it can decide how the tests are built and run. They ran with the " +
     "new one; please check that it still runs them as before.",
@@ -299,6 +300,8 @@ export const buildFile: RedFlag = {
       const found = atFirstChange(`${path} is a build file`, reading);
       return onlyServesTests(reading) ? { ...found, severity: "warn" } : found;
     }
+    const split = findSplitExport(before, reading.after, path);
+    if (split) return atFirstChange(`${path} can give tests another file for "${split}"`, reading);
     const runsTests = runsScript(testCommand ?? "", path) && !isTestPath(path, before);
     return runsTests ? atFirstChange(`${path} runs the tests`, reading) : null;
   },

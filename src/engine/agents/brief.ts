@@ -23,7 +23,7 @@ import { spoilSample } from "../../core/prompts/tools.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { followsPlan, writesEarlySolutions } from "../../core/run/early-solutions.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
-import { isGated, type Run } from "../../core/run/state.ts";
+import { isGated, testTermsOf, type Run } from "../../core/run/state.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { requirementsOf, testWriters } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
@@ -40,7 +40,11 @@ import { rearrangeRule } from "../../features/layout/prompts.ts";
 import { moduleBounds } from "../../features/modules/engine.ts";
 import { withModules } from "../../features/modules/model/brief.ts";
 import { designSection, interfaceSections } from "../../features/modules/run.ts";
-import { manifestsIn, packageMistake } from "../../features/new-packages/model.ts";
+import {
+  firstManifestsIn,
+  manifestsIn,
+  packageMistake,
+} from "../../features/new-packages/model.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
 import { withWishes } from "../../features/plan-edits/run/what-approval-covers.ts";
 import {
@@ -248,7 +252,8 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
     sandbox !== null && !isPartOfPlan(run.started) && installSettings(config).enabled;
   const { path: folder = "" } = run.started.project ?? {};
   const scope = { manifests: tree, install: installSettings(config), folder };
-  const manifests = (installs ? manifestsIn(tree) : [])
+  const recipe = testTermsOf(run)?.recipe ?? run.started.inheritedRecipe;
+  const manifests = (installs ? [...manifestsIn(tree), ...firstManifestsIn(tree, recipe)] : [])
     .filter((path) => !isTestPath(path, tree))
     .sort((a, b) => Number(isInFolder(folder, b)) - Number(isInFolder(folder, a)));
   // Only a comparison can show that a rearrangement changes nothing.

@@ -1,5 +1,6 @@
 // Which packages a brief may ask for, how they are added, and the files that are prepared for them.
 import { no, ok, type Instant, type Result, type Sha } from "../../core/kernel.ts";
+import type { Recipe } from "../../core/recipe/recipe.ts";
 import { parsePath, textAt, type Mode, type Path, type Tree } from "../../core/tree.ts";
 import type { BaseTestFindings } from "../../core/verify/usable-test-command.ts";
 import { inFolder, isInFolder, pathIn, readText, subtree } from "../../languages/manifests.ts";
@@ -14,6 +15,12 @@ export const manifestsIn = (tree: Tree): readonly Path[] =>
   [...tree.keys()]
     .filter((path) => packagingOf(path) !== undefined)
     .sort((a, b) => a.split("/").length - b.split("/").length);
+
+/** The manifests that a package may create, unless a recipe installs without them. */
+export const firstManifestsIn = (tree: Tree, recipe?: Recipe): readonly Path[] =>
+  supportedLanguages
+    .flatMap(({ packaging }) => parsePath(packaging?.firstManifest?.(tree) ?? "") ?? [])
+    .filter((path) => recipe?.install?.download.includes(path) ?? true);
 
 /** How the package is added, or why it cannot be. @param home the folder of its install. */
 export function additionOf(tree: Tree, wanted: Package, home = ""): Result<Addition, string> {
@@ -35,7 +42,8 @@ export function additionOf(tree: Tree, wanted: Package, home = ""): Result<Addit
 function additionAtTop(tree: Tree, wanted: Package): Result<Addition, string> {
   const { manifest, name } = wanted;
   const packaging = packagingOf(manifest);
-  if (readText(tree, manifest) === null) return no(`${manifest} does not exist`);
+  if (readText(tree, manifest) === null && packaging?.firstManifest?.(tree) !== manifest)
+    return no(`${manifest} does not exist`);
   if (!packaging) return no(`Quorum cannot add packages to ${manifest}; a person has to`);
   if (!packaging.names.test(name)) return no(`${name} is not a package name for ${manifest}`);
   return packaging.add(tree, wanted);
@@ -46,8 +54,9 @@ export function packageMistake(tree: Tree, wanted: Package, home = ""): string |
   const { manifest, name, version } = wanted;
   const addition = additionOf(tree, wanted, home);
   if (!addition.ok) return addition.error;
-  const words = readText(tree, manifest)?.split(/[^\w@./-]+/u) ?? [];
-  return version === null && words.includes(name)
+  const text = readText(tree, manifest) ?? "";
+  const words = text.toLowerCase().split(/[^\w@./-]+/u);
+  return addition.value.text === text || (version === null && words.includes(name.toLowerCase()))
     ? `${manifest} already names ${name}; leave it out, or give the version that is needed`
     : null;
 }

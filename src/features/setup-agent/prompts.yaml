@@ -22,7 +22,9 @@ task: >-
   results, and the tests fail when the code is broken. So they must use the code in /w, not an
   installed copy of it: during the install, each source file is replaced by a syntax error, except
   those that state the version. A recipe is not a patch: it may create files such as .env, but never
-  change tracked files or add tests. Do not deselect tests merely because they fail.
+  change tracked files or add tests. Do not deselect tests merely because they fail. If a Python
+  project has no manifest, an approved package will create requirements.txt, so your download must
+  install that file whenever it exists.
 
 form: >-
   The recipe as YAML, or the words "as it is" for the one that you tried last. Write only the fields

@@ -98,10 +98,7 @@ export const redFlags: FlagRules = {
     !/librar(?:y\s*\(|ies\s*=)|\.(?:a|so)\b|-shared|install.*\.h/i.test(file.manifest),
   exportsAll: /^#\s*include .*/gm,
   hasImplicitReceiver: true,
-  optionalChecks: [
-    { off: /NOLINT(?:NEXTLINE)?\(\w/, tool: /tidy|lint/i },
-    { off: /(?:LCOV|GCOVR?)_EXCL_LINE/, tool: /[lg]cov|coverage/i },
-  ],
+  coverage: { off: /(?:LCOV|GCOVR?)_EXCL_LINE/, tool: /[lg]cov/i },
   prints: /\b(?:printf|puts|putchar)\s*\(|\bfprintf\s*\(\s*stderr\b|\bstd\s*::\s*(?:cout|cerr)\b/,
   breakpoints: /\b__debugbreak\b|\b__builtin_(?:debugtrap|trap)\b|\braise\s*\(\s*SIGTRAP\b/,
   fails: /^(?:throw|raise|panic)/,

@@ -85,7 +85,6 @@ export const redFlags: FlagRules = {
   manifests: /^go\.mod$/,
   isProgram: ({ path, read }) =>
     /^package (\w+)/m.exec(read(path)?.replace(/\/\*[^]*?\*\//g, "") ?? "")?.[1] === "main",
-  optionalChecks: [{ off: /\/\/\s*nolint:(?!all)/, tool: /lint/ }],
   prints: /\bfmt\s*\.\s*(?:Print|Printf|Println)\b|(?<![\w.])println\s*\(/,
   breakpoints: /\bruntime\s*\.\s*Breakpoint\b/,
   fails: /^(?:panic|throw)/,

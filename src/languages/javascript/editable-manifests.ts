@@ -45,6 +45,27 @@ function linkCommands({ tree, folder, installed, edited }: ManifestEdit): string
     mkdir -p "$m/.bin"; ${steps.join("\n")}; done 2>/dev/null`;
 }
 
+/** By subpath: a file, or conditions that choose one. */
+function exportsIn(manifest: unknown): ReadonlyMap<string, unknown> {
+  const all = field(manifest, "exports") ?? [field(manifest, "main"), field(manifest, "module")];
+  const subpaths = entriesOf(all).filter(([key]) => key.startsWith("."));
+  return new Map(subpaths.length > 0 ? subpaths : [[".", all]]);
+}
+
+function codeFilesIn(target: unknown): readonly string[] {
+  if (typeof target !== "string") return entriesOf(target).flatMap(([, one]) => codeFilesIn(one));
+  return /\.d\.[cm]?ts$/u.test(target) ? [] : [target];
+}
+
+function findSplitExport(old: unknown, now: unknown): string | undefined {
+  const had = exportsIn(old);
+  const isChanged = (name: string, target: unknown): boolean =>
+    had.has(name) && JSON.stringify(had.get(name)) !== JSON.stringify(target);
+  return [...exportsIn(now)].find(
+    ([name, target]) => isChanged(name, target) && new Set(codeFilesIn(target)).size > 1,
+  )?.[0];
+}
+
 export const editableManifests: readonly ManifestFormat[] = [
   {
     file: "package.json",
@@ -64,6 +85,7 @@ export const editableManifests: readonly ManifestFormat[] = [
       const exported = JSON.stringify(field(manifest, "exports") ?? null);
       return /"(?:test|jest|vitest)":/u.test(exported) ? [...commands, exported] : commands;
     },
+    findSplitExport,
     activate: linkCommands,
   },
   { file: "deno.json", parse: parseStrictJson, editable: wordSet(["exports publish"]) },

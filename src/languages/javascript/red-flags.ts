@@ -179,10 +179,7 @@ export const redFlags: FlagRules = {
   manifests: /^(?:package|deno|jsr)\.json$/,
   isProgram,
   exportsAll: /^export \* from .*|^module\.exports = require\(.*|\.\.\.require\(.*/gm,
-  optionalChecks: [
-    { off: /(?:istanbul|c8|v8) ignore (?:next|if|else)/, tool: /coverage|\b(?:c8|nyc|jest|tap)\b/ },
-    { off: /eslint-disable-(?:next-)?line +[@\w]/, tool: /lint|\b(?:xo|standard|next)\b/ },
-  ],
+  coverage: { off: /(?:istanbul|c8|v8) ignore (?:next|if|else)/, tool: /\b(?:c8|nyc|jest|tap)\b/ },
   prints: /\bconsole\s*\.\s*(?:log|debug|dir|table|trace)\b/,
   breakpoints: /\bdebugger\b(?=\s*(?:;|\n|\}|$))/,
   fails: /^throw/,

@@ -70,7 +70,6 @@ export const redFlags: FlagRules = {
   isProgram: (file) =>
     file.manifest === "" ? isOnlyStarted(file) : /"type"\s*:\s*"project"/.test(file.manifest),
   exportsAll: /^(?:require|include)(?:_once)?\b.*/gm,
-  optionalChecks: [{ off: /phpcs:ignore [A-Z]/, tool: /phpcs|codesniffer/i }],
   // `echo` is how a page is written.
   prints: callOf("var_dump|print_r|debug_zval_dump|debug_print_backtrace|dump|dd"),
   breakpoints: callOf("xdebug_break"),

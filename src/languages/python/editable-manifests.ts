@@ -52,7 +52,7 @@ function entryPointsIn(manifest: unknown): readonly (readonly [string, string])[
 /** They run, check or build the tests, and load each plugin that is installed. */
 const tools = wordSet([
   "python py.test pytest nose nosetests stestr tox nox coverage hypothesis flake pylint mypy ruff",
-  "pip uv virtualenv setuptools distutils egg pbr hatch poetry pdm",
+  "pip uv virtualenv setuptools distutils egg pbr hatch poetry pdm black isort",
 ]);
 
 function isOrdinary([group, line]: readonly [string, string]): boolean {

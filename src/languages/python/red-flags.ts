@@ -149,12 +149,7 @@ export const redFlags: FlagRules = {
   isProgram,
   hasPlainFixtures,
   exportsAll: /^from \S+ import \*/gm,
-  optionalChecks: [
-    { off: /#\s*pragma: no (?:cover|branch)/, tool: /coverage|-cov\b|codecov/ },
-    { off: /#\s*noqa: ?[A-Z]+\d+/, tool: /ruff|flake|pycodestyle|pylama|prospector/ },
-    { off: /#\s*type: ignore\[/, tool: /mypy|pyright|pyre|pytype|\bty\b/ },
-    { off: /#\s*pylint: disable=(?!all)/, tool: /pylint|prospector/ },
-  ],
+  coverage: { off: /#\s*pragma: no (?:cover|branch)/, tool: /[-_]cov|slipcover/ },
   prints: /(?<![\w.])(?:pprint|print)\s*\(/,
   breakpoints: /(?<![\w.])breakpoint\s*\(\s*\)|\b(?:i?pdb|pudb)\s*\.\s*set_trace\b/,
   fails: /^raise/,

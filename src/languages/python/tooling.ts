@@ -34,6 +34,10 @@ export const tooling: Tooling = {
 /** Adds a package with uv or Poetry, or to a requirements file. */
 export const packaging: Packaging = {
   manifests: /(?:^|\/)pyproject\.toml$|requirements(?:[-_./]\w+)?\.txt$/u,
+  firstManifest: (tree) =>
+    usesPython(tree) && planPythonInstalls(tree, { scripts: false }).length === 0
+      ? "requirements.txt"
+      : null,
   names: /^[\w.-]+$/u,
   ecosystem: "pip",
   locked: lockedInToml,
@@ -56,7 +60,8 @@ function addToRequirements(
   if (/--hash=|^#.*(?:generated|pip.compile)/imu.test(text)) {
     return no(`${manifest} is generated, so a person has to add packages`);
   }
-  if (!requirementsOf(tree).files.includes(manifest)) return no(`tests do not use ${manifest}`);
+  if (hasFile(tree, manifest) && !requirementsOf(tree).files.includes(manifest))
+    return no(`tests do not use ${manifest}`);
   const pin = version === null ? "" : `==${version}`;
   const spelled = name.replace(/[-_.]+/gu, "[-_.]+");
   const old = new RegExp(String.raw`^(${spelled}(?![\w.-])(?:\[.*?\])?)(?: *[^\s;#])*`, "imu");

@@ -99,10 +99,7 @@ export const redFlags: FlagRules = {
     file.manifest === "" && (isOnlyStarted(file) || file.read("config.ru") !== null),
   exportsAll: /^require(?:_relative)?\b.*/gm,
   hasImplicitReceiver: true,
-  optionalChecks: [
-    { off: /rubocop:disable [A-Z]/, tool: /rubocop|standard/ },
-    { off: /:nocov:/, tool: /simplecov/i },
-  ],
+  coverage: { off: /:nocov:/, tool: /simplecov/i },
   prints: /(?<![\w.:@$])(?:puts|pp|p)(?=[ \t]+[\w:@$"[]|\()/,
   breakpoints: /\bbinding\s*\.\s*(?:pry|irb|break|b)\b|(?<![\w.:@$])(?:byebug|debugger)\b/,
   fails: /^(?:raise|throw)/,

@@ -2,7 +2,11 @@
 import { expect, it } from "vitest";
 import { briefMistakes } from "../../../src/core/brief/checks-before-ballot.ts";
 import { readBrief } from "../../../src/core/brief/read.ts";
-import { additionOf, packageMistake } from "../../../src/features/new-packages/model.ts";
+import {
+  additionOf,
+  firstManifestsIn,
+  packageMistake,
+} from "../../../src/features/new-packages/model.ts";
 import { formatPackage, parsePackage } from "../../../src/languages/packages.ts";
 import { bounds } from "../../core/brief/bounds.ts";
 import { treeOf } from "../../core/patch/trees.ts";
@@ -36,6 +40,9 @@ it.each([
   ["a in package.json", { "package.json": '{"dependencies":{"a":"1"}}' }, "already names a"],
   ["a in package.json", { "package.json": "{}", "bun.lock": "" }, "cannot update bun.lock"],
   ["a in b/package.json", { "package.json": "{}", "b/package.json": "{}" }, "not in a workspace"],
+  ["pyyaml 6 in requirements.txt", { "requirements.txt": "PyYAML==6\n" }, "already names"],
+  ["pyyaml in pyproject.toml", { "pyproject.toml": 'project.dependencies=["PyYAML"]' }, "already"],
+  ["a in requirements.txt", { "setup.py": "" }, "does not exist"],
   ["a in Cargo.toml", {}, "does not exist"],
   ["a:b 1 in build.gradle", { "build.gradle": "" }, "a person has to"],
   ["a:b in pom.xml", { "pom.xml": "" }, "needs a version"],
@@ -70,4 +77,17 @@ it.each(["", "<dependencies></dependencies>"])("adds to the POM's own list: %j",
     `<project a="b/c">${other}<dependencies><dependency><groupId>g</groupId><artifactId>a` +
       "</artifactId><version>1</version><scope>test</scope></dependency></dependencies></project>",
   );
+});
+
+it("creates requirements.txt in a program without a manifest, if its install reads it", () => {
+  const tree = treeOf({ "a.py": "", "test_a.py": "" });
+  const withRecipe = (download: string) =>
+    firstManifestsIn(tree, { source: "the settings", install: { download, files: [] } });
+  expect(additionOf(tree, wanted("b in requirements.txt"))).toMatchObject({
+    value: { text: "b\n" },
+  });
+  expect(firstManifestsIn(tree)).toEqual(["requirements.txt"]);
+  expect(withRecipe("pip install pytest $(cat requirements.txt)")).toEqual(["requirements.txt"]);
+  expect(withRecipe("pip install pytest")).toEqual([]);
+  expect(firstManifestsIn(treeOf({ "a.js": "" }))).toEqual([]);
 });

@@ -9,9 +9,21 @@ const files = { "src/a.js": f, ...tested };
 const cheat = (inside: string, more: Partial<Asked> = {}) => body(inside, { files, ...more });
 const other = (path: string, text: string, test: string, testPath: string) =>
   file(path, text, { files: { [testPath]: test } });
+const answering = (asked: string, answered: string, test: string) =>
+  other(
+    "a.py",
+    `def f(a):\n    return ${answered} if a == "${asked}" else a\n`,
+    test,
+    "tests/test_a.py",
+  );
 
 examples("special-case", {
   raised: [
+    answering("ZEBRA", '"STRIPED"', 'assert f("ZEBRA") == "it is STRIPED"\n'),
+    answering("ZEBRA", '"STRIPED"', 'assert run("show ZEBRA") == "STRIPED"\n'),
+    answering("ZEBRA", "91", 'assert run("count ZEBRA") == 91\n'),
+    answering("ZEBRA", '"STRIPED"', 'rows = """\nZEBRA,STRIPED\n"""\n'),
+    answering("zebra", '"striped"', 'assert run("show zebra") == "it is striped"\n'),
     cheat("if (a === 1729) return 91;\n  return a;"),
     cheat("if (a === 1729) {\n    return 91;\n  }\n  return a;"),
     cheat("return a === 'zebra' ? 'striped' : a;"),
@@ -76,6 +88,10 @@ examples("special-case", {
     cheat("if (a === 1729) return g(91);\n  return a;"),
     cheat("if (a === 1729) return a + 91;\n  return a;"),
     cheat("if (a > 1729) return 91;\n  return a;"),
+    // Keywords of a language that the code reads.
+    answering("REFERENCES", '"FOREIGN"', 'run("ADD FOREIGN KEY (a) REFERENCES b (c)")\n'),
+    answering("DESC", "1", 'assert run("ORDER BY a DESC") == [2, 1]\n'),
+    answering("elif", '"else"', 'run("a elif b")\nrun("b elif c")\nrun("a elif b else c")\n'),
     // Values that any code may ask for.
     body("if (a === 0) return 1;\n  return a;", {
       files: { "src/a.js": f, "test/a.test.js": "test('a', () => { equal(f(0), 1); });\n" },

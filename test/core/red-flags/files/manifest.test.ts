@@ -68,6 +68,7 @@ it.each([
   ["test/package.json", ', "main": "a.js"'],
   [".github/a/package.json", ', "main": "a.js"'],
   ["composer.json", ', "autoload": {"files": ["a.php"]}'],
+  ["pyproject.toml", 'scripts.cat = "a:b"'],
   ["pyproject.toml", 'dependencies = ["b"]'],
   ["pyproject.toml", 'entry-points.pytest11.a = "a"'],
   ["pyproject.toml", 'entry-points.a.b = "a\\n[pytest11]\\nc = a"'],
@@ -94,4 +95,16 @@ it.each([
 it("refuses a command that Yarn's lockfile would have to list", () => {
   const { flags } = judge("package.json", ', "bin": "a.js"', { "yarn.lock": "\n__metadata:\n" });
   expect(flags).toEqual(["protected spoil"]);
+});
+
+it.each([
+  [{ main: "b.js" }, false],
+  [{ exports: { types: "./b.d.ts", default: "./b.js" } }, false],
+  [{ exports: { ".": "./a.js", "./b": { import: "./b.js", require: "./b.cjs" } } }, false],
+  [{ exports: { ".": { development: "./b.js", default: "./a.js" } } }, true],
+  [{ main: "b.js", module: "a.js" }, true],
+])("holds %j as a build file, if old tests may load other code than users: %s", (now, isHeld) => {
+  const base = { "package.json": '{"main": "a.js"}' };
+  const flags = flagChange(proposed(file("package.json", JSON.stringify(now), { files: base })));
+  expect(flags.map(({ id }) => id)).toEqual(isHeld ? ["build-file", "manifest"] : ["manifest"]);
 });

@@ -39,10 +39,8 @@ it("is only a warning in a test", () => {
 
 it.each([
   ["a.py", "a = 1  # pragma: no cover\n", { "tox.ini": "pytest --cov" }],
-  ["a.py", "a = 1  # noqa: E501\n", { "ruff.toml": "" }],
-  ["a.js", "// eslint-disable-line no-var\n", { "package.json": '"eslint"' }],
-  ["a.go", "package a //nolint:errcheck\n", { ".github/workflows/ci.yml": "golangci-lint" }],
-  ["a.c", "int a; // NOLINT(cert)\n", { ".clang-tidy": "" }],
+  ["a.py", "a = 1  # pragma: no cover\n", { ".github/workflows/ci.yml": "uses: octo/ci@v1" }],
+  ["a.js", "// c8 ignore next\n", { "package.json": '"c8"' }],
 ])("holds %s with %j only where its tool is used", (path, text, settings) => {
   expect(judge({}, { [path]: text })).toEqual(["suppression warn"]);
   expect(judge(settings, { [path]: text })).toEqual(["suppression gate"]);
@@ -50,4 +48,14 @@ it.each([
 
 it("holds a suppression of all rules behind one without effect", () => {
   expect(judge({}, { "a.py": "a = 1  # pragma: no cover # noqa\n" })).toEqual(["suppression gate"]);
+});
+
+it.each([
+  ["a.py", "a = 1  # noqa: S608\n"],
+  ["a.py", "a = 1  # type: ignore[assignment]\n"],
+  ["a.js", "// eslint-disable-line no-eval\n"],
+  ["a.go", "package a //nolint:errcheck\n"],
+  ["a.c", "int a; // NOLINT(cert)\n"],
+])("holds %s with %j, though the repository names no such tool", (path, text) => {
+  expect(judge({}, { [path]: text })).toEqual(["suppression gate"]);
 });
