@@ -30,7 +30,7 @@ import {
   isRemarkEvent,
 } from "../../features/review-comments/run/rounds.ts";
 import { recordLoadedSpec } from "../../features/specification/run.ts";
-import { skipBlockedRefactorings } from "../../features/whole-program/run/rounds.ts";
+import { skipBlockedRefactorings } from "../../features/layout/run.ts";
 import { assert, unreachable } from "../kernel.ts";
 import { beginRun } from "./begin.ts";
 import { markPullsClosed } from "./cleanup.ts";

@@ -3,7 +3,7 @@ import { breachesOf } from "../../features/contracts/model/breaches.ts";
 import { withBreaches } from "../../features/contracts/run/record.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
 import { recordBatchReading } from "../../features/specification/run.ts";
-import { concludeRound, skipUnit } from "../../features/whole-program/run/rounds.ts";
+import { concludeRound } from "../../features/whole-program/run/rounds.ts";
 import { recordElectionEntry, type DrawnSample, type Observation } from "../election/election.ts";
 import type { Count, UnitOutcome } from "../election/outcome.ts";
 import { blockRun } from "./approve-stop-retry.ts";
@@ -12,7 +12,7 @@ import type { EventOf } from "./event.ts";
 import { addInterrupted, chargeSolver, type SolverSpend, type SpendSum } from "./spend.ts";
 import { isSettingUp, type Run } from "./state.ts";
 import { chargeUnit, endElection, haltUnit } from "./unit/attempts.ts";
-import { markStatusStale, withUnit } from "./unit/plan.ts";
+import { markStatusStale, skipUnit, withUnit } from "./unit/plan.ts";
 import { electionPhaseOf } from "./unit/state.ts";
 
 /** A model call is paid for, whatever becomes of its sample. */

@@ -20,6 +20,7 @@ import { newTypeErrors, typeCommand } from "../../core/verify/type-check.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { contractTries } from "../../features/contracts/engine.ts";
 import { tryDocumentation } from "../../features/conventions/engine.ts";
+import { joinPatches, refuseFlaggedRefactoring } from "../../features/layout/engine.ts";
 import { asModuleAssignment, mayRebrief, typesControl } from "../../features/modules/engine.ts";
 import { missingExports } from "../../features/modules/model/interface.ts";
 import { tryProofs } from "../../features/proofs/engine.ts";
@@ -27,7 +28,7 @@ import { onlyProves } from "../../features/proofs/run.ts";
 import { reviewedEdits } from "../../features/review-comments/engine.ts";
 import { hasSpentShare } from "../../features/setup-agent/engine/agent.ts";
 import { withSummary } from "../../features/summary/engine.ts";
-import { joinPatches, tryDuty } from "../../features/whole-program/engine/checks.ts";
+import { tryDuty } from "../../features/whole-program/engine/checks.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { allEnded, requireRan, type RunSandbox } from "../verification/sandbox.ts";
 import {
@@ -138,6 +139,7 @@ export function openTries(
       tryContracts,
       tryProofs,
       tryDuty,
+      refuseFlaggedRefactoring,
       tryDocumentation,
       (checked) => trySuite(checked, ownTests, context),
     ];

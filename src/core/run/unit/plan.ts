@@ -121,3 +121,17 @@ export function finishUnitsPhase(run: Run): Run {
 
 /** Raises the revision, which makes an update of the status comment due. */
 export const markStatusStale = (run: Run): Run => ({ ...run, revision: run.revision + 1 });
+
+/** The unit ends without a change. */
+export function skipUnit(run: Run, i: number, because: string): Run {
+  const { head } = run.branch;
+  if (head === null) return run;
+  const after = withUnitAndStatus(run, i, ({ pull, ...state }) => ({
+    ...state,
+    skipped: because,
+    pull: null,
+    dropped: pull === null ? [] : [{ attempt: state.attempt, pull, because }],
+    phase: { kind: "merged", won: null, proof: null, measured: null, head, commit: head },
+  }));
+  return releaseDependents(after, i, head);
+}

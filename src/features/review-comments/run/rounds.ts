@@ -6,7 +6,7 @@ import type { TimedAction } from "../../../core/run/action.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { noSpend, restartUnit, retryUnit } from "../../../core/run/unit/attempts.ts";
-import { markStatusStale, withUnit, withUnitPlan } from "../../../core/run/unit/plan.ts";
+import { markStatusStale, skipUnit, withUnit, withUnitPlan } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import {
   mayAmend,
@@ -18,7 +18,6 @@ import { isAmendment } from "../../final-pull-request/run/begin.ts";
 import { hasManualCommits } from "../../manual-commits/run.ts";
 import { hasUnreadMessage } from "../../messages/run/state.ts";
 import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";
-import { skipUnit } from "../../whole-program/run/rounds.ts";
 import type { Remark } from "../prompts.ts";
 import {
   isGathering,

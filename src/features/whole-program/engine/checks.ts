@@ -3,12 +3,10 @@
 import type { Duty } from "../../../core/brief/brief.ts";
 import { harnessFor } from "../../../core/comparison/harness.ts";
 import type { Observation, ObservationTask, Patch } from "../../../core/election/election.ts";
-import { digest } from "../../../core/kernel.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import type { Edit } from "../../../core/patch/edit.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { spoilSample } from "../../../core/prompts/tools.ts";
-import { flaggedField, linesText } from "../../../core/red-flags/flag.ts";
 import { shownTestCommand } from "../../../core/run/test-commands.ts";
 import { withoutRepeatNumber } from "../../../core/test-output/reader.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -28,6 +26,7 @@ import {
 import { noSandboxError } from "../../../engine/verification/sandbox.ts";
 import { readText } from "../../../languages/manifests.ts";
 import { timedOutText } from "../../../languages/scripts.ts";
+import { isRearrangement } from "../../layout/run.ts";
 import { reachesBar, type MeasureReading } from "../../measurements/model.ts";
 import { starterOf } from "../../new-project/model.ts";
 import { publicImport } from "../../new-project/prompts.ts";
@@ -226,33 +225,15 @@ function rowOf(name: string, diff: string): string {
 export async function tryDuty(usual: CheckedAnswer, context: UnitContext): Promise<CheckedAnswer> {
   const { answer } = usual;
   const duty = dutyOf(context.run, context.unit);
-  if (!duty || answer.kind !== "code") return usual;
+  if (!duty || answer.kind !== "code" || isRearrangement(context.run, context.index)) return usual;
   const problem =
     (await findUnmetDuty(duty, answer, context)) ||
     (await findConformanceFailures(duty, answer, context));
   if (problem) return failTry({ ...spoilSample("check", problem), draft: answer.diff }, problem);
   const isExcused = answer.flags.includes("api-broken") && (await isInternal(answer, context));
   const judged = isExcused ? withFlagAsWarning(answer, "api-broken", context) : answer;
-  if (duty.kind !== "refactoring" || judged.flags.length === 0) return { ...usual, answer: judged };
-  // The program is right without it, so it is not worth a person's review.
-  const lines = judged.flags.map((id) => id + linesText(id, judged.flagged)).join("\n");
-  const cause = `a refactoring may raise no red flag: ${judged.flags.join(", ")}`;
-  return failTry(
-    { ...spoilSample("check", cause), draft: answer.diff },
-    `Avoid these red flags:\n${lines}`,
-  );
+  return { ...usual, answer: judged };
 }
-
-/** A refactoring and the tests that it adapts, which are tried and elected as one. */
-export const joinPatches = (code: Patch, tests: Patch): Patch => ({
-  ...code,
-  key: digest(code.key + tests.key),
-  edits: [...code.edits, ...tests.edits],
-  diff: code.diff + tests.diff,
-  flags: [...new Set([...code.flags, ...tests.flags])],
-  warned: [...new Set([...code.warned, ...tests.warned])],
-  ...flaggedField(code.flagged, tests.flagged),
-});
 
 /** The patch with a flag that is shown and needs no approval, unless the settings name it. */
 export const withFlagAsWarning = <P extends Patch>(
@@ -287,8 +268,7 @@ async function isInternal({ edits }: Patch, context: UnitContext) {
 async function findUnmetDuty(duty: Duty, patch: Patch, context: UnitContext): Promise<string> {
   if (duty.kind === "refactoring") {
     const rule = "Keep every public export, and change no file that existed before this run.";
-    // Before a feature, existing files are the point, and red flags guard the public names.
-    return !context.run.whole || (await isInternal(patch, context)) ? "" : rule;
+    return (await isInternal(patch, context)) ? "" : rule;
   }
   const { edits } = patch;
   const after = { ...context, tree: treeAfterEdits(context.tree, edits) };

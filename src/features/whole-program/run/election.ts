@@ -5,17 +5,10 @@ import {
   type CountedElection,
   type ElectionRules,
 } from "../../../core/election/decide.ts";
-import {
-  awaitTasks,
-  blockElection,
-  observationOf,
-  type Election,
-} from "../../../core/election/election.ts";
-import { emptyCount, type UnitOutcome, type Winner } from "../../../core/election/outcome.ts";
+import { awaitTasks, observationOf, type Election } from "../../../core/election/election.ts";
+import { emptyCount } from "../../../core/election/outcome.ts";
 import { panelOf } from "../../../core/election/samples.ts";
-import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { clipText } from "../../../core/text/clip.ts";
 import { branchVersion, decideRound } from "../model/conformance-round.ts";
 import {
   dutyOf,
@@ -42,10 +35,7 @@ export function countDutyElection(
   if (outcome.kind !== "elected") return { outcome, count };
   // Every solution that counts has shown in its try that it fulfils the duty.
   const won = { ...outcome.won, read: duty.kind === "readme" && !runsScripts(run) };
-  return {
-    outcome: duty.kind === "refactoring" ? acceptRefactoring(won, run) : { ...outcome, won },
-    count,
-  };
+  return { outcome: { ...outcome, won }, count };
 }
 
 const roundOf = (run: Run, election: Election) =>
@@ -72,18 +62,4 @@ function recheckFix(
     return awaitTasks([], [{ version, scripts: [], suites: suitesWith(run, duty.cases) }]);
   const isFixed = duty.cases.every((name) => passed.includes(name));
   return isFixed ? { kind: "skipped", cause: "another unit fixed its failures" } : null;
-}
-
-/** No vote can excuse a change of behaviour. The tests in its patch are verified with it. */
-function acceptRefactoring(won: Winner, { whole }: Run): UnitOutcome {
-  if (!whole && won.unchanged + won.changed.length === 0)
-    return blockElection("no call compared its results with today's", won.diff);
-  const [changed] = won.changed;
-  if (changed)
-    return blockElection(`it changes the result of ${clipText(changed.input, 200)}`, won.diff);
-  if (won.flags.length > 0) return blockElection(`it has the red flag ${won.flags[0]}`, won.diff);
-  const { code = [], tests = [] } = Object.groupBy(won.code, ({ path }) =>
-    isTestPath(path) ? "tests" : "code",
-  );
-  return { kind: "elected", won: { ...won, code, tests } };
 }

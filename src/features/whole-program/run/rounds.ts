@@ -6,7 +6,6 @@ import { digest } from "../../../core/kernel.ts";
 import type { Run } from "../../../core/run/state.ts";
 import {
   markStatusStale,
-  releaseDependents,
   startReadyUnits,
   withUnitAndStatus,
   withUnitPlan,
@@ -18,15 +17,6 @@ import { followUpUnits } from "./closing-units.ts";
 
 /** Rounds of added units before a person is asked. Each answer or retry allows one more. */
 const roundsMax = 3;
-
-/** The program is right without a refactoring, so whatever blocks one only ends it. */
-export function skipBlockedRefactorings(run: Run): Run {
-  if (run.phase.kind !== "units") return run;
-  return run.active.reduce((now, i) => {
-    const phase = now.plan.units[i]?.duty?.kind === "refactoring" ? now.units[i]?.phase : undefined;
-    return phase?.kind === "blocked" ? skipUnit(now, i, phase.cause) : now;
-  }, run);
-}
 
 export function concludeRound(before: Run, i: number, last: Round): Run {
   const { roundsLeft = roundsMax, upheld = [], rejected = [] } = before.whole ?? {};
@@ -99,18 +89,4 @@ function waitForUnits(run: Run, i: number, added: readonly Unit[]): Run {
   return startReadyUnits(
     markStatusStale(withUnitPlan({ ...run, active }, { ...run.plan, units }, states)),
   );
-}
-
-/** The unit ends without a change. The next round finds whatever it left undone. */
-export function skipUnit(run: Run, i: number, because: string): Run {
-  const { head } = run.branch;
-  if (head === null) return run;
-  const after = withUnitAndStatus(run, i, ({ pull, ...state }) => ({
-    ...state,
-    skipped: because,
-    pull: null,
-    dropped: pull === null ? [] : [{ attempt: state.attempt, pull, because }],
-    phase: { kind: "merged", won: null, proof: null, measured: null, head, commit: head },
-  }));
-  return releaseDependents(after, i, head);
 }
