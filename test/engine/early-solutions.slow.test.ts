@@ -1,10 +1,12 @@
 // Solvers read the issue for themselves, and begin beside the brief: real agents in a whole run.
 import { describe, expect, it } from "vitest";
+import { reportOf } from "../../src/core/comparison/coverage.ts";
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { regressionFlag } from "../../src/core/election/outcome.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
-import { unitPull } from "../../src/core/report/pull-request.ts";
+import { finalPull, unitPull } from "../../src/core/report/pull-request.ts";
+import { endingText } from "../../src/core/report/terminal/ending.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import type { Started } from "../../src/core/run/started.ts";
 import type { Run } from "../../src/core/run/state.ts";
@@ -26,7 +28,6 @@ import {
   testCase,
   usage,
 } from "./agents/workplace.ts";
-import { finalPull } from "../../src/core/report/pull-request.ts";
 import { realAgents } from "./real.ts";
 import { minute, stage, type Play, type Stage } from "./stage.ts";
 
@@ -58,7 +59,8 @@ const sandbox: Sandbox = {
     if (read(".quorum-script") !== "") {
       const lines = ['input "round(-2.5)"', `result "${round(-2.5)}"`, 'end ""'];
       const output = lines.map((line) => `${rowMark}${line}\n`).join("");
-      return { kind: "finished", code: 0, output, ms: 1 };
+      const ran = read(source).includes("unreached") ? "" : reportOf([0]);
+      return { kind: "finished", code: 0, output: output + ran, ms: 1 };
     }
     const cases = [...read(suite).matchAll(/test\("(.*)".*\n.*round\((.*)\), (.*)\)/gu)].map(
       ([, title, x, wanted], i) =>
@@ -510,10 +512,11 @@ describe("a rearrangement before a feature", () => {
   const crowded = { [source]: `${files[source]}const unused = 1;\n${"// More.\n".repeat(400)}` };
 
   it.each([
-    ["is a unit of its own", "2", true, "No result changes in 1 compared call."],
+    ["is a unit of its own", "2", true, "No result changes in 1 compared call, covering 100%"],
+    ["is left out if its lines did not run", "'unreached'", true, "calls run 0% of its lines"],
     ["is left out if a result changes", "Math.sign(1)", true, "it changes the result of round"],
     ["is left out if nothing was compared", "2", false, "no call compared its results"],
-  ])("%s", async (_, value, probes, said) => {
+  ])("%s", async (title, value, probes, said) => {
     const code = (n: number, prompt: Prompt) =>
       prompt.system.includes("This is a refactoring")
         ? swap(`unused = ${value}`, "unused = 1")
@@ -522,6 +525,12 @@ describe("a rearrangement before a feature", () => {
     await one.play(30 * minute);
     expect(one.run().merged).toBe(2);
     expect(finalPull(one.run(), false).body).toContain(said);
+    const place = { repo: "r", git: "g", journal: "j", seed: "7", folder: "f", kept: false };
+    expect(endingText(one.run(), place).replaceAll(/\s+/gu, " ")).toContain(said);
+    for (const role of ["code", "examine"])
+      expect(textOf(of(role).at(-1)).includes("Split the rounding")).toBe(
+        !title.includes("left out"),
+      );
     expect(textOf(of("code").at(-1))).not.toMatch(design);
   });
 

@@ -38,6 +38,47 @@ export function numberedDiff(base: Tree, changes: readonly Change[]): string {
   return lines.join("\n");
 }
 
+const movedLinesMin = 4;
+
+/**
+ * Shortens each block that a numbered diff removes in one place and adds in another to its first
+ * line. Only its indentation as a whole may differ, and a second copy is new.
+ */
+export function foldMovedBlocks(diff: string): string {
+  const lines: (string | null)[] = diff.split("\n");
+  const codeAfter = (sign: RegExp) => lines.map((line) => sign.exec(line ?? "")?.[1]);
+  const [removed, added] = [codeAfter(/^ +-(.*)/su), codeAfter(/^\d+ \+(.*)/su)];
+  const keyAt = (side: typeof added, at: number): string =>
+    side
+      .slice(at, at + movedLinesMin)
+      .map((code) => code?.trimStart())
+      .join("\n");
+  const starts = Map.groupBy(removed.keys(), (at) => keyAt(removed, at));
+  for (const [to, code] of added.entries()) {
+    if (!code?.trim()) continue;
+    const from = starts.get(keyAt(added, to))?.find((at) => removed[at] !== undefined);
+    if (from === undefined) continue;
+    const shift = code.length - (removed[from]?.length ?? 0);
+    let length = 0;
+    while (isShifted(removed[from + length], added[to + length], shift)) length += 1;
+    if (length < movedLinesMin) continue;
+    for (const [side, at] of [
+      [removed, from],
+      [added, to],
+    ] as const) {
+      side.fill(undefined, at, at + length);
+      lines.fill(null, at + 1, at + length);
+      lines[at + 1] = `[moved with the next ${length - 1} lines]`;
+    }
+  }
+  return lines.filter((line) => line !== null).join("\n");
+}
+
+function isShifted(old: string | undefined, now: string | undefined, shift: number): boolean {
+  if (old === undefined || old.trimStart() !== now?.trimStart()) return false;
+  return old.trim() === "" || now.length - old.length === shift;
+}
+
 /** The line that stands in a diff for the files that it leaves out; empty for none. */
 export const leftOutText = (paths: readonly Path[]): string =>
   paths.length === 0

@@ -70,6 +70,8 @@ export interface Overruling {
   readonly quote: string;
   /** What the point's call gives now, if that has changed. */
   readonly result?: string;
+  /** The examiner has seen that result, and finds the point's sentence still true. */
+  readonly stillHolds?: true;
   /** Present if a person had decided the point. */
   readonly answer?: { readonly by: string; readonly says: string };
 }
@@ -83,6 +85,8 @@ export interface Comparison {
   readonly departures: readonly Departure[];
   /** The changed lines that no probe ran, as `path:3-5, 9` for each file. */
   readonly unreached: readonly string[];
+  /** The share of the changed lines that ran. Absent where that cannot be observed. */
+  readonly reachedPercent?: number;
   /** How many calls give another result in some rival. */
   readonly differences: number;
   /** Rivals that change a result which the patch keeps, or miss an example which it meets. */

@@ -118,6 +118,8 @@ export interface Winner
   readonly departures?: readonly Departure[];
   /** As in `Observation`. */
   readonly unreached?: readonly string[];
+  /** As in `Comparison`. */
+  readonly reachedPercent?: number;
   /**
    * It was only read by ballots: no test fails without it or, lacking tests, no script shows it.
    */

@@ -47,6 +47,7 @@ export function winnerFrom(
     unchanged = 0,
     departures = [],
     unreached = [],
+    reachedPercent,
   } = patch.examination?.comparison ?? {};
   const lost = standingObjections(patch, vote, revises?.won ?? null);
   const doubts = lost.map(({ isRegression }) => (isRegression ? regressionFlag : unmetFlag));
@@ -74,6 +75,7 @@ export function winnerFrom(
     ...reportOf(election, lost, vote !== null, rules),
     ...(departures.length > 0 && { departures }),
     ...(unreached.length > 0 && { unreached }),
+    ...(reachedPercent !== undefined && { reachedPercent }),
     ...(summary !== undefined && { summary }),
     ...(stated && { stated }),
     ...(patch.lifted && { lifted: patch.lifted }),

@@ -50,9 +50,9 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
   const scripts = [...new Set([ofBrief, ...ofClaims, ...probes])].filter(
     (one) => one !== "" && prober.harness,
   );
-  const [all, unreached] = await Promise.all([
+  const [all, coverage] = await Promise.all([
     Promise.all(scripts.map((script) => rowsOf(script, patch, comparing))),
-    unreachedBy(scripts, patch, comparing),
+    coverageOf(scripts, patch, comparing),
   ]);
   const alike = Map.groupBy(all.flat(), (one) => `${callKey(one.input)} ${one.today} ${one.after}`);
   const rows = [...alike.values()].flatMap((same) => same.slice(0, 1));
@@ -80,7 +80,7 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
       rows.filter(({ script }) => script === ofBrief),
       examples,
     ),
-    unreached,
+    ...coverage,
     differences: rows.filter(({ given }) => new Set(given).size > 1).length,
     worse: findWorseRivals(rows, examples, comparing),
   };
@@ -146,9 +146,16 @@ export function markPatch(patch: Patch, { tree, syntax }: Hearing, prober: Probe
   prober.mark(version, markLines(compareTrees(tree, version, written), syntax));
 }
 
-async function unreachedBy(scripts: readonly string[], patch: Solution, comparing: Comparing) {
+async function coverageOf(scripts: readonly string[], patch: Solution, comparing: Comparing) {
   const { tree, prober } = comparing;
-  if (scripts.length === 0) return [];
+  if (scripts.length === 0) return { unreached: [] };
   const version = prober.sideOf(treeAfterEdits(tree, patch.edits));
-  return (await findUnreached(scripts.map(prober.probeOf), version)).map(unreachedText);
+  const left = await findUnreached(scripts.map(prober.probeOf), version);
+  const total = [...(version.marked?.lines.values() ?? [])].flat().length;
+  if (!left || total === 0) return { unreached: [] };
+  const reached = total - left.flatMap(({ lines }) => lines).length;
+  return {
+    unreached: left.map(unreachedText),
+    reachedPercent: Math.floor((100 * reached) / total),
+  };
 }

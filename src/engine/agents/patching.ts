@@ -58,12 +58,10 @@ import {
   type UnitContext,
 } from "./assignment.ts";
 import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
+import { diffCharsMax, orderedDiff } from "./version-diffs.ts";
 import { openDraft, unappliedText, type AgentDraft } from "./workspace.ts";
 
 const prompts = openPrompts("src/engine/agents/patching.yaml");
-
-/** Room for twice the lines that a unit is planned to have. */
-const diffCharsMax = 120_000;
 
 const unchangedProblem =
   "the edits leave every file as it is (to make one executable, write `@@ path mode 755`)";
@@ -415,7 +413,9 @@ function flagEdits(
   const lines = changedLines(withMoves(tree, moves), byHand);
   const stale = generation?.stale ?? [];
   const whole = treeAfterEdits(tree, withoutGenerated(context.beside ?? [], [...regenerated]));
-  const isCut = ownDiff.length > diffCharsMax;
+  const isCut =
+    ownDiff.length > diffCharsMax &&
+    orderedDiff(withMoves(tree, moves), byHand).length > diffCharsMax;
   const patchLinesMax = linesAllowed(context, byHand);
   const change = { role, changes, moves, stale, isCut, patchLinesMax };
   const flags = flagWithGenerated(

@@ -103,13 +103,13 @@ async function repeatsWithMarkers(first: readonly ScriptRow[], probe: Probe, ver
   );
 }
 
-/** The marked lines that none of the probes runs; none if the code fails with the markers. */
+/** The marked lines that none of the probes runs; null if the code fails with the markers. */
 export async function findUnreached(
   probes: readonly Probe[],
   version: Side,
-): Promise<readonly UnreachedLines[]> {
+): Promise<readonly UnreachedLines[] | null> {
   const { marked } = version;
-  if (!marked) return [];
+  if (!marked) return null;
   const countValues = (rows: readonly ScriptRow[]) =>
     rows.filter(({ result }) => isWorkingResult(result)).length;
   let outputs = "";
@@ -117,7 +117,7 @@ export async function findUnreached(
     if (marked.unreached(outputs).length === 0) break;
     const { hasEnded, output, rows } = await runMarked(probe, marked, version);
     const plain = await runProbe(probe, version);
-    if (!hasEnded || 2 * countValues(rows) < countValues(plain.rows)) return [];
+    if (!hasEnded || 2 * countValues(rows) < countValues(plain.rows)) return null;
     outputs += `\n${output}`;
   }
   return marked.unreached(outputs);

@@ -13,8 +13,7 @@ import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
-import { choosesLayout, withLayoutCheck } from "../../features/layout/engine.ts";
-import { designRule } from "../../features/layout/prompts.ts";
+import { layoutInstructions, withLayoutCheck } from "../../features/layout/engine.ts";
 import { withOverruling } from "../../features/memory/engine.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { testDuties } from "../../features/specification/run.ts";
@@ -59,12 +58,8 @@ async function openExamination(task: TaskOf<"examine">, context: UnitContext) {
   const examiner = await openExaminer({ ...hearing, task, prober }, (one, _, beside) =>
     openUnitTry(one, { task, asked }, context, beside),
   );
-  const checked = judgesLayout(task, context) ? withLayoutCheck(examiner, context) : examiner;
-  return withOverruling(checked, context, prober);
+  return withOverruling(withLayoutCheck(examiner, task, context), context, prober);
 }
-
-const judgesLayout = ({ purpose }: TaskOf<"examine">, context: UnitContext): boolean =>
-  purpose === "compare" && choosesLayout(context);
 
 async function questionFor(
   task: TaskOf<"examine">,
@@ -94,7 +89,7 @@ async function questionFor(
   const duties = task.withTests ? testDuties(run, unit) : null;
   const instructions = [
     ...testLimitsOf(unit, task.withTests),
-    ...(judgesLayout(task, context) ? [designRule("examiner")] : []),
+    ...layoutInstructions(task, context),
     ...(duties ? [duties] : []),
     ...(revision && task.round === 0 ? correctorInstructions(revision, context) : []),
   ];

@@ -1,6 +1,7 @@
 // How an agent is shown several versions of one change.
 import { letterOf } from "../../core/brief/brief.ts";
 import {
+  foldMovedBlocks,
   isBuildOutput,
   isBundle,
   leftOutText,
@@ -18,14 +19,17 @@ import { combineEdits, regeneratedIn } from "../../features/generated-files/mode
 import { changesBetween } from "../tree/merge.ts";
 
 /** Room for twice the lines that a unit is planned to have. */
-const diffCharsMax = 120_000;
+export const diffCharsMax = 120_000;
 
-/** One large file, such as a lockfile, must not push the others out, so it comes last. */
-function orderedDiff(tree: Tree, changes: readonly Change[]): string {
+/**
+ * A diff that is too long has its moved code folded. One large file, such as a lockfile, must not
+ * push the others out, so it comes last.
+ */
+export function orderedDiff(tree: Tree, changes: readonly Change[]): string {
   const whole = numberedDiff(tree, changes);
   if (whole.length <= diffCharsMax) return whole;
   const files = changes.map((one) => numberedDiff(tree, [one]));
-  return files.toSorted((a, b) => a.length - b.length).join("\n");
+  return foldMovedBlocks(files.toSorted((a, b) => a.length - b.length).join("\n"));
 }
 
 /** What a version's author wrote, and the generated files that a reader is spared. */

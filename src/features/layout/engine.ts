@@ -1,21 +1,52 @@
 // Holds a unit's agents to the design of what they add, and a refactoring to changing nothing.
-import type { Patch } from "../../core/election/election.ts";
+import type { Patch, Solution, TaskOf } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
+import type { Instruction } from "../../core/prompts/code.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { flaggedField, linesText } from "../../core/red-flags/flag.ts";
 import { readsIssue } from "../../core/run/early-solutions.ts";
 import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../engine/agents/conversation.ts";
 import { failTry } from "../../engine/agents/patching.ts";
-import { pilingFeedback } from "./prompts.ts";
+import { changedRowText } from "../../engine/agents/version-diffs.ts";
+import { comparisonFeedback, comparisonRule, designRule, pilingFeedback } from "./prompts.ts";
+import { isRearrangement } from "./run.ts";
 
 /** Otherwise a plan has fixed the layout, or the unit adds no code. */
 export const choosesLayout = ({ run, index, unit }: UnitContext): boolean =>
   readsIssue(run, index) && !unit.onlyTests;
 
-/** Tells the examiner once if its patch piles code into one file. Its answer counts either way. */
-export function withLayoutCheck(examiner: AgentAssignment, { tree }: UnitContext): AgentAssignment {
+const judgesLayout = ({ purpose }: TaskOf<"examine">, context: UnitContext): boolean =>
+  purpose === "compare" && choosesLayout(context);
+
+export function layoutInstructions(
+  task: TaskOf<"examine">,
+  context: UnitContext,
+): readonly Instruction[] {
+  if (judgesLayout(task, context)) return [designRule("examiner")];
+  return task.purpose === "compare" && isRearrangement(context.run, context.index)
+    ? [comparisonRule]
+    : [];
+}
+
+function layoutFeedback(patch: Solution, task: TaskOf<"examine">, context: UnitContext) {
+  const [{ tree }, comparison] = [context, patch.examination?.comparison];
+  if (judgesLayout(task, context)) return pilingFeedback(tree, treeAfterEdits(tree, patch.edits));
+  if (!comparison) return null;
+  return comparisonFeedback(comparison, comparison.changed.map(changedRowText).join("\n"));
+}
+
+/**
+ * Tells the examiner once if its patch piles code into one file, or if its rearrangement would be
+ * left out. Its answer counts either way.
+ */
+export function withLayoutCheck(
+  examiner: AgentAssignment,
+  task: TaskOf<"examine">,
+  context: UnitContext,
+): AgentAssignment {
+  if (!judgesLayout(task, context) && !isRearrangement(context.run, context.index)) return examiner;
   const layout = { isTold: false };
   return {
     ...examiner,
@@ -23,7 +54,7 @@ export function withLayoutCheck(examiner: AgentAssignment, { tree }: UnitContext
     async check(reply) {
       const checked = await examiner.check(reply);
       if (checked.answer.kind !== "code" || layout.isTold) return checked;
-      const feedback = pilingFeedback(tree, treeAfterEdits(tree, checked.answer.edits));
+      const feedback = layoutFeedback(checked.answer, task, context);
       if (!feedback) return checked;
       layout.isTold = true;
       const problem = [checked.feedback?.problem ?? [], feedback.problem].flat().join("\n");

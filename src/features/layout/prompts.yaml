@@ -9,8 +9,9 @@ solver: >-
 examiner: >-
   You also answer for the design. Faults are cheaper to correct than a layout, so take the version
   that a maintainer would rather own: one concern in each module and test file, short functions,
-  nothing twice, nothing dead. A module for a new concern is never unasked, so join none. Moving code
-  that the issue does not need is. Correct a fault in the rule that causes it, not by a special case.
+  nothing twice, nothing dead. Keep the modules that it makes for new concerns: do not join them.
+  Undo moves of existing code that the issue does not need. Correct a fault in the rule that causes
+  it, not by a special case.
 
 piled: >-
   Much of the program ends up in {{files}}. If what the patch adds there is more than one concern, or
@@ -25,3 +26,20 @@ rearrange: |-
   rearrange: Split the parser and the printer out of main.js
   does: Which concern goes into which module.
   files: src/main.js
+
+rearrangementExaminer: >-
+  This unit only makes room for the issue, which others build next. Take the version with the clearest
+  modules, and correct no flaw that today's code has too. It is merged only if your probes run most of
+  the moved lines, error paths included, and every row is the same as today. So call only entry points
+  that exist today, and print no tracebacks or names of modules. Comparisons in the shell do not count.
+
+changesResults: |-
+  The rearrangement will be dropped unless these calls give today's results again:
+  {{rows}}
+
+thinlyCompared: |-
+  The rearrangement will be dropped, because {{gap}}. Probe more of the moved code, through entry points that exist today. Lines that are known not to have run:
+  {{unreached}}
+
+comparedNext: >-
+  Your edits, lines and probes stay. Probe or edit, and then answer again.

@@ -19,7 +19,8 @@ export function rearrangementLines(
   const step = isOwn
     ? "This only moves code."
     : `The first commit only moves code: ${sentenceIn(medium, first.title)}`;
-  return [`${step} No result changes in ${many(won.unchanged, "compared call")}.`];
+  const reach = won.reachedPercent ? `, covering ${won.reachedPercent}% of its lines` : "";
+  return [`${step} No result changes in ${many(won.unchanged, "compared call")}${reach}.`];
 }
 
 export const layoutFeature: Feature = {

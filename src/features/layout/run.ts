@@ -6,6 +6,7 @@ import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Run } from "../../core/run/state.ts";
 import { skipUnit } from "../../core/run/unit/plan.ts";
 import { clipText } from "../../core/text/clip.ts";
+import { findComparisonGap } from "./model.ts";
 
 /** Whether unit `i` is the refactoring that makes room for a feature. */
 export const isRearrangement = ({ plan }: Run, i: number): boolean =>
@@ -26,11 +27,12 @@ export function countRefactoring(
 
 /** No vote can excuse a change of behaviour. The tests in its patch are verified with it. */
 function acceptRefactoring(won: Winner, { whole }: Run): UnitOutcome {
-  if (!whole && won.unchanged + won.changed.length === 0)
-    return blockElection("no call compared its results with today's", won.diff);
   const [changed] = won.changed;
   if (changed)
     return blockElection(`it changes the result of ${clipText(changed.input, 200)}`, won.diff);
+  // A whole program has its conformance tests instead.
+  const gap = whole ? "" : findComparisonGap(won);
+  if (gap) return blockElection(gap, won.diff);
   if (won.flags.length > 0) return blockElection(`it has the red flag ${won.flags[0]}`, won.diff);
   const { code = [], tests = [] } = Object.groupBy(won.code, ({ path }) =>
     isTestPath(path) ? "tests" : "code",

@@ -37,13 +37,8 @@ export async function recallIssues(
   if (!top) return [];
   // While an issue waits for a person, others are merged that its code does not have yet.
   const { heads } = top.branch;
-  const lacked = heads.slice(
-    0,
-    Math.max(
-      0,
-      heads.findIndex((one) => one === onto || one === base.head),
-    ),
-  );
+  const own = heads.findIndex((one) => one === onto || one === base.head);
+  const lacked = heads.slice(0, Math.max(0, own));
   const { needs = [] } =
     top.started.backlog?.issues.find((one) => one.issue.number === issue.number) ?? {};
   return earlierIssuesOf(top, lacked).map((one) => ({
@@ -67,6 +62,7 @@ function withLateAnswers(run: Run): readonly EarlierIssue[] {
 }
 
 const overrulesLine = /^[-*` ]{0,4}overrules:(.*)\n?/gimu;
+const holdsLine = /^[-*` ]{0,4}still holds:(.*)\n?/gimu;
 
 /**
  * Lets the examiner of a later issue name the points that it overrules, each with that issue's
@@ -86,27 +82,25 @@ export function withOverruling(
     ...points.filter(({ id }) => known.some((one) => one.id === id)),
     ...selectRelevant(earlier, issueOf(run)).points,
   ]);
-  const overruling = { quotes: {} as Record<string, string>, isTold: false };
+  const overruling = { quotes: {} as Record<string, string>, held: [] as string[], isTold: false };
   return {
     ...assignment,
     asked: { ...asked, formNotes: [...(asked.formNotes ?? []), overrulingTexts.form] },
     memory: { ...assignment.memory, overruling },
     async check(reply) {
-      const { names: lines, rest: body } = readNames(reply.body, overrulesLine);
+      const { names: lines, rest } = readNames(reply.body, overrulesLine);
+      const { names: held, rest: body } = readNames(rest, holdsLine);
+      overruling.held.push(...held.flatMap((line) => line.match(/\d+\.\d+/gu) ?? []));
       const { quotes, unfounded } = readQuotes(lines, points, issueWithMaterial(run));
       Object.assign(overruling.quotes, quotes);
       const mode = reply.mode ?? (body !== reply.body && body.trim() === "" ? "as it is" : null);
       const checked = await assignment.check({ ...reply, body, mode });
       const { answer: patch, feedback } = checked;
       if (patch.kind !== "code" || !patch.examination) return checked;
-      const results = await findChangedResults(
-        [...watched],
-        tree,
-        treeAfterEdits(tree, patch.edits),
-        prober,
-      );
+      const patched = treeAfterEdits(tree, patch.edits);
+      const results = await findChangedResults([...watched], tree, patched, prober);
       const overruled = points.flatMap((one) =>
-        overrulingOf(one, overruling.quotes[one.id], results.get(one.id), known),
+        overrulingOf(one, overruling, results.get(one.id), known),
       );
       const answer = {
         ...patch,
@@ -144,14 +138,16 @@ function readQuotes(lines: readonly string[], points: readonly Point[], issue: s
 /** What an earlier examiner named holds, unless a correction has restored the result. */
 function overrulingOf(
   { id, by, says }: Point,
-  named: string | undefined,
+  named: { readonly quotes: Readonly<Record<string, string>>; readonly held: readonly string[] },
   result: string | undefined,
   known: readonly Overruling[],
 ): readonly Overruling[] {
-  const quote = named ?? known.find((one) => one.id === id && (result || !one.result))?.quote ?? "";
-  return quote || result
-    ? [{ id, quote, ...(result && { result }), ...(by && { answer: { by, says } }) }]
-    : [];
+  const before = known.find((one) => one.id === id && (result || !one.result));
+  const quote = named.quotes[id] ?? before?.quote ?? "";
+  if (!quote && !result) return [];
+  const stillHolds = named.held.includes(id) || (before?.result === result && before?.stillHolds);
+  const shown = { ...(result && { result }), ...(stillHolds && { stillHolds }) };
+  return [{ id, quote, ...shown, ...(by && { answer: { by, says } }) }];
 }
 
 /** Each is a job in the sandbox after every answer. One usually has all calls of its issue. */

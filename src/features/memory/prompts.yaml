@@ -7,11 +7,11 @@ terms: >-
   not.
 
 forLaterIssue: >-
-  Where the present issue settles such a point, the guess goes everywhere: old code, tests and
-  documents change too, so that no second name, format or rule stays beside the demanded one. That
-  is no regression, and tests of the guess are outdated. Otherwise new code follows the guess, and
-  it is no new decision or open point. A person's decision changes only if the issue cannot be met
-  without that.
+  If the present issue demands something else than such a guess, replace the guess everywhere, also in
+  old code, tests and documents. For example, if an error code was guessed and this issue names one for
+  that kind of error, the older features report the named code too. That is no regression, and tests of
+  the guess are outdated. If the issue is silent, new code follows the guess, and it is no new decision
+  or open point. A person's decision changes only if the issue cannot be met without that.
 
 forFinishedWork: >-
   Later issues were built on the guesses of earlier ones. So a maintainer's answer holds also in the
@@ -35,5 +35,5 @@ unfounded: |-
   {{lines}}
 
 changed: |-
-  Your patch changes the calls that showed these earlier points. If the issue overrules one, add its line `overrules:`. If not, make sure that its sentence still holds:
+  Your patch changes the calls that showed these earlier points. If the issue overrules one, add its line `overrules:`. If its sentence is still true, add a line such as `still holds: 12.3`. Otherwise correct the patch:
   {{lines}}

@@ -56,10 +56,10 @@ export function standingPoints(run: Run) {
       (phase?.kind === "merged" && !skipped && child?.view) || {};
     const idOf = (n: number): string => `${issue}.${n + 1}`;
     const current = decisions.map((one, n): ListedDecision & Pick<Point, "id"> => {
-      const result = later.get(idOf(n))?.at(-1)?.result;
-      const changed =
-        result && one.call && ({ call: { ...one.call, result }, isOutdated: true } as const);
-      return { ...one, id: idOf(n), issue, ...changed };
+      const { result, stillHolds } = later.get(idOf(n))?.at(-1) ?? {};
+      const point = { ...one, id: idOf(n), issue };
+      if (!result || !one.call) return point;
+      return { ...point, call: { ...one.call, result }, ...(!stillHolds && { isOutdated: true }) };
     });
     const own = settled.map((one, n) => ({ ...one, id: idOf(decisions.length + n), call: null }));
     return { decisions: current.filter(stands), settled: own.filter(stands) };

@@ -31,6 +31,6 @@ it.each([
   const version = { tree, sandbox: { command }, marked };
   const rows = await observeSteadily(probe, version, { tree: base, sandbox: { command } });
   expect(rows).toMatchObject([{ input: "f()", result }]);
-  expect(await findUnreached([probe], version)).toHaveLength(files);
+  expect((await findUnreached([probe], version)) ?? []).toHaveLength(files);
   expect(runs).toEqual(new Set(results.keys()));
 });

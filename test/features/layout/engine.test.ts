@@ -1,6 +1,6 @@
 // Agents hear of a file into which a program is piled, and of none in a grown repository.
 import { expect, it } from "vitest";
-import { piledFiles } from "../../../src/features/layout/model.ts";
+import { findComparisonGap, piledFiles } from "../../../src/features/layout/model.ts";
 import { rearrangeRule } from "../../../src/features/layout/prompts.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { ask, examining, fenced, patchOf, workplace } from "../../engine/agents/workplace.ts";
@@ -16,6 +16,7 @@ it.each([
   ["a fix in such a file", { "a.js": 900 }, { "a.js": 930 }, []],
   ["new modules", { "a.js": 5 }, { "a.js": 20, "b.js": 250, "c.js": 250 }, []],
   ["many tests", { "a.js": 5 }, { "a.js": 50, "test/a.test.js": 900 }, []],
+  ["vendored code", { "vendor/a.js": 500 }, { "vendor/a.js": 900 }, []],
   ["a grown repository", grown, { ...grown, "b.js": 1120 }, []],
 ])("judges %s", (_, before, after, piled) => {
   expect(piledFiles(treeWith(before), treeWith(after))).toEqual(piled);
@@ -36,4 +37,14 @@ it("tells the examiner once that its patch is piled into one file, and lets it s
   const { answer, told } = await ask({ ...place, run }, task, "ANSWER\ntake: A", "ANSWER as it is");
   expect(told).toEqual([expect.stringContaining("src/all.mjs (450 lines)")]);
   expect(answer.kind).toBe("code");
+});
+
+it.each([
+  [{ unchanged: 0, reachedPercent: 100 }, false],
+  [{ unchanged: 30, reachedPercent: 49 }, false],
+  [{ unchanged: 3, reachedPercent: 50 }, true],
+  [{ unchanged: 9 }, false],
+  [{ unchanged: 10 }, true],
+])("takes %j as enough for a rearrangement: %s", (comparison, isEnough) => {
+  expect(findComparisonGap(comparison) === "").toBe(isEnough);
 });

@@ -96,13 +96,19 @@ describe.skipIf(!isolates)("in a sandbox", () => {
       examining(patch),
       probing("round(1)"),
       'ANSWER as it is\noverrules: 1.2 "null is refused"',
-      'ANSWER\noverrules: 1.1 "should be -3"',
+      'ANSWER\noverrules: 1.1 "should be -3"\nstill holds: 1.3',
     );
     assert(answer.kind === "code", told.join());
     expect(told[1]).toMatch(/null is refused[^]*1\.1 .* and now `-2`\n1\.3 .* and now `-4`/u);
     const overruled = [
       { id: "1.1", quote: "should be -3", result: "-2" },
-      { id: "1.3", quote: "", result: "-4", answer: { by: "ann", says: "-3.5 gives -3." } },
+      {
+        id: "1.3",
+        quote: "",
+        result: "-4",
+        stillHolds: true,
+        answer: { by: "ann", says: "-3.5 gives -3." },
+      },
     ];
     expect(answer.examination?.overruled).toEqual(overruled);
 

@@ -26,6 +26,7 @@ it("lists the decisions that stand, and shows that a person was overruled", asyn
   const { body } = finalPull(one.run());
   expect(body).not.toContain(`Guess 1 of ${a}`);
   expect(body).toContain(`1. (#${a}) After a later change, “Guess 2 of ${a}” may no longer hold.`);
+  expect(body).toContain(`4. (#${a}) Guess 3 of ${a}.`);
   expect(body).toContain(`11. (#${c}) Guess 4 of ${c}.`);
   expect(body).toContain(`overrules what ann decided in issue ${a}`);
 });
