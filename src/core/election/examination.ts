@@ -41,6 +41,8 @@ export interface Fault extends Claim {
 /** A change that today's callers may not expect. `before` is what its call gives today. */
 export interface Surprise extends Claim {
   readonly before: string;
+  /** Its call works only since an earlier issue of the same backlog. */
+  readonly isWithinBacklog?: true;
 }
 
 /** What a corrector must know, so that it does not undo an earlier correction. */

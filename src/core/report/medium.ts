@@ -57,12 +57,24 @@ export const statesResult = (says: string, result: string): boolean =>
 const pastTense = { gives: "gave", throws: "threw", prints: "printed" } as const;
 const [callCharsMax, resultCharsMax] = [2000, 200];
 
+/** A command's output of one line, which is stored as a JSON string. */
+const printedLine = /^(?:exits with code (\d+), )?prints "((?:[^"\\]|\\["\\])+)\\n"$/u;
+
 /** A long result keeps the place where it differs from `other`. */
 function resultText(medium: Medium, result: string, other: string, isPast: boolean): string {
+  const [, status, line] = printedLine.exec(result) ?? [];
+  const shown = (value: string, beside: string) =>
+    medium.code(clipAround(value, [beside], resultCharsMax), 2 * resultCharsMax);
+  // Beside another kind of result, the quotes or the line's end may be the difference.
+  if (line?.includes("\\") && line === line.trim() && (other === "" || printedLine.test(other))) {
+    const bare = (text = ""): string => text.replace(/\\(.)/gu, "$1");
+    const exit = status ? `${isPast ? "exited" : "exits"} with code ${status} and ` : "";
+    const output = shown(bare(line), bare(printedLine.exec(other)?.[2]));
+    return `${exit}${isPast ? "printed" : "prints"} ${output}`;
+  }
   const verb = (["throws", "prints"] as const).find((one) => result.startsWith(`${one} `));
-  const value = clipAround(result.slice(verb ? verb.length + 1 : 0), [other], resultCharsMax);
-  const present = verb ?? "gives";
-  return `${isPast ? pastTense[present] : present} ${medium.code(value, 2 * resultCharsMax)}`;
+  const [present, value] = [verb ?? "gives", result.slice(verb ? verb.length + 1 : 0)] as const;
+  return `${isPast ? pastTense[present] : present} ${shown(value, other)}`;
 }
 
 /** Such as "`f(1)` gives `3`; before, it threw `RangeError`." */

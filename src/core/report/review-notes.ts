@@ -52,6 +52,7 @@ export function surprisesIn(run: Run, i?: number): readonly Surprise[] {
   return run.units
     .filter((_, j) => j === (i ?? j))
     .flatMap((state) => winnerOf(state)?.examined?.surprises ?? state.child?.view?.surprises ?? [])
+    .filter((one) => !(run.started.backlog && one.isWithinBacklog))
     .filter((one) => !undoing.some((row) => isAbout(one, row) && row.after === one.before));
 }
 
@@ -79,13 +80,17 @@ export function reviewNotes(
     repeatsEarlier(text, [...told.split("\n"), ...limits.slice(0, n)]) ? "repeated" : "stated",
   );
   const sentences = (texts: readonly string[] = []) => texts.map((one) => sentenceIn(medium, one));
+  // A backlog's own calls are those that answers have changed, and its decisions say that already.
+  const changed = (view?.changed ?? []).filter(
+    ({ kind }) => !run.started.backlog || kind === "also",
+  );
   const before = [
     ...listSection(medium, "⚠️ Check these first", view ? objectionItems(view, medium) : []),
-    ...listSection(medium, "What changes for callers", callerItems(view, found, medium, told)),
+    ...listSection(medium, "What changes for callers", callerItems(changed, found, medium, told)),
   ];
   const after = [
     ...listSection(medium, "Left open by the issue, and decided here", sentences(view?.choices)),
-    ...listSection(medium, "Limits", sentences(stated)),
+    ...limitBlocks(run, stated, medium),
     ...listSection(medium, "Tests", [
       ...testedSentences(run, i, medium),
       ...untestedSentences(run, i, medium),
@@ -102,6 +107,21 @@ export function reviewNotes(
     unfoldedWordsMax(run, i) -
     countUnfoldedWords([beside.summary, ...beside.others, ...before, ...after].join("\n"));
   return [...before, ...decisionsSection(run, i, medium, wordsLeft), ...after];
+}
+
+/** A backlog names the issue of each limit, and folds all but the first of an issue. */
+function limitBlocks({ started, units }: Run, limits: readonly string[], medium: Medium) {
+  const issues = limits.map(
+    (text) =>
+      started.backlog &&
+      units.find(({ child }) => child?.view?.limitations?.includes(text))?.child?.issue,
+  );
+  const { shown = [], rest = [] } = Object.groupBy(
+    limits.map((text, n) => (issues[n] ? `(#${issues[n]}) ` : "") + sentenceIn(medium, text)),
+    (_, n) => (issues[n] && issues.indexOf(issues[n]) < n ? "rest" : "shown"),
+  );
+  const more = rest[0] ? [medium.folded(many(rest.length, "more limit"), bulletList(rest))] : [];
+  return [...listSection(medium, "Limits", shown), ...more];
 }
 
 /** Paragraphs for a terminal, beginning with the summary. */
@@ -135,7 +155,7 @@ const [unexplainedMax, examplesMax] = [3, 2];
  * or change unasked, so that no agent can keep such a change from the maintainer.
  */
 function callerItems(
-  view: Overview | null,
+  changed: readonly ChangedRow[],
   found: ReturnType<typeof examinedIn>,
   medium: Medium,
   told: string,
@@ -143,7 +163,7 @@ function callerItems(
   const { surprises, decisions, remote } = found;
   const isPlain = (row: ChangedRow) =>
     [row.today, row.after].every((result) => explainsItself({ ...row, result }));
-  const rows = (view?.changed ?? []).filter(
+  const rows = changed.filter(
     (row) => isWorkingResult(row.today) && !surprises.some((one) => isAbout(one, row)),
   );
   const { risky = [], asked = [] } = Object.groupBy(rows, ({ kind, today, after }) =>

@@ -1,9 +1,11 @@
 // What was tested of a change and what was not, in a few sentences.
+import { withoutOwnTests } from "../../features/backlog/run/own-tests.ts";
 import { savingsOf } from "../../features/cost-estimate/report.ts";
 import { onlyProves } from "../../features/proofs/run.ts";
 import type { Winner } from "../election/outcome.ts";
 import type { Run } from "../run/state.ts";
-import { winnerOf, type TestEvidence } from "../run/unit/state.ts";
+import { winnerOf } from "../run/unit/state.ts";
+import { proofIn } from "../run/unit/terms.ts";
 import { shortCommandText } from "../verify/usable-test-command.ts";
 import { overviewOf } from "./behaviour-changes.ts";
 import { weakerEvidenceOf } from "./evidence.ts";
@@ -13,17 +15,6 @@ import { many } from "./numbers.ts";
 /** Of unit `i`, or of all elected units. */
 export const winnersIn = (run: Run, i?: number): readonly Winner[] =>
   run.units.flatMap((state, j) => (j === (i ?? j) ? (winnerOf(state) ?? []) : []));
-
-/** Each verification ran the suite with all earlier units, so the largest stands for the run. */
-const proofIn = (run: Run, i?: number): Pick<TestEvidence, "tests" | "red"> | undefined =>
-  run.units
-    .flatMap(({ phase, child, skipped }, j) =>
-      j === (i ?? j) && "proof" in phase && !skipped
-        ? (phase.proof ?? child?.view?.result?.proof ?? [])
-        : [],
-    )
-    .toSorted((a, b) => a.tests - b.tests)
-    .at(-1);
 
 function namesText(names: readonly string[], medium: Medium): string {
   const shown = names.slice(0, 2).map((name) => medium.code(name, 120));
@@ -43,7 +34,11 @@ export function testedSentences(run: Run, i: number | undefined, medium: Medium)
   const count = tests > 0 ? `: ${many(tests, "test")}${own}` : "";
   // A later commit may rewrite a test that the same pull request has added.
   const outdated = winners.flatMap((won, n) =>
-    (won.outdated ?? []).filter((name) => !winners.slice(0, n).some((one) => addsTest(one, name))),
+    withoutOwnTests(
+      run,
+      run.units.findIndex((one) => winnerOf(one) === won),
+      won.outdated ?? [],
+    ).filter((name) => !winners.slice(0, n).some((one) => addsTest(one, name))),
   );
   return [
     ...(proof && command ? [`${medium.code(command, 120)} ${outcome}${count}.`] : []),

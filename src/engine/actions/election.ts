@@ -10,6 +10,7 @@ import { replacementsFor } from "../../core/run/models.ts";
 import { withUnseenImages } from "../../core/run/samples.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
+import { readBacklogSoFar } from "../../features/backlog/engine/examiner.ts";
 import { findLostLines } from "../../features/final-pull-request/engine.ts";
 import { recallIssues } from "../../features/memory/engine.ts";
 import { preparedFiles } from "../../features/new-packages/run.ts";
@@ -45,6 +46,7 @@ export async function drawSample(
     ...base,
     lostInMerge: await findLostLines(action.onto, context),
     earlier: await recallIssues(run, action.onto, context.runs),
+    ...(task.role === "examine" && (await readBacklogSoFar(context))),
     images: shown,
     sandbox: usesSandbox(run) ? sandbox : null,
   };

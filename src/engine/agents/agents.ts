@@ -24,6 +24,8 @@ export interface Workplace {
   readonly lostInMerge?: readonly LostLines[];
   /** The issues of a backlog that the tree was built from. */
   readonly earlier?: readonly EarlierIssue[];
+  /** For an examiner: the code before those issues, if there was any, and their limitations. */
+  readonly backlog?: { readonly base: Tree | null; readonly limits: readonly string[] };
   /** Those that the issue shows. */
   readonly images?: readonly Image[];
   /** Null where nothing may be run. */

@@ -12,6 +12,7 @@ import { shownTestCommand } from "../../core/run/test-commands.ts";
 import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
+import { withBaseCallers } from "../../features/backlog/engine/examiner.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { layoutInstructions, withLayoutCheck } from "../../features/layout/engine.ts";
 import { withOverruling } from "../../features/memory/engine.ts";
@@ -58,7 +59,8 @@ async function openExamination(task: TaskOf<"examine">, context: UnitContext) {
   const examiner = await openExaminer({ ...hearing, task, prober }, (one, _, beside) =>
     openUnitTry(one, { task, asked }, context, beside),
   );
-  return withOverruling(withLayoutCheck(examiner, task, context), context, prober);
+  const checked = withLayoutCheck(examiner, task, context);
+  return withOverruling(withBaseCallers(checked, context, prober), context, prober);
 }
 
 async function questionFor(

@@ -10,11 +10,13 @@ import type { ActionContext, ActionOutcome } from "../../engine/actions/context.
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
 import { childView } from "../child-runs/report.ts";
 import { keptGrantOf } from "../child-runs/run/budget.ts";
+import { carriedAnswers } from "../decisions/run/listed.ts";
 import { readMaterial } from "../linked-material/engine.ts";
 import { materialLimits } from "../linked-material/model/material.ts";
-import { knownIssueOf } from "../messages/run/state.ts";
+import { knownIssueOf, standingDemandsOf } from "../messages/run/state.ts";
 import { partName, type BacklogIssue } from "./model.ts";
 import type { Omission } from "./run/event.ts";
+import { narrowDoubts, withoutOwnTests } from "./run/own-tests.ts";
 import { isHaltedView, issueOfPart, nextPart } from "./run/parts.ts";
 import { resultOfPart } from "./run/result.ts";
 
@@ -114,7 +116,20 @@ export async function completePartPoll(
     return [{ ...seen, ...(await takeBackBudget(unit, child, context)) }];
   }
   const { base } = await github.compare(run.branch.head, view.head);
-  return [{ ...seen, view: { ...view, result: resultOfPart(child, base) } }];
+  const answers = [
+    view.settled ?? [],
+    carriedAnswers(child),
+    run.decisions,
+    standingDemandsOf(run),
+  ];
+  const result = {
+    ...resultOfPart(child, base, await context.trees.at(run, run.started.base.head)),
+    ...(answers.flat().length > 0 && ({ isAnswered: true } as const)),
+  };
+  const doubts =
+    view.doubts &&
+    narrowDoubts(view.doubts, child, (names) => withoutOwnTests(run, unit, names, result.ownTests));
+  return [{ ...seen, view: { ...view, result, ...(doubts && { doubts }) } }];
 }
 
 /** A child has nearly the whole budget, which must not lie idle while it waits for a person. */

@@ -115,6 +115,13 @@ export function backlogStatus(run: Run): readonly string[] {
 export const leavesPartsOpen = (run: Run): boolean =>
   allLeftOut(run).some(({ standing }) => standing !== "closed");
 
+/** What each issue has added. Of many issues, only the list of titles can be read. */
+export function issueSummaries(run: Run): readonly string[] {
+  const merged = partsOf(run).filter(({ state }) => isMerged(state));
+  const summaries = merged.flatMap(({ state }) => state.child?.view?.result?.summary ?? []);
+  return summaries.length === merged.length && merged.length <= rowsUnfoldedMax ? summaries : [];
+}
+
 /** Each row closes an issue, so titles give way before any row does. */
 function deliveredBlocks(run: Run): readonly string[] {
   const merged = partsOf(run).filter(({ state }) => isMerged(state));
@@ -123,7 +130,10 @@ function deliveredBlocks(run: Run): readonly string[] {
     const inner = (child?.view?.issues ?? []).map((one) => `, fixes #${one}`).join("");
     return `- Fixes ${hasRoom ? name : `#${issue}`} (#${pull})${inner}`;
   });
-  return [...listBlock("Issues", rows, Infinity), ...leftOutBlocks(run)];
+  const list = issueSummaries(run)[0]
+    ? [folded(`Closes ${many(rows.length, "issue")}`, rows.join("\n"))]
+    : listBlock("Issues", rows, Infinity);
+  return [...list, ...leftOutBlocks(run)];
 }
 
 export const backlogFeature: Feature = {

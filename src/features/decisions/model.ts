@@ -19,6 +19,8 @@ export interface DecisionAnswer {
   /** Its call, where it has one. */
   readonly call?: string;
   readonly answer: string;
+  /** It confirms what the patch does already. */
+  readonly isKept?: true;
   /** When it was given. Absent in older journals. */
   readonly at?: Instant;
 }
@@ -61,7 +63,7 @@ export const changesNothing = "the change does that already";
 /**
  * A reply counts whole or not at all.
  * @param decisions each with the answer that it has had so far.
- * @returns the answers that change something, or why the reply cannot be used.
+ * @returns the answers, of which at least one changes something, or why the reply cannot be used.
  */
 export function readAnswers(
   reply: string,
@@ -92,7 +94,12 @@ export function readAnswers(
   const free = phrases.filter(({ kind, numbers }) => kind === "words" && numbers.length === 0);
   if (free.length > 0)
     answers.push({ decision: null, answer: free.map(({ words }) => words).join("\n") });
-  return answers.length > 0 ? ok(answers) : no(changesNothing);
+  const kept = [...given].flatMap(([{ says, answer, isOutdated }, wanted]): DecisionAnswer[] =>
+    answer === undefined && !isOutdated && (wanted ?? says) === says
+      ? [{ decision: says, answer: says, isKept: true }]
+      : [],
+  );
+  return answers.length > 0 ? ok([...answers, ...kept]) : no(changesNothing);
 }
 
 /** Null keeps what holds. */
@@ -144,9 +151,11 @@ function unclearText({ numbers, words }: Phrase, decisions: readonly Decision[])
 }
 
 /** An answer as agents read it. */
-export const answerText = ({ decision, call, answer }: DecisionAnswer): string =>
-  [
-    ...(decision === null ? [] : [`The patch first decided: ${decision}`]),
-    ...(call === undefined ? [] : [`That showed in: ${call}`]),
-    `A maintainer's answer, which wins over the issue: ${answer}`,
-  ].join("\n");
+export const answerText = ({ decision, call, answer, isKept }: DecisionAnswer): string =>
+  isKept
+    ? `A maintainer has confirmed this, so it stays as it is: ${answer}`
+    : [
+        ...(decision === null ? [] : [`The patch first decided: ${decision}`]),
+        ...(call === undefined ? [] : [`That showed in: ${call}`]),
+        `A maintainer's answer, which wins over the issue: ${answer}`,
+      ].join("\n");

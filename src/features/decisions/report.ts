@@ -22,7 +22,7 @@ import {
 } from "./run/listed.ts";
 
 /** So many of the most doubtful are never folded. */
-const unfoldedMinOf = (run: Run): number => (listsManyIssues(run) ? decisionsMax : 3);
+const unfoldedMinOf = (run: Run): number => (listsManyIssues(run) ? 5 : 3);
 
 const listCharsOf = (run: Run): number => (listsManyIssues(run) ? 15_000 : 10_000);
 

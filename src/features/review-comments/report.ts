@@ -51,7 +51,10 @@ export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): st
   const where = run.started.followsUp ? " in the follow-up" : "";
   const done = `${mention(remark.by)} Carried out${where}`;
   const parts = [
-    remark.answers && carriedOut ? `${done}: ${carriedOut}` : !remark.thread && quote,
+    // A list of answers was said back already, so its first line is enough.
+    remark.answers && carriedOut
+      ? `${done}: ${carriedOut.split("\n")[0]}`
+      : !remark.thread && quote,
     note && sentence(note, 600),
     !remark.answers && carriedOut && `Recorded as your decision: ${carriedOut}`,
     effects.filter(Boolean).join(" "),

@@ -26,10 +26,20 @@ const pullSection = (run: Run): Section => [
   }),
 ];
 
+const limitSections = (limitations: readonly string[]): readonly Section[] =>
+  limitations[0]
+    ? [
+        [
+          "limitations of earlier issues, which stay listed unless lifted",
+          accountText({ limitations }),
+        ],
+      ]
+    : [];
+
 /** A correction starts from the account of its patch. */
 export function withSummary(
   assignment: AgentAssignment,
-  { run, index }: UnitContext,
+  { run, index, backlog }: UnitContext,
   corrected?: Patch,
 ): AgentAssignment {
   const { asked, task } = assignment;
@@ -40,8 +50,8 @@ export function withSummary(
   const fields = isLater
     ? [followUpSummary, ...usual.filter(({ name }) => name !== "summary")]
     : usual;
-  const earlier = isLater ? limitationsIn(run) : [];
-  const sections = [...asked.sections, ...(isLater ? [pullSection(run)] : [])];
+  const earlier = isLater ? limitationsIn(run) : (backlog?.limits ?? []);
+  const sections = [...asked.sections, ...(isLater ? [pullSection(run)] : limitSections(earlier))];
   const names = [...fields.map(({ name }) => name), "overview"];
   // Only the examiner of the solutions knows the whole change, so only it writes the overview.
   const isFirstExaminer = task.role === "examine" && task.purpose === "compare";

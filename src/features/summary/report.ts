@@ -7,6 +7,7 @@ import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { isFollowUp } from "../../core/run/unit/revision.ts";
+import { issueSummaries } from "../backlog/report.ts";
 import type { Feature } from "../feature.ts";
 import { summaryFields } from "./prompts.ts";
 
@@ -46,8 +47,7 @@ export function overviewText(run: Run, i?: number): string | undefined {
 function summariesOf(run: Run, i?: number): readonly string[] {
   const revised = i === undefined && revisedOverviewOf(run);
   if (revised) return revised.split(/\n\s*\n|\n```/u, 1);
-  // A backlog has its list of issues.
-  if (i === undefined && run.started.backlog) return [];
+  if (i === undefined && run.started.backlog) return issueSummaries(run);
   const shown = run.plan.units.flatMap((unit, j) => {
     const state = run.units[j];
     const won = winnerOf(state);
@@ -103,7 +103,7 @@ export function limitationsIn(run: Run, i?: number): readonly string[] {
   const holding = new Set<string>();
   for (const state of run.units.filter((_, j) => j === (i ?? j))) {
     const won = winnerOf(state);
-    for (const text of won?.lifted ?? []) holding.delete(text);
+    for (const text of won?.lifted ?? state.child?.view?.result?.lifted ?? []) holding.delete(text);
     for (const text of won?.limitations ?? state.child?.view?.limitations ?? []) holding.add(text);
   }
   return distinctSentences([...holding]);

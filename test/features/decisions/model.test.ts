@@ -65,8 +65,8 @@ it.each([
 
 it.each([
   ["1c", ["minute=metre"]],
-  ["1a 2b", ["even=up"]],
-  ["1: keep\n2b", ["even=up"]],
+  ["1a 2b", ["even=up", "minute=minute"]],
+  ["1: keep\n2b", ["even=up", "minute=minute"]],
   ["2: a list", ["even=a list"]],
   ["1: I want an error", ["minute=I want an error"]],
   ["1b 2: away from 0", ["minute=month", "even=away from 0"]],
@@ -78,9 +78,9 @@ it.each([
   ["1 a month", ["=1 a month"]],
   ["2.5 gives 3", ["=2.5 gives 3"]],
   ["Round up.\nAlso below zero.", ["=Round up.\nAlso below zero."]],
-  ["keep 1, 2b", ["even=up"]],
-  ["1 is fine, but 2b", ["even=up"]],
-  ["keep 1 and 2: b", ["even=up"]],
+  ["keep 1, 2b", ["even=up", "minute=minute"]],
+  ["1 is fine, but 2b", ["even=up", "minute=minute"]],
+  ["keep 1 and 2: b", ["even=up", "minute=minute"]],
   ["1: 5, 2b", ["minute=5", "even=up"]],
   ["1: c++", ["minute=c++"]],
   ["1: ok, but throw on null", ["minute=ok, but throw on null"]],
@@ -191,5 +191,14 @@ it("says back each answer with its number", () => {
   const got = readAnswers("c for 1\n2: Round down\nAdd a test!", both);
   expect(got.ok && answersText(got.value, both)).toBe(
     "**1c** metre. **2** Round down. Also, in your words: Add a test!",
+  );
+});
+
+it("lists many answers in their order, and those that are kept by number", () => {
+  const all = Array.from({ length: 15 }, (_, i) => decision(`d${i}`, { others: ["up"] }));
+  const kept = "5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15.";
+  const got = readAnswers(`4b 1b 2b\n3: Down\nKeep: ${kept}`, all);
+  expect(got.ok && answersText(got.value, all)).toBe(
+    `15 answers.\n- **1b** up.\n- **2b** up.\n- **3** Down.\n- **4b** up.\n- Confirmed: ${kept}`,
   );
 });

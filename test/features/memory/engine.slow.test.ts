@@ -121,3 +121,12 @@ describe.skipIf(!isolates)("in a sandbox", () => {
     expect(corrected.answer).toMatchObject({ examination: { overruled: overruled.slice(0, 1) } });
   });
 });
+
+it.skipIf(!isolates)("keeps a surprise whose call the base branch has", async () => {
+  const place = { ...sandboxed, earlier: [], backlog: { base: sandboxed.tree, limits: ["Slow."] } };
+  const claim = `setup: ${setup}\nsurprise: It goes down.\ncall: round(-1.5)`;
+  const { answer, seen } = await ask(place, examining(patch), probing("round(-1.5)"), claim);
+  assert(answer.kind === "code", answer.kind);
+  expect(seen[0]).toContain("limitation: Slow.");
+  expect(answer.examination?.surprises?.map((one) => one.isWithinBacklog)).toEqual([undefined]);
+});

@@ -32,6 +32,11 @@ const guesses = `setup: import { parse } from "./src/parse.js";
 decision: The code is BAD.\ncall: parse("").code\nor: The code is a number.
 decision: Lines count from 0.\ncall: parse("").line\nor: Lines count from 1.`;
 
+const limits = "summary: Adds parse.\nlimitation: Nothing checks.\nlimitation: It is slow.";
+const account = `summary: Adds check.\nlifted: Nothing checks.
+setup: import { parse } from "./src/parse.js";
+surprise: Callers get another code.\ncall: parse("").code`;
+
 function reply({ about: { task, part }, turns = [] }: Prompt): string {
   if (task.role === "brief") {
     const paths = `files: src/${part}.js\ntests: test/${part}.test.js`;
@@ -41,12 +46,13 @@ function reply({ about: { task, part }, turns = [] }: Prompt): string {
   if (task.role === "vote") return "approve";
   if (turns.at(-1)?.feedback.includes("1.1 (guessed)")) return 'overrules: 1.1 "are E_PARSE"';
   if (turns.length > 0) return "ANSWER as it is";
-  if (part === "parse") return task.role === "code" ? moduleOf(part, "BAD") : guesses;
+  if (part === "parse")
+    return task.role === "code" ? moduleOf(part, "BAD") : `${limits}\n${guesses}`;
   if (part === null) {
     const edits = ["parse", "check"].map((name) => replace(name, " 0", " 1")).join("");
     return `outdated: parse line\noutdated: check line\n${edits}`;
   }
-  if (task.role !== "code") return "ANSWER as it is";
+  if (task.role !== "code") return account;
   return `outdated: parse code\n${moduleOf(part, "E_PARSE")}${replace("parse", "BAD", "E_PARSE")}`;
 }
 
@@ -64,16 +70,16 @@ it.skipIf(!isolates)(
     const { screen } = await work({});
     expect(screen).toContain("1. (#1) Lines count from 0.");
     expect(screen).not.toContain("The code is BAD");
-    expect(screen).toContain("changes existing tests: parse code");
+    expect(screen).toMatch(/- Adds parse\.\n- Adds check\.[^]*\(#1\) It is slow/u);
+    expect(screen).not.toMatch(/existing test|Nothing checks|another code|--approve/u);
 
     const { run, copy, screen: answered } = await work({ choice: "1b" });
     expect(halves.git(copy, "grep", "-c", '"E_PARSE", line: 1', run.branch.name)).toMatch(
       /check\.js:1\n.*parse\.js:1/u,
     );
-    const approve = /--approve (\S+)/u.exec(answered)?.slice(1) ?? [];
-    expect((await work({ packages: { approve, reject: null } })).screen).toContain(
-      "ready to merge",
-    );
+    expect(run.units[1]?.child?.view?.surprises).toMatchObject([{ isWithinBacklog: true }]);
+    expect(answered).toContain("ready to merge");
+    expect(answered).not.toContain("existing test");
   },
   240_000,
 );

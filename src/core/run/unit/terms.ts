@@ -62,3 +62,14 @@ export function ciRouteOf(run: Run): CiRoute {
   const { ciRoute, workflowToken } = run.started;
   return ciRoute === "units" && workflowToken?.ciAtEnd && usesSandbox(run) ? "line" : ciRoute;
 }
+
+/** Each verification ran the suite with all earlier units, so the largest stands for the run. */
+export const proofIn = (run: Run, i?: number) =>
+  run.units
+    .flatMap(({ phase, child, skipped }, j) =>
+      j === (i ?? j) && "proof" in phase && !skipped
+        ? (phase.proof ?? child?.view?.result?.proof ?? [])
+        : [],
+    )
+    .toSorted((a, b) => a.tests - b.tests)
+    .at(-1);

@@ -39,6 +39,13 @@ export interface PartResult {
   readonly approvedPackages: readonly { readonly text: string; readonly by: string }[];
   /** The size of the suite in its last verification, and the tests that failed before it too. */
   readonly proof?: { readonly tests: number; readonly red?: readonly string[] };
+  readonly summary?: string;
+  /** The limitations of earlier issues that no longer hold. */
+  readonly lifted?: readonly string[];
+  /** The titles of its tests that the base branch does not have. */
+  readonly ownTests?: readonly string[];
+  /** A person decided something for it, which any of its tests may pin. */
+  readonly isAnswered?: true;
   /** As in the child's state. */
   readonly findings?: BaseTestFindings;
   readonly ciOnly?: string;

@@ -5,13 +5,16 @@ import type { Sha } from "../../../core/kernel.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
+import { proofIn } from "../../../core/run/unit/terms.ts";
+import type { Tree } from "../../../core/tree.ts";
 import type { PreparedFile } from "../../new-packages/model.ts";
 import { preparedFiles } from "../../new-packages/run.ts";
 import type { PartResult } from "./event.ts";
+import { findOwnTests } from "./own-tests.ts";
 import { hasWorkingTests } from "./parts.ts";
 
 /** @param child a run that is done. */
-export function resultOfPart(child: Run, base: Sha): PartResult {
+export function resultOfPart(child: Run, base: Sha, baseBranch: Tree): PartResult {
   const { plan, units, findings, ciOnly, approvedPackages = [] } = child;
   const winners = units.flatMap((state) => winnerOf(state) ?? []);
   const written = (kind: "code" | "tests") =>
@@ -23,12 +26,19 @@ export function resultOfPart(child: Run, base: Sha): PartResult {
     packages: plan.units.flatMap(({ packages = [] }) => packages),
   };
   const starter = plan.units[0]?.starter;
-  const [proof] = units
-    .flatMap(({ phase }) => (phase.kind === "merged" && phase.proof) || [])
-    .map(({ tests, red = [] }) => ({ tests, red }))
-    .toSorted((a, b) => b.tests - a.tests);
+  const proof = proofIn(child);
+  const summary = winners.flatMap((won) => won.summary ?? []).join(" ");
+  const lifted = winners.flatMap((won) => won.lifted ?? []);
+  const ownTests = findOwnTests(
+    winners.flatMap(({ cases }) => cases),
+    unit,
+    baseBranch,
+  );
   const terms = {
-    ...(proof && { proof }),
+    ...(proof && { proof: { tests: proof.tests, red: proof.red ?? [] } }),
+    ...(summary && { summary }),
+    ...(lifted[0] && { lifted }),
+    ...(ownTests[0] && { ownTests }),
     ...(starter && { starter }),
     ...(findings && { findings }),
   };

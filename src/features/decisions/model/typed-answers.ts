@@ -17,7 +17,7 @@ const gap = '[ \\t`*_"]{0,6}';
 const noun = anyOf("decisions?, points?, questions?, items?, number, [dq](?=\\d)");
 const number = `(?:${noun} ?)?[#(]?\\d\\d?(?!\\.?\\d)`;
 const listOf = (further: string): string =>
-  `(?<numbers>${number}(?:(?:,? and | ?[,&+] ?|[-–])${further}){0,8})`;
+  `(?<numbers>${number}(?:(?:,? and | ?[,&+] ?|[-–])${further}){0,98})`;
 const numbers = listOf(`${number}(?![a-z])`);
 /** In `keep 1, 2: b`, the second number has an answer of its own. */
 const objects = listOf(`${number}(?! ?[-:=→]|\\W{0,3}[a-z]\\b)`);
@@ -44,7 +44,7 @@ const forms = (
       `${lead}(?:for |on |change |keep (?=\\d+[a-z])|back to )?${numbers}${link}${lead}${letter}`,
     ],
     ["pick", `${lead}${letter}${gap}(?:for|on) (?:both )?${gap}${numbers}`],
-    ["keep", `(?:keep|leave) ${gap}(?:${objects}|${theRest})(?: ${asIs})?`],
+    ["keep", `(?:keep|leave):? ${gap}(?:${objects}|${theRest})(?: ${asIs})?`],
     ["keep", `(?:${numbers}|${theRest})${link}${fine}`],
   ] as const
 ).map(([kind, source]) => ({

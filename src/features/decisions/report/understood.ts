@@ -1,6 +1,7 @@
 // What Quorum says back to an answer, so that a misreading shows at once.
 import type { Decision } from "../../../core/election/examination.ts";
 import { flat, prose } from "../../../core/report/markdown.ts";
+import { many } from "../../../core/report/numbers.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { FollowUp } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
@@ -10,26 +11,37 @@ import { decisionsOnPull } from "../run/listed.ts";
 
 type Choice = EventOf<"chosen">;
 
-/** The answers as they were understood, in Markdown or for a terminal. */
+const inlineMax = 3;
+
+/** The answers as they were understood, in Markdown or for a terminal. Many become a list. */
 export function answersText(
   answers: readonly DecisionAnswer[],
   decisions: readonly Decision[],
   isPlain = false,
 ): string {
-  const parts = answers.map(({ decision, answer }, i) => {
-    const index = decisions.findIndex(({ says }) => says === decision);
+  const { kept = [], changed = [] } = Object.groupBy(
+    answers
+      .map((one) => ({ ...one, index: decisions.findIndex(({ says }) => says === one.decision) }))
+      .toSorted((a, b) => Number(a.index < 0) - Number(b.index < 0) || a.index - b.index),
+    ({ isKept }) => (isKept ? "kept" : "changed"),
+  );
+  const parts = changed.map(({ decision, answer, index }, i) => {
     const option = [decision, ...(decisions[index]?.others ?? [])].indexOf(answer);
     const label = `${index + 1}${option < 0 ? "" : optionLetter(option)}`;
     const words = (isPlain ? flat : prose)(answer, 300).replace(/(?<![.!?…])$/u, ".");
     if (index < 0) return `${i > 0 ? "Also, in" : "In"} your words: ${words}`;
     return isPlain ? `(${label}) ${words}` : `**${label}** ${words}`;
   });
-  return parts.join(" ");
+  if (kept[0]) parts.push(`Confirmed: ${kept.map(({ index }) => index + 1).join(", ")}.`);
+  return changed.length > inlineMax
+    ? [`${many(answers.length, "answer")}.`, ...parts].join("\n- ")
+    : parts.join(" ");
 }
 
 function sayBack<C extends Choice>(choice: C, decisions: readonly Decision[], next: string): C {
   const answers = answersText(choice.answers ?? [], decisions, choice.reopens);
-  return { ...choice, understood: `Understood: ${answers} ${next}`.trim() };
+  const gap = answers.includes("\n") ? "\n\n" : " ";
+  return { ...choice, understood: `Understood: ${answers}${gap}${next}`.trim() };
 }
 
 /** @param choice as `readOverruling` gives it. */

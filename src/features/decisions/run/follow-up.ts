@@ -89,7 +89,7 @@ export function followUpOf(
 
 /** An answer alone often lacks its subject, so the title quotes the decision. */
 function titleOf([first, ...more]: readonly DecisionAnswer[]): string | null {
-  if (!first?.decision || more.length > 0) return null;
+  if (!first?.decision || more.some(({ isKept }) => !isKept)) return null;
   const verb = first.answer === first.decision ? "Restore" : "Overrule";
   return `${verb} "${clipText(first.decision.replace(/\.$/u, ""), 85)}"`;
 }

@@ -130,10 +130,12 @@ function queueAnswers(run: Run, pull: number, remark: Remark, event: Choice): Ru
   const counts = (one: DecisionAnswer): boolean =>
     one.decision === null ||
     (one === given.findLast(({ decision }) => decision === one.decision) &&
-      one.answer !== standing.get(one.decision));
+      (one.isKept ?? one.answer !== standing.get(one.decision)));
   const remarks = all.flatMap((one) => {
     const answers = one.answers?.filter(counts) ?? [];
-    return answers.length > 0 ? { ...one, answers, text: answers.map(answerText).join("\n") } : [];
+    return answers.some(({ isKept }) => !isKept)
+      ? { ...one, answers, text: answers.map(answerText).join("\n") }
+      : [];
   });
   return queueRounds(before, pull, remarks, queuedBy(event));
 }

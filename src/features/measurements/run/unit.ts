@@ -8,6 +8,7 @@ import { isPartOfPlan } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { gathersDoubts, usesSandbox } from "../../../core/run/unit/terms.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
+import { changedTestsText, withoutOwnTests } from "../../backlog/run/own-tests.ts";
 import { disputedDecisions } from "../../decisions/run/listed.ts";
 import { changedAnswerLines } from "../../memory/run.ts";
 import {
@@ -86,6 +87,7 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
   const phase = run.units[i]?.phase;
   const won = phase?.kind === "elected" ? phase.won : null;
   const { revised, outdated = [], duty } = run.plan.units[i] ?? {};
+  const rewritten = withoutOwnTests(run, i, won?.outdated ?? []);
   return [
     ...(won?.read && lines.length === 0 ? ["the change was read, not run"] : lines),
     ...(duty?.kind === "conformance" ? unverifiedLines(run) : []),
@@ -95,8 +97,8 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
     ...(won?.examined?.isComplete === false ? ["no agent could examine the change"] : []),
     ...changedAnswerLines(run, i),
     ...disputedDecisions(run, i).map(({ says }) => `agents differ on a decision: ${says}`),
-    ...(revised ? [`a new plan changes existing tests: ${outdated.join(", ")}`] : []),
-    ...(won?.outdated ? [`its author changes existing tests: ${won.outdated.join(", ")}`] : []),
+    ...(revised ? [`a new plan ${changedTestsText(outdated)}`] : []),
+    ...(rewritten[0] ? [`its author ${changedTestsText(rewritten)}`] : []),
   ];
 }
 
