@@ -109,6 +109,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   blockersRead: true,
   unblocked: true,
   partOmitted: true,
+  needsFound: true,
   budgetReturned: true,
   checked: true,
   failed: true,

@@ -460,6 +460,7 @@ export const stories: Readonly<Record<string, Story>> = {
   "generated-files": () => played(commands),
   ...mended,
   backlog: eventfulBacklog,
+  "overtaking-in-a-backlog": eventfulBacklog,
   "overruled-in-a-backlog": overrulingBacklog,
   async "part-of-a-backlog"() {
     const one = await eventfulBacklog();

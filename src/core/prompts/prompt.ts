@@ -6,7 +6,7 @@ import type { Tree } from "../tree.ts";
 /** The setup agent's question belongs to no election. */
 export const setupTask = { role: "setup", round: 0, n: 0 } as const;
 
-/** Neither does the question of what a person's comment asks for. */
+/** Neither does a question about people's words, such as what a comment asks for. */
 export const messageTask = { role: "message", round: 0, n: 0 } as const;
 
 /** What a prompt is about. An answer book looks its answers up by it; no model server gets it. */

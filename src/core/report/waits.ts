@@ -150,13 +150,16 @@ function childWait(run: Run, i: number, { child, omission }: UnitState): Wait {
   }
   const place = `#${child.issue}`;
   if (child.view === null)
-    return wait("GitHub", `is waiting for its child run in ${place} to start`);
+    return wait(
+      "GitHub",
+      run.started.backlog ? "is starting" : `is waiting for its child run in ${place} to start`,
+    );
   const { standing, because, budget, merged, units } = child.view;
   if (standing === "waiting" && !isFundable(run, child)) {
     const ask = budget ? budgetAsk(run, budget) : `Follow the instructions in ${place}.`;
     return wait(
       "person",
-      `is handled by a child run in ${place}, which needs you: ${because}`,
+      `${run.started.backlog ? "" : `is handled by a child run in ${place}, which `}needs you: ${because}`,
       ask,
     );
   }

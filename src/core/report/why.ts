@@ -149,6 +149,7 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   withdrawResult: "Closing the draft",
   closePulls: "Closing the pull requests",
   deleteBranches: "Deleting the merged branches",
+  findNeeds: "Checking whether the issue builds on unfinished ones",
   openChild: "Opening the issue of a child run",
   startChild: "Starting a child run",
   pollChild: "The next status check of the child run",

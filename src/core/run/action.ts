@@ -53,6 +53,7 @@ interface Arguments {
   closePulls: unknown;
   deleteBranches: unknown;
   publish: { revision: number };
+  findNeeds: Attempt;
   openChild: Attempt;
   startChild: Attempt;
   pollChild: Attempt;
@@ -371,6 +372,12 @@ const table = {
     access: "write",
     flush: true,
     events: ["published"],
+  },
+  /** Asks whether an issue of a backlog builds on those that it is about to overtake. */
+  findNeeds: {
+    key: (a) => `findNeeds/${a.unit}/${a.attempt}`,
+    access: "compute",
+    events: ["needsFound"],
   },
   /** Opens the sub-issue of a child run. */
   openChild: {

@@ -154,6 +154,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   childSeen: (key, event) => key.startsWith(`lookChild/${event.unit}/`),
   childTold: (key, event) => key.startsWith(`tellChild/${event.unit}/`),
   childClosed: (key, event) => key === keyOf({ ...event, kind: "closeChild" }),
+  needsFound: (key, event) => key.startsWith(`findNeeds/${event.unit}/`),
   partOmitted: isActionOfUnit,
   backlogCompared: (key) => key === "compareBacklog",
   backlogReplaced: null,

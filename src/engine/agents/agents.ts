@@ -53,6 +53,12 @@ export interface Agents {
   observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
   /** What a person's own words ask for, or why the model did not say. */
   interpret?(message: Message, place: Workplace, call: CallModel): Promise<Result<Reading, string>>;
+  /** The numbers of the unfinished issues on which this one of a backlog builds. */
+  findNeeds?(
+    unit: number,
+    place: Workplace,
+    call: CallModel,
+  ): Promise<Result<readonly number[], string>>;
   /** The test files that the change from `base` to `tree` can touch; null for all. */
   affected?(base: Tree, tree: Tree): Promise<readonly Path[] | null>;
   /** The red flags on changes that people made to a unit's tree. */

@@ -44,7 +44,7 @@ export interface DrawnModel {
  */
 export function drawFor(
   run: Run,
-  action: ActionOf<"sample" | "testBase" | "checkPull" | "readMessage">,
+  action: ActionOf<"sample" | "testBase" | "checkPull" | "readMessage" | "findNeeds">,
   names: readonly string[],
   conversation = "",
 ): DrawnModel {
@@ -64,7 +64,7 @@ export function drawFor(
     variant: variantOf(started, n) % variantCount,
     temperature: temperatureOf(variantOf(started, n), roundOf(started, n)),
     seed: seedOf(`${started.seed}/${key}${conversation}`),
-    effort: action.kind === "readMessage" ? "low" : efforts[role],
+    effort: ["readMessage", "findNeeds"].includes(action.kind) ? "low" : efforts[role],
   };
   return { how, model };
 }

@@ -16,10 +16,11 @@ import { variantOf } from "../../core/run/sample-origin.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
+import { needsQuestion, parseNeeds } from "../../features/backlog/prompts.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import { refuseMistypedContracts } from "../../features/contracts/engine.ts";
 import { flagManual } from "../../features/manual-commits/engine.ts";
-import { interpretMessage } from "../../features/messages/engine/reader.ts";
+import { readerTaskFor } from "../../features/messages/engine/reader.ts";
 import { starterAssignment } from "../../features/new-project/engine.ts";
 import { mayStartProject } from "../../features/new-project/run.ts";
 import { withRemarks } from "../../features/review-comments/engine.ts";
@@ -44,6 +45,7 @@ import { approvalAssignment, briefAssignment } from "./brief.ts";
 import { withoutBrief } from "./code-question.ts";
 import { codeAssignment, earlySolutionAssignment } from "./code.ts";
 import { inShrinkingRoom } from "./conversation.ts";
+import { askReader } from "./reader.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
 import { unitVoterAssignment } from "./revision.ts";
 import { runOnVersion } from "./scripts.ts";
@@ -81,7 +83,16 @@ export function openAgents(
     },
     check: (change, means) => examineChange(change, { ...means, syntax }),
     vote: (poll, means) => holdVote(poll, { ...means, syntax }),
-    interpret: (message, place, call) => interpretMessage(message, { ...place, read }, call),
+    interpret: (message, place, call) =>
+      askReader(readerTaskFor(message, place.run), { ...place, read }, call),
+    findNeeds(unit, place, call) {
+      const task = {
+        key: `needs/${unit}`,
+        asked: needsQuestion(place.run, unit),
+        parse: parseNeeds,
+      };
+      return askReader(task, { ...place, read }, call);
+    },
     flag: flagManual(syntax),
     async sample(action, place, call) {
       const { started, plan } = place.run;

@@ -7,7 +7,9 @@ import { isVote } from "../../core/run/names.ts";
 import type { IssueSnapshot, Started } from "../../core/run/started.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
 import type { ActionContext, ActionOutcome } from "../../engine/actions/context.ts";
+import { replaceMissingModels } from "../../engine/actions/election.ts";
 import { detectBranchMove } from "../../engine/actions/outside-changes.ts";
+import { tryReading } from "../../engine/actions/reading.ts";
 import { childView } from "../child-runs/report.ts";
 import { keptGrantOf } from "../child-runs/run/budget.ts";
 import { carriedAnswers } from "../decisions/run/listed.ts";
@@ -19,6 +21,19 @@ import type { Omission } from "./run/event.ts";
 import { narrowDoubts, withoutOwnTests } from "./run/own-tests.ts";
 import { isHaltedView, issueOfPart, nextPart } from "./run/parts.ts";
 import { resultOfPart } from "./run/result.ts";
+
+/** People rarely mark what the order of their list implies. Without an answer, the marks decide. */
+export async function findNeeds(
+  action: ActionOf<"findNeeds">,
+  context: ActionContext,
+): ActionOutcome<"findNeeds"> {
+  if (replaceMissingModels(context)) return [];
+  const [{ unit }, { agents, now }] = [action, context];
+  const read = await tryReading(action, context, (place, call) =>
+    agents.findNeeds?.(unit, place, call),
+  );
+  return [{ kind: "needsFound", at: now(), unit, needs: read.ok ? read.value : [] }];
+}
 
 /** It is the part's turn. Its issue exists, but may have been closed, edited or started since. */
 export async function openPart(

@@ -94,10 +94,13 @@ export function backlogStatus(run: Run): readonly string[] {
   const parts = partsOf(run).filter(({ state }) => !state.omission);
   const working = partsAtWork(run);
   const halted = parts.filter(({ i }) => run.active.includes(i) && !working.includes(i));
+  const unmerged = new Set(parts.flatMap(({ issue, state }) => (isMerged(state) ? [] : issue)));
   const rows = parts.map((part) => {
     const { i, name, state } = part;
     const begun = halted.includes(part) ? "needs you" : "in progress";
-    const open = run.active.includes(i) ? begun : "not started";
+    const awaited = listedPart(run, i)?.needs.findLast((number) => unmerged.has(number));
+    const waiting = awaited ? `waits for #${awaited}` : "not started";
+    const open = run.active.includes(i) ? begun : waiting;
     const { microUsd = 0, interrupted } = state.child?.view ?? {};
     const cost = microUsd > 0 ? `, ${dollars(microUsd - (interrupted?.microUsd ?? 0))}` : "";
     return `- ${name}: ${isMerged(state) ? `merged in #${state.pull}` : open}${cost}`;

@@ -140,6 +140,7 @@ const aboutChildren = [
     order: fc.constantFrom("stopped", "retried", "failed"),
   }),
   record("partOmitted", { at, unit: place, omission: fc.constant({ because: "it was closed" }) }),
+  record("needsFound", { at, unit: place, needs: fc.array(n) }),
   record("childClosed", { at, unit: place, attempt, pull: n }),
 ];
 

@@ -90,6 +90,7 @@ const silentKinds = [
   "solversResumed",
   "backlogReplaced",
   "backlogCompared",
+  "needsFound",
   "blockersRead",
   "unblocked",
   "budgetReturned",

@@ -71,6 +71,8 @@ export interface UnitState {
   readonly skipped?: string;
   /** An issue of a backlog that is skipped, or will be as soon as its child run has ended. */
   readonly omission?: Omission;
+  /** An issue of a backlog that builds on none of the unfinished ones before it. */
+  readonly mayOvertake?: true;
   readonly pull: number | null;
   /** The attempt that the pull request's body is evidence of; 0 before there is one. */
   readonly describedAttempt: number;

@@ -25,6 +25,8 @@ export type BacklogEvent = { readonly at: Instant } & (
   | { readonly kind: "backlogReplaced"; readonly backlog: Backlog }
   | ({ readonly kind: "backlogCompared" } & LateChanges)
   | { readonly kind: "partOmitted"; readonly unit: number; readonly omission: Omission }
+  /** The numbers of the issues that a part builds on, although nobody has marked that. */
+  | { readonly kind: "needsFound"; readonly unit: number; readonly needs: readonly number[] }
   /** A child run that has halted keeps this much, and leaves the rest to the issues after it. */
   | { readonly kind: "budgetReturned"; readonly microUsd: number; readonly tokens: number | null }
 );

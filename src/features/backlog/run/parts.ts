@@ -57,6 +57,14 @@ export function nextPart(run: Run): number {
   return run.units.findIndex(({ phase }) => phase.kind === "waiting" && phase.missing === 0);
 }
 
+/** The unfinished parts that stand before part `i`, if that is an issue of a backlog. */
+export function overtakenParts({ plan, units }: Run, i: number): readonly number[] {
+  if (plan.units[i]?.issue === undefined) return [];
+  return units
+    .slice(0, i)
+    .flatMap(({ phase, omission }, j) => (phase.kind === "merged" || omission ? [] : j));
+}
+
 /** Whether the run knows a command with named tests. If not, each issue looks for one itself. */
 export const hasWorkingTests = ({ findings }: Run): boolean =>
   findings !== undefined && findings.counts.passed > 0 && !findings.test.byExitCode;

@@ -19,10 +19,12 @@ import { dropUnits } from "../../plan-edits/model.ts";
 import { markBriefReplaced, withPlanning } from "../../plan-edits/run/what-approval-covers.ts";
 import { neededText, withoutParts, type Backlog } from "../model.ts";
 import type { BacklogEvent, Omission } from "./event.ts";
-import { listedPart, nextPart, partsAtWork } from "./parts.ts";
+import { listedPart, nextPart, overtakenParts, partsAtWork } from "./parts.ts";
 
 export const isBacklogEvent = (event: Event): event is BacklogEvent =>
-  ["backlogReplaced", "backlogCompared", "partOmitted", "budgetReturned"].includes(event.kind);
+  ["backlogReplaced", "backlogCompared", "partOmitted", "needsFound", "budgetReturned"].includes(
+    event.kind,
+  );
 
 export function applyBacklogEvent(run: Run, event: BacklogEvent): Run {
   switch (event.kind) {
@@ -32,6 +34,8 @@ export function applyBacklogEvent(run: Run, event: BacklogEvent): Run {
       return { ...run, lateChanges: { added: event.added, edited: event.edited } };
     case "partOmitted":
       return omitPart(run, event.unit, event.omission);
+    case "needsFound":
+      return addNeeds(run, event.unit, event.needs);
     case "budgetReturned":
       return lowerBudget(run, event);
   }
@@ -93,6 +97,27 @@ export function dropParts(
   const listed = { ...run, started: { ...run.started, backlog: rest.value } };
   const after = deriveFromPlan(withUnitPlan(listed, { units: units.value }));
   return ok(markBriefReplaced(markStatusStale(after), by.id));
+}
+
+/** The part goes back to waiting, as if people had marked these dependencies, or else starts. */
+function addNeeds(run: Run, i: number, named: readonly number[]): Run {
+  const [{ backlog }, unit, state] = [run.started, run.plan.units[i], run.units[i]];
+  if (!backlog || !unit || state?.phase.kind !== "child" || state.child) return run;
+  const needed = overtakenParts(run, i)
+    .flatMap((j) => run.plan.units[j] ?? [])
+    .filter(({ issue = 0 }) => named.includes(issue));
+  if (needed.length === 0) return withUnit(run, i, () => ({ ...state, mayOvertake: true }));
+  const numbers = needed.flatMap(({ issue }) => issue ?? []);
+  const issues = backlog.issues.map((one) =>
+    one.issue.number === unit.issue ? { ...one, needs: [...one.needs, ...numbers] } : one,
+  );
+  const started = { ...run.started, backlog: { ...backlog, issues } };
+  const needs = [...unit.needs, ...needed.map(({ id }) => id)];
+  return withUnitPlan(
+    markStatusStale({ ...run, started, active: run.active.filter((j) => j !== i) }),
+    { ...run.plan, units: run.plan.units.with(i, { ...unit, needs }) },
+    run.units.with(i, { ...state, phase: { kind: "waiting", missing: needed.length } }),
+  );
 }
 
 /** A finished part may be in the middle of its merge. */

@@ -14,7 +14,7 @@ import { ciRouteOf, requirementsOf, usesSandbox } from "../../../core/run/unit/t
 import { markStatusStale, withUnit, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
 import { withoutIssueTasks } from "../../backlog/model.ts";
-import { hasWorkingTests } from "../../backlog/run/parts.ts";
+import { hasWorkingTests, overtakenParts } from "../../backlog/run/parts.ts";
 import { adoptResult } from "../../backlog/run/result.ts";
 import { requirementForChild } from "../../contracts/run/record.ts";
 import { expectedUnits } from "../../cost-estimate/run/forecast.ts";
@@ -136,6 +136,8 @@ export function childActions(run: Run, unit: number, state: UnitState): TimedAct
   if (known?.run) return [[{ kind: "pollChild", unit, attempt }, pollAt(run, known.seenAt)]];
   if (run.branch.head === null || run.branch.lost) return [];
   if (known !== null) return [[{ kind: "startChild", unit, attempt }, 0]];
+  if (!state.mayOvertake && overtakenParts(run, unit).length > 0)
+    return [[{ kind: "findNeeds", unit, attempt }, 0]];
   return partsAhead(run, unit).length === 0 ? [[{ kind: "openChild", unit, attempt }, 0]] : [];
 }
 

@@ -1,6 +1,6 @@
 // Reads a message, carries out what it may order, and posts the reply.
 import { mayNamePerson } from "../../../core/command/addressee.ts";
-import { no, type Result } from "../../../core/kernel.ts";
+import type { Result } from "../../../core/kernel.ts";
 import { commandRefusalOf, routeChoice } from "../../../core/report/command-replies.ts";
 import { keyOf, type ActionOf } from "../../../core/run/action.ts";
 import type { EventOf } from "../../../core/run/event.ts";
@@ -12,7 +12,8 @@ import type {
   ActionOutcome,
   GitHubContext,
 } from "../../../engine/actions/context.ts";
-import { openCalls, replaceMissingModels } from "../../../engine/actions/election.ts";
+import { replaceMissingModels } from "../../../engine/actions/election.ts";
+import { tryReading } from "../../../engine/actions/reading.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { changesNothing } from "../../decisions/model.ts";
@@ -25,9 +26,6 @@ import { demandText } from "../prompts.ts";
 import { messageReply, resultTexts } from "../report.ts";
 import type { Message } from "../run/state.ts";
 import { isBeforeSolving } from "../run/transitions.ts";
-
-/** A person waits for the reply, so a failing model is given up early, and never blocks the run. */
-const [retriesMax, waitMsMax] = [3, 120_000];
 
 /** All that interpreted words can order. No approval, merge or budget is among them. */
 type Order = EventOf<"chosen" | "rejected" | "stopped" | "retried">;
@@ -65,25 +63,20 @@ export async function readMessage(
   return [...orders, { kind: "messageRead", at, nth, reading, results, joins: true }];
 }
 
-async function askModel(
+function askModel(
   action: ActionOf<"readMessage">,
   message: Message,
   context: ActionContext,
 ): Promise<Result<Reading, string>> {
-  const { run, agents, trees } = context;
+  const { run, agents } = context;
   const open = run.active.flatMap((i) => run.units[i] ?? []);
   const pushed = open.find(({ pull }) => run.single || pull === message.on)?.branch;
-  try {
-    const tree = await trees.at(run, pushed ?? run.branch.head ?? run.started.base.head);
-    const { call, ...own } = openCalls(action, context);
-    const read = await agents.interpret?.(message, { ...own, run, tree, sandbox: null }, call);
-    return read ?? no("no model reads comments here");
-  } catch (error) {
-    if (!(error instanceof OutsideError)) throw error;
-    const mayPass = !error.lasting && (error.retryAfterMs ?? 0) <= waitMsMax;
-    if (mayPass && (run.retries.get(keyOf(action))?.times ?? 0) < retriesMax) throw error;
-    return no(error.message);
-  }
+  return tryReading(
+    action,
+    context,
+    (place, call) => agents.interpret?.(message, place, call),
+    pushed,
+  );
 }
 
 /** Words beside an approval are read after it. Answers to the plan then count as a demand. */

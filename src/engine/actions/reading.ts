@@ -1,0 +1,30 @@
+// Pays for a reader's calls. The run can do without its answer, so a failing model is given up early.
+import { no, type Result, type Sha } from "../../core/kernel.ts";
+import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import type { CallModel, Workplace } from "../agents/agents.ts";
+import { OutsideError } from "../ports.ts";
+import type { ActionContext } from "./context.ts";
+import { openCalls } from "./election.ts";
+
+const [retriesMax, waitMsMax] = [3, 120_000];
+
+/** @param commit the code that the reader may look up; by default the run branch. */
+export async function tryReading<T>(
+  action: ActionOf<"readMessage" | "findNeeds">,
+  context: ActionContext,
+  ask: (place: Workplace, call: CallModel) => Promise<Result<T, string>> | undefined,
+  commit?: Sha | null,
+): Promise<Result<T, string>> {
+  const { run, trees } = context;
+  try {
+    const tree = await trees.at(run, commit ?? run.branch.head ?? run.started.base.head);
+    const { call, ...own } = openCalls(action, context);
+    const read = await ask({ ...own, run, tree, sandbox: null }, call);
+    return read ?? no("no model reads comments here");
+  } catch (error) {
+    if (!(error instanceof OutsideError)) throw error;
+    const mayPass = !error.lasting && (error.retryAfterMs ?? 0) <= waitMsMax;
+    if (mayPass && (run.retries.get(keyOf(action))?.times ?? 0) < retriesMax) throw error;
+    return no(error.message);
+  }
+}

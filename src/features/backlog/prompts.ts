@@ -1,0 +1,36 @@
+// The question of which unfinished issues the next one builds on, and how its answer is read.
+import type { AgentQuestion } from "../../core/prompts/question.ts";
+import type { Run } from "../../core/run/state.ts";
+import { clipText } from "../../core/text/clip.ts";
+import { openPrompts } from "../../core/text/templates.ts";
+import { withoutIssueTasks } from "./model.ts";
+import { issueOfPart, overtakenParts } from "./run/parts.ts";
+
+const prompts = openPrompts("src/features/backlog/prompts.yaml");
+
+const [nextCharsMax, unfinishedCharsMax, parentCharsMax] = [8000, 16_000, 4000];
+
+export function needsQuestion(run: Run, i: number): AgentQuestion {
+  const textOf = (j: number, charsMax: number): string => {
+    const { number, title, body } = issueOfPart(run, j) ?? {};
+    return clipText(`#${number} ${title}\n${body}`, charsMax);
+  };
+  const unfinished = overtakenParts(run, i).map((j, _, all) =>
+    textOf(j, Math.floor(unfinishedCharsMax / all.length)),
+  );
+  return {
+    task: prompts("task"),
+    sections: [
+      ["their parent", clipText(withoutIssueTasks(run.started.issue.body), parentCharsMax)],
+      ["unfinished issues", unfinished.join("\n\n")],
+      ["next issue", textOf(i, nextCharsMax)],
+    ],
+    form: prompts("form"),
+  };
+}
+
+/** Null for an answer that is not in the form. */
+export function parseNeeds(body: string): readonly number[] | null {
+  const list = /^[-*` ]{0,4}needs[*:` ]+(none|#?\d(?:[\d#, ]|and)*)/imu.exec(body)?.[1];
+  return list === undefined ? null : (list.match(/\d+/gu) ?? []).map(Number);
+}
