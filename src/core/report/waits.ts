@@ -145,7 +145,7 @@ function childWait(run: Run, i: number, { child, omission }: UnitState): Wait {
   if (child === null) {
     return wait(
       isHeld(run, i) ? "person" : "units",
-      "is waiting for its turn to become a child run",
+      run.started.backlog ? "is starting" : "is waiting for its turn to become a child run",
     );
   }
   const place = `#${child.issue}`;

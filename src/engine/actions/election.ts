@@ -130,7 +130,7 @@ export function openCalls(
   conversation = "",
 ) {
   const { loaded, ports, agents, spending, signal } = context;
-  const unit = action.kind === "sample" ? action.unit : null;
+  const unit = "unit" in action ? action.unit : null;
   const key = keyOf(action);
   const savedAs = action.kind === "sample" ? keyOf(continuationOf(action)) : key;
   const drawn = drawFor(loaded.run, action, agents.models, conversation);

@@ -1,16 +1,21 @@
 // Dependencies that only the texts of a backlog's issues show.
 import { expect, it } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
-import { no, ok } from "../../../src/core/kernel.ts";
+import { no } from "../../../src/core/kernel.ts";
 import type { Agents } from "../../../src/engine/agents/agents.ts";
 import { parseNeeds } from "../../../src/features/backlog/prompts.ts";
 import { planOf } from "../../core/run/facts.ts";
+import { realAgents } from "../../engine/real.ts";
 import { minute } from "../../engine/stage.ts";
 import { backlogStage, firstIsUnclear } from "./backlog.ts";
 
-type Reader = NonNullable<Agents["findNeeds"]>;
-
-async function haltedAtFirst(findNeeds: Reader) {
+/** @param answer what the model says to the real reader's prompt. */
+async function haltedAtFirst(answer: (prompt: string) => string) {
+  const findNeeds: NonNullable<Agents["findNeeds"]> = async (i, place, call) =>
+    (await realAgents.findNeeds?.(i, place, async (prompt) => ({
+      ...(await call(prompt)),
+      text: `ANSWER\n${answer(JSON.stringify(prompt))}`,
+    }))) ?? no("there is no reader");
   const one = backlogStage({
     plan: planOf(unit("u1"), unit("u2"), unit("u3")),
     agents: (usual) => firstIsUnclear({ ...usual, findNeeds }),
@@ -19,9 +24,9 @@ async function haltedAtFirst(findNeeds: Reader) {
   return { ...one, phases: () => one.run().units.map(({ phase }) => phase.kind) };
 }
 
-/** The second issue names all, also itself and the third, which cannot come before it. */
-const secondNeedsFirst: Reader = async (i, { run }) =>
-  ok(i === 1 ? run.plan.units.flatMap(({ issue }) => issue ?? []) : []);
+/** For the second issue it names all that it is shown, also that issue itself. */
+const secondNeedsFirst = (prompt: string): string =>
+  `needs: ${prompt.includes("Unit u3") ? "none" : prompt.match(/#\d+(?= Unit)/gu)?.join(", ")}`;
 
 it("holds an issue that builds on a halted one, and lets an independent one pass", async () => {
   const one = await haltedAtFirst(secondNeedsFirst);
@@ -39,7 +44,7 @@ it("drops it with the issue that it builds on", async () => {
 });
 
 it("follows the marked dependencies if the model gives no answer", async () => {
-  const one = await haltedAtFirst(async () => no("not in the form"));
+  const one = await haltedAtFirst(() => "Who knows?");
   expect(one.phases()).toEqual(["child", "merged", "merged"]);
 });
 
