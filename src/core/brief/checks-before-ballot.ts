@@ -108,6 +108,9 @@ function unitMistakes(
   const filesMax = filesMaxOf(unit, bounds.filesMax);
   const paths = codePathsOf(unit).filter((path) => !isTest(path));
   const files = paths.length - exemptFiles(paths.length, paths.filter(isDocumentation).length);
+  const mixed = pathsOf({ ...unit, files: [] }).filter(
+    (path) => parseStoredPath(path) !== null && !isTest(path),
+  );
   const rules: readonly (readonly [broken: boolean, mistake: string])[] = [
     [unit.title === "" || unit.does === "", "it needs a title and `does:`"],
     [
@@ -128,20 +131,18 @@ function unitMistakes(
       `\`generate:\` may have ${commandCharsMax} characters`,
     ],
     [
-      !isChild(unit) &&
-        pathsOf({ ...unit, files: [] }).some(
-          (path) => parseStoredPath(path) !== null && !isTest(path),
-        ),
-      "`tests:` may name only files that hold tests alone",
+      !isChild(unit) && mixed.length > 0,
+      `\`tests:\` may name only files that hold tests alone, not ${mixed.join(", ")}`,
     ],
     [
       !isChild(unit) && files > filesMax,
       `it may change at most ${filesMax} files besides tests, unless it is \`mechanical:\``,
     ],
-    ...pathsOf(unit).map(
-      (path) =>
-        [parseStoredPath(path) === null || !mayWrite(path), `${path} cannot be changed`] as const,
-    ),
+    ...pathsOf(unit).map((path) => {
+      const cause =
+        !isChild(unit) && path.endsWith("/") ? "is a folder; name its files" : "cannot be changed";
+      return [parseStoredPath(path) === null || !mayWrite(path), `${path} ${cause}`] as const;
+    }),
   ];
   const mistakes = rules.flatMap(([broken, mistake]) => (broken ? [mistake] : []));
   return [...mistakes, ...packageMistakes(unit, bounds)];

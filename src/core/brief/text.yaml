@@ -22,7 +22,7 @@ mechanical: >-
   A mechanical change of about {{files}} files.
 
 newPackage: >-
-  New package, added by Quorum: {{name}}
+  New package, missing at the time of the brief and installed for all later work: {{name}}
 
 outdatedTest: >-
   Outdated test, to be rewritten with the new tests: {{name}}

@@ -102,16 +102,24 @@ function useOf(tool: ToolName, text: string): ToolUse {
   }
 }
 
+const toolHeads = [
+  /^[#*` ]{0,8}(SHELL|EDIT|TRY|PROBE|TAKE|REUSE)[:*` ]*$/u,
+  /^(TAKE):? ([A-Z])$/u,
+  /^(REUSE):? (\S.*)/u,
+  /^[#*` ]{0,8}(ANSWER)\b/u,
+];
+
 /** Tools that are named on lines of their own, outside fences and edits. Empty if there is none. */
 function readWritten(reply: string, offered: readonly ToolName[]): readonly ToolUse[] {
   const parts: { readonly tool: ToolName; readonly lines: string[] }[] = [];
   const preamble: string[] = [];
   let closer: RegExp | null = null;
   for (const line of reply.split(/\r?\n/u)) {
-    const head = /^[#*` ]{0,8}(?:(SHELL|EDIT|TRY|PROBE|TAKE|REUSE)[:*` ]*$|(ANSWER)\b)/u.exec(line);
-    const tool = offered.find((one) => one === (head?.[1] ?? head?.[2])?.toLowerCase());
+    const [, name, argument] = toolHeads.map((one) => one.exec(line)).find(Boolean) ?? [];
+    const tool = offered.find((one) => one === name?.toLowerCase());
     const isInside = closer !== null || parts.at(-1)?.tool === "answer";
-    if (tool && !isInside) parts.push({ tool, lines: tool === "answer" ? [line] : [] });
+    const first = tool === "answer" ? line : argument;
+    if (tool && !isInside) parts.push({ tool, lines: first ? [first] : [] });
     else {
       (parts.at(-1)?.lines ?? preamble).push(line);
       if (closer === null) closer = closerOf(line);

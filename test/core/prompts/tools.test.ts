@@ -79,3 +79,11 @@ describe("a reply in text", () => {
     expect(written("SHELL\n```\nls\n```", [])).toMatchObject([{ kind: "answer" }]);
   });
 });
+
+it.each([
+  ["REUSE a.py b.py", { kind: "reuse", text: "a.py b.py" }],
+  ["TAKE B", { kind: "take", text: "B" }],
+])("reads %s on one line", (line, use) => {
+  const uses = written(`${line}\nSHELL\nls`, [...all, "take", "reuse"]);
+  expect(uses).toEqual([use, { kind: "shell", command: "ls" }]);
+});
