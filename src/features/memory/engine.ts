@@ -5,6 +5,7 @@ import type { Overruling } from "../../core/election/examination.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { examinationTexts } from "../../core/prompts/examine.ts";
+import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -24,15 +25,25 @@ import { pointsOf, selectRelevant, type EarlierIssue, type Point } from "./model
 import { overrulingTexts, pointLine } from "./prompts.ts";
 import { earlierIssuesOf, withAnswer } from "./run.ts";
 
+/** Reading a parent that rests replays its whole journal, so the agents of a part share that. */
+const recalled = new WeakMap<Started, { onto: Sha; issues: readonly EarlierIssue[] }>();
+
 /** @param onto the commit that the agent works on. */
 export async function recallIssues(
   run: Run,
   onto: Sha,
   runs: Pick<Runs, "read">,
 ): Promise<readonly EarlierIssue[]> {
-  const { parent, base, issue } = run.started;
-  if (!parent) return withLateAnswers(run);
-  const id = (parent.isBacklog || parent.depth > 1) && parent.top?.run;
+  if (!run.started.parent) return withLateAnswers(run);
+  const known = recalled.get(run.started);
+  if (known?.onto === onto) return known.issues;
+  const issues = await readFromTop(run.started, onto, runs);
+  recalled.set(run.started, { onto, issues });
+  return issues;
+}
+
+async function readFromTop({ parent, base, issue }: Started, onto: Sha, runs: Pick<Runs, "read">) {
+  const id = parent && (parent.isBacklog || parent.depth > 1) && parent.top?.run;
   const top = id && (await retryUntilLoaded(() => runs.read(id)));
   if (!top) return [];
   // While an issue waits for a person, others are merged that its code does not have yet.
