@@ -50,7 +50,7 @@ export function surprisesIn(run: Run, i?: number): readonly Surprise[] {
     i === undefined && isFollowUp(run, j) ? (winnerOf(state)?.changed ?? []) : [],
   );
   return run.units
-    .filter((_, j) => j === (i ?? j))
+    .filter(({ omission }, j) => j === (i ?? j) && !omission)
     .flatMap((state) => winnerOf(state)?.examined?.surprises ?? state.child?.view?.surprises ?? [])
     .filter((one) => !(run.started.backlog && one.isWithinBacklog))
     .filter((one) => !undoing.some((row) => isAbout(one, row) && row.after === one.before));

@@ -18,7 +18,7 @@ import { materialLimits } from "../linked-material/model/material.ts";
 import { knownIssueOf, standingDemandsOf } from "../messages/run/state.ts";
 import { partName, type BacklogIssue } from "./model.ts";
 import type { Omission } from "./run/event.ts";
-import { narrowDoubts, withoutOwnTests } from "./run/own-tests.ts";
+import { editsBaseTests, narrowDoubts, withoutOwnTests } from "./run/own-tests.ts";
 import { isHaltedView, issueOfPart, nextPart } from "./run/parts.ts";
 import { resultOfPart } from "./run/result.ts";
 
@@ -137,12 +137,14 @@ export async function completePartPoll(
     run.decisions,
     standingDemandsOf(run),
   ];
+  const baseBranch = await context.trees.at(run, run.started.base.head);
   const result = {
-    ...resultOfPart(child, base, await context.trees.at(run, run.started.base.head)),
+    ...resultOfPart(child, base, baseBranch),
     ...(answers.flat().length > 0 && ({ isAnswered: true } as const)),
   };
   const doubts =
     view.doubts &&
+    !editsBaseTests(result.unit, baseBranch) &&
     narrowDoubts(view.doubts, child, (names) => withoutOwnTests(run, unit, names, result.ownTests));
   return [{ ...seen, view: { ...view, result, ...(doubts && { doubts }) } }];
 }

@@ -10,14 +10,20 @@ const prompts = openPrompts("src/features/backlog/prompts.yaml");
 
 const [nextCharsMax, unfinishedCharsMax, parentCharsMax] = [8000, 16_000, 4000];
 
+/** Of the issues that only wait for others, all but the nearest are shown by their titles. */
+const [nearestMax, titleCharsMax] = [3, 100];
+
 export function needsQuestion(run: Run, i: number): AgentQuestion {
   const textOf = (j: number, charsMax: number): string => {
     const { number, title, body } = issueOfPart(run, j) ?? {};
     return clipText(`#${number} ${title}\n${body}`, charsMax);
   };
-  const unfinished = overtakenParts(run, i).map((j, _, all) =>
-    textOf(j, Math.floor(unfinishedCharsMax / all.length)),
+  const overtaken = overtakenParts(run, i);
+  const whole = overtaken.filter(
+    (j) => run.active.includes(j) || overtaken.slice(-nearestMax).includes(j),
   );
+  const share = Math.floor(unfinishedCharsMax / whole.length);
+  const unfinished = overtaken.map((j) => textOf(j, whole.includes(j) ? share : titleCharsMax));
   return {
     task: prompts("task"),
     sections: [

@@ -1,6 +1,6 @@
 // What people read about a backlog: its list in the plan and in the status, and what the final pull
 // request closes. Each stays short with a hundred issues.
-import { fitLines, folded, neutral } from "../../core/report/markdown.ts";
+import { code, fitLines, folded, neutral, prose } from "../../core/report/markdown.ts";
 import { dollars, many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
@@ -136,7 +136,23 @@ function deliveredBlocks(run: Run): readonly string[] {
   const list = issueSummaries(run)[0]
     ? [folded(`Closes ${many(rows.length, "issue")}`, rows.join("\n"))]
     : listBlock("Issues", rows, Infinity);
-  return [...list, ...leftOutBlocks(run)];
+  return [...list, ...innerChanges(run), ...leftOutBlocks(run)];
+}
+
+/** No caller of the base branch meets these, but one may undo what an earlier issue demanded. */
+function innerChanges(run: Run): readonly string[] {
+  const rows = partsOf(run).flatMap(({ issue, state }) => {
+    const { surprises = [], result } = (isMerged(state) && state.child?.view) || {};
+    const tests = result?.unit.outdated ?? [];
+    return [
+      ...surprises.flatMap(({ says, isWithinBacklog }) =>
+        isWithinBacklog ? prose(says, 300) : [],
+      ),
+      ...(tests[0] ? [`It rewrote ${tests.map((name) => code(name, 120)).join(", ")}.`] : []),
+    ].map((text) => `- (#${issue}) ${text}`);
+  });
+  const list = fitLines(rows, 4000).join("\n");
+  return rows[0] ? [folded("What issues changed of earlier work", list)] : [];
 }
 
 export const backlogFeature: Feature = {

@@ -101,7 +101,7 @@ export const summaryText = (run: Run): readonly string[] =>
 /** What agents have stated about unit `i`, or about all units and child runs. */
 export function limitationsIn(run: Run, i?: number): readonly string[] {
   const holding = new Set<string>();
-  for (const state of run.units.filter((_, j) => j === (i ?? j))) {
+  for (const state of run.units.filter(({ omission }, j) => j === (i ?? j) && !omission)) {
     const won = winnerOf(state);
     for (const text of won?.lifted ?? state.child?.view?.result?.lifted ?? []) holding.delete(text);
     for (const text of won?.limitations ?? state.child?.view?.limitations ?? []) holding.add(text);

@@ -14,6 +14,7 @@ const advice =
 export function withheldIn(run: Run, unit?: number): readonly string[] {
   const diffs = run.units
     .filter((_, i) => i === (unit ?? i))
+    .filter(({ omission }) => !omission)
     .flatMap((state) => winnerOf(state)?.withheld ?? state.child?.view?.withheld ?? []);
   return [...new Set(diffs.flatMap(diffsByFile).map(([, diff]) => diff))];
 }

@@ -14,16 +14,19 @@ const titleOf = (name: string): string =>
     .replace(/^.*(?:::| > )/u, "")
     .replace(/^(Test\w*)\/.*/u, "$1");
 
+/** A computed title is in no text, so a rewritten test may be of any file that was edited. */
+export const editsBaseTests = ({ tests }: PartResult["unit"], base: Tree): boolean =>
+  [...base.keys()].some((path) => tests.includes(path));
+
 /** The titles of the tests that an issue wrote, and that the base branch does not have. */
 export function findOwnTests(cases: readonly string[], unit: PartResult["unit"], base: Tree) {
   const texts = [...base].flatMap(([path, { content }]) =>
     typeof content === "string" && (isTestPath(path) || unit.files.includes(path)) ? content : [],
   );
-  // A computed title is in no text, so a rewritten test may be of any file that was edited.
-  const editsBaseTests = [...base.keys()].some((path) => unit.tests.includes(path));
+  const isUnsure = editsBaseTests(unit, base);
   const [added, rewritten] = [cases.map(titleOf), unit.outdated.map(titleOf)];
   return [...new Set([...added, ...rewritten])]
-    .filter((title) => !(editsBaseTests && rewritten.includes(title)))
+    .filter((title) => !(isUnsure && rewritten.includes(title)))
     .filter((title) => !texts.some((text) => text.includes(title)));
 }
 
@@ -38,7 +41,9 @@ export function withoutOwnTests(
   own: readonly string[] = [],
 ): readonly string[] {
   if (!started.backlog || names.length === 0) return names;
-  const results = units.flatMap(({ child }, j) => (j !== i && child?.view?.result) || []);
+  const results = units.flatMap(
+    ({ child, omission }, j) => (j !== i && !omission && child?.view?.result) || [],
+  );
   const free = new Set([...own, ...results.flatMap(({ ownTests = [] }) => ownTests)]);
   const pinned = [
     ...results.flatMap(({ isAnswered, ownTests = [], unit }) =>

@@ -98,6 +98,10 @@ export function linesToAccept(run: Run, i: number): readonly string[] {
     ...changedAnswerLines(run, i),
     ...disputedDecisions(run, i).map(({ says }) => `agents differ on a decision: ${says}`),
     ...(revised ? [`a new plan ${changedTestsText(outdated)}`] : []),
+    // The approval of a backlog covers its list, and nobody has seen this plan.
+    ...(!revised && outdated[0] && run.started.parent?.isBacklog
+      ? [`its plan ${changedTestsText(outdated)}`]
+      : []),
     ...(rewritten[0] ? [`its author ${changedTestsText(rewritten)}`] : []),
   ];
 }
