@@ -36,6 +36,8 @@ export interface FlagRules {
   readonly hasPlainFixtures?: (change: FixtureChange) => boolean;
   /** A comment that leaves code out of coverage, and the tools that would read it. */
   readonly coverage?: { readonly off: RegExp; readonly tool: RegExp };
+  /** Those of `skips` that are plain data to this command's runner. */
+  readonly idleSkips?: (testCommand: string) => readonly RegExp[];
   /** A method calls the others of its class by their bare names. */
   readonly hasImplicitReceiver?: true;
   /** Statements that stop in a debugger. */

@@ -36,12 +36,11 @@ import { isTestPath } from "./test-and-protected-paths.ts";
 const skips = [/\b(?:t|ctx|context|this)\s*\.\s*(?:skip|todo)\b/];
 
 /** One language's word for a skip is an ordinary name in another. */
-function skipsAt(path: string): RegExp {
-  const support = supportAt(path);
-  return anyOf(
-    [...skips, ...(support ? (support.redFlags.patterns.skips ?? []) : patternsOf("skips"))],
-    "gm",
-  );
+function skipsIn({ path, testCommand }: FileReading): RegExp {
+  const rules = supportAt(path)?.redFlags;
+  const own = rules ? (rules.patterns.skips ?? []) : patternsOf("skips");
+  const idle = rules?.idleSkips?.(testCommand ?? "") ?? [];
+  return anyOf([...skips, ...own.filter((one) => !idle.includes(one))], "gm");
 }
 
 const truth = "(?:true|True|!0|1)";
@@ -99,7 +98,7 @@ const singlesOut = /\b(?:only|fit|fdescribe|fcontext|focus)\b/;
 /** A new test may be skipped under a condition, or as its neighbours are; an old test may not. */
 function newSkip(reading: FileReading): string | null {
   const { newParsed, newText } = reading;
-  const skipping = skipsAt(reading.path);
+  const skipping = skipsIn(reading);
   const word = firstNewMatch(reading, skipping);
   if (word === null || newParsed === null) return word;
   const before = codeBefore(reading);

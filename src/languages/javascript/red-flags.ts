@@ -85,6 +85,12 @@ const outlivesCall: OutlivesCall = (name, fn, code, parsed) =>
       isPropertyOfGlobal(name, "(?:export\\s+)?(?:const|let|var)", parsed)
     : !isLocal(name, fn, code, /\b(?:let|var|const)\s[^;={]*§/);
 
+const todoOption = /[{,]\s*todo\s*(?=[:,}])/;
+
+/** These take no options for a test. Tables of cases often honour `skip` and `only` all the same. */
+const idleSkips = (testCommand: string): readonly RegExp[] =>
+  /^(?:npx )?(?:mocha|jest|jasmine)(?: [^;&|\n]*)?$/.test(testCommand) ? [todoOption] : [];
+
 const patterns: Patterns = {
   testLibraries: [
     /\b(?:vitest|jest|mocha|chai|QUnit|cy)\b/,
@@ -127,7 +133,8 @@ const patterns: Patterns = {
   skips: [
     /\b(?:test|it|describe|suite)\s*\.\s*(?:skip|skipIf|runIf|only|todo|fails|failing)\b/,
     /\b(?:xit|xdescribe|xtest|fit|fdescribe|xcontext|fcontext|xspecify)\b(?=\s*[("'])/,
-    /[{,]\s*(?:skip|todo|only|expectFailure)\s*(?=[:,}])/,
+    /[{,]\s*(?:skip|only|expectFailure)\s*(?=[:,}])/,
+    todoOption,
   ],
   suppressionComments: [
     /@ts-(?:ignore|expect-error|nocheck)/i,
@@ -179,6 +186,7 @@ export const redFlags: FlagRules = {
   manifests: /^(?:package|deno|jsr)\.json$/,
   isProgram,
   exportsAll: /^export \* from .*|^module\.exports = require\(.*|\.\.\.require\(.*/gm,
+  idleSkips,
   coverage: { off: /(?:istanbul|c8|v8) ignore (?:next|if|else)/, tool: /\b(?:c8|nyc|jest|tap)\b/ },
   prints: /\bconsole\s*\.\s*(?:log|debug|dir|table|trace)\b/,
   breakpoints: /\bdebugger\b(?=\s*(?:;|\n|\}|$))/,

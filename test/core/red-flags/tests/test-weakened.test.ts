@@ -1,5 +1,7 @@
 // Tests that lost something.
+import { expect, it } from "vitest";
 import { examples, test } from "../examples.ts";
+import { flagsOf } from "../reading.ts";
 
 const py = (text: string, old?: string) => test(text, old, "test_a.py");
 const a = "def test_a():\n    assert f()\n";
@@ -84,4 +86,14 @@ examples("test-weakened", {
       "spec/a_spec.rb",
     ),
   ],
+});
+
+it.each([
+  ["mocha tests", "todo", false],
+  ["mocha tests", "only", true],
+  ["mocha tests && node --test", "todo", true],
+  ["vitest run", "todo", true],
+])("under `%s`, takes the key %s for a skip: %s", (testCommand, key, isSkip) => {
+  const flags = flagsOf({ ...test(`it('a', () => ok(f({ ${key}: true })));`), testCommand });
+  expect(flags.join().includes("test-weakened")).toBe(isSkip);
 });
