@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { packageFile } from "../../../src/core/package-files.ts";
 
-it("compiles what is imported, also through other packages, but no tool and no test", () => {
+it("compiles what is imported, also indirectly, or declared and small, but no large tool and no test", () => {
   const folder = mkdtempSync(join(tmpdir(), "precompile-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const site = ".venv/lib/python3/site-packages";
@@ -16,6 +16,10 @@ it("compiles what is imported, also through other packages, but no tool and no t
     [`${site}/frames/tests/test_core.py`]: "import linter\n",
     [`${site}/arrays.py`]: "def plot():\n    import linter\n",
     [`${site}/linter/main.py`]: "",
+    [`${site}/linter-1.dist-info/RECORD`]: "linter/main.py,,\n".repeat(100),
+    "requirements.txt": "linter\nJust.Added>=1\n",
+    [`${site}/just_added-1.dist-info/RECORD`]: "added.py,,\n",
+    [`${site}/added.py`]: "",
   };
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -25,6 +29,7 @@ it("compiles what is imported, also through other packages, but no tool and no t
   execFileSync("python3", ["-I", "-S", program], { cwd: folder });
   const compiled = globSync("**/*.pyc", { cwd: join(folder, site) });
   expect(compiled.map((path) => path.replace(/__pycache__\/|\..*/gu, "")).toSorted()).toEqual([
+    "added",
     "arrays",
     "frames/core",
   ]);

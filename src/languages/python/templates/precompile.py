@@ -1,11 +1,12 @@
 # Compiles the installed packages that the repository imports, directly or through others. A job
 # keeps nothing that it writes, so each would otherwise compile them again, which takes many seconds
-# for the likes of pandas. Linters and other tools are left out. No code of a package runs here.
+# for the likes of pandas. Large tools are left out. No code of a package runs here.
 import os, re, subprocess, sys
 from pathlib import Path
 
 site = next(Path(".venv").glob("lib/*/site-packages"))
 skipped = re.compile(r"\.\w|node_modules$")
+small_files_max = 50
 
 def sources_in(place, is_skipped):
     if place.with_suffix(".py").is_file(): yield place.with_suffix(".py")
@@ -18,8 +19,20 @@ def imports_in(files, indent):
     texts = (one.read_bytes() for one in files if one.is_file())
     return {name.decode() for text in texts for name in pattern.findall(text)}
 
+# A package that was just added is installed before any code imports it.
+def small_declared_modules():
+    manifests = [Path("requirements.txt"), Path("pyproject.toml")]
+    text = " ".join(one.read_text(errors="replace") for one in manifests if one.is_file())
+    normal = lambda words: re.sub(r"[-_.]+", "_", words).lower()
+    declared = set(re.findall(r"\w+", normal(text)))
+    for record in site.glob("*.dist-info/RECORD"):
+        if normal(record.parent.name.split("-")[0]) not in declared: continue
+        modules = re.findall(r"(?m)^(\w+)(?:/[^,\n]*)?\.py,", record.read_text(errors="replace"))
+        if len(modules) <= small_files_max: yield from modules
+
 wanted = imports_in(sources_in(Path.cwd(), skipped.match), rb"[ \t]*")
 wanted |= {"pytest", "coverage"} | {one.stem for one in site.glob("pytest_*")}
+wanted.update(small_declared_modules())
 seen, files = set(), []
 while wanted - seen:
     name = min(wanted - seen)
