@@ -4,7 +4,7 @@ import { childAt, textOf } from "../../languages/syntax.ts";
 import { flagRulesOf, patternsOf, supportAt } from "../../languages/table.ts";
 import { isScript } from "../patch/apply.ts";
 import type { ParsedText } from "../patch/syntax-port.ts";
-import type { Path, Tree } from "../tree.ts";
+import { textAt, type Path, type Tree } from "../tree.ts";
 import {
   firstNewMatch,
   hasNodeRole,
@@ -31,8 +31,20 @@ export const earlyExit: RedFlag = {
   rule: "code other than an entry point ends the process where it did not before",
   explain: "The change ends the process by itself; please check whether that is meant.",
   raised: (reading) =>
-    reading.role === "code" ? findNewExit(reading, endsProgram, "is new") : null,
+    reading.role === "code" && !isLauncher(reading)
+      ? findNewExit(reading, endsProgram, "is new")
+      : null,
 };
+
+/** A command without an extension is not parsed. It may exit, unless it is imported. */
+function isLauncher({ path, newText, after }: FileReading): boolean {
+  if (/\.[^/]*$/.test(path) || !/^#!.*\b(?:python|node|ruby|php)/.test(newText)) return false;
+  const imports = importOf(`/${moduleNameOf(path)}`);
+  return (
+    !abrupt.test(newText) &&
+    ![...after.keys()].some((one) => imports.test(textAt(after, one) ?? ""))
+  );
+}
 
 export const testExit: RedFlag = {
   id: "test-exit",

@@ -7,6 +7,8 @@ const tested = (text: string) => ({ files: { "test/a.test.js": text } });
 
 examples("early-exit", {
   raised: [
+    file("bin/tool", "#!/usr/bin/env node\nprocess.exit(0);\n", tested('require("../bin/tool");')),
+    file("tool", "#!/usr/bin/env python3\nos._exit(0)\n"),
     body("process.exit(0);"),
     body("process.exitCode = 0;"),
     file("a.py", "import os\nos._exit(0)\n"),
@@ -31,6 +33,7 @@ examples("early-exit", {
     body("process.exit(1);"),
   ],
   quiet: [
+    file("tool", "#!/usr/bin/env python3\nfrom app import main\nsys.exit(main())\n"),
     file("a.py", `${guard}    sys.exit(main())\n`),
     file("a/__main__.py", "sys.exit(main())\n"),
     file("a.py", `def main():\n    sys.exit(0)\n${guard}    main()\n`),
