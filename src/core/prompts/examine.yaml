@@ -124,7 +124,8 @@ examinerForm: |-
   surprise: A duration with a leading space, which was accepted, now throws a SyntaxError.
   call: parse(" 5s")
   fault: in the past tense, one that you corrected in the version that you took.
-  or: a line for each other reading. The decision's call must give another result under each.
+  or: a line for each other reading. The decision's call must give another result under each,
+  with input laid out as in the issue's examples.
   surprise: a change that you accept in what works today, other than the reported bug itself. Say who
   meets it, and what happens before and after. Add a quote only if the issue asks for it.
   Quorum runs the tests when you answer, and each call before and after your correction.
