@@ -17,6 +17,8 @@ import { splitSentences, wordsOf } from "../text/sentences.ts";
 import { plainIn } from "./markdown.ts";
 
 const subjectCharsMax = 72;
+/** More would not fit with the decisions that they are about. */
+const answersMax = 3;
 /** Of the whole message, with its subject and trailers. */
 const wordsMax = { usual: 100, smallFix: 50 };
 
@@ -31,7 +33,8 @@ export function commitMessage(run: Run, i: number): string {
   const id = plainIn(run, unit.id, 12);
   const { title, reasons } = purposeOf(run, unit, i);
   const titleOf = (max: number) => plainIn(run, title, max) || `Unit ${id}`;
-  const subject = conventionalTitleOf(run, titleOf(120), i) ?? titleOf(subjectCharsMax);
+  const subject =
+    conventionalTitleOf(run, titleOf(120), i) ?? withoutCutWord(titleOf(subjectCharsMax));
   const trailers = [`Quorum-Run: ${run.started.run}`, `Quorum-Unit: ${id}`, ...creditsOf(run)];
   const isSmall = (winnerOf(run.units[i]) ?? unit).lines <= smallFixLinesMax;
   const room = wordsMax[isSmall ? "smallFix" : "usual"] - countWords([subject, ...trailers]);
@@ -41,6 +44,8 @@ export function commitMessage(run: Run, i: number): string {
   const body = fitSentences(paragraphs, room).map(wrapParagraph);
   return [subject, ...body, trailers.join("\n")].join("\n\n");
 }
+
+const withoutCutWord = (subject: string): string => subject.replace(/,? \S{0,20}…$/u, "…");
 
 /** The first commit says what the unit does, and a later one what was asked or what failed. */
 function purposeOf(run: Run, unit: Unit, i: number) {
@@ -78,7 +83,9 @@ const isSamePatch = (a: Winner, b: Winner): boolean =>
 
 function requestsIn({ by, text, summary = text, thread, answers }: Remark): readonly string[] {
   if (answers) {
-    return answers.map(({ answer, decision }) =>
+    const changes = answers.filter(({ isKept }) => !isKept);
+    if (changes.length > answersMax) return [`${by} overruled ${changes.length} decisions.`];
+    return changes.map(({ answer, decision }) =>
       [`${by} decided: ${withFullStop(answer)}`, decision && `Before: ${decision}`].join(" "),
     );
   }

@@ -70,6 +70,15 @@ it.each<[Partial<Remark>, string]>([
     { answers: [{ decision: "Halves go up.", answer: "down" }] },
     "ann decided: down. Before: Halves go up.",
   ],
+  [
+    {
+      answers: [
+        ...["A", "B", "C", "D"].map((decision) => ({ decision, answer: "no" })),
+        { decision: "E", answer: "E", isKept: true as const },
+      ],
+    },
+    "ann overruled 4 decisions.",
+  ],
 ])("says what was asked: %j", (remark, reason) => {
   const round = {
     pull: 12,
@@ -114,4 +123,10 @@ it("stays short and harmless wherever its lines break", () => {
       );
     }),
   );
+});
+
+it("shortens a long subject between words", () => {
+  const title = "Expand the macros of a preamble, and convert images, containers, numbers and more";
+  const units = run.plan.units.map((unit) => ({ ...unit, title }));
+  expect(commitMessage({ ...run, plan: { units } }, 0)).toMatch(/^Expand .* containers…\n/u);
 });
