@@ -157,11 +157,8 @@ function childWait(run: Run, i: number, { child, omission }: UnitState): Wait {
   const { standing, because, budget, merged, units } = child.view;
   if (standing === "waiting" && !isFundable(run, child)) {
     const ask = budget ? budgetAsk(run, budget) : `Follow the instructions in ${place}.`;
-    return wait(
-      "person",
-      `${run.started.backlog ? "" : `is handled by a child run in ${place}, which `}needs you: ${because}`,
-      ask,
-    );
+    const where = run.started.backlog ? "" : `is handled by a child run in ${place}, which `;
+    return wait("person", `${where}needs you: ${because}`, ask);
   }
   if (run.started.backlog) return wait("agents", `is in progress: ${because}`);
   const so = units === 0 ? because : `${merged} of ${many(units, "unit")} merged`;

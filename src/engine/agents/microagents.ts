@@ -16,7 +16,7 @@ import { variantOf } from "../../core/run/sample-origin.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { affectedTests } from "../../core/verify/affected-tests.ts";
-import { needsQuestion, parseNeeds } from "../../features/backlog/prompts.ts";
+import { needsQuestion, parseNeeds } from "../../features/backlog/engine/needs.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import { refuseMistypedContracts } from "../../features/contracts/engine.ts";
 import { flagManual } from "../../features/manual-commits/engine.ts";

@@ -87,7 +87,7 @@ const outlivesCall: OutlivesCall = (name, fn, code, parsed) =>
 
 const todoOption = /[{,]\s*todo\s*(?=[:,}])/;
 
-/** These take no options for a test. Tables of cases often honour `skip` and `only` all the same. */
+/** These take no options for a test. Tables of cases often honour `skip` and `only` anyway. */
 const idleSkips = (testCommand: string): readonly RegExp[] =>
   /^(?:npx )?(?:mocha|jest|jasmine)(?: [^;&|\n]*)?$/.test(testCommand) ? [todoOption] : [];
 

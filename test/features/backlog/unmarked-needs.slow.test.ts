@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
 import { no } from "../../../src/core/kernel.ts";
 import type { Agents } from "../../../src/engine/agents/agents.ts";
-import { parseNeeds } from "../../../src/features/backlog/prompts.ts";
+import { parseNeeds } from "../../../src/features/backlog/engine/needs.ts";
 import { planOf } from "../../core/run/facts.ts";
 import { realAgents } from "../../engine/real.ts";
 import { minute } from "../../engine/stage.ts";

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { packageFile } from "../../../src/core/package-files.ts";
 
-it("compiles what is imported, also indirectly, or declared and small, but no large tool and no test", () => {
+it("compiles what is imported, or declared and small, but no large tool and no test", () => {
   const folder = mkdtempSync(join(tmpdir(), "precompile-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const site = ".venv/lib/python3/site-packages";

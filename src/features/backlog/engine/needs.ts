@@ -1,10 +1,10 @@
 // The question of which unfinished issues the next one builds on, and how its answer is read.
-import type { AgentQuestion } from "../../core/prompts/question.ts";
-import type { Run } from "../../core/run/state.ts";
-import { clipText } from "../../core/text/clip.ts";
-import { openPrompts } from "../../core/text/templates.ts";
-import { withoutIssueTasks } from "./model.ts";
-import { issueOfPart, overtakenParts } from "./run/parts.ts";
+import type { AgentQuestion } from "../../../core/prompts/question.ts";
+import type { Run } from "../../../core/run/state.ts";
+import { clipText } from "../../../core/text/clip.ts";
+import { openPrompts } from "../../../core/text/templates.ts";
+import { withoutIssueTasks } from "../model.ts";
+import { issueOfPart, overtakenParts } from "../run/parts.ts";
 
 const prompts = openPrompts("src/features/backlog/prompts.yaml");
 
