@@ -16,6 +16,7 @@ forLaterIssue: >-
 forFinishedWork: >-
   Later issues were built on the guesses of earlier ones. So a maintainer's answer holds also in the
   code, tests and documents of all later issues, wherever they follow or copy the old reading.
+  What a later issue itself demands for its own feature is no copy, and stays.
 
 lookUps: >-
   Only a part of the series is shown. For more, reply with nothing but lines such as `READ #12` (an
