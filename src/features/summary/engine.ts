@@ -48,7 +48,10 @@ export function withSummary(
   const isLater = isFollowUp(run, index);
   const usual = features.flatMap((feature) => feature.authorFields?.(run) ?? []);
   const fields = isLater
-    ? [followUpSummary, ...usual.filter(({ name }) => name !== "summary")]
+    ? [
+        followUpSummary(account.summary ? task.round : 0),
+        ...usual.filter(({ name }) => name !== "summary"),
+      ]
     : usual;
   const earlier = isLater ? limitationsIn(run) : (backlog?.limits ?? []);
   const sections = [...asked.sections, ...(isLater ? [pullSection(run)] : limitSections(earlier))];

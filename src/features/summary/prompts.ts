@@ -25,7 +25,10 @@ export const summaryFields = [
 ];
 
 /** For the author of a later commit on a pull request that people have seen. */
-export const followUpSummary = { name: "summary", instruction: prompts("laterSummary") };
+export const followUpSummary = (round: number) => ({
+  name: "summary",
+  instruction: round > 0 ? prompts("correctedLaterSummary") : prompts("laterSummary"),
+});
 
 export const overviewRules = { write: prompts("overview"), keep: prompts("keepOverview") };
 

@@ -22,5 +22,9 @@ keepOverview: >-
   The overview stays. If your edit makes any of it untrue, write all of it again, at the same length,
   between the lines <overview> and </overview>.
 
+correctedLaterSummary: >-
+  leave this out, unless the summary so far is no longer true. It describes the whole commit, and not
+  your correction of it
+
 laterSummary: >-
   what your edit changes, in one sentence of at most 15 words

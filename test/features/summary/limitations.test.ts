@@ -111,3 +111,14 @@ it("lets a voter drop what is listed already, after a vote that stands", async (
   expect(heard.join()).toContain("No weeks.");
   expect(answer).toEqual({ kind: "vote", objections: [], remote: [] });
 });
+
+it.each([
+  [0, "what your edit changes"],
+  [1, "the whole commit"],
+])("asks in round %i of a later commit for a summary of %s", async (round, asked) => {
+  const place = workplace();
+  const run = { ...place.run, amendments: { from: 0, attempts: 0 } };
+  const task = { ...examining({ ...patchOf(swap(right)), summary: "Apply the answers." }), round };
+  const { prompts } = await ask({ ...place, run }, task, "ANSWER as it is");
+  expect(JSON.stringify(prompts[0])).toContain(asked);
+});
