@@ -6,7 +6,7 @@ import { openPrompts } from "../../../core/text/templates.ts";
 import { withoutIssueTasks } from "../model.ts";
 import { issueOfPart, overtakenParts } from "../run/parts.ts";
 
-const prompts = openPrompts("src/features/backlog/prompts.yaml");
+const prompts = openPrompts("src/features/backlog/engine/needs.yaml");
 
 const [nextCharsMax, unfinishedCharsMax, parentCharsMax] = [8000, 16_000, 4000];
 
