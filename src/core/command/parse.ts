@@ -229,7 +229,7 @@ export function linesOf(comment: string): readonly Line[] {
       isQuote: isPlain && isQuote,
       isOwn: isPlain && !isQuote && !/^(?: {4}| {0,3}\t)/.test(text),
     });
-    if (!isPlain || !isQuote) trackMarkup(open, text);
+    if (text !== "" && (!isPlain || !isQuote)) trackMarkup(open, text);
   }
   return lines;
 }
