@@ -25,7 +25,7 @@ export function findOwnTests(cases: readonly string[], unit: PartResult["unit"],
   );
   const isUnsure = editsBaseTests(unit, base);
   const [added, rewritten] = [cases.map(titleOf), unit.outdated.map(titleOf)];
-  return [...new Set([...added, ...rewritten])]
+  return [...new Set(added)]
     .filter((title) => !(isUnsure && rewritten.includes(title)))
     .filter((title) => !texts.some((text) => text.includes(title)));
 }
