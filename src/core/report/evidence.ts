@@ -38,6 +38,7 @@ export function weakerEvidence(test: TestCommand, hasCi?: boolean): string | nul
   }
   if (!test.part) return null;
   const seconds = Math.round((test.time?.limitMs ?? 0) / 1000);
+  const excess = test.part.printsTooMuch ? "prints too much" : `takes more than ${seconds} s`;
   const rest =
     hasCi === undefined
       ? "CI must run the rest; without CI, as in a local run, a person must approve each change"
@@ -45,7 +46,7 @@ export function weakerEvidence(test: TestCommand, hasCi?: boolean): string | nul
         ? "CI must pass the rest"
         : "No CI is known to run the rest, so a person must approve each change";
   return (
-    `named tests, in part. The whole suite takes more than ${seconds} s, so the sandbox runs ` +
+    `named tests, in part. The whole suite ${excess}, so the sandbox runs ` +
     `the new and the affected tests. ${rest}.`
   );
 }

@@ -32,12 +32,14 @@ export interface TestCommand extends FoundCommand {
   readonly isBuildOnly?: true;
   /** Beside `isBuildOnly`: there are tests, and this says how their command fails on the base. */
   readonly redBase?: string;
-  /** The whole suite takes longer than the limit, so each job runs only some of its files. */
+  /** The whole suite exceeds a limit, so each job runs only some of its files. */
   readonly part?: {
     /** The size of the test files that fit into one job. */
     readonly charsMax: number;
     /** A workflow runs the suite on pushes or pull requests. */
     readonly isInWorkflows: boolean;
+    /** The limit is that on output, and not that on time. */
+    readonly printsTooMuch?: true;
   };
   /** Test files that hang on the base, or end its run early. No job has them. */
   readonly setAside?: readonly Path[];

@@ -251,6 +251,17 @@ async function tryCandidate(test: TestCommand, search: Search): Promise<Trial | 
 const isTimedOut = ({ outcome }: Trial): boolean =>
   outcome.kind === "limit" && outcome.which === "wall";
 
+/** The names of a hundred thousand tests are more than the sandbox keeps. */
+const printsTooMuch = (trial: Trial): boolean =>
+  trial.outcome.kind === "limit" && trial.outcome.which === "output" && showsPassingTests(trial);
+
+/** A quieter spelling of a suite is worth a try if that is quick, or the only way. */
+const needsParts = (trial: Trial, { project }: Search): boolean =>
+  isTimedOut(trial) ||
+  (trial.outcome.ms > repeatMsMax &&
+    printsTooMuch(trial) &&
+    samplePart(project.base.tree, suiteOf(trial.test, project)).deletions.length > 0);
+
 async function tryAll(
   candidates: readonly TestCommand[],
   styled: PreparedStyle | Promise<PreparedStyle>,
@@ -286,7 +297,7 @@ async function tryInOrder(candidates: readonly TestCommand[], search: Search) {
     trials.push(trial);
     search.progress.tried?.(trial);
     // The other candidates are other spellings of this suite, or small parts of it.
-    if (isTimedOut(trial)) break;
+    if (needsParts(trial, search)) break;
     if (isVerbose || test.byExitCode || search.settings.isChildRun) continue;
     verbose = verboseForms(trial);
     queue.splice(i + 1, 0, ...verbose);
@@ -325,7 +336,9 @@ async function tryWeaker(
     plain = await tryPlantedFault(trial, search);
     if ("kind" in plain || plain.problem === null) return plain;
   }
-  return isUntested(trials, search) ? await tryChecks(trials, search) : (part ?? plain);
+  if (isUntested(trials, search)) return tryChecks(trials, search);
+  const large = trials.find(printsTooMuch);
+  return part ?? (large && (await tryPart(large, search))) ?? plain;
 }
 
 /** The suite without the files that hang or end it early; null where that does not help. */
@@ -363,20 +376,23 @@ async function tryPart(whole: Trial, search: Search): Promise<Trial | FailedInsp
   const { tree } = project.base;
   const { files, deletions } = samplePart(tree, suiteOf(whole.test, project));
   // A complete report means that the tests were over, and something else kept the process alive.
-  if (deletions.length === 0 || whole.report.complete) return null;
+  if (deletions.length === 0 || (isTimedOut(whole) && whole.report.complete)) return null;
   if (whole.test.part || settings.isChildRun) return null;
   const part = {
     charsMax: 0,
     isInWorkflows: workflowsRunSuite(tree, project.folder ?? "", whole.test),
+    ...(!isTimedOut(whole) && ({ printsTooMuch: true } as const)),
   };
   const trial = await tryCommand({ ...whole.test, part }, search);
   if ("kind" in trial || trial.problem !== null) return trial;
   if (!hasPassingTests(trial)) return null;
   const partMs = Math.min(partMsMax, jobOf(whole.test, search).limitMs / 3);
-  const bySample = (charsIn(tree, files) * partMs) / Math.max(1, trial.outcome.ms);
+  const partOutput = part.printsTooMuch ? whole.outcome.output.length / 4 : Infinity;
+  const fitting = (chars: number, { outcome: { ms, output } }: Trial): number =>
+    chars * Math.min(partMs / Math.max(1, ms), partOutput / Math.max(1, output.length));
+  const bySample = fitting(charsIn(tree, files), trial);
   // The sample may be quicker than the rest, which is known to need at least the whole limit.
-  const byWhole =
-    (charsIn(tree, suiteFilesIn(tree, project.folder)) * partMs) / Math.max(1, whole.outcome.ms);
+  const byWhole = fitting(charsIn(tree, suiteFilesIn(tree, project.folder)), whole);
   const { script, ...test } = whole.test;
   return {
     ...trial,

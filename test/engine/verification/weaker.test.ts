@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { sha } from "../../../src/core/kernel.ts";
+import { weakerEvidence } from "../../../src/core/report/evidence.ts";
 import { partFor } from "../../../src/core/verify/affected-tests.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import type { TestSettings } from "../../../src/core/verify/test-command-order.ts";
@@ -115,6 +116,35 @@ describe("a suite that runs into its limit", () => {
     expect(test).toMatchObject({ part: { charsMax: 250 }, script: { whole: null } });
     const again = await inspected(files, slow, { inheritedTest: test ?? undefined });
     expect([again.test?.part, again.jobs.map(isWhole)]).toEqual([test?.part, [false]]);
+  });
+
+  const flooded = (ms: number, start = passing) =>
+    ({ kind: "limit", which: "output", output: start.padEnd(4000), ms }) as const;
+
+  it.each([
+    [100, 500],
+    [1000, 200],
+  ])("on output, whose sample prints %i characters, gets parts of %i", async (size, charsMax) => {
+    const { test, jobs } = await inspected(files, (job) =>
+      isWhole(job) ? flooded(90_000) : ended(passing.padEnd(size)),
+    );
+    expect([jobs.map(isWhole), test?.part?.charsMax]).toEqual([[true, false], charsMax]);
+    expect(test && weakerEvidence(test)).toContain("The whole suite prints too much");
+  });
+
+  it("on output stays whole if it is quick, and has a quieter command", async () => {
+    const { test } = await inspected(files, ({ command }) =>
+      command.includes("--test-reporter") ? flooded(1) : ended(passing),
+    );
+    expect([test?.command, test?.part]).toEqual(["npm test", undefined]);
+  });
+
+  it.each([
+    [passing, "found"],
+    ["retrying", "unusable"],
+  ])("on output with every command, after %j, is %s", async (start, kind) => {
+    const loud = (job: SandboxJob) => (isWhole(job) ? flooded(1, start) : ended(passing));
+    expect((await inspected(files, loud)).result.kind).toBe(kind);
   });
 
   it.each([
