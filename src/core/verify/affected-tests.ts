@@ -1,6 +1,6 @@
 // Which test files run for a change: those that it can affect by their imports, and the part of a
 // long suite that fits into a job. The command never changes; the other test files are deleted.
-import { folderOf, joinInRepository } from "../../languages/modules.ts";
+import { folderOf } from "../../languages/modules.ts";
 import { anyOf } from "../../languages/red-flags.ts";
 import { supportAt, supportedLanguages } from "../../languages/table.ts";
 import { anyFile, anyProgram, moduleName } from "../../languages/testing.ts";
@@ -19,6 +19,7 @@ import {
   type Path,
   type Tree,
 } from "../tree.ts";
+import { groupsOf, isNamedIn, nameOf, testName, withNeeded } from "./needed-tests.ts";
 
 /** Runners load these files before every test, and Django its routes, without an import. */
 const sharedSetup = /(?:^|\/)(?:(?:conftest|urls)\.py|[^/]{0,40}setup[^/]{0,40}\.[cm]?[jt]sx?)$/iu;
@@ -121,11 +122,6 @@ const caseFile = anyOf(supportedLanguages.flatMap(({ testing }) => testing.stand
 
 const isCaseFile = memoizeByText((path) => caseFile.test(path));
 
-/** A file's name without its folder and its last extension. */
-const nameOf = memoizeByText((path) =>
-  path.slice(path.lastIndexOf("/") + 1, path.lastIndexOf(".")),
-);
-
 const isCaseData = (path: Path, content: unknown): boolean =>
   typeof content === "string" &&
   supportedLanguages.some(({ testing }) => testing.isCaseData?.(path, content));
@@ -143,8 +139,6 @@ const standaloneIn = selectPaths(
           typeof content === "string" && mode.startsWith("100") ? content : "",
         ) === true)),
 );
-
-const testName = /^(?:unit)?test_|_test$/u;
 
 /** The names such as `test_base` among a file's imports. */
 const testImportsOf = (path: Path, text: string): readonly string[] =>
@@ -640,54 +634,3 @@ export function partWith(
 
 const snapshotFile = /__snapshots__\/([^/]{1,255})\.snap$/u;
 const snapshotsIn = selectPaths((path) => snapshotFile.test(path));
-
-/** Adds the test files whose helpers these may use. */
-export function withNeeded(
-  paths: readonly Path[],
-  all: readonly Path[],
-  tree: Tree,
-): readonly Path[] {
-  const kept = new Set(paths);
-  const { byName, byFolder } = groupsOf(all);
-  // A set's iterator also visits what is added meanwhile.
-  for (const path of kept) {
-    const [text, testing] = [textAt(tree, path) ?? "", supportAt(path)?.testing];
-    const words = new Set(text.match(/[\w-]+(?:\.(?:test|spec)\b)?/gu));
-    // Files such as `test/retry.js` have names that any text may use as words.
-    const imports = testing?.importsIn?.(text) ?? [anyFile];
-    const isUsed = (other: Path): boolean =>
-      [moduleName(other), anyFile, anyProgram].some((name) => imports.includes(name)) &&
-      !meansNamesake(path, text, other) &&
-      (folderOf(other) === folderOf(path) || isNamedIn(text, other, all));
-    const named = [...words].flatMap((word) => byName.get(word) ?? []).filter(isUsed);
-    const beside = testing?.compiledTests?.sharesFolder ? byFolder.get(folderOf(path)) : [];
-    for (const other of [...named, ...(beside ?? [])]) kept.add(other);
-  }
-  return [...kept];
-}
-
-/** Whether the text has paths with the other file's name, but all lead to another folder. */
-function meansNamesake(path: Path, text: string, other: Path): boolean {
-  const paths = (text.match(/(?<=["'])[\w@#~./-]{1,200}(?=["'])/gu) ?? []).filter(
-    (one) => one.includes("/") && moduleName(one) === moduleName(other),
-  );
-  const leadsAway = (one: string): boolean =>
-    one.startsWith("../") && joinInRepository(folderOf(path), folderOf(one)) !== folderOf(other);
-  return paths.length > 0 && paths.every(leadsAway);
-}
-
-const namesakesMax = 5;
-
-/** Where every folder has its `test.ts`, only the name with the folder means one of them. */
-function isNamedIn(text: string, path: Path, all: readonly Path[]): boolean {
-  const [name, folder] = [nameOf(path), folderOf(path).split("/").at(-1)];
-  const isCommon = (groupsOf(all).byName.get(name)?.length ?? 0) > namesakesMax;
-  return (isCommon ? [`${folder}/${name}`, `${folder}.${name}`] : [name]).some((one) =>
-    text.includes(one),
-  );
-}
-
-const groupsOf = memoizeWeakly((all: readonly Path[]) => ({
-  byName: Map.groupBy(all, (path) => nameOf(path)),
-  byFolder: Map.groupBy(all, (path) => folderOf(path)),
-}));

@@ -10,9 +10,9 @@ import {
   partWith,
   samplePart,
   suiteFilesIn,
-  withNeeded,
   type SuitePart,
 } from "../../../core/verify/affected-tests.ts";
+import { withNeeded } from "../../../core/verify/needed-tests.ts";
 import { shortList } from "../../../core/verify/compare-reports.ts";
 import { hiddenCodeAdvice, mayShowHiddenCode } from "../../../core/verify/dependencies.ts";
 import { steadyBaseline } from "../../../core/verify/flaky-and-outdated-tests.ts";
