@@ -57,6 +57,7 @@ function durationNote(
   shellMs: number,
 ): readonly string[] {
   if (!time || isBuildOnly || (!part && time.baseMs <= longMs)) return [];
+  if (part?.printsTooMuch) return [prompts("loudSuite")];
   const takes = part
     ? `more than ${secondsText(time.limitMs)}`
     : `about ${secondsText(time.baseMs)}`;

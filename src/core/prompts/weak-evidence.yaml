@@ -27,6 +27,10 @@ longSuite: >-
   The whole suite takes {{takes}}, and a shell command is stopped after {{shellLimit}}. Run only
   single test files yourself. Quorum runs those that your change affects.
 
+loudSuite: >-
+  The whole suite prints more than Quorum can read. Run only single test files yourself. Quorum runs
+  those that your change affects.
+
 setAside: >-
   These test files hang or crash on today's code and are never run, so put no tests there:
   {{files}}. Your shell has them only in Git's history.

@@ -34,8 +34,8 @@ export function withNeeded(
     const isUsed = (other: Path): boolean =>
       (imports.includes(moduleName(other)) || (mayLoadAny && namesAsFile(text, other))) &&
       !meansNamesake(path, text, other) &&
-      !meansOtherPackage(text, other, all) &&
-      (folderOf(other) === folderOf(path) || isNamedIn(text, other, all));
+      (folderOf(other) === folderOf(path) || isNamedIn(text, other, all)) &&
+      !meansOtherPackage(text, other, all);
     const named = [...words].flatMap((word) => byName.get(word) ?? []).filter(isUsed);
     const beside = testing?.compiledTests?.sharesFolder ? byFolder.get(folderOf(path)) : [];
     for (const other of [...named, ...(beside ?? [])]) kept.add(other);
@@ -43,12 +43,12 @@ export function withNeeded(
   return [...kept];
 }
 
-/** A script's name that is an ordinary word must end a path, or the arguments of a call. */
+/** A script's name that is an ordinary word counts only in a path, a command or quotes. */
 function namesAsFile(text: string, path: Path): boolean {
   const name = /(?:^|\/)([a-z-]{1,50})\.[cm]?[jt]sx?$/u.exec(path)?.[1];
   if (name === undefined) return true;
   const quote = "[\"'`]";
-  const forms = [`\\b${name}\\.[cm]?[jt]s`, `/${name}\\b`, `${quote}${name}${quote},?\\s*[)\\]]`];
+  const forms = [`\\b${name}\\.[cm]?[jt]s`, `(?:/|\\bnode )${name}\\b`, quote + name + quote];
   return new RegExp(forms.join("|"), "u").test(text);
 }
 

@@ -292,9 +292,10 @@ export function causeIn(output: string): string {
   for (const cause of causes) {
     const found = lines.find((line) => cause.test(line));
     if (found === undefined) continue;
-    // Cargo says first what failed, and then why.
+    // Cargo and Rollup say first what failed, and then why.
     const [next, reason] = lines.slice(lines.indexOf(found) + 1);
-    const text = next === "Caused by:" && reason ? `${found}: ${reason}` : found;
+    const whole = next && found.endsWith(":") ? `${found} ${next}` : found;
+    const text = next === "Caused by:" && reason ? `${found}: ${reason}` : whole;
     return clipText(text.replace(/ [{[]$/u, ""), charsMax);
   }
   return clipText(lines.at(-1) ?? all.at(-1) ?? "", charsMax);

@@ -255,11 +255,15 @@ const isTimedOut = ({ outcome }: Trial): boolean =>
 const printsTooMuch = (trial: Trial): boolean =>
   trial.outcome.kind === "limit" && trial.outcome.which === "output" && showsPassingTests(trial);
 
-/** A quieter spelling of a suite is worth a try if that is quick, or the only way. */
+/**
+ * A quieter spelling of a suite is worth a try if that is quick, or the only way, or if the suite
+ * is green and so could count by its exit code.
+ */
 const needsParts = (trial: Trial, { project }: Search): boolean =>
   isTimedOut(trial) ||
   (trial.outcome.ms > repeatMsMax &&
     printsTooMuch(trial) &&
+    countsSoFar(trial.outcome.output).failed > 0 &&
     samplePart(project.base.tree, suiteOf(trial.test, project)).deletions.length > 0);
 
 async function tryAll(
@@ -338,7 +342,7 @@ async function tryWeaker(
   }
   if (isUntested(trials, search)) return tryChecks(trials, search);
   const large = trials.find(printsTooMuch);
-  return part ?? (large && (await tryPart(large, search))) ?? plain;
+  return (large && (await tryPart(large, search))) ?? part ?? plain;
 }
 
 /** The suite without the files that hang or end it early; null where that does not help. */

@@ -105,3 +105,9 @@ it("adds Cargo's reason to its error", () => {
   const text = "error: failed to parse manifest\n\nCaused by:\n  it needs nightly\n  See the book";
   expect(causeIn(text)).toBe("error: failed to parse manifest: it needs nightly");
 });
+
+it("adds the line that an error announces with a colon", () => {
+  expect(causeIn("Error: the build failed:\n  no entry\n  See the log")).toBe(
+    "Error: the build failed: no entry",
+  );
+});

@@ -24,6 +24,8 @@ it.each([
   ['require(name); it("is strict", f);', false],
   ['import { make } from "./strict";', true],
   ['require(join(__dirname, "strict"));', true],
+  ['for (const one of ["strict", "loose"]) require("./" + one);', true],
+  ['require("node:child_process").execSync("node strict");', true],
   ['require(__dirname + "/strict");', true],
   ['require("node:child_process").fork("strict.js", []);', true],
   ['require("node:child_process").spawn("node", ["strict"]);', true],

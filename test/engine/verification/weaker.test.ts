@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { sha } from "../../../src/core/kernel.ts";
+import { checksSection } from "../../../src/core/prompts/weak-evidence.ts";
 import { weakerEvidence } from "../../../src/core/report/evidence.ts";
 import { partFor } from "../../../src/core/verify/affected-tests.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
@@ -118,6 +119,7 @@ describe("a suite that runs into its limit", () => {
     expect([again.test?.part, again.jobs.map(isWhole)]).toEqual([test?.part, [false]]);
   });
 
+  const red = "ok 1 - a\nnot ok 2 - b\n";
   const flooded = (ms: number, start = passing) =>
     ({ kind: "limit", which: "output", output: start.padEnd(4000), ms }) as const;
 
@@ -126,15 +128,19 @@ describe("a suite that runs into its limit", () => {
     [1000, 200],
   ])("on output, whose sample prints %i characters, gets parts of %i", async (size, charsMax) => {
     const { test, jobs } = await inspected(files, (job) =>
-      isWhole(job) ? flooded(90_000) : ended(passing.padEnd(size)),
+      isWhole(job) ? flooded(90_000, red) : ended(passing.padEnd(size)),
     );
     expect([jobs.map(isWhole), test?.part?.charsMax]).toEqual([[true, false], charsMax]);
     expect(test && weakerEvidence(test)).toContain("The whole suite prints too much");
+    expect(checksSection(test ?? undefined, 1)[1]).toContain("The whole suite prints more than");
   });
 
-  it("on output stays whole if it is quick, and has a quieter command", async () => {
+  it.each([
+    ["quick", flooded(1, red)],
+    ["green", flooded(90_000)],
+  ])("on output stays whole if it is %s, and has a quieter command", async (_, outcome) => {
     const { test } = await inspected(files, ({ command }) =>
-      command.includes("--test-reporter") ? flooded(1) : ended(passing),
+      command.includes("--test-reporter") ? outcome : ended(passing),
     );
     expect([test?.command, test?.part]).toEqual(["npm test", undefined]);
   });
