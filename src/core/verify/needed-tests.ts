@@ -57,7 +57,7 @@ function meansOtherPackage(text: string, other: Path, all: readonly Path[]): boo
   const name = nameOf(other);
   if (!testName.test(name) || /\W/u.test(name)) return false;
   const uses = text.matchAll(new RegExp(`\\b(?:(\\w{1,100})\\.)?${name}\\b`, "gu"));
-  return [...new Set(uses.map((use) => use[1]))].every((parent) => {
+  return [...new Set(Array.from(uses, (use) => use[1]))].every((parent) => {
     const isMeant = (one: Path) =>
       `/${folderOf(one)}/${nameOf(one)}/`.includes(`/${parent}/${name}/`);
     return parent !== undefined && !isMeant(other) && all.some(isMeant);
