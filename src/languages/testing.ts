@@ -37,6 +37,10 @@ export interface Testing {
   };
   /** The module names that a text imports. Absent where code is also loaded without an import. */
   readonly importsIn?: (text: string) => readonly string[];
+  /** The text without the paths of built-in modules, which could be taken for files. */
+  readonly withoutBuiltInPaths?: (text: string) => string;
+  /** Whether a text that contains the file's name may mean the file, not only the word. */
+  readonly namesAsFile?: (text: string, path: string) => boolean;
   /** Its runners put the file's path before the name of a test. */
   readonly namesStartWithFile?: true;
   /**

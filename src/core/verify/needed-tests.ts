@@ -12,9 +12,6 @@ export const nameOf = memoizeByText((path) =>
 
 export const testName = /^(?:unit)?test_|_test$/u;
 
-/** The end of `node:assert/strict` names no file of the repository. */
-const builtInPath = /\b(node:\w{1,30})\/\w{1,30}/gu;
-
 /** Adds the test files whose helpers these may use. */
 export function withNeeded(
   paths: readonly Path[],
@@ -25,8 +22,9 @@ export function withNeeded(
   const { byName, byFolder } = groupsOf(all);
   // A set's iterator also visits what is added meanwhile.
   for (const path of kept) {
-    const text = (textAt(tree, path) ?? "").replace(builtInPath, "$1");
     const testing = supportAt(path)?.testing;
+    const source = textAt(tree, path) ?? "";
+    const text = testing?.withoutBuiltInPaths?.(source) ?? source;
     const words = new Set(text.match(/[\w-]+(?:\.(?:test|spec)\b)?/gu));
     // Files such as `test/retry.js` have names that any text may use as words.
     const imports = testing?.importsIn?.(text) ?? [anyFile];
@@ -43,14 +41,8 @@ export function withNeeded(
   return [...kept];
 }
 
-/** A script's name that is an ordinary word counts only in a path, a command or quotes. */
-function namesAsFile(text: string, path: Path): boolean {
-  const name = /(?:^|\/)([a-z-]{1,50})\.[cm]?[jt]sx?$/u.exec(path)?.[1];
-  if (name === undefined) return true;
-  const quote = "[\"'`]";
-  const forms = [`\\b${name}\\.[cm]?[jt]s`, `(?:/|\\bnode )${name}\\b`, quote + name + quote];
-  return new RegExp(forms.join("|"), "u").test(text);
-}
+const namesAsFile = (text: string, path: Path): boolean =>
+  supportAt(path)?.testing?.namesAsFile?.(text, path) ?? true;
 
 /** Whether the name stands only in forms such as `api.test_base` that mean another test. */
 function meansOtherPackage(text: string, other: Path, all: readonly Path[]): boolean {

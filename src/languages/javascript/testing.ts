@@ -19,6 +19,18 @@ import {
 } from "./runners.ts";
 import { importsIn } from "./syntax.ts";
 
+/** The end of `node:assert/strict` names no file of the repository. */
+const builtInPath = /\b(node:\w{1,30})\/\w{1,30}/gu;
+
+/** A script's name that is an ordinary word counts only in a path, a command or quotes. */
+function namesAsFile(text: string, path: string): boolean {
+  const name = /(?:^|\/)([a-z-]{1,50})\.[cm]?[jt]sx?$/u.exec(path)?.[1];
+  if (name === undefined) return true;
+  const quote = "[\"'`]";
+  const forms = [`\\b${name}\\.[cm]?[jt]s`, `(?:/|\\bnode )${name}\\b`, quote + name + quote];
+  return new RegExp(forms.join("|"), "u").test(text);
+}
+
 const typeOnlyStatement = /^(?:\/[/*]|;$|(?:export |import )?(?:type|interface) [\w${])/u;
 
 const importsRunner = /(?:from |require\()["'](?:ava|node:test|tape?|uvu)["']/u;
@@ -115,6 +127,8 @@ export const testing: Testing = {
   ],
   withFailingTest,
   importsIn,
+  withoutBuiltInPaths: (text) => text.replace(builtInPath, "$1"),
+  namesAsFile,
   standalonePaths: /^(?!.*tap-snapshots\/).*[._](?:test|spec)\.[cm]?[jt]sx?$/,
   isStandalone: (path, text) =>
     /\.[cm]?[jt]sx?$/u.test(path) &&
