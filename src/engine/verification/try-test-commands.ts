@@ -255,17 +255,6 @@ const isTimedOut = ({ outcome }: Trial): boolean =>
 const printsTooMuch = (trial: Trial): boolean =>
   trial.outcome.kind === "limit" && trial.outcome.which === "output" && showsPassingTests(trial);
 
-/**
- * A quieter spelling of a suite is worth a try if that is quick, or the only way, or if the suite
- * is green and so could count by its exit code.
- */
-const needsParts = (trial: Trial, { project }: Search): boolean =>
-  isTimedOut(trial) ||
-  (trial.outcome.ms > repeatMsMax &&
-    printsTooMuch(trial) &&
-    countsSoFar(trial.outcome.output).failed > 0 &&
-    samplePart(project.base.tree, suiteOf(trial.test, project)).deletions.length > 0);
-
 async function tryAll(
   candidates: readonly TestCommand[],
   styled: PreparedStyle | Promise<PreparedStyle>,
@@ -301,7 +290,7 @@ async function tryInOrder(candidates: readonly TestCommand[], search: Search) {
     trials.push(trial);
     search.progress.tried?.(trial);
     // The other candidates are other spellings of this suite, or small parts of it.
-    if (needsParts(trial, search)) break;
+    if (isTimedOut(trial)) break;
     if (isVerbose || test.byExitCode || search.settings.isChildRun) continue;
     verbose = verboseForms(trial);
     queue.splice(i + 1, 0, ...verbose);

@@ -130,7 +130,7 @@ describe("a suite that runs into its limit", () => {
     const { test, jobs } = await inspected(files, (job) =>
       isWhole(job) ? flooded(90_000, red) : ended(passing.padEnd(size)),
     );
-    expect([jobs.map(isWhole), test?.part?.charsMax]).toEqual([[true, false], charsMax]);
+    expect([jobs.map(isWhole), test?.part?.charsMax]).toEqual([[true, true, false], charsMax]);
     expect(test && weakerEvidence(test)).toContain("The whole suite prints too much");
     expect(checksSection(test ?? undefined, 1)[1]).toContain("The whole suite prints more than");
   });
@@ -138,11 +138,20 @@ describe("a suite that runs into its limit", () => {
   it.each([
     ["quick", flooded(1, red)],
     ["green", flooded(90_000)],
+    ["slow and red", flooded(90_000, red)],
   ])("on output stays whole if it is %s, and has a quieter command", async (_, outcome) => {
     const { test } = await inspected(files, ({ command }) =>
       command.includes("--test-reporter") ? outcome : ended(passing),
     );
     expect([test?.command, test?.part]).toEqual(["npm test", undefined]);
+  });
+
+  it("on output runs in part if the quieter command fails without naming its tests", async () => {
+    const { test } = await inspected(files, (job) => {
+      if (!job.command.includes("--test-reporter")) return ended("1 test failed", 1, 90_000);
+      return isWhole(job) ? flooded(90_000, red) : ended(passing);
+    });
+    expect(test?.part).toMatchObject({ printsTooMuch: true });
   });
 
   it.each([
