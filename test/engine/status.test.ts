@@ -1,7 +1,8 @@
 // The status comment follows a long election, in virtual time.
 import { expect, it } from "vitest";
+import { defaultConfig } from "../../src/core/config/settings.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
-import { planOf, unit } from "../core/run/facts.ts";
+import { maintainer, planOf, unit } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
 /** Each agent of the unit works ten times as long as usual, with a call a minute. */
@@ -74,10 +75,12 @@ it("writes nothing while the run is idle", async () => {
   expect(one.run()).toMatchObject({ phase: { kind: "approval" }, published });
 });
 
+const never = new Promise<never>(() => {});
+
 /** The base's tests, or a command of the examiner, never end. */
 function stuckRun(on: "tests" | "command", { isShort = false, fails = false } = {}) {
   const written: string[] = [];
-  const never = new Promise<never>(() => {});
+  const shownToReader: string[] = [];
   const one = stage({
     plan: planOf(unit("u1")),
     sandbox: (usual) => (on === "tests" ? { run: () => never } : usual),
@@ -87,6 +90,10 @@ function stuckRun(on: "tests" | "command", { isShort = false, fails = false } = 
         if (action.task.role !== "examine") return usual.sample(action, place, call);
         if (on === "command") place.onStep?.("runs make @all");
         return never;
+      },
+      async interpret(_message, _place, _call, status) {
+        shownToReader.push(status);
+        return { ok: true, value: {} };
       },
     }),
     repository: (usual) => ({
@@ -99,7 +106,7 @@ function stuckRun(on: "tests" | "command", { isShort = false, fails = false } = 
       },
     }),
   });
-  return { one, written };
+  return { one, written, shownToReader };
 }
 
 it.each([
@@ -116,6 +123,57 @@ it.each([
   }
   expect(written.at(-1)).not.toContain("@all");
   expect(written.length).toBeLessThan(13);
+});
+
+it("names the base's tests while a finished plan waits for them", async () => {
+  const one = stage({
+    plan: planOf(unit("u1")),
+    config: { vote: defaultConfig.vote },
+    terms: { solvesIndependently: true },
+    sandbox: () => ({ run: () => never }),
+  });
+  await one.play(10 * minute);
+  expect(one.run().phase.kind).toBe("units");
+  expect(one.github.comments[0]?.body).toContain("Running the tests on the base branch.");
+});
+
+it("tells the reader of a question what takes so long", async () => {
+  const { one, shownToReader } = stuckRun("command");
+  await one.play(10 * minute);
+  const words = {
+    text: "@quorum why is this so slow?",
+    on: one.started.issue.number,
+    isAddressed: true,
+  } as const;
+  const sent = { at: one.time.now(), by: maintainer, key: "question" };
+  void one.engine().tell(one.started.run, { kind: "messageHeard", ...sent, words });
+  await one.play(minute);
+  expect(shownToReader).toEqual([expect.stringContaining("for an agent that runs make")]);
+});
+
+it.each([
+  ["drops a failure once the model replies again", true],
+  ["keeps a failure while the next call has no reply", false],
+])("%s", async (_, replies) => {
+  const busy = { kind: "faltered", because: "429", retryAfterMs: 5 * minute } as const;
+  let calls = 0;
+  const one = stage({
+    model: (usual) => ({
+      ...usual,
+      async sample(...all) {
+        calls += 1;
+        if (calls === 1) return busy;
+        return await (replies ? usual.sample(...all) : never);
+      },
+    }),
+    agents: (usual) => ({ ...usual, sample: (...all) => usual.sample(...all).then(() => never) }),
+  });
+  const isShown = () => one.github.comments[0]?.body.includes("**Retrying after:** 429");
+  await one.play(4 * minute);
+  expect(isShown()).toBe(true);
+  await one.play(5 * minute);
+  expect(calls).toBeGreaterThan(1);
+  expect(isShown()).toBe(!replies);
 });
 
 it("spends no scarce write on a long command", async () => {

@@ -11,15 +11,28 @@ import { unitWait } from "./waits.ts";
 
 const agents = (n: number): string => (n === 1 ? "an agent is" : `${n} agents are`);
 
+const baseActivity = (run: Run): string =>
+  isSettingUp(run)
+    ? "a setup agent is finding out how to run the tests"
+    : "running the tests on the base branch";
+
+function solversBeside(run: Run): string {
+  const { length } = earlySolutionActions(run);
+  return length > 0 ? `, and ${agents(length)} solving the issue` : "";
+}
+
+/** The plan stands, and no unit has begun. */
+export function startingActivity(run: Run): string {
+  if (run.baseTests !== "due" || run.branch.head !== null) return "starting the work";
+  return baseActivity(run) + (run.baseTrial ? solversBeside(run) : "");
+}
+
 export function briefingActivity(run: Run): string {
-  if (isSettingUp(run)) return "a setup agent is finding out how to run the tests";
-  if (run.baseTests === "due" && !run.baseTrial) return "running the tests on the base branch";
+  if (run.baseTests === "due" && !run.baseTrial) return baseActivity(run);
   const count = countBrief(run, run.briefing.election);
   const tasks = count.kind === "open" ? count.tasks : [];
   const verb = tasks[0]?.role === "brief" ? "writing" : "checking";
-  const solvers = earlySolutionActions(run).length;
-  const beside = solvers > 0 ? `, and ${agents(solvers)} solving the issue` : "";
-  return `${agents(tasks.length || 1)} ${verb} the plan${beside}`;
+  return `${agents(tasks.length || 1)} ${verb} the plan${solversBeside(run)}`;
 }
 
 const corrections: Readonly<Record<Exclude<TaskOf<"examine">["purpose"], "compare">, string>> = {
@@ -86,6 +99,8 @@ export interface Step {
   /** Continues "an agent that …"; null if none has reported. */
   readonly says: string | null;
   readonly since: Instant;
+  /** The model has replied since the action began. */
+  readonly hasReply?: true;
 }
 
 const awaited: Readonly<Partial<Record<ActionKind, string>>> = {

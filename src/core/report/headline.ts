@@ -21,7 +21,7 @@ import { actualSpend } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
 import { ciRouteOf } from "../run/unit/terms.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
-import { briefingActivity, unitsActivity } from "./activity.ts";
+import { briefingActivity, startingActivity, unitsActivity } from "./activity.ts";
 import { chooseAsk } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";
 import { noteMarkdown, sentence } from "./markdown.ts";
@@ -93,7 +93,7 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
       const waits = underWay.map((i) => unitWait(run, i));
       const held = waits.length > 0 && waits.every((w) => w.on === "person");
       if (held) return { state: "needs a person", doing: "the work is waiting for you" };
-      if (waits.length === 0) return { state: "working", doing: "starting the work" };
+      if (waits.length === 0) return { state: "working", doing: startingActivity(run) };
       const moving = underWay.filter((_, n) => waits[n]?.on !== "person");
       return { state: "working", doing: unitsActivity(run, moving) };
     }

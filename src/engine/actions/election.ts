@@ -3,6 +3,7 @@
 import type { Answer } from "../../core/election/election.ts";
 import { isLeftOut, leftOutFlag } from "../../core/election/solutions.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
+import type { Step } from "../../core/report/activity.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { continuationOf, isEarlySolutionAction } from "../../core/run/early-solutions.ts";
 import type { EventOf } from "../../core/run/event.ts";
@@ -136,14 +137,17 @@ export function openCalls(
   const drawn = drawFor(loaded.run, action, agents.models, conversation);
   const name = agents.models[drawn.how.model];
   const blind = new Set<string>();
-  const onStep = (step: string): void => {
-    if (loaded.steps.has(action)) loaded.steps.set(action, { says: step, since: context.now() });
+  const updateStep = (change: Partial<Step>): void => {
+    const step = loaded.steps.get(action);
+    if (step) loaded.steps.set(action, { ...step, ...change });
   };
+  const onStep = (says: string): void => updateStep({ says, since: context.now() });
   const caller = { drawn, unit, loaded, ports, spending, signal };
   const onWait = reportWaits(context, onStep);
   const call = openPaidCalls({ ...caller, onWait, action, modelName: name ?? "the model" });
   const paidCall: CallModel = async (prompt) => {
     const reply = await call(prompt);
+    updateStep({ hasReply: true });
     if (reply.kind === "answered" && reply.imagesLeftOut) blind.add(name ?? "");
     return reply;
   };

@@ -52,7 +52,8 @@ import {
   postGate,
   pushUnit,
 } from "./pull-request.ts";
-import { openBranch, openFinal, pollBranch, publishStatus } from "./run.ts";
+import { openBranch, openFinal, pollBranch } from "./run.ts";
+import { publishStatus } from "./status.ts";
 import { upgradeRun } from "./upgrade.ts";
 import { measureBranch, measureUnit, testBase, verifyUnit } from "./verification.ts";
 

@@ -1,30 +1,18 @@
-// The actions on the run as a whole: its branch, its final pull request and its status comment.
+// The actions on the run as a whole: its branch and its final pull request.
 import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
 import { readingOf } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { longestWait } from "../../core/report/activity.ts";
-import { noticesOf } from "../../core/report/comments-that-notify.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
 import { finalPull } from "../../core/report/pull-request.ts";
-import { statusComment } from "../../core/report/status-comment.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { gateCheckId, gateName, runBranch, statusMarker } from "../../core/run/names.ts";
-import {
-  hasAgentsAtWork,
-  progressOf,
-  statusRefreshAt,
-} from "../../core/run/poll-and-status-intervals.ts";
+import { gateCheckId, gateName, runBranch } from "../../core/run/names.ts";
 import { isDraftTarget } from "../../core/run/unit/merge-order-and-drafts.ts";
 import type { Tree } from "../../core/tree.ts";
-import { publishCheck } from "../../features/check/engine/pull-request.ts";
 import { finalGate } from "../../features/final-pull-request/report.ts";
 import { gatheredDoubts } from "../../features/final-pull-request/run/gate-and-approvals.ts";
-import { publishVote } from "../../features/vote/engine/pull-requests.ts";
-import { workInProgress } from "../loop/loaded-run.ts";
 import { OutsideError } from "../ports.ts";
-import { redact } from "../secrets.ts";
 import { changesBetween } from "../tree/merge.ts";
-import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
+import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
 import { detectBranchMove, missingBranchEvent, requireSecondLook } from "./outside-changes.ts";
 import { pollCi } from "./poll-ci.ts";
 
@@ -154,59 +142,8 @@ async function closeMergedUnits(action: ActionOf<"openFinal">, { run, github }: 
   for (const { number } of left) await github.close(number);
 }
 
-export async function publishStatus(
-  { revision }: ActionOf<"publish">,
-  context: ActionContext,
-): ActionOutcome<"publish"> {
-  const { run, github, now } = context;
-  if (run.started.check) {
-    const comment = await (run.started.check.pulls ? publishVote : publishCheck)(context);
-    return [{ kind: "published", at: now(), revision, comment }];
-  }
-  const steps = workInProgress(context.loaded, context.runs.loaded);
-  // Pushes and pull requests need the last writes. The old count makes the edit due again later.
-  const isOnlyProgress =
-    run.published?.revision === revision && (hasAgentsAtWork(run) || steps.length > 0);
-  if (run.published && isOnlyProgress && github.isShortOfWrites?.()) {
-    const { comment, progress = 0 } = run.published;
-    return [{ kind: "published", at: now(), revision, comment, progress }];
-  }
-  const { issue, run: id } = run.started;
-  const isAtWork = steps.length > 0 && statusRefreshAt(run) !== null;
-  const wait = longestWait(steps, now());
-  const text = isAtWork
-    ? statusComment({ ...run, at: now() }, wait && redact(wait))
-    : statusComment(run);
-  const comment = await github.comment(issue.number, statusMarker(id), text);
-  const shown = { at: now(), revision, comment, progress: progressOf(run) };
-  return [{ kind: "published", ...shown, ...(await postNotices(context, comment)) }];
-}
-
 const branchGoneError = (branch: string): OutsideError =>
   new OutsideError(`the branch ${branch} does not exist; create it again, then \`/quorum retry\``, {
     outcome: "none",
     lasting: true,
   });
-
-/**
- * Writes the comments that notify people. Throws OutsideError; a retry finds them by their markers.
- * @param status the id of the status comment, to which they link.
- * @returns the fields for the `published` event.
- */
-async function postNotices({ run, github }: GitHubContext, status: number) {
-  const { number } = run.started.issue;
-  const page = github.url ? `${github.url}/issues/${number}` : "";
-  const notices = noticesOf(run, `${page}#issuecomment-${status}`);
-  if (notices === null) return {};
-  // After a crash or a failure, the status comment may have been created without these words.
-  const isCreated = run.published === null && run.resumedAt === null && !run.retries.has("publish");
-  for (const { marker, body, pull } of isCreated ? [] : notices.comments) {
-    try {
-      await github.comment(pull ?? number, marker, body);
-    } catch (error) {
-      // A locked conversation takes no new comment, which is no reason to block the run.
-      if (!(error instanceof OutsideError && error.lasting)) throw error;
-    }
-  }
-  return { asked: notices.asked };
-}

@@ -51,8 +51,16 @@ export interface Agents {
   /** Whatever a model says becomes an answer, if a spoiled one. Lets errors of `call` through. */
   sample(action: ActionOf<"sample">, place: Workplace, call: CallModel): Promise<Answer>;
   observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
-  /** What a person's own words ask for, or why the model did not say. */
-  interpret?(message: Message, place: Workplace, call: CallModel): Promise<Result<Reading, string>>;
+  /**
+   * What a person's own words ask for, or why the model did not say.
+   * @param status the status comment as it reads now.
+   */
+  interpret?(
+    message: Message,
+    place: Workplace,
+    call: CallModel,
+    status: string,
+  ): Promise<Result<Reading, string>>;
   /** The numbers of the unfinished issues on which this one of a backlog builds. */
   findNeeds?(
     unit: number,

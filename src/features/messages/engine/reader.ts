@@ -1,7 +1,6 @@
 // What the reader of a message is shown: all that the person saw.
 import { helpReply } from "../../../core/command/replies.ts";
 import type { Section } from "../../../core/prompts/question.ts";
-import { statusComment } from "../../../core/report/status-comment.ts";
 import { explainRun } from "../../../core/report/why.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
@@ -16,13 +15,13 @@ import type { Reading } from "../model/message.ts";
 import { parseReading, readerQuestion } from "../prompts.ts";
 import type { Message } from "../run/state.ts";
 
-export const readerTaskFor = (message: Message, run: Run): ReaderTask<Reading> => ({
+export const readerTaskFor = (message: Message, run: Run, status: string): ReaderTask<Reading> => ({
   key: message.key,
-  asked: readerQuestion(message, sectionsFor(run, message)),
+  asked: readerQuestion(message, sectionsFor(run, message, status)),
   parse: parseReading,
 });
 
-function sectionsFor(run: Run, { on }: Message): readonly Section[] {
+function sectionsFor(run: Run, { on }: Message, status: string): readonly Section[] {
   const unit = run.single ? undefined : run.active.find((i) => run.units[i]?.pull === on);
   const patches = run.units
     .filter((_, i) => i === (unit ?? i))
@@ -36,7 +35,7 @@ function sectionsFor(run: Run, { on }: Message): readonly Section[] {
   const points = run.phase.kind === "approval" || decisions[0] ? [] : openPointsIn(run);
   return [
     ["issue", issueOf(run)],
-    ["Quorum's status and plan", clipText(statusComment(run), sectionCharsMax)],
+    ["Quorum's status and plan", clipText(status, sectionCharsMax)],
     ["what the run waits for", clipText(explainRun(run, run.at), 4000)],
     ["the commands that a maintainer can write", helpReply(null)],
     ["open points of the approved plan", points.map(pointMarkdown).join("\n")],

@@ -1,0 +1,73 @@
+// Writes the status comment, with what only this process knows of the work in progress.
+import { longestWait } from "../../core/report/activity.ts";
+import { noticesOf } from "../../core/report/comments-that-notify.ts";
+import { statusComment } from "../../core/report/status-comment.ts";
+import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import { statusMarker } from "../../core/run/names.ts";
+import {
+  hasAgentsAtWork,
+  progressOf,
+  statusRefreshAt,
+} from "../../core/run/poll-and-status-intervals.ts";
+import { publishCheck } from "../../features/check/engine/pull-request.ts";
+import { publishVote } from "../../features/vote/engine/pull-requests.ts";
+import { workInProgress } from "../loop/loaded-run.ts";
+import { OutsideError } from "../ports.ts";
+import { redact } from "../secrets.ts";
+import type { ActionContext, ActionOutcome, GitHubContext } from "./context.ts";
+
+export function currentStatus({ run, loaded, runs, now }: ActionContext): string {
+  const steps = workInProgress(loaded, runs.loaded);
+  if (steps.length === 0 || statusRefreshAt(run) === null) return statusComment(run);
+  // The journal keeps an agent's failure until its whole conversation has ended.
+  const retries = new Map(run.retries);
+  for (const [action, { hasReply }] of loaded.steps) if (hasReply) retries.delete(keyOf(action));
+  const wait = longestWait(steps, now());
+  return statusComment({ ...run, retries, at: now() }, wait && redact(wait));
+}
+
+export async function publishStatus(
+  { revision }: ActionOf<"publish">,
+  context: ActionContext,
+): ActionOutcome<"publish"> {
+  const { run, github, now } = context;
+  if (run.started.check) {
+    const comment = await (run.started.check.pulls ? publishVote : publishCheck)(context);
+    return [{ kind: "published", at: now(), revision, comment }];
+  }
+  const steps = workInProgress(context.loaded, context.runs.loaded);
+  // Pushes and pull requests need the last writes. The old count makes the edit due again later.
+  const isOnlyProgress =
+    run.published?.revision === revision && (hasAgentsAtWork(run) || steps.length > 0);
+  if (run.published && isOnlyProgress && github.isShortOfWrites?.()) {
+    const { comment, progress = 0 } = run.published;
+    return [{ kind: "published", at: now(), revision, comment, progress }];
+  }
+  const { issue, run: id } = run.started;
+  const comment = await github.comment(issue.number, statusMarker(id), currentStatus(context));
+  const shown = { at: now(), revision, comment, progress: progressOf(run) };
+  return [{ kind: "published", ...shown, ...(await postNotices(context, comment)) }];
+}
+
+/**
+ * Writes the comments that notify people. Throws OutsideError; a retry finds them by their markers.
+ * @param status the id of the status comment, to which they link.
+ * @returns the fields for the `published` event.
+ */
+async function postNotices({ run, github }: GitHubContext, status: number) {
+  const { number } = run.started.issue;
+  const page = github.url ? `${github.url}/issues/${number}` : "";
+  const notices = noticesOf(run, `${page}#issuecomment-${status}`);
+  if (notices === null) return {};
+  // After a crash or a failure, the status comment may have been created without these words.
+  const isCreated = run.published === null && run.resumedAt === null && !run.retries.has("publish");
+  for (const { marker, body, pull } of isCreated ? [] : notices.comments) {
+    try {
+      await github.comment(pull ?? number, marker, body);
+    } catch (error) {
+      // A locked conversation takes no new comment, which is no reason to block the run.
+      if (!(error instanceof OutsideError && error.lasting)) throw error;
+    }
+  }
+  return { asked: notices.asked };
+}
