@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/settings.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
+import { readerTaskFor } from "../../src/features/messages/engine/reader.ts";
 import { maintainer, planOf, unit } from "../core/run/facts.ts";
 import { minute, stage, type Stage } from "./stage.ts";
 
@@ -91,8 +92,8 @@ function stuckRun(on: "tests" | "command", { isShort = false, fails = false } = 
         if (on === "command") place.onStep?.("runs make @all");
         return never;
       },
-      async interpret(_message, _place, _call, status) {
-        shownToReader.push(status);
+      async interpret(message, _place, _call, status) {
+        shownToReader.push(readerTaskFor(message, status).asked.sections.join("\n"));
         return { ok: true, value: {} };
       },
     }),

@@ -103,6 +103,12 @@ export interface Step {
   readonly hasReply?: true;
 }
 
+/** A run as it is shown at this moment, with its `longestWait`. */
+export interface LiveStatus {
+  readonly run: Run;
+  readonly wait: string | null;
+}
+
 const awaited: Readonly<Partial<Record<ActionKind, string>>> = {
   sample: "an agent",
   readMessage: "an agent that reads a comment",

@@ -1,5 +1,5 @@
 // Writes the status comment, with what only this process knows of the work in progress.
-import { longestWait } from "../../core/report/activity.ts";
+import { longestWait, type LiveStatus } from "../../core/report/activity.ts";
 import { noticesOf } from "../../core/report/comments-that-notify.ts";
 import { statusComment } from "../../core/report/status-comment.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
@@ -16,14 +16,14 @@ import { OutsideError } from "../ports.ts";
 import { redact } from "../secrets.ts";
 import type { ActionContext, ActionOutcome, GitHubContext } from "./context.ts";
 
-export function currentStatus({ run, loaded, runs, now }: ActionContext): string {
+export function liveStatusOf({ run, loaded, runs, now }: ActionContext): LiveStatus {
   const steps = workInProgress(loaded, runs.loaded);
-  if (steps.length === 0 || statusRefreshAt(run) === null) return statusComment(run);
+  if (steps.length === 0 || statusRefreshAt(run) === null) return { run, wait: null };
   // The journal keeps an agent's failure until its whole conversation has ended.
   const retries = new Map(run.retries);
   for (const [action, { hasReply }] of loaded.steps) if (hasReply) retries.delete(keyOf(action));
   const wait = longestWait(steps, now());
-  return statusComment({ ...run, retries, at: now() }, wait && redact(wait));
+  return { run: { ...run, retries, at: now() }, wait: wait && redact(wait) };
 }
 
 export async function publishStatus(
@@ -44,7 +44,9 @@ export async function publishStatus(
     return [{ kind: "published", at: now(), revision, comment, progress }];
   }
   const { issue, run: id } = run.started;
-  const comment = await github.comment(issue.number, statusMarker(id), currentStatus(context));
+  const live = liveStatusOf(context);
+  const text = statusComment(live.run, live.wait);
+  const comment = await github.comment(issue.number, statusMarker(id), text);
   const shown = { at: now(), revision, comment, progress: progressOf(run) };
   return [{ kind: "published", ...shown, ...(await postNotices(context, comment)) }];
 }

@@ -5,6 +5,7 @@ import type { LostLines } from "../../core/patch/refit.ts";
 import type { Image, Prompt } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
 import type { RaisedFlag } from "../../core/red-flags/flag.ts";
+import type { LiveStatus } from "../../core/report/activity.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Change, Path, Tree } from "../../core/tree.ts";
@@ -51,15 +52,12 @@ export interface Agents {
   /** Whatever a model says becomes an answer, if a spoiled one. Lets errors of `call` through. */
   sample(action: ActionOf<"sample">, place: Workplace, call: CallModel): Promise<Answer>;
   observe(action: ActionOf<"observe">, place: Workplace): Promise<Observation>;
-  /**
-   * What a person's own words ask for, or why the model did not say.
-   * @param status the status comment as it reads now.
-   */
+  /** What a person's own words ask for, or why the model did not say. */
   interpret?(
     message: Message,
     place: Workplace,
     call: CallModel,
-    status: string,
+    status: LiveStatus,
   ): Promise<Result<Reading, string>>;
   /** The numbers of the unfinished issues on which this one of a backlog builds. */
   findNeeds?(

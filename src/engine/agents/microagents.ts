@@ -84,7 +84,7 @@ export function openAgents(
     check: (change, means) => examineChange(change, { ...means, syntax }),
     vote: (poll, means) => holdVote(poll, { ...means, syntax }),
     interpret: (message, place, call, status) =>
-      askReader(readerTaskFor(message, place.run, status), { ...place, read }, call),
+      askReader(readerTaskFor(message, status), { ...place, read }, call),
     findNeeds(unit, place, call) {
       const task = {
         key: `needs/${unit}`,

@@ -14,7 +14,7 @@ import type {
 } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { tryReading } from "../../../engine/actions/reading.ts";
-import { currentStatus } from "../../../engine/actions/status.ts";
+import { liveStatusOf } from "../../../engine/actions/status.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { changesNothing } from "../../decisions/model.ts";
@@ -75,7 +75,7 @@ function askModel(
   return tryReading(
     action,
     context,
-    (place, call) => agents.interpret?.(message, place, call, currentStatus(context)),
+    (place, call) => agents.interpret?.(message, place, call, liveStatusOf(context)),
     pushed,
   );
 }

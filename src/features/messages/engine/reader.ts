@@ -1,8 +1,9 @@
 // What the reader of a message is shown: all that the person saw.
 import { helpReply } from "../../../core/command/replies.ts";
 import type { Section } from "../../../core/prompts/question.ts";
+import type { LiveStatus } from "../../../core/report/activity.ts";
+import { statusComment } from "../../../core/report/status-comment.ts";
 import { explainRun } from "../../../core/report/why.ts";
-import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { issueOf } from "../../../engine/agents/assignment.ts";
@@ -15,13 +16,13 @@ import type { Reading } from "../model/message.ts";
 import { parseReading, readerQuestion } from "../prompts.ts";
 import type { Message } from "../run/state.ts";
 
-export const readerTaskFor = (message: Message, run: Run, status: string): ReaderTask<Reading> => ({
+export const readerTaskFor = (message: Message, status: LiveStatus): ReaderTask<Reading> => ({
   key: message.key,
-  asked: readerQuestion(message, sectionsFor(run, message, status)),
+  asked: readerQuestion(message, sectionsFor(status, message)),
   parse: parseReading,
 });
 
-function sectionsFor(run: Run, { on }: Message, status: string): readonly Section[] {
+function sectionsFor({ run, wait }: LiveStatus, { on }: Message): readonly Section[] {
   const unit = run.single ? undefined : run.active.find((i) => run.units[i]?.pull === on);
   const patches = run.units
     .filter((_, i) => i === (unit ?? i))
@@ -35,7 +36,7 @@ function sectionsFor(run: Run, { on }: Message, status: string): readonly Sectio
   const points = run.phase.kind === "approval" || decisions[0] ? [] : openPointsIn(run);
   return [
     ["issue", issueOf(run)],
-    ["Quorum's status and plan", clipText(status, sectionCharsMax)],
+    ["Quorum's status and plan", clipText(statusComment(run, wait), sectionCharsMax)],
     ["what the run waits for", clipText(explainRun(run, run.at), 4000)],
     ["the commands that a maintainer can write", helpReply(null)],
     ["open points of the approved plan", points.map(pointMarkdown).join("\n")],
