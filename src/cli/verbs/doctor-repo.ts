@@ -244,7 +244,9 @@ async function runTests(examination: Examination, sandbox: Sandbox, means: Setup
       screen.doing(`running ${test.part ? "a sample of " : ""}${shortCommandText(test)}`);
     },
     tried(trial) {
-      screen.doing("checking the formatter and linter");
+      screen.doing(
+        trial.problem === null ? "checking the formatter and linter" : "looking for tests that run",
+      );
       if (!isSearching()) return;
       listedTrials.push(trial);
       screen.show(trialRow(trial));

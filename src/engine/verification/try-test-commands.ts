@@ -319,7 +319,10 @@ async function tryWeaker(
   search: Search,
 ): Promise<Trial | FailedInspection | null> {
   const blocked = search.settings.isChildRun ? undefined : trials.find(mayBeBlocked);
-  const most = blocked ? await trySettingAside(blocked, search) : null;
+  const large = trials.find(printsTooMuch);
+  // A quiet report of a red suite looks aborted, and the search would run that suite many times.
+  const unlikely = large && blocked?.outcome.kind === "finished" ? blocked : null;
+  const most = blocked && !unlikely ? await trySettingAside(blocked, search) : null;
   if (most) return most;
   const late = trials.find(isTimedOut);
   const part = late ? await tryPart(late, search) : null;
@@ -330,8 +333,14 @@ async function tryWeaker(
     if ("kind" in plain || plain.problem === null) return plain;
   }
   if (isUntested(trials, search)) return tryChecks(trials, search);
-  const large = trials.find(printsTooMuch);
-  return (large && (await tryPart(large, search))) ?? part ?? plain;
+  return (large && (await tryLoudSuite(large, unlikely, search))) ?? part ?? plain;
+}
+
+/** A part of it, or else a quieter command without the files that end it early. */
+async function tryLoudSuite(whole: Trial, aborted: Trial | null, search: Search) {
+  const part = await tryPart(whole, search);
+  if (!aborted || (part && ("kind" in part || hasPassingTests(part)))) return part;
+  return (await trySettingAside(aborted, search)) ?? part;
 }
 
 /** The suite without the files that hang or end it early; null where that does not help. */

@@ -94,6 +94,19 @@ describe("a test file that blocks the suite on the base", () => {
     expect([test?.command, test?.setAside, jobs.length]).toEqual(["npm test", undefined, 2]);
   });
 
+  it.each([
+    ["works", ended(passing), undefined],
+    ["fails", ended("no such reporter", 1), ["test/t2.test.js"]],
+  ])("is looked for last in a loud suite, whose sample %s", async (_, sample, setAside) => {
+    const { result, test } = await inspected(files, (job) => {
+      if (!job.command.includes("--test-reporter"))
+        return blockedBy(["test/t2.test.js"], crashed)(job);
+      const isWhole = names.every((name) => job.tree.has(pathAt(name)));
+      return isWhole ? { kind: "limit", which: "output", output: passing, ms: 1 } : sample;
+    });
+    expect([result.kind, test?.setAside]).toEqual(["found", setAside]);
+  });
+
   it("is not looked for long where every file blocks", async () => {
     const { result, jobs } = await inspected(files, blockedBy(names, hung));
     expect(result.kind).toBe("unusable");
