@@ -56,18 +56,18 @@ it.each(["^(a+)+$", "^(a|a)*$", "a*b?a*$", String.raw`^(?=a)(\w+\s?)*$`, "(?<!b)
 
 const printed = execFileSync(process.execPath, ["test/security/patterns.ts"], { cwd: top });
 const isRecent = recentChanges();
+const fileOf = (at: string): string => at.replace(/:.*/u, "");
 const patterns = z
   .array(z.object({ source: z.string(), flags: z.string(), at: z.string() }))
   .min(1000)
   .parse(JSON.parse(printed.toString()))
   // A pattern keeps its verdict until it is changed.
-  .filter(({ at }) => isFull || isRecent(at.replace(/:.*/u, "")));
-const folders = ["src/languages", "src/core/red-flags", "src"];
-const folderOf = (at: string) => folders.find((folder) => at.startsWith(folder));
+  .filter(({ at }) => isFull || isRecent(fileOf(at)));
+const byFile = [...Map.groupBy(patterns, ({ at }) => fileOf(at))];
 
-it.each(folders)("finds no pattern that takes cubic or exponential time in %s", async (folder) => {
+it.each(byFile)("finds no pattern that takes cubic or exponential time in %s", async (_, own) => {
   const slow: string[] = [];
-  for (const { source, flags, at } of patterns.filter((one) => folderOf(one.at) === folder)) {
+  for (const { source, flags, at } of own) {
     const attack = await attackOn(source, flags);
     if (attack !== null) slow.push(`${at} is slow for ${attack}`);
   }
