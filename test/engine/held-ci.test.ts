@@ -3,11 +3,13 @@ import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { sha } from "../../src/core/kernel.ts";
 import { asksOf } from "../../src/core/report/headline.ts";
+import { finalPull } from "../../src/core/report/pull-request.ts";
 import { unitTable } from "../../src/core/report/unit-table.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { dueActionsIn } from "../../src/core/run/next.ts";
 import { conclusionOf, verdictOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
-import { planOf } from "../core/run/facts.ts";
+import type { CheckDraft } from "../../src/engine/ports.ts";
+import { maintainer, planOf } from "../core/run/facts.ts";
 import { heldCi } from "./held-ci.ts";
 import { minute, stage } from "./stage.ts";
 
@@ -87,4 +89,58 @@ it("calls no later commit ready or green while its CI waits", async () => {
   expect(unitTable(one.run(), 1000)).toMatch(/ready to merge.*green/u);
   const moved = { ...one.run(), branch: { ...one.run().branch, head: sha("b".repeat(40)) } };
   expect(unitTable(moved, 1000)).not.toMatch(/ready to merge|green/u);
+});
+
+async function withHeldDraft() {
+  const ci = heldCi();
+  const gates: CheckDraft[] = [];
+  const one = stage({
+    terms: { ...ci.play.terms, follows: true },
+    repository: (inner) => ({
+      ...(ci.play.repository?.(inner) ?? inner),
+      check(draft) {
+        gates.push(draft);
+        return inner.check(draft);
+      },
+    }),
+  });
+  await one.play(60 * minute);
+  async function approve() {
+    ci.approve(one.run().branch.head);
+    await one.play(60 * minute);
+  }
+  async function requestChange() {
+    const sent = { at: one.time.now(), by: maintainer, key: "fix", holdsGate: true } as const;
+    void one.engine().tell(one.started.run, { kind: "fixRequested", ...sent, text: "Rename it." });
+    await one.play(60 * minute);
+  }
+  return { one, gates, approve, requestChange };
+}
+
+it("describes the whole change before a person lets its CI start", async () => {
+  const { one, gates, approve } = await withHeldDraft();
+  const early = finalPull(one.run());
+  expect([one.run().final?.draft, gates.at(-1)?.conclusion]).toEqual([true, "action_required"]);
+  expect(gates.at(-1)?.text).toContain("How it was checked");
+  await approve();
+  expect([one.run().final?.draft, finalPull(one.run())]).toEqual([false, early]);
+});
+
+it("carries out a change that is requested on the draft", async () => {
+  const { one, approve, requestChange } = await withHeldDraft();
+  await requestChange();
+  await approve();
+  expect(one.run().remarks?.rounds).toMatchObject([{ outcome: { kind: "pushed" } }]);
+});
+
+it("writes one gate to hold the merge for a change, and one for the new commit", async () => {
+  const { one, gates, approve, requestChange } = await withHeldDraft();
+  await approve();
+  const [{ length }, { head }] = [gates, one.run().branch];
+  await requestChange();
+  const conclusion = "action_required";
+  expect(gates.slice(length)).toMatchObject([
+    { head, conclusion },
+    { head: one.run().branch.head, conclusion, summary: expect.stringContaining("Approve work") },
+  ]);
 });

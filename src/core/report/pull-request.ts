@@ -4,6 +4,7 @@ import { childIssues } from "../../features/child-runs/run/parent.ts";
 import { documentationFaults, templateAbove } from "../../features/conventions/report.ts";
 import { conventionalTitleOf } from "../../features/conventions/run.ts";
 import { gatheredDoubts } from "../../features/final-pull-request/run/gate-and-approvals.ts";
+import { branchMeasures } from "../../features/measurements/run/run-branch.ts";
 import { droppedList } from "../../features/plan-edits/report.ts";
 import { omitsPartOfIssue } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { coverageTotals } from "../../features/specification/report.ts";
@@ -176,6 +177,15 @@ function unitRecord(run: Run, i: number): string {
 }
 
 /**
+ * A workflow token opens its draft when every unit is merged, so whoever lets CI start can read the
+ * whole description. What a backlog closes, and measurements, are known only after CI.
+ */
+export const isDraftComplete = (run: Run): boolean =>
+  run.started.workflowToken !== undefined &&
+  !run.started.backlog &&
+  branchMeasures(run).length === 0;
+
+/**
  * The pull request that merges the run branch into the base branch: `Fixes` is here, and not in
  * the early draft that runs CI for the run branch.
  */
@@ -187,7 +197,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       "Quorum marks it ready for review when every unit is merged.";
   const subject = plainIn(run, issue.title, 120) || `Issue ${issue.number}`;
   const title = conventionalTitleOf(run, subject) ?? subject;
-  if (draft) {
+  if (draft && !isDraftComplete(run)) {
     // Whoever lets CI start on the draft must know what it will run.
     const doubts = doubtsMarkdown(gatheredDoubts(run));
     const parts = [`Part of #${issue.number}. ${early}`, ...doubts, forPrograms(finalRecord(run))];

@@ -3,7 +3,7 @@ import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
 import { readingOf } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
-import { finalPull } from "../../core/report/pull-request.ts";
+import { finalPull, isDraftComplete } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, runBranch } from "../../core/run/names.ts";
 import { isDraftTarget } from "../../core/run/unit/merge-order-and-drafts.ts";
@@ -125,7 +125,7 @@ async function postFinalGate({ head, draft }: ActionOf<"openFinal">, context: Gi
     externalId,
     ...optionalUnlessRequired(gateName, run.started.rules),
     ...finalGate(run, draft),
-    ...(!draft && { text: fullEvidence(run) }),
+    ...((!draft || isDraftComplete(run)) && { text: fullEvidence(run) }),
   });
 }
 

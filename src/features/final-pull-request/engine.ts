@@ -183,7 +183,9 @@ export async function gateFinal(
   });
   await github.check({ ...gateOn(head), ...readyFinalGate(run), text: fullEvidence(run) });
   const waiting = parseSha(run.review?.gate?.replace(/:waiting$/u, "") ?? "");
-  if (waiting && waiting !== head) await github.check({ ...gateOn(waiting), ...replacedGate });
+  // A workflow token's gate is completed even while it waits.
+  if (waiting && waiting !== head && !run.started.workflowToken)
+    await github.check({ ...gateOn(waiting), ...replacedGate });
   return [{ kind: "finalGated", at: now(), gate, described }];
 }
 

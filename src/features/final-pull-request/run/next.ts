@@ -22,10 +22,21 @@ export function finalPullActions(run: Run): TimedAction[] {
     const isResumed = phase.kind === "review" || phase.kind === "units";
     return isResumed ? [[{ kind: "reopenFinal", head }, 0]] : [poll];
   }
-  const gate = gateDue(run);
+  const gate = awaitsFirstPoll(run) ? null : gateDue(run);
   const gating: TimedAction[] = gate === null ? [] : [[{ kind: "gateFinal", pull, head, gate }, 0]];
   return [poll, ...gating, ...(phase.kind === "review" ? updateActions(run, head) : [])];
 }
+
+/**
+ * A workflow token's push starts no CI by itself. The poll that is due at once finds what a person
+ * must approve, so the new commit's gate is written once, with that.
+ */
+const awaitsFirstPoll = ({ started, phase, watch, review, retries }: Run): boolean =>
+  started.workflowToken !== undefined &&
+  phase.kind === "review" &&
+  watch?.at === 0 &&
+  watch.since === review?.wroteAt &&
+  !retries.has("pollFinal");
 
 function updateActions({ review }: Run, head: Sha): TimedAction[] {
   if (review?.update) {
