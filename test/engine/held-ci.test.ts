@@ -8,7 +8,7 @@ import { unitTable } from "../../src/core/report/unit-table.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { dueActionsIn } from "../../src/core/run/next.ts";
 import { conclusionOf, verdictOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
-import type { CheckDraft } from "../../src/engine/ports.ts";
+import type { CheckDraft, PullDraft } from "../../src/engine/ports.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { heldCi } from "./held-ci.ts";
 import { minute, stage } from "./stage.ts";
@@ -94,10 +94,15 @@ it("calls no later commit ready or green while its CI waits", async () => {
 async function withHeldDraft() {
   const ci = heldCi();
   const gates: CheckDraft[] = [];
+  const descriptions: PullDraft[] = [];
   const one = stage({
     terms: { ...ci.play.terms, follows: true },
     repository: (inner) => ({
       ...(ci.play.repository?.(inner) ?? inner),
+      describe(pull, draft) {
+        descriptions.push(draft);
+        return inner.describe(pull, draft);
+      },
       check(draft) {
         gates.push(draft);
         return inner.check(draft);
@@ -114,7 +119,7 @@ async function withHeldDraft() {
     void one.engine().tell(one.started.run, { kind: "fixRequested", ...sent, text: "Rename it." });
     await one.play(60 * minute);
   }
-  return { one, gates, approve, requestChange };
+  return { one, gates, descriptions, approve, requestChange };
 }
 
 it("describes the whole change before a person lets its CI start", async () => {
@@ -126,10 +131,11 @@ it("describes the whole change before a person lets its CI start", async () => {
   expect([one.run().final?.draft, finalPull(one.run())]).toEqual([false, early]);
 });
 
-it("carries out a change that is requested on the draft", async () => {
-  const { one, approve, requestChange } = await withHeldDraft();
+it("carries out and describes a change that is requested on the draft", async () => {
+  const { one, descriptions, requestChange } = await withHeldDraft();
   await requestChange();
-  await approve();
+  expect(descriptions.at(-1)).toMatchObject({ ...finalPull(one.run()), draft: true });
+  expect(descriptions.at(-1)?.body).toContain("Changes since it was opened");
   expect(one.run().remarks?.rounds).toMatchObject([{ outcome: { kind: "pushed" } }]);
 });
 

@@ -104,7 +104,8 @@ export async function openFinal(
     const message = `GitHub refused the final pull request: ${made.error.because}`;
     throw new OutsideError(message, { outcome: "none", lasting: !made.error.mayLag });
   }
-  if (run.final !== null && !draft) await github.describe(made.value, wanted);
+  if (run.final !== null && (!draft || isDraftComplete(run)))
+    await github.describe(made.value, { ...wanted, draft: draft || wanted.draft });
   if (isGated && !isGatedFirst) await postFinalGate(action, context);
   if (!draft) await closeMergedUnits(action, context);
   const gated = isGated && draft && { gated: action.head };
