@@ -278,3 +278,22 @@ it("gives solvers no words that may be for a colleague when the model fails", as
   expect(await s.say(1, "Bob, I disagree on the outage")).toContain("Nothing was done");
   expect(s.run(1).messages?.map(({ route }) => route)).toEqual([undefined]);
 });
+
+it.each([
+  ["closeIssue", 1],
+  ["closePull", 2],
+] as const)("leaves a parting comment unanswered that arrives after %s", async (close, on) => {
+  const s = await thread("review", {
+    faults: {
+      delivery: ({ event, redelivery }) =>
+        event === "issue_comment" && !redelivery ? { kind: "lost" } : null,
+    },
+  });
+  const replies = await s.after(on, async () => {
+    await s.admin.comment(name, "ann", on, "We will solve this another way.");
+    await s.admin[close](name, "ann", on);
+    await s.reach("stopped");
+    await s.within(60 * minute, () => s.run(1).messages?.length === 1);
+  });
+  expect(replies).toBe("");
+});

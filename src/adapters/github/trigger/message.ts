@@ -100,7 +100,15 @@ export async function tellMessage(
     (one) => !one.reading && one.key !== key && (one.isAddressed || !mayNamePerson(one.text)),
   );
   const isNews = said.isAddressed || !(wasTold || mayNamePerson(said.text));
-  return told.ok ? ok(isNews && isHeld(run, words) ? heldReply(run) : "") : told;
+  if (!told.ok) return told;
+  const isOwed =
+    isNews && isHeld(run, words) && (said.isAddressed || (await isStillOpen(context, comment)));
+  return ok(isOwed ? heldReply(run) : "");
+}
+
+/** With "Close with comment", the closing may stop the run before the comment arrives. */
+async function isStillOpen(context: TriggerContext, { place, issue }: CommentOutcome) {
+  return (await context.issue(place.repository, issue.number))?.state === "open";
 }
 
 /** Whether the comment before this one is a person's question to its author. */
