@@ -187,7 +187,7 @@ export const isDraftComplete = (run: Run): boolean =>
 
 /**
  * The pull request that merges the run branch into the base branch: `Fixes` is here, and not in
- * the early draft that runs CI for the run branch.
+ * an incomplete draft that only runs CI for the run branch.
  */
 export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false): PullText {
   const { issue, parent } = run.started;
