@@ -8,7 +8,7 @@ import { unitTable } from "../../src/core/report/unit-table.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { dueActionsIn } from "../../src/core/run/next.ts";
 import { conclusionOf, verdictOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
-import type { CheckDraft, PullDraft } from "../../src/engine/ports.ts";
+import { OutsideError, type CheckDraft, type PullDraft } from "../../src/engine/ports.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { heldCi } from "./held-ci.ts";
 import { minute, stage } from "./stage.ts";
@@ -91,7 +91,7 @@ it("calls no later commit ready or green while its CI waits", async () => {
   expect(unitTable(moved, 1000)).not.toMatch(/ready to merge|green/u);
 });
 
-async function withHeldDraft() {
+async function withHeldDraft(isPullUnreadable = () => false) {
   const ci = heldCi();
   const gates: CheckDraft[] = [];
   const descriptions: PullDraft[] = [];
@@ -102,6 +102,10 @@ async function withHeldDraft() {
       describe(pull, draft) {
         descriptions.push(draft);
         return inner.describe(pull, draft);
+      },
+      async pull(number) {
+        if (isPullUnreadable()) throw new OutsideError("502", { outcome: "none" });
+        return await inner.pull(number);
       },
       check(draft) {
         gates.push(draft);
@@ -149,4 +153,16 @@ it("writes one gate to hold the merge for a change, and one for the new commit",
     { head, conclusion },
     { head: one.run().branch.head, conclusion, summary: expect.stringContaining("Approve work") },
   ]);
+});
+
+it("gives the new commit a gate although its first poll fails", async () => {
+  let isUnreadable: (() => boolean) | null = null;
+  const { one, gates, approve, requestChange } = await withHeldDraft(() => !!isUnreadable?.());
+  await approve();
+  const { head } = one.run().branch;
+  isUnreadable = () => one.run().branch.head !== head;
+  await requestChange();
+  expect(one.run().retries.has("pollFinal")).toBe(true);
+  expect(gates.at(-1)?.head).toBe(one.run().branch.head);
+  expect(gates.at(-1)?.conclusion).not.toBe("success");
 });

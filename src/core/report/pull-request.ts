@@ -180,10 +180,11 @@ function unitRecord(run: Run, i: number): string {
  * A workflow token opens its draft when every unit is merged, so whoever lets CI start can read the
  * whole description. What a backlog closes, and measurements, are known only after CI.
  */
-export const isDraftComplete = (run: Run): boolean =>
-  run.started.workflowToken !== undefined &&
-  !run.started.backlog &&
-  branchMeasures(run).length === 0;
+export const isFullyDescribed = (run: Run, isDraft: boolean): boolean =>
+  !isDraft ||
+  (run.started.workflowToken !== undefined &&
+    !run.started.backlog &&
+    branchMeasures(run).length === 0);
 
 /**
  * The pull request that merges the run branch into the base branch: `Fixes` is here, and not in
@@ -197,7 +198,7 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
       "Quorum marks it ready for review when every unit is merged.";
   const subject = plainIn(run, issue.title, 120) || `Issue ${issue.number}`;
   const title = conventionalTitleOf(run, subject) ?? subject;
-  if (draft && !isDraftComplete(run)) {
+  if (!isFullyDescribed(run, draft)) {
     // Whoever lets CI start on the draft must know what it will run.
     const doubts = doubtsMarkdown(gatheredDoubts(run));
     const parts = [`Part of #${issue.number}. ${early}`, ...doubts, forPrograms(finalRecord(run))];

@@ -3,7 +3,7 @@ import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
 import { readingOf } from "../../core/gate/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
-import { finalPull, isDraftComplete } from "../../core/report/pull-request.ts";
+import { finalPull, isFullyDescribed } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, runBranch } from "../../core/run/names.ts";
 import { isDraftTarget } from "../../core/run/unit/merge-order-and-drafts.ts";
@@ -104,7 +104,7 @@ export async function openFinal(
     const message = `GitHub refused the final pull request: ${made.error.because}`;
     throw new OutsideError(message, { outcome: "none", lasting: !made.error.mayLag });
   }
-  if (run.final !== null && (!draft || isDraftComplete(run)))
+  if (run.final !== null && isFullyDescribed(run, draft))
     await github.describe(made.value, { ...wanted, draft: draft || wanted.draft });
   if (isGated && !isGatedFirst) await postFinalGate(action, context);
   if (!draft) await closeMergedUnits(action, context);
@@ -126,7 +126,7 @@ async function postFinalGate({ head, draft }: ActionOf<"openFinal">, context: Gi
     externalId,
     ...optionalUnlessRequired(gateName, run.started.rules),
     ...finalGate(run, draft),
-    ...((!draft || isDraftComplete(run)) && { text: fullEvidence(run) }),
+    ...(isFullyDescribed(run, draft) && { text: fullEvidence(run) }),
   });
 }
 
