@@ -22,6 +22,7 @@ import type { Log, Watcher } from "./log.ts";
 import { openConversations } from "./loop/conversations.ts";
 import { openDormantRuns } from "./loop/dormant.ts";
 import { listWorking, openHeartbeat } from "./loop/heartbeat.ts";
+import { liveStatusOf, nextStatusRefresh } from "./loop/live-status.ts";
 import {
   Aborted,
   abortIfStopped,
@@ -32,7 +33,6 @@ import {
   journalKey,
   markDirty,
   newLoadedRun,
-  nextStatusRefresh,
   requestChildPoll,
   requestChildPolls,
   takeDueActions,
@@ -365,6 +365,12 @@ export function openEngine(given: Ports, agents: Agents, log: Log, watch?: Watch
     adopt: () => ports.journal.live().forEach((id) => adopted.add(id)),
     workAt: () => Math.min(...[...runs.values()].map((one) => workAt(one, clock.now()))),
     read,
+    status(id) {
+      const loaded = runs.get(id);
+      if (loaded) return liveStatusOf(loaded, find, clock.now());
+      const run = read(id);
+      return run && { run, wait: null };
+    },
     unreadable: (id) => (runs.has(id) ? null : folds.read(id).unreadable),
     live: () => [...runs.values()].map((o) => o.run),
     snapshots: (repository) => [

@@ -1,5 +1,6 @@
 // What the entry points can ask of the engine.
 import type { Instant } from "../core/kernel.ts";
+import type { LiveStatus } from "../core/report/activity.ts";
 import type { Event } from "../core/run/event.ts";
 import type { RunId } from "../core/run/names.ts";
 import type { GitHubNews, RunSnapshot } from "../core/run/snapshot.ts";
@@ -36,6 +37,8 @@ export interface Engine {
   workAt(): Instant;
   /** The run's state, from memory or folded from the journal; null when unknown. */
   read(run: RunId): Run | null;
+  /** The same as people see it, with the work that this process has in progress. */
+  status(run: RunId): LiveStatus | null;
   /** Why the run's journal cannot be read to its end; null when it can. */
   unreadable(run: RunId): string | null;
   /** The open runs in memory: all of them, unless the ports have a `loadedMax`. */

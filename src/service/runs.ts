@@ -118,9 +118,10 @@ export function openRuns(frame: RunsParts): { readonly engine: Engine; readonly 
     read: (id) => engine.read(id),
     startedBy: (...all) => startTimesOf(ports.journal, ...all),
     words(id, about) {
-      const run = engine.read(id);
-      if (run === null) return noSuchRun;
-      return about === "status" ? statusReply(run) : explainRun(run, ports.clock.now());
+      const status = engine.status(id);
+      if (status === null) return noSuchRun;
+      const { run, wait } = status;
+      return about === "status" ? statusReply(run, wait) : explainRun(run, ports.clock.now());
     },
   };
   return { engine, runs };

@@ -1,6 +1,7 @@
 // The status comment follows a long election, in virtual time.
 import { expect, it } from "vitest";
 import { defaultConfig } from "../../src/core/config/settings.ts";
+import { statusReply } from "../../src/core/report/status-comment.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { readerTaskFor } from "../../src/features/messages/engine/reader.ts";
 import { maintainer, planOf, unit } from "../core/run/facts.ts";
@@ -138,6 +139,13 @@ it("names the base's tests while a finished plan waits for them", async () => {
   expect(one.github.comments[0]?.body).toContain("Running the tests on the base branch.");
 });
 
+it("answers `/quorum status` with what takes so long", async () => {
+  const { one } = stuckRun("command");
+  await one.play(10 * minute);
+  const status = one.engine().status(one.started.run);
+  expect(status && statusReply(status.run, status.wait)).toContain("for an agent that runs make");
+});
+
 it("tells the reader of a question what takes so long", async () => {
   const { one, shownToReader } = stuckRun("command");
   await one.play(10 * minute);
@@ -175,6 +183,7 @@ it.each([
   await one.play(5 * minute);
   expect(calls).toBeGreaterThan(1);
   expect(isShown()).toBe(!replies);
+  expect(one.engine().status(one.started.run)?.run.retries.size).toBe(replies ? 0 : 1);
 });
 
 it("spends no scarce write on a long command", async () => {

@@ -128,10 +128,10 @@ function workBlocks(run: Run): readonly string[] {
 }
 
 /** The answer to `/quorum status`: the line, what is asked of people, and the table. */
-export function statusReply(run: Run): string {
+export function statusReply(run: Run, wait: string | null = null): string {
   const isListed = run.started.backlog && run.phase.kind !== "approval";
   const table = run.plan.units.length > 0 && !isListed ? [unitTable(run, 16_000)] : [];
-  return [...openingBlocks(run), ...table].join("\n\n");
+  return [...openingBlocks(run, wait), ...table].join("\n\n");
 }
 
 function firstLine(run: Run): string {

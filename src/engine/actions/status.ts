@@ -1,30 +1,14 @@
 // Writes the status comment, with what only this process knows of the work in progress.
-import { longestWait, type LiveStatus } from "../../core/report/activity.ts";
 import { noticesOf } from "../../core/report/comments-that-notify.ts";
 import { statusComment } from "../../core/report/status-comment.ts";
-import { keyOf, type ActionOf } from "../../core/run/action.ts";
+import type { ActionOf } from "../../core/run/action.ts";
 import { statusMarker } from "../../core/run/names.ts";
-import {
-  hasAgentsAtWork,
-  progressOf,
-  statusRefreshAt,
-} from "../../core/run/poll-and-status-intervals.ts";
+import { hasAgentsAtWork, progressOf } from "../../core/run/poll-and-status-intervals.ts";
 import { publishCheck } from "../../features/check/engine/pull-request.ts";
 import { publishVote } from "../../features/vote/engine/pull-requests.ts";
-import { workInProgress } from "../loop/loaded-run.ts";
+import { liveStatusOf, workInProgress } from "../loop/live-status.ts";
 import { OutsideError } from "../ports.ts";
-import { redact } from "../secrets.ts";
 import type { ActionContext, ActionOutcome, GitHubContext } from "./context.ts";
-
-export function liveStatusOf({ run, loaded, runs, now }: ActionContext): LiveStatus {
-  const steps = workInProgress(loaded, runs.loaded);
-  if (steps.length === 0 || statusRefreshAt(run) === null) return { run, wait: null };
-  // The journal keeps an agent's failure until its whole conversation has ended.
-  const retries = new Map(run.retries);
-  for (const [action, { hasReply }] of loaded.steps) if (hasReply) retries.delete(keyOf(action));
-  const wait = longestWait(steps, now());
-  return { run: { ...run, retries, at: now() }, wait: wait && redact(wait) };
-}
 
 export async function publishStatus(
   { revision }: ActionOf<"publish">,
@@ -44,7 +28,7 @@ export async function publishStatus(
     return [{ kind: "published", at: now(), revision, comment, progress }];
   }
   const { issue, run: id } = run.started;
-  const live = liveStatusOf(context);
+  const live = liveStatusOf({ ...context.loaded, run }, context.runs.loaded, now());
   const text = statusComment(live.run, live.wait);
   const comment = await github.comment(issue.number, statusMarker(id), text);
   const shown = { at: now(), revision, comment, progress: progressOf(run) };

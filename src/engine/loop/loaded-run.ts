@@ -14,18 +14,11 @@ import {
 import type { Event } from "../../core/run/event.ts";
 import { accessKey, retryAt } from "../../core/run/failed-action-retries.ts";
 import type { RunId } from "../../core/run/names.ts";
-import {
-  allDueActions,
-  blockedUnits,
-  dueActionsIn,
-  statusRefreshOf,
-  type RunPlace,
-} from "../../core/run/next.ts";
+import { allDueActions, blockedUnits, dueActionsIn, type RunPlace } from "../../core/run/next.ts";
 import { hasUnshownProgress } from "../../core/run/poll-and-status-intervals.ts";
 import { isRoutine } from "../../core/run/snapshot.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
-import { liveChildren } from "../../features/child-runs/run/commands.ts";
 import { childOrders, childRunId } from "../../features/child-runs/run/parent.ts";
 import { addSums, Headroom } from "../budget/reasoning-headroom.ts";
 import type { Log } from "../log.ts";
@@ -140,22 +133,6 @@ export function takeDueActions(loaded: LoadedRun, now: Instant) {
 }
 
 export type FindLoaded = (id: RunId) => LoadedRun | undefined;
-
-/** What agents and the sandbox are doing for the run and its descendants. */
-export const workInProgress = ({ run, steps }: LoadedRun, find: FindLoaded): [Action, Step][] => [
-  ...[...steps].filter(([{ kind }]) => actions[kind].access === "compute"),
-  ...liveChildren(run).flatMap(([, known]) => {
-    const child = known.run && find(known.run);
-    return child?.run.started.parent?.run === run.started.run ? workInProgress(child, find) : [];
-  }),
-];
-
-/** A long command adds no event. A run that only waits for its turn, CI or people stays quiet. */
-export function nextStatusRefresh(loaded: LoadedRun, find: FindLoaded): DueAction | null {
-  if (loaded.noted.length > 0 || workInProgress(loaded, find).length === 0) return null;
-  const one = statusRefreshOf(loaded.run);
-  return one && !loaded.inFlight.has(laneOf(one.action, one.key)) ? one : null;
-}
 
 function askedAt({ run, pollAt }: LoadedRun, { key }: DueAction): Instant {
   const retry = run.retries.get(key);

@@ -14,7 +14,7 @@ import type {
 } from "../../../engine/actions/context.ts";
 import { replaceMissingModels } from "../../../engine/actions/election.ts";
 import { tryReading } from "../../../engine/actions/reading.ts";
-import { liveStatusOf } from "../../../engine/actions/status.ts";
+import { liveStatusOf } from "../../../engine/loop/live-status.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { changesNothing } from "../../decisions/model.ts";
@@ -69,13 +69,19 @@ function askModel(
   message: Message,
   context: ActionContext,
 ): Promise<Result<Reading, string>> {
-  const { run, agents } = context;
+  const { run, agents, loaded, runs, now } = context;
   const open = run.active.flatMap((i) => run.units[i] ?? []);
   const pushed = open.find(({ pull }) => run.single || pull === message.on)?.branch;
   return tryReading(
     action,
     context,
-    (place, call) => agents.interpret?.(message, place, call, liveStatusOf(context)),
+    (place, call) =>
+      agents.interpret?.(
+        message,
+        place,
+        call,
+        liveStatusOf({ ...loaded, run }, runs.loaded, now()),
+      ),
     pushed,
   );
 }

@@ -1,0 +1,36 @@
+// What this process knows of a run's work in progress, which no journal has yet.
+import type { Instant } from "../../core/kernel.ts";
+import { longestWait, type LiveStatus, type Step } from "../../core/report/activity.ts";
+import { actions, keyOf, laneOf, type Action, type DueAction } from "../../core/run/action.ts";
+import { statusRefreshOf } from "../../core/run/next.ts";
+import { statusRefreshAt } from "../../core/run/poll-and-status-intervals.ts";
+import { liveChildren } from "../../features/child-runs/run/commands.ts";
+import { redact } from "../secrets.ts";
+import type { FindLoaded, LoadedRun } from "./loaded-run.ts";
+
+/** What agents and the sandbox are doing for the run and its descendants. */
+export const workInProgress = ({ run, steps }: LoadedRun, find: FindLoaded): [Action, Step][] => [
+  ...[...steps].filter(([{ kind }]) => actions[kind].access === "compute"),
+  ...liveChildren(run).flatMap(([, known]) => {
+    const child = known.run && find(known.run);
+    return child?.run.started.parent?.run === run.started.run ? workInProgress(child, find) : [];
+  }),
+];
+
+/** A long command adds no event. A run that only waits for its turn, CI or people stays quiet. */
+export function nextStatusRefresh(loaded: LoadedRun, find: FindLoaded): DueAction | null {
+  if (loaded.noted.length > 0 || workInProgress(loaded, find).length === 0) return null;
+  const one = statusRefreshOf(loaded.run);
+  return one && !loaded.inFlight.has(laneOf(one.action, one.key)) ? one : null;
+}
+
+export function liveStatusOf(loaded: LoadedRun, find: FindLoaded, now: Instant): LiveStatus {
+  const { run } = loaded;
+  const steps = workInProgress(loaded, find);
+  if (steps.length === 0 || statusRefreshAt(run) === null) return { run, wait: null };
+  // The journal keeps an agent's failure until its whole conversation has ended.
+  const retries = new Map(run.retries);
+  for (const [action, { hasReply }] of loaded.steps) if (hasReply) retries.delete(keyOf(action));
+  const wait = longestWait(steps, now);
+  return { run: { ...run, retries, at: now }, wait: wait && redact(wait) };
+}
