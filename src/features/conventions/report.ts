@@ -223,8 +223,11 @@ const purpose = "(?: (?:for|to|that|which|where|when|if|as|accordingly|with my|i
 
 /** `I have added X for …`, `X added`, `There are X`. */
 function doneClaimPattern(thing: string): RegExp {
-  const verb = "(?:add(?:ed)?|updated?|included?|wrote|there s|there are)(?: (?:or )?updated)?";
-  const object = `(?:(?:an?|the|new|unit) )*(?:${thing})`;
+  const verb =
+    "(?:add(?:ed)?|updated?|included?|created|made|wrote|written|there s|there are)" +
+    "(?: (?:or )?updated)?";
+  const part = "(?:(?:an entry|(?:my|corresponding) changes) (?:to|in) )?";
+  const object = `${part}(?:(?:an?|at least one|the|new|unit) )*(?:${thing})`;
   const active = `(?:(?:i ve|i have|i) )?${verb} ${object}`;
   const passive = `${object} (?:(?:is|are|was|were|has been|have been) )?${verb}`;
   return new RegExp(`^(?:${active}|${passive})${purpose}$`, "u");
@@ -235,7 +238,10 @@ const bringsDocs = ({ docs }: ShownFacts, ...parts: DocsStatus["brought"]): bool
   docs.every(({ lacks }) => !parts.some((part) => lacks.includes(part)));
 
 const claims: readonly (readonly [RegExp, (shown: ShownFacts) => boolean])[] = [
-  [doneClaimPattern("tests?(?: cases)?"), ({ proofs }) => proofs.some(({ own }) => own.length > 0)],
+  [
+    doneClaimPattern("tests?(?: cases?)?"),
+    ({ proofs }) => proofs.some(({ own }) => own.length > 0),
+  ],
   [
     /^(?:(?:all|the|new|and|existing|unit) )*tests pass(?:ed)?(?: locally)?(?: with my changes)?$/u,
     ({ proofs }) =>
