@@ -367,3 +367,25 @@ it("cancels a unit's waiting gate when a person stops the run", async () => {
     [{ kind: "postGate", unit: 0, head, conclusion: "cancelled" }, 0],
   ]);
 });
+
+it.each([
+  ["Not yet.", "dismissed"],
+  ["Shout this.", "approved"],
+])("holds the final gate after the request %j until it is %s", async (text, end) => {
+  const s = await reviewable();
+  await s.says("ready for review ·");
+  async function gate() {
+    await s.pass(10 * minute);
+    return (await s.check(await s.headOf(), "quorum/gate"))?.conclusion;
+  }
+  await s.admin.review(name, "eve", 2, "REQUEST_CHANGES", text);
+  expect(await gate()).toBe("success");
+  const review = await s.admin.review(name, "ann", 2, "REQUEST_CHANGES", text);
+  await s.admin.review(name, "octo", 2, "APPROVE");
+  expect(await gate()).toBe("action_required");
+  await s.says("A review requests changes");
+  await (end === "approved"
+    ? s.admin.review(name, "ann", 2, "APPROVE")
+    : s.admin.dismissReview(name, "octo", 2, review));
+  expect(await gate()).toBe("success");
+});

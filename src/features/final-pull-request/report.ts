@@ -59,6 +59,9 @@ function awaitedCheckOf(run: Run): string {
   return run.review?.verified.head === run.branch.head ? "CI" : "the sandbox";
 }
 
+const opposedText =
+  "A review requests changes, so the gate waits until its author approves or it is dismissed.";
+
 export function finalAsks(
   run: Run,
 ): readonly { because?: string; ask: string; heldPull?: number }[] {
@@ -70,6 +73,7 @@ export function finalAsks(
     `The change is not in ${run.started.base.branch} yet.`,
     ...(stack ? ["Its pull request is in a stack, so Quorum does not keep it up to date."] : []),
     ...(stack === "upper" ? ["Merging it also merges the pull requests below it."] : []),
+    ...(finalStandingOf(run) === "opposed" ? [opposedText] : []),
   ].join(" ");
   const hasDoubts = approvalsMissing(run) > 0 && gatheredDoubts(run).length > 0;
   const first = hasDoubts ? " Its gate lists doubts, which need an approving review first." : "";
@@ -115,6 +119,11 @@ export function readyFinalGate(run: Run) {
   const unapproved = unapprovedCiOf(run);
   const standing = finalStandingOf(run);
   if (standing === "unreviewed") return unreviewedGate(run);
+  if (standing === "opposed") {
+    const summary = [opposedText, ...doubtsMarkdown(gatheredDoubts(run))].join("\n\n");
+    const title = "Waiting: a review requests changes";
+    return { status, conclusion: "action_required", title, summary } as const;
+  }
   if (standing === "failed") {
     const because = run.problem?.because ?? `CI is red: ${run.branchCi?.because ?? ""}`;
     const summary = `${neutral(because, 2000)}\n\nComment \`/quorum why\` to see what comes next.`;

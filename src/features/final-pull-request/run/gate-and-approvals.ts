@@ -17,12 +17,15 @@ import { isCiRunning } from "./updates-from-base.ts";
  * - unjudged: the run is stopped, or CI did not report in time
  * - passed: by the sandbox and CI
  * - unreviewed: one of the last two, but without the approvals that settings or doubts require
+ * - opposed: likewise, but a review still requests changes
  */
-type Standing = "failed" | "waiting" | "unapproved" | "unjudged" | "passed" | "unreviewed";
+type Standing =
+  "failed" | "waiting" | "unapproved" | "unjudged" | "passed" | "unreviewed" | "opposed";
 
 export function finalStandingOf(run: Run): Standing {
   const standing = standingByChecks(run);
   const allowsMerge = standing === "passed" || standing === "unjudged";
+  if (allowsMerge && run.review?.changesRequestedBy?.length) return "opposed";
   return allowsMerge && approvalsMissing(run) > 0 ? "unreviewed" : standing;
 }
 
@@ -65,6 +68,7 @@ export function isFirstGate(run: Run): boolean {
   const { review, branch } = run;
   if (review?.gate !== null || review.first !== branch.head || lacksProverReport(run)) return false;
   if (lateDemandsOf(run).length > 0 || hasReceipts(run, run.final?.pull)) return false;
+  if (review.changesRequestedBy) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
   if (approvalsRequired(run) > 0 && review.base) return false;
   return finalStandingOf(run) !== "failed";

@@ -16,6 +16,8 @@ export interface ReadyFinal {
   /** Updates since a person last acted, and the latest of them. */
   readonly updates: { readonly times: number; readonly at: Instant; readonly base: Sha } | null;
   readonly approvedBy: readonly string[];
+  /** Absent until somebody has requested changes. Unlike an approval, that outlasts a push. */
+  readonly changesRequestedBy?: readonly string[];
   /** The latest gate, as `head:conclusion`; null while the first one stands. */
   readonly gate: string | null;
   /** How many units the description covers. */

@@ -97,13 +97,16 @@ function finishMergedRun(run: Run, pull: number): Run {
 }
 
 function applyReading(before: Run, found: FinalReading, at: Instant): Run {
-  const { head, base, approvedBy } = found;
+  const { head, base, approvedBy, changesRequestedBy } = found;
   const moved = head === before.branch.head ? before : acceptPushToFinal(before, head, at);
   const known = moved.review?.base;
   const wasBehind = known && known.head === head && known.common !== known.base;
   const movedAt = known?.base === base.base ? known.movedAt : at;
   const reading = { ...base, movedAt, since: wasBehind ? known.since : at };
-  const compared = withReadyFinal(moved, { base: reading, approvedBy });
+  const requests = (changesRequestedBy.length > 0 || moved.review?.changesRequestedBy) && {
+    changesRequestedBy,
+  };
+  const compared = withReadyFinal(moved, { base: reading, approvedBy, ...requests });
   const read = withCi(compared, found, at);
   const isNews =
     finalStandingOf(read) !== finalStandingOf(before) ||
