@@ -2,6 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
+import { keys } from "../keys.ts";
 import { mendingStage } from "./mending.ts";
 import { name, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { minute } from "./virtual.ts";
@@ -296,4 +297,69 @@ it.each([
     await s.within(60 * minute, () => s.run(1).messages?.length === 1);
   });
   expect(replies).toBe("");
+});
+
+it("tells a maintainer that a command in backticks does nothing", async () => {
+  const s = await thread("approval");
+  const calls = s.prompts.length;
+  expect(await s.say(1, "`/quorum approve`", "eve")).toBe("");
+  for (const text of ["`/quorum approve`", "```sh\r\n/quorum approve\r\n```"])
+    expect(await s.say(1, text)).toContain("without the backticks");
+  expect([s.run(1).phase.kind, s.prompts.length]).toEqual(["approval", calls]);
+  await s.say(1, "/quorum approve :+1:");
+  await s.reach("review");
+});
+
+it.each([
+  ["ann", "Do it.\n\n/quorum run", [], 1],
+  ["ann", "@quorum please do it.", [], 1],
+  ["ann", "@quorum please do it.", ["quorum"], 0],
+  ["ann", "Try `/quorum run` later.", [], 0],
+  ["eve", "/quorum run", [], 0],
+])("answers %s's new issue %j with the labels %j %d times", async (as, body, labels, times) => {
+  const s = await mendingStage({}, mind);
+  await s.admin.createIssue(name, as, { title: "Do it", body, labels });
+  await s.pass(minute);
+  const all = await s.admin.comments(name, 1);
+  expect(all.filter((one) => one.includes("description starts nothing"))).toHaveLength(times);
+  expect(s.prompts.length > 0).toBe(labels.length > 0);
+});
+
+it("stays out of a talk that another bot interrupts", async () => {
+  const s = await thread("review");
+  const noHook = { webhookUrl: null, webhookSecret: "" };
+  await s.admin.createApp({ slug: "ci", permissions: {}, events: [], keys, ...noHook });
+  await s.admin.setPermission(name, "ci[bot]", "write");
+  await s.say(2, "@ann should it Shout?", "octo");
+  await s.say(2, "Coverage is 90%.", "ci[bot]");
+  expect([await s.say(2, "Yes, it should Shout."), s.outcomes()]).toEqual(["", []]);
+});
+
+it.each([
+  ["COMMENT", "@quorum please stop working on this", "The run is stopped"],
+  ["APPROVE", "@quorum merge it", "merge"],
+  ["COMMENT", "/quorum stpo", "`/quorum stop`"],
+] as const)("pays no agent for the review %s %j", async (event, text, reply) => {
+  const s = await thread("review");
+  const calls = s.prompts.length;
+  expect(await s.after(2, () => s.admin.review(name, "ann", 2, event, text))).toContain(reply);
+  expect([s.prompts.length, s.outcomes()]).toEqual([calls, []]);
+  expect(await s.pulls()).toMatchObject([{ state: "open" }]);
+});
+
+it("declines a command that an edit corrects in a review thread", async () => {
+  const s = await thread("review");
+  const comments = [{ path: "u1/s1.txt", body: "/quorum budget ten" }];
+  const [id = 0] = await s.admin.reviewLines(name, "ann", 2, { comments });
+  await s.pass(minute);
+  const edit = () => s.admin.editInThread(name, "ann", id, "/quorum budget 100");
+  expect(await s.after(2, edit)).toContain("changed by an edit is not carried out");
+});
+
+it("names no time for a poll that is never due", async () => {
+  const s = await thread("review");
+  await s.after(2, () => s.admin.closePull(name, "ann", 2));
+  const reply = await s.say(1, "/quorum why");
+  expect(reply).toContain("closed without a merge");
+  expect(reply).not.toContain("NaN");
 });

@@ -80,3 +80,7 @@ export function quotedRequestIn(comment: string, app?: string): string | null {
   const words = lines.map(({ text }) => text.replace(/^ *> ?/u, "")).join("\n");
   return addresseeOf(words, app) === "quorum" ? words : null;
 }
+
+/** Whether a comment is nothing but a command in backticks, as people copy it from a manual. */
+export const isCommandAsCode = (comment: string): boolean =>
+  /^`{1,3}(?:\w{0,10}\r?\n)?\/quorum [^`]{1,500}`{1,3}$/iu.test(comment.trim());

@@ -93,9 +93,9 @@ export const startsRunIn = (comment: string, app?: string): boolean =>
       ["start", "vote"].includes(one.command.effect(one.args, nobody).kind),
   );
 
-/** Whether a text in a review has a command other than `fix`, and so asks nothing of agents. */
-export const hasOrders = (text: string, app?: string): boolean =>
-  parseCommands(text, app).some((one) => one.kind !== "unknown" && one.command.verb !== "fix");
+/** The commands of a text in a review, also mistyped ones. Only `fix` is left to agents. */
+export const ordersIn = (text: string, app?: string): readonly ParsedCommand[] =>
+  parseCommands(text, app).filter((one) => one.kind === "unknown" || one.command.verb !== "fix");
 
 /** A stand-in sender, with which a command's effect can be worked out without carrying it out. */
 const nobody = { at: 0, by: { id: 0, login: "" } };
@@ -282,7 +282,8 @@ function mailAt(texts: readonly string[], at: number): "quoted" | "wrapped" | "u
 
 // How people word a command: with courtesies, or only to explain it.
 
-const courtesy = /^(?:now|please|pls|thanks|thx|thank|you)?[\p{P}\p{S}\p{M}]*$/iu;
+const courtesy =
+  /^(?:now|please|pls|thanks|thx|thank|you|:(?:\+1|thumbsup|rocket|tada|pray|heart|smile|shipit|white_check_mark):)?[\p{P}\p{S}\p{M}]*$/iu;
 
 /** The arguments without the thanks, emoji and punctuation at their end. */
 function withoutCourtesy(args: string): string {

@@ -97,7 +97,7 @@ function heldActionLines(run: Run, place: RunPlace, now: Instant): string[] {
       lines.push(
         `${actionNames[action.kind]} failed ${many(retry.times, "time")}${because}; ${again}.`,
       );
-    } else if (due > now && action.kind !== "publish") {
+    } else if (due > now && due < Infinity && action.kind !== "publish") {
       lines.push(`${actionNames[action.kind]} is due at ${utcTimeText(due)}.`);
     }
   }

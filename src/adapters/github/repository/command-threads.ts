@@ -13,6 +13,7 @@ export interface PostedComment {
   readonly id: number;
   readonly body: string;
   readonly isOwn: boolean;
+  readonly isBot?: true;
   /** The id of its author; null when the account is gone. */
   readonly by: number | null;
   /** When it was last written, by GitHub's clock. */
@@ -71,6 +72,7 @@ export function makeThreads(
         id: one.id,
         body: one.body ?? "",
         isOwn: isWrittenBy(self, one),
+        ...(one.user?.login.endsWith("[bot]") && { isBot: true as const }),
         by: one.user?.id ?? null,
         at: Date.parse(one.updated_at),
       }));

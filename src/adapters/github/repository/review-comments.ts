@@ -5,6 +5,7 @@ import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import type { RemarkPort, SubmittedReview } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
+import { isOnlyRunWish } from "../../../features/messages/model/fixed-rules.ts";
 import {
   commentAsks,
   handedOverBy,
@@ -143,9 +144,10 @@ const withPlace = ({ record, ...post }: ThreadPost): Post => ({
  * it. @param isFixQueued `fix` was carried out as a command too.
  */
 function withoutOrders(body: string, app: string, isFixQueued = false): string {
-  const commands = parseCommands(body, app).filter((one) => one.kind !== "unknown");
+  const all = parseCommands(body, app);
+  const commands = all.filter((one) => one.kind !== "unknown");
   const fixes = commands.filter(({ command }) => command.verb === "fix" && !isFixQueued);
-  if (fixes.length === commands.length) return body;
+  if (fixes.length === all.length) return body;
   if (commands.some(({ command }) => command.verb === "stop")) return "";
   const requests = fixes.flatMap((one) => (one.kind === "command" ? one.args : []));
   return [parseComment(body, app).rest, ...requests].join("\n");
@@ -196,7 +198,7 @@ function summaryOf(
   known: readonly Remark[],
 ): Post {
   const isFixQueued = known.some(({ key }) => key.startsWith(`fix comment:${reviewIdsFrom + id}`));
-  const words = withoutOrders(body, app, isFixQueued);
+  const words = isOnlyRunWish(body, app) ? "" : withoutOrders(body, app, isFixQueued);
   return {
     anchor: `pullrequestreview-${id}`,
     by: by.login,

@@ -1,6 +1,6 @@
 // Carries out the commands of a comment in order, passes its other words on, and answers with
 // reactions and at most one reply. A button of Quorum's check counts as the command it stands for.
-import { quotedRequestIn } from "../../../core/command/addressee.ts";
+import { isCommandAsCode, quotedRequestIn } from "../../../core/command/addressee.ts";
 import type { AccessLevel, CommandEffect } from "../../../core/command/command.ts";
 import {
   parseCommands,
@@ -20,7 +20,7 @@ import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { isOnlyAnswers } from "../../../features/decisions/model.ts";
 import { awaitsWaiver } from "../../../features/measurements/run/run-branch.ts";
-import { isLetter } from "../../../features/messages/model/fixed-rules.ts";
+import { isLetter, isOnlyRunWish } from "../../../features/messages/model/fixed-rules.ts";
 import { approvablePackages } from "../../../features/new-packages/run.ts";
 import { awaitsProjectApproval } from "../../../features/new-project/run.ts";
 import { unreadReviewText } from "../../../features/review-comments/report.ts";
@@ -38,10 +38,10 @@ import {
   readQuoted,
   splitQuote,
   tellMessage,
-  wasSaidBefore,
   wordsIn,
   type CommentWords,
 } from "./message.ts";
+import { declineCode, declineQuotation } from "./misplaced-requests.ts";
 import { requestCheck } from "./pull-checks-and-forks.ts";
 import {
   addReaction,
@@ -71,6 +71,7 @@ export async function handleComment(
 ): Promise<string> {
   const quoted = quotedRequestIn(comment.body, comment.app);
   if (quoted !== null) return await declineQuotation(context, comment, quoted);
+  if (isCommandAsCode(comment.body)) return await declineCode(context, comment);
   if (comment.before !== undefined || (comment.isEdited && comment.thread === undefined))
     return await handleCommentEdit(context, comment);
   if (isLeftToPoll(comment)) return await handleReviewWords(context, comment);
@@ -111,21 +112,9 @@ export async function handleComment(
   return replied ? result : "reply limit reached";
 }
 
-/**
- * A `>` before a request may be a slip. But the words may also be those of a stranger who has
- * deleted them since, so they are never carried out.
- */
-async function declineQuotation(context: TriggerContext, comment: CommentOutcome, words: string) {
-  if (context.clock.now() - Date.parse(comment.at) > ageMsMax) return "too old";
-  const level = await context.permission(comment.place.repository, comment.sender);
-  if (!atLeast(level, "write")) return "not permitted";
-  if (await wasSaidBefore(context, comment, words)) return "no command";
-  await answerInThread(context, comment, `${refusedMark}\n${onlyQuotedText}`);
-  return "refused";
-}
-
 /** Plain words in a review are read with it, and so is `fix` in a summary that does not approve. */
 function isLeftToPoll({ thread, review, approves, isEdited, body, app }: CommentOutcome): boolean {
+  if (review && isOnlyRunWish(body, app)) return false;
   const commands = parseCommands(body, app);
   const isFix = (one: ParsedCommand) => one.kind === "command" && one.command.verb === "fix";
   if ((review && !approves) || (thread !== undefined && isEdited)) return commands.every(isFix);
@@ -174,7 +163,8 @@ async function readRequest(
   const commands = parseCommands(body, app);
   // The words in a review are read with that review.
   const isInReview = comment.thread !== undefined || comment.review !== undefined;
-  const said = isInReview ? null : wordsIn(comment);
+  const said =
+    isInReview && !(comment.review && isOnlyRunWish(body, app)) ? null : wordsIn(comment);
   const mayHaveWords = said !== null || (!isInReview && commands.some(isLongApproval));
   const isAddressed = commands.length > 0 || said?.isAddressed === true;
   const isPersonsPull = issue.isPull && !issue.author?.login.endsWith("[bot]");
@@ -457,10 +447,6 @@ async function findRun({ runs, ...context }: TriggerContext, { place, issue }: C
   const [check] = runs.runsOf(id, issue.number);
   return check?.id ?? null;
 }
-
-const onlyQuotedText =
-  "Nothing was done: your whole comment is a quotation. If you meant it for Quorum, write it " +
-  "again without the `>`.";
 
 const editedText =
   "A comment was edited, and Quorum cannot tell by whom, so it did not read the new text. Write " +

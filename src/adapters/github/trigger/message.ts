@@ -51,22 +51,6 @@ export const concernsQuorum = (comment: Pick<CommentOutcome, "body" | "app">): b
   wordsIn(comment) !== null ||
   quotedRequestIn(comment.body, comment.app) !== null;
 
-/** Whether the issue or an earlier comment has these words, in any markup. Throws OutsideError. */
-export async function wasSaidBefore(
-  context: TriggerContext,
-  comment: CommentOutcome,
-  words: string,
-) {
-  const { place, issue, thread, commentId } = comment;
-  const all = await context.threads(place.repository).read(issue.number, thread);
-  const wanted = lettersOf(words);
-  return [issue, ...all.filter(({ id }) => id < commentId)].some(({ body }) =>
-    lettersOf(splitQuote(body).own).includes(wanted),
-  );
-}
-
-const lettersOf = (text: string): string => text.replace(/&#\d+;|[^\p{L}\p{N}@/]/gu, "");
-
 /**
  * Throws OutsideError when it has to be tried again.
  * @param key the same for every delivery of these words.
@@ -111,11 +95,11 @@ async function isStillOpen(context: TriggerContext, { place, issue }: CommentOut
   return (await context.issue(place.repository, issue.number))?.state === "open";
 }
 
-/** Whether the comment before this one is a person's question to its author. */
+/** Whether the comment before this one, other bots aside, is a person's question to its author. */
 async function answersColleague(context: TriggerContext, comment: CommentOutcome) {
   const { place, issue, commentId, sender, app } = comment;
   const all = await context.threads(place.repository).read(issue.number);
-  const last = all.findLast(({ id }) => id < commentId);
+  const last = all.findLast(({ id, isOwn, isBot }) => id < commentId && (isOwn || !isBot));
   if (!last || last.isOwn || addresseeOf(last.body, app) === "quorum") return false;
   const names: readonly string[] = last.body.toLowerCase().match(/(?<=@)[\w-]+/gu) ?? [];
   return last.body.includes("?") && names.includes(sender.login.toLowerCase());

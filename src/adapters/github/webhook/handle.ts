@@ -8,6 +8,7 @@ import type { OwnChecks } from "../repository/ci-and-own-checks.ts";
 import { pullNowShape } from "../repository/pull-record.ts";
 import { handleButton, handleComment } from "../trigger/command.ts";
 import { handleIssueEdit } from "../trigger/edited-issue.ts";
+import { declineDescription } from "../trigger/misplaced-requests.ts";
 import type { NeutralGates } from "../trigger/neutral-gate.ts";
 import type { PullChecks } from "../trigger/pull-checks-and-forks.ts";
 import { handleLabel, type TriggerContext } from "../trigger/start.ts";
@@ -57,7 +58,9 @@ export function makeWebhookHandler(parts: HandlerParts): (event: WebhookEvent) =
     const repository = repositoryOf(payload);
     if (repository) parts.learn(repository);
     if (repository && event.name === "repository") await parts.changed?.(repository.id);
-    if ((payload.comment ?? payload.review)?.body?.includes("@")) await parts.identify?.();
+    const opened = payload.action === "opened" ? payload.issue : undefined;
+    if ((payload.comment ?? payload.review ?? opened)?.body?.includes("@"))
+      await parts.identify?.();
     const outcome = readWebhook(event.name, payload, parts.own(), parts.context.labels);
     const context = { ...parts.context, replying: () => parts.replying?.(event.delivery) };
     const excuse = await parts.excuse?.(outcome, context);
@@ -109,6 +112,8 @@ async function actOnOutcome(
     case "comment":
       if (outcome.review) parts.context.runs.wake(outcome.review);
       return await handleComment(parts.context, outcome, unsent);
+    case "mentioned":
+      return await declineDescription(parts.context, outcome);
     case "edited":
       return await handleIssueEdit(parts.context, outcome);
     case "ticked":

@@ -1,6 +1,6 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
 import { addresseeOf, quotedRequestIn } from "../../../core/command/addressee.ts";
-import { hasOrders, parseCommand } from "../../../core/command/parse.ts";
+import { ordersIn, parseCommand } from "../../../core/command/parse.ts";
 import { hasFailed } from "../../../core/gate/ci-passed-or-failed.ts";
 import { parseSha } from "../../../core/kernel.ts";
 import { parseButton } from "../../../core/report/gate.ts";
@@ -89,6 +89,11 @@ function readIssueEvent(payload: WebhookPayload, own: OwnApp, labels: Labels): W
     };
     return { kind: "edited", ...edit, before, editor: isFromBot(payload) ? null : sender };
   }
+  if (action === "opened" && about && !isFromBot(payload)) {
+    const isLabelled = payload.issue?.labels?.some(({ name }) => modeOfLabel(labels, name));
+    if (!isLabelled && addresseeOf(about.issue.body, appName(own)) === "quorum")
+      return { kind: "mentioned", ...about };
+  }
   const why = haltCauses.get(action);
   if (!why) return ignoredOutcome(`an issue was ${action}`);
   if (!about) return ignoredOutcome("not about an installed repository");
@@ -135,13 +140,18 @@ const speaksToQuorum = ({ body, app }: { readonly body: string; readonly app?: s
   addresseeOf(body, app) === "quorum" ||
   quotedRequestIn(body, app) !== null;
 
-/** A poll reads the new words. A command that the edit adds is refused. */
+/** A poll reads the new words. A command that the edit adds or changes is refused. */
 function readThreadEdit(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
   const read = readThreadCommand({ ...payload, action: "created" }, own);
+  const wake = readWake("pull_request_review_comment", payload, own);
+  if (read?.kind !== "comment") return wake;
   const before = payload.changes?.body?.from ?? "";
-  return read?.kind === "comment" && hasOrders(read.body, read.app) && !hasOrders(before, read.app)
-    ? { ...read, isEdited: true }
-    : readWake("pull_request_review_comment", payload, own);
+  const earlier = ordersIn(before, read.app).map((one) => JSON.stringify(one));
+  if (ordersIn(read.body, read.app).every((one) => earlier.includes(JSON.stringify(one))))
+    return wake;
+  // A comment gets one answer in its thread, which an earlier command may have used.
+  const at = payload.comment?.updated_at ?? read.at;
+  return earlier.length > 0 ? { ...read, before, at } : { ...read, isEdited: true };
 }
 
 const asIssue = ({ number }: { readonly number: number }) => ({

@@ -241,6 +241,14 @@ export type WebhookOutcome =
       /** Its author has edited it at `at`, and this was its text. */
       readonly before?: string;
     }
+  /** The description of a new issue speaks to Quorum, and no label starts a run. */
+  | {
+      readonly kind: "mentioned";
+      readonly place: RepositoryPlace;
+      readonly issue: WebhookIssue;
+      readonly sender: Actor;
+      readonly at: string;
+    }
   /** The issue's title or text was edited. */
   | {
       readonly kind: "edited";
