@@ -111,10 +111,17 @@ interface Task {
 const taskLine = /^[ \t]*(?:[-+*]|\d{1,9}[.)])[ \t]+\[([ xX])\][ \t]+(\S.*)/u;
 const name = String.raw`[\w.-]+/[\w.-]+`;
 const reference = String.raw`(?:(${name})?#|https?://[^/\s]+/(${name})/issues/)(\d{1,9})\b`;
+const lineEnd = String.raw`(?:\]\([^\s)]+)?[)*_>.]{0,3}(?:[ ,(-]{1,3}@[\w-]+\)?){0,5}$`;
+/** After these words, an issue is something to mind, and not to do. */
+const mentioning =
+  "of|in|from|to|by|with|without|for|on|as|like|unlike|than|see|after|before|until|and|or|" +
+  "break|breaking|keep|regress|affect|touch|check|test|review|read";
+const topic = String.raw`(?!do not|don.t|never)[^#]*(?<!\b(?:${mentioning})(?: issue)?)`;
 /** An issue that is merely mentioned within a sentence is no part. */
 const targetForms = [
-  new RegExp(String.raw`^[*_\[<]*${reference}`, "u"),
-  new RegExp(String.raw`(?:\(|[-–—:] )${reference}\)?\.?$`, "u"),
+  new RegExp(String.raw`^(?:\w{1,12} \d{1,3}[:.] )?[*_\[<]*${reference}`, "u"),
+  new RegExp(String.raw`(?:\(|[-–—:] )\[?${reference}${lineEnd}`, "u"),
+  new RegExp(String.raw`^${topic} [*_\[<]{0,2}${reference}${lineEnd}`, "iu"),
 ];
 
 function readTask(line: string): Task | null {
