@@ -267,7 +267,7 @@ function pullsOf(act: Act) {
         const pull = pullOf(scene, number);
         dismissReview(scene, pull, known(pull.reviews.find((one) => one.id === review) ?? null));
       }),
-    editPull: (name: string, as: string, number: number, edit: { title?: string; body?: string }) =>
+    editPull: (name: string, as: string, number: number, edit: Parameters<typeof editPull>[2]) =>
       act(name, as, (scene) => editPull(scene, pullOf(scene, number), edit)),
     closePull: (name: string, as: string, number: number): Promise<void> =>
       act(name, as, (scene) => closeIssue(scene, pullOf(scene, number).issue, null)),

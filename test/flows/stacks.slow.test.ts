@@ -56,6 +56,21 @@ it.each([{}, onMain({ mergeQueue: true })])("takes no lower member along: %j", a
   expect([await merged(s), await admin.mergeGroup(name, 3)]).toEqual([[], null]);
 });
 
+it("merges an unstacked pull request once it has its base again", async () => {
+  const { s, admin } = await stacked([3, 2]);
+  await s.told(1, "Unstack #2");
+  await admin.unstack(name, 2);
+  const polls = () => s.events.filter(({ kind }) => kind === "looked").length;
+  const before = polls();
+  await until("further polls", () => {
+    s.engine.wake();
+    return polls() > before + 2;
+  });
+  await admin.editPull(name, "ann", 2, { base: "main" });
+  await done(s, 1);
+  expect([await merged(s), s.run(1).units[0]?.attempt]).toEqual([[2], 1]);
+});
+
 /** A unit's pull request above one from the run branch to main, as GitHub suggests it. */
 async function aboveRunBranch(isRuled: boolean) {
   const { s, admin, issue, pull, release } = await held();

@@ -225,7 +225,11 @@ async function pollDeferral(
   const { unit } = action;
   const deferred = deferralOf(state);
   if (!deferred || state.pull === null) return [];
-  if (deferred.isStacked && (await github.pull(state.pull)).stack === "upper") return [];
+  if (deferred.isStacked) {
+    // Leaving a stack does not give a pull request its own base back.
+    const { stack, base = run.branch.name } = await github.pull(state.pull);
+    if (stack === "upper" || base !== run.branch.name) return [];
+  }
   const found = await github.mergeState(state.pull);
   const resumed = { kind: "mergeResumed", at: now(), unit } as const;
   if (deferred.isStacked) return [resumed];
