@@ -183,15 +183,17 @@ interface Hunk {
 
 /**
  * A three-way merge by lines. As in Git, changes that touch each other conflict.
+ * @param mayTouch they conflict only where they overlap, or begin at the same line.
  * @returns the merged text, which has `theirs` wherever the two conflict.
  */
-export function mergeText(common: string, ours: string, theirs: string) {
+export function mergeText(common: string, ours: string, theirs: string, mayTouch = false) {
   const lines = linesOf(common);
   const hunks = [...hunksOf(lines, ours, true), ...hunksOf(lines, theirs, false)];
   const groups: { start: number; end: number; hunks: Hunk[] }[] = [];
   for (const hunk of hunks.toSorted((a, b) => a.start - b.start)) {
     const last = groups.at(-1);
-    if (last && hunk.start <= last.end) {
+    const onlyTouches = hunk.start === last?.end && hunk.start > last.start;
+    if (last && hunk.start <= last.end && !(mayTouch && onlyTouches)) {
       last.end = Math.max(last.end, hunk.end);
       last.hunks.push(hunk);
     } else groups.push({ start: hunk.start, end: hunk.end, hunks: [hunk] });

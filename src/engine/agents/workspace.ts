@@ -87,7 +87,10 @@ function applyToDraft(
     .map((path) => ({ path, entry: after.get(path) ?? null }));
   memory.edits = edits;
   memory.refused = withholdChanges(memory.refused, treeAfterEdits(first, edits), proposed);
-  return [...new Set(errors)];
+  const dropped = proposed
+    .filter(({ path }) => memory.refused.every((one) => one.path !== path))
+    .map(({ path }) => `Your edit of ${path} is too long to pass on. Describe it as a limitation.`);
+  return [...new Set(errors), ...dropped];
 }
 
 export function openDraft(first: Tree, forbidden: Forbidden = () => null): AgentDraft {

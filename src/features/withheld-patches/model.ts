@@ -42,7 +42,7 @@ export const withheldDiff = (tree: Tree, changes: readonly WithheldChange[]): st
     tree,
     changes.map(({ path, entry, from }) => {
       if (typeof entry?.content !== "string") return { path, entry };
-      const { text } = mergeText(from, textAt(tree, path) ?? "", entry.content);
+      const { text } = mergeText(from, textAt(tree, path) ?? "", entry.content, true);
       return { path, entry: { ...entry, content: text } };
     }),
   );

@@ -57,10 +57,15 @@ function codeFilesIn(target: unknown): readonly string[] {
   return /\.d\.[cm]?ts$/u.test(target) ? [] : [target];
 }
 
+const withoutTypes = (target: unknown): string =>
+  JSON.stringify(target, (key, value: unknown) =>
+    key === "types" && codeFilesIn(value).length === 0 ? undefined : value,
+  );
+
 function findSplitExport(old: unknown, now: unknown): string | undefined {
   const had = exportsIn(old);
   const isChanged = (name: string, target: unknown): boolean =>
-    had.has(name) && JSON.stringify(had.get(name)) !== JSON.stringify(target);
+    had.has(name) && withoutTypes(had.get(name)) !== withoutTypes(target);
   return [...exportsIn(now)].find(
     ([name, target]) => isChanged(name, target) && new Set(codeFilesIn(target)).size > 1,
   )?.[0];

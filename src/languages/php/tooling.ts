@@ -1,7 +1,7 @@
 // How PHP repositories are tested. Composer packages are not installed.
 import type { Tree } from "../../core/tree.ts";
 import { parseStrictJson, type ManifestFormat } from "../editable-manifests.ts";
-import { hasFile } from "../manifests.ts";
+import { entriesOf, field, hasFile } from "../manifests.ts";
 import type { Tooling } from "../tooling.ts";
 
 const settingsOf = (tree: Tree): string | undefined =>
@@ -12,6 +12,11 @@ export const editableManifests: readonly ManifestFormat[] = [
     file: "composer.json",
     parse: parseStrictJson,
     editable: new Set(["autoload/psr-4", "bin", "archive", "description", "keywords"]),
+    // These could load the repository's classes in place of the test runner's.
+    exceptions: (manifest) =>
+      entriesOf(field(manifest, "autoload", "psr-4"))
+        .filter(([prefix]) => /^(?:PHPUnit|SebastianBergmann)\b/iu.test(prefix))
+        .map((entry) => JSON.stringify(entry)),
   },
 ];
 

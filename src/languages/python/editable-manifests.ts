@@ -94,6 +94,7 @@ export const editableManifests: readonly ManifestFormat[] = [
       keysOf("tool/setuptools", "packages py-modules package-data"),
       keysOf("tool/setuptools", "include-package-data exclude-package-data"),
       keysOf("tool/poetry", "scripts plugins packages include exclude"),
+      keysOf("tool/poetry", "description keywords classifiers"),
       keysOf("tool/hatch/build", "packages include exclude"),
       keysOf("tool/hatch/build/targets/*", "packages include only-include exclude"),
       "tool/flit/sdist tool/pdm/build/includes tool/pdm/build/excludes",

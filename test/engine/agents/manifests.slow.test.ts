@@ -48,6 +48,19 @@ it("keeps an edit and a proposal through a correction that proposes another", as
   });
 });
 
+it("proposes nothing that undoes a later edit of the next line", async () => {
+  const replies = [`ANSWER\n${swap(right)}${script}`, `ANSWER\n${change("a.js", "b.js")}`];
+  const { answer } = await ask(workplace({ files }), coding, ...replies);
+  expect(answer).toMatchObject({ withheld: expect.stringContaining('"b"},\n "main": "b.js"') });
+});
+
+it("tells an agent that its proposal is too long to pass on", async () => {
+  const long = change('"scripts": {},', `"scripts": {"a": "${"b ".repeat(2000)}"},`);
+  const replies = [`ANSWER\n${swap(right)}${long}`, "ANSWER as it is"];
+  const { told } = await ask(workplace({ files }), coding, ...replies);
+  expect(told[0]).toContain("package.json is too long to pass on");
+});
+
 it.runIf(isolates)("keeps a command's allowed edit, and undoes a protected one", async () => {
   const run = (sed: string) => `SHELL\n${fenced(`sed -i ${sed} package.json`)}`;
   const replies = [run("s/a.js/b.js/"), run("s/scripts/jest/"), `ANSWER\n${swap(right)}`];

@@ -44,6 +44,7 @@ it.each([
   ["pyproject.toml", '[project.entry-points."a.rules"]\nb = "a.b:c"'],
   ["pyproject.toml", 'scripts.a = "a:main"\n[tool.setuptools.package-data]\na = ["*.json"]'],
   ["pyproject.toml", '[tool.hatch.build.targets.wheel]\npackages = ["a"]'],
+  ["pyproject.toml", '[tool.poetry]\ndescription = "A"'],
   ["setup.cfg", "\n  # New.\n  c = a.c:check"],
   ["setup.cfg", "[options]\npackages = find:"],
   ["Cargo.toml", 'include = ["src"]\n[[bin]]\nname = "b"\npath = "b.rs"'],
@@ -68,6 +69,7 @@ it.each([
   ["test/package.json", ', "main": "a.js"'],
   [".github/a/package.json", ', "main": "a.js"'],
   ["composer.json", ', "autoload": {"files": ["a.php"]}'],
+  ["composer.json", String.raw`, "autoload": {"psr-4": {"PHPUnit\\": "a"}}`],
   ["pyproject.toml", 'scripts.cat = "a:b"'],
   ["pyproject.toml", 'dependencies = ["b"]'],
   ["pyproject.toml", 'entry-points.pytest11.a = "a"'],
@@ -107,4 +109,15 @@ it.each([
   const base = { "package.json": '{"main": "a.js"}' };
   const flags = flagChange(proposed(file("package.json", JSON.stringify(now), { files: base })));
   expect(flags.map(({ id }) => id)).toEqual(isHeld ? ["build-file", "manifest"] : ["manifest"]);
+});
+
+it.each([
+  ["./a.d.ts", ["manifest"]],
+  ["./b.js", ["build-file", "manifest"]],
+])("flags the types %s for an export with two formats as %j", (types, expected) => {
+  const exports = { import: "./a.mjs", require: "./a.cjs" };
+  const base = { "package.json": JSON.stringify({ exports }) };
+  const now = JSON.stringify({ exports: { types, ...exports } });
+  const flags = flagChange(proposed(file("package.json", now, { files: base })));
+  expect(flags.map(({ id }) => id)).toEqual(expected);
 });
