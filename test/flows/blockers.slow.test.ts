@@ -118,8 +118,12 @@ it("tells of a blocker that was given up, and starts on a command", async () => 
   await until("ann is told", async () =>
     (await s.comments(2)).some(({ body }) => body.includes("@ann This issue cannot start yet")),
   );
+  await s.command("ann", 2, "/quorum budget 90");
+  const { started, raises } = s.run(2);
   await s.command("ann", 2, "/quorum run auto anyway");
   await done(s, 2);
+  expect(raises).toBeDefined();
+  expect(s.run(2)).toMatchObject({ started: { run: started.run }, raises });
 });
 
 it("names a cycle and a blocker of another repository", async () => {

@@ -3,6 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { keys } from "../keys.ts";
+import { fileBacklog } from "./backlog.ts";
 import { mendingStage } from "./mending.ts";
 import { name, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { minute } from "./virtual.ts";
@@ -362,4 +363,16 @@ it("names no time for a poll that is never due", async () => {
   const reply = await s.say(1, "/quorum why");
   expect(reply).toContain("closed without a merge");
   expect(reply).not.toContain("NaN");
+});
+
+it("declines the approval of an issue that got a blocker, unless it began anyway", async () => {
+  const s = await thread("approval");
+  await (await fileBacklog(s.forge, ["ann"])).block(1, 2);
+  expect(await s.say(1, "/quorum approve")).toContain("made without #2");
+  expect(s.run(1).phase.kind).toBe("approval");
+  await s.say(1, "/quorum stop\n/quorum run");
+  expect(s.run(1).phase.kind).toBe("waiting");
+  await s.say(1, "/quorum run anyway");
+  await s.say(1, "/quorum approve");
+  await s.reach("review");
 });

@@ -1,5 +1,6 @@
 // Whom a comment speaks to, as far as its mentions tell. Quotes and code address nobody.
-import { linesOf } from "./parse.ts";
+import { wishIn } from "../../features/messages/model/fixed-rules.ts";
+import { linesOf, parseCommands } from "./parse.ts";
 
 type Addressee = "quorum" | "colleague" | "anybody";
 
@@ -84,3 +85,12 @@ export function quotedRequestIn(comment: string, app?: string): string | null {
 /** Whether a comment is nothing but a command in backticks, as people copy it from a manual. */
 export const isCommandAsCode = (comment: string): boolean =>
   /^`{1,3}(?:\w{0,10}\r?\n)?\/quorum [^`]{1,500}`{1,3}$/iu.test(comment.trim());
+
+/**
+ * Whether a review's summary only asks Quorum in words for what no corrector can do. "Try again"
+ * and "go ahead" may be about the code.
+ */
+export const isOnlyRunWish = (summary: string, app?: string): boolean =>
+  addresseeOf(summary, app) === "quorum" &&
+  parseCommands(summary, app).length === 0 &&
+  ["merge", "stop", "budget"].includes(wishIn(summary, false) ?? "");

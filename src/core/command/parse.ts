@@ -282,8 +282,7 @@ function mailAt(texts: readonly string[], at: number): "quoted" | "wrapped" | "u
 
 // How people word a command: with courtesies, or only to explain it.
 
-const courtesy =
-  /^(?:now|please|pls|thanks|thx|thank|you|:(?:\+1|thumbsup|rocket|tada|pray|heart|smile|shipit|white_check_mark):)?[\p{P}\p{S}\p{M}]*$/iu;
+const courtesy = /^(?:now|please|pls|thanks|thx|thank|you|:[\w+]{1,30}:)?[\p{P}\p{S}\p{M}]*$/iu;
 
 /** The arguments without the thanks, emoji and punctuation at their end. */
 function withoutCourtesy(args: string): string {

@@ -174,6 +174,8 @@ export interface Started {
   readonly keepsResults?: true;
   /** Edits of a pull request's description reach Quorum, so its decisions have boxes to tick. */
   readonly hearsTicks?: true;
+  /** The key of the `/quorum run anyway` with which the work began. No blocker holds it up. */
+  readonly confirmation?: string;
   readonly ciRoute: CiRoute;
   /** Without a person, the run branch or its pull request starts a workflow that units do not. */
   readonly hasCiAfterMerge?: true;

@@ -22,15 +22,22 @@ export function blockersMarkdown(run: Run): readonly string[] {
   const { wait } = run.started;
   if (run.phase.kind !== "waiting" || !wait) return [];
   if (wait.refusal) return [wait.refusal];
-  const lines = wait.blockers.map((one) => {
-    const name = typeof one.issue === "number" ? `#${one.issue}` : neutral(one.issue, 160);
-    return `- Blocked by ${name}, which ${standingText(one)}.`;
-  });
+  const lines = wait.blockers.map(
+    (one) => `- Blocked by ${nameOf(one)}, which ${standingText(one)}.`,
+  );
   const next = isWaitStuck(run)
     ? "Remove a relationship that no longer applies, then comment `/quorum retry`."
     : "Quorum starts by itself when that is closed and merged, or the relationship is removed.";
   return [lines.join("\n"), `${next} ${startAnywayText(run)} \`/quorum stop\` ends the wait.`];
 }
+
+const nameOf = ({ issue }: Blocker): string =>
+  typeof issue === "number" ? `#${issue}` : neutral(issue, 160);
+
+export const lateBlockersText = (blockers: readonly Blocker[]): string =>
+  `The plan was not approved: it was made without ${blockers.map(nameOf).join(", ")}, by which ` +
+  "this issue is now blocked. To plan anew when that code has landed, comment `/quorum stop`, " +
+  "then `/quorum run`. To go on now, remove the relationship and approve again.";
 
 function standingText({ standing, through = [] }: Blocker): string {
   switch (standing) {

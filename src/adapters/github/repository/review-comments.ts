@@ -1,11 +1,10 @@
 // Turns what reviews ask of Quorum into remarks, and writes the replies in their threads.
-import { addresseeOf, mayNamePerson } from "../../../core/command/addressee.ts";
+import { addresseeOf, isOnlyRunWish, mayNamePerson } from "../../../core/command/addressee.ts";
 import { parseCommands, parseComment } from "../../../core/command/parse.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
 import type { RemarkPort, SubmittedReview } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
-import { isOnlyRunWish } from "../../../features/messages/model/fixed-rules.ts";
 import {
   commentAsks,
   handedOverBy,

@@ -1,6 +1,10 @@
 // Carries out the commands of a comment in order, passes its other words on, and answers with
 // reactions and at most one reply. A button of Quorum's check counts as the command it stands for.
-import { isCommandAsCode, quotedRequestIn } from "../../../core/command/addressee.ts";
+import {
+  isCommandAsCode,
+  isOnlyRunWish,
+  quotedRequestIn,
+} from "../../../core/command/addressee.ts";
 import type { AccessLevel, CommandEffect } from "../../../core/command/command.ts";
 import {
   parseCommands,
@@ -20,7 +24,7 @@ import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { isOnlyAnswers } from "../../../features/decisions/model.ts";
 import { awaitsWaiver } from "../../../features/measurements/run/run-branch.ts";
-import { isLetter, isOnlyRunWish } from "../../../features/messages/model/fixed-rules.ts";
+import { isLetter } from "../../../features/messages/model/fixed-rules.ts";
 import { approvablePackages } from "../../../features/new-packages/run.ts";
 import { awaitsProjectApproval } from "../../../features/new-project/run.ts";
 import { unreadReviewText } from "../../../features/review-comments/report.ts";
@@ -53,6 +57,7 @@ import {
 } from "./reply.ts";
 import { ageMsMax, readBase, requestRun, type TriggerContext } from "./start.ts";
 import { findVote, requestVote } from "./vote.ts";
+import { findLateBlockers } from "./waiting-runs.ts";
 
 /** Bounds the replies of deliveries that were given up. */
 const unsentMax = 1000;
@@ -384,7 +389,11 @@ async function addressRun(
   if (run === null) return no(issue.isPull ? noRunOnPullText : noRunText);
   if (effect.kind === "report")
     return answerWith(await retryUntilLoaded(() => context.runs.words(run, effect.about)));
-  if (effect.event.kind === "approved") await rereadIssue(context, run, comment, true);
+  if (effect.event.kind === "approved") {
+    const blocked = await findLateBlockers(context, comment, run);
+    if (blocked) return no(blocked);
+    await rereadIssue(context, run, comment, true);
+  }
   // A request in a review thread is read with its review, which also tells its line.
   if (effect.event.kind === "fixRequested" && comment.thread !== undefined)
     return answerWith(await explainUnread(context, comment, run));

@@ -47,7 +47,7 @@ import {
 } from "./choose-base-branch.ts";
 import * as refusals from "./refusal-texts.ts";
 import { addReaction, postReply, type ReplyContext } from "./reply.ts";
-import { limitRefusal, openPullQuestion } from "./run-limits-and-duplicates.ts";
+import { busyRefusal, limitRefusal, openPullQuestion } from "./run-limits-and-duplicates.ts";
 import { ciTerms, readHistoryTerms, readRunRules, runRefusal, skipsDrafts } from "./terms.ts";
 
 export interface TriggerContext extends ReplyContext, TargetContext {
@@ -144,6 +144,7 @@ async function checkAndStart(
   if (context.clock.now() - wish.at > ageMsMax) return ok("too old");
   const runs = context.runs.runsOf(place.repository.id, issue.number);
   if (runs.some((one) => one.id === run)) return ok("exists");
+  if (wish.isConfirmed && (await wasConfirmed(context, wish))) return ok("exists");
   if (wish.isBot && runs.some((one) => one.standing !== "over")) return ok("labelled by a bot");
   // A bot's permission is not asked: `trigger.bots` in the settings decides further down.
   const level = wish.isBot ? "write" : await context.permission(place.repository, sender);
@@ -164,10 +165,45 @@ async function checkAndStart(
     const read = { issue: { number: issue.number, title: issue.title, body: issue.body }, wait };
     return await startWithinLimits(context, asked, run, { ...base.value, rules: null }, read);
   }
-  const work = await readWork(context, wish, run, base.value);
+  const waiting =
+    wish.isConfirmed &&
+    context.runs
+      .live(place.repository.id)
+      .find((one) => one.isWaiting && one.issue === issue.number);
+  const id = waiting?.id ?? run;
+  const work = await readWork(context, wish, id, base.value);
   if (!work.ok) return work;
   const { mode, target, read } = work.value;
-  return await startWithinLimits(context, { ...wish, mode }, run, target, read);
+  const inputs = { ...read, ...(wish.isConfirmed && { confirmation: wish.cause }) };
+  return await (waiting ? endWait : startWithinLimits)(
+    context,
+    { ...wish, mode },
+    id,
+    target,
+    inputs,
+  );
+}
+
+/** A request that ends a wait gives its name to no run, so its repetition is known by this. */
+const wasConfirmed = ({ runs }: TriggerContext, { place, issue, cause }: RunRequest) =>
+  retryUntilLoaded(() =>
+    runs
+      .runsOf(place.repository.id, issue.number)
+      .some(({ id }) => runs.read(id)?.started.confirmation === cause),
+  );
+
+/** Lets a waiting run begin, with what people have said and granted meanwhile. */
+export function endWait(
+  ...[context, wish, run, target, read]: Parameters<typeof firstEventOf>
+): Promise<Result<string, string>> {
+  const [{ runs, clock }, { id }] = [context, wish.place.repository];
+  return context.turns(`starts ${id}`, async () => {
+    const busy = busyRefusal(runs, target.config, id);
+    if (busy !== null) return no(busy);
+    const started = await firstEventOf(context, wish, run, target, read);
+    await runs.tell(run, { kind: "unblocked", at: clock.now(), started });
+    return ok("started");
+  });
 }
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
@@ -290,7 +326,7 @@ function startWithinLimits(
   });
 }
 
-type IssueInputs = Pick<Started, "issue" | "material" | "backlog" | "wait">;
+type IssueInputs = Pick<Started, "issue" | "material" | "backlog" | "wait" | "confirmation">;
 
 /** `error` is what to tell the person. Throws OutsideError when it has to be tried again. */
 export async function readIssue(
@@ -360,7 +396,7 @@ export async function readBase(
   }
 }
 
-export async function firstEventOf(
+async function firstEventOf(
   context: TriggerContext,
   wish: Omit<RunRequest, "issue" | "cause" | "at">,
   run: RunId,

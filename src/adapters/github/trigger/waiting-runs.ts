@@ -7,14 +7,15 @@ import type { Started } from "../../../core/run/started.ts";
 import { retryUntilLoaded } from "../../../engine/journal/fold.ts";
 import { causeOf, type Log } from "../../../engine/log.ts";
 import type { BlockerWait } from "../../../features/blockers/model.ts";
+import { lateBlockersText } from "../../../features/blockers/report.ts";
 import { atLeast } from "../api/user-access.ts";
 import type { LiveRun } from "../runs-port.ts";
 import type { RepositoryPlace, WebhookPayload } from "../webhook/payload.ts";
 import { openBlockers } from "./blockers.ts";
 import { rereadIssue } from "./edited-issue.ts";
 import * as refusals from "./refusal-texts.ts";
-import { busyRefusal } from "./run-limits-and-duplicates.ts";
-import { firstEventOf, readRunTarget, readWork, type TriggerContext } from "./start.ts";
+import type { CommentOutcome } from "./reply.ts";
+import { endWait, readRunTarget, readWork, type TriggerContext } from "./start.ts";
 
 export const mayEndWait =
   ({ action, ref, issue }: WebhookPayload) =>
@@ -73,7 +74,7 @@ async function beginWork(
   { run, by: sender, at, mode, issue: labelled }: Started,
   { author, labels, parts }: BlockerWait,
 ): Promise<string | null> {
-  const [{ runs, clock }, { repository }] = [context, place];
+  const { repository } = place;
   const isBot = sender.login.endsWith("[bot]");
   if (!isBot && !atLeast(await context.permission(repository, sender), "write"))
     return refusals.notAllowed(sender.login);
@@ -92,14 +93,23 @@ async function beginWork(
   // Triage access is enough to add a sub-issue.
   const hasNewPart = read.backlog?.issues.some((one) => !parts.includes(one.issue.number));
   const asked = { ...wish, mode: hasNewPart ? "plan" : work.value.mode };
-  const refusal = await context.turns(`starts ${repository.id}`, async () => {
-    const busy = busyRefusal(runs, target.config, repository.id);
-    if (busy !== null) return busy;
-    const started = await firstEventOf(context, asked, run, target, read);
-    await runs.tell(run, { kind: "unblocked", at: clock.now(), started });
-    return null;
-  });
-  if (refusal === null && !isTrivialEdit(issue, now))
+  const begun = await endWait(context, asked, run, target, read);
+  if (!begun.ok) return begun.error;
+  if (!isTrivialEdit(issue, now))
     await rereadIssue(context, run, { place, issue, at: new Date(0).toISOString() }, false);
-  return refusal;
+  return null;
+}
+
+/** Why a plan cannot be approved whose issue got a blocker after the label; else null. */
+export async function findLateBlockers(
+  context: TriggerContext,
+  { place, issue }: CommentOutcome,
+  id: RunId,
+) {
+  const run = await retryUntilLoaded(() => context.runs.read(id));
+  if (run?.phase.kind !== "approval" || issue.isPull) return null;
+  const { readsParts, parent, confirmation, base } = run.started;
+  if (!readsParts || parent || confirmation) return null;
+  const wait = await openBlockers(context, place.repository).findWait(issue, base.head);
+  return wait && lateBlockersText(wait.blockers);
 }

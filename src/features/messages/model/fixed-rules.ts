@@ -1,6 +1,4 @@
 // What a message means as far as fixed rules tell: before a model is paid, and after it has failed.
-import { addresseeOf } from "../../../core/command/addressee.ts";
-import { parseCommands } from "../../../core/command/parse.ts";
 import { isCourtesy } from "../../review-comments/model/thanks-and-lgtm.ts";
 import { wishes, type MessageWords, type Reading, type Wish } from "./message.ts";
 
@@ -31,15 +29,6 @@ export function wishIn(text: string, awaitsApproval: boolean): Wish | undefined 
   if (isSmallTalk(text)) return awaitsApproval && praise.test(text) ? "approve" : undefined;
   return wishes.find((wish) => isSmallTalk(text.replace(phrases[wish], " ")));
 }
-
-/**
- * Whether a review's summary only asks Quorum in words for what no corrector can do. "Try again"
- * and "go ahead" may be about the code.
- */
-export const isOnlyRunWish = (summary: string, app?: string): boolean =>
-  addresseeOf(summary, app) === "quorum" &&
-  parseCommands(summary, app).length === 0 &&
-  ["merge", "stop", "budget"].includes(wishIn(summary, false) ?? "");
 
 /** Null where it takes a model. */
 export function fixedReadingOf(words: MessageWords, awaitsApproval: boolean): Reading | null {
