@@ -112,43 +112,66 @@ const taskLine = /^[ \t]*(?:[-+*]|\d{1,9}[.)])[ \t]+\[([ xX])\][ \t]+(\S.*)/u;
 const name = String.raw`[\w.-]+/[\w.-]+`;
 const reference = String.raw`(?:(${name})?#|https?://[^/\s]+/(${name})/issues/)(\d{1,9})\b`;
 const lineEnd = String.raw`(?:\]\([^\s)]+)?[)*_>.]{0,3}(?:[ ,(-]{1,3}@[\w-]+\)?){0,5}$`;
-/** After these words, an issue is something to mind, and not to do. */
-const mentioning =
-  "of|in|from|to|by|with|without|for|on|as|like|unlike|than|see|after|before|until|and|or|" +
-  "break|breaking|keep|regress|affect|touch|check|test|review|read";
-const topic = String.raw`(?!do not|don.t|never)[^#]*(?<!\b(?:${mentioning})(?: issue)?)`;
 /** An issue that is merely mentioned within a sentence is no part. */
 const targetForms = [
-  new RegExp(String.raw`^(?:\w{1,12} \d{1,3}[:.] )?[*_\[<]*${reference}`, "u"),
+  new RegExp(String.raw`^(?:(?:step|part|phase|task) \d{1,3}[:.] )?[*_\[<]*${reference}`, "iu"),
   new RegExp(String.raw`(?:\(|[-–—:] )\[?${reference}${lineEnd}`, "u"),
-  new RegExp(String.raw`^${topic} [*_\[<]{0,2}${reference}${lineEnd}`, "iu"),
 ];
+/** Only the issue's title tells "Parser #2" from "Revert #2". */
+const unmarkedForm = new RegExp(String.raw` [*_\[<]{0,2}${reference}${lineEnd}`, "u");
 
-function readTask(line: string): Task | null {
+/** Whether a task's words stand for the issue with this number. */
+type NamesIssue = (words: string, number: number) => boolean;
+
+const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/\p{L}+/gu) ?? [];
+
+/** Every word must be in the title, because one more, such as "not", can reverse the task. */
+export const byTitles =
+  (issues: readonly { readonly number: number; readonly title: string }[]): NamesIssue =>
+  (words, number) => {
+    const title = wordsOf(issues.find((one) => one.number === number)?.title ?? "");
+    return title.length > 0 && wordsOf(words).every((word) => title.includes(word));
+  };
+
+function readTask(line: string, names: NamesIssue): Task | null {
   const [, box, whole] = taskLine.exec(line) ?? [];
   if (whole === undefined) return null;
   const text = whole.slice(0, 500).trimEnd();
-  const [, short, linked, number] = targetForms.map((one) => one.exec(text)).find(Boolean) ?? [];
-  const repository = short ?? linked;
-  const target = number && { number: Number(number), ...(repository && { repository }) };
-  return { text, isTicked: box !== " ", ...(target && { target }) };
+  const marked = targetForms.map((one) => one.exec(text)).find(Boolean);
+  const found = marked ?? unmarkedForm.exec(text);
+  const [repository, number] = [found?.[1] ?? found?.[2], Number(found?.[3])];
+  const isPart = marked ?? (found && names(text.slice(0, found.index), number));
+  const target = { number, ...(repository && { repository }) };
+  return { text, isTicked: box !== " ", ...(isPart && { target }) };
 }
 
 /** The unticked tasks of a list that consists mostly of issues. A mere checklist gives none. */
-export function openTasksIn(body: string): readonly Task[] {
+export function openTasksIn(body: string, names: NamesIssue): readonly Task[] {
   const tasks = visibleBlocks(body)
     .flatMap(({ kind, text }) => (kind === "prose" || isOldTaskList(text) ? text.split("\n") : []))
-    .flatMap((line) => readTask(line) ?? []);
+    .flatMap((line) => readTask(line, names) ?? []);
   const issues = tasks.filter(({ target }) => target).length;
   return issues >= 2 && 2 * issues > tasks.length ? tasks.filter((one) => !one.isTicked) : [];
+}
+
+/** The issues whose titles decide how the task list is read. */
+export function titlesNeededFor(body: string): readonly number[] {
+  const numbers = new Set<number>();
+  const tasks = openTasksIn(body, (_, number) => {
+    numbers.add(number);
+    return true;
+  });
+  return tasks.length > 0 ? [...numbers].slice(0, 3 * backlogIssuesMax) : [];
 }
 
 /** GitHub used to show such a code block as a list of issues. */
 const isOldTaskList = (block: string): boolean => block.startsWith("```[tasklist]");
 
 /** A parent's text as the agents of its parts read it, which does not grow with the list. */
-export const withoutIssueTasks = (body: string): string =>
-  body
+export function withoutIssueTasks(body: string, backlog?: Backlog): string {
+  const names = byTitles(backlog?.issues.map(({ issue }) => issue) ?? []);
+  return body
     .split("\n")
-    .filter((line) => !readTask(line)?.target)
+    .filter((line) => !readTask(line, names)?.target)
     .join("\n");
+}

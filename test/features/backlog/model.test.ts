@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import {
   arrangeBacklog,
+  byTitles,
   openTasksIn,
   withoutIssueTasks,
 } from "../../../src/features/backlog/model.ts";
@@ -27,15 +28,19 @@ it.each([
     "- [ ] Parser (#2) @ann\n- [ ] Printer ([#3](https://x.test/3))\n- [ ] Step 3: #4 filter",
     [2, 3, 4],
   ],
-  ["- [ ] #2\n- [ ] Work as in issue #3", []],
-  ["- [ ] #2\n- [ ] Do not undo #3", []],
-  ["- [ ] #2\n- [ ] Make sure #3 stays fixed", []],
+  ["- [ ] #2\n- [ ] Handle edge case #3", []],
+  ["- [ ] #2\n- [ ] No printer #3", []],
+  ["- [ ] #2\n- [ ] Case 1: #3 stays fixed", []],
   ["- [ ] #2", []],
   ["- #2\n- #3", []],
   ["```\n- [ ] #2\n- [ ] #3\n```", []],
   ["<!--\n- [ ] #2\n- [ ] #3\n-->", []],
 ])("reads %j as the parts %j", (body, parts) => {
-  expect(openTasksIn(body).map(({ text, target }) => target?.number ?? text)).toEqual(parts);
+  const names = byTitles([
+    { number: 2, title: "Write the parser" },
+    { number: 3, title: "Printer" },
+  ]);
+  expect(openTasksIn(body, names).map(({ text, target }) => target?.number ?? text)).toEqual(parts);
 });
 
 it("shows agents the parent's text without its list", () => {

@@ -5,8 +5,10 @@ import type { BacklogPort } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import {
   backlogIssuesMax,
+  byTitles,
   openTasksIn,
   partName,
+  titlesNeededFor,
   type BacklogIssue,
   type LeftOut,
 } from "../../../features/backlog/model.ts";
@@ -73,6 +75,12 @@ interface OpenPart {
   readonly needs: readonly Issue[];
 }
 
+async function readTasks(api: Api, body: string) {
+  const named: (Issue | null)[] = [];
+  for (const number of titlesNeededFor(body)) named.push(await readIssue(api, number));
+  return openTasksIn(body, byTitles(named.filter((one) => one !== null)));
+}
+
 /** Reads little more than the limit allows, however many parts there are. */
 async function listParts(api: Api, parent: number, body: string) {
   const [open, leftOut]: [OpenPart[], LeftOut[]] = [[], []];
@@ -97,7 +105,7 @@ async function listParts(api: Api, parent: number, body: string) {
 
   for (const one of await readRelated(api, "sub-issues", parent)) await visit(one, []);
   const others: LeftOut[] = [];
-  for (const [n, { text, target }] of openTasksIn(body).entries()) {
+  for (const [n, { text, target }] of (await readTasks(api, body)).entries()) {
     if (!target) others.push({ part: text, because: "it is no issue" });
     else if (target.repository && !isHere(api, target.repository)) {
       const part = `${target.repository}#${target.number}`;

@@ -27,7 +27,10 @@ export function needsQuestion(run: Run, i: number): AgentQuestion {
   return {
     task: prompts("task"),
     sections: [
-      ["their parent", clipText(withoutIssueTasks(run.started.issue.body), parentCharsMax)],
+      [
+        "their parent",
+        clipText(withoutIssueTasks(run.started.issue.body, run.started.backlog), parentCharsMax),
+      ],
       ["unfinished issues", unfinished.join("\n\n")],
       ["next issue", textOf(i, nextCharsMax)],
     ],

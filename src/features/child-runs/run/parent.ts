@@ -286,7 +286,9 @@ function parentOf(run: Run, unit: number): ParentRun {
 /** What every descendant reads of the runs above it, however deep it is. */
 export function topOf(above: Run): NonNullable<ParentRun["top"]> {
   const { parent, run, issue, backlog } = above.started;
-  const text = issueText(backlog ? { ...issue, body: withoutIssueTasks(issue.body) } : issue);
+  const text = issueText(
+    backlog ? { ...issue, body: withoutIssueTasks(issue.body, backlog) } : issue,
+  );
   const top = parent?.top ?? { run: parent?.run ?? run, issue: text, decided: [] };
   const demands = (backlog ? standingDemandsOf(above) : []).map((one) =>
     decidedText(one, one.by.login),
