@@ -306,6 +306,7 @@ it("tells a maintainer that a command in backticks does nothing", async () => {
   expect(await s.say(1, "`/quorum approve`", "eve")).toBe("");
   for (const text of ["`/quorum approve`", "```sh\r\n/quorum approve\r\n```"])
     expect(await s.say(1, text)).toContain("without the backticks");
+  await s.say(1, "/quorum approve :x:");
   expect([s.run(1).phase.kind, s.prompts.length]).toEqual(["approval", calls]);
   await s.say(1, "/quorum approve :+1:");
   await s.reach("review");
@@ -339,6 +340,7 @@ it("stays out of a talk that another bot interrupts", async () => {
 it.each([
   ["COMMENT", "@quorum please stop working on this", "The run is stopped"],
   ["APPROVE", "@quorum merge it", "merge"],
+  ["COMMENT", "`/quorum stop`", "without the backticks"],
   ["COMMENT", "/quorum stpo", "`/quorum stop`"],
 ] as const)("pays no agent for the review %s %j", async (event, text, reply) => {
   const s = await thread("review");
@@ -375,4 +377,17 @@ it("declines the approval of an issue that got a blocker, unless it began anyway
   await s.say(1, "/quorum run anyway");
   await s.say(1, "/quorum approve");
   await s.reach("review");
+});
+
+it.each([
+  ["Parser", "Printer", 2],
+  ["Handle case", "Handle case", undefined],
+])("reads the tasks %j and %j by their issues' titles", async (first, second, parts) => {
+  const s = await mendingStage({}, mind);
+  for (const title of ["Write a parser", "Write a printer"])
+    await s.admin.createIssue(name, "ann", { title, body: "Do it." });
+  const body = `- [ ] ${first} #1\n- [ ] ${second} #2`;
+  await s.admin.createIssue(name, "ann", { title: "All", body, labels: ["quorum"] });
+  await s.pass(minute);
+  expect(s.run(3).started.backlog?.issues.length).toBe(parts);
 });

@@ -96,7 +96,7 @@ const triggers = [
   // a fork's gets no secrets. A job refuses a checkout step that would take that commit.
   // `pull_request_target` would avoid this, but GitHub fails its runs in public repositories.
   `pull_request: { types: [${pullTypes}] }`,
-  "pull_request_review: { types: [submitted, edited] }",
+  "pull_request_review: { types: [submitted, edited, dismissed] }",
   "pull_request_review_comment: { types: [edited] }",
   'workflow_run: { workflows: ["**"], types: [completed], branches: ["quorum/**"] }',
   "repository_dispatch: { types: [quorum] }",

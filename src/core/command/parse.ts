@@ -282,12 +282,16 @@ function mailAt(texts: readonly string[], at: number): "quoted" | "wrapped" | "u
 
 // How people word a command: with courtesies, or only to explain it.
 
-const courtesy = /^(?:now|please|pls|thanks|thx|thank|you|:[\w+]{1,30}:)?[\p{P}\p{S}\p{M}]*$/iu;
+const courtesy = /^(?:now|please|pls|thanks|thx|thank|you)?[\p{P}\p{S}\p{M}]*$/iu;
+const friendlyEmoji = /^:(?:\+1|thumbsup|rocket|tada|pray|heart|smile|shipit):$/u;
 
 /** The arguments without the thanks, emoji and punctuation at their end. */
 function withoutCourtesy(args: string): string {
   const words = args.split(/[ \t]+/);
-  const kept = words.slice(0, words.findLastIndex((word) => !courtesy.test(word)) + 1);
+  const kept = words.slice(
+    0,
+    words.findLastIndex((word) => !courtesy.test(word) && !friendlyEmoji.test(word)) + 1,
+  );
   return kept.join(" ").replace(/[.,:;!?…]{1,5}$/, "");
 }
 

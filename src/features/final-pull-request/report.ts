@@ -59,8 +59,10 @@ function awaitedCheckOf(run: Run): string {
   return run.review?.verified.head === run.branch.head ? "CI" : "the sandbox";
 }
 
-const opposedText =
-  "A review requests changes, so the gate waits until its author approves or it is dismissed.";
+/** An older workflow gets no job for a dismissal, and none gets one for a bot's review. */
+const opposedText = ({ started }: Run): string =>
+  "A review requests changes, so the gate waits until its author approves or it is dismissed." +
+  (started.workflowToken ? " If that starts no job, comment `/quorum status`." : "");
 
 export function finalAsks(
   run: Run,
@@ -73,7 +75,7 @@ export function finalAsks(
     `The change is not in ${run.started.base.branch} yet.`,
     ...(stack ? ["Its pull request is in a stack, so Quorum does not keep it up to date."] : []),
     ...(stack === "upper" ? ["Merging it also merges the pull requests below it."] : []),
-    ...(finalStandingOf(run) === "opposed" ? [opposedText] : []),
+    ...(finalStandingOf(run) === "opposed" ? [opposedText(run)] : []),
   ].join(" ");
   const hasDoubts = approvalsMissing(run) > 0 && gatheredDoubts(run).length > 0;
   const first = hasDoubts ? " Its gate lists doubts, which need an approving review first." : "";
@@ -120,7 +122,7 @@ export function readyFinalGate(run: Run) {
   const standing = finalStandingOf(run);
   if (standing === "unreviewed") return unreviewedGate(run);
   if (standing === "opposed") {
-    const summary = [opposedText, ...doubtsMarkdown(gatheredDoubts(run))].join("\n\n");
+    const summary = [opposedText(run), ...doubtsMarkdown(gatheredDoubts(run))].join("\n\n");
     const title = "Waiting: a review requests changes";
     return { status, conclusion: "action_required", title, summary } as const;
   }

@@ -1,5 +1,10 @@
 // Turns what reviews ask of Quorum into remarks, and writes the replies in their threads.
-import { addresseeOf, isOnlyRunWish, mayNamePerson } from "../../../core/command/addressee.ts";
+import {
+  addresseeOf,
+  isCommandAsCode,
+  isOnlyRunWish,
+  mayNamePerson,
+} from "../../../core/command/addressee.ts";
 import { parseCommands, parseComment } from "../../../core/command/parse.ts";
 import { clipText } from "../../../core/text/clip.ts";
 import { sanitize } from "../../../core/text/sanitize.ts";
@@ -143,6 +148,7 @@ const withPlace = ({ record, ...post }: ThreadPost): Post => ({
  * it. @param isFixQueued `fix` was carried out as a command too.
  */
 function withoutOrders(body: string, app: string, isFixQueued = false): string {
+  if (isCommandAsCode(body)) return "";
   const all = parseCommands(body, app);
   const commands = all.filter((one) => one.kind !== "unknown");
   const fixes = commands.filter(({ command }) => command.verb === "fix" && !isFixQueued);

@@ -1,5 +1,10 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
-import { addresseeOf, quotedRequestIn } from "../../../core/command/addressee.ts";
+import {
+  addresseeOf,
+  isCommandAsCode,
+  isOnlyRunWish,
+  quotedRequestIn,
+} from "../../../core/command/addressee.ts";
 import { ordersIn, parseCommand } from "../../../core/command/parse.ts";
 import { hasFailed } from "../../../core/gate/ci-passed-or-failed.ts";
 import { parseSha } from "../../../core/kernel.ts";
@@ -138,6 +143,7 @@ function readThreadCommand(payload: WebhookPayload, own: OwnApp): WebhookOutcome
 const speaksToQuorum = ({ body, app }: { readonly body: string; readonly app?: string }): boolean =>
   parseCommand(body, app).kind !== "none" ||
   addresseeOf(body, app) === "quorum" ||
+  isCommandAsCode(body) ||
   quotedRequestIn(body, app) !== null;
 
 /** A poll reads the new words. A command that the edit adds or changes is refused. */
@@ -145,6 +151,7 @@ function readThreadEdit(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
   const read = readThreadCommand({ ...payload, action: "created" }, own);
   const wake = readWake("pull_request_review_comment", payload, own);
   if (read?.kind !== "comment") return wake;
+  if (isCommandAsCode(read.body)) return read;
   const before = payload.changes?.body?.from ?? "";
   const earlier = ordersIn(before, read.app).map((one) => JSON.stringify(one));
   if (ordersIn(read.body, read.app).every((one) => earlier.includes(JSON.stringify(one))))
@@ -168,10 +175,20 @@ export const reviewIdsFrom = 2 ** 50;
 function readReview(payload: WebhookPayload, own: OwnApp): WebhookOutcome {
   const { action, review, pull_request: pull } = payload;
   const wake = readWake("pull_request_review", payload, own);
-  if (wake.kind !== "wake" || action !== "submitted" || !review?.id || !pull) return wake;
+  const before = action === "edited" ? payload.changes?.body?.from : undefined;
+  const hasNewText = action === "submitted" || before !== undefined;
+  if (wake.kind !== "wake" || !hasNewText || !review?.id || !pull) return wake;
   const comment = { ...review, id: reviewIdsFrom + review.id, created_at: review.submitted_at };
   const read = readComment({ ...payload, issue: asIssue(pull), comment }, own);
   if (read.kind !== "comment" || !speaksToQuorum(read)) return wake;
+  if (before !== undefined) {
+    const { body, app } = read;
+    const isSkippedByPoll =
+      ordersIn(body, app).length > 0 || isOnlyRunWish(body, app) || isCommandAsCode(body);
+    return isSkippedByPoll
+      ? { ...read, review: wake.where, before, at: pull.updated_at ?? read.at }
+      : wake;
+  }
   return { ...read, review: wake.where, ...(review.state === "approved" && { approves: true }) };
 }
 

@@ -213,6 +213,25 @@ describe("a wake", () => {
     expect(read(event, { repository, sender, ...body }).kind).toBe("ignored");
   });
 
+  it.each([
+    ["@quorum rename it", "wake"],
+    ["@quorum please stop working", "comment"],
+    ["/quorum use snake_case", "comment"],
+  ])("by a review that is edited to %j counts as a %s", (body, kind) => {
+    const review = {
+      id: 5,
+      state: "commented",
+      body,
+      user: sender,
+      submitted_at: issue.updated_at,
+    };
+    const edit = { action: "edited", changes: { body: { from: "Hm" } }, review };
+    const payload = { ...edit, repository, installation, sender, pull_request: pull };
+    const before = kind === "comment" && { before: "Hm" };
+    expect(read("pull_request_review", payload)).toMatchObject({ kind, ...before });
+    expect(read("pull_request_review", { ...payload, changes: {} }).kind).toBe("wake");
+  });
+
   it("is made by CI that ran because of Quorum's own push", () => {
     const payload = {
       repository,
