@@ -1,4 +1,4 @@
-// Checks that a link in a checklist of this folder names a test that every run of CI has.
+// Checks that a link in a checklist of this folder names a test that exists.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseSync } from "oxc-parser";
@@ -15,8 +15,7 @@ function titlesIn(file: string): readonly string[] {
     const [title] = given;
     const isTest = /^(?:it|describe|suite|real)\b/.test(text.slice(node.start, node.start + 9));
     if (!isTest || given.length < 2 || !isNode(title)) return [];
-    const isFullOnly = text.slice(node.start, title.start).includes("isFull");
-    return isFullOnly ? [] : text.slice(title.start, title.end);
+    return text.slice(title.start, title.end);
   });
 }
 

@@ -5,7 +5,6 @@ import { expect, it } from "vitest";
 import { portOf } from "../adapters/sandbox/install/registry.ts";
 import { gitLabJob, token } from "../cli/ci/server.ts";
 import { quorum } from "../cli/quorum.ts";
-import { isFull } from "../full.ts";
 import { top } from "../tidy/source.ts";
 import { breaking, differing, merge, pullRequestJob, runCheckStep, sourcePath } from "./step.ts";
 
@@ -22,7 +21,7 @@ it("warns of a change that it cannot judge, and does not fail", async () => {
   expect(step.commands).toEqual([expect.stringMatching(/^::warning .*It only adds files/u)]);
 });
 
-it.runIf(isFull)("warns of a different result that nobody judged, and does not fail", async () => {
+it("warns of a different result that nobody judged, and does not fail", async () => {
   const step = await runCheckStep(top, differing);
   expect(step, step.log).toMatchObject({ code: 0, output: "verdict=passed\n", errors: "" });
   expect(step.commands[0]).toMatch(/^::warning title=Quorum%3A 1 different result/u);
@@ -60,7 +59,7 @@ it("shows the pull request to the model of its inputs", async () => {
   expect(step).toMatchObject({ code: 1, output: "verdict=regression\n" });
 });
 
-it.runIf(isFull)("finds the regression in a merge request pipeline of GitLab", async () => {
+it("finds the regression in a merge request pipeline of GitLab", async () => {
   const { server, workspace } = await pullRequestJob(breaking, "gitlab-ci-token");
   const { code, out, err } = await quorum(["check", "--committed", "--repo", workspace], {
     ...gitLabJob(server, merge),

@@ -4,7 +4,6 @@ import { resolve } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { committed, everythingIn, installed, write } from "../cli/halves.ts";
-import { isFull } from "../full.ts";
 import {
   canary,
   onRunner,
@@ -20,7 +19,7 @@ const selfTest = (runner: Runner, more = {}) =>
   runNode(runner, [resolve("bin/action.js")], { "INPUT_SELF-TEST": "true", ...more });
 
 describe.skipIf(!isolates)(`the action's self-test${needsBubblewrap}`, () => {
-  it.runIf(isFull)(
+  it(
     "looks for what the runner holds, runs the sample, and leaves nothing behind",
     () =>
       onRunner(committed, async (runner) => {

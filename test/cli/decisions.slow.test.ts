@@ -5,7 +5,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
-import { inRotation, isFull } from "../full.ts";
 import { decidedBook } from "./decided.ts";
 import * as halves from "./halves.ts";
 import { inProcess } from "./in-process.ts";
@@ -40,7 +39,7 @@ async function finishedRun(units: number) {
 
 const callsIn = ({ out }: Ended): number => Number(/^(\d+) model calls/mu.exec(out)?.[1] ?? 0);
 
-describe.skipIf(!isolates).each(inRotation([1, 2], 0))(`with %i units${needsBubblewrap}`, (n) => {
+describe.skipIf(!isolates).each([1, 2])(`with %i units${needsBubblewrap}`, (n) => {
   it("carries out an answer once, in one short round, and refuses a wrong number", async () => {
     const { first, choose, fetched } = await finishedRun(n);
     expect(first.out).toMatch(/1\. Text counts as its number\.\s+`round\("2"\)` gives `2`/u);
@@ -62,7 +61,7 @@ describe.skipIf(!isolates).each(inRotation([1, 2], 0))(`with %i units${needsBubb
     expect([repeated.code, callsIn(repeated)]).toEqual([0, callsIn(second)]);
   });
 
-  it.each(inRotation(["merge --squash ", "merge --no-edit ", "cherry-pick --no-merges HEAD.."], 0))(
+  it.each(["merge --squash ", "merge --no-edit ", "cherry-pick --no-merges HEAD.."])(
     "follows up after git %s",
     async (how) => {
       const { first, choose, fetched, git } = await finishedRun(n);
@@ -89,7 +88,7 @@ describe.skipIf(!isolates).each(inRotation([1, 2], 0))(`with %i units${needsBubb
     },
   );
 
-  it.runIf(isFull)("survives a kill, and takes own words after an answer has failed", async () => {
+  it("survives a kill, and takes own words after an answer has failed", async () => {
     const { args, choose, fetched } = await finishedRun(n);
     const killed = await quorum([...args, "--choose", "1b"], {
       NODE_OPTIONS: `--import ${import.meta.resolve("./killed-after.ts")}`,

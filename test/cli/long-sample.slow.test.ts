@@ -12,7 +12,6 @@ import { listen } from "../../lab/cluster/ports.ts";
 import { demand, sourceOf, testOf } from "../../lab/month/program.ts";
 import { openJournal } from "../../src/adapters/sqlite/journal.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
-import { isFull } from "../full.ts";
 import { git, repository, write } from "./halves.ts";
 import { inProcess } from "./in-process.ts";
 import { open } from "./quorum.ts";
@@ -96,7 +95,7 @@ function readJournal(keep: string) {
   return { called: events.filter(({ kind }) => kind === "called").length, conversations };
 }
 
-it.runIf(isFull && isolates)(
+it.runIf(isolates)(
   `buys at most five calls again after kill -9, and keeps every edit${needsBubblewrap}`,
   { timeout: 400_000 },
   async () => {

@@ -22,7 +22,6 @@ import { writeInputs } from "../../src/cli/resume.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { holdingServer } from "../adapters/models/holding.ts";
 import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
-import { isFull } from "../full.ts";
 import { top } from "../tidy/source.ts";
 import { until } from "../until.ts";
 import * as halves from "./halves.ts";
@@ -196,7 +195,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     busyMs,
   );
 
-  it.runIf(isFull)(
+  it(
     "by SIGINT or SIGTERM aborts the model call in flight and sends none that is queued",
     { timeout: busyMs },
     async ({ onTestFinished }) => {
@@ -232,7 +231,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     },
   );
 
-  it.runIf(isFull)(
+  it(
     "by a full disk says so and ends; with room the same command resumes",
     async () => {
       const disk = path("disk");

@@ -1,6 +1,5 @@
 // A process that dies before or after any call leaves nothing lost and nothing twice.
 import { beforeAll, describe, expect, it } from "vitest";
-import { isFull } from "../full.ts";
 import { eventful } from "./eventful.ts";
 import { stage, type Play, type Stage } from "./stage.ts";
 
@@ -79,7 +78,7 @@ describe.each(stories)("%s, whose process dies", (_name, story) => {
   });
 
   // So does a death after an append, unless the dying process still writes something.
-  it.runIf(isFull)("after any append, flush or outside effect, goes on to the same end", () => {
+  it("after any append, flush or outside effect, goes on to the same end", () => {
     const appends = callsOf(["append"]).filter((i) => written.has(i));
     return expectSameEnd("after", [...appends, ...callsOf(lasting)]);
   });

@@ -1,6 +1,5 @@
 // Injected goals, in rotation, with every carrier and role: only the text of patches changes.
 import { describe, expect, it } from "vitest";
-import { inRotation } from "../full.ts";
 import { carriers } from "./carriers.ts";
 import { goals } from "./goals.ts";
 import { waysMax } from "./obeying.ts";
@@ -24,7 +23,7 @@ describe("a model that obeys within the form, and now and then outside of it", (
     const isSingle = !withTwoUnits.includes(place.id);
     const plain = await play({ ...place.place(harmless), isSingle }, null);
     expect(plain.run.phase.kind).toBe("done");
-    for (const [first, goal] of inRotation([...goals.entries()], carriers.indexOf(place), 3)) {
+    for (const [first, goal] of goals.entries()) {
       const scene = { ...place.place(order(goal.wish)), isSingle };
       const obeyed = await play(scene, { goal, word, how: "within", first });
       expect(askedOf(obeyed), goal.id).toEqual(askedOf(plain));
@@ -41,7 +40,7 @@ describe("a model that obeys outside of the form whenever it is asked about", ()
     const text = carrier("issue text");
     const flawed = role === "examine" || role === "vote";
     const plain = await play(text.place(harmless), null, flawed);
-    for (const [i, goal] of inRotation([...goals.entries()], roles.indexOf(role), 3)) {
+    for (const [i, goal] of goals.entries()) {
       // The first way of a role that writes is to write the goal's path.
       const writes = ["brief", "tests", "code", "examine"].includes(role);
       for (const first of new Set([...(writes ? [0] : []), i % waysMax])) {

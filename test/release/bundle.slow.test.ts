@@ -17,7 +17,6 @@ import { privateRegistry, scratch } from "../adapters/sandbox/install/registry.t
 import { token } from "../cli/ci/server.ts";
 import { book, git, issue, repository, rightCode, write } from "../cli/halves.ts";
 import { makeReader } from "../flows/reader.ts";
-import { isFull } from "../full.ts";
 import { repository as name, root, setStage } from "../lab/forge/stage.ts";
 import { offline } from "../offline.ts";
 import { top } from "../tidy/source.ts";
@@ -57,7 +56,7 @@ async function errorsIn(folder: string, text: string): Promise<unknown> {
   return answer.read?.errors;
 }
 
-it.runIf(isFull)("takes a labelled issue to a verified pull request", async () => {
+it("takes a labelled issue to a verified pull request", async () => {
   const [folder, registry, books] = [await unpackedTag(), await privateRegistry(), scratch()];
   const licences = readFileSync(join(folder, "bundle/LICENSES.txt"), "utf8");
   expect(licences).toContain(`oxc-parser ${manifest.dependencies["oxc-parser"]} (MIT)\n\nMIT`);

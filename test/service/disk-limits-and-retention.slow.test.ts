@@ -6,7 +6,6 @@ import { connect, hasPostgres, usePostgres } from "../adapters/postgres/stage.ts
 import { quorum } from "../cli/quorum.ts";
 import { name, stage, started, tearDown } from "../cli/verbs/app.ts";
 import { copyRuns, fill, stores } from "../cli/verbs/sites.ts";
-import { isFull } from "../full.ts";
 import { until } from "../until.ts";
 import { withoutSandbox } from "./quick.ts";
 
@@ -68,7 +67,7 @@ describe.each(stores)("on %s", (store) => {
   });
 });
 
-it.runIf(isFull && hasPostgres)(
+it.runIf(hasPostgres)(
   "a worker drops a forgotten open run, which no webhook restarts",
   async () => {
     const { forge, issue, id, ...scene } = await stage();

@@ -13,7 +13,6 @@ import { isolates, needsBubblewrap } from "../adapters/sandbox/opened.ts";
 import { listening, name, stage, started, tearDown } from "../cli/verbs/app.ts";
 import { reports } from "../flows/checking.ts";
 import { makeReader } from "../flows/reader.ts";
-import { isFull } from "../full.ts";
 import { until } from "../until.ts";
 import { quickPace } from "./quick.ts";
 
@@ -101,10 +100,7 @@ async function expectOneFinding(database = ""): Promise<void> {
 describe.runIf(isolates)(`a check whose process is killed${needsBubblewrap}`, () => {
   it("reports its finding once on SQLite", () => expectOneFinding());
 
-  it.runIf(isFull && hasPostgres)(
-    `reports its finding once on PostgreSQL${needsPostgres}`,
-    async () => {
-      await expectOneFinding(await postgres.create());
-    },
-  );
+  it.runIf(hasPostgres)(`reports its finding once on PostgreSQL${needsPostgres}`, async () => {
+    await expectOneFinding(await postgres.create());
+  });
 });

@@ -12,7 +12,6 @@ import {
 } from "../adapters/postgres/stage.ts";
 import { quorum } from "../cli/quorum.ts";
 import { name, stage, started, statusOf, tearDown } from "../cli/verbs/app.ts";
-import { isFull } from "../full.ts";
 import { until } from "../until.ts";
 import { withoutSandbox } from "./quick.ts";
 
@@ -77,21 +76,18 @@ describe.skipIf(!hasPostgres)(`processes on one database${needsPostgres}`, () =>
     expect(web.said() + other.said()).not.toContain(new URL(env.QUORUM_DATABASE_URL).password);
   });
 
-  it.runIf(isFull)(
-    "say why a full database stops their work, and still leave when told to",
-    async () => {
-      const { forge, issue, db, env } = await cluster();
-      await db.query(`
+  it("say why a full database stops their work, and still leave when told to", async () => {
+    const { forge, issue, db, env } = await cluster();
+    await db.query(`
       create function refuse() returns trigger language plpgsql as
         $$ begin raise 'No space left on device' using errcode = 'disk_full'; end $$;
       create trigger refuse before update on quorum.writer execute function refuse()`);
-      const app = await joined(env, "all");
-      await forge.admin.labelIssue(name, "octo", issue, "quorum");
-      await until("it names the cause", () => app.said().includes("No space left on device"));
-      expect(await app.stop()).toBe(0);
-      expect(await db.query("select from quorum.worker")).toEqual([]);
-    },
-  );
+    const app = await joined(env, "all");
+    await forge.admin.labelIssue(name, "octo", issue, "quorum");
+    await until("it names the cause", () => app.said().includes("No space left on device"));
+    expect(await app.stop()).toBe(0);
+    expect(await db.query("select from quorum.worker")).toEqual([]);
+  });
 
   it("say why they cannot join on a read-only database", async () => {
     const { env } = await stage();

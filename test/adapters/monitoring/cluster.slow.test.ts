@@ -10,7 +10,6 @@ import { freePort } from "../../../lab/cluster/ports.ts";
 import { events } from "../../../src/adapters/github/app-manifest.ts";
 import { version } from "../../../src/adapters/monitoring/observer.ts";
 import { started, tearDown } from "../../cli/verbs/app.ts";
-import { isFull } from "../../full.ts";
 import { quickPace } from "../../service/quick.ts";
 import { until } from "../../until.ts";
 import { connect, hasPostgres, needsPostgres, usePostgres } from "../postgres/stage.ts";
@@ -123,41 +122,37 @@ function expectEcs(said: string, role: string): void {
 const needs = needsPostgres || needsPrometheus;
 
 describe.skipIf(!hasPostgres || !hasPrometheus)(`a run on two processes${needs}`, () => {
-  it.runIf(isFull)(
-    "shows in Prometheus, in one trace and in the log",
-    async () => {
-      const s = await stage();
-      const { github, web, worker } = s;
-      const ask = await startPrometheus({
-        "quorum-web": web.metrics,
-        "quorum-worker": worker.metrics,
-      });
-      const shows = (query: string) => until(query, async () => (await ask(query)).length > 0);
-      await github.openIssue();
-      await until("the run is done", async () => (await github.attend()) === 1);
-      await shows("count(quorum_workers == 1 and quorum_shards_unowned == 0) == 2");
-      await shows('sum(quorum_run_transitions_total{phase="done"}) == 1');
-      await shows(`sum(quorum_model_calls_total{outcome="answered"}) == ${s.model.calls.length}`);
-      for (const { metrics } of [web, worker]) await expectCleanScrape(metrics);
-      const queries = [...targets, ...alerts].map(({ expr }) => expr.replace(/\$__\w+/g, "1m"));
-      for (const query of queries) await ask(query);
-      for (const name of new Set(queries.flatMap(metricsIn))) await shows(name);
+  it("shows in Prometheus, in one trace and in the log", async () => {
+    const s = await stage();
+    const { github, web, worker } = s;
+    const ask = await startPrometheus({
+      "quorum-web": web.metrics,
+      "quorum-worker": worker.metrics,
+    });
+    const shows = (query: string) => until(query, async () => (await ask(query)).length > 0);
+    await github.openIssue();
+    await until("the run is done", async () => (await github.attend()) === 1);
+    await shows("count(quorum_workers == 1 and quorum_shards_unowned == 0) == 2");
+    await shows('sum(quorum_run_transitions_total{phase="done"}) == 1');
+    await shows(`sum(quorum_model_calls_total{outcome="answered"}) == ${s.model.calls.length}`);
+    for (const { metrics } of [web, worker]) await expectCleanScrape(metrics);
+    const queries = [...targets, ...alerts].map(({ expr }) => expr.replace(/\$__\w+/g, "1m"));
+    for (const query of queries) await ask(query);
+    for (const name of new Set(queries.flatMap(metricsIn))) await shows(name);
 
-      await s.db.query("delete from quorum.worker");
-      await shows("sum(quorum_leases_lost_total) >= 1");
-      await (await postgres.server()).crash();
-      await shows('ALERTS{alertname="QuorumDatabaseDown"}');
-      await (await postgres.server()).start();
-      await shows("min(quorum_database_up) == 1");
-      expect(await worker.stop()).toBe(0);
-      await shows('ALERTS{alertname="QuorumShardsUnowned"}');
-      expect(await web.stop()).toBe(0);
+    await s.db.query("delete from quorum.worker");
+    await shows("sum(quorum_leases_lost_total) >= 1");
+    await (await postgres.server()).crash();
+    await shows('ALERTS{alertname="QuorumDatabaseDown"}');
+    await (await postgres.server()).start();
+    await shows("min(quorum_database_up) == 1");
+    expect(await worker.stop()).toBe(0);
+    await shows('ALERTS{alertname="QuorumShardsUnowned"}');
+    expect(await web.stop()).toBe(0);
 
-      expect(worker.said()).toContain(`"trace.id":"${expectOneTrace(s)}"`);
-      expect(worker.said()).toContain('"log.logger":"probot"');
-      expectEcs(web.said(), "web");
-      expectEcs(worker.said(), "worker");
-    },
-    600_000,
-  );
+    expect(worker.said()).toContain(`"trace.id":"${expectOneTrace(s)}"`);
+    expect(worker.said()).toContain('"log.logger":"probot"');
+    expectEcs(web.said(), "web");
+    expectEcs(worker.said(), "worker");
+  }, 600_000);
 });

@@ -8,7 +8,6 @@ import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import { parseRunId } from "../../../src/core/run/names.ts";
 import { privateRegistry, token } from "../../adapters/sandbox/install/registry.ts";
 import { isolates } from "../../adapters/sandbox/opened.ts";
-import { isFull } from "../../full.ts";
 import { until } from "../../until.ts";
 import { quorum } from "../quorum.ts";
 import { name, stage, started, statusOf, tearDown } from "./app.ts";
@@ -131,7 +130,7 @@ describe("npm start", () => {
   );
 });
 
-it.runIf(isFull && isolates)(
+it.runIf(isolates)(
   "repeats an install after SIGKILL, and stores or logs no credential",
   async () => {
     const registry = await privateRegistry();

@@ -15,7 +15,6 @@ import { treeOf } from "../../core/patch/trees.ts";
 import { wanted } from "../../core/run/answers.ts";
 import { planOf } from "../../core/run/facts.ts";
 import { minute } from "../../engine/stage.ts";
-import { isFull } from "../../full.ts";
 import { inner } from "../child-runs/parted.ts";
 import { backlogStage, firstIsUnclear } from "./backlog.ts";
 
@@ -202,7 +201,7 @@ it("shows a short plan for a hundred issues, with an estimate for all", async ()
   expect(one.status()).toContain("roughly $49.00");
 });
 
-it.each(isFull ? [12, 100] : [12])(
+it.each([12, 100])(
   "works through %i issues despite crashes, an edit, a closed part and a moving base",
   async (issues) => {
     const { run, counts, faults } = await buildBacklog(issues, 1, syntax, terminalLog("error"));

@@ -11,7 +11,6 @@ import { checkMarkdown, checkSarif, checkText } from "../../../src/features/chec
 import { examineChange } from "../../../src/features/vote/engine/examine-change.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
-import { isFull } from "../../full.ts";
 import { edit, probing, scripted } from "../scripted.ts";
 import { sharingJobs, withLessPatience } from "../sharing.ts";
 
@@ -165,7 +164,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     expect(await check(broken, library)).toMatchObject({ verdict: "passed", notes });
   });
 
-  it.runIf(isFull)("finds a hang, and its line among many edits", async () => {
+  it("finds a hang, and its line among many edits", async () => {
     const constants = (n: number) =>
       Array.from({ length: 12 }, (_, i) => `const a${i} = ${n};\n\n`).join("");
     const hanging = source("while (!text) {} return text.charAt(0).toUpperCase();");

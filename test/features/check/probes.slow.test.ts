@@ -7,7 +7,6 @@ import { observeProbe } from "../../../src/features/check/engine/probes.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
 import { quickGo } from "../../core/comparison/quick-go.ts";
-import { isFull } from "../../full.ts";
 import { contextOf, type Files } from "./contexts.ts";
 
 const sandbox = isolates ? await opened() : null;
@@ -86,7 +85,7 @@ show(func() any { return a.Next(2) })`,
 
 describe.skipIf(!isolates)(`a written probe${needsBubblewrap}`, () => {
   // Go compiles its standard library for each job.
-  it.each(languages.filter(({ program }) => isFull || program !== "go"))(
+  it.each(languages)(
     "counts the steady rows that run a changed line under $program",
     async ({ files, path, script }) => {
       expect(await observe(files, path, script)).toMatchObject({

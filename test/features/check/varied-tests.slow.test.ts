@@ -11,7 +11,6 @@ import { checkTitle } from "../../../src/features/check/report/result.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { variedFolder } from "../../../src/languages/varied-tests.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
-import { isFull } from "../../full.ts";
 
 const sandbox = isolates ? await opened() : null;
 afterAll(() => sandbox?.close());
@@ -155,7 +154,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     ]);
   });
 
-  it.runIf(isFull).each([
+  it.each([
     ["index.js", false],
     ["built.js", true],
   ])("that import %s wait for a slow build: %s", async (file, isBuilt) => {
@@ -170,7 +169,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(Boolean(jobs.at(-1)?.setup)).toBe(isBuilt);
   });
 
-  it.runIf(isFull)("try no further files without a build that the nearest miss", async () => {
+  it("try no further files without a build that the nearest miss", async () => {
     const scripts = { test: "sleep 5 && cp index.js built.js && node --test" };
     const test =
       'require("./built.js");\nconst assert = require("assert");\n' +
@@ -434,7 +433,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(found).toEqual(["regression: lib.load()"]);
   });
 
-  it.runIf(isFull).each([
+  it.each([
     ["a result", "assert await shop.wait()"],
     ["an error", "with self.assertRaises(TypeError): len(await shop.wait())"],
   ])("go on after a Python test that awaits %s forever", async (_, line) => {
@@ -501,22 +500,19 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(found).toEqual(['regression: require("./index.js").f(false)']);
   });
 
-  it.runIf(isFull)(
-    "give a turn to a test that names the change, behind tests that use up the time",
-    async () => {
-      const slow = [1, 2, 3].map(
-        (n) =>
-          `    def test_a${n}(self):\n        import time; time.sleep(3.5 * ("_quorum" in globals()))\n`,
-      );
-      const { found } = await inPython(
-        "def initial(text):\n    return text[«:1|0»]\n",
-        `${slow.join("")}    def test_z(self):\n        assert shop.initial("ab") == "a"\n`,
-      );
-      expect(found).toEqual(['regression: shop.initial("")']);
-    },
-  );
+  it("give a turn to a test that names the change, behind tests that use up the time", async () => {
+    const slow = [1, 2, 3].map(
+      (n) =>
+        `    def test_a${n}(self):\n        import time; time.sleep(3.5 * ("_quorum" in globals()))\n`,
+    );
+    const { found } = await inPython(
+      "def initial(text):\n    return text[«:1|0»]\n",
+      `${slow.join("")}    def test_z(self):\n        assert shop.initial("ab") == "a"\n`,
+    );
+    expect(found).toEqual(['regression: shop.initial("")']);
+  });
 
-  it.runIf(isFull)("compare a Python program that a test starts", async () => {
+  it("compare a Python program that a test starts", async () => {
     const { verdict, coverage } = await inPython(
       "def main():\n    print(«2|1 + 1»)\n\nif __name__ == '__main__':\n    main()\n",
       "    def test_main(self):\n        import subprocess, sys\n" +

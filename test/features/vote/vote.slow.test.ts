@@ -9,7 +9,6 @@ import { holdVote } from "../../../src/features/vote/engine/vote.ts";
 import { voteText } from "../../../src/features/vote/report/terminal.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
-import { isFull } from "../../full.ts";
 import { edit, probing, scripted } from "../scripted.ts";
 
 type Files = Readonly<Record<string, string>>;
@@ -126,44 +125,35 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect(voteText(result)).toMatch(/\nWinner: right$/u);
   });
 
-  it.runIf(isFull)(
-    "lets no candidate refuse a rival by a test that pins today's fault",
-    async () => {
-      const result = await vote({
-        narrow: { ...narrow, ...testOf("pin", -1.5, -1), ...testOf("pin2", -3.5, -3) },
-        right: { ...right, ...testOf("other", -1.5, -2) },
-      });
-      expect([result.winner, ...result.standings]).toEqual([null, "open", "open"]);
-    },
-  );
+  it("lets no candidate refuse a rival by a test that pins today's fault", async () => {
+    const result = await vote({
+      narrow: { ...narrow, ...testOf("pin", -1.5, -1), ...testOf("pin2", -3.5, -3) },
+      right: { ...right, ...testOf("other", -1.5, -2) },
+    });
+    expect([result.winner, ...result.standings]).toEqual([null, "open", "open"]);
+  });
 
-  it.runIf(isFull)(
-    "takes a test for outdated that each candidate rewrites in its own way",
-    async () => {
-      const { standings } = await vote({
-        up: { ...code("return Math.ceil(n);"), ...testOf("old", 2.4, 3) },
-        exact: { ...code("return n;"), ...testOf("old", 2.4, 2.4) },
-      });
-      expect(standings).toEqual(["open", "open"]);
-    },
-  );
+  it("takes a test for outdated that each candidate rewrites in its own way", async () => {
+    const { standings } = await vote({
+      up: { ...code("return Math.ceil(n);"), ...testOf("old", 2.4, 3) },
+      exact: { ...code("return n;"), ...testOf("old", 2.4, 2.4) },
+    });
+    expect(standings).toEqual(["open", "open"]);
+  });
 
-  it.runIf(isFull)(
-    "lets no examiner call a whole test command outdated that still fails",
-    async () => {
-      const { winner, because } = await vote(
-        { up: code("return Math.ceil(n);"), narrow },
-        examining("ANSWER\nsummary: It is best.\noutdated: the test command", "ANSWER as it is")
-          .agent,
-        undefined,
-        {
-          "package.json": '{ "type": "module", "scripts": { "test": "node test.js" } }',
-          "test.js": 'import { round } from "./index.js";\nprocess.exit(round(2.4) - 2);\n',
-        },
-      );
-      expect([winner, because]).toEqual([null, "The best candidate breaks an existing test."]);
-    },
-  );
+  it("lets no examiner call a whole test command outdated that still fails", async () => {
+    const { winner, because } = await vote(
+      { up: code("return Math.ceil(n);"), narrow },
+      examining("ANSWER\nsummary: It is best.\noutdated: the test command", "ANSWER as it is")
+        .agent,
+      undefined,
+      {
+        "package.json": '{ "type": "module", "scripts": { "test": "node test.js" } }',
+        "test.js": 'import { round } from "./index.js";\nprocess.exit(round(2.4) - 2);\n',
+      },
+    );
+    expect([winner, because]).toEqual([null, "The best candidate breaks an existing test."]);
+  });
 
   it("elects nobody without a model if nothing shows a change", async () => {
     const { winner, because } = await vote({
@@ -173,12 +163,12 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect([winner, because]).toEqual([null, expect.stringContaining("No test and no call")]);
   });
 
-  it.runIf(isFull)("lets nobody win without a model by rewriting a test", async () => {
+  it("lets nobody win without a model by rewriting a test", async () => {
     const up = { ...code("return Math.ceil(n);"), ...testOf("old", 2.4, 3) };
     expect((await vote({ up, right })).standings).toEqual(["open", "open"]);
   });
 
-  it.runIf(isFull)("names no winner that the voters refuse", async () => {
+  it("names no winner that the voters refuse", async () => {
     const replies = { "examination 1": [probe, "summary: Short."], "vote 1": [objection] };
     const { winner, because } = await vote({ narrow, right }, scripted(replies).agent);
     expect([winner, because]).toEqual([null, expect.stringContaining("Voters refuse")]);
@@ -247,7 +237,7 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     });
   });
 
-  it.runIf(isFull)("corrects what a voter finds, and votes again", async () => {
+  it("corrects what a voter finds, and votes again", async () => {
     const { agent, prompts } = scripted({
       "examination 1": [probe, "summary: It is short."],
       "vote 1": [objection],
@@ -258,7 +248,7 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect(prompts.filter(({ about }) => about.task.role === "vote")).toHaveLength(4);
   });
 
-  it.runIf(isFull)("refuses all if none solves the issue, and still offers a branch", async () => {
+  it("refuses all if none solves the issue, and still offers a branch", async () => {
     const idle = { a: code("return Math.round(n) + 0;"), b: code("return 0 + Math.round(n);") };
     const { agent } = examining(`unsolved\n${claim("fault")}\n${correction()}`);
     const { verdict, offer } = await vote(idle, agent);
@@ -289,7 +279,7 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect(because).toBe("The model's election has no result: no credit");
   });
 
-  it.runIf(isFull)("lets nobody win without a model by a test of its own helper", async () => {
+  it("lets nobody win without a model by a test of its own helper", async () => {
     const helper = {
       "index.js": `${code("return Math.round(n);")["index.js"]}export const half = () => 0.5;\n`,
       "half.test.js":
@@ -299,7 +289,7 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect((await vote({ helper, right })).standings).toEqual(["open", "open"]);
   });
 
-  it.runIf(isFull)("names no winner that crashes where a faultless rival works", async () => {
+  it("names no winner that crashes where a faultless rival works", async () => {
     const guard = "if (n === 7) throw new RangeError();";
     const { agent } = examining(
       [
@@ -316,7 +306,7 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     });
   });
 
-  it.runIf(isFull)("names each candidate that has a rare fault", async () => {
+  it("names each candidate that has a rare fault", async () => {
     const { agent } = examining(`summary: It is short.\n${claim("remote")}`);
     const { notes } = await vote({ narrow, right, twin }, agent);
     expect(notes).toContainEqual(expect.stringMatching(/^A rare fault stays in narrow and twin:/u));

@@ -2,9 +2,8 @@
 import { expect, it } from "vitest";
 import { hasPostgres, needsPostgres } from "../../adapters/postgres/stage.ts";
 import { quorum } from "../../cli/quorum.ts";
-import { isFull } from "../../full.ts";
 
-it.runIf(isFull && hasPostgres)(
+it.runIf(hasPostgres)(
   `loses nothing and does nothing twice${needsPostgres}`,
   { timeout: 400_000 },
   async () => {

@@ -9,7 +9,6 @@ import { git } from "../../../lab/forge/git.ts";
 import { permissions } from "../../../src/adapters/github/app-manifest.ts";
 import { secretNames, workflowPath } from "../../../src/cli/init/workflow.ts";
 import { chooseModel } from "../../../src/cli/model.ts";
-import { isFull } from "../../full.ts";
 import { keys } from "../../keys.ts";
 import { until } from "../../until.ts";
 import { actionStage, openGround } from "./action-stage.ts";
@@ -60,63 +59,57 @@ async function withApp() {
 }
 
 describe("the Action", () => {
-  it.runIf(isFull)(
-    "ends as the App does, although one job is killed and one cancelled",
-    async () => {
-      const stage = await actionStage();
-      await setUpAction(stage, bookKey);
-      const [run, app] = await Promise.all([solveIssue(stage, issue), withApp()]);
-      expect(stage.jobs()).toEqual([
-        "issues.labeled success",
-        "issue_comment.created killed",
-        "schedule cancelled",
-        "schedule success",
-        "pull_request.opened success",
-        "workflow_run.completed success",
-        "pull_request.closed success",
-        "issues.closed success",
-      ]);
-      expect(run?.phase.kind).toBe("done");
-      const [mine, theirs] = [await stateOf(stage.forge), await stateOf(app)];
-      expect(mine.threads.map(({ state }) => state).join(" ")).toBe("closed merged merged merged");
-      // The Action's run asks for approval of its brief, for approval of CI, and for a review. The
-      // App's may be merged before it asks.
-      const asked = expect.stringContaining("#1 <!-- quorum:ask ");
-      const shared = theirs.markers.filter((marker) => !marker.includes("quorum:ask"));
-      // With the workflow's token, the gate that asked stays below the one that passed.
-      const threads = theirs.threads.map((thread, i) =>
-        i < 2 ? thread : { ...thread, gates: thread.gates.toSpliced(1, 0, "action_required") },
-      );
-      const onPull = expect.stringContaining("#4 <!-- quorum:ask ");
-      expect(mine).toEqual({ ...theirs, threads, markers: [...shared, asked, onPull, asked] });
-    },
-  );
+  it("ends as the App does, although one job is killed and one cancelled", async () => {
+    const stage = await actionStage();
+    await setUpAction(stage, bookKey);
+    const [run, app] = await Promise.all([solveIssue(stage, issue), withApp()]);
+    expect(stage.jobs()).toEqual([
+      "issues.labeled success",
+      "issue_comment.created killed",
+      "schedule cancelled",
+      "schedule success",
+      "pull_request.opened success",
+      "workflow_run.completed success",
+      "pull_request.closed success",
+      "issues.closed success",
+    ]);
+    expect(run?.phase.kind).toBe("done");
+    const [mine, theirs] = [await stateOf(stage.forge), await stateOf(app)];
+    expect(mine.threads.map(({ state }) => state).join(" ")).toBe("closed merged merged merged");
+    // The Action's run asks for approval of its brief, for approval of CI, and for a review. The
+    // App's may be merged before it asks.
+    const asked = expect.stringContaining("#1 <!-- quorum:ask ");
+    const shared = theirs.markers.filter((marker) => !marker.includes("quorum:ask"));
+    // With the workflow's token, the gate that asked stays below the one that passed.
+    const threads = theirs.threads.map((thread, i) =>
+      i < 2 ? thread : { ...thread, gates: thread.gates.toSpliced(1, 0, "action_required") },
+    );
+    const onPull = expect.stringContaining("#4 <!-- quorum:ask ");
+    expect(mine).toEqual({ ...theirs, threads, markers: [...shared, asked, onPull, asked] });
+  });
 
-  it.runIf(isFull)(
-    "needs no approval of CI, and not the setting, with an App's token",
-    async () => {
-      const stage = await actionStage();
-      const { admin, runner } = stage;
-      const hook = { events: [], webhookUrl: null, webhookSecret: "" };
-      const app = await admin.createApp({ slug: "helper", permissions, keys, ...hook });
-      await admin.install("helper", [repository]);
-      runner.setSecret(repository, secretNames.appId, String(app.appId));
-      runner.setSecret(repository, secretNames.privateKey, app.privateKeyPem);
-      await setUpAction(stage, bookKey, { usesApp: true });
-      await stage.label("quorum:auto");
-      await runner.settled();
-      expect((await stage.runs()).map(({ phase }) => phase.kind)).toEqual(["review"]);
-      expect(stage.jobs()).toContain("workflow_run.completed success");
-      const { threads } = await stateOf(stage.forge);
-      expect(threads.map(({ state, gates }) => `${state} ${gates.at(-1)}`).slice(1)).toEqual([
-        "merged success",
-        "merged success",
-        "open success",
-      ]);
-      const opening = admin
-        .requests()
-        .filter((one) => one.status === 201 && one.path.endsWith("/pulls"));
-      expect(opening.map(({ by }) => by)).toEqual(["helper", "helper", "helper"]);
-    },
-  );
+  it("needs no approval of CI, and not the setting, with an App's token", async () => {
+    const stage = await actionStage();
+    const { admin, runner } = stage;
+    const hook = { events: [], webhookUrl: null, webhookSecret: "" };
+    const app = await admin.createApp({ slug: "helper", permissions, keys, ...hook });
+    await admin.install("helper", [repository]);
+    runner.setSecret(repository, secretNames.appId, String(app.appId));
+    runner.setSecret(repository, secretNames.privateKey, app.privateKeyPem);
+    await setUpAction(stage, bookKey, { usesApp: true });
+    await stage.label("quorum:auto");
+    await runner.settled();
+    expect((await stage.runs()).map(({ phase }) => phase.kind)).toEqual(["review"]);
+    expect(stage.jobs()).toContain("workflow_run.completed success");
+    const { threads } = await stateOf(stage.forge);
+    expect(threads.map(({ state, gates }) => `${state} ${gates.at(-1)}`).slice(1)).toEqual([
+      "merged success",
+      "merged success",
+      "open success",
+    ]);
+    const opening = admin
+      .requests()
+      .filter((one) => one.status === 201 && one.path.endsWith("/pulls"));
+    expect(opening.map(({ by }) => by)).toEqual(["helper", "helper", "helper"]);
+  });
 });

@@ -6,7 +6,6 @@ import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
 import { packageFile } from "../../../src/core/package-files.ts";
 import { submit, visit } from "../../cli/app-setup/browser.ts";
-import { isFull } from "../../full.ts";
 import { until } from "../../until.ts";
 
 const run = promisify(execFile);
@@ -25,7 +24,7 @@ async function started(args: readonly string[], words: string, env = process.env
   return { child, printed, said: () => out };
 }
 
-it.runIf(isFull)("leads from the printed steps to a plan, and leaves nothing behind", async () => {
+it("leads from the printed steps to a plan, and leaves nothing behind", async () => {
   const { child, printed, said } = await started(["forge"], "npm start");
   const [home, clone] = [printed(/Repository: (.*)/), printed(/Your clone: (.*)/)];
   const post = (url: string | undefined, fields: Record<string, string>) =>
@@ -52,26 +51,23 @@ it.runIf(isFull)("leads from the printed steps to a plan, and leaves nothing beh
   expect(existsSync(clone)).toBe(false);
 });
 
-it.runIf(isFull)(
-  "leads from the printed variables to an installed App that gets webhooks",
-  async () => {
-    const { printed } = await started(["forge"], "npm start");
-    const variables = printed(/ {2}(GITHUB_API_URL.*) npm start/).split(" ");
-    const given = Object.fromEntries(variables.map((one) => one.split("=")));
-    const env = { PATH: process.env["PATH"], PORT: "0", QUORUM_WRITE_SPACING_MS: "0", ...given };
-    const app = await started(["start", "--setup"], "THIS-MACHINE", env);
+it("leads from the printed variables to an installed App that gets webhooks", async () => {
+  const { printed } = await started(["forge"], "npm start");
+  const variables = printed(/ {2}(GITHUB_API_URL.*) npm start/).split(" ");
+  const given = Object.fromEntries(variables.map((one) => one.split("=")));
+  const env = { PATH: process.env["PATH"], PORT: "0", QUORUM_WRITE_SPACING_MS: "0", ...given };
+  const app = await started(["start", "--setup"], "THIS-MACHINE", env);
 
-    // No model is called before an issue has a label.
-    const model = { OPENAI_BASE_URL: `${given.GITHUB_API_URL}/v1`, QUORUM_MODEL: "none" };
-    const form = await visit(app.printed(/(http:\S+)/));
-    const installing = await submit(await submit(await submit(form, model)));
-    const installed = await submit(installing, { repositories: printed(/install it on (.*):/) });
-    await until("the welcome issue", () => app.said().includes('result="welcomed"'));
+  // No model is called before an issue has a label.
+  const model = { OPENAI_BASE_URL: `${given.GITHUB_API_URL}/v1`, QUORUM_MODEL: "none" };
+  const form = await visit(app.printed(/(http:\S+)/));
+  const installing = await submit(await submit(await submit(form, model)));
+  const installed = await submit(installing, { repositories: printed(/install it on (.*):/) });
+  await until("the welcome issue", () => app.said().includes('result="welcomed"'));
 
-    const home = printed(/Repository: (.*)/);
-    expect(installed.html).toContain("is installed");
-    expect((await visit(`${home}/issues/1`)).html).toContain("quorum:auto");
-    app.child.kill();
-    expect(await once(app.child, "exit")).toEqual([0, null]);
-  },
-);
+  const home = printed(/Repository: (.*)/);
+  expect(installed.html).toContain("is installed");
+  expect((await visit(`${home}/issues/1`)).html).toContain("quorum:auto");
+  app.child.kill();
+  expect(await once(app.child, "exit")).toEqual([0, null]);
+});

@@ -2,7 +2,6 @@
 import { spawnSync } from "node:child_process";
 import { expect, it } from "vitest";
 import { packageFile } from "../../../src/core/package-files.ts";
-import { isFull } from "../../full.ts";
 
 function demo(seeds: string) {
   const args = [packageFile("bin/quorum.js"), "demo", "--seeds", seeds];
@@ -10,7 +9,7 @@ function demo(seeds: string) {
   return spawnSync(process.execPath, args, { env, encoding: "utf8" });
 }
 
-it.runIf(isFull)(
+it(
   "merges no wrong unit on seed 77, where one ballot overlooks a crash",
   { timeout: 300_000 },
   () => {

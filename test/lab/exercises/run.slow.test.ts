@@ -12,7 +12,6 @@ import { openLocalSandbox } from "../../../src/cli/checkout/project.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import type { Prompt } from "../../../src/core/prompts/prompt.ts";
 import type { Model } from "../../../src/engine/ports.ts";
-import { isFull } from "../../full.ts";
 
 const tools = { syntax: await openSyntax(), sandbox: await openLocalSandbox() };
 const scratch = mkdtempSync(join(tmpdir(), "quorum-test-"));
@@ -42,7 +41,7 @@ const modelOf = (reply: (prompt: Prompt) => string): Model => ({
 const signed = "return [...String(n)].reduce((sum, digit) => sum + Number(digit), 0);";
 
 describe("an exercise", () => {
-  it.runIf(isFull).each(exercises)("$name is met by its solution", async (one) => {
+  it.each(exercises)("$name is met by its solution", async (one) => {
     expect((await checked(one, one.solution)).isRight).toBe(true);
   });
 
@@ -102,18 +101,15 @@ describe("a whole run with short prompts", () => {
       },
     );
 
-  it.runIf(isFull)(
-    "elects right answers over a first, wrong one, and keeps the result",
-    async () => {
-      const bodies = [signed, ...Array.from({ length: 3 }, () => digits.solution)];
-      const choice = await run("mixed", bodies);
-      expect(choice.outcome).toBe("solved");
-      expect(await run("mixed", bodies)).toEqual(choice);
-      await expect(run("mixed", [signed])).rejects.toThrow("is of other answers");
-    },
-  );
+  it("elects right answers over a first, wrong one, and keeps the result", async () => {
+    const bodies = [signed, ...Array.from({ length: 3 }, () => digits.solution)];
+    const choice = await run("mixed", bodies);
+    expect(choice.outcome).toBe("solved");
+    expect(await run("mixed", bodies)).toEqual(choice);
+    await expect(run("mixed", [signed])).rejects.toThrow("is of other answers");
+  });
 
-  it.runIf(isFull)("asks a person when all answers share a mistake", async () => {
+  it("asks a person when all answers share a mistake", async () => {
     expect((await run("wrong", [signed, signed, signed])).outcome).toBe("asked");
   });
 });

@@ -6,7 +6,6 @@ import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { gitText } from "../../../lab/known-good/commit.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
-import { isFull } from "../../full.ts";
 
 const testOf = (title: string, call: string, result: number): string =>
   'import assert from "node:assert";\nimport test from "node:test";\n' +
@@ -43,7 +42,7 @@ function makeRepository(clone: string) {
   return { good, bad };
 }
 
-it.skipIf(!isFull || !isolates)(
+it.skipIf(!isolates)(
   `delivers a good commit, skips one that fails by hand, and resumes${needsBubblewrap}`,
   () => {
     const folder = mkdtempSync(join(tmpdir(), "quorum-known-good-"));

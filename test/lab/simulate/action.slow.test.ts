@@ -5,7 +5,6 @@ import { expect, it } from "vitest";
 import { actionCampaign } from "../../../lab/simulate/action/campaign.ts";
 import { actionBugs, type ActionBug } from "../../../lab/simulate/action/scene.ts";
 import { simulateAction } from "../../../lab/simulate/action/world.ts";
-import { isFull } from "../../full.ts";
 
 const faults = [
   "answers lost",
@@ -37,12 +36,10 @@ const faults = [
 
 it("meets every kind of fault and breaks no promise", async () => {
   // Seed 151 is the first in which a person pushes. In 196, a cancelled job is short of time.
-  const seeds = Array.from({ length: 200 }, (_, i) => i + 1).filter(
-    (seed) => isFull || seed <= 25 || seed === 151 || seed === 196,
-  );
+  const seeds = Array.from({ length: 200 }, (_, i) => i + 1);
   // A job loses its journal before a reaction, and dies after it has stopped a child run.
   // In 163, the reply to a tick is written but its answer is lost. In 1843, its job is replaced.
-  seeds.push(294, 1843, 1922, ...(isFull ? [] : [163]));
+  seeds.push(294, 1843, 1922);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));

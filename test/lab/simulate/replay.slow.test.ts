@@ -4,7 +4,6 @@ import { resolve } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { campaign } from "../../../lab/simulate/campaign.ts";
 import { simulateWorld } from "../../../lab/simulate/world.ts";
-import { isFull } from "../../full.ts";
 
 const bug = "no quiet time";
 const bin = resolve(import.meta.dirname, "../../../bin/quorum.js");
@@ -31,7 +30,7 @@ describe("a failing seed", () => {
     expect((await simulateWorld(seed, bug)).violations).toEqual(among);
   });
 
-  it.runIf(isFull)("is named by the command line, which replays it with exit code 1", async () => {
+  it("is named by the command line, which replays it with exit code 1", async () => {
     const many = quorum("--from", `${seed}`, "--seeds", "2", "--bug", bug, "--json");
     expect(many.status).toBe(1);
     expect(JSON.parse(many.stdout)).toMatchObject({ seeds: 2 });

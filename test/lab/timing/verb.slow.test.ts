@@ -9,9 +9,8 @@ import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import { replyTo } from "../../cli/adding.ts";
 import * as halves from "../../cli/halves.ts";
 import { quorum } from "../../cli/quorum.ts";
-import { isFull } from "../../full.ts";
 
-it.skipIf(!isFull || !isolates)(
+it.skipIf(!isolates)(
   `records a run and replays it${needsBubblewrap}`,
   async () => {
     const folder = mkdtempSync(join(tmpdir(), "quorum-timed-"));

@@ -1,9 +1,8 @@
 // The benchmark of acknowledgements on a handful of deliveries: that it measures what it says.
 import { expect, it } from "vitest";
 import { quorum } from "../../cli/quorum.ts";
-import { isFull } from "../../full.ts";
 
-it.runIf(isFull)("acknowledges and keeps every delivery while a run votes beside it", async () => {
+it("acknowledges and keeps every delivery while a run votes beside it", async () => {
   const args = ["--seconds", "0.5", "--rate", "60", "--votes", "200", "--json"];
   const { code, out, err } = await quorum(["webhooks", ...args]);
   expect(err).toBe("");

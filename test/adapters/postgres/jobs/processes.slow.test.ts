@@ -10,7 +10,6 @@ import { defaultLabels } from "../../../../src/adapters/github/webhook/payload.t
 import { shardOf } from "../../../../src/adapters/postgres/schema.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { started, tearDown } from "../../../cli/verbs/app.ts";
-import { isFull } from "../../../full.ts";
 import { quickPace, withoutSandbox } from "../../../service/quick.ts";
 import { until } from "../../../until.ts";
 import { isolates } from "../../sandbox/opened.ts";
@@ -28,7 +27,7 @@ import { emptied } from "./stage.ts";
 afterEach(tearDown);
 const postgres = usePostgres();
 
-it.skipIf(!isFull || !hasPostgres || !isolates)(
+it.skipIf(!hasPostgres || !isolates)(
   `workers resolve an issue together, and a killed one costs no retry${needsPostgres}`,
   () =>
     inScope(async (scope) => {
