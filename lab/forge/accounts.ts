@@ -67,7 +67,8 @@ export async function addRepository(
   // The folder keeps the name that a repository was made with, when it is renamed.
   const dir = taken.includes(plain) ? plain.replace(/\.git$/, `-${id(world)}.git`) : plain;
   await mkdir(dir, { recursive: true });
-  await git(dir, ["init", "--quiet", "--bare", `--initial-branch=${draft.defaultBranch}`, dir]);
+  const branch = `--initial-branch=${draft.defaultBranch}`;
+  await git(dir, ["init", "--quiet", "--bare", "--template=", branch, dir]);
   const repository: Repository = {
     id: id(world),
     owner,

@@ -1,5 +1,6 @@
 // Webhooks on their way: signed, logged, sent once; sent again only when somebody asks.
 import { createHmac, randomUUID } from "node:crypto";
+import { Agent, request } from "undici";
 import type { Background } from "./background.ts";
 import type { FaultPlan } from "./faults.ts";
 import type { JsonObject } from "./json.ts";
@@ -41,6 +42,8 @@ export interface Outbox {
 
 /** Source: GitHub docs, "Best practices for using webhooks": an answer within 10 seconds. */
 const timeoutMs = 10_000;
+/** For a small request, the web streams of `fetch` cost more than all the rest. */
+const dispatcher = new Agent();
 
 /** Source: GitHub docs, "Validating webhook deliveries". */
 const sign = (secret: string, body: string): string =>
@@ -196,15 +199,11 @@ async function post(delivery: Delivery): Promise<void> {
   const started = performance.now();
   try {
     const signal = AbortSignal.timeout(timeoutMs);
-    const answer = await fetch(app.webhookUrl, {
-      method: "POST",
-      headers: delivery.headers,
-      body,
-      signal,
-    });
+    const sent = { method: "POST", headers: delivery.headers, body, signal, dispatcher };
+    const { statusCode, body: answer } = await request(app.webhookUrl, sent);
     delivery.response = (await answer.text()).slice(0, 10_000);
-    delivery.statusCode = answer.status;
-    delivery.status = answer.ok ? "OK" : `Invalid HTTP Response: ${answer.status}`;
+    delivery.statusCode = statusCode;
+    delivery.status = statusCode < 300 ? "OK" : `Invalid HTTP Response: ${statusCode}`;
   } catch {
     delivery.status = "failed to connect to host";
   }

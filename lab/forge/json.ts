@@ -14,7 +14,13 @@ declare global {
 }
 
 /** JSON text in which a bigint is a bare number with all its digits. */
-export const stringify = (body: unknown): string =>
-  JSON.stringify(body, (_key, value: unknown) =>
-    typeof value === "bigint" ? JSON.rawJSON(String(value)) : value,
-  );
+export function stringify(body: unknown): string {
+  try {
+    return JSON.stringify(body);
+  } catch {
+    // A replacer takes several times as long, and few bodies have a bigint.
+    return JSON.stringify(body, (_key, value: unknown) =>
+      typeof value === "bigint" ? JSON.rawJSON(String(value)) : value,
+    );
+  }
+}

@@ -2,6 +2,7 @@
 // for each look costs several times what the look does.
 import { spawn } from "node:child_process";
 import { Socket } from "node:net";
+import { LRUCache } from "lru-cache";
 import { gitArguments, gitEnvironment, GitError } from "./git.ts";
 
 interface Found {
@@ -19,11 +20,13 @@ interface Asked {
 }
 
 interface Reader {
+  readonly known: LRUCache<string, Found & { readonly content: Buffer }>;
   ask(name: string, whole: boolean): Promise<(Found & { readonly content: Buffer }) | null>;
   close(): void;
 }
 
 const readers = new Map<string, Reader>();
+const knownBytesMax = 8192;
 
 /**
  * @param name anything git resolves to one object: a hash, a full ref, either with `^{commit}`.
@@ -43,7 +46,12 @@ async function ask(dir: string, name: string, whole: boolean) {
   if (name === "" || /[\0-\x1f\x7f]/.test(name)) return null;
   const reader = readers.get(dir) ?? openReader(dir);
   readers.set(dir, reader);
-  return reader.ask(name, whole);
+  const found = reader.known.get(`${whole} ${name}`) ?? (await reader.ask(name, whole));
+  // What follows from a whole hash never changes.
+  if (found && found.content.length <= knownBytesMax && /^[0-9a-f]{40}(?:$|[:^])/.test(name)) {
+    reader.known.set(`${whole} ${name}`, found);
+  }
+  return found;
 }
 
 /** Ends the processes of these repositories; the next question starts a new one. */
@@ -96,6 +104,7 @@ function openReader(dir: string): Reader {
   const idle = (): void => [child, ...pipes].forEach((one) => one.unref());
   const busy = (): void => [child, ...pipes].forEach((one) => one.ref());
   const reader: Reader = {
+    known: new LRUCache({ max: 500 }),
     ask: (name, whole) =>
       new Promise((settle, fail) => {
         if (waiting.length === 0) busy();

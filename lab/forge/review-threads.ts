@@ -2,10 +2,11 @@
 // so a single comment or a reply also submits a review without a body.
 import { mergeBase } from "./diffs.ts";
 import type { Scene } from "./events.ts";
-import { git, gitRun } from "./git.ts";
+import { git } from "./git.ts";
 import type { InlineComment } from "./inline.ts";
 import { checkBody } from "./issues.ts";
 import type { JsonObject } from "./json.ts";
+import { readObject } from "./object-reader.ts";
 import { presentPullShort } from "./present/pull.ts";
 import { presentReviewComment } from "./present/review-comment.ts";
 import { addReview, type ReviewEvent } from "./pulls.ts";
@@ -83,8 +84,9 @@ export async function editReviewComment(scene: Scene, one: Placed, body: string)
 async function lineNow(repository: Repository, one: Placed): Promise<number | null> {
   const { path, line, commit } = one.comment;
   if (commit === one.pull.headSha) return line;
+  const { dir } = repository;
   const linesAt = async (sha: string) =>
-    (await gitRun(repository.dir, ["show", `${sha}:${path}`])).out.toString("utf8").split("\n");
+    ((await readObject(dir, `${sha}:${path}`))?.content ?? "").toString().split("\n");
   const [before, after] = [await linesAt(commit), await linesAt(one.pull.headSha)];
   if (after[line - 1] === before[line - 1]) return line;
   return after.indexOf(before[line - 1] ?? "") + 1 || null;
