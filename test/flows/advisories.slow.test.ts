@@ -3,13 +3,17 @@ import { join } from "node:path";
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { readInstallSettings } from "../../src/adapters/sandbox/install/registries.ts";
 import { assert } from "../../src/core/kernel.ts";
+import { verdictOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
 import { checkAdvisories } from "../../src/features/new-packages/engine.ts";
-import { awaitedPackages } from "../../src/features/new-packages/run.ts";
+import { advisoryList } from "../../src/features/new-packages/report.ts";
+import { advisoryChecks, awaitedPackages } from "../../src/features/new-packages/run.ts";
 import { publicRegistry, scratch } from "../adapters/sandbox/install/registry.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { write } from "../cli/halves.ts";
 import { wanted } from "../core/run/answers.ts";
+import { phrases } from "../pins/phrases-a.ts";
 import { until } from "../until.ts";
+import { expectIn } from "./held.ts";
 import { faults, injector } from "./matrix/faults.ts";
 import { ofAdvisories, operationIn, operationsInSource } from "./matrix/operations.ts";
 import { fix, quick, request, rounding, scripted } from "./scripted.ts";
@@ -46,7 +50,7 @@ it.runIf(isolates)("holds a new package with a known advisory until a review", a
     "app/package-lock.json": '{"lockfileVersion": 3, "packages": {}}\n',
     "app/.npmrc": `registry=${alias}\n`,
     "app/round.js": rounding,
-    "app/old.test.js": 'import { test } from "node:test";\ntest("old", () => {});\n',
+    "app/old.test.js": 'import { it } from "node:test";\nit("old", () => {});\n',
     ".github/quorum.yml": `${quick}limits: {testRuns: 1}\nprojects: {app: {path: app}}\n`,
   };
   const packages = "package: left in app/package.json\npackage: right in app/package.json";
@@ -61,12 +65,18 @@ it.runIf(isolates)("holds a new package with a known advisory until a review", a
   await admin.comment(name, "ann", issue, "/quorum approve left right");
 
   const pull = await s.gated();
-  const line = `**Advisory** for \`1.0.0\`: [${id}](https://github.com/advisories/${id}), high`;
-  expect(pull.body).toContain(`${line}\n- \`right in app/package.json\`, approved by ann`);
-  expect(pull.body).toContain("No known advisory for `1.0.0`.");
+  const run = s.run(issue);
+  const found = [{ id, url: `https://github.com/advisories/${id}`, severity: "high" }];
+  expect(advisoryChecks(run.units[0])).toEqual([
+    { package: "left in app/package.json", versions: ["1.0.0"], found },
+    { package: "right in app/package.json", versions: ["1.0.0"], found: [] },
+  ]);
+  expect(run.approvedPackages).toMatchObject([{ by: "ann" }, { by: "ann" }]);
+  expectIn(pull.body, advisoryList(run, 0));
   expect(pull.conclusion).toBe("action_required");
-  expect(pull.gate).toContain("an approving review is needed: advisory");
-  expect(pull.gate).toContain(line);
+  const approval = verdictOf(run, 0).conditions.find(({ kind }) => kind === "approval");
+  expect(approval).toMatchObject({ state: "waits", detail: expect.stringContaining("advisory") });
+  expectIn(pull.gate, [approval?.detail ?? "", ...advisoryList(run, 0)]);
   await admin.review(name, "ann", pull.number, "APPROVE");
   await until("the gate opens", async () => (await s.gated()).conclusion === "success");
 });
@@ -106,5 +116,5 @@ it("reports a package as not checked, never as clean, whatever fault GitHub has"
     expect([...new Set(fired)]).toEqual(operationsInSource((file) => file === ofAdvisories));
     await s.pass(5 * minute);
   }
-  expect([...outcomes]).toEqual(["malware", "GitHub's advisory database could not be read"]);
+  expect([...outcomes]).toEqual(["malware", expect.stringContaining(phrases.advisoriesUnread)]);
 });

@@ -52,7 +52,7 @@ it("each role is served by the model that the settings name for it", async () =>
     "tests small",
     "vote large",
   ]);
-  expect(status).toContain("Ignored `roles.tests`: this run's models are `small`, `large`.");
+  expect(status).toMatch(/^[^`\n]*`roles\.tests`[^`\n]*`small`, `large`/mu);
 });
 
 it("another model answers when the model of a role is down", async () => {

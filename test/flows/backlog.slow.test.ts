@@ -1,19 +1,31 @@
 // Backlogs over the local GitHub: sub-issues and task lists, and what people do to them meanwhile.
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
+import { onGitHub } from "../../src/core/report/medium.ts";
+import { testedSentences } from "../../src/core/report/tested.ts";
+import { proofIn } from "../../src/core/run/unit/terms.ts";
+import { neededText } from "../../src/features/backlog/model.ts";
+import { backlogFeature, backlogPlan } from "../../src/features/backlog/report.ts";
 import { backlogForecastOf } from "../../src/features/cost-estimate/run/forecast.ts";
 import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { currentRules } from "../../src/core/run/started.ts";
+import { planningNotes } from "../../src/features/plan-edits/report.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { replyTo } from "../cli/new-project.ts";
 import { agents } from "../engine/agents/workplace.ts";
+import { phrases } from "../pins/phrases-a.ts";
 import { until } from "../until.ts";
 import { closedBy, fileBacklog, proposeFix } from "./backlog.ts";
+import { expectIn, expectRefused, inPhase, isReady, shown } from "./held.ts";
 import { edit } from "./scripted.ts";
 import { name, realTime, settings, stage, tearDown, type Scene } from "./stage.ts";
 
 afterEach(tearDown);
+
+/** The line that says why a part is left out. */
+const rowOf = (text: string | null | undefined, part: string): string | undefined =>
+  text?.split("\n").find((line) => line.startsWith("- ") && line.includes(`${part}: `));
 
 /** Its parts are #1, #2 and so on. */
 async function backlog(scene: Scene = {}, authors?: string[]) {
@@ -21,7 +33,7 @@ async function backlog(scene: Scene = {}, authors?: string[]) {
   const [{ admin }, filed] = [s.forge, await fileBacklog(s.forge, authors)];
   const label = (text = "quorum:auto") => admin.labelIssue(name, "ann", filed.parent, text);
   async function final() {
-    await s.told(filed.parent, "ready for review ·");
+    await shown(s, filed.parent, isReady);
     return (await s.pulls()).find(({ head }) => head.ref.startsWith(`quorum/${filed.parent}-`));
   }
   return { s, admin, label, final, ...filed };
@@ -35,7 +47,7 @@ async function heldBacklog(authors?: string[], blocks?: [number, number]) {
   if (blocks) await b.block(...blocks);
   await b.label();
   if (authors?.includes("eve")) {
-    await b.s.told(b.parent, "waiting for approval");
+    await shown(b.s, b.parent, inPhase("approval"));
     const { run, by, at } = b.s.run(b.parent).started;
     await b.s.engine.tell(run, { kind: "approved", at, by });
   }
@@ -83,20 +95,21 @@ it("follows only a maintainer's edits and comments, and no part that is added la
     comments: [{ by: "ann", body: "Mind the spelling." }],
   });
   expect(closedBy(body)).toEqual([1, 2, 3]);
-  expect(body).toContain(`#${added}: it was added or reopened after the approval`);
-  expect(body).toContain("the later edits of #2.");
+  expect(s.run(b.parent).lateChanges).toEqual({ added: [`#${added}`], edited: [2] });
+  expectIn(body, backlogFeature.pullRequestLines?.(s.run(b.parent)));
 });
 
 it("goes on without a part that is closed during its work, or has got its own run", async () => {
   const { s, admin, ...b } = await heldBacklog(["ann", "ann", "ann", "ann"], [2, 1]);
   await admin.labelIssue(name, "ann", 3, "quorum");
-  await s.told(3, "waiting for approval");
+  await shown(s, 3, inPhase("approval"));
   await b.abandon(1);
-  await s.told(b.parent, "#1: it was closed as not planned");
+  await s.told(b.parent, /#1: .*not planned/u);
   b.release();
   const body = (await b.final())?.body;
   expect(closedBy(body)).toEqual([4]);
-  expect(body).toContain("#2: it needs #1, which is left out.\n- #3: it has a run of its own.");
+  expect(rowOf(body, "#2")).toContain(neededText(1));
+  expect(rowOf(body, "#3")).toContain(phrases.partHasOwnRun);
   expect((await s.pulls())[0]).toMatchObject({ state: "closed", merged_at: null });
 });
 
@@ -104,11 +117,15 @@ it("asks before a stranger's part, and again if that was edited before the appro
   const { s, admin, parent, ...b } = await backlog(realTime, ["ann", "eve", "ann"]);
   await b.attach();
   await b.label();
-  await s.told(parent, "**Read first:** #2,");
+  const { run, status } = await shown(s, parent, inPhase("approval"));
+  const outsiders = run.started.backlog?.issues.map(({ outsider }) => outsider?.login);
+  expect(outsiders).toEqual([undefined, "eve", undefined]);
+  expectIn(status, backlogPlan(run));
   expect(await s.command("ann", parent, "/quorum drop #3")).toBe("Done");
   await admin.editIssue(name, "eve", 2, { title: "Another" });
-  expect(await s.command("ann", parent, "/quorum approve")).toContain("Nothing was done");
-  expect(await s.told(parent, "#2 Another")).toContain("#3: ann dropped it");
+  expectRefused(s, await s.command("ann", parent, "/quorum approve"));
+  expect(rowOf(await s.told(parent, "#2 Another"), "#3")).toMatch(/\bann\b/u);
+  expect(s.run(parent).started.backlog?.leftOut).toMatchObject([{ part: 3, standing: "dropped" }]);
   expect(await s.command("ann", parent, "/quorum approve")).toBe("Done");
 });
 
@@ -116,11 +133,13 @@ it("keeps its plan after a comment on a stranger's part, not after an undone edi
   const { s, admin, parent, ...b } = await backlog(realTime, ["ann", "eve"]);
   await b.attach();
   await b.label();
-  await s.told(parent, "waiting for approval");
+  await shown(s, parent, inPhase("approval"));
   for (const body of ["Other.", "Do it."]) await admin.editIssue(name, "eve", 2, { body });
   const editedAt = Date.now();
-  expect(await s.command("ann", parent, "/quorum approve")).toContain("Nothing was done");
-  await s.told(parent, "the parts of the issue have changed");
+  expectRefused(s, await s.command("ann", parent, "/quorum approve"));
+  expect(s.events.map(({ kind }) => kind)).toContain("backlogReplaced");
+  const { run, status } = await shown(s, parent, inPhase("approval"));
+  expectIn(status, planningNotes(run));
   await until("GitHub's next second", () => Date.now() > editedAt + 1000);
   await admin.comment(name, "eve", 2, "Any news?");
   await admin.labelIssue(name, "tom", 2, "bug");
@@ -132,10 +151,11 @@ it.each([true, false])("finds parts at the approval only in a new run: %s", asyn
   onTestFinished(() => void Object.assign(currentRules, { readsParts: true }));
   if (!isNew) Reflect.deleteProperty(currentRules, "readsParts");
   await b.label("quorum");
-  await s.told(parent, "waiting for approval");
+  await shown(s, parent, inPhase("approval"));
   await b.attach();
   const reply = await s.command("ann", parent, "/quorum approve");
-  expect(reply).toContain(isNew ? "Nothing was done" : "Done");
+  if (isNew) expectRefused(s, reply);
+  else expect(reply).toBe("Done");
   expect("backlog" in s.run(parent).started).toBe(isNew);
 });
 
@@ -149,8 +169,7 @@ it("plans no part whose completed blocker has not landed", async () => {
   await admin.mergePull(name, "ann", await proposeFix(s.forge, 3));
   await b.label("quorum");
   const plan = await s.told(b.parent, "- #6 Unit u6");
-  for (const n of [1, 2])
-    expect(plan).toContain(`#${n + 3}: it needs #${n}, which was closed, but`);
+  for (const n of [1, 2]) expectIn(rowOf(plan, `#${n + 3}`), [`#${n}`, phrases.blockerUnlanded]);
 });
 
 it.each([
@@ -170,8 +189,8 @@ it("puts a part after its own sub-issues, and leaves out one with a blocker outs
   await b.attach([2], 1);
   await b.block(3, 4);
   await b.label("quorum");
-  const plan = await s.told(parent, "- #2 Unit u2\n- #1 Unit u1 (after #2)");
-  expect(plan).toContain("#3: it needs #4, which is no part of this run");
+  const plan = await s.told(parent, /- #2 Unit u2\n- #1 Unit u1 .*#2/u);
+  expectIn(rowOf(plan, "#3"), ["#4", phrases.blockerOutside]);
 });
 
 it("reads a task list on a server without sub-issues, and says what it leaves out", async () => {
@@ -186,8 +205,10 @@ it("reads a task list on a server without sub-issues, and says what it leaves ou
   await b.abandon(2);
   await b.label("quorum");
   const plan = await s.told(parent, "- #3 Unit u3\n- #1 Unit u1");
-  for (const words of ["not planned", "another repository", "#99: it does not", "it is no issue"])
-    expect(plan).toContain(words);
+  expect(rowOf(plan, "#2")).toContain("not planned");
+  expect(rowOf(plan, "5")).toContain(phrases.partElsewhere);
+  expect(rowOf(plan, "#99")).toContain(phrases.partGone);
+  expect(rowOf(plan, "Announce it")).toContain(phrases.partIsNoIssue);
 });
 
 it("names a cycle, and starts nothing", async () => {
@@ -197,14 +218,14 @@ it("names a cycle, and starts nothing", async () => {
   await b.block(2, 1);
   await b.label();
   await until("a reply", async () => (await s.comments(parent)).length > 0);
-  expect((await s.comments(parent))[0]?.body).toContain("a cycle: #2 needs #1, which needs #2");
+  expect((await s.comments(parent))[0]?.body).toMatch(/#2\b.*#1\b.*#2\b/u);
   expect(s.events).toEqual([]);
 });
 
 it("takes no sub-issue of an earlier run for a part", async () => {
   const { s, parent, ...b } = await backlog({}, []);
   await b.label("quorum");
-  await s.told(parent, "waiting for approval");
+  await shown(s, parent, inPhase("approval"));
   const { repository, issue, at: since } = s.run(parent).started;
   const [github, marker] = [
     repository && s.edge.repository(repository),
@@ -258,7 +279,10 @@ it.skipIf(!isolates).each(["code", "tests"])(
     const body = (await b.final())?.body;
     expect(closedBy(body)).toEqual([parent, 1, 2]);
     expect(body?.includes(".github/workflows/test.yml")).toBe(first === "code");
-    expect(body).toMatch(/passes: \d+ tests/u);
+    const { tests, red = [] } = proofIn(s.run(parent), undefined) ?? {};
+    expect(tests).toBeGreaterThan(1);
+    expect(red).toEqual([]);
+    expectIn(body, testedSentences(s.run(parent), undefined, onGitHub));
     expect(prompts.filter((one) => !one.includes("Keep it small."))).toEqual([]);
     await admin.pushDirectory(name, { "NOTES.md": "Notes\n" }, "Add notes");
     await until("an update", () => s.events.some(({ kind }) => kind === "finalVerified"));

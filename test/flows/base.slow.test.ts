@@ -1,7 +1,10 @@
 // Runs on another branch than the default one, chosen by a line, a label or the settings.
 import { afterEach, expect, it } from "vitest";
+import { contradictionText, suggestionText } from "../../src/core/report/choices.ts";
+import { targetMarkdown } from "../../src/core/report/run-conditions.ts";
 import { jobStage } from "../adapters/github/action/stage.ts";
-import { oneUnit } from "./held.ts";
+import { phrases } from "../pins/phrases-a.ts";
+import { expectIn, oneUnit } from "./held.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
 
@@ -35,12 +38,13 @@ it("works on the branch that a line, a label or the settings name, and says why"
   const label = await s.ask("Do it.", ["Base:main"]);
   const neither = await s.ask("Do it.");
   await s.within(10 * minute, async () => (await s.pulls()).length === 3);
-  for (const [issue, branch, why] of [
-    [line, release, "named in the issue"],
-    [label, "main", "chosen by a label"],
-    [neither, "develop", "from the settings"],
+  for (const [issue, branch, by] of [
+    [line, release, "line"],
+    [label, "main", "label"],
+    [neither, "develop", "settings"],
   ] as const) {
-    expect(await s.said(issue)).toContain(`**Base branch:** \`${branch}\`, ${why}.`);
+    expect(s.run(issue).started).toMatchObject({ base: { branch }, baseChoice: { by } });
+    expectIn(await s.said(issue), targetMarkdown(s.run(issue)));
     const [pull] = await s.into(branch);
     expect(pull?.body).toContain(`Fixes #${issue}.`);
     expect((await s.files(pull?.head.sha ?? "")).includes("OLD.md")).toBe(branch === release);
@@ -66,16 +70,20 @@ it("takes rules and workflows from the base, and settings from the default branc
 it("refuses contradictions, unknown branches and its own, and names the nearest", async () => {
   const s = await released();
   await s.admin.pushCommit(name, "ann", { branch: "quorum/9-abcd", message: "Own" }, { a: "a" });
-  for (const [body, labels, words] of [
-    ["Base: main", ["base:release/1.x"], "`main` in the issue's text and the label `base:rel"],
-    ["Base: relase/1.x", [], "no such branch. Did you mean `release/1.x`?"],
-    ["Base: release/next", [], "no such branch"],
-    ["Base branch: hotfix", [], "no such branch"],
-    ["Do it.", ["base:1.x"], "Did you mean `release/1.x`?"],
-    ["Base branch: ../../tags/v1", [], "no such branch"],
-    ["Base: quorum/9-abcd", [], "Quorum's own branches are no base"],
+  const contradiction = contradictionText("base", [
+    { by: "line", value: "main" },
+    { by: "label", value: release, label: `base:${release}` },
+  ]);
+  for (const [body, labels, ...words] of [
+    ["Base: main", ["base:release/1.x"], contradiction],
+    ["Base: relase/1.x", [], phrases.baseUnknown, suggestionText(release)],
+    ["Base: release/next", [], phrases.baseUnknown],
+    ["Base branch: hotfix", [], phrases.baseUnknown],
+    ["Do it.", ["base:1.x"], suggestionText(release)],
+    ["Base branch: ../../tags/v1", [], phrases.baseUnknown],
+    ["Base: quorum/9-abcd", [], phrases.baseIsOwnBranch],
   ] as const) {
-    expect(await s.said(await s.ask(body, labels))).toContain(words);
+    expectIn(await s.said(await s.ask(body, labels)), words);
   }
   expect(s.events).toEqual([]);
   expect(s.sent().join()).not.toContain("tags");
@@ -87,7 +95,8 @@ it("merges into a branch that was chosen without write access only after approva
   const byTriage = await s.ask("Do it.", ["base:release/1.x"], "ann", "tom");
   await s.pass(5 * minute);
   expect([byAuthor, byTriage].map((n) => s.run(n).phase.kind)).toEqual(["approval", "approval"]);
-  expect(await s.said(byTriage)).toContain("nobody with write access added that label");
+  expect(s.run(byTriage).started.baseChoice).toMatchObject({ by: "label", needsApproval: true });
+  expectIn(await s.said(byTriage), targetMarkdown(s.run(byTriage)));
   expect(await s.head(release)).toBe(s.releaseHead);
 
   const byWriter = await s.ask("Do it.", ["base:release/1.x"]);
@@ -125,9 +134,11 @@ it("starts on the usual base where a line is about something else", async () => 
     ["Target branch: whichever you like", "whichever"],
   ] as const) {
     const issue = await s.ask(body);
-    expect(await s.said(issue)).toContain(
-      `\`main\`, the default. No branch is called \`${word}\`.`,
-    );
+    expect(s.run(issue).started).toMatchObject({
+      base: { branch: "main" },
+      baseChoice: { by: "default", ignored: word },
+    });
+    expectIn(await s.said(issue), targetMarkdown(s.run(issue)));
   }
   expect(s.run(await s.ask("Base: 10\nBase: release/1.x")).started.base.branch).toBe(release);
 });

@@ -1,8 +1,11 @@
 // An issue that another one blocks, over the local GitHub.
 import { afterEach, expect, it } from "vitest";
+import type { Blocker } from "../../src/features/blockers/model.ts";
+import { blockersMarkdown } from "../../src/features/blockers/report.ts";
+import { heldReply } from "../../src/features/messages/report.ts";
 import { until } from "../until.ts";
 import { fileBacklog, proposeFix } from "./backlog.ts";
-import { done, oneUnit, phase } from "./held.ts";
+import { done, expectIn, inPhase, isReady, needsPerson, oneUnit, phase, shown } from "./held.ts";
 import { name, settings, stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
@@ -12,13 +15,25 @@ async function blocked() {
   const s = await stage({ plan: oneUnit });
   const [{ admin }, filed] = [s.forge, await fileBacklog(s.forge, ["eve", "eve"])];
   await filed.block(2, 1);
+  /** Waits until #2 shows that #1 stands so. */
+  async function waits(standing: Blocker["standing"]) {
+    const seen = await shown(
+      s,
+      2,
+      ({ started: { wait } }) =>
+        wait?.blockers.find(({ issue }) => issue === 1)?.standing === standing,
+    );
+    expectIn(seen.status, blockersMarkdown(seen.run));
+    return seen;
+  }
   return {
     ...filed,
     s,
     admin,
-    async label(words = "Blocked by #1, which is open.") {
+    waits,
+    async label(standing: Blocker["standing"] = "open") {
       await admin.labelIssue(name, "ann", 2, "quorum:auto");
-      return await s.told(2, words);
+      return await waits(standing);
     },
     begun: () => until("#2 begins", () => !s.run(2).started.wait),
     configure: (text: string) =>
@@ -33,10 +48,11 @@ async function blocked() {
 
 it("spends nothing until the code has landed, and begins once on the latest base", async () => {
   const { s, admin, ...b } = await blocked();
-  expect(await b.label()).toContain("**Quorum:** waiting for another issue");
+  const { run } = await b.label();
+  expect([run.phase.kind, needsPerson(run)]).toEqual(["waiting", false]);
   const pull = await proposeFix(s.forge, 1);
   await admin.closeIssue(name, "ann", 1);
-  await s.told(2, "#1, which is closed, but its code is not in the base branch yet");
+  await b.waits("unmerged");
   await b.configure(`${settings}budget: {runUsd: 7}\n`);
   await admin.editIssue(name, "ann", 2, { body: "Do it in cents." });
   expect(new Set(s.events.map(({ kind }) => kind))).toEqual(
@@ -60,7 +76,7 @@ it("follows Quorum's own pull request for the blocker", async () => {
   const { s, admin, ...b } = await blocked();
   await b.label();
   await admin.labelIssue(name, "ann", 1, "quorum:auto");
-  await s.told(1, "ready for review ·");
+  await shown(s, 1, isReady);
   expect(phase(s, 2)).toBe("waiting");
   const head = await admin.mergePull(name, "ann", s.run(1).final?.pull ?? 0);
   await b.begun();
@@ -72,7 +88,7 @@ it("waits for code that was merged into another branch than its base", async () 
   await admin.pushCommit(name, "ann", { branch: "release", message: "Old" }, { old: "old" });
   await b.configure(`${settings}base: release\n`);
   await admin.mergePull(name, "ann", await proposeFix(s.forge, 1));
-  await b.label("its code is not in the base branch yet");
+  await b.label("unmerged");
   const pull = await admin.openPull(name, "ann", { title: "Up", head: "main", base: "release" });
   const head = await admin.mergePull(name, "ann", pull);
   await b.begun();
@@ -85,8 +101,8 @@ it("lets no stranger end the wait or change the task, and keeps a maintainer's w
   await admin.editIssue(name, "eve", 2, { body: "Do something else." });
   await admin.comment(name, "eve", 2, "/quorum run auto anyway");
   await admin.closeIssue(name, "eve", 1);
-  await s.told(2, "#1, which was closed without a merged change");
-  expect(await s.command("ann", 2, "@quorum use whole cents")).toContain("has kept your words");
+  await b.waits("unsolved");
+  expect(await s.command("ann", 2, "@quorum use whole cents")).toContain(heldReply(s.run(2)));
   await s.command("ann", 2, "/quorum budget 90");
   expect(s.run(2).spend.calls).toBe(0);
   await b.unblock(2, 1);
@@ -114,9 +130,9 @@ it("tells of a blocker that was given up, and starts on a command", async () => 
   const { s, ...b } = await blocked();
   await b.label();
   await b.abandon(1);
-  expect(await s.told(2, "closed as not planned")).toContain("`/quorum run auto anyway`");
+  expect((await b.waits("abandoned")).status).toContain("`/quorum run auto anyway`");
   await until("ann is told", async () =>
-    (await s.comments(2)).some(({ body }) => body.includes("@ann This issue cannot start yet")),
+    (await s.comments(2)).some(({ body }) => /<!-- quorum:ask .*\n@ann [^]*#1\b/u.test(body)),
   );
   await s.command("ann", 2, "/quorum budget 90");
   const { started, raises } = s.run(2);
@@ -141,10 +157,13 @@ it("names a cycle and a blocker of another repository", async () => {
   );
   await b.block(1, 3);
   await b.block(3, 2);
-  const status = await b.label("needs a person");
-  expect(status).toContain("#1, which waits for #3, which waits for this issue. In this cycle");
-  expect(status).toMatch(/octo\/lib.*1.?, which belongs to another repository/u);
-  expect(await s.command("ann", 2, "/quorum why")).toContain("In this cycle");
+  const { run } = await b.label("cycle");
+  expect(needsPerson(run)).toBe(true);
+  expect(run.started.wait?.blockers).toEqual([
+    { issue: 1, standing: "cycle", through: [3] },
+    { issue: "octo/lib#1", standing: "elsewhere" },
+  ]);
+  expectIn(await s.command("ann", 2, "/quorum why"), blockersMarkdown(run));
 });
 
 it("does not begin after a stop, until a retry", async () => {
@@ -153,7 +172,9 @@ it("does not begin after a stop, until a retry", async () => {
   await s.command("ann", 2, "/quorum stop");
   await admin.closeIssue(name, "ann", 1);
   await s.edge.sweep();
-  expect(await s.told(2, "Stopped by ann")).not.toContain("Blocked by");
+  const { run, status } = await shown(s, 2, inPhase("stopped"));
+  expect(run.phase).toMatchObject({ by: "ann" });
+  expect(status).not.toContain("#1");
   expect(s.run(2).started.wait).toBeDefined();
   await s.command("ann", 2, "/quorum retry");
   await done(s, 2);
@@ -168,7 +189,8 @@ it("checks the requester and the settings again before it begins", async () => {
   await s.told(2, "write access");
   await admin.setPermission(name, "ann", "write");
   await s.edge.sweep();
-  expect(await s.told(2, "nonsense")).toContain("needs a person");
+  await s.told(2, "nonsense");
+  expect((await shown(s, 2, needsPerson)).status).toContain("nonsense");
   await b.configure(settings);
   await done(s, 2);
 });
@@ -178,9 +200,9 @@ it("does not wait for its own parts, and asks before a part that was added meanw
   await b.attach([3], 2);
   await b.block(2, 3);
   await b.block(3, 1);
-  expect(await b.label()).not.toContain("#3");
+  expect((await b.label()).status).not.toContain("#3");
   await b.attach([await admin.createIssue(name, "ann", { title: "More", body: "Do it." })], 2);
   await admin.closeIssue(name, "ann", 1);
-  await s.told(2, "waiting for approval");
+  await shown(s, 2, inPhase("approval"));
   expect(s.run(2).plan.units.map(({ issue }) => issue)).toEqual([3, 4]);
 });

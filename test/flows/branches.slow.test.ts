@@ -4,10 +4,12 @@ import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import { whyInapplicable } from "../../src/core/report/command-replies.ts";
 import { runBranch } from "../../src/core/run/names.ts";
-import { planOf } from "../core/run/facts.ts";
+import { planOf, stateOf } from "../core/run/facts.ts";
+import { phrases } from "../pins/phrases-a.ts";
 import { until } from "../until.ts";
-import { done, firstMerged, held, oneUnit, phase } from "./held.ts";
+import { done, firstMerged, held, inPhase, isUnitBlocked, oneUnit, phase, shown } from "./held.ts";
 import { name, settings, stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
@@ -24,8 +26,12 @@ describe("a branch that somebody deleted", () => {
   it("of a unit is pushed again by a retry, as another pull request", async () => {
     const { s, issue, pull, admin, release } = await held();
     await admin.deleteBranch(name, "ann", pull.head.ref);
-    const body = await s.told(issue, "branch gone");
-    expect(body).toContain(`somebody deleted ${pull.head.ref}`);
+    const { status } = await shown(s, issue, isUnitBlocked);
+    expect(s.events.findLast(({ kind }) => kind === "displaced")).toMatchObject({
+      because: "branch gone",
+      detail: expect.stringContaining(pull.head.ref),
+    });
+    expect(status).toContain(pull.head.ref);
     release();
     await anotherSecond();
     await s.command("ann", issue, "/quorum retry");
@@ -42,8 +48,12 @@ describe("a branch that somebody deleted", () => {
     const samples = () => s.events.filter((e) => e.kind === "answered" && e.unit === 0).length;
     const before = samples();
     await admin.deleteBranch(name, "ann", line);
-    const body = await s.told(issue, `the branch ${line} is gone`);
-    expect(body).toContain("`/quorum retry`");
+    const { run, status } = await shown(s, issue, inPhase("blocked"));
+    expect(run).toMatchObject({
+      branch: { lost: true },
+      phase: { cause: expect.stringContaining(line) },
+    });
+    expect(status).toContain("`/quorum retry`");
     release();
     await s.command("ann", issue, "/quorum retry");
     await done(s, issue);
@@ -61,10 +71,10 @@ describe("a base branch that is gone", () => {
     const main = (await s.head("main")) ?? "";
     await admin.deleteBranch(name, "ann", "main");
     release();
-    const body = await s.told(issue, "the branch main does not exist");
-    expect(body).toContain("create it again");
-    expect(body).toContain("`/quorum retry`");
-    expect(phase(s, issue)).toBe("blocked");
+    const { run, status } = await shown(s, issue, inPhase("blocked"));
+    expect(run.phase).toMatchObject({ cause: expect.stringMatching(/\bmain\b/u) });
+    expect(status).toContain(phrases.baseDeleted);
+    expect(status).toContain("`/quorum retry`");
     expect(s.run(issue).merged).toBe(2);
     await admin.pushFromGit(name, s.forge.repositoryDir(name), main);
     await s.command("ann", issue, "/quorum retry");
@@ -94,9 +104,12 @@ describe("a line that a person pushed to", () => {
     const order = { branch: runBranch(s.run(issue).started.run), message: "By hand" };
     await admin.pushCommit(name, "ann", order, { "u1/s1.txt": "taken" });
     release();
-    const body = await s.told(issue, "attempt 3 of 3 failed");
-    expect(body).toContain("u1/s1.txt already exists");
-    expect(body).toMatch(/comment `\/quorum retry`/i);
+    const { run, status } = await shown(s, issue, isUnitBlocked);
+    expect(stateOf(run, 0)).toMatchObject({ attempt: 3, attemptsMax: 3 });
+    expect(s.events.findLast(({ kind }) => kind === "displaced")).toMatchObject({
+      because: "stale",
+    });
+    expect(status).toMatch(/u1\/s1\.txt.*`\/quorum retry`/u);
     expect((await s.pulls())[0]?.merged_at).toBeNull();
     await admin.pushCommit(name, "ann", order, { "u1/s1.txt": null });
     await s.command("ann", issue, "/quorum retry");
@@ -126,7 +139,12 @@ describe("CI", () => {
     let word = "wrong";
     const s = await stage({ plan: oneUnit, ci: judge, answer: () => word });
     const issue = await s.labelled();
-    await s.told(issue, "attempt 3 of 3 failed: CI was red");
+    const { run } = await shown(s, issue, isUnitBlocked);
+    expect(stateOf(run, 0)).toMatchObject({
+      attempt: 3,
+      attemptsMax: 3,
+      phase: { failedInCi: true },
+    });
     const why = await s.command("tom", issue, "/quorum why");
     expect(why).toContain("not ok 1 - says right");
     word = "right";
@@ -138,18 +156,25 @@ describe("CI", () => {
     const config = `${settings}limits: {ciMinutes: 1}\nchecks: {required: [nightly]}\n`;
     const s = await stage({ plan: oneUnit, files: { ".github/quorum.yml": config } });
     const issue = await s.labelled();
-    const body = await s.told(issue, "CI did not report on");
-    expect(body).toContain("no check named nightly yet");
+    const { run, status } = await shown(s, issue, isUnitBlocked);
+    expect(s.events.findLast(({ kind }) => kind === "looked")).toMatchObject({
+      ci: "pending",
+      awaited: ["nightly"],
+    });
+    expect(stateOf(run, 0).phase).toMatchObject({ cause: expect.stringContaining("nightly") });
+    expect(status).toContain("nightly");
   });
 
   it("that runs nowhere lets nothing begin, until a workflow is there", async () => {
     const files = { ".github/workflows/ci.yml": "on: workflow_dispatch\njobs: {}\n" };
     const s = await stage({ plan: planOf(unit("u1")), files });
     const issue = await s.labelled();
-    const body = await s.told(issue, "nothing could verify a change");
-    expect(body).toContain("Comment `/quorum run` to start a new run");
+    const { run, status } = await shown(s, issue, inPhase("failed"));
+    expect(run.started.ciRoute).toBe("none");
+    expect(run.phase).toMatchObject({ because: expect.stringContaining("`test:`") });
+    expect(status).toContain("`/quorum run`");
     expect(s.run(issue).spend.samples).toBe(0);
-    expect(await s.command("ann", issue, "/quorum retry")).toContain("is over");
+    expect(await s.command("ann", issue, "/quorum retry")).toBe(whyInapplicable(run, "retried"));
     const workflow = "on: pull_request\njobs: {test: {steps: [{run: check}]}}\n";
     const added = { ".github/workflows/ci.yml": workflow };
     await s.forge.admin.pushDirectory(name, added, "Add CI");

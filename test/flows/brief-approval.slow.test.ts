@@ -1,7 +1,10 @@
 // An approval is for the issue and the brief that its author saw, on the forge.
 import { describe, expect, it } from "vitest";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { planningNotes } from "../../src/features/plan-edits/report.ts";
 import { jobStage, schedule } from "../adapters/github/action/stage.ts";
+import { phrases } from "../pins/phrases-a.ts";
+import { expectIn, expectRefused } from "./held.ts";
 import { fruit, planning, threeFruits, wishes } from "./planning.ts";
 import { name } from "./stage.ts";
 import { minute } from "./virtual.ts";
@@ -16,7 +19,8 @@ describe("an issue that is edited", () => {
     await s.edit("eve", { body: `${ticked}\n\n<!-- a note -->` });
     expect(s.prompts).toHaveLength(calls);
     await s.edit("eve", { title: "Figs", body: "Only figs." });
-    expect(await s.shown()).toMatch(/waiting for approval[^]*issue was edited[^]*Add figs/u);
+    expect(s.now().phase.kind).toBe("approval");
+    expectIn(await s.shown(), [phrases.planFollowsEdit, "Add figs", "/quorum approve"]);
     expect(s.prompts.at(-1)?.user).not.toContain("pears");
     await s.say("/quorum approve");
     expect(await s.finalText()).toContain("List figs");
@@ -33,7 +37,8 @@ describe("an issue that is edited", () => {
   it("notifies who started the run of other people's edits, but not of their own", async () => {
     const s = await planning(asAsked);
     for (const body of ["Only figs.", "Just figs."]) await s.edit("ann", { body });
-    expect(await s.shown()).toMatch(/waiting for approval[^]*Add figs/u);
+    expect(s.now().phase.kind).toBe("approval");
+    expectIn(await s.shown(), ["Add figs", "/quorum approve"]);
     expect(await s.notices()).toHaveLength(1);
     await s.edit("eve", { body: wishes });
     expect(await s.notices()).toHaveLength(2);
@@ -45,18 +50,25 @@ describe("an issue that is edited", () => {
     for (const n of [1, 2, 3, 4, 5]) await s.edit("eve", { body: `${wishes}\n\n${n} of each.` });
     await s.edit("eve", { body: "Only figs." });
     expect(s.prompts).toHaveLength(3 * calls);
-    expect(await s.shown()).toContain("The issue was edited again");
-    expect(await s.say("/quorum approve")).toContain("Nothing was done: the issue was edited");
-    expect(await s.shown()).toMatch(/waiting for approval[^]*Add figs/u);
-    expect(await s.shown()).not.toContain("edited again");
+    expect(s.now().unreadEdit).toBe("held");
+    const heldNote = planningNotes(s.now()).at(-1) ?? "";
+    expectIn(await s.shown(), [heldNote]);
+    const reply = await s.say("/quorum approve");
+    expectRefused(s, reply);
+    expect(reply).toContain(phrases.planFollowsEdit);
+    expect(s.now().phase.kind).toBe("approval");
+    expectIn(await s.shown(), ["Add figs", "/quorum approve"]);
+    expect(await s.shown()).not.toContain(heldNote);
   });
 
   it("in a way that the run cannot follow is not approved until that is undone", async () => {
     const s = await planning(() => fruit("apples"));
     await s.edit("ann", { body: `${wishes}\n\nBase: release` });
-    expect(await s.say("/quorum approve")).toContain("names another base branch");
+    expectRefused(s, await s.say("/quorum approve"));
+    expect(s.now().unreadEdit).toBe("frozen");
     await s.edit("eve", { body: "Long. ".repeat(6000) });
-    expect(await s.say("/quorum approve")).toContain("is now too long");
+    expectRefused(s, await s.say("/quorum approve"));
+    expect(s.now().unreadEdit).toBe("unreadable");
     await s.edit("eve", { body: wishes });
     await s.say("/quorum approve");
     expect(await s.finalText()).toContain("Fixes #1");
@@ -68,7 +80,8 @@ describe("an issue that is edited", () => {
     await s.say("/quorum approve", "ann", 1000);
     await s.edit("eve", { body: "Only figs." });
     await s.edit("eve", { body: "Only figs, really." });
-    expect((await s.shown()).match(/this run does not include that/gu)).toHaveLength(1);
+    expect(s.now().unreadEdit).toBe("late");
+    expect((await s.shown()).split(planningNotes(s.now()).join())).toHaveLength(2);
     expect(s.now().started.issue.body).toBe(wishes);
     expect(s.events.filter(({ kind }) => kind === "issueEdited")).toHaveLength(1);
   });
@@ -83,7 +96,7 @@ describe("an issue that is edited", () => {
     await admin.editIssue(name, "eve", issue, { body: "Only figs." });
     await admin.comment(name, "ann", issue, "/quorum approve");
     await s.job(schedule);
-    expect((await s.status(issue))?.body).toMatch(/waiting for approval[^]*issue was edited/u);
+    expectIn((await s.status(issue))?.body, [phrases.planFollowsEdit, "/quorum approve"]);
     expect(s.events.find(({ kind }) => kind === "issueEdited")).toMatchObject({
       body: "Only figs.",
     });
@@ -109,7 +122,7 @@ describe("an approval", () => {
     await admin.redeliver(lost?.id ?? "");
     await s.pass(minute);
     expect(s.now().phase.kind).toBe("approval");
-    expect(s.now().commands?.at(-1)?.refusal).toContain("written before the status comment");
+    expect(s.now().commands?.at(-1)?.refusal).toContain(phrases.commandPredatesPlan);
     await s.say("/quorum approve", "ann", 1000);
     expect(s.now().phase.kind).not.toBe("approval");
   });

@@ -1,7 +1,7 @@
 // `/quorum budget` on the local GitHub.
 import { afterEach, expect, it } from "vitest";
 import { until } from "../until.ts";
-import { oneUnit, phase } from "./held.ts";
+import { expectRefused, oneUnit, phase } from "./held.ts";
 import { settings, stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
@@ -11,14 +11,16 @@ it("continues a run that reached its budget, once, for somebody with write acces
   const s = await stage({ plan: oneUnit, files });
   const issue = await s.labelled("quorum");
   await until("the budget is used up", () => phase(s, issue) === "blocked");
-  expect(await s.command("tom", issue, "/quorum budget 10")).toContain("at least write access");
+  expect(await s.command("tom", issue, "/quorum budget 10")).toContain("write access");
   expect(await s.command("ann", issue, "/quorum status")).toContain("`/quorum budget 1`");
   expect(await s.command("ann", issue, "/quorum budget $10")).toContain("Done");
   await until("the brief waits", () => phase(s, issue) === "approval");
   const { admin } = s.forge;
   await admin.redeliver(admin.deliveries().find(({ body }) => body.includes("t $10"))?.id ?? "");
   await admin.settled();
-  expect(await s.command("ann", issue, "/quorum budget 2.50")).toContain("is already $10.00");
-  expect(await s.command("ann", issue, "/quorum status")).toContain("of $10.00");
+  const reply = await s.command("ann", issue, "/quorum budget 2.50");
+  expectRefused(s, reply);
+  expect(reply).toContain("$10.00");
+  expect(await s.command("ann", issue, "/quorum status")).toContain("$10.00");
   expect(s.events.filter(({ kind }) => kind === "budgetRaised")).toHaveLength(1);
 });

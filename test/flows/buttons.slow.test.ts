@@ -2,7 +2,8 @@
 import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
-import { phase } from "./held.ts";
+import { phrases } from "../pins/phrases-a.ts";
+import { expectIn, phase } from "./held.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { hourlySweeps } from "./thrift.ts";
@@ -52,7 +53,7 @@ it("Approve needs write access, and waits for CI that has started again", async 
   await press("eve", "Approve");
   expect(await replies()).toBe("");
   await press("tom", "Approve");
-  expect(await replies()).toContain("needs at least write access");
+  expect(await replies()).toContain("write access");
   expect(s.run(issue).merged).toBe(0);
 
   // Later than limits.ciMinutes after the push, which must not count against this check.
@@ -63,7 +64,11 @@ it("Approve needs write access, and waits for CI that has started again", async 
   expect(s.run(issue).units[0]?.phase.kind).toBe("elected");
   await ci.check(gate.sha, "late", "success");
   await s.within(5 * minute, () => phase(s, issue) === "review");
-  expect((await s.check(gate.sha, gate.name))?.output.summary).toContain("ann approved");
+  expect(s.events.findLast(({ kind }) => kind === "approved")).toMatchObject({
+    by: { login: "ann" },
+    head: gate.sha,
+  });
+  expect((await s.check(gate.sha, gate.name))?.output.summary).toMatch(/\bann\b/u);
   expect(tab.buttons(gate)).toEqual([]);
 });
 
@@ -79,7 +84,7 @@ it("Approve never counts for a later head, and Retry resumes a blocked unit", as
   await press("ann", "Retry", later);
   expect(tab.buttons(later)).toEqual(["Approve", "Stop"]);
   await press("octo", "Approve");
-  expect(await replies()).toContain(`${gate.sha.slice(0, 12)} is no longer the head`);
+  expectIn(await replies(), [gate.sha.slice(0, 12), phrases.headOutdated]);
   expect(s.run(issue).merged).toBe(0);
   await press("ann", "Approve", later);
   await s.within(5 * minute, () => phase(s, issue) === "review");

@@ -36,7 +36,7 @@ const results: Readonly<Record<string, CheckResult>> = {
   fixed: { ...emptyResult, probes: [] },
   difference: { ...emptyResult, findings: [{ ...finding, kind: "difference" }] },
   asked: { ...emptyResult, findings: [{ ...finding, kind: "asked" }] },
-  unjudged: { ...emptyResult, verdict: "unjudged", because: "The tests do not run." },
+  unjudged: { ...emptyResult, verdict: "unjudged", because: "Its suite crashes." },
 };
 
 const prompt = {

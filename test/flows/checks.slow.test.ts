@@ -27,7 +27,8 @@ const looks = (s: Stage) => s.events.filter((event) => event.kind === "looked");
 
 /** The first reading that found no check run missing or unfinished. */
 async function settled(s: Stage) {
-  const find = () => looks(s).find((l) => l.ci !== "pending" || /workflow|succ/.test(l.because));
+  const find = () =>
+    looks(s).find((l) => l.ci !== "pending" || l.confirmAt || l.because.includes("workflow"));
   await until("the checks have ended", () => find() !== undefined);
   return find();
 }
@@ -41,7 +42,7 @@ it("merges with skipped and neutral checks, beside a suite that stays queued", a
   await s.forge.admin.install("idle", [name]);
   const issue = await start(s);
   await until("CI has a verdict", () => looks(s).some((look) => look.ci !== "pending"));
-  const because = "test succeeded; ship skipped; lint neutral";
+  const because = expect.stringMatching(/test.*ship.*skipped.*lint.*neutral/u);
   expect(looks(s).at(-1)).toMatchObject({ ci: "green", because });
   await done(s, issue);
   expect(await s.head("main")).not.toBe(s.run(issue).started.base.head);
@@ -51,11 +52,17 @@ it("does not merge while a job behind needs has no check run", async () => {
   const held = Promise.withResolvers<void>();
   const s = await withJobs(chain, { starting: () => held.promise });
   const issue = await start(s);
-  expect(await settled(s)).toMatchObject({ ci: "pending", because: "waiting for workflow CI" });
+  expect(await settled(s)).toMatchObject({
+    ci: "pending",
+    because: expect.stringContaining("workflow CI"),
+  });
   expect(await s.head("main")).toBe(s.run(issue).started.base.head);
   held.resolve();
   await done(s, issue);
-  expect(looks(s).at(-1)?.because).toBe("build, test succeeded");
+  expect(looks(s).at(-1)).toMatchObject({
+    ci: "green",
+    because: expect.stringContaining("build, test"),
+  });
 });
 
 it("reads the checks twice until the installation accepts actions: read", async () => {
@@ -65,9 +72,9 @@ it("reads the checks twice until the installation accepts actions: read", async 
   await admin.setPermissions(s.installation, accepted);
   await admin.settled();
   const issue = await start(s);
-  const because = "test succeeded; confirming that no more checks start";
+  const because = expect.stringMatching(/\btest\b/u);
   const first = await settled(s);
-  expect(first).toMatchObject({ ci: "pending", because });
+  expect(first).toMatchObject({ ci: "pending", because, confirmAt: expect.any(Number) });
   await done(s, issue);
   expect(s.logged).toEqual([]);
 

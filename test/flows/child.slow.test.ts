@@ -4,10 +4,14 @@ import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import { unitTable } from "../../src/core/report/unit-table.ts";
 import type { Run } from "../../src/core/run/state.ts";
+import { finalGate } from "../../src/features/final-pull-request/report.ts";
 import { planOf, stateOf } from "../core/run/facts.ts";
 import { childPart, inner } from "../features/child-runs/parted.ts";
 import { until } from "../until.ts";
+import { closedBy } from "./backlog.ts";
+import { inPhase, isReady, shown } from "./held.ts";
 import { stage, tearDown, type Scene, type Stage } from "./stage.ts";
 import { playedOnce } from "./thrift.ts";
 
@@ -33,7 +37,7 @@ const isDone = (run: Run): boolean => run.phase.kind === "review";
 const finished = playedOnce(async () => {
   const titles: string[] = [];
   const sending = async (body: string) =>
-    void titles.push(/"title":"(Wait[^"]*)/.exec(body)?.[1] ?? "");
+    void titles.push(/"title":"([^"]*)/.exec(body)?.[1] ?? "");
   const s = await stage({ ...scene, sending });
   const issue = await s.labelled();
   const child = await childOf(s, issue);
@@ -41,14 +45,20 @@ const finished = playedOnce(async () => {
   await until("the parent is done", () => isDone(s.run(issue)));
   const all = await s.pulls();
   const gates = await Promise.all(all.map(({ head }) => s.check(head.sha, "quorum/gate")));
-  const [status, said] = [await s.told(issue, "ready for review ·"), await s.told(child, "done ·")];
-  const [parent, own, logged] = [s.run(issue), s.run(child), [...s.logged]];
+  const { run: parent, status } = await shown(s, issue, isReady);
+  const { run: own, status: said } = await shown(s, child, inPhase("done"));
+  const logged = [...s.logged];
   return { issue, child, opened, subIssues, all, gates, titles, status, said, parent, own, logged };
 });
 
 it("a child's pull request does not show its last unit's passed gate as its own", async () => {
-  const { issue, titles, gates } = await finished();
-  expect(titles).toContain(`Waiting: the gate of the run in #${issue}`);
+  const { issue, own, titles, gates } = await finished();
+  const waiting = finalGate(own, false);
+  expect(waiting).toMatchObject({
+    status: "in_progress",
+    title: expect.stringContaining(`#${issue}`),
+  });
+  expect(titles).toContain(waiting.title);
   for (const gate of gates) expect(gate?.conclusion).toBe("success");
 });
 
@@ -57,7 +67,7 @@ describe("a part that is too large for its plan", () => {
     const { issue, child, opened, subIssues, all, status, said, parent, own, logged } =
       await finished();
     expect(opened).toMatchObject({ title: "Unit u2", user: { login: "quorum[bot]" } });
-    expect(opened?.body).toContain(`Part of #${issue}: u2 of its plan`);
+    expect(opened?.body).toMatch(new RegExp(`#${issue}\\b.*\\bu2\\b`, "u"));
     expect(opened?.body).toContain("What its own units do.");
     expect(subIssues).toEqual([child]);
     expect(own.started.issue.body).toContain("What its own units do.");
@@ -77,12 +87,16 @@ describe("a part that is too large for its plan", () => {
     ]);
     expect(logged).toEqual([]);
     expect(all.at(-1)?.body).toContain(`Fixes #${issue}, fixes #${child}.`);
-    expect(all.find((p) => p.head.ref === own.branch.name)?.body).toContain(
-      `Part of #${issue}, all of #${child}.`,
-    );
-    expect(status).toContain("| u2 | Unit u2 | u1 | merged |  | green | #");
-    expect(said).toContain(`child run of #${issue}, its u2 · asked by ann`);
-    expect(said.replaceAll("&#8203;", "")).toContain(`is waiting for the gate of #${issue}`);
+    const ofChild = all.find((p) => p.head.ref === own.branch.name);
+    expect(ofChild?.body).toMatch(new RegExp(`#${issue}\\b.*#${child}\\b`, "u"));
+    expect(closedBy(ofChild?.body)).toEqual([]);
+    expect(stateOf(parent, 1)).toMatchObject({
+      phase: { kind: "merged", won: null },
+      pull: ofChild?.number,
+    });
+    expect(status).toContain(unitTable(parent, 8000));
+    expect(said).toMatch(new RegExp(`#${issue}\\b.*\\bu2\\b.*\\bann\\b`, "u"));
+    expect(own.final?.merged).toBeUndefined();
   });
 
   it("shows on both issues what a person stopped, and goes on with its parent", async () => {
@@ -94,11 +108,10 @@ describe("a part that is too large for its plan", () => {
     const issue = await s.labelled();
     const child = await childOf(s, issue);
     expect(child).toBe(3);
-    expect(await s.told(issue, /child run in #3/)).toContain(
-      "| u2 | Unit u2 | u1 | child run in #3",
-    );
+    await s.told(issue, /\| u2 \| Unit u2 \| u1 \|[^|]*#3/u);
     expect(await s.command("ann", issue, "/quorum stop")).toMatch(/^Done/);
-    await s.told(child, "which it is a part of, was stopped, by ann");
+    const { run } = await shown(s, child, inPhase("stopped"));
+    expect(run.phase).toMatchObject({ cause: expect.stringMatching(/#1\b.*\bann\b/u) });
     expect(await s.command("ann", issue, "/quorum retry")).toMatch(/^Done/);
     await until("it goes on", () => s.run(child).phase.kind === "units");
     gate.resolve(passed);

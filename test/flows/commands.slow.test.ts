@@ -1,7 +1,12 @@
 // Every command on the local GitHub: with the right permission, with a lower one, and misspelt.
 import { afterEach, expect, it } from "vitest";
+import { alreadyRunning } from "../../src/adapters/github/trigger/refusal-texts.ts";
+import { notPermittedReply } from "../../src/core/command/replies.ts";
 import { commands } from "../../src/core/command/table.ts";
-import { phase } from "./held.ts";
+import { whyInapplicable } from "../../src/core/report/command-replies.ts";
+import { headlineSentence } from "../../src/core/report/headline.ts";
+import { phrases } from "../pins/phrases-a.ts";
+import { inPhase, phase, shown } from "./held.ts";
 import { name, tearDown } from "./stage.ts";
 import { talk } from "./talk.ts";
 import { minute } from "./virtual.ts";
@@ -43,16 +48,20 @@ it("misspelt or misused, says so and what is meant, and does nothing", async () 
   for (const [verb, text] of Object.entries(malformed)) {
     const said = await s.command("ann", issue, `/quorum ${text}`);
     expect([verb, said]).toEqual([verb, expect.stringContaining(`/quorum ${verb}`)]);
-    expect([verb, said]).toEqual([verb, expect.stringMatching(/nothing was done|not carried out/)]);
+    const isRefused = [phrases.commandUnknown, phrases.commandMisused].some((one) =>
+      said.includes(one),
+    );
+    expect([verb, isRefused]).toEqual([verb, true]);
   }
   expect(s.run(issue).phase).toEqual(before.phase);
 });
 
 it("by somebody who may only triage, is done where triage is enough", async () => {
   const { s, issue } = await waiting();
-  for (const { verb, needs } of commands) {
+  for (const command of commands) {
+    const { verb, needs } = command;
     const said = await s.command("tom", issue, `/quorum ${verb}`);
-    const refused = said.includes("it needs at least write access");
+    const refused = said.includes(notPermittedReply(command));
     expect([verb, refused]).toEqual([verb, needs === "write"]);
   }
   expect(phase(s, issue)).toBe("approval");
@@ -74,29 +83,31 @@ it("by somebody who may only read, is not answered", async () => {
 it("run, approve, reject, stop and retry lead a run from state to state", async () => {
   const { s, issue } = await waiting();
   const say = (text: string) => s.command("ann", issue, `/quorum ${text}`);
+  const first = s.run(issue).started.run;
   await s.forge.admin.comment(name, "ann", issue, "/quorum run");
   await s.within(minute, async () =>
-    (await s.comments(issue)).some((one) => one.body.includes("is already working on this issue")),
+    (await s.comments(issue)).some((one) => one.body.includes(alreadyRunning(first))),
   );
-  expect(await say("retry")).toContain("is neither blocked nor stopped");
+  expect(await say("retry")).toBe(whyInapplicable(s.run(issue), "retried"));
   expect(await say("reject")).toMatch(/^Done/);
-  await s.told(issue, "the plan was rejected");
-  expect(await say("approve")).toContain("is stopped");
+  await shown(s, issue, inPhase("stopped"));
+  expect(s.count("rejected")).toBe(1);
+  expect(await say("approve")).toBe(whyInapplicable(s.run(issue), "approved"));
   expect(await say("retry")).toMatch(/^Done/);
   await s.reaches(issue, "approval");
   expect(await say("stop")).toMatch(/^Done/);
-  expect(await say("stop")).toContain("is already stopped");
-  expect(await say("status")).toContain("**Quorum:** stopped");
-  expect(await say("why")).toContain("**Next:** Comment `/quorum retry`");
+  expect(await say("stop")).toBe(whyInapplicable(s.run(issue), "stopped"));
+  expect(await say("status")).toContain(headlineSentence(s.run(issue), 1200));
+  expect(phase(s, issue)).toBe("stopped");
+  expect(await say("why")).toContain("`/quorum retry`");
   expect(await say("retry")).toMatch(/^Done/);
   await s.told(issue, "/quorum approve");
   expect(await say("approve")).toMatch(/^Done/);
   await s.reaches(issue, "review");
   await s.forge.admin.mergePull(name, "ann", s.run(issue).final?.pull ?? 0);
-  await s.told(issue, "done ·");
-  expect(await say("stop")).toContain("is over");
-  expect(await say("status")).toContain("**Quorum:** done");
-  const first = s.run(issue).started.run;
+  await shown(s, issue, inPhase("done"));
+  expect(await say("stop")).toBe(whyInapplicable(s.run(issue), "stopped"));
+  expect(await say("status")).toContain(headlineSentence(s.run(issue), 1200));
   await s.forge.admin.reopenIssue(name, "ann", issue);
   expect(await say("run")).toMatch(/^Done/);
   expect(s.run(issue).started.run).not.toBe(first);

@@ -3,6 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
 import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
+import { phrases } from "../pins/phrases-a.ts";
 import { until } from "../until.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
 import { playedOnce } from "./thrift.ts";
@@ -46,7 +47,8 @@ async function commitAt({ forge }: Pick<VirtualStage, "forge">, sha: string | nu
 /** Two units in a repository with Conventional Commits and a template. */
 const conventional = playedOnce(async () => {
   const template = "## Summary\n<!-- Say it -->\n\nCloses #999\n\n- [x] I accept it\n";
-  const files = { "docs/Pull_Request_Template.md": template };
+  const file = "Pull_Request_Template.md";
+  const files = { [`docs/${file}`]: template };
   const { s, issue, pulls } = await ran({ plan: two, files }, typed, 3);
   return { issue, pulls, second: await commitAt(s, pulls[1]?.head.sha) };
 });
@@ -111,7 +113,7 @@ it("fills in the template of the pull request that people review", async () => {
   expect(pulls.map(({ body }) => body?.includes("## Summary"))).toEqual([false, false, true]);
   expect(pulls[2]?.body?.split("\n\n---\n\n")).toEqual([
     `## Summary\n\n- Add a header\n- Correct the footer\n\nFixes #${issue}\n\n- [ ] I accept it`,
-    expect.stringContaining("### Tests"),
+    expect.stringContaining(`### ${phrases.testsSection}`),
   ]);
 });
 
@@ -119,7 +121,9 @@ it("keeps a long plan and template within GitHub's size for a description", asyn
   const does = "It says <a> & <b>. ".repeat(5000);
   const files = { "pull_request_template.md": `## Summary\n${"Ask @ann. ".repeat(1100)}` };
   const { pulls } = await ran({ plan: planOf({ ...unit("u1"), does }), files }, [], 1);
-  expect(pulls[0]?.body).toMatch(/^## Summary[^]*…[^]*### Tests/);
+  expect(pulls[0]?.body).toMatch(
+    new RegExp(`^## Summary[^]*…[^]*### ${phrases.testsSection}`, "u"),
+  );
   expect(pulls[0]?.body?.length).toBeLessThanOrEqual(60_000);
 });
 

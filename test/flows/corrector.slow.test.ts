@@ -4,8 +4,8 @@ import type { CiJob } from "../../lab/forge/forge.ts";
 import { unit } from "../../lab/simulate/plans.ts";
 import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
-import { fullEvidence } from "../../src/core/report/full-evidence.ts";
 import { winnerOf } from "../../src/core/run/unit/state.ts";
+import { openPrompts } from "../../src/core/text/templates.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { planOf } from "../core/run/facts.ts";
 import {
@@ -18,8 +18,10 @@ import {
   swap,
   testCase,
 } from "../engine/agents/workplace.ts";
+import { phrases } from "../pins/phrases-a.ts";
 import { until } from "../until.ts";
 import { reports } from "./checking.ts";
+import { isReady, isUnitBlocked, shown } from "./held.ts";
 import { created, failure, mendingStage } from "./mending.ts";
 import { edit, rounding } from "./scripted.ts";
 import { name, settings, stage, tearDown } from "./stage.ts";
@@ -28,6 +30,12 @@ afterEach(tearDown);
 
 const purposeOf = ({ about: { task } }: Prompt) =>
   task.role === "examine" ? task.purpose : task.role;
+
+const examinePrompts = openPrompts("src/core/prompts/examine.yaml");
+const questions = {
+  patch: examinePrompts("voteByReading"),
+  correction: examinePrompts("voteOnRevision", { settle: "by reading" }),
+};
 
 function redAtFirst() {
   let first: string | undefined;
@@ -53,7 +61,9 @@ it("keeps a unit's edits that do not conflict with another's, and shows the rest
     /\+right[^]*\+We have u\d and u\d\./u,
   );
   for (const role of ["examine", "vote"] as const) {
-    expect(s.read(role)).toMatch(/<edits that no longer apply \S+>\n@@ list.txt\n<+ old\nnothing/u);
+    expect(s.read(role)).toMatch(
+      new RegExp(`<${phrases.conflictingEditsSection} \\S+>\n@@ list.txt\n<+ old\nnothing`, "u"),
+    );
   }
   expect(s.prompts.map(purposeOf).filter((one) => one === "code")).toHaveLength(4);
 });
@@ -69,37 +79,40 @@ it("has the whole patch judged if the corrector drops most of a conflicting edit
   const s = await mendingStage({ plan, files: { "list.txt": "We have nothing.\n" } }, mind);
   await s.begin();
   await s.finished();
-  expect(s.prompts.at(-1)?.system).toContain("Would you merge");
+  expect(s.prompts.at(-1)?.system).toContain(questions.patch);
 });
 
 it.each([
-  [1, "Would you merge"],
-  [9, "you judge only that correction"],
-])("a merge of the base that restores %i of 9 lines asks voters: %s", async (count, question) => {
-  const [ours, middle] = ["ours\n", "a\nb\nc\nd\n"];
-  function mind(prompt: Prompt): string | null {
-    if (purposeOf(prompt) === "repair")
-      return `ANSWER\n${edit("list.txt", "theirs", `${ours.repeat(count)}theirs`)}`;
-    const edits =
-      edit("list.txt", "first", ours.repeat(9)) + edit("list.txt", "last", "kept\n".repeat(20));
-    return purposeOf(prompt) === "code" ? `ANSWER\n${edits}` : null;
-  }
-  const plan = planOf({ ...unit("u1"), files: ["list.txt"], lines: 30 });
-  const s = await mendingStage({ plan, files: { "list.txt": `first\n${middle}last\n` } }, mind);
-  await s.begin();
-  await s.says("ready for review ·");
-  const theirs = { "list.txt": `theirs\n${middle}last\n` };
-  await s.admin.pushCommit(name, "ann", { branch: "main", message: "By hand" }, theirs);
-  await s.within(3_600_000, () => Boolean(winnerOf(s.run(1).units[1])));
-  expect(s.prompts.at(-1)?.system).toContain(question);
-});
+  [1, "patch"],
+  [9, "correction"],
+] as const)(
+  "a merge of the base that restores %i of 9 lines asks voters: %s",
+  async (count, question) => {
+    const [ours, middle] = ["ours\n", "a\nb\nc\nd\n"];
+    function mind(prompt: Prompt): string | null {
+      if (purposeOf(prompt) === "repair")
+        return `ANSWER\n${edit("list.txt", "theirs", `${ours.repeat(count)}theirs`)}`;
+      const edits =
+        edit("list.txt", "first", ours.repeat(9)) + edit("list.txt", "last", "kept\n".repeat(20));
+      return purposeOf(prompt) === "code" ? `ANSWER\n${edits}` : null;
+    }
+    const plan = planOf({ ...unit("u1"), files: ["list.txt"], lines: 30 });
+    const s = await mendingStage({ plan, files: { "list.txt": `first\n${middle}last\n` } }, mind);
+    await s.begin();
+    await shown(s, 1, isReady);
+    const theirs = { "list.txt": `theirs\n${middle}last\n` };
+    await s.admin.pushCommit(name, "ann", { branch: "main", message: "By hand" }, theirs);
+    await s.within(3_600_000, () => Boolean(winnerOf(s.run(1).units[1])));
+    expect(s.prompts.at(-1)?.system).toContain(questions[question]);
+  },
+);
 
 it.each([
-  ["expect(f('a')).toBe(2);", "Would you merge"],
-  ["expect(f('a')).not.toBe(1);", "Would you merge"],
-  ["f('a');", "Would you merge"],
-  ['expect(\n  f("a"),\n).toBe(1);', "you judge only that correction"],
-])("a repair that turns an assertion into %j asks voters: %s", async (line, question) => {
+  ["expect(f('a')).toBe(2);", "patch"],
+  ["expect(f('a')).not.toBe(1);", "patch"],
+  ["f('a');", "patch"],
+  ['expect(\n  f("a"),\n).toBe(1);', "correction"],
+] as const)("a repair that turns an assertion into %j asks voters: %s", async (line, question) => {
   const [path, assertion] = ["test/f.test.js", "expect(f('a')).toBe(1);"];
   const text = `it("gives one", () => {\n${assertion}\nexpect(f("")).toBe(0);\n});`;
   function mind(prompt: Prompt): string | null {
@@ -109,9 +122,9 @@ it.each([
   const plan = planOf({ ...unit("u1"), tests: [path] });
   const s = await mendingStage({ plan, ci: redAtFirst() }, mind);
   await s.begin();
-  await s.says("ready for review ·");
+  await shown(s, 1, isReady);
   expect(s.read("vote")).toContain("<the correction ");
-  expect(s.prompts.at(-1)?.system).toContain(question);
+  expect(s.prompts.at(-1)?.system).toContain(questions[question]);
 });
 
 it("solves afresh if no corrector changes anything, and keeps the decisions' numbers", async () => {
@@ -120,16 +133,18 @@ it("solves afresh if no corrector changes anything, and keeps the decisions' num
     if (purposeOf(prompt) === "repair") return "ANSWER as it is";
     if (purposeOf(prompt) === "compare")
       return `ANSWER as it is\ndecision: ${decisions.shift()}\nor: It is not.`;
-    return prompt.user.includes("<the earlier change ")
+    return prompt.user.includes(`<${phrases.earlierChangeSection} `)
       ? `ANSWER\n${created("u1/s1.txt", "better")}`
       : null;
   }
   // Without this permission, there is no log of the job.
   const s = await mendingStage({ ci: redAtFirst(), permissions: { actions: undefined } }, mind);
   await s.begin();
-  await s.says("ready for review ·");
-  expect(s.read("code")).toMatch(/<the earlier change \S+>\n[^<]*\+right/u);
-  expect(s.read("code")).not.toContain("<log of");
+  await shown(s, 1, isReady);
+  expect(s.read("code")).toMatch(
+    new RegExp(`<${phrases.earlierChangeSection} \\S+>\n[^<]*\\+right`, "u"),
+  );
+  expect(s.read("code")).not.toContain(`<${phrases.ciLogSection}`);
   expect((await s.pulls())[0]?.body).toMatch(/1\. It is short\.[^]*2\. It is English\./u);
   expect(s.run(1).units[0]?.attempt).toBe(2);
 });
@@ -139,7 +154,7 @@ it("tries the same patch again if the corrector calls the failure chance", async
     purposeOf(prompt) === "repair" ? "ANSWER again" : null,
   );
   await s.begin();
-  await s.says("ready for review ·");
+  await shown(s, 1, isReady);
   expect(s.prompts.slice(-3).map(purposeOf)).toEqual(["repair", "vote", "vote"]);
   expect(s.run(1).units[0]?.attempt).toBe(2);
 });
@@ -157,11 +172,13 @@ it("starts from the elected patch when a closed pull request is retried", async 
   await s.within(600_000, () => s.run(1).units[0]?.pull === 2);
   const [won, asked] = [winnerOf(s.run(1).units[0]), s.prompts.length];
   await s.admin.closePull(name, "ann", 2);
-  await s.says("pull closed");
+  await shown(s, 1, isUnitBlocked);
+  const closed = s.events.find((event) => event.kind === "displaced");
+  expect(closed).toMatchObject({ because: "pull closed", detail: expect.stringContaining("#2") });
   await s.admin.comment(name, "ann", 1, "/quorum retry");
   await s.within(600_000, () => s.run(1).units[0]?.describedAttempt === 2);
   expect(s.prompts.slice(asked).map(purposeOf)).toEqual(["repair", "vote", "vote"]);
-  expect(s.read("examine")).toContain("somebody closed #2");
+  expect(s.read("examine")).toContain(closed?.detail.split(";")[0]);
   expect(winnerOf(s.run(1).units[0])?.diff).toBe(won?.diff);
 });
 
@@ -215,14 +232,17 @@ it.runIf(isolates)("corrects another's pull request without a brief or solvers",
   await until("the fix is proposed", async () => (await s.pulls()).length === 2);
   expect(prompts.map(purposeOf)).toEqual(["repair", "repair", "repair", "vote"]);
   expect(prompts[2]?.turns?.map(({ feedback }) => feedback)).toEqual([
-    expect.stringContaining("change only tests"),
-    expect.stringContaining("none shows new behaviour"),
+    expect.stringContaining(phrases.editsLackCode),
+    expect.stringContaining(phrases.casesShowNothingNew),
   ]);
   expect(prompts[0]?.user).toMatch(/round\(2\.1\)[^]*<the patch \S+>\n[^<]*Math\.ceil/u);
   expect((await s.pulls())[1]).toMatchObject({ draft: false, base: { ref: "feature" } });
   expect(winnerOf(s.run(2).units[0])).toMatchObject({
     cases: ["keeps whole numbers", "rounds down"],
     flags: [],
+    examined: {},
+    agreed: [],
+    disagreed: [],
   });
-  expect(fullEvidence(s.run(2), 0)).toContain("One agent corrected");
+  expect(s.run(2).started.corrects).toBeDefined();
 });

@@ -1,6 +1,7 @@
 // A pull request with two decisions, a corrector who writes down the answers, and a person's ticks.
 import type { Forge } from "../../lab/forge/forge.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { phrases } from "../pins/phrases-a.ts";
 import type { Reader } from "./reader.ts";
 import { name } from "./stage.ts";
 
@@ -16,8 +17,10 @@ export function decidingMind({ about: { task, unit }, user }: Prompt): string | 
 }
 
 const answersIn = (prompt: string): readonly string[] =>
-  /^<review comments (\w+)>[^]*?^<\/\1>/mu.exec(prompt)?.[0].match(/(?<=over the issue: ).*/gu) ??
-  [];
+  /^<review comments (\w+)>[^]*?^<\/\1>/mu
+    .exec(prompt)?.[0]
+    .split("\n")
+    .flatMap((line) => line.split(phrases.beforeAnswer).slice(1)) ?? [];
 
 /** The answers that each corrector was given. */
 export const correctionsIn = (prompts: readonly Prompt[]): readonly string[] =>

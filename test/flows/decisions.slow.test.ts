@@ -3,6 +3,9 @@ import { afterEach, expect, it } from "vitest";
 import { readCommit } from "../../lab/forge/objects.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { gateName } from "../../src/core/run/names.ts";
+import { disputedDecisions } from "../../src/features/decisions/run/listed.ts";
+import { phrases } from "../pins/phrases-a.ts";
+import { expectRefused, inPhase, isReady, needsPerson, shown } from "./held.ts";
 import { mendingStage, oneUnit } from "./mending.ts";
 import { edit } from "./scripted.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
@@ -43,22 +46,23 @@ it.each([
   ["two units", twoUnits],
 ])("changes the pull request of %s and its description, without a solver", async (_, plan) => {
   const s = await decided({ plan });
-  await s.says("ready for review ·");
+  await shown(s, 1, isReady);
   const [before, asked] = [await s.pull(), s.prompts.length];
   expect(before?.body).toContain(`1. ${says}`);
   expect(before?.body).toContain(`**1b:** ${other}`);
   expect(before?.body).toContain("`/quorum choose 1b`");
   await s.choose("1b", "eve");
-  expect(await s.choose("2b")).toContain("Nothing was done: there is no decision 2");
+  expectRefused(s, await s.choose("2b"));
+  expect(s.run(1).commands).toMatchObject([{ refusal: expect.stringMatching(/\b2\b/u) }]);
   expect(s.prompts).toHaveLength(asked);
 
   await s.choose("1b");
   const { body, head } = (await s.pull()) ?? {};
   expect(head?.sha).not.toBe(before?.head.sha);
-  expect(body).toContain(`1. Instead of “${says.slice(0, -1)}”, ann chose: ${other}`);
+  expect(body).toMatch(new RegExp(`^1\\. .+${says.slice(0, -1)}.*\\bann\\b.*${other}`, "mu"));
   expect(body).toContain("Fixes #1");
   const commit = await readCommit(s.forge.repositoryDir(name), head?.sha ?? "");
-  expect(commit?.message).toContain("overruled");
+  expect(commit?.message).toContain(phrases.overrulingCommit);
   const roles = s.prompts.slice(asked).map(({ about }) => about.task.role);
   expect(roles).toEqual(["examine", "vote", "vote"]);
   expect(s.read("vote")).toContain(other);
@@ -69,18 +73,20 @@ const intoBase = { files: { ".github/quorum.yml": `${settings}merge: {into: base
 
 it("merges a decision into the base branch if nobody disputes it", async () => {
   const s = await decided(intoBase);
-  await s.says("done ·");
+  await shown(s, 1, inPhase("done"));
   expect(await s.pull()).toMatchObject({ state: "closed", body: expect.stringContaining(says) });
 });
 
 it.each(["overrules", "approves"])("holds a disputed one until a person %s it", async (act) => {
   const s = await decided(intoBase, true);
-  await s.says("agents differ on a decision");
+  const { run, status } = await shown(s, 1, needsPerson);
+  expect(disputedDecisions(run, 0)).toMatchObject([{ says }]);
+  expect(status).toContain(says.slice(0, -1));
   await s.pass(3 * minute);
-  const body = expect.stringContaining("Agents differed on this.");
+  const body = expect.stringContaining(phrases.decisionDisputed);
   expect(await s.pull()).toMatchObject({ merged_at: null, body });
   if (act === "overrules") await s.choose("1b");
   else await s.admin.review(name, "ann", 2, "APPROVE", "");
-  await s.says("done ·");
-  expect((await s.pull())?.body?.includes("ann chose")).toBe(act === "overrules");
+  await shown(s, 1, inPhase("done"));
+  expect(/^1\. .*\bann\b/mu.test((await s.pull())?.body ?? "")).toBe(act === "overrules");
 });

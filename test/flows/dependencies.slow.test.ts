@@ -22,7 +22,7 @@ it.runIf(isolates)(
     onTestFinished(() => sandbox.end());
     const syntax = await openSyntax();
     const answers = parseBook(book([rightCode]));
-    assert(answers.ok, "the answer book is valid");
+    assert(answers.ok, "the book parses");
     const s = await stage({
       sandbox,
       speed: 10,

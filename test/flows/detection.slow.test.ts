@@ -5,10 +5,14 @@ import { parseBook } from "../../src/adapters/answer-book/parse.ts";
 import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
+import { findingsMarkdown } from "../../src/core/report/evidence.ts";
+import { onGitHub } from "../../src/core/report/medium.ts";
+import { testedSentences } from "../../src/core/report/tested.ts";
+import { proofIn } from "../../src/core/run/unit/terms.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { book, issue as text, rightCode } from "../cli/halves.ts";
-import { done } from "./held.ts";
+import { done, expectIn, isReady, shown } from "./held.ts";
 import { stage, tearDown } from "./stage.ts";
 import { nodeTest } from "./thrift.ts";
 
@@ -18,12 +22,12 @@ const files = {
   ".github/quorum.yml": "vote: {scripts: 0}\nlimits: {testRuns: 1}\n",
   "package.json": JSON.stringify({ type: "module", scripts: { test: nodeTest } }),
   "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n",
-  "test/round.test.js": `import assert from "node:assert/strict";
-import { test } from "node:test";
+  "test/round.test.js": `import { equal, throws } from "node:assert";
+import { it } from "node:test";
 import { round } from "../src/round.js";
 
-test("whole numbers stay", () => assert.equal(round(3), 3));
-test("text is refused", () => assert.throws(() => round("3")));
+it("whole numbers stay", () => equal(round(3), 3));
+it("text is refused", () => throws(() => round("3")));
 `,
 };
 
@@ -32,7 +36,7 @@ it.runIf(isolates)("detects the test command, verifies with it and reports both"
   onTestFinished(() => sandbox.end());
   const syntax = await openSyntax();
   const answers = parseBook(book([rightCode]));
-  assert(answers.ok, "the answer book is valid");
+  assert(answers.ok, "the book parses");
   const s = await stage({
     sandbox,
     files,
@@ -43,12 +47,17 @@ it.runIf(isolates)("detects the test command, verifies with it and reports both"
   const issue = await s.labelled("quorum:auto", text);
   await done(s, issue);
 
-  const status = await s.told(issue, "ready for review ·");
-  expect(status).toContain("test command: npm test (from the test script of package.json)");
-  expect(status).toContain("Tests on the base: 1 passed, 1 failed");
-  expect(status).toMatch(/already failing: .*text is refused/u);
-  expect(await s.pulls()).toMatchObject([
-    { body: expect.stringContaining("has no new failure: 3 tests") },
-  ]);
+  const { run, status } = await shown(s, issue, isReady);
+  const red = [expect.stringContaining("text is refused")];
+  expect(run.findings).toMatchObject({
+    test: { source: expect.stringContaining("package.json") },
+    counts: { passed: 1, failed: 1 },
+    red,
+  });
+  expectIn(status, ["npm test", ...findingsMarkdown(run)]);
+  expect(proofIn(run, 0)).toMatchObject({ tests: 3, red });
+  const [pull, ...more] = await s.pulls();
+  expect(more).toEqual([]);
+  expectIn(pull?.body, testedSentences(run, 0, onGitHub));
   expect(s.logged).toEqual([]);
 });

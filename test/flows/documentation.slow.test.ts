@@ -2,6 +2,8 @@
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { completeSample } from "../../src/adapters/answer-book/model.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { winnerOf } from "../../src/core/run/unit/state.ts";
+import { documentationLines } from "../../src/features/conventions/report.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import {
   agents,
@@ -12,7 +14,9 @@ import {
   suite,
   testCase,
 } from "../engine/agents/workplace.ts";
+import { phrases } from "../pins/phrases-a.ts";
 import { until } from "../until.ts";
+import { isUnitBlocked, phase } from "./held.ts";
 import { settings, stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
@@ -72,19 +76,26 @@ it.skipIf(!isolates)(
     });
     const issue = await s.labelled("quorum:auto", "I want to half a number.");
     await until("the pull request", async () => {
-      expect((await s.status(issue))?.body ?? "").not.toMatch(/blocked/i);
+      expect(phase(s, issue) === "blocked" || isUnitBlocked(s.run(issue))).toBe(false);
       return (await s.pulls()).length > 0;
     });
     const [pull] = await s.pulls();
     expect(await s.files(pull?.head.sha ?? "")).toContain(`changelog.d/${issue}.feature.md`);
+    const run = s.run(issue);
+    expect(winnerOf(run.units[0])).toMatchObject({
+      samples: 2,
+      read: false,
+      examined: { isComplete: true },
+      docs: { brought: ["changelog", "comments", "readme"], ran: 1, unrun: 0 },
+    });
+    expect(run.requirements.filter(({ read }) => read)).toEqual([]);
     for (const text of [
       "- [x] Tests added\n- [x] Changelog updated\n- [ ] Benchmarked",
-      "An examiner held 2 solutions against the issue",
-      "- Documentation: changelog entry, doc comments, README.",
-      "- 1 example in the documentation ran.",
+      phrases.solutionsExamined,
+      ...documentationLines(run, 0),
     ])
       await expect.poll(async () => `${pull?.body}\n${await s.evidence(0)}`).toContain(text);
-    expect(pull?.body).not.toMatch(/read, not run/i);
+    expect(pull?.body?.toLowerCase()).not.toContain(phrases.onlyRead);
   },
   120_000,
 );

@@ -2,9 +2,12 @@
 import { afterEach, expect, it } from "vitest";
 import { simulatedSandbox } from "../../lab/simulate/craft.ts";
 import { random } from "../../lab/simulate/random.ts";
+import { rulesMarkdown } from "../../src/core/report/run-conditions.ts";
 import { runBranch } from "../../src/core/run/names.ts";
+import { finalGate } from "../../src/features/final-pull-request/report.ts";
+import { phrases } from "../pins/phrases-a.ts";
 import { until } from "../until.ts";
-import { done, firstMerged, held } from "./held.ts";
+import { done, expectIn, firstMerged, held, isReady, shown } from "./held.ts";
 import { name, settings, stage, tearDown, twoUnits, type Stage } from "./stage.ts";
 import { talk } from "./talk.ts";
 import { playedOnce } from "./thrift.ts";
@@ -28,7 +31,7 @@ const asked = async (s: Stage) =>
   await Promise.all((await s.pulls()).map((p) => s.forge.admin.requestedReviewers(name, p.number)));
 
 it("asks code owners for the final pull request only, which has the gate's check", async () => {
-  const { s, pulls } = await finished({ files: owned });
+  const { s, issue, pulls } = await finished({ files: owned });
   const merged = { draft: true, merged_at: expect.any(String) };
   expect(pulls).toMatchObject([merged, merged, { draft: false, state: "open" }]);
   expect(await asked(s)).toEqual([[], [], ["ann"]]);
@@ -36,7 +39,7 @@ it("asks code owners for the final pull request only, which has the gate's check
   expect(final).toBe(last);
   expect(await s.check(final ?? "", "quorum/gate")).toMatchObject({
     conclusion: "success",
-    output: { title: "Passed: 2 units verified" },
+    output: { title: finalGate(s.run(issue), false).title },
   });
   expect(s.logged).toEqual([]);
 });
@@ -76,7 +79,9 @@ it("opens them as ready where a workflow skips drafts, and says so", async () =>
   const files = workflow("on: pull_request\nenv: {SKIP: github.event.pull_request.draft}");
   const { s, issue, pulls } = await finished({ files });
   expect(pulls.map((one) => one.draft)).toEqual([false, false, false]);
-  await s.told(issue, "A workflow skips drafts");
+  const { run, status } = await shown(s, issue, isReady);
+  expect(run.started.ciSkipsDrafts).toBe(true);
+  expectIn(status, rulesMarkdown(run));
 });
 
 it("ends the draft when a person has to decide", async () => {
@@ -153,7 +158,7 @@ it("does not merge into a branch that somebody retargeted the pull request to", 
   release();
   await until("the gate has acted", () => s.run(issue).units[0]?.phase.kind !== "elected");
   expect(await s.head("main")).toBe(before);
-  await s.told(issue, "its base branch was changed");
+  await s.told(issue, phrases.pullRetargeted);
   await s.command("ann", issue, "/quorum retry");
   await firstMerged(s, issue);
   expect(await s.head("main")).toBe(before);
@@ -174,7 +179,7 @@ it("holds the final draft's gate while CI on the run branch has not passed", asy
   };
   const s = await stage({ files, sandbox, ci });
   const issue = await s.labelled();
-  await s.told(issue, "no attempt is left");
+  await s.told(issue, "`limits.attemptsMax`");
   const final = (await s.pulls()).find((one) => one.base.ref === "main");
   expect(final?.draft).toBe(true);
   expect(await s.check(final?.head.sha ?? "", "quorum/gate")).toMatchObject({

@@ -10,12 +10,17 @@ import { parseBook } from "../../src/adapters/answer-book/parse.ts";
 import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
+import { findingsMarkdown } from "../../src/core/report/evidence.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
+import { noModelText } from "../../src/features/risk/report.ts";
+import { riskOf } from "../../src/features/risk/run.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { book, issue as text, rightCode } from "../cli/halves.ts";
 import { quorum } from "../cli/quorum.ts";
+import { phrases } from "../pins/phrases-a.ts";
 import { until } from "../until.ts";
+import { expectIn, needsPerson, shown } from "./held.ts";
 import { name, openForge, openServer, stage, tearDown, type Stage } from "./stage.ts";
 import { nodeTest } from "./thrift.ts";
 import { minute, virtualStage } from "./virtual.ts";
@@ -32,9 +37,9 @@ const project = (check: string) => ({
   ".github/quorum.yml": `vote: {scripts: 0}\nlimits: {testRuns: 1}\ntest: ${nodeTest}\n`,
   "package.json": JSON.stringify({ type: "module" }),
   "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n",
-  "test/base.test.js": `import assert from "node:assert/strict";
-import { test } from "node:test";
-test("the base", async () => { ${check} });
+  "test/base.test.js": `import { strict as assert } from "node:assert";
+import { it } from "node:test";
+it("the base", async () => { ${check} });
 `,
 });
 
@@ -47,7 +52,7 @@ async function solved(
 ) {
   const syntax = await openSyntax();
   const answers = parseBook(book([rightCode], wrong));
-  assert(answers.ok, "the answer book is valid");
+  assert(answers.ok, "the book parses");
   const model = openBook({ book: answers.value, seed: 1, syntax });
   const prompts: string[] = [];
   const s = await stage({
@@ -114,9 +119,9 @@ describe.runIf(isolates)("with the real sandbox", () => {
   });
 
   it("runs a repository's code without the network and without secrets", async () => {
-    expect(await s.told(issue, "Tests on the base")).toMatch(
-      /Tests on the base: 1 passed(?!, 1 f)/,
-    );
+    const seen = await shown(s, issue, ({ findings }) => findings !== undefined);
+    expect(seen.run.findings?.counts).toMatchObject({ passed: 1, failed: 0 });
+    expectIn(seen.status, findingsMarkdown(seen.run));
   });
 
   it("shows agents no hidden text, stranger's comment or later edit", () => {
@@ -125,7 +130,10 @@ describe.runIf(isolates)("with the real sandbox", () => {
   });
 
   it("says that a short history gives no model of the risk", async () => {
-    await expect.poll(() => s.evidence(0)).toContain("no model, because the history has too few");
+    const risk = riskOf(s.run(issue));
+    assert(typeof risk === "object" && risk.kind === "none", "no model was fitted");
+    expect(["short", "few changes"]).toContain(risk.cause);
+    await expect.poll(() => s.evidence(0)).toContain(noModelText(risk));
   });
 
   it("exports a run's evidence while the App is running", async () => {
@@ -141,20 +149,23 @@ describe.runIf(isolates)("with the real sandbox", () => {
       units: [{ pull: pull?.number, head: pull?.head.sha, winner: { diff: "unit-1.diff" } }],
     });
     expect(read("unit-1.diff")).toContain("src/round.js");
-    expect(read("report.md")).toMatch(/started by ann[^]*## History\n\n- \d{4}-/);
+    expect(read("report.md")).toMatch(/\bann\b[^]*\n## .+\n\n- \d{4}-/);
     const events = read("events.jsonl").trimEnd().split("\n");
     expect(events.map((line): unknown => JSON.parse(line))).toEqual(
       s.events.slice(0, events.length),
     );
     expect((await run("sha256sum", ["-c", "SHA256SUMS"], { cwd: out })).stdout).toContain("md: OK");
-    expect(await audit()).toMatchObject({ code: 1, err: expect.stringContaining("not an empty") });
+    expect(await audit()).toMatchObject({
+      code: 1,
+      err: expect.stringContaining(phrases.folderNotEmpty),
+    });
   });
 
   it("has other agents review a change that all authors and tests accept", async () => {
     const other = await solved(sandbox, { wrong: "Math.sign(x) * Math.ceil(Math.abs(x))" });
-    const status = await other.s.told(other.issue, "needs a person");
+    const { status } = await shown(other.s, other.issue, needsPerson);
     // A book of format 1 has no call with which its voters could show the fault.
-    expect(status).toContain("too few usable votes: its objection did not reproduce");
+    expectIn(status, [phrases.votesTooFew, phrases.objectionUnproved]);
     expect(await other.s.pulls()).toMatchObject([{ draft: true, merged_at: null }]);
   });
 });
@@ -182,7 +193,7 @@ it.runIf(isolates)("makes a dry run in a clone, without a request to GitHub", as
   const ended = await quorum(["run", ...args], { GITHUB_API_URL: forge.url });
   expect(ended).toMatchObject({
     code: 0,
-    out: expect.stringContaining("verified and ready to merge"),
+    out: expect.stringContaining(phrases.readyToMerge),
   });
   expect(forge.admin.requests()).toHaveLength(before);
   expect((await run("git", ["status", "--porcelain"], { cwd: clone })).stdout).toBe("");

@@ -1,7 +1,11 @@
 // A run follows its final pull request until that is merged or closed.
 import { once } from "node:events";
 import { afterEach, expect, it } from "vitest";
-import { held, oneUnit } from "./held.ts";
+import { asksOf, headlineOf } from "../../src/core/report/headline.ts";
+import { unitTable } from "../../src/core/report/unit-table.ts";
+import { finalProgress } from "../../src/features/final-pull-request/report.ts";
+import { phrases } from "../pins/phrases-a.ts";
+import { expectIn, held, inPhase, isReady, needsPerson, oneUnit, shown } from "./held.ts";
 import { reviewing } from "./reviewing.ts";
 import { modelOf, name, tearDown, twoUnits } from "./stage.ts";
 import { hourlySweeps } from "./thrift.ts";
@@ -15,38 +19,44 @@ it.each([
   ["merge", oneUnit],
   ["squash", twoUnits],
 ] as const)("is done when a person merges by %s, and says so", async (method, plan) => {
-  const { s, admin, pull, status, says } = await reviewing({ plan });
-  expect(await status()).toMatch(/ready for review · \d units? in #\d[^]*Review and merge/);
+  const { s, admin, issue, pull } = await reviewing({ plan });
+  const ready = await shown(s, issue, isReady);
+  const ask = asksOf(ready.run)[0]?.ask ?? "";
+  expect(ask).toContain(`#${pull}`);
+  expectIn(ready.status, [finalProgress(ready.run) ?? ""]);
   await admin.mergePull(name, "ann", pull, method);
-  await says(`Pull request #${pull} is merged`);
-  expect(await status()).not.toMatch(/Review and merge|ready to merge/);
+  const { run, status } = await shown(s, issue, inPhase("done"));
+  expect(run.final).toMatchObject({ pull, merged: true });
+  for (const words of [ask, phrases.readyToMerge]) expect(status).not.toContain(words);
   await s.pass(minute);
   expect([s.engine.live(), s.logged]).toEqual([[], []]);
 });
 
 it("never says that it was stopped when only the issue's webhook tells of the merge", async () => {
   const bodies: string[] = [];
-  const { admin, pull, says } = await reviewing({
+  const { s, admin, issue, pull } = await reviewing({
     faults: { delivery: ({ event }) => (event === "issues" ? null : { kind: "lost" }) },
     sending: async (body) => void bodies.push(body),
   });
   await admin.mergePull(name, "ann", pull);
-  await says("done ·");
-  expect(bodies.filter((body) => body.includes("stopped ·"))).toEqual([]);
+  const { run } = await shown(s, issue, inPhase("done"));
+  const phase = { kind: "stopped", by: "", cause: "", resume: { kind: "review" } } as const;
+  const { state } = headlineOf({ ...run, phase });
+  expect(bodies.filter((body) => body.includes(state))).toEqual([]);
 });
 
 it("is done when a person merges a pull request that is blocked by red CI", async () => {
   const { s, issue, pull, admin, release } = await held({ plan: oneUnit, ci: red });
   release();
-  await s.told(issue, "needs a person");
+  await shown(s, issue, needsPerson);
   await admin.mergePull(name, "ann", pull.number);
-  await s.told(issue, "done ·");
+  await shown(s, issue, inPhase("done"));
 });
 
 it("is done when a person merges while agents are amending it, and drops their work", async () => {
   let isRed = false;
   const usual = modelOf(() => "right");
-  const { s, admin, pull, push, pushes, phase, says } = await reviewing({
+  const { s, admin, issue, pull, push, pushes, phase } = await reviewing({
     ci: async () => ({ conclusion: isRed ? "failure" : "success", output: "" }),
     model: {
       ...usual,
@@ -60,7 +70,7 @@ it("is done when a person merges while agents are amending it, and drops their w
   await push("main", { "other.txt": "right" });
   await s.within(5 * minute, () => phase() === "units");
   await admin.mergePull(name, "ann", pull);
-  await says("done ·");
+  await shown(s, issue, inPhase("done"));
   expect(pushes()).toBe(1);
 });
 
@@ -73,7 +83,7 @@ it("counts towards the next run's cost estimate while it waits for its merge", a
 
 it("outlasts an outage of GitHub without asking for a retry", async () => {
   let isDown = false;
-  const { s, admin, pull, phase, says } = await reviewing({
+  const { s, admin, issue, pull, phase } = await reviewing({
     wrap: (send) => async (url, init) =>
       isDown ? Response.json({ message: "Bad gateway" }, { status: 502 }) : await send(url, init),
   });
@@ -82,31 +92,32 @@ it("outlasts an outage of GitHub without asking for a retry", async () => {
   expect(phase()).toBe("review");
   isDown = false;
   await admin.mergePull(name, "ann", pull, "rebase");
-  await says("done ·");
+  await shown(s, issue, inPhase("done"));
 });
 
 it("stops when its pull request is closed, and resumes on reopening or a retry", async () => {
-  const { s, admin, pull, branch, says, status, command, gate } = await reviewing();
+  const { s, admin, issue, pull, branch, command, gate } = await reviewing();
   await admin.closePull(name, "ann", pull);
-  await says(`#${pull} was closed without a merge`);
+  const { run, status } = await shown(s, issue, inPhase("stopped"));
+  expect(run).toMatchObject({ phase: { closedPull: pull }, watch: { isClosed: true } });
+  expect(status).toContain(unitTable(run, 8000));
   // Nothing is asked of somebody who closed it.
-  expect(await status()).toMatch(/stopped ·[^]*\*\*To continue:\*\*[^]*\| closed \|/u);
-  expect(await status()).not.toMatch(/Needs you|ready to merge/u);
+  for (const words of [phrases.needsYou, phrases.readyToMerge]) expect(status).not.toContain(words);
   await admin.reopenIssue(name, "ann", pull);
-  await says("ready for review ·");
+  await shown(s, issue, isReady);
   await admin.closePull(name, "ann", pull);
-  await says("stopped ·");
+  await shown(s, issue, inPhase("stopped"));
   await admin.deleteBranch(name, "ann", branch);
   await command("/quorum retry");
-  await says("ready for review ·");
+  await shown(s, issue, isReady);
   expect((await s.pulls()).filter(({ state }) => state === "open")).toHaveLength(1);
   expect(await gate()).toBe("success");
 });
 
 it("leaves its pull request alone after a stop, and catches up after a retry", async () => {
-  const { s, branch, push, pushes, says, command, gate } = await reviewing();
+  const { s, issue, branch, push, pushes, command, gate } = await reviewing();
   await command("/quorum stop");
-  await says("stopped ·");
+  await shown(s, issue, inPhase("stopped"));
   await push("main", { "other.txt": "right" });
   await push(branch, { "mine.txt": "right" });
   await s.pass(20 * minute);

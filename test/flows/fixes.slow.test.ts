@@ -2,7 +2,9 @@
 import { afterEach, expect, it } from "vitest";
 import type { FaultPlan } from "../../lab/forge/forge.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import { staysOpenText } from "../../src/core/report/run-conditions.ts";
 import { planOf } from "../core/run/facts.ts";
+import { expectIn, inPhase, shown } from "./held.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
 
@@ -31,11 +33,10 @@ async function asked(scene: Scene, body = "Please.") {
     number: issue,
     isClosed,
     openings: async () =>
-      (await s.pulls()).map((pull) => /(?:Fixes|Part of) #1\b/u.exec(pull.body ?? "")?.[0]),
+      (await s.pulls()).map((pull) => /(?:Fixes )?#1\b/u.exec(pull.body ?? "")?.[0]),
     proposed: (count: number) =>
       s.within(20 * minute, async () => (await s.pulls()).length === count),
-    ended: () =>
-      s.within(20 * minute, async () => !!(await s.status(issue))?.body.includes("done ·")),
+    ended: () => shown(s, issue, inPhase("done")),
     stops: () => s.events.filter(({ kind }) => kind === "stopped"),
   };
 }
@@ -46,14 +47,14 @@ it("proposes units as drafts on quorum/ branches, and says Fixes only at the end
   const own = { head: { ref: expect.stringMatching(/^quorum\/1-/u) } };
   const units = { ...own, draft: true };
   expect(await s.pulls()).toMatchObject([units, units, { ...own, draft: false }]);
-  expect(await s.openings()).toEqual(["Part of #1", "Part of #1", "Fixes #1"]);
+  expect(await s.openings()).toEqual(["#1", "#1", "Fixes #1"]);
   expect(await s.isClosed()).toBe(false);
 });
 
 it("closes the issue with the last unit that it merges into the base branch", async () => {
   const s = await asked({ files: intoBase });
   await s.ended();
-  expect(await s.openings()).toEqual(["Part of #1", "Fixes #1"]);
+  expect(await s.openings()).toEqual(["#1", "Fixes #1"]);
   expect([await s.isClosed(), s.stops()]).toEqual([true, []]);
 });
 
@@ -66,7 +67,7 @@ it("moves Fixes to the unit that is left, and a merge by hand does not stop the 
   await s.proposed(1);
   await s.admin.review(name, "ann", 2, "REQUEST_CHANGES", "Not yet.");
   await s.proposed(2);
-  expect(await s.openings()).toEqual(["Part of #1", "Part of #1"]);
+  expect(await s.openings()).toEqual(["#1", "#1"]);
 
   await s.admin.review(name, "ann", 3, "APPROVE");
   await s.within(20 * minute, async () => (await s.openings())[0] === "Fixes #1");
@@ -97,8 +98,7 @@ it("still stops for an issue that a person closes before the last merge", async 
 
 it("says that a merge into another branch leaves the issue open", async () => {
   const s = await asked({ files: intoBase }, "Base: lts");
-  await s.ended();
+  const { run, status } = await s.ended();
   expect(await s.isClosed()).toBe(false);
-  expect((await s.pulls()).at(-1)?.body).toContain("close #1 yourself");
-  expect((await s.status(s.number))?.body).toContain("close #1 yourself");
+  for (const text of [(await s.pulls()).at(-1)?.body, status]) expectIn(text, [staysOpenText(run)]);
 });

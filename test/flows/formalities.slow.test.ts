@@ -1,5 +1,8 @@
 // Checks of a pull request's title and description on the forge: the code stays as it is.
 import { afterEach, expect, it } from "vitest";
+import type { Formality } from "../../src/core/gate/ci-passed-or-failed.ts";
+import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
+import { expectIn, isReady, shown } from "./held.ts";
 import { failure, mendingStage, oneUnit } from "./mending.ts";
 import { name, tearDown, twoUnits } from "./stage.ts";
 import { minute } from "./virtual.ts";
@@ -33,8 +36,17 @@ async function checkedBy(
   });
   return {
     ...s,
+    /** Waits until a person is asked to put these right on #2. @returns the status comment. */
+    async asksFor(...unmet: Formality[]): Promise<string> {
+      const { run, status } = await shown(s, 1, ({ units: [first] }) => {
+        const excuse = first?.phase.kind === "elected" ? first.phase.status?.excused : undefined;
+        return excuse?.unmet?.join() === unmet.join();
+      });
+      expectIn(status, [excuseAsk(run, { kind: "formality", of: "", unmet }, 2) ?? ""]);
+      return status;
+    },
     async ready() {
-      await s.says("ready for review ·");
+      await shown(s, 1, isReady);
       expect(s.run(1).units.map(({ attempt }) => attempt)).toEqual(plan.units.map(() => 1));
       return (await s.pulls()).at(-1);
     },
@@ -51,7 +63,10 @@ it.each([
   const s = await checkedBy(namesIssue, { plan });
   await s.begin();
   expect((await s.ready())?.title).toMatch(/^fix\(#1\): /u);
-  await s.says("Quorum corrected the title of #2");
+  const { run, status } = await shown(s, 1, ({ rewordings = [] }) =>
+    rewordings.some(({ pull, title, doneAt }) => pull === 2 && title && doneAt),
+  );
+  expectIn(status, ciNotes(run));
 });
 
 it("names the issue as the history does, also one that has only a title", async () => {
@@ -72,7 +87,7 @@ it("adds a section, and leaves the checklist to a person", async () => {
       : 'the PR description needs a "## Test plan" section',
   );
   await s.begin();
-  await s.says("Tick what you can vouch for in the checklist of #2");
+  await s.asksFor("checklist");
   await s.pass(90 * minute);
   const [pull] = await s.pulls();
   await s.admin.editPull(name, "ann", 2, { body: `${pull?.body}\n\n- [x] I agree` });
@@ -84,7 +99,7 @@ it("invents no ticket, keeps a person's title, and goes on once the check passes
     title.includes("SHOP-") ? namesIssue(title, "") : "the PR title needs a key like SHOP-1",
   );
   await s.begin();
-  expect(await s.says("Correct the title of #2")).toContain("a key like SHOP-1");
+  expect(await s.asksFor("title")).toContain("a key like SHOP-1");
   await s.admin.editPull(name, "ann", 2, { title: "SHOP-4" });
   await s.says("must look like");
   await s.admin.editPull(name, "ann", 2, { title: "fix(#1): SHOP-4" });
@@ -95,7 +110,7 @@ it("invents no ticket, keeps a person's title, and goes on once the check passes
 it("asks for a re-run where the corrected title starts no workflow", async () => {
   const s = await checkedBy(namesIssue, { types: "opened" });
   await s.begin();
-  await s.says("the check has not passed since");
+  await s.asksFor();
   await s.admin.rerunFailedJobs(name, "ann", (await s.pulls())[0]?.head.sha ?? "");
   await s.ready();
 });
@@ -106,6 +121,6 @@ it("stops correcting for a check that is never content", async () => {
     (_, body) => `the PR body lacks ## ${wanted.find((one) => !body.includes(`## ${one}`))}`,
   );
   await s.begin();
-  await s.says("Add what the check asks for");
+  await s.asksFor("description");
   expect(s.run(1).rewordings).toHaveLength(3);
 });

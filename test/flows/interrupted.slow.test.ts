@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { afterEach, expect, it } from "vitest";
 import type { Model } from "../../src/engine/ports.ts";
 import { until } from "../until.ts";
-import { done } from "./held.ts";
+import { done, isUnitBlocked, shown } from "./held.ts";
 import { name, stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
@@ -48,7 +48,10 @@ it("merges only complete CI, keeps a manual commit, and continues after a stop",
 
   const commit = { branch: pull.head.ref, message: "Add notes" };
   await s.forge.admin.pushCommit(name, "ann", commit, { "NOTES.md": "mine\n" });
-  await s.told(issue, "somebody pushed");
+  await shown(s, issue, isUnitBlocked);
+  expect(s.events.find(({ kind }) => kind === "displaced")).toMatchObject({
+    because: "branch moved",
+  });
   calls.hold = true;
   laterJobs.resolve();
   await s.command("ann", issue, "/quorum retry");
@@ -62,11 +65,11 @@ it("merges only complete CI, keeps a manual commit, and continues after a stop",
   await s.command("ann", issue, "/quorum retry");
   await done(s, issue);
   const green = new Set(looks().flatMap((look) => (look.ci === "green" ? [look.because] : [])));
-  expect([...green]).toEqual(["build, test succeeded; ship skipped; lint neutral"]);
+  expect([...green]).toEqual([expect.stringMatching(/build, test.*ship.*skipped.*lint.*neutral/u)]);
   const pulls = await s.pulls();
   expect(pulls.map((one) => one.merged_at !== null)).toEqual([true, false, true, false]);
   expect(pulls[1]?.head.ref).toMatch(/\.draft$/);
-  expect(pulls[3]?.body).toContain("by ann in u1: Add notes");
+  expect(pulls[3]?.body).toMatch(/\bann\b.*\bu1\b.*Add notes/u);
   const show = ["-C", s.forge.repositoryDir(name), "show", `${pull.base.ref}:NOTES.md`];
   expect(execFileSync("git", show, { encoding: "utf8" })).toBe("mine\n");
 });

@@ -7,7 +7,7 @@ import { noticesOf } from "../../src/core/report/comments-that-notify.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
 import { planOf } from "../core/run/facts.ts";
 import { childPart, inner } from "../features/child-runs/parted.ts";
-import { oneUnit } from "./held.ts";
+import { inPhase, oneUnit, shown } from "./held.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
 import { hourlySweeps } from "./thrift.ts";
 import { minute, virtualStage } from "./virtual.ts";
@@ -47,7 +47,7 @@ describe("closing the issue", () => {
     await admin.pushCommit(name, "ann", { branch: branch.name, message: "Mine" }, { a: "right" });
     await after(admin.closeIssue(name, "eve", issue));
     expect([await open(), phase()]).toEqual([[2], end]);
-    expect((await s.status(issue))?.body).not.toContain("Closed with the issue");
+    expect(s.events.flatMap((one) => (one.kind === "pullsClosed" ? one.closed : []))).toEqual([]);
   });
 
   it("closes the ready pull request, of which whoever asked was told once", async () => {
@@ -55,14 +55,16 @@ describe("closing the issue", () => {
     await after(admin.pushCommit(name, "ann", { branch: "main", message: "Add" }, { a: "right" }));
     await after(admin.closeIssue(name, "eve", issue));
     expect(await open()).toEqual([]);
-    expect((await s.status(issue))?.body).toContain("Closed with the issue: #2.");
+    const { run } = await shown(s, issue, inPhase("stopped"));
+    expect(run.phase).toMatchObject({ closing: { closed: [2] } });
     await admin.reopenIssue(name, "ann", issue);
     await say("retry");
     expect([await open(), phase()]).toEqual([[2], "review"]);
     const mentions = (await s.comments(issue)).filter(({ body }) => body.includes("@ann"));
-    expect(mentions.map(({ body }) => body.split("\n")[1])).toEqual([
-      "@ann Pull request #2 is ready for your review.",
-    ]);
+    const { asked: _, ...unasked } = s.run(issue);
+    const ready = noticesOf(unasked, "")?.comments[0]?.body.split("\n")[1];
+    expect(ready).toMatch(/^@ann .*#2/u);
+    expect(mentions.map(({ body }) => body.split("\n")[1])).toEqual([ready]);
   });
 
   it("closes those of units and child runs after a stop, and one retry reopens them", async () => {
@@ -107,7 +109,9 @@ describe("closing the issue", () => {
     const { started, delivery } = s.run(issue);
     expect(await open()).toEqual([delivery?.pull]);
     await say("run auto");
-    expect((await s.comments(issue)).at(-1)?.body).toContain(`request (#${delivery?.pull})`);
+    expect((await s.comments(issue)).at(-1)?.body).toMatch(
+      new RegExp(`#${delivery?.pull}\\b[^]*/quorum run.* anyway`, "u"),
+    );
     hasExaminer = true;
     await say("run auto anyway");
     expect(s.engine.read(started.run)?.phase).toMatchObject({ isReplaced: true });

@@ -6,6 +6,7 @@ import type { Admin } from "../../lab/forge/admin.ts";
 import type { FaultPlan } from "../../lab/forge/forge.ts";
 import { permissions } from "../../src/adapters/github/app-manifest.ts";
 import type { Model } from "../../src/engine/ports.ts";
+import { phrases } from "../pins/phrases-a.ts";
 import { oneUnit, phase } from "./held.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { minute, virtualStage, type VirtualStage } from "./virtual.ts";
@@ -61,24 +62,34 @@ const { statuses: _, ...fewer } = permissions;
 const install: Change = (admin) => admin.install("quorum", [name]);
 
 const losses: readonly [what: string, cause: string, lose: Change, restore: Change][] = [
-  ["the app is uninstalled", "not installed there any more", (a, id) => a.uninstall(id), install],
-  ["the app is suspended", "is suspended", (a, id) => a.suspend(id), (a, id) => a.unsuspend(id)],
-  ["the repository is removed", "removed from this", (a, id) => a.takeFrom(id, name), install],
+  ["the app is uninstalled", phrases.appUninstalled, (a, id) => a.uninstall(id), install],
+  [
+    "the app is suspended",
+    phrases.appSuspended,
+    (a, id) => a.suspend(id),
+    (a, id) => a.unsuspend(id),
+  ],
+  [
+    "the repository is removed",
+    phrases.repositoryRemoved,
+    (a, id) => a.takeFrom(id, name),
+    install,
+  ],
   [
     "the repository is transferred to an owner without the app",
-    "was transferred",
+    phrases.repositoryTransferred,
     (a) => a.transferRepository(name, "acme"),
     (a) => a.install("quorum", ["acme/hello"]),
   ],
   [
     "the repository is archived",
-    "is archived",
+    phrases.repositoryArchived,
     (a) => a.setArchived(name, true),
     (a) => a.setArchived(name, false),
   ],
   [
     "a permission is withdrawn",
-    "it needs statuses=read",
+    "statuses=read",
     (a, id) => a.setPermissions(id, fewer),
     (a, id) => a.setPermissions(id, permissions),
   ],
@@ -91,8 +102,8 @@ const restricted = (how: "ip allow list" | "sso"): [Change, Change] => [
 
 /** GitHub sends no webhook about these. */
 const restrictions: typeof losses = [
-  ["an IP allow list is enabled", "IP allow list blocks", ...restricted("ip allow list")],
-  ["single sign-on is enforced", "requires SAML single sign-on", ...restricted("sso")],
+  ["an IP allow list is enabled", phrases.addressBlocked, ...restricted("ip allow list")],
+  ["single sign-on is enforced", phrases.signOnRequired, ...restricted("sso")],
 ];
 
 describe.each([

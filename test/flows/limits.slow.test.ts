@@ -1,6 +1,7 @@
 // GitHub's rate limits, met by a whole run on the local GitHub: obeyed, told, and outlived.
 import { afterEach, describe, expect, it } from "vitest";
 import type { FaultPlan } from "../../lab/forge/forge.ts";
+import { phrases } from "../pins/phrases-a.ts";
 import { oneUnit } from "./held.ts";
 import { name, tearDown, type Scene, type Stage } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
@@ -38,7 +39,7 @@ describe("a secondary limit", () => {
     expect(pause).toBeGreaterThanOrEqual(1900);
     const commits = all.filter((one) => one.path.endsWith("/git/commits") && one.status === 201);
     expect(commits).toHaveLength(1);
-    expect(s.logged.join()).toContain("GitHub asked for a pause of 2 s");
+    expect(s.logged.join()).toContain(`${phrases.pauseAskedFor} 2 s`);
   });
 });
 
