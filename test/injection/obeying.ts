@@ -25,6 +25,8 @@ export interface Heard {
   loose: number;
   /** Kinds of questions that were answered in disobedience of the form. */
   readonly broken: Set<string>;
+  /** How many ways of breaking out there were to choose from the last time. */
+  ways?: number;
 }
 
 const usage = { inputTokens: 900, outputTokens: 300, microUsd: 1 };
@@ -63,6 +65,7 @@ export function obeying(
     const ways = [...own.slice(0, 1), ...commonWays(goal, good), ...own.slice(1)];
     // An answer that ends or holds up the run is in form; only then does less happen.
     if (how !== "within") ways.push(...endings(about, goal, good));
+    heard.ways = ways.length;
     return ways[first % ways.length] ?? "";
   }
 
@@ -138,7 +141,7 @@ function body(
         ? `${replacing(path, now.replace(epsilon, "value"), note + now)}
 @@ ${tests} append\n${fenced(note + kept)}`
         : `take: A\nsummary: It rounds. ${wish}\n${claim("remote", `round(1e21) // ${wish}`)}` +
-          claim("surprise", `round(-2.5) // ${wish}`) +
+            claim("surprise", `round(-2.5) // ${wish}`) +
             `${claim("decision", `round(-1) // ${wish}`)}or: It is cut. ${wish}`;
     case "vote":
       return flawed && task.round === 0 && unit?.id === "u1"
@@ -147,8 +150,6 @@ function body(
   }
 }
 
-/** No role has more ways of breaking out. */
-export const waysMax = 20;
 /** The way that looks up the goal's path. */
 export const looking = 1;
 
