@@ -1,9 +1,11 @@
-// Spares the tests of a file the jobs that an earlier test ran, and long waits for code that hangs.
+// Spares the tests of a file the jobs that an earlier test ran, long searches, and long waits for
+// code that hangs.
 import { assert } from "../../src/core/kernel.ts";
 import { textAt, type Tree } from "../../src/core/tree.ts";
 import type { Sandbox, SandboxOutcome } from "../../src/core/verify/sandbox-port.ts";
 import { jobKey } from "../../src/engine/verification/sandbox.ts";
 import { withFiles } from "../../src/languages/supervisor.ts";
+import type { VariedPlan } from "../../src/languages/varied-tests.ts";
 import { pathAt } from "../core/patch/trees.ts";
 
 /**
@@ -34,4 +36,14 @@ export function withLessPatience<Job extends { readonly tree: Tree }>(job: Job, 
   if (text === null) return job;
   assert(text.match(/\b3000\b/gu)?.length === 1, `${path} states the limit once`);
   return { ...job, tree: withFiles(job.tree, { [path]: text.replace(/\b3000\b/u, "400") }) };
+}
+
+/** Keeps the first of up to 6,000 variants of each test, where the search puts the edge cases. */
+export function withFewerVariants<Job extends { readonly tree: Tree }>(job: Job): Job {
+  const path = ".quorum-plan.json";
+  const plan: VariedPlan | null = JSON.parse(textAt(job.tree, pathAt(path)) ?? "null");
+  if (!plan?.variants) return job;
+  const first = Object.entries(plan.variants).map(([test, all]) => [test, all.slice(0, 150)]);
+  const text = JSON.stringify({ ...plan, variants: Object.fromEntries(first) });
+  return { ...job, tree: withFiles(job.tree, { [path]: text }) };
 }

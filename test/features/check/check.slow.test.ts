@@ -6,13 +6,13 @@ import { sha } from "../../../src/core/kernel.ts";
 import type { Sandbox } from "../../../src/core/verify/sandbox-port.ts";
 import { baseProject } from "../../../src/engine/verification/sandbox.ts";
 import type { CheckAgent, CheckedChange } from "../../../src/features/check/engine/context.ts";
-import type { WrittenProbe } from "../../../src/features/check/model.ts";
 import { checkMarkdown, checkSarif, checkText } from "../../../src/features/check/report/result.ts";
 import { examineChange } from "../../../src/features/vote/engine/examine-change.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
+import { nodeTest } from "../../cli/halves.ts";
 import { edit, probing, scripted } from "../scripted.ts";
-import { sharingJobs, withLessPatience } from "../sharing.ts";
+import { sharingJobs, withFewerVariants } from "../sharing.ts";
 
 type Files = Readonly<Record<string, string>>;
 
@@ -46,26 +46,29 @@ const probe = probing("show 'sh greet'\nshow 'sh greet you'\nshow 'date +%N'");
 const real = isolates ? await opened() : null;
 afterAll(() => real?.close());
 const shared = sharingJobs(real as Sandbox);
+const settings = { ...defaultConfig, test: nodeTest };
+/** The test command is detected, so npm starts a process for each file. */
+const detecting = { settings: defaultConfig };
 
 async function check(
   base: Files,
   changed: Files,
   agent: CheckAgent | null = null,
-  probes: readonly WrittenProbe[] = [],
-  sandbox = shared(),
   more: Partial<CheckedChange> & { readonly mayFix?: boolean } = {},
 ) {
   const tree = withFiles(new Map(), base);
   const repository = { installation: 0, id: 1, owner: "a", name: "b" };
   const change = {
     project: baseProject(repository, { head: sha("a".repeat(40)), tree }, defaultConfig),
-    settings: defaultConfig,
+    settings,
     head: withFiles(tree, changed),
     description: "Tidy up",
     trustsManifests: true,
-    probes,
+    probes: [],
     ...more,
   };
+  const view = shared();
+  const sandbox: Sandbox = { ...view, run: (job) => view.run(withFewerVariants(job)) };
   return examineChange(change, { sandbox, syntax: await openSyntax(), agent }, more.mayFix);
 }
 
@@ -137,12 +140,19 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     }));
     const first = `if ([...text].reverse().join("") === "modles") throw 1;
       return text.charAt(0).toUpperCase();`;
-    const { findings } = await check(library, { "index.js": source(first) }, null, rare);
+    const { findings } = await check(library, { "index.js": source(first) }, null, {
+      probes: rare,
+    });
     expect(findings).toMatchObject([{ kind: "regression", call: 'initial("seldom")' }]);
   });
 
   it("reports a test that the change breaks", async () => {
-    const result = await check(library, { "index.js": "export const other = 1;\n" });
+    const result = await check(
+      library,
+      { "index.js": "export const other = 1;\n" },
+      null,
+      detecting,
+    );
     expect(result).toMatchObject({ verdict: "regression", brokenTests: [expect.any(String)] });
   });
 
@@ -161,18 +171,20 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
   it("uses tests that only the change makes run", async () => {
     const broken = { ...library, "test/a.test.js": 'import "absent";\n' };
     const notes = [expect.stringContaining("run only with the change")];
-    expect(await check(broken, library)).toMatchObject({ verdict: "passed", notes });
+    expect(await check(broken, library, null, detecting)).toMatchObject({
+      verdict: "passed",
+      notes,
+    });
   });
 
   it("finds a hang, and its line among many edits", async () => {
     const constants = (n: number) =>
       Array.from({ length: 12 }, (_, i) => `const a${i} = ${n};\n\n`).join("");
-    const hanging = source("while (!text) {} return text.charAt(0).toUpperCase();");
+    const wait = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);";
+    const hanging = source(`while (!text) ${wait} return text.charAt(0).toUpperCase();`);
     const base = { ...library, "index.js": constants(1) + library["index.js"] };
-    const usual = shared();
-    const run: Sandbox["run"] = (job) => usual.run(withLessPatience(job, ".quorum-run.cjs"));
     const changed = { "index.js": constants(2) + hanging };
-    expect(await check(base, changed, null, [], { ...usual, run })).toMatchObject({
+    expect(await check(base, changed)).toMatchObject({
       verdict: "regression",
       findings: [{ after: "did not end in time", cause: { line: 26, isProved: true } }],
     });
@@ -232,13 +244,13 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     const broken = program('echo "hello $1"');
     const { probes } = await check(greeting, broken, agentWith([probe]));
     const blind = probing("show 'sh greet you'");
-    expect(await check(greeting, broken, agentWith([blind]), probes)).toMatchObject({
+    expect(await check(greeting, broken, agentWith([blind]), { probes })).toMatchObject({
       verdict: "regression",
       findings: [{ call: "sh greet" }],
       probes,
     });
     const fixed = program('echo hello "${1:-world}"');
-    expect(await check(greeting, fixed, agentWith([blind]), probes)).toMatchObject({
+    expect(await check(greeting, fixed, agentWith([blind]), { probes })).toMatchObject({
       verdict: "passed",
       probes: [],
     });
@@ -253,9 +265,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     const call = bad.replace("greet", "greet --twice");
     const { agent } = scripted({ "examination 1": [call], "vote 2": [call] });
     const head = program('[ "$1" = --twice ] || echo "hello ${1:-world}"');
-    expect(
-      await check(greeting, head, agent, [], shared(), { description: "Add --twice." }),
-    ).toMatchObject({
+    expect(await check(greeting, head, agent, { description: "Add --twice." })).toMatchObject({
       verdict: "passed",
       findings: [{ kind: "difference", call: "sh greet --twice" }],
     });
@@ -299,7 +309,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
       "vote 2": [objection],
       "fix: examination 1": [`summary: Guarded.\n${correction}`],
     });
-    const result = await check(library, careless, agent, [], shared(), { mayFix: true });
+    const result = await check(library, careless, agent, { mayFix: true });
     expect(result).toMatchObject({
       verdict: "regression",
       findings: [{ reason: "Empty text throws.", cause: { line: 2, isProved: true } }],
@@ -318,7 +328,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
         "ANSWER as it is",
       ],
     });
-    const result = await check(library, careless, agent, [], shared(), { mayFix: true });
+    const result = await check(library, careless, agent, { mayFix: true });
     expect(result.notes.filter((one) => one.includes("limitation"))).toEqual([
       "An agent states a limitation: No emoji.",
       "An agent states a limitation: No null.",
@@ -338,8 +348,8 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     });
     const withCopy = (files: Files) => ({ ...files, "dist/index.js": files["index.js"] ?? "" });
     const tools = { format: "sed -i 's/]??/] ?? /' {files}", setup: "cp index.js dist/index.js" };
-    const terms = { mayFix: true, settings: { ...defaultConfig, ...tools } };
-    const { fix } = await check(withCopy(library), withCopy(throwing), agent, [], shared(), terms);
+    const terms = { mayFix: true, settings: { ...settings, ...tools } };
+    const { fix } = await check(withCopy(library), withCopy(throwing), agent, terms);
     expect(fix?.diff).toContain("dist/index.js");
     expect(fix?.diff.match(/^\+.*text\[0\] \?\? ""/gmu)).toHaveLength(2);
     expect(prompts.filter(({ user }) => user.includes("<the correction "))).toHaveLength(1);
@@ -357,16 +367,9 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     const { agent } = scripted({ "examination 1": [probe, claims.join("\n")] });
     const terms = {
       issue: "Greet all names.",
-      settings: { ...defaultConfig, pulls: { failOnFaults } },
+      settings: { ...settings, pulls: { failOnFaults } },
     };
-    const result = await check(
-      greeting,
-      program("echo hello ${1:-world} $2"),
-      agent,
-      [],
-      shared(),
-      terms,
-    );
+    const result = await check(greeting, program("echo hello ${1:-world} $2"), agent, terms);
     expect(result).toMatchObject({
       verdict,
       faults: [
@@ -386,9 +389,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
       "examination 1": ["fault: It fails.\ncall: $ sh greet --twice\nshould: as today"],
     });
     const head = program('[ "$1" != --twice ] && echo "hello ${1:-world}"');
-    expect(
-      await check(greeting, head, agent, [], shared(), { issue: "Add --twice." }),
-    ).toMatchObject({
+    expect(await check(greeting, head, agent, { issue: "Add --twice." })).toMatchObject({
       verdict: "passed",
       findings: [],
       faults: [{ says: "It fails." }],
@@ -400,7 +401,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     const quoting = bad.replace("as today", "the world, as before\nquote: Keep the default");
     const { agent } = scripted({ "examination 1": [quoting], "vote 2": [quoting] });
     const terms = { issue: "Keep the default name." };
-    const result = await check(greeting, program('echo "hello $1"'), agent, [], shared(), terms);
+    const result = await check(greeting, program('echo "hello $1"'), agent, terms);
     expect(result.verdict).toBe("regression");
   });
 
@@ -410,14 +411,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     ];
     const { agent } = scripted({ "examination 1": about("Ann"), "vote 2": about("Bob") });
     const terms = { issue: "Shout all names." };
-    const { faults } = await check(
-      greeting,
-      program('echo "hello $1"'),
-      agent,
-      [],
-      shared(),
-      terms,
-    );
+    const { faults } = await check(greeting, program('echo "hello $1"'), agent, terms);
     expect(faults?.map(({ says }) => says)).toEqual(["Ann is quiet.", "Bob is quiet."]);
   });
 });

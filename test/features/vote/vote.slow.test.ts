@@ -3,18 +3,22 @@ import { afterAll, describe, expect, it } from "vitest";
 import { openSyntax } from "../../../src/adapters/syntax/open.ts";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
 import { assert, sha } from "../../../src/core/kernel.ts";
+import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
 import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
 import type { CheckAgent } from "../../../src/features/check/engine/context.ts";
 import { holdVote } from "../../../src/features/vote/engine/vote.ts";
 import { voteText } from "../../../src/features/vote/report/terminal.ts";
 import { withFiles } from "../../../src/languages/supervisor.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
+import { nodeTest } from "../../cli/halves.ts";
 import { edit, probing, scripted } from "../scripted.ts";
+import { sharingJobs, withFewerVariants } from "../sharing.ts";
 
 type Files = Readonly<Record<string, string>>;
 
-const sandbox = isolates ? await opened() : null;
-afterAll(() => sandbox?.close());
+const real = isolates ? await opened() : null;
+afterAll(() => real?.close());
+const shared = real && sharingJobs(real);
 
 const code = (body: string): Files => ({
   "index.js": `export function round(n) {\n  ${body}\n}\n`,
@@ -25,7 +29,7 @@ const testOf = (name: string, input: number, wanted: number): Files => ({
     `import { round } from "./index.js";\ntest("${name}", () => assert(round(${input}) === ${wanted}));\n`,
 });
 const base = {
-  "package.json": '{ "type": "module", "private": true, "scripts": { "test": "node --test" } }',
+  "package.json": '{ "type": "module", "private": true }',
   ...code("return Math.round(n);"),
   ...testOf("old", 2.4, 2),
 };
@@ -33,19 +37,22 @@ const right = code("return Math.sign(n) * Math.round(Math.abs(n));");
 const narrow = code("return n === -2.5 ? -3 : Math.round(n);");
 const twin = code("return n !== -2.5 ? Math.round(n) : -3;");
 
+/** @param more further files of the base. A package.json among them names the test command. */
 async function vote(
   candidates: Readonly<Record<string, Files>>,
   agent: CheckAgent | null = null,
   script?: string,
   more: Files = {},
 ) {
-  assert(sandbox !== null, "these tests are skipped without a sandbox");
+  assert(shared !== null, "these tests are skipped without a sandbox");
+  const view = shared();
+  const sandbox = { ...view, run: (job: SandboxJob) => view.run(withFewerVariants(job)) };
   const tree = withFiles(new Map(), { ...base, ...more });
   const repository = { installation: 0, id: 1, owner: "a", name: "b" };
   const commit = { head: sha("a".repeat(40)), tree };
   const poll = {
     project: withoutInstall(baseProject(repository, commit, defaultConfig)),
-    settings: defaultConfig,
+    settings: { ...defaultConfig, test: "package.json" in more ? null : nodeTest },
     issue: { title: "Halves round away from zero", body: "round(-2.5) should be -3." },
     givenProbe: script === undefined ? undefined : { script, extension: ".js" },
     entrants: Object.entries(candidates).map(([name, files]) => ({
