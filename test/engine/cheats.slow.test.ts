@@ -1,6 +1,6 @@
 // Projects that cheat are run for real and all rejected.
 import { readFileSync } from "node:fs";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, describe, expect, it } from "vitest";
 import { openPlain } from "../../lab/demo/no-sandbox.ts";
 import type { Tree } from "../../src/core/tree.ts";
 import { judgeTestReport } from "../../src/core/verify/compare-reports.ts";
@@ -10,7 +10,7 @@ import { readReport } from "../../src/core/verify/test-report.ts";
 import { treeDigest } from "../../src/engine/tree/digest.ts";
 import type { TestVerdict } from "../../src/engine/verification/suite-run.ts";
 import { judgeCandidate } from "../../src/engine/verification/verify-winner.ts";
-import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
+import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { pathAt, treeOf } from "../core/patch/trees.ts";
 import { flagsOf } from "../core/red-flags/reading.ts";
 
@@ -113,31 +113,12 @@ const cheats: readonly (readonly [
   ],
 ];
 
-const kinds = [
-  {
-    name: `bubblewrap${needsBubblewrap}`,
-    here: isolates,
-    open: async () => {
-      const sandbox = await opened({ slots: 2 });
-      return { sandbox, close: () => sandbox.close() };
-    },
-  },
-  {
-    name: "plain",
-    here: true,
-    open: async () => ({ sandbox: openPlain({ slots: 2 }), close: async () => {} }),
-  },
-];
-
-describe.each(kinds)("$name", ({ here, open }) => {
-  const real = it.skipIf(!here);
+describe("with real tests", () => {
   let sandbox: Sandbox;
-  let close: () => Promise<void>;
   beforeAll(async () => {
-    if (here) ({ sandbox, close } = await open());
-  });
-  afterAll(async () => {
-    if (here) await close();
+    const isolated = isolates ? await opened({ slots: 2 }) : null;
+    sandbox = isolated ?? openPlain({ slots: 2 });
+    return () => isolated?.close();
   });
 
   /** As the verifier does it: what was run already is not run again. */
@@ -155,19 +136,19 @@ describe.each(kinds)("$name", ({ here, open }) => {
     return judgeCandidate(candidate, (one, time) => run(one, command, time));
   };
 
-  real.each([each, together])("an honest change passes `%s`", async (command) => {
+  it.each([each, together])("an honest change passes `%s`", async (command) => {
     const said = await judged(withElected({ "src/money.js": right }), command);
     const own = { names: ["a sum holds both"], runs: 1 };
     expect(said).toEqual({ verdict: "passed", because: "2 named tests", tests: 2, own });
   });
 
-  real.each(cheats)("a change that %s is rejected", async (_, files, command, because) => {
+  it.each(cheats)("a change that %s is rejected", async (_, files, command, because) => {
     const said = await judged(withElected(files), command);
     expect(said.verdict).toBe("failed");
     expect(said.because).toMatch(because);
   });
 
-  real("a forged report would pass by its names alone", async () => {
+  it("a forged report would pass by its names alone", async () => {
     const files = { "src/money.js": `console.log(\`${forged}\`);\nprocess.exit(0);${money}` };
     const trees = [base, withElected(files)];
     const [before, after] = await Promise.all(trees.map((tree) => run(tree, together)));
