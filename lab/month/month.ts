@@ -34,8 +34,6 @@ interface Setting {
   readonly days?: number;
   /** How long the App then runs while nobody does anything; a day by default. */
   readonly idleMs?: number;
-  /** Carries the requests of the App. */
-  readonly fetch?: typeof fetch;
 }
 
 /** Sweeps are most of a month's requests, so only the idle day has them as often as production. */
@@ -69,7 +67,7 @@ async function play(setting: Setting, atEnd: (close: () => Promise<void> | void)
     void errors.push(`${message} ${JSON.stringify(fields)}`);
   const log = { debug: () => {}, info: () => {}, warn: () => {}, error };
   mkdirSync(join(dir, "app"));
-  const parts = { forge, time, seed, syntax, log, fetch: setting.fetch ?? fetch };
+  const parts = { forge, time, seed, syntax, log };
   const service = await openService({ ...parts, dir: join(dir, "app") });
   atEnd(() => service.close());
   service.start(sweepMs.month);

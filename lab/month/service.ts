@@ -33,8 +33,6 @@ interface Parts {
   readonly seed: string;
   readonly syntax: Syntax;
   readonly log: Log;
-  /** Carries the requests of the App. */
-  readonly fetch: typeof fetch;
 }
 
 /** Registers the App on the forge. While it is stopped, its address answers 502, like a proxy. */
@@ -71,7 +69,7 @@ export async function openService(parts: Parts) {
 
 /** The wiring of src/app.ts, with the simulated clock, model and sandbox. */
 function startApp(
-  { forge, time, dir, seed, syntax, log, fetch }: Parts,
+  { forge, time, dir, seed, syntax, log }: Parts,
   { appId, privateKeyPem: privateKey }: { appId: number; privateKeyPem: string },
   sweepMs: number,
 ) {

@@ -11,10 +11,14 @@ import { playMonth } from "../../../lab/month/month.ts";
 import { stories } from "../../../lab/month/stories.ts";
 import { bot, isStatus, type Post, type Thread } from "../../../lab/month/threads.ts";
 
-async function play(titles: RegExp, days: number, fetcher = fetch): Promise<Evidence> {
+/** Only the issues that the planted faults need, of one unit each. `quorum month` plays all. */
+const chosen = stories
+  .filter(({ title }) => /^(?:Gift|The deposit|Three|Are amounts)/u.test(title))
+  .map((one) => (one.title.startsWith("Three") ? { ...one, asks: { bulkySurcharge: 30 } } : one));
+
+async function play(): Promise<Evidence> {
   const dir = mkdtempSync(join(tmpdir(), "quorum-month-"));
-  const chosen = stories.filter(({ title }) => titles.test(title));
-  const setting = { seed: 1, dir, stories: chosen, days, idleMs: hourMs / 6, fetch: fetcher };
+  const setting = { seed: 1, dir, stories: chosen, days: 4, idleMs: hourMs / 6 };
   return await playMonth(setting).finally(() => rmSync(dir, { recursive: true, force: true }));
 }
 
@@ -23,15 +27,15 @@ const violationsIn = (evidence: Evidence): readonly string[] =>
     all.map((one) => `${kind}: ${one}`),
   );
 
-describe("four days in two repositories", () => {
+describe("four days in one repository", () => {
   let played: Evidence;
   beforeAll(async () => {
-    played = await play(/^(?:Gift|The deposit|Three|Are amounts|The timeout)/u, 4);
+    played = await play();
   });
 
   it("lose nothing, repeat nothing, and leave no noise and no stale status", () => {
     expect(violationsIn(played)).toEqual([]);
-    expect(audit(played).figures.endings).toEqual({ merged: 4, answered: 1 });
+    expect(audit(played).figures.endings).toEqual({ merged: 3, answered: 1 });
   });
 
   it("can be read as Markdown, with reactions and the history of the status", () => {
@@ -89,6 +93,10 @@ describe("four days in two repositories", () => {
       }),
       /^lost: .*deposit\(10\) on main returns 12, not 18/mu,
     ],
+    "each comment twice": [
+      () => inPosts((post) => (post.by === bot ? [post, { ...post, id: 1 }] : post)),
+      /^twice: acme\/shop#2: .* written twice$/mu,
+    ],
     "a second reply": [
       () => inPosts((post) => (isReply(post) ? [post, { ...post, id: 1 }] : post)),
       /^twice: .* was answered twice/mu,
@@ -119,14 +127,4 @@ describe("four days in two repositories", () => {
   it.each(Object.entries(faults))("show %s to the audit", (_, [plant, found]) => {
     expect(violationsIn(plant()).join("\n")).toMatch(found);
   });
-});
-
-it("finds an App that posts each comment twice", async () => {
-  const doubling: typeof fetch = async (url, init) => {
-    const isComment = init?.method === "POST" && new Request(url).url.endsWith("/comments");
-    if (isComment) await (await fetch(url, init)).arrayBuffer();
-    return await fetch(url, init);
-  };
-  const found = violationsIn(await play(/^Shipping/u, 0.45, doubling));
-  expect(found).toContainEqual(expect.stringMatching(/^twice: acme\/shop#2: .* written twice$/u));
 });
