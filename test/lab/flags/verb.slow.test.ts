@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
-import { quorum } from "../../cli/quorum.ts";
+import { inProcess } from "../../cli/in-process.ts";
 import { code, spoiled } from "../../core/run/answers.ts";
 import { answered, startedWith } from "../../core/run/facts.ts";
 
@@ -26,11 +26,11 @@ describe("quorum flags", () => {
   });
 
   it("prints a table, and JSON with each model by itself", async () => {
-    const told = await quorum(["flags", "--journal", file]);
+    const told = await inProcess(["flags", "--journal", file]);
     expect(told).toMatchObject({ code: 0, err: "" });
     expect(told.out).toMatch(/^1 run, 3 samples, 2 valid/);
     expect(told.out).toMatch(/^stub +person +1 +33\.3 % +1 +0$/m);
-    const json = await quorum(["flags", "--journal", file, "--json"]);
+    const json = await inProcess(["flags", "--journal", file, "--json"]);
     const stub = { flag: "stub", flagged: 1, spoiled: 1, marked: 0 };
     expect(JSON.parse(json.out)).toMatchObject({
       runs: 1,

@@ -13,7 +13,8 @@ import { stepsUpTo } from "../../../../lab/hanoi/served/step.ts";
 import { verb } from "../../../../lab/hanoi/verb.ts";
 import { openTerminal } from "../../../../src/cli/terminal.ts";
 import { completion, saying } from "../../../adapters/models/questions.ts";
-import { open, quorum } from "../../../cli/quorum.ts";
+import { inProcess } from "../../../cli/in-process.ts";
+import { open } from "../../../cli/quorum.ts";
 import { until } from "../../../until.ts";
 
 const asked = z.object({ seed: z.number(), messages: z.array(z.object({ content: z.string() })) });
@@ -59,7 +60,7 @@ it("resumes after kill -9 without asking twice, and reports again without a mode
   await once(child, "close");
   appendFileSync(file, '[3,3,0,1,"stop","mo');
 
-  const resumed = await quorum(args, env);
+  const resumed = await inProcess(args, env);
   expect(resumed.code).toBe(0);
   expect(JSON.parse(resumed.out)).toMatchObject({
     model: "small",
@@ -67,12 +68,12 @@ it("resumes after kill -9 without asking twice, and reports again without a mode
     all: { steps: 22, calls: 66, right: 22, wrongAlone: 0, firstErrorVoted: null },
   });
   expect([answered.length, new Set(answered).size]).toEqual([66, 66]);
-  expect((await quorum(["hanoi", "--keep", file, "--json"])).out).toBe(resumed.out);
+  expect((await inProcess(["hanoi", "--keep", file, "--json"])).out).toBe(resumed.out);
 });
 
 it("stops at a failure that no retry can fix, and names it", async () => {
   const { env } = await serve(() => 404);
-  const { code, err } = await quorum(["hanoi", "--model", "openai", "--keep", newFile()], env);
+  const { code, err } = await inProcess(["hanoi", "--model", "openai", "--keep", newFile()], env);
   expect([code, err]).toEqual([1, expect.stringContaining("check QUORUM_MODEL")]);
 });
 
