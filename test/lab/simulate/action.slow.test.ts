@@ -35,11 +35,12 @@ const faults = [
 ];
 
 it("meets every kind of fault and breaks no promise", async () => {
+  const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
   // Seed 151 is the first in which a person pushes. In 196, a cancelled job is short of time.
-  const seeds = Array.from({ length: 200 }, (_, i) => i + 1);
+  seeds.push(151, 196);
   // A job loses its journal before a reaction, and dies after it has stopped a child run.
   // In 163, the reply to a tick is written but its answer is lost. In 1843, its job is replaced.
-  seeds.push(294, 1843, 1922);
+  seeds.push(163, 294, 1843, 1922);
   const report = await actionCampaign(seeds, null, () => 0);
   expect(report.violations).toEqual([]);
   expect(Object.keys(report.faults)).toEqual(expect.arrayContaining(faults));

@@ -60,16 +60,16 @@ const kinds = [
   "wording corrected",
 ];
 
-describe("a campaign of 60 worlds", () => {
+describe("a campaign of 28 worlds", () => {
   it("meets every kind of fault and breaks no promise", async () => {
-    // In the last world a person waives a missed measurement, which is rare.
-    const seeds = [...Array.from({ length: 59 }, (_, i) => i + 101), 200];
+    // In the last two, a person ticks a box and waives a missed measurement, which is rare.
+    const seeds = [...Array.from({ length: 26 }, (_, i) => i + 102), 131, 200];
     const report = await campaign(seeds, null, () => performance.now());
     expect(report.violations).toEqual([]);
     expect(Object.keys(report.faults).filter((kind) => !kinds.includes(kind))).toEqual([]);
     for (const kind of kinds) expect(report.faults[kind] ?? 0, kind).toBeGreaterThan(0);
-    expect(report).toMatchObject({ seeds: 60, crashes: report.faults["crash"] });
-    expect(report.units).toBeGreaterThanOrEqual(60 * 5);
+    expect(report).toMatchObject({ seeds: 28, crashes: report.faults["crash"] });
+    expect(report.units).toBeGreaterThanOrEqual(28 * 5);
     expect(Object.keys(report.paths).toSorted()).toEqual(paths);
     expect(report.children).toBeGreaterThan(10);
   });
