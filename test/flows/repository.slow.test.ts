@@ -3,6 +3,8 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { FaultPlan } from "../../lab/forge/forge.ts";
 import { permissions } from "../../src/adapters/github/app-manifest.ts";
+import { phrases } from "../pins/phrases-c.ts";
+import { states } from "../pins/status.ts";
 import { until } from "../until.ts";
 import { done, held, oneUnit } from "./held.ts";
 import { name, stage, tearDown } from "./stage.ts";
@@ -49,11 +51,11 @@ describe("an installation", () => {
     const { s, issue, admin, release } = await held({ plan: oneUnit });
     await admin.suspend(s.installation);
     release();
-    await blockedOn(s, issue, "The installation is suspended");
+    await blockedOn(s, issue, phrases.installationSuspended);
     const asked = admin.requests().filter((one) => one.by === "quorum" && one.status !== 403);
     await admin.unsuspend(s.installation);
-    const body = await s.told(issue, "The installation is suspended");
-    expect(body).toContain("needs a person");
+    const body = await s.told(issue, phrases.installationSuspended);
+    expect(body).toContain(states.needsPerson);
     expect(body).toContain("`/quorum retry`");
     expect(asked.at(-1)?.status).toBeOneOf([200, 201, 304]);
     await s.command("ann", issue, "/quorum retry");
@@ -64,9 +66,9 @@ describe("an installation", () => {
     const { s, issue, admin, release } = await held({ plan: oneUnit });
     await admin.takeFrom(s.installation, name);
     release();
-    await blockedOn(s, issue, "The app was removed from this repository");
+    await blockedOn(s, issue, phrases.removedFromRepository);
     await admin.install("quorum", [name]);
-    await s.told(issue, "The app was removed from this repository");
+    await s.told(issue, phrases.removedFromRepository);
     await s.command("ann", issue, "/quorum retry");
     await done(s, issue);
   });
@@ -75,9 +77,9 @@ describe("an installation", () => {
     const { s, issue, admin, release } = await held({ plan: oneUnit });
     await admin.uninstall(s.installation);
     release();
-    await blockedOn(s, issue, "The app is not installed there any more");
+    await blockedOn(s, issue, phrases.appUninstalled);
     expect(await admin.install("quorum", [name])).not.toBe(s.installation);
-    await s.told(issue, "not installed there any more");
+    await s.told(issue, phrases.appUninstalled);
     await s.command("ann", issue, "/quorum retry");
     await done(s, issue);
   });
@@ -87,9 +89,9 @@ describe("an installation", () => {
     const { statuses: _, ...less } = permissions;
     await admin.setPermissions(s.installation, less);
     release();
-    await blockedOn(s, issue, "lacks a permission");
+    await blockedOn(s, issue, phrases.permissionMissing);
     await admin.setPermissions(s.installation, permissions);
-    await s.told(issue, "lacks a permission");
+    await s.told(issue, phrases.permissionMissing);
     await s.command("ann", issue, "/quorum retry");
     await done(s, issue);
   });
@@ -101,10 +103,8 @@ describe("an installation", () => {
     await admin.setPermissions(s.installation, less);
     const issue = await admin.createIssue(name, "eve", { title: "Do it", body: "Please." });
     await admin.labelIssue(name, "ann", issue, "quorum:auto");
-    await until("the label is given up", () =>
-      s.logged.join().includes("delivery failed permanently"),
-    );
-    expect(s.logged.join()).toContain("lacks a permission");
+    await until("the label is given up", () => s.logged.join().includes(phrases.deliveryGivenUp));
+    expect(s.logged.join()).toContain(phrases.permissionMissing);
     await admin.setPermissions(s.installation, permissions);
     await until("a run begins", () => s.events.some((event) => event.kind === "started"));
     await done(s, issue);

@@ -17,6 +17,7 @@ import { readFolder } from "../../lab/demo/folder.ts";
 import { bookOf, sample } from "../adapters/answer-book/stage.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { pathAt } from "../core/patch/trees.ts";
+import { phrases } from "../pins/phrases-c.ts";
 import { until } from "../until.ts";
 import { edit } from "./scripted.ts";
 import { name, stage, tearDown } from "./stage.ts";
@@ -195,7 +196,7 @@ describe.runIf(isolates)("one corrector and one voter", () => {
       expect(differingPaths(s.checked.at(-1) ?? base, wanted)).toEqual([]);
       const agents = s.prompts.slice(before).filter(({ turns }) => !turns?.length);
       expect(agents.map(({ about }) => about.task.role)).toEqual(["examine", "vote"]);
-      for (const { user } of agents) expect(user).toContain("The change for the issue is merged.");
+      for (const { user } of agents) expect(user).toContain(phrases.followUpRequirement);
     }
     await ready(s, 1);
     await followUp(2, "1b", overruled);

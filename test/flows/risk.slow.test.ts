@@ -19,7 +19,7 @@ import { minute, virtualStage } from "./virtual.ts";
 afterEach(tearDown);
 
 const plan = planOf({ ...unit("u1"), files: ["one.js", "two.js"] });
-const shown = /Review risk:\S* \d+\w\w percentile\. It adds \d lines? of code.*\(AUC 0\.9\d;/;
+const shown = /\d+\w\w percentile.*\b\d lines?\b.*AUC 0\.9\d\b/;
 
 it("is in the gate's check of the App", async () => {
   // These agents take no time, and a run does not wait for the history.

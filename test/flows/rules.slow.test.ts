@@ -3,7 +3,10 @@ import { afterEach, describe, expect, it } from "vitest";
 import type { CiResult } from "../../lab/forge/forge.ts";
 import type { Policy, Ruleset } from "../../lab/forge/policy.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import { noRules } from "../../src/core/gate/branch-rules.ts";
+import { rulesMarkdown } from "../../src/core/report/run-conditions.ts";
 import { planOf } from "../core/run/facts.ts";
+import { shows, unitBlocked, unitQueued } from "../pins/status.ts";
 import { until } from "../until.ts";
 import { done, firstMerged, oneUnit, phase } from "./held.ts";
 import { name, settings, stage, tearDown, type Scene, type Stage } from "./stage.ts";
@@ -55,16 +58,25 @@ describe("before work starts", () => {
         ],
       },
     });
-    expect(await s.told(await s.labelled("quorum"), "/quorum approve")).toContain(
-      "**Merging into `main` will need:** 2 approving reviews; a code owner's approval; " +
-        "resolved conversations; the check `test`; a deployment to `staging`; " +
-        "signed commits (GitHub signs Quorum's); a squash merge.",
-    );
+    const issue = await s.labelled("quorum");
+    expect(await s.told(issue, "/quorum approve")).toContain(rulesMarkdown(s.run(issue))[0]);
+    expect(s.run(issue).started.rules?.base).toEqual({
+      ...noRules,
+      pullRequest: true,
+      approvals: 2,
+      codeOwners: true,
+      conversations: true,
+      checks: ["test"],
+      deployments: ["staging"],
+      signatures: true,
+      linearHistory: true,
+      methods: ["squash"],
+    });
   });
 
   it("a run that could not create its branch is refused", async () => {
     const said = await refusal({ rulesets: [{ branches: "all", restrictsCreation: true }] });
-    expect(said).toContain("does not let Quorum create its branches");
+    expect(said).toContain("`quorum/**`");
   });
 
   it("a run that could merge by no method is refused", async () => {
@@ -72,7 +84,7 @@ describe("before work starts", () => {
       { ...onMain({ linearHistory: true }), methods: ["merge"] },
       intoBase,
     );
-    expect(said).toContain("together allow none");
+    expect(said).toContain("`merge.into: base`");
   });
 
   it.each<Policy>([{}, { bypassField: "absent" }])(
@@ -87,7 +99,7 @@ describe("before work starts", () => {
   it("a ruleset that does not say who may bypass it is named when it refuses", async () => {
     const rulesets = [{ branches: "all", restrictsCreation: true }] as const;
     const s = await stage({ policy: { rulesets, bypassField: "absent" } });
-    await s.told(await s.labelled(), "Let Quorum write branches under");
+    await s.told(await s.labelled(), /`quorum\/`.*`\/quorum retry`/u);
   });
 });
 
@@ -95,7 +107,7 @@ it("merges through pull requests where every branch requires them, after a warni
   const s = await stage({ policy: { rulesets: [{ branches: "all", pullRequest: {} }] } });
   const issue = await s.labelled();
   await done(s, issue);
-  await s.told(issue, "Rules on Quorum's own branches");
+  await s.told(issue, "`quorum/**`");
   expect(merges(s)).toEqual([200, 200]);
 });
 
@@ -124,8 +136,7 @@ describe("into the base branch", () => {
   it("waits for a required review, and merges without a retry", async () => {
     const { s, issue, admin } = await merging(onMain({ pullRequest: { approvals: 1 } }));
     for (const pull of [2, 3]) {
-      const status = await s.told(issue, `Review and approve #${pull}`);
-      expect(status).toContain("At least 1 approving review is required");
+      await s.told(issue, new RegExp(`At least 1 approving review is required.*#${pull}\\b`, "u"));
       await admin.review(name, "ann", pull, "APPROVE");
     }
     await done(s, issue);
@@ -142,7 +153,7 @@ describe("into the base branch", () => {
   it("waits for a conversation to be resolved", async () => {
     const policy = onMain({ pullRequest: { approvals: 1, conversations: true } });
     const { s, issue, admin } = await merging(policy);
-    await s.told(issue, "Review and approve #2");
+    await s.told(issue, /At least 1 approving review.*#2\b/u);
     await admin.amendPull(name, 2, { unresolved: true });
     const polls = () => s.events.filter((one) => one.kind === "looked").length;
     const before = polls();
@@ -166,7 +177,7 @@ describe("a merge queue", () => {
   it("merges each unit, also when the base moves meanwhile", async () => {
     const { s, issue, admin } = await merging(policy, { plan: planOf(unit("u1"), unit("u2")) });
     await queued(s, 2);
-    await s.told(issue, "in the merge queue");
+    await shows(s, issue, unitQueued);
     await admin.pushCommit(name, "ann", { branch: "main", message: "Other" }, { "a.txt": "a" });
     expect(await admin.advanceQueue(name, 2)).toBe("waits");
     expect(await admin.advanceQueue(name, 2)).toBe("merged");
@@ -206,9 +217,12 @@ describe("a merge queue", () => {
   it("that removes the pull request blocks the unit until a retry", async () => {
     const { s, issue, admin } = await merging(policy);
     await queued(s, 2);
-    await s.told(issue, "in the merge queue");
+    await shows(s, issue, unitQueued);
     await admin.dequeue(name, 2);
-    await s.told(issue, "was removed from the merge queue");
+    expect(await shows(s, issue, unitBlocked)).toContain("`/quorum retry`");
+    expect(s.events.filter(({ kind }) => kind === "displaced")).toMatchObject([
+      { because: "dequeued" },
+    ]);
     expect(phase(s, issue)).toBe("units");
     await s.command("ann", issue, "/quorum retry");
     await queued(s, 2);

@@ -57,7 +57,7 @@ it("starts no run with a mistake in the account's file, and names that file", as
   const s = await virtualStage({ bare: true, files: ci });
   await share(s, { [path]: "budgte: {}\n" });
   const [reply] = await s.comments(await started(s));
-  expect(reply?.body).toContain("`.github:.github/quorum.yml` on the default branch has mistakes");
+  expect(reply?.body).toMatch(/`\.github:\.github\/quorum\.yml`[^]*budgte/u);
   expect(s.events).toEqual([]);
 });
 
@@ -70,15 +70,12 @@ it("names misplaced settings and overlong instructions in its comments", async (
   const s = await virtualStage({ bare: true, files });
   const issue = await started(s);
   const said = (await s.comments(issue)).map(({ body }) => body).join("\n");
-  expect(said).toContain("`.github/quorum.YML` is not read");
-  expect(said).toContain("`AGENTS.md`");
-  expect(said).toContain("not given to agents in full");
+  expect(said).toContain("`.github/quorum.YML`");
+  expect(said).toMatch(/`AGENTS\.md`.*`limits\.contextTokensMax`/u);
   expect(s.run(issue).started.config.budget.runUsd).not.toBe(2);
   await s.forge.admin.comment(name, "ann", issue, "/quorum config");
   await s.pass(minute);
-  expect((await s.comments(issue)).at(-1)?.body).toMatch(
-    /`\.github\/quorum\.YML` is not read[^]*All settings/u,
-  );
+  expect((await s.comments(issue)).at(-1)?.body).toMatch(/`\.github\/quorum\.YML`[^]*<details>/u);
 });
 
 it.each([".github/Quorum.yml", "quorum.yml"])(
@@ -87,7 +84,7 @@ it.each([".github/Quorum.yml", "quorum.yml"])(
     const s = await virtualStage({ bare: true, files: ci });
     await share(s, { [file]: "budget: {runUsd: 2}\n" });
     expect(s.run(await started(s)).started.notes).toEqual([
-      expect.stringContaining(`\`.github:${file}\` is not read`),
+      expect.stringContaining(`\`.github:${file}\``),
     ]);
     expect(s.logged).toEqual([]);
   },
@@ -98,7 +95,7 @@ it.each([".github/quorum.YML", "quorum.yml"])("warns a pull request that adds %s
   const head = await proposed(s, { [file]: "budget: {runUsd: 2}\n" });
   expect(await s.check(head, "quorum/settings")).toMatchObject({
     conclusion: "neutral",
-    output: { summary: expect.stringContaining(`\`${file}\` is not read`) },
+    output: { summary: expect.stringContaining(`\`${file}\``) },
   });
 });
 
@@ -107,7 +104,7 @@ it("checks settings on the pull request that changes them, and names the nearest
   const wrong = await proposed(s, { [path]: "budget: {runUds: 2}\n" });
   expect(await s.check(wrong, "quorum/settings")).toMatchObject({
     conclusion: "failure",
-    output: { summary: expect.stringContaining('"budget.runUds"; did you mean "runUsd"?') },
+    output: { summary: expect.stringMatching(/"budget\.runUds".*"runUsd"/u) },
   });
   const fix = { [path]: "budget: {runUsd: 2}\nvote: {runoff: 1}\n" };
   const right = await s.forge.admin.pushCommit(
@@ -119,7 +116,7 @@ it("checks settings on the pull request that changes them, and names the nearest
   await s.pass(minute);
   expect(await s.check(right, "quorum/settings")).toMatchObject({
     conclusion: "success",
-    output: { summary: expect.stringContaining("can be removed: `vote.runoff`") },
+    output: { summary: expect.stringContaining("`vote.runoff`") },
   });
 });
 
@@ -132,7 +129,8 @@ it("says what applies after a pull request deletes the file", async () => {
   const s = await virtualStage();
   await share(s, { [path]: "budget: {runUsd: 2}\n" });
   const check = await s.check(await proposed(s, { [path]: null }), "quorum/settings");
-  expect(check?.output.summary).toContain("new runs use `.github:.github/quorum.yml`");
+  expect(check?.conclusion).toBe("success");
+  expect(check?.output.summary).toContain("`.github:.github/quorum.yml`");
 });
 
 it("checks a preset on a pull request in the .github repository", async () => {

@@ -6,13 +6,16 @@ import { machineTimeSlices } from "../../src/adapters/clock.ts";
 import { openSyntax } from "../../src/adapters/syntax/open.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { countsText } from "../../src/core/verify/usable-test-command.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
 import type { Model } from "../../src/engine/ports.ts";
+import { setupSource } from "../../src/features/setup-agent/model.ts";
 import { privateRegistry } from "../adapters/sandbox/install/registry.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { conda, lacks, needs } from "../adapters/sandbox/servers.ts";
 import { book, issue as text, rightCode } from "../cli/halves.ts";
 import { isFull } from "../full.ts";
+import { states } from "../pins/status.ts";
 import { done } from "./held.ts";
 import { stage, tearDown } from "./stage.ts";
 import { nodeTest } from "./thrift.ts";
@@ -24,13 +27,13 @@ const files = {
   "package.json": JSON.stringify({ type: "module", scripts: { test: nodeTest } }),
   "schema.sql": "create table prices as select 3 as amount;\n",
   "src/round.js": "export function round(x) {\n  return Math.round(x);\n}\n",
-  "test/prices.test.js": `import assert from "node:assert/strict";
+  "test/prices.test.js": `import { equal } from "node:assert";
 import { execSync } from "node:child_process";
-import { test } from "node:test";
+import { it } from "node:test";
 import { round } from "../src/round.js";
 
 const price = () => Number(execSync("psql -w $DATABASE_URL -Atc 'table prices'"));
-test("whole prices stay", () => assert.equal(round(price()), 3));
+it("whole prices stay", () => equal(round(price()), 3));
 `,
 };
 const recipe = `services: [{kind: postgres, databases: [shop]}]
@@ -67,11 +70,14 @@ it.runIf(isFull && isolates && !lacks("postgresql"))(
     await done(s, issue);
 
     expect(asked).toHaveLength(2);
-    expect(asked[1]?.turns?.[0]?.feedback).toMatch(/1 passed, 0 failed.*amount \| 3/su);
-    const status = await s.told(issue, "ready for review ·");
-    expect(status).toContain("service: PostgreSQL 1.2 at localhost:5432");
-    expect(status).toContain("test command: npm test (from a setup agent)");
-    expect(await s.pulls()).toMatchObject([{ body: expect.stringContaining("passes: 2 tests") }]);
+    const counts = countsText({ passed: 1, failed: 0, skipped: 0 });
+    expect(asked[1]?.turns?.[0]?.feedback).toMatch(new RegExp(`${counts}.*amount \\| 3`, "su"));
+    const status = await s.told(issue, states.ready);
+    expect(status).toMatch(/PostgreSQL 1\.2.*localhost:5432/u);
+    expect(status).toMatch(new RegExp(`npm test.*${setupSource}`, "u"));
+    expect(await s.pulls()).toMatchObject([
+      { body: expect.stringMatching(/`npm test`.*\b2 tests/u) },
+    ]);
     expect(s.logged).toEqual([]);
   },
 );

@@ -1,6 +1,7 @@
 // A run of one unit on the local GitHub: one pull request to the base branch, left to people.
 import { afterEach, expect, it } from "vitest";
 import { runBranch } from "../../src/core/run/names.ts";
+import { states } from "../pins/status.ts";
 import { done, held, oneUnit, phase } from "./held.ts";
 import { name, tearDown } from "./stage.ts";
 
@@ -23,7 +24,7 @@ it("opens one pull request that fixes the issue, and is ready when its gate open
   ]);
   expect((await s.check(pull.head.sha, "quorum/gate"))?.conclusion).toBe("success");
   expect(await s.head("main")).toBe(base.head);
-  expect(await s.told(issue, "ready for review ·")).toContain(`#${pull.number}`);
+  expect(await s.told(issue, states.ready)).toContain(`#${pull.number}`);
   expect(s.logged).toEqual([]);
 });
 
@@ -40,7 +41,7 @@ it("is ready although the base branch moves meanwhile", async () => {
 it("is done when a person merges before CI has reported", async () => {
   const { s, issue, pull, admin } = await held({ plan: oneUnit });
   await admin.mergePull(name, "ann", pull.number);
-  await s.told(issue, "done ·");
+  await s.told(issue, states.done);
   expect(await s.pulls()).toHaveLength(1);
 });
 
@@ -49,6 +50,6 @@ it("is done when the issue is closed by that merge before the merge is seen", as
     event === "pull_request" ? ({ kind: "lost" } as const) : null;
   const { s, issue, pull, admin } = await held({ plan: oneUnit, faults: { delivery } });
   await admin.mergePull(name, "ann", pull.number);
-  await s.told(issue, "done ·");
+  await s.told(issue, states.done);
   expect(s.events.filter(({ kind }) => kind === "pullsClosed")).toEqual([]);
 });

@@ -2,6 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import type { Policy, Ruleset } from "../../lab/forge/policy.ts";
 import { updateAt } from "../../src/features/final-pull-request/run/updates-from-base.ts";
+import { firstAskOf, shows, unitQueued } from "../pins/status.ts";
 import { until } from "../until.ts";
 import { proposeFix } from "./backlog.ts";
 import { done, firstMerged, held, oneUnit } from "./held.ts";
@@ -14,6 +15,15 @@ const onMain = (rules: Omit<Ruleset, "branches">): Policy => ({
 });
 const merged = async (s: Stage) =>
   (await s.pulls()).flatMap((one) => (one.merged_at ? one.number : []));
+
+async function askedToUnstack(s: Stage, issue: number): Promise<void> {
+  const status = await shows(
+    s,
+    issue,
+    ({ units: [first] }) => first?.deferred?.isStacked && first.deferred.because,
+  );
+  expect(status).toContain(firstAskOf(s.run(issue)));
+}
 
 /** Quorum is to merge #2 into main, and #3 is a person's. */
 async function stacked(members: readonly number[], policy: Policy = {}) {
@@ -35,7 +45,7 @@ it("merges the lowest member alone, once the rules allow it", async () => {
     [2, 3],
     onMain({ linearHistory: true, pullRequest: { approvals: 1 } }),
   );
-  await s.told(1, "Review and approve #2");
+  await s.told(1, /At least 1 approving review.*#2\b/u);
   await admin.review(name, "ann", 2, "APPROVE");
   await done(s, 1);
   expect(await merged(s)).toEqual([2]);
@@ -44,7 +54,7 @@ it("merges the lowest member alone, once the rules allow it", async () => {
 
 it("adds the lowest member alone to the merge queue", async () => {
   const { s, admin } = await stacked([2, 3], onMain({ mergeQueue: true }));
-  await s.told(1, "in the merge queue");
+  await shows(s, 1, unitQueued);
   expect(await admin.mergeGroup(name, 3)).toBeNull();
   expect(await admin.advanceQueue(name, 2)).toBe("merged");
   await done(s, 1);
@@ -52,13 +62,13 @@ it("adds the lowest member alone to the merge queue", async () => {
 
 it.each([{}, onMain({ mergeQueue: true })])("takes no lower member along: %j", async (policy) => {
   const { s, admin } = await stacked([3, 2], policy);
-  expect(await s.told(1, "Unstack #2")).toContain("would merge the pull requests below it too");
+  await askedToUnstack(s, 1);
   expect([await merged(s), await admin.mergeGroup(name, 3)]).toEqual([[], null]);
 });
 
 it("merges an unstacked pull request once it has its base again", async () => {
   const { s, admin } = await stacked([3, 2]);
-  await s.told(1, "Unstack #2");
+  await askedToUnstack(s, 1);
   await admin.unstack(name, 2);
   const polls = () => s.events.filter(({ kind }) => kind === "looked").length;
   const before = polls();
@@ -91,7 +101,7 @@ it("moves only the run branch for a unit that is stacked on it", async () => {
 
 it("waits until that unit is unstacked where a rule forbids the push", async () => {
   const { s, admin, issue } = await aboveRunBranch(true);
-  await s.told(issue, "Unstack #2");
+  await askedToUnstack(s, issue);
   expect(await merged(s)).toEqual([]);
   await admin.unstack(name, 2);
   await firstMerged(s, issue);
@@ -103,6 +113,6 @@ it("merges no lower member into the final pull request, and warns its reviewer",
   await done(s, await s.labelled());
   await s.forge.admin.stack(name, [await proposeFix(s.forge, 99), 2]);
   s.engine.wake();
-  await s.told(1, "Merging it also merges the pull requests below it");
+  await shows(s, 1, (run) => run.review?.base?.stack === "upper" && firstAskOf(run));
   expect(updateAt(s.run(1))).toBe(Infinity);
 });

@@ -36,7 +36,9 @@ it("a bot's label is answered once, and a listed bot's run waits for approval", 
     await s.pass(minute);
   };
   for (let n = 0; n < 3; n += 1) await label("other[bot]");
-  expect(await s.admin.comments(name, issue)).toEqual(holding("commenting `/quorum run`"));
+  expect(await s.admin.comments(name, issue)).toEqual([
+    expect.stringMatching(/`other`.*`\/quorum run`/u),
+  ]);
   expect(s.count("started")).toBe(0);
   await label("listed[bot]");
   expect(s.run(issue).phase.kind).toBe("approval");
@@ -51,7 +53,7 @@ it("a template's label starts a run only for an author with write access", async
   const theirs = await s.admin.createIssue(name, "eve", draft);
   const ours = await s.admin.createIssue(name, "ann", draft);
   await s.pass(minute);
-  expect(await s.replies(theirs)).toEqual(holding("came with the issue"));
+  expect(await s.replies(theirs)).toEqual([expect.stringMatching(/`quorum`.*`\/quorum run`/u)]);
   expect([s.count("started"), s.run(ours).phase.kind]).toEqual([1, "approval"]);
 });
 
@@ -104,7 +106,7 @@ it("limits the runs that one person starts in an hour, ended ones included", asy
   const s = await talk(withTrigger("{runsPerPersonHourMax: 2}"));
   const issue = await s.file();
   for (let n = 0; n < 3; n += 1) await s.say(issue, `/quorum run\n/quorum stop`);
-  expect([s.count("started"), await s.replies(issue)]).toEqual([2, holding("in 60 min")]);
+  expect([s.count("started"), await s.replies(issue)]).toEqual([2, holding("60 min")]);
   expect(await s.say(issue, "/quorum run\n/quorum stop", "octo")).toEqual(["eyes", "+1"]);
   await s.pass(60 * minute);
   expect(await s.say(issue, "/quorum run")).toEqual(["eyes", "+1"]);

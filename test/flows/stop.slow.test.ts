@@ -1,10 +1,14 @@
 // A stop on GitHub as a model server sees it: no further request, and open ones closed.
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { machineClock } from "../../src/adapters/clock.ts";
+import { refusedMark } from "../../src/adapters/github/trigger/reply.ts";
 import { openModel } from "../../src/adapters/models/model.ts";
+import { pingReply } from "../../src/core/command/replies.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { holdingServer } from "../adapters/models/holding.ts";
 import { settings } from "../adapters/models/questions.ts";
+import { phrases } from "../pins/phrases-c.ts";
+import { states } from "../pins/status.ts";
 import { until } from "../until.ts";
 import { oneUnit, phase } from "./held.ts";
 import { name, stage, tearDown, type Scene, type Stage } from "./stage.ts";
@@ -40,7 +44,7 @@ it.each<[string, (s: Stage, issue: number) => Promise<unknown>]>([
 ])("%s drops queued model calls and aborts the one in flight", async (_how, stop) => {
   const { s, issue, server, asked } = await waiting();
   await stop(s, issue);
-  await s.told(issue, "stopped");
+  await s.told(issue, states.stopped);
   server.release();
   await Promise.all(asked.map(({ ended }) => ended));
   expect(server.calls).toEqual({ received: 1, aborted: 1 });
@@ -61,7 +65,7 @@ it.each<[string, (s: Stage, issue: number) => Promise<unknown>]>([
   let blocked = false;
   const { s, issue, server } = await waiting({
     async sending(body) {
-      if (!body.includes("already working")) return;
+      if (!body.includes(refusedMark)) return;
       blocked = true;
       await writable.promise;
     },
@@ -88,10 +92,12 @@ it("an earlier /quorum retry whose reply failed does not undo a stop", async () 
   await s.command("ann", issue, "/quorum stop");
   failing = true;
   const replied = s.command("ann", issue, "/quorum retry\n/quorum ping");
-  await until("the reply fails", () => s.logged.some((line) => line.includes("be retried")));
+  await until("the reply fails", () =>
+    s.logged.some((line) => line.includes(phrases.deliveryRetried)),
+  );
   await s.forge.admin.closeIssue(name, "ann", issue);
   await until("a second stop", () => s.events.filter(({ kind }) => kind === "stopped").length > 1);
   failing = false;
-  expect(await replied).toContain("Quorum is running");
+  expect(await replied).toContain(pingReply("ann", "write"));
   expect(phase(s, issue)).toBe("stopped");
 });

@@ -2,6 +2,12 @@
 import { execFileSync } from "node:child_process";
 import { afterEach, expect, it } from "vitest";
 import { gateName } from "../../src/core/run/names.ts";
+import { changesNothing } from "../../src/features/decisions/model.ts";
+import { tickHint } from "../../src/features/decisions/run/boxes.ts";
+import { ciNotes } from "../../src/features/red-ci/report.ts";
+import { replyMarker } from "../../src/features/review-comments/report.ts";
+import { phrases } from "../pins/phrases-c.ts";
+import { states } from "../pins/status.ts";
 import { correctionsIn, decidingMind, toggle } from "./deciding.ts";
 import { failure, mendingStage, oneUnit } from "./mending.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
@@ -9,7 +15,9 @@ import { minute } from "./virtual.ts";
 
 afterEach(tearDown);
 
-async function ready(scene: Scene = {}, state = "ready for review ·") {
+const annsChoice = /^1\. .*\bann\b.*Upper\./mu;
+
+async function ready(scene: Scene = {}, state = states.ready) {
   const s = await mendingStage(scene, decidingMind);
   await s.begin();
   await s.says(state);
@@ -21,6 +29,10 @@ async function ready(scene: Scene = {}, state = "ready for review ·") {
     newest,
     corrections: () => correctionsIn(s.prompts),
     replies: async (on = pull) => (await s.admin.comments(name, on)).join("\n"),
+    answers: async () =>
+      (await s.admin.comments(name, pull))
+        .filter((one) => one.includes("quorum:answer"))
+        .join("\n"),
     /** Five seconds apart, and then a pause. */
     async tick(labels: string, as = "ann") {
       for (const label of labels.split(" ")) {
@@ -43,14 +55,12 @@ it("makes one correction of several ticks, says them back, and goes on describin
     if (action === "edited") await s.admin.redeliver(id);
   await s.pass(minute);
   expect(s.corrections()).toEqual(["Upper. Long."]);
-  expect((await s.replies()).match(/Understood.*/gu)).toEqual([
-    "Understood: **1b** Upper. **2b** Long.",
-  ]);
+  expect((await s.answers()).match(/\*\*\d.*/gu)).toEqual(["**1b** Upper. **2b** Long."]);
   const body = (await s.newest())?.body;
   expect(
     body?.match(/\[.\] <!-- quorum:choose \w+/gu)?.map((one) => one[1] + one.slice(-2)),
   ).toEqual([" 1a", " 1c", " 2a"]);
-  expect(body).toContain("ann chose: Upper.");
+  expect(body).toMatch(annsChoice);
   await s.tick("1a");
   expect([s.corrections(), s.logged]).toEqual([["Upper. Long.", "Lower."], []]);
 });
@@ -63,7 +73,7 @@ it("credits nobody with the tick of somebody who may not write, and asks about t
   await s.tick("1b 1b");
   expect(await s.replies()).not.toContain("quorum:answer");
   await s.tick("1b 1c");
-  expect(await s.replies()).toContain("**1b** and **1c** exclude each other");
+  expect(await s.answers()).toMatch(/\*\*1b\*\*.*\*\*1c\*\*.*\?/u);
   expect(s.corrections()).toEqual([]);
   await s.tick("1b");
   expect(s.corrections()).toEqual(["Mixed."]);
@@ -120,7 +130,7 @@ it.each([
   expect(s.run(1).phase.kind).toBe("done");
 
   await s.tick("1b");
-  expect(await s.replies()).toContain("Understood: **1b** Upper. The work is merged");
+  expect(await s.answers()).toContain(`**1b** Upper. ${phrases.followUpAnnounced}`);
   expect(s.prompts.slice(asked).map(({ about }) => about.task.role)).toEqual([
     "examine",
     "vote",
@@ -129,15 +139,15 @@ it.each([
   expect(s.read("examine")).not.toContain("EDITED");
   expect(s.run(1).started.base.head).toBe(head);
   const second = await s.newest();
-  expect(second?.body).toContain(`Follows up #${s.pull}`);
-  expect(second?.body).toContain("ann chose: Upper.");
+  expect(second?.body).toMatch(new RegExp(`#${s.pull}\\b.*#1\\b`, "u"));
+  expect(second?.body).toMatch(annsChoice);
   expect((await s.check(second?.head.sha ?? "", gateName))?.conclusion).toBe("success");
 
   // It takes further answers until it is merged, and the next one knows them.
   await s.choose(1, "2b");
   await s.admin.mergePull(name, "ann", s.pull + 1, "merge");
   await s.choose(s.pull, "2b");
-  expect(await s.replies()).toContain("does that already");
+  expect(await s.replies()).toContain(changesNothing);
   await s.choose(1, "undo 1");
   const third = await s.newest();
   const file = `${third?.head.sha}:u1/s1.txt`;
@@ -165,10 +175,12 @@ it("puts answers that overtake the merge and each other into one follow-up", asy
 it("follows up what it merged itself, and opens nothing if no change is needed", async () => {
   const s = await ready(
     { files: { ".github/quorum.yml": `${settings}merge: {into: base}\n` } },
-    "done ·",
+    states.done,
   );
   await s.choose(s.pull, "1: Nothing.");
-  expect(await s.replies()).toContain("Nothing was changed");
+  const [round] = s.run(1).remarks?.rounds ?? [];
+  expect(round?.outcome?.kind).toBe("unchanged");
+  expect(await s.replies()).toContain(round?.remarks.map(replyMarker)[0]);
   expect([s.run(1).phase.kind, (await s.newest())?.number]).toEqual(["done", s.pull]);
   await s.choose(1, "1b");
   // This corrector writes no test, so the gate asks for a review.
@@ -208,10 +220,11 @@ it.each([
   const body = async (): Promise<string> =>
     (await s.pulls()).find(({ state }) => state === "open")?.body ?? "";
   await s.begin();
-  expect(await s.says("ready for review ·")).toContain("Quorum corrected the description");
+  expect(await s.says(states.ready)).toContain(ciNotes(s.run(1))[0]);
   await s.admin.comment(name, "ann", 1, "/quorum choose 1b");
   await s.pass(5 * minute);
-  expect(await body()).toContain("ann chose: Upper.");
-  expect((await body()).match(/.*Long\.|tick its/gu)).toEqual(["- **2b:** Long."]);
-  expect(s.run(1).rewordings).toHaveLength(1);
+  expect(await body()).toMatch(annsChoice);
+  expect((await body()).match(/.*Long\./gu)).toEqual(["- **2b:** Long."]);
+  expect(await body()).not.toContain(tickHint);
+  expect(s.run(1).rewordings).toMatchObject([{ dropsBoxes: true, doneAt: expect.any(Number) }]);
 });

@@ -1,6 +1,16 @@
 // Commands as people type them, wherever they type them, and how Quorum answers.
 import { afterEach, expect, it } from "vitest";
+import {
+  helpReply,
+  notPermittedReply,
+  pingReply,
+  unknownReply,
+} from "../../src/core/command/replies.ts";
+import { commandOf } from "../../src/core/command/table.ts";
+import { assert } from "../../src/core/kernel.ts";
 import { jobStage, schedule } from "../adapters/github/action/stage.ts";
+import { phrases } from "../pins/phrases-c.ts";
+import { firstAskOf, states } from "../pins/status.ts";
 import { oneUnit } from "./held.ts";
 import { name, settings, tearDown, twoUnits } from "./stage.ts";
 import { talk } from "./talk.ts";
@@ -19,14 +29,15 @@ it("reacts within seconds, keeps one status comment, and edits an outdated refus
   const issue = await s.reach("quorum", "approval");
   expect(await s.reactions(`issues/${issue}`)).toEqual(["eyes"]);
   expect(await s.say(issue, "/quorum stpo")).toEqual(refused);
-  expect(await s.replies(issue)).toEqual(holding("Did you mean `/quorum stop`?"));
+  expect(await s.replies(issue)).toEqual(holding(unknownReply("stpo", "stop")));
   expect(await s.say(issue, "/quorum stop")).toEqual(done);
-  expect(await s.replies(issue)).toEqual(holding("was carried out"));
+  expect(await s.replies(issue)).toEqual(holding(phrases.commandCarriedOut));
   expect(await s.say(issue, "/quorum status")).toEqual(["eyes"]);
   expect(await s.say(issue, "/quorum retry")).toEqual(done);
   const [first, reply, ...more] = await s.replies(issue);
-  expect([reply, more]).toEqual([expect.stringContaining("**Quorum:** stopped"), []]);
-  expect(reply).not.toMatch(/Did you mean|carried out/);
+  expect([reply, more]).toEqual([expect.stringContaining(states.stopped), []]);
+  expect(reply).not.toContain("stpo");
+  expect(reply).not.toContain(phrases.commandCarriedOut);
   expect(await s.status(issue)).not.toBeNull();
 
   for (const { id, event } of s.admin.deliveries().toReversed()) {
@@ -55,7 +66,9 @@ it("edits no reply above a later one to the same person", async () => {
   await s.say(issue, "@quorum go ahead");
   await s.pass(minute);
   await s.say(issue, "/quorum ping");
-  expect((await s.replies(issue)).join()).not.toContain("Edited to answer");
+  for (const reply of await s.replies(issue)) {
+    expect(reply).not.toMatch(/quorum:answer[^]*quorum:answer/u);
+  }
 });
 
 it("loses no answer and repeats none when a response is lost", async () => {
@@ -73,7 +86,7 @@ it("loses no answer and repeats none when a response is lost", async () => {
   await s.say(issue, "/quorum stpo");
   await s.say(issue, "/quorum rerty");
   await s.pass(3 * minute);
-  expect([isDue, await s.replies(issue)]).toEqual([false, holding("`/quorum retry`?")]);
+  expect([isDue, await s.replies(issue)]).toEqual([false, holding(unknownReply("rerty", "retry"))]);
   expect((await s.replies(issue)).join()).not.toContain("stpo");
 });
 
@@ -109,13 +122,13 @@ it("takes commands and mentions on an issue, a pull request and a review thread"
   const [unit, final] = [s.run(issue).units[0]?.pull ?? 0, s.run(issue).final?.pull ?? 0];
   expect(await s.say(unit, "@quorum[bot] stop")).toEqual(done);
   expect(await s.say(final, "/quorum status")).toEqual(["eyes"]);
-  expect(await s.replies(final)).toEqual(holding("**Quorum:** stopped"));
+  expect(await s.replies(final)).toEqual(holding(states.stopped));
 
   const comments = [{ path: s.run(issue).plan.units[0]?.files[0] ?? "", body: "/quorum rerty" }];
   const [thread = 0] = await s.admin.reviewLines(name, "ann", final, { comments });
   await s.pass(5000);
   const inThread = async () => (await s.admin.threads(name, final))[0]?.comments ?? [];
-  expect((await inThread())[1]?.body).toContain("Did you mean `/quorum retry`?");
+  expect((await inThread())[1]?.body).toContain(unknownReply("rerty", "retry"));
   const retry = await s.admin.replyInThread(name, "ann", thread, "@quorum retry");
   await s.pass(5000);
   expect(await s.reactions(`pulls/comments/${retry}`)).toEqual(done);
@@ -132,7 +145,7 @@ it("carries out the commands in a review's summary once, and answers below it", 
   await s.admin.review(name, "ann", pull, "REQUEST_CHANGES", "Wait for me.\n/quorum stop");
   await s.pass(5000);
   expect(s.run(issue).phase).toMatchObject({ kind: "stopped", by: "ann" });
-  expect(await s.replies(pull)).toEqual(holding("was carried out"));
+  expect(await s.replies(pull)).toEqual(holding(phrases.commandCarriedOut));
   await s.admin.review(name, "ann", pull, "APPROVE", "/quorum retry\n/quorum fix Shout.");
   await s.pass(5000);
   for (const { id, event } of s.admin.deliveries().toReversed()) {
@@ -170,7 +183,7 @@ it("lets no other pull request reach a run, whatever it is called", async () => 
   const draft = { title: branch, body: `Fixes #${issue}`, head: "other", base: "main" };
   const pull = await s.admin.openPull(name, "ann", draft);
   expect(await s.say(pull, "/quorum approve")).toEqual(refused);
-  expect(await s.replies(pull)).toEqual(holding("belongs to no run"));
+  expect(await s.replies(pull)).toEqual(holding(phrases.pullWithoutRun));
 });
 
 it("checks access on issues, pull requests and review threads, and ignores bots", async () => {
@@ -196,13 +209,13 @@ it("answers help, ping, config and status, and suggests the command for a typo",
   const issue = await s.reach("quorum", "approval");
   const ask = (text: string) =>
     s.say(issue, text).then(async () => (await s.replies(issue)).at(-1));
-  expect(await ask("/quorum help")).toContain("`/quorum config`: Shows the settings");
-  expect(await ask("/quorum ping")).toContain("`ann` has write access");
-  const [changed = "", all = ""] = (await ask("/quorum config"))?.split("All settings") ?? [];
-  expect(changed).toMatch(/come from `.github\/quorum.yml`[^]*budget.runUsd: 7/);
+  expect(await ask("/quorum help")).toContain(helpReply(null));
+  expect(await ask("/quorum ping")).toContain(pingReply("ann", "write"));
+  const [changed = "", all = ""] = (await ask("/quorum config"))?.split("<details>") ?? [];
+  expect(changed).toMatch(/`.github\/quorum.yml`[^]*budget.runUsd: 7/);
   expect([changed, all].map((one) => one.includes("limits.unitsMax: 40"))).toEqual([false, true]);
   expect(await ask("/quorum status")).toContain("**Quorum:**");
-  expect(await ask("/qourum approve")).toContain("Did you mean `/quorum approve`?");
+  expect(await ask("/qourum approve")).toContain(unknownReply("/qourum", "approve"));
   expect(s.count("approved")).toBe(0);
 });
 
@@ -217,7 +230,7 @@ it("ends a loop with a script that answers each of its answers", async () => {
     await s.say(issue, "/quorum ping");
   }
   expect(rounds).toBe(21);
-  expect((await s.replies(issue)).at(-1)).toContain("20 replies an hour");
+  expect((await s.replies(issue)).at(-1)).toContain(`20 ${phrases.repliesPerHour}`);
 });
 
 it("tells who asks it to merge a pull request how that is done", async () => {
@@ -225,8 +238,8 @@ it("tells who asks it to merge a pull request how that is done", async () => {
   const issue = await s.reach("quorum:auto", "review");
   const pull = s.run(issue).final?.pull ?? 0;
   expect(await s.say(pull, "/quorum merge this please")).toEqual(refused);
-  expect(await s.replies(pull)).toEqual(holding("merge the pull request on GitHub"));
-  expect((await s.replies(pull)).join()).not.toContain("Write `/quorum merge");
+  expect(await s.replies(pull)).toEqual(holding(phrases.mergeByHand));
+  expect((await s.replies(pull)).join()).not.toContain(`/quorum ${commandOf("merge")?.usage}`);
 });
 
 it("replaces no answer that was meant for somebody else", async () => {
@@ -235,10 +248,12 @@ it("replaces no answer that was meant for somebody else", async () => {
   await s.say(issue, "/quorum approve", "tom");
   await s.say(issue, "/quorum budget 9");
   await s.say(issue, "/quorum help stop");
-  const ann = holding("Stops all");
-  expect(await s.replies(issue)).toEqual([...holding("needs at least write access"), ...ann]);
+  const approve = commandOf("approve");
+  assert(approve !== null, "it is a command");
+  const ann = holding(helpReply("stop"));
+  expect(await s.replies(issue)).toEqual([...holding(notPermittedReply(approve)), ...ann]);
   await s.say(issue, "/quorum ping", "tom");
-  expect(await s.replies(issue)).toEqual([...holding("`tom` has triage"), ...ann]);
+  expect(await s.replies(issue)).toEqual([...holding(pingReply("tom", "triage")), ...ann]);
 });
 
 it("declines a quoted request once in the Action", async () => {
@@ -248,7 +263,7 @@ it("declines a quoted request once in the Action", async () => {
   await s.admin.comment(name, "ann", 1, ">@quorum can you check?");
   await s.job(s.last());
   await s.job(schedule);
-  expect((await s.admin.comments(name, 1)).join().match(/is a quotation/gu)).toHaveLength(1);
+  expect((await s.admin.comments(name, 1)).join().match(/`>`/gu)).toHaveLength(1);
 });
 
 it("keeps the answer to each question", async () => {
@@ -256,6 +271,8 @@ it("keeps the answer to each question", async () => {
   const issue = await s.reach("quorum", "approval");
   for (const text of ["help", "why", "stpo"]) await s.say(issue, `/quorum ${text}`);
   expect(await s.replies(issue)).toEqual(
-    ["Lists the commands", "**Next:**", "Did you mean"].flatMap(holding),
+    [helpReply(null), String(firstAskOf(s.run(issue))), unknownReply("stpo", "stop")].flatMap(
+      holding,
+    ),
   );
 });

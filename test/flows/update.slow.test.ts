@@ -5,7 +5,10 @@ import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import type { CiJob } from "../../lab/forge/forge.ts";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
+import { assert } from "../../src/core/kernel.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
+import { phrases } from "../pins/phrases-c.ts";
+import { blockedBy, shows, states } from "../pins/status.ts";
 import { oneUnit } from "./held.ts";
 import { reviewing, steadySandbox } from "./reviewing.ts";
 import { name, tearDown, twoUnits } from "./stage.ts";
@@ -27,6 +30,15 @@ const parents = (r: Reviewing) => git(r, "log", "-1", "--format=%P", r.branch).s
 const passes = (r: Reviewing, pushes: number, conclusion = "success") =>
   r.s.within(30 * minute, async () => r.pushes() === pushes && (await r.gate()) === conclusion);
 
+const blocked = (r: Reviewing, named: string) => shows(r.s, r.issue, blockedBy(named));
+
+function firstAmendmentTitle(r: Reviewing): string {
+  const { plan, amendments } = r.s.run(r.issue);
+  const unit = amendments && plan.units[amendments.from];
+  assert(unit !== undefined, "there is an amendment");
+  return unit.title;
+}
+
 const newWorkflow = { ".github/workflows/release.yml": "on: workflow_dispatch\njobs: {}\n" };
 
 it.each([
@@ -45,7 +57,7 @@ it.each([
   const files = git(r, "ls-tree", "-r", "--name-only", r.branch).split("\n");
   expect(r.passed.map((tree) => [...tree.keys()].toSorted())).toContainEqual(files.toSorted());
   expect((await r.s.check(await r.head(), "test"))?.conclusion).toBe("success");
-  await r.says("ready for review ·");
+  await r.says(states.ready);
   expect([r.pushes(), r.s.logged]).toEqual([1, []]);
 });
 
@@ -58,10 +70,10 @@ it("where GitHub refuses that, asks for the update only once a rule demands it",
   const rule = { branches: ["main"], checks: ["test"], upToDate: true } as const;
   await r.admin.setPolicy(name, { ...policy, rulesets: [rule] });
   await r.push("main", other);
-  await r.says("does not let Quorum push the workflow files");
+  await blocked(r, phrases.workflowPushRefused);
   await r.admin.updateBranch(name, r.pull);
   await passes(r, 0, "neutral");
-  await r.says("ready for review ·");
+  await r.says(states.ready);
 });
 
 it("updates at most hourly, and after an approval only if a rule demands it", async () => {
@@ -109,10 +121,10 @@ it("is blocked by a person's commit that fails, until they push a fix", async ()
   const r = await reviewing();
   const { calls } = r.s.run(r.issue).spend;
   await r.push(r.branch, { "mine.txt": "wrong" });
-  await r.says("failed: mine.txt");
+  await blocked(r, "mine.txt");
   expect([r.phase(), await r.gate()]).toEqual(["blocked", "failure"]);
   await r.push(r.branch, { "mine.txt": "right" });
-  await r.says("ready for review ·");
+  await r.says(states.ready);
   expect(r.s.run(r.issue).spend.calls).toBe(calls);
 });
 
@@ -128,12 +140,15 @@ it("has agents resolve a conflict with the base, in the merge commit", async () 
   const r = await reviewing({ agents: { ...usual, sample } });
   const [before, base] = [await r.head(), await r.push("main", { [own]: "theirs", ...other })];
   await passes(r, 1);
-  expect(seen[0]).toMatch(/^theirs,#2 conflicts with main in [^]*\+right/);
+  expect(seen[0]).toMatch(new RegExp(`^theirs,#2 .*main.*${own}[^]*\\+right`));
+  expect(r.s.run(r.issue).units[1]?.conflicts).toEqual([own]);
   expect(parents(r)).toEqual([before, base]);
   expect(git(r, "diff", "--name-only", before, r.branch)).toBe("other.txt");
-  expect(await r.s.pulls()).toMatchObject([{ body: expect.stringContaining("resolve the conf") }]);
+  expect(await r.s.pulls()).toMatchObject([
+    { body: expect.stringContaining(firstAmendmentTitle(r)) },
+  ]);
   await r.s.forge.admin.mergePull(name, "ann", 2);
-  await r.says("done · 1 of 1 unit merged");
+  await r.says(`${states.done} 1 of 1 `);
 });
 
 it("names the files of a conflict that agents may not resolve", async () => {
@@ -141,7 +156,10 @@ it("names the files of a conflict that agents may not resolve", async () => {
   const before = await r.head();
   const [test = ""] = oneUnit.units[0]?.tests ?? [];
   await r.push("main", { [test]: "theirs" });
-  await r.says(`conflicts with main in ${test}`);
+  await blocked(r, test);
+  expect(r.s.events.findLast(({ kind }) => kind === "finalVerified")).toMatchObject({
+    conflicts: [{ path: test }],
+  });
   expect([r.phase(), await r.head(), await r.gate()]).toEqual(["blocked", before, "failure"]);
 });
 
@@ -183,10 +201,10 @@ it.each([
     agents: rewording(twoUnits),
   });
   await passes(r, 1);
-  await r.says("ready for review ·");
+  await r.says(states.ready);
   const pulls = await r.s.pulls();
   expect(pulls).toHaveLength(3);
-  expect(pulls.find(({ number }) => number === r.pull)?.body).toContain("Fix the failing checks");
+  expect(pulls.find(({ number }) => number === r.pull)?.body).toContain(firstAmendmentTitle(r));
 });
 
 it("keeps a person's title and text when an amendment is described", async () => {
@@ -200,7 +218,8 @@ it("keeps a person's title and text when an amendment is described", async () =>
   await r.push("main", other);
   await passes(r, 2);
   expect((await pull())?.title).toBe("My title");
-  expect((await pull())?.body).toMatch(/^Deploy after Monday[^]*Fix the failing checks/);
+  expect((await pull())?.body).toMatch(/^Deploy after Monday/);
+  expect((await pull())?.body).toContain(firstAmendmentTitle(r));
 });
 
 it("asks a person after `limits.attemptsMax` fixes, and counts again after a retry", async () => {
@@ -208,7 +227,7 @@ it("asks a person after `limits.attemptsMax` fixes, and counts again after a ret
   const r = await reviewing({ ci: finalCi(() => isRed) }, "limits: {attemptsMax: 2}\n");
   isRed = true;
   await r.push("main", other);
-  await r.says("no attempt is left");
+  await blocked(r, "`limits.attemptsMax`");
   expect([r.pushes(), await r.gate()]).toEqual([3, "failure"]);
   isRed = false;
   await r.command("/quorum retry");

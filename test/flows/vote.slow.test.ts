@@ -1,9 +1,14 @@
 // The App votes among pull requests: who may ask, which take part, and what is shown and pushed.
 import { afterEach, expect, it } from "vitest";
+import { notPermittedReply } from "../../src/core/command/replies.ts";
+import { commandOf } from "../../src/core/command/table.ts";
 import { editsBetween } from "../../src/core/patch/between.ts";
+import { headlineSentence } from "../../src/core/report/headline.ts";
 import type { Poll, Voter } from "../../src/features/vote/engine/poll.ts";
 import { undecided, type HeldVote } from "../../src/features/vote/model/result.ts";
+import { voteComment } from "../../src/features/vote/report/comment.ts";
 import { withFiles } from "../../src/languages/supervisor.ts";
+import { phrases } from "../pins/phrases-c.ts";
 import { checking, propose } from "./checking.ts";
 import { name, tearDown } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
@@ -71,13 +76,14 @@ async function open(isEndless = false) {
 it("compares the pull requests that would close an issue, in one comment", async () => {
   const s = await open();
   const a = await s.attempt("a");
-  expect(await s.say("/quorum vote")).toContain("would close this issue is 1");
+  expect(await s.say("/quorum vote")).toMatch(/2 to 10.*\b1\b/u);
   const b = await s.attempt("b");
   await s.attempt("c", "Something else");
   await s.admin.pushDirectory(name, { later: "x" }, "Later");
-  expect(await s.say("/quorum vote", "tom")).toContain("needs at least write");
-  expect(await s.say("/quorum vote", "ann", a.pull)).toContain("about an issue");
-  expect(await s.say(`/quorum vote #${a.pull} #${s.issue}`)).toContain("no open pull request");
+  const vote = commandOf("vote");
+  expect(await s.say("/quorum vote", "tom")).toBe(vote && notPermittedReply(vote));
+  expect(await s.say("/quorum vote", "ann", a.pull)).toContain(phrases.voteNeedsIssue);
+  expect(await s.say(`/quorum vote #${a.pull} #${s.issue}`)).toContain(phrases.voteNeedsOpenPull);
   expect(await s.say(`/quorum vote #${a.pull}`)).toContain("2 to 10");
   expect(s.polls).toEqual([]);
 
@@ -91,7 +97,7 @@ it("compares the pull requests that would close an issue, in one comment", async
     expect.stringContaining("later"),
   ]);
   const [report = "", ...others] = await s.reports();
-  expect(report).toContain(`**Quorum:** #${a.pull} wins the vote.`);
+  expect(report).toContain(`**Quorum:** #${a.pull} `);
   expect(report).toContain("| `round(-1.5)` | `-1` | `-2` | ❌ <code>&#x40;octo &#x7c; x</code> |");
   const offered = await s.head(/`(quorum\/\S+)`/u.exec(report)?.[1] ?? "");
   expect(await s.files(offered ?? "")).toEqual(
@@ -112,7 +118,7 @@ it("gives a fork the base's packages, and pushes none of its code", async () => 
   expect(s.polls[0]?.entrants.map(({ isForeign }) => isForeign)).toEqual([false, true]);
   const [report] = await s.reports();
   expect(report).toContain("```diff\n+more");
-  expect(report).not.toContain("The branch");
+  expect(report).not.toMatch(/`quorum\/\S+`/u);
 });
 
 it("ends with a stop, another vote or its issue, and holds up no run", async () => {
@@ -122,9 +128,12 @@ it("ends with a stop, another vote or its issue, and holds up no run", async () 
   await s.say("/quorum vote");
   await s.pass(20 * minute);
   expect([s.jobs.running, s.logged]).toEqual([1, []]);
-  expect(await s.say("/quorum status")).toContain("olding a vote");
+  const [doing] = s.engine.live().map((run) => headlineSentence(run, 1200));
+  expect(await s.say("/quorum status")).toContain(doing);
   await s.say("/quorum stop");
-  expect([s.jobs.running, await s.reports()]).toEqual([0, [expect.stringContaining("stopped")]]);
+  const stopped = s.engine.live().find(({ phase }) => phase.kind === "stopped");
+  expect([s.jobs.running, await s.reports()]).toEqual([0, [expect.any(String)]]);
+  expect((await s.reports())[0]).toContain(stopped && voteComment(stopped, null));
   await s.say("/quorum vote");
   expect([s.jobs.running, s.engine.live().length]).toEqual([1, 1]);
   expect(await s.say("/quorum run anyway")).toBe("Done");

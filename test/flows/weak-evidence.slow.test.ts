@@ -1,7 +1,16 @@
 // From the issue to the pull request where tests have no names, do not exist, or take too long.
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
+import { conditionNames } from "../../src/core/gate/gate.ts";
+import { openPrompts } from "../../src/core/text/templates.ts";
+import { checksSection } from "../../src/core/prompts/weak-evidence.ts";
+import { evidenceLines, weakerEvidenceOf } from "../../src/core/report/evidence.ts";
+import type { Run } from "../../src/core/run/state.ts";
+import { ciRunsTheRest, gateInputOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
+import { winnerOf } from "../../src/core/run/unit/state.ts";
 import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
+import { commandLimitMs } from "../../src/core/verify/time-limits.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
+import { phrases } from "../pins/phrases-c.ts";
 import { until } from "../until.ts";
 import { edit, fix, quick as votes, request, rounding, scripted, type Script } from "./scripted.ts";
 import { name, tearDown, type Scene } from "./stage.ts";
@@ -15,7 +24,7 @@ const floor = edit("round.mjs", "Math.round(x)", "Math.floor(x)");
 const wrongAtFirst = { first: `ANSWER\n${floor}`, later: `ANSWER anew\n${code}` };
 const workflow = (run: string) => ({
   ".github/workflows/ci.yml": `on: pull_request
-jobs: {test: {runs-on: ubuntu-latest, steps: [{run: ${run}}]}}\n`,
+jobs: {test: {steps: [{run: ${run}}], runs-on: ubuntu-latest}}\n`,
 });
 
 async function started(script: Script, scene: Scene, wrap = (inner: Sandbox) => inner) {
@@ -26,8 +35,26 @@ async function started(script: Script, scene: Scene, wrap = (inner: Sandbox) => 
   // With `merge.into: base`, only the issue of somebody with write access goes on unapproved.
   const issue = await s.forge.admin.createIssue(name, "ann", { title: "Halves", body: request });
   await s.forge.admin.labelIssue(name, "ann", issue, "quorum:auto");
-  return { s, issue, ...(await s.gated()) };
+  const pull = await s.gated();
+  return { s, issue, run: s.run(issue), ...pull };
 }
+
+/** The gate asks for a review, and the weak evidence is its only reason. */
+function expectWeak({ run, conclusion, gate }: Awaited<ReturnType<typeof started>>): void {
+  const { flags } = gateInputOf(run, 0);
+  expect([conclusion, winnerOf(run.units[0])?.flags]).toEqual(["action_required", []]);
+  expect(flags).toHaveLength(1);
+  expect(gate).toContain(flags[0]);
+}
+
+const evidenceOf = (run: Run): string => String(evidenceLines(run)[0]);
+
+/** As it stands in the JSON of the prompts. */
+const escaped = (text: string): string => JSON.stringify(text).slice(1, -1);
+
+/** What agents are told about the test command. */
+const checksOf = ({ findings, started: { config } }: Run): string =>
+  escaped(checksSection(findings?.test, commandLimitMs(config.limits))[1]);
 
 const passingCi = async () => ({ conclusion: "success", output: "" }) as const;
 
@@ -50,24 +77,28 @@ process.exitCode = wrong.length;
     ["detected", detected],
   ])("counts by its exit code if it is %s, and refuses wrong code", async (_, files) => {
     const script = { unit, code, tests: adding("-2.5 -3"), ...wrongAtFirst };
-    const { s, conclusion, gate, body, evidence } = await started(script, { files });
+    const { s, run, conclusion, gate, body, evidence } = await started(script, { files });
     expect(s.shown("code")).toContain("round(2.5) is not 3");
     expect(conclusion).toBe("success");
-    expect(gate).toContain("the test command passed on this exact tree");
-    expect(body).toContain("Evidence: an exit code.");
-    expect(evidence).toContain("With the new tests it fails on the old code");
+    expect(run.findings?.test.byExitCode).toBe(true);
+    expect(winnerOf(run.units[0])?.tests).toHaveLength(1);
+    expect(winnerOf(run.units[0])?.read).toBeFalsy();
+    expect(gate).toContain(`✅ ${conditionNames.verified}: ${gateInputOf(run, 0).checks}`);
+    expect(body).toContain(evidenceOf(run));
+    expect(evidence).toContain(evidenceOf(run));
   });
 
   it("accepts no tests that are green without the change", async () => {
     const script = { unit, code, tests: adding("1 1") };
-    await expect(started(script, { files: detected })).rejects.toThrow(/no agent wrote usable/u);
+    await expect(started(script, { files: detected })).rejects.toThrow(phrases.noUsableTests);
   });
 
   it("asks a person about code that comes without tests", async () => {
     const script = { unit: "files: round.mjs\ntests: none", code };
-    const { conclusion, gate } = await started(script, { files: detected });
-    expect(conclusion).toBe("action_required");
-    expect(gate).toContain("no new test fails on the old code");
+    const result = await started(script, { files: detected });
+    expectWeak(result);
+    expect(result.run.findings?.test.byExitCode).toBe(true);
+    expect(winnerOf(result.run.units[0])?.tests).toEqual([]);
   });
 });
 
@@ -87,25 +118,23 @@ describe.runIf(isolates)("a repository without tests", () => {
       first: `ANSWER\n${broken}`,
       later: `ANSWER anew\n${code}`,
     };
-    const { s, issue, number, conclusion, gate, body } = await started(script, {
-      files,
-      ci: passingCi,
-    });
-    expect(s.shown("code")).toMatch(/checks fail with your edits.*not built/u);
-    expect(s.shown("code")).not.toContain("Write the unit's tests");
+    const result = await started(script, { files, ci: passingCi });
+    const { s, issue, run, number, body } = result;
+    expect(run.findings?.test.isBuildOnly).toBe(true);
+    expect(run.findings?.test.redBase).toBeUndefined();
+    expect(s.shown("code")).toMatch(new RegExp(`${phrases.checksFail}.*not built`, "u"));
+    const withTests = openPrompts("src/core/prompts/code.yaml")("withTests");
+    expect(s.shown("code")).not.toContain(escaped(withTests));
     expect([s.shown("tests"), s.shown("brief")]).toEqual([
       "[]",
-      expect.stringContaining("has no tests"),
+      expect.stringContaining(checksOf(run)),
     ]);
-    expect([conclusion, gate]).toEqual([
-      "action_required",
-      expect.stringContaining("an approving review is needed: the repository has no tests"),
-    ]);
-    expect(body).toContain("Evidence: build and comparison only.");
-    expect(body).toContain("`npm run build` passes");
+    expectWeak(result);
+    expect(body).toContain(evidenceOf(run));
+    expect(body).toContain("`npm run build`");
     const status = (await s.status(issue))?.body;
-    expect(status).toContain("build and comparison only");
-    expect(status).toContain("is not used, because on the base it ended with exit code 3");
+    expect(status).toContain(weakerEvidenceOf(run));
+    expect(status).toMatch(/npm run lint.*\b3\b/u);
 
     const isMerged = async () => !!(await s.pulls())[0]?.merged_at;
     await until("CI has passed", () => {
@@ -126,19 +155,23 @@ describe.runIf(isolates)("a test script that is red on the base", () => {
       ".github/quorum.yml": `${quick}test: sh test/run.sh\nrecipe: {env: {MODE: test}}\n`,
     };
     const script = { unit: "files: round.mjs\ntests: test/run.sh", code };
-    const { s, conclusion, gate, body } = await started(script, { files });
-    expect(s.shown("code")).toContain("The test command fails on today's code");
-    expect(conclusion).toBe("action_required");
-    expect(gate).toContain("review is needed: the test command fails on the base");
-    expect(body).toContain("Evidence: build and comparison only. The test command fails on the");
-    expect(body).toContain("on the base: it ended with exit code 1: the year is wrong");
+    const result = await started(script, { files });
+    const { s, run, body } = result;
+    expect(run.findings?.test).toMatchObject({
+      isBuildOnly: true,
+      redBase: expect.stringMatching(/\b1\b.*the year is wrong/u),
+    });
+    expect(s.shown("code")).toContain(checksOf(run));
+    expectWeak(result);
+    expect(body).toContain(evidenceOf(run));
+    expect(body).toContain(run.findings?.test.redBase);
   });
 });
 
 describe.runIf(isolates)("a suite that takes longer than the limit", () => {
   const testOf = (title: string, check: string) =>
-    `import assert from "node:assert";\nimport { test } from "node:test";\n` +
-    `import * as it from "../${title}.mjs";\n\ntest("${title}", () => assert(${check}));\n`;
+    `import { ok } from "node:assert";\nimport { test as one } from "node:test";\n` +
+    `import * as it from "../${title}.mjs";\n\none("${title}", () => ok(${check}));\n`;
   const others = Array.from({ length: 11 }, (_, i) => [
     [`far${i}.mjs`, "export const one = 1;\n"],
     [`test/far${i}.test.mjs`, testOf(`far${i}`, "it.one")],
@@ -173,20 +206,23 @@ describe.runIf(isolates)("a suite that takes longer than the limit", () => {
   }
 
   it("is started once; then the affected tests run, and a person stands in for CI", async () => {
-    const { s, late, conclusion, gate, evidence } = await slow({ files }, wrongAtFirst);
+    const result = await slow({ files }, wrongAtFirst);
+    const { s, run, late, evidence } = result;
     expect(late).toHaveLength(1);
-    expect(s.shown("code")).toMatch(/Existing tests fail with your edits:\\n[^"]*round/u);
-    expect(s.shown("code")).toContain("more than 600 seconds, and a shell command is stopped");
-    expect(conclusion).toBe("action_required");
-    expect(gate).toContain("only some tests ran, and no CI runs the rest");
-    expect(evidence).toMatch(/2 of 13 test files ran:\n.*halves\.test\.mjs.*\n.*round\.test\.mjs/u);
+    expect(s.shown("code")).toMatch(new RegExp(`${phrases.existingTestsFail}[^"]*round`, "u"));
+    expect(run.findings?.test).toMatchObject({ part: {}, time: { limitMs: 600_000 } });
+    expect(s.shown("code")).toContain(checksOf(run));
+    expectWeak(result);
+    expect(ciRunsTheRest(run)).toBe(false);
+    expect(evidence).toMatch(/2 of 13 .*\n.*halves\.test\.mjs.*\n.*round\.test\.mjs/u);
   });
 
   it("leaves the rest to a workflow that runs tests", async () => {
     const scene = { files: { ...configured, ...workflow("npm test") }, ci: passingCi };
-    const { conclusion, gate, body } = await slow(scene);
-    expect([conclusion, gate]).toEqual(["success", expect.stringContaining("CI on the exact")]);
-    expect(body).toContain("CI must pass the rest");
+    const { run, conclusion, gate, body } = await slow(scene);
+    expect([conclusion, gate]).toEqual(["success", expect.stringContaining(conditionNames.ci)]);
+    expect([run.findings?.test.part?.isInWorkflows, ciRunsTheRest(run)]).toEqual([true, true]);
+    expect(body).toContain(evidenceOf(run));
   });
 
   it("does not count on a workflow that runs none", async () => {

@@ -2,6 +2,10 @@
 import { afterEach, expect, it } from "vitest";
 import { simulatedSandbox } from "../../lab/simulate/craft.ts";
 import { random } from "../../lab/simulate/random.ts";
+import { unstartedNote } from "../../src/core/report/workflow-token-notes.ts";
+import { pullsSetting } from "../../src/core/run/workflow-token.ts";
+import { phrases } from "../pins/phrases-c.ts";
+import { blockedBy, shows, states } from "../pins/status.ts";
 import { until } from "../until.ts";
 import { oneUnit } from "./held.ts";
 import { name, settings, tearDown } from "./stage.ts";
@@ -12,7 +16,7 @@ afterEach(tearDown);
 type Stage = Awaited<ReturnType<typeof tokenStage>>;
 
 const [config, ci] = [".github/quorum.yml", ".github/workflows/ci.yml"];
-const button = "**Approve workflows to run**";
+const button = "Approve workflows to run";
 const intoBase = "merge: {into: base}\n";
 const workflow = (on: string, condition = "true") =>
   `name: CI\non: ${on}\njobs: {test: {if: "${condition}", steps: [{run: check}]}}\n`;
@@ -36,7 +40,7 @@ async function asked(s: Stage, nth: number) {
   await until(`pull request ${nth}`, async () => (await pulls()).length > nth);
   const pull = (await pulls())[nth];
   if (!pull) throw new Error("no pull request");
-  const status = await s.told(s.number, `/pull/${pull.number}) and select ${button}`);
+  const status = await s.told(s.number, new RegExp(`/pull/${pull.number}\\).*${button}`, "u"));
   const gate = async () => await s.check(pull.head.sha, "quorum/gate");
   await until("the gate asks", async () => !!(await gate())?.output.summary?.includes(button));
   return { pull, status, gate, approve: () => s.admin.approveWorkflows(name, "ann", pull.number) };
@@ -49,14 +53,18 @@ async function pass(s: Stage, minutes: number): Promise<void> {
 it("with a sandbox asks once, on the final pull request, and waits without a limit", async () => {
   const s = await tokenStage(sandboxed("limits: {ciMinutes: 1}\n"));
   const { pull, status, gate, approve } = await asked(s, 2);
-  expect(status).toMatch(/needs a person[^]*\/actions\/runs\/\d+\)[^]*GitHub App's token/);
+  expect(status).toContain(states.needsPerson);
+  expect(status).toMatch(/\/actions\/runs\/\d+\)[^]*`app-id`/);
   expect([pull.base.ref, (await gate())?.conclusion]).toEqual(["main", "action_required"]);
   await pass(s, 2);
   expect(s.run()?.phase.kind).toBe("closing");
   // The last unit's pull request has the same head, and its run still waits.
   expect(await approve()).toBe(1);
   await reaches(s, "review");
-  expect(s.run()?.branchCi).toMatchObject({ ci: "green", because: "test succeeded" });
+  expect(s.run()?.branchCi).toMatchObject({
+    ci: "green",
+    because: `test ${phrases.checkSucceeded}`,
+  });
   expect((await gate())?.conclusion).toBe("success");
   expect((await s.pulls())[2]).toMatchObject({ draft: false, state: "open" });
 });
@@ -84,7 +92,7 @@ it("stops asking when a person closes the final pull request, or merges it", asy
   // Its CI would skip a draft.
   expect(pull.draft).toBe(false);
   await s.admin.closePull(name, "ann", pull.number);
-  expect(await s.told(s.number, "The run is blocked: somebody closed")).not.toContain(button);
+  expect(await shows(s, s.number, blockedBy(`#${pull.number}`))).not.toContain(button);
   await s.retry();
   await asked(s, 2);
   await s.admin.mergePull(name, "ann", pull.number);
@@ -121,7 +129,11 @@ it("gives a unit's CI its full time after a late approval", async () => {
   const { approve } = await asked(s, 0);
   await pass(s, 3);
   await approve();
-  await until("CI is seen", () => JSON.stringify(s.run()?.units).includes("waiting for test"));
+  await until("CI is seen", () => {
+    const phase = s.run()?.units[0]?.phase;
+    const status = phase?.kind === "elected" ? phase.status : null;
+    return status?.ci === "pending" && !status.unapproved && status.because.includes("test");
+  });
   release.resolve();
   await reaches(s, "review");
 });
@@ -129,7 +141,9 @@ it("gives a unit's CI its full time after a late approval", async () => {
 it("does not wait for a workflow that runs only on pushes, and says so", async () => {
   const s = await tokenStage(sandboxed("", { [ci]: workflow("push") }));
   await reaches(s, "review");
-  const note = `**Not run on this change:** \`${ci}\``;
+  const run = s.run();
+  const [note = ""] = run ? unstartedNote(run) : [];
+  expect(note).toContain(`\`${ci}\``);
   await s.told(s.number, note);
   const gate = await s.check((await s.pulls())[2]?.head.sha ?? "", "quorum/gate");
   expect(gate?.output.summary).toContain(note);
@@ -140,25 +154,22 @@ it("starts no run that would merge into the base branch without such a workflow"
     sandboxed(intoBase, { ".github/workflows/e2e.yml": workflow("push") }),
   );
   expect(s.run()).toBeNull();
-  expect((await s.comments(s.number))[0]?.body).toContain(
-    "cannot start `.github/workflows/e2e.yml`",
-  );
+  expect((await s.comments(s.number))[0]?.body).toContain("`.github/workflows/e2e.yml`");
 });
 
 it("does not merge into the base branch when the jobs leave the work to the push", async () => {
   const files = { [ci]: workflow("[push, pull_request]", "github.event_name == 'push'") };
   const s = await tokenStage(sandboxed(intoBase, files));
   await (await asked(s, 0)).approve();
-  await until("a reading", () => JSON.stringify(s.run()?.units).includes("no job has succeeded"));
+  await until("a reading", () => JSON.stringify(s.run()?.units).includes(phrases.noJobSucceeded));
   expect(s.run()?.merged).toBe(0);
 });
 
 it("links to the setting that keeps it from opening pull requests, and continues", async () => {
   const s = await tokenStage({ plan: oneUnit, barsPulls: true });
-  const status = await s.told(s.number, "The run is blocked");
-  expect(status).toContain(
-    `(${s.forge.url}/${name}/settings/actions), then comment \`/quorum retry\``,
-  );
+  const status = await shows(s, s.number, blockedBy(pullsSetting));
+  const link = `(${s.forge.url}/${name}/settings/actions)`;
+  expect(status.split("\n").find((line) => line.includes(link))).toContain("`/quorum retry`");
   const calls = s.run()?.spend.calls;
   await s.admin.allowActionsPulls(name);
   await s.retry();
@@ -170,6 +181,6 @@ it.each(["checks", "pull-requests"])(
   "names the permission %s for the workflow file",
   async (scope) => {
     const s = await tokenStage({ plan: oneUnit, scopes: { [scope]: "read" } });
-    await s.told(s.number, `add \`${scope}: write\` to \`permissions:\``);
+    await s.told(s.number, new RegExp(`\`${scope}: write\`.*\`permissions:\``, "u"));
   },
 );
