@@ -1,71 +1,27 @@
 // The tests of tiny repositories are varied where they stand, in the real sandbox.
 import { afterAll, describe, expect, it } from "vitest";
-import { openSyntax } from "../../../src/adapters/syntax/open.ts";
-import { defaultConfig } from "../../../src/core/config/settings.ts";
-import { assert, sha } from "../../../src/core/kernel.ts";
-import type { SandboxJob } from "../../../src/core/verify/sandbox-port.ts";
-import { baseProject, withoutInstall } from "../../../src/engine/verification/sandbox.ts";
-import { checkChange } from "../../../src/features/check/engine/check.ts";
-import type { CheckedChange } from "../../../src/features/check/engine/context.ts";
 import { checkTitle } from "../../../src/features/check/report/result.ts";
-import { withFiles } from "../../../src/languages/supervisor.ts";
 import { variedFolder } from "../../../src/languages/varied-tests.ts";
 import { isolates, needsBubblewrap, opened } from "../../adapters/sandbox/opened.ts";
+import { nodeTest } from "../../cli/halves.ts";
+import { checkingIn } from "./varying.ts";
 
 const sandbox = isolates ? await opened() : null;
 afterAll(() => sandbox?.close());
+const check = checkingIn(sandbox);
 
-/** `«old|new»` is text of the base and of the change; `«new»` is only in the change. */
-async function check(
-  test: string | null,
-  files: Readonly<Record<string, string>>,
-  more: Partial<CheckedChange> = {},
-) {
-  assert(sandbox !== null, "these tests are skipped without a sandbox");
-  const side = (own: string) => {
-    const texts = Object.entries(files).map(([path, text]) => [
-      path,
-      text.replace(/«(?:([^|»]*)\|(?!\|))?(.*?)»/gsu, own),
-    ]);
-    return withFiles(new Map(), Object.fromEntries(texts));
-  };
-  const repository = { installation: 0, id: 1, owner: "a", name: "b" };
-  const commit = { head: sha("a".repeat(40)), tree: side("$1") };
-  const change = {
-    project: withoutInstall(baseProject(repository, commit, defaultConfig)),
-    settings: { ...defaultConfig, test },
-    head: side("$2"),
-    description: "",
-    trustsManifests: true,
-    ...more,
-  };
-  const jobs: SandboxJob[] = [];
-  const watched = { run: (job: SandboxJob) => (jobs.push(job), sandbox.run(job)) };
-  const result = await checkChange(change, {
-    sandbox: watched,
-    syntax: await openSyntax(),
-    agent: null,
-  });
-  const found = result.findings.map(({ kind, call }) => `${kind}: ${call}`).toSorted();
-  return { ...result, found, jobs };
-}
-
-const inNode = (source: string, tests: string, manifest = '"private": true') =>
-  check("node --test", {
-    "package.json": `{ "type": "module", ${manifest} }`,
-    "index.js": source,
-    "a.test.js":
-      'import assert from "node:assert";\nimport { beforeEach, mock, test } from "node:test";\n' +
-      `import * as lib from "./index.js";\n${tests}`,
-  });
-
-const inPython = (source: string, tests: string) =>
-  check("python3 -m unittest -v", {
-    "shop.py": source,
-    "test_shop.py":
-      "import unittest\nfrom unittest import mock\nimport shop\n\n" +
-      `class Shop(unittest.IsolatedAsyncioTestCase):\n${tests}`,
-  });
+const inNode = (source: string, tests: string, command = nodeTest, more = {}) =>
+  check(
+    command,
+    {
+      "package.json": '{ "type": "module", "private": true }',
+      "index.js": source,
+      "a.test.js":
+        'import assert from "node:assert";\nimport { beforeEach, mock, test } from "node:test";\n' +
+        `import * as lib from "./index.js";\n${tests}`,
+    },
+    more,
+  );
 
 describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 }, () => {
   it("reach code through mocks, fixtures, tables and callbacks", async () => {
@@ -89,6 +45,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
       test("callback", (t, done) => {
         lib.later(false, (one) => { assert.equal(one, 1); done(); });
       });`,
+      "node --test",
     );
     expect(found).toEqual([
       "regression: await lib.first(api)",
@@ -130,6 +87,8 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
         assert.equal(lib.unit("s"), 1);
         globalThis.Buffer = Buffer;
       });`,
+      nodeTest,
+      { triesAll: true },
     );
     expect([verdict, found]).toEqual(["passed", []]);
   });
@@ -143,7 +102,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
   });
 
   it("compare a file in scripts/ if a test imports from there", async () => {
-    const { found, coverage } = await check("node --test", {
+    const { found, coverage } = await check(nodeTest, {
       "scripts/lib/a.js": "exports.f = (is) => { «if (!is) throw 1;» return 1; };",
       "a.test.js":
         'const assert = require("assert");\nassert(require("./scripts/lib/a.js").f(true));',
@@ -152,35 +111,6 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
       ['regression: require("./scripts/lib/a.js").f(false)'],
       1,
     ]);
-  });
-
-  it.each([
-    ["index.js", false],
-    ["built.js", true],
-  ])("that import %s wait for a slow build: %s", async (file, isBuilt) => {
-    const scripts = { test: "sleep 5 && cp index.js built.js && node --test" };
-    const files = {
-      "package.json": JSON.stringify({ private: true, scripts }),
-      "index.js": "exports.f = (is) => { «if (!is) throw 1;» return 1; };",
-      "a.test.js": `const assert = require("assert");\nassert(require("./${file}").f(true));`,
-    };
-    const { found, jobs } = await check(null, files);
-    expect(found).toEqual([`regression: require("./${file}").f(false)`]);
-    expect(Boolean(jobs.at(-1)?.setup)).toBe(isBuilt);
-  });
-
-  it("try no further files without a build that the nearest miss", async () => {
-    const scripts = { test: "sleep 5 && cp index.js built.js && node --test" };
-    const test =
-      'require("./built.js");\nconst assert = require("assert");\n' +
-      'assert(require("./index.js").f());';
-    const { verdict, jobs } = await check(null, {
-      "package.json": JSON.stringify({ private: true, scripts }),
-      "index.js": "exports.f = () => «1|2 - 1»;",
-      ...Object.fromEntries([1, 2, 3, 4, 5].map((n) => [`${n}.test.js`, test])),
-    });
-    const unbuilt = jobs.filter(({ command, setup }) => command.includes(variedFolder) && !setup);
-    expect([verdict, unbuilt.length]).toEqual(["passed", 2]);
   });
 
   it("send a request that ends in a callback, whose assertion counts its calls", async () => {
@@ -199,18 +129,6 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(found).toEqual(["regression: lib.f(false)"]);
   });
 
-  it("do not run if the change breaks the build", async () => {
-    const scripts = { test: "node build.js && node --test" };
-    const { verdict, notes, jobs } = await check(null, {
-      "package.json": JSON.stringify({ private: true, scripts }),
-      "build.js": 'require("./index.js");',
-      "index.js": 'exports.f = () => 1;«\nif (/build/.test(process.argv[1])) throw "no build";»',
-      "a.test.js": 'const assert = require("assert");\nassert(require("./index.js").f());',
-    });
-    expect([verdict, notes[0]]).toEqual(["regression", expect.stringContaining("no build")]);
-    expect(jobs.filter(({ programs }) => programs)).toEqual([]);
-  });
-
   it("show no call of a function that the change adds", async () => {
     const { found } = await inNode(
       "export const f = () => «1|2 - 1»;\n«export const g = () => 2;»",
@@ -220,7 +138,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
   });
 
   it("only list a failure of a function that a library's users cannot reach", async () => {
-    const { found } = await check("node --test", {
+    const { found } = await check(nodeTest, {
       "package.json": '{ "name": "a", "main": "index.js" }',
       "index.js": 'exports.run = () => require("./inner.js").inner(true);',
       "inner.js": "function inner(is) { «if (!is) throw 1;» return 1; }\nexports.inner = inner;",
@@ -230,7 +148,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
   });
 
   it("report the same failure as a regression if a public function has it too", async () => {
-    const { found } = await check("node --test", {
+    const { found } = await check(nodeTest, {
       "package.json": '{ "name": "a", "main": "index.js" }',
       "index.js": 'exports.run = (is, more) => require("./inner.js").inner(is) + more;',
       "inner.js": "function inner(is) { «if (!is) throw 1;» return 1; }\nexports.inner = inner;",
@@ -247,7 +165,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
   ])("run beside a quick probe only to judge it: %s", async (_, added, kind, runsTests) => {
     const script = 'import { half } from "./index.js";\nshow(() => half(-4));';
     const { found, jobs, comparedCalls } = await check(
-      "node --test",
+      nodeTest,
       {
         "package.json": '{ "type": "module", "private": true }',
         "index.js": 'export function half(n) { «if (n < 0) throw Error("low");» return n / 2; }',
@@ -267,7 +185,7 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
   ])("are not vouched for by a quick probe of %s()", async (name, title) => {
     const script = `show(() => require("./index.js").${name}());`;
     const result = await check(
-      "node --test",
+      nodeTest,
       {
         "package.json": '{ "private": true }',
         "index.js": "exports.one = () => 1;\n\nexports.two = () => «2|1 + 1»;",
@@ -276,16 +194,6 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
       { isQuick: true, givenProbe: { script, extension: ".cjs" } },
     );
     expect(checkTitle(result)).toBe(title);
-  });
-
-  it("vary plain scripts, none of which can be left out of the suite", async () => {
-    const { found } = await check("node tests/initial.js", {
-      "package.json": '{ "name": "a", "main": "index.js" }',
-      "index.js": "exports.initial = (text) => text«.charAt(0)|[0]».toUpperCase();",
-      "tests/initial.js": `const assert = require("assert");
-        assert.equal(require("../index.js").initial("ann"), "A");`,
-    });
-    expect(found).toContainEqual(expect.stringMatching(/^regression: .*initial\(""\)/u));
   });
 
   it.each([
@@ -303,11 +211,11 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
 
   it("do not pass a file that exports other values, but one with other types", async () => {
     const files = { "a.test.js": 'require("node:test")("a", () => {});', "b.ts": "" };
-    const barrel = await check("node --test", {
+    const barrel = await check(nodeTest, {
       ...files,
       "a.ts": 'export { «a|b» as c } from "./b";',
     });
-    const types = await check("node --test", { ...files, "a.ts": "export type A = «1|2»;" });
+    const types = await check(nodeTest, { ...files, "a.ts": "export type A = «1|2»;" });
     expect([barrel.verdict, types.verdict]).toEqual(["unjudged", "passed"]);
   });
 
@@ -377,16 +285,6 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(coverage?.uncompared).toEqual([{ path: "main.js", lines: [3] }]);
   });
 
-  it("end a test script that goes on after its tests", async () => {
-    const started = `[ ! -e ${variedFolder}/plan.json ] || grep -q '"variants":null' ${variedFolder}/plan.json`;
-    const { found } = await check(`node --test; ${started} || sleep 1000`, {
-      "package.json": '{ "private": true }',
-      "index.js": "exports.f = (is) => { «if (!is) throw 1;» return 1; };",
-      "a.test.js": 'const assert = require("assert");\nassert(require("./index.js").f(true));',
-    });
-    expect(found).toEqual(['regression: require("./index.js").f(false)']);
-  });
-
   it("compare what the code prints, apart from its results and from what tests print", async () => {
     const { findings } = await inNode(
       'export const load = (name) => { console.log("«loaded|read»", name); return 1; };',
@@ -433,53 +331,6 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(found).toEqual(["regression: lib.load()"]);
   });
 
-  it.each([
-    ["a result", "assert await shop.wait()"],
-    ["an error", "with self.assertRaises(TypeError): len(await shop.wait())"],
-  ])("go on after a Python test that awaits %s forever", async (_, line) => {
-    const { findings, crashes } = await inPython(
-      "import asyncio, sys\nasync def wait():\n" +
-        "    await asyncio.sleep(«0|99 * ('quorum_observe' in sys.modules)»)\n    return 1\n" +
-        "def one():\n    return «1|2»\n",
-      `    async def test_a(self):\n        ${line}\n` +
-        "    def test_b(self):\n        import time; time.sleep(0.5)\n        assert shop.one()\n",
-    );
-    expect(crashes).toBeUndefined();
-    expect(findings.map(({ after }) => after)).toContain("did not end in time");
-  });
-
-  it("accept a failure that a new row of an unedited test expects", async () => {
-    const { found } = await inPython(
-      "def size(text):\n    «if text == '': raise ValueError\n    »return len(text)\n",
-      "    def test_size(self):\n        assert shop.size('a') == 1\n" +
-        "    def test_refused(self):\n        for one in REFUSED:\n" +
-        "            with self.assertRaises(Exception):\n                shop.size(one)\n" +
-        "REFUSED = [None«, ''»]\n",
-    );
-    expect(found).toEqual([expect.stringMatching(/^asked: shop\.size/u)]);
-  });
-
-  it("name an error whose text cannot be made", async () => {
-    const { findings, crashes } = await inPython(
-      "class Odd(Exception):\n    def __str__(self):\n        return None\n" +
-        "def size(text):\n    «if text == '': raise Odd()\n    »return len(text)\n",
-      "    def test_size(self):\n        assert shop.size('a') == 1\n",
-    );
-    expect(crashes).toBeUndefined();
-    expect(findings.map(({ after }) => after)).toContain("throws Odd");
-  });
-
-  it("compare what Python code prints", async () => {
-    const { findings } = await inPython(
-      "import warnings\ndef load():\n    «print('loaded')|pass\n    pass»\n" +
-        "    warnings.warn('old')\n",
-      "    def test_load(self):\n        shop.load()\n",
-    );
-    expect(findings).toMatchObject([
-      { call: "shop.load()", before: 'prints "loaded\\n"', after: "prints nothing" },
-    ]);
-  });
-
   it("run code with dates in a time zone that has an offset, and say so", async () => {
     const { findings } = await inNode(
       "export const hourOf = (ms) => new Date(ms).get«|UTC»Hours();",
@@ -488,96 +339,20 @@ describe.skipIf(!isolates)(`varied tests${needsBubblewrap}`, { timeout: 180_000 
     expect(findings[0]?.setup).toContain("with TZ=America/New_York");
   });
 
-  it("skip a linter that an unknown script runs before the tests", async () => {
-    const { found } = await check("sh test.sh", {
-      "package.json": '{ "private": true }',
-      "test.sh": "node tools/node_modules/eslint.js && node --test a.test.js",
-      "tools/node_modules/eslint.js":
-        'process.exit(Number(require("fs").readFileSync("a.test.js").includes("quorum")));',
-      "index.js": "exports.f = (is) => { «if (!is) throw 1;» return 1; };",
-      "a.test.js": 'const assert = require("assert");\nassert(require("./index.js").f(true));',
-    });
-    expect(found).toEqual(['regression: require("./index.js").f(false)']);
-  });
-
-  it("give a turn to a test that names the change, behind tests that use up the time", async () => {
-    const slow = [1, 2, 3].map(
-      (n) =>
-        `    def test_a${n}(self):\n        import time; time.sleep(3.5 * ("_quorum" in globals()))\n`,
-    );
-    const { found } = await inPython(
-      "def initial(text):\n    return text[«:1|0»]\n",
-      `${slow.join("")}    def test_z(self):\n        assert shop.initial("ab") == "a"\n`,
-    );
-    expect(found).toEqual(['regression: shop.initial("")']);
-  });
-
-  it("compare a Python program that a test starts", async () => {
-    const { verdict, coverage } = await inPython(
-      "def main():\n    print(«2|1 + 1»)\n\nif __name__ == '__main__':\n    main()\n",
-      "    def test_main(self):\n        import subprocess, sys\n" +
-        "        assert subprocess.check_output([sys.executable, 'shop.py']) == b'2\\n'\n",
-    );
-    expect([verdict, coverage?.compared]).toEqual(["passed", 1]);
-  });
-
-  it("turn a declared switch that no test names, and rename the keys of data", async () => {
-    const { found } = await inPython(
-      "def total(n, exact=False):\n    «if exact: n = n[0]»\n    return n\n\n" +
-        "def initials(stock):\n    return [key«[:1]|[0]» for key in stock]\n",
-      "    def test_total(self):\n        assert shop.total(1) == 1\n" +
-        "    def test_initials(self):\n        assert shop.initials({'hat': 1}) == ['h']\n",
-    );
-    expect(found).toEqual([
-      expect.stringMatching(/^regression: shop\.initials\(\{"": \d\}\)$/u),
-      expect.stringMatching(/^regression: shop\.total\(\d, exact=True\)$/u),
-    ]);
-  });
-
-  it("work in Python, with mocks, enumerations, coroutines, hangs and refusals", async () => {
-    const { findings, found } = await inPython(
-      [
-        "import enum\nTier = enum.Enum('Tier', 'FREE PRO TEAM')",
-        "def fee(tier):\n    return «tier.value|{Tier.FREE: 1, Tier.PRO: 2}[tier]»",
-        "async def first(api):\n    return «(api.search() or [0])|api.search()»[0]",
-        "def wait(*, slowly=False):\n    «while slowly: pass»\n    return 1",
-        "def strict(n):\n    «if n < 0: raise ValueError('negative')»\n    return 1\n",
-      ].join("\n"),
-      [
-        "    def test_fee(self):\n        with self.subTest(): assert shop.fee(shop.Tier.FREE)",
-        "    async def test_first(self):\n        api = mock.Mock()",
-        "        api.search.return_value = [7]\n        assert await shop.first(api) == 7",
-        "    def test_wait(self):\n        self.assertTrue(shop.wait(slowly=False))",
-        "    def test_strict(self):\n        assert shop.strict(1) == 1",
-        "«    def test_new(self):\n        with self.assertRaises(ValueError):",
-        "            shop.strict(-1)»\n",
-      ].join("\n"),
-    );
-    expect(found).toEqual([
-      "asked: shop.strict(-1)",
-      "regression: await shop.first(api)",
-      "regression: shop.fee(Tier.TEAM)",
-      "regression: shop.wait(slowly=True)",
-    ]);
-    expect(findings.map(({ setup }) => setup)).toContain(
-      "# Based on the test at test_shop.py:8\napi = mock.Mock()\napi.search.return_value = []",
-    );
-  });
-});
-
-it.runIf(isolates)("shows the arguments of the turn of a loop whose result differs", async () => {
-  const { findings } = await inNode(
-    'export const name = (n) => (n === 77 ? «"old"|"new"» : "other");',
-    `test("names", () => {
+  it("show the arguments of the turn of a loop whose result differs", async () => {
+    const { findings } = await inNode(
+      'export const name = (n) => (n === 77 ? «"old"|"new"» : "other");',
+      `test("names", () => {
       [1, 2, 77].forEach((n) => {
         const found = lib.name(n);
         assert.ok(found);
       });
     });`,
-  );
-  const calls = findings.flatMap(({ call, similar = [] }) => [
-    call,
-    ...similar.map((one) => one.call),
-  ]);
-  expect(new Set(calls)).toEqual(new Set(["lib.name(77)"]));
+    );
+    const calls = findings.flatMap(({ call, similar = [] }) => [
+      call,
+      ...similar.map((one) => one.call),
+    ]);
+    expect(new Set(calls)).toEqual(new Set(["lib.name(77)"]));
+  });
 });
