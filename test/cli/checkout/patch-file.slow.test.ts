@@ -1,27 +1,55 @@
 // Patch files as git, diff, shells, editors and agents write them.
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, it } from "vitest";
+import { afterAll, expect, it } from "vitest";
+import { copyCommit } from "../../../src/adapters/git/git.ts";
+import { readTree } from "../../../src/adapters/git/trees.ts";
 import { readCandidates } from "../../../src/cli/checkout/candidates.ts";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
+import { applyPatchFile } from "../../../src/cli/checkout/patch-file.ts";
+import type { Entry, Tree } from "../../../src/core/tree.ts";
 import { changesBetween } from "../../../src/engine/tree/merge.ts";
-import { repositoryAfter } from "./repository.ts";
+import { repositoryAfter, runScript, start } from "./repository.ts";
 
 const [old, edited] = ["é\n\n1\n2\n", "é\n\n1\nnew\n2\n"];
 
 /** The file `x` at the top has the same text as `src/x`, so that a wrong path would apply too. */
+const history = (before: string) => String.raw`mkdir out src; printf '${old}' | tee x > src/x
+  ${before}
+  save second; git tag base; git clone -q --template= . out/old; sed -i '3{p;s/1/new/}' src/x`;
+const writing = (command: string) => `(${command}\n) > out/patch || true`;
+
+const filesBetween = (base: Tree, tree: Tree) =>
+  Object.fromEntries(
+    changesBetween(base, tree).map((own) => [own.path, own.entry?.content ?? null]),
+  );
+
+/** As a candidate of a vote. */
 async function read(command: string, before = "") {
-  const path = repositoryAfter(String.raw`mkdir out src; printf '${old}' | tee x > src/x; ${before}
-    save second; git tag base; git clone -q . out/old; sed -i '3{p;s/1/new/}' src/x
-    (${command}
-    ) > out/patch || true`);
+  const path = repositoryAfter(`${history(before)}\n${writing(command)}`);
   const found = await readCandidates(openCheckout(path), [join(path, "out/patch")], "base");
   const [one] = found.entrants;
-  const changes = one && "tree" in one ? changesBetween(found.base, one.tree) : [];
-  return {
-    ...found,
-    one,
-    files: Object.fromEntries(changes.map((own) => [own.path, own.entry?.content ?? null])),
-  };
+  return { ...found, one, files: one && "tree" in one ? filesBetween(found.base, one.tree) : {} };
+}
+
+const folder = mkdtempSync(join(tmpdir(), "quorum-patches-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+const [usual, copy] = [mkdtempSync(join(folder, "usual-")), join(folder, "copy")];
+const commit = runScript(usual, `${start}\n${history("")}; git rev-parse base`);
+await copyCommit(copy, usual, commit, { shallow: true });
+const known = new Map<string, Entry>();
+const base = await readTree(copy, commit, known);
+
+/** Only applies the patch, to a copy of the base that all tests share, which is much quicker. */
+async function apply(command: string) {
+  const path = mkdtempSync(join(folder, "own-"));
+  cpSync(usual, path, { recursive: true });
+  runScript(path, writing(command));
+  const applied = await applyPatchFile(copy, commit, join(path, "out/patch"));
+  if (!applied.ok) return applied.error;
+  const { id, lacks } = applied.value;
+  return { files: filesBetween(base, await readTree(copy, id, known)), lacks };
 }
 
 const quoting = `save "$(echo Fix; echo; git diff | sed s,src/,,g)"`;
@@ -54,7 +82,11 @@ it.each([
   "echo 'Here:'; echo '```diff'; git diff; echo '```'; echo '- It adds a line.'",
   String.raw`printf '*** Begin Patch\n*** Update File: src/x\n@@\n 1\n+new\n*** End Patch\n'`,
 ])("reads the output of %s", async (command) => {
-  const { one, files, unread } = await read(command);
+  expect(await apply(command)).toEqual({ files: { "src/x": edited }, lacks: [] });
+});
+
+it("reads a patch as a candidate", async () => {
+  const { one, files, unread } = await read("git diff");
   expect([one, files, unread]).toEqual([
     expect.not.objectContaining({ because: expect.anything() }),
     { "src/x": edited },
@@ -68,8 +100,11 @@ it.each([
   "save one; echo 3 > b; save two; echo 1 > b; save three; git format-patch base --stdout",
   "save fix; git clone -q . out/new; cd out; diff -ruN -x .git old new",
 ])("adds, moves and deletes files with %s", async (command) => {
-  const { files } = await read(`echo 5 > 'src/ü b'; mv a src/a; rm c; ${command}`);
-  expect(files).toEqual({ "src/x": edited, "src/ü b": "5\n", "src/a": "1\n", a: null, c: null });
+  const files = { "src/x": edited, "src/ü b": "5\n", "src/a": "1\n", a: null, c: null };
+  expect(await apply(`echo 5 > 'src/ü b'; mv a src/a; rm c; ${command}`)).toEqual({
+    files,
+    lacks: [],
+  });
 });
 
 it.each([
@@ -105,7 +140,7 @@ it.each([
   String.raw`--- x\n+++ x\n@@\n-1\n+a\nEOF`,
   String.raw`*** Update File: x\n@@\n-1\n+a\n\nThis fixes it.`,
 ])("takes the last line of %s for no part of it", async (text) => {
-  expect((await read(`printf -- '${text}'`)).files).toEqual({ x: "é\n\na\n2\n" });
+  expect(await apply(`printf -- '${text}'`)).toEqual({ files: { x: "é\n\na\n2\n" }, lacks: [] });
 });
 
 it("applies a binary file, or says that its content is missing", async () => {
@@ -126,7 +161,6 @@ it.each([
   ["diff -c x src/x", "no unified diff"],
   ["git diff; echo '```'; echo '@@ -1 +1 @@'", "name its file"],
   ["sed -i 1d x; git diff x | iconv -f cp437 -t utf8", "garbled characters"],
-  ["git diff | gzip -n", "compressed"],
   ["git diff | sed s,src/,lib/,g", "the base has no file lib/x"],
   ["git diff | sed 's/^ 1/1/'", "has lost its mark: 1"],
   [String.raw`printf -- '--- x\n+++ x\n@@ -1 +1,3 @@\n 1\n+a\nb\n'`, "has lost its mark: b"],
@@ -136,8 +170,12 @@ it.each([
   [String.raw`printf -- '--- /dev/null\n+++ y\n@@ -0,0 +1,2 @@\nb\nc\n'`, "has lost its mark: b"],
   ["truncate -s 600M out/patch", "larger than 32 MiB"],
 ])("names the cause for %s", async (command, cause) => {
-  expect(await read(command)).toMatchObject({
-    one: { because: expect.stringContaining(cause) },
+  expect(await apply(command)).toEqual({ because: expect.stringContaining(cause), isRead: false });
+});
+
+it("names a candidate that cannot be read, and the cause", async () => {
+  expect(await read("git diff | gzip -n")).toMatchObject({
+    one: { because: expect.stringContaining("compressed") },
     unread: [expect.any(String)],
   });
 });
