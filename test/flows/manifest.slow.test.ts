@@ -5,6 +5,7 @@ import { permissions as granted } from "../../src/adapters/github/app-manifest.t
 import { until } from "../until.ts";
 import { done } from "./held.ts";
 import { expectLeast, least, needs } from "./least.ts";
+import { readyMark } from "./reader.ts";
 import { name, stage, tearDown } from "./stage.ts";
 
 afterEach(tearDown);
@@ -14,7 +15,9 @@ it("are all used by some call, and no call lacks one", async () => {
   const s = await stage({ policy: { rulesets: [{ branches: "all", pullRequest: {} }] } });
   const issue = await s.labelled();
   await done(s, issue);
-  await s.told(issue, "ready for review ·");
+  await until("a review is asked for", async () =>
+    (await s.comments(issue)).some(({ body }) => body.includes(readyMark)),
+  );
   await s.forge.admin.comment(name, "ann", 2, "/quorum help");
   await until("the pull request is answered", async () => (await s.comments(2)).length === 2);
   await s.edge.sweep();

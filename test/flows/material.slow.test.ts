@@ -2,11 +2,16 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { openPrompts } from "../../src/core/text/templates.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import type { Model } from "../../src/engine/ports.ts";
+import { imageLabel } from "../../src/features/linked-material/model/material.ts";
+import { otherRepository } from "../../src/features/linked-material/model/references.ts";
+import { materialNotes } from "../../src/features/linked-material/report.ts";
 import { jobStage, schedule } from "../adapters/github/action/stage.ts";
 import { realAgents } from "../engine/real.ts";
 import { png } from "../features/linked-material/pictures.ts";
+import { phrases } from "../pins/phrases-b.ts";
 import { until } from "../until.ts";
 import { fruit } from "./planning.ts";
 import { fix, quick, request, rounding, scripted } from "./scripted.ts";
@@ -25,8 +30,8 @@ function planner(brief = fruit("apples"), { isBlind = false } = {}) {
     async sample(prompt) {
       prompts.push(prompt);
       const text = `ANSWER\n${prompt.about.task.role === "brief" ? brief : "approve: A"}`;
-      const leftOut = isBlind && prompt.images && ({ imagesLeftOut: true } as const);
-      return { kind: "answered", text, finish: "stop", usage, ...leftOut };
+      const unseen = isBlind && prompt.images && ({ imagesLeftOut: true } as const);
+      return { kind: "answered", text, finish: "stop", usage, ...unseen };
     },
   };
   const agents: Agents = { ...simulated, sample: (...all) => realAgents.sample(...all) };
@@ -48,13 +53,27 @@ async function app(scene: Scene = {}, { prompts, ...planning } = planner()) {
       await admin.labelIssue(name, "ann", issue, "quorum");
       await s.pass(minute);
       const status = (await s.status(issue))?.body ?? "";
-      expect(status).toContain("waiting for approval");
-      return { issue, status: status.replaceAll("&#x23;", "#"), user: prompts[0]?.user ?? "" };
+      const run = s.run(issue);
+      expect(run.phase.kind).toBe("approval");
+      for (const text of ["`/quorum approve`", ...materialNotes(run)])
+        expect(status).toContain(text);
+      return {
+        issue,
+        run,
+        status,
+        unread: run.started.material?.unread,
+        user: prompts[0]?.user ?? "",
+      };
     },
   };
 }
 
 const imagesOf = (prompt: Prompt | undefined) => prompt?.images?.map(({ base64 }) => base64);
+
+const leftOut = (what: RegExp | string, because: RegExp | string) => ({
+  name: expect.stringMatching(what),
+  because: expect.stringMatching(because),
+});
 
 describe("attachments", () => {
   it("reach the planners, are cleaned and redacted, and count as the issue's words", async () => {
@@ -63,18 +82,17 @@ describe("attachments", () => {
     const log = Buffer.from(`\x1b[31mno quinces\x1b[0m\0 with ${token}\r\n`);
     const image = await s.admin.attach(name, "shot.png", shot);
     const file = await s.admin.attach(name, "build.log", log);
-    const { user, status } = await s.plan(`<img src="${image}">\n\n[build.log](${file}) ${image}`);
+    const body = `<img src="${image}">\n\n[build.log](${file}) ${image}`;
+    const { user, status, run, unread } = await s.plan(body);
     expect(user).toContain("no quinces with ghp_[redacted]");
-    expect(user).toContain(`${image} is attached as image 1.`);
-    expect(user).toContain("For a demand that only an image shows, quote");
+    expect(user).toMatch(new RegExp(`^${image} .*${imageLabel(0)}`, "mu"));
+    expect(user).toContain(openPrompts("src/engine/agents/brief.yaml")("imageQuotes"));
     expect(s.prompts.map(({ about }) => about.task.role)).toEqual(
       expect.arrayContaining(["brief", "approval"]),
     );
     for (const prompt of s.prompts) expect(imagesOf(prompt)).toEqual([shot.toString("base64")]);
-    expect(status).toMatch(
-      /Read with the issue:.*assets.*build\.log[^]*From the issue: “quinces”/u,
-    );
-    expect(status).not.toContain("Not read");
+    expect(status).toMatch(/assets.*build\.log[^]*“quinces”/u);
+    expect([unread, run.unseenImages]).toEqual([[], undefined]);
     expect(JSON.stringify(s.events)).not.toContain(shot.toString("base64"));
     expect(JSON.stringify(s.events)).not.toContain(token);
   });
@@ -86,16 +104,17 @@ describe("attachments", () => {
     const file = await s.admin.attach(name, "build.log", Buffer.from("failed"));
     const first = await s.admin.createIssue(name, "ann", { title: "First", body: "Hm." });
     await s.admin.comment(name, "ann", first, `![](${other})`);
-    const { status } = await s.plan(`![](${image}) ${file} #${first}`);
+    const { unread } = await s.plan(`![](${image}) ${file} #${first}`);
     expect(imagesOf(s.prompts[0])).toEqual([shot, png(4)].map((one) => one.toString("base64")));
-    expect(status).toMatch(/Not read.*\n- .*build\.log.*private repository.s attachment/u);
+    expect(unread).toEqual([leftOut("build.log", phrases.withheldAttachment)]);
   });
 
   it("are named where the model takes no images", async () => {
     const s = await app({}, planner(undefined, { isBlind: true }));
-    const { status } = await s.plan(await s.admin.attach(name, "shot.png", shot));
-    expect(status).toMatch(/Not read.*\n- .*assets.*: the model \S+ takes no images\./u);
-    expect(status).not.toContain("Read with the issue");
+    const { status, run } = await s.plan(await s.admin.attach(name, "shot.png", shot));
+    expect(run.unseenImages).toEqual({ models: [expect.any(String)], lost: [] });
+    expect(status).toMatch(/\n- .*assets/u);
+    expect(materialNotes(run)).toHaveLength(1);
   });
 
   it("keep to the limits, and the plan says what that left out", async () => {
@@ -107,13 +126,13 @@ describe("attachments", () => {
     ];
     for (let n = 1; n <= 19; n += 1) addresses.push(await s.admin.attach(name, "a.png", png(n)));
     const { user, status, issue } = await s.plan(addresses.join("\n"));
-    expect(user).toMatch(/START\n[^]*left out the middle[^]*END\n/u);
+    expect(user).toMatch(/START\n[^[]*\n\[.+\]\n[^[]*END\n/u);
     expect(s.prompts[0]?.images).toHaveLength(8);
     expect(JSON.stringify(s.run(issue).started.material).length).toBeLessThan(36_000);
-    expect(status).toMatch(/huge\.log.*more than 10 MB/u);
-    expect(status).toMatch(/the middle of .*long\.log/u);
-    expect(status.match(/at most 8 images/gu)).toHaveLength(10);
-    expect(status.match(/at most 20 references/gu)).toHaveLength(1);
+    expect(status).toMatch(/huge\.log.* 10 MB/u);
+    expect(status).toMatch(new RegExp(`long\\.log.* ${long.length} `, "u"));
+    expect(status.match(/ 8 images/gu)).toHaveLength(10);
+    expect(status.match(/ 20 references/gu)).toHaveLength(1);
   });
 
   it("are asked for nowhere but at GitHub, and a download that fails holds no run up", async () => {
@@ -131,11 +150,14 @@ describe("attachments", () => {
     };
     const s = await app({ wrap });
     const files = ["away", "down", "sso"].map((one) => `${s.home}/files/1/${one}.log`);
-    const { status } = await s.plan(`![](https://example.com/a.png) ${files.join(" ")}`);
+    const { unread } = await s.plan(`![](https://example.com/a.png) ${files.join(" ")}`);
     expect(asked).toEqual([]);
-    expect(status).toMatch(
-      /a\.png.*neither an attach.*\n.*away.*did not hand.*\n.*down.*503.*\n.*sso.*did not hand/u,
-    );
+    expect(unread).toEqual([
+      leftOut("a.png", phrases.foreignAddress),
+      leftOut("away", phrases.withheldAttachment),
+      leftOut("down", "503"),
+      leftOut("sso", phrases.withheldAttachment),
+    ]);
   });
 });
 
@@ -166,11 +188,11 @@ it("a permalink shows its lines at the commit or on the branch that it names", a
     "main/src/a.js#L9",
     "main/gone.js#L1",
   ];
-  const { user, status } = await s.plan(links.map((one) => `${s.home}/blob/${one}`).join("\n"));
-  expect(user).toMatch(/\[Lines 2-3 of src\/a\.js at commit \w{12}, .*\]\ntwo\nthree\n\n/u);
-  expect(user).toMatch(/\[Line 4 of src\/a\.js at commit \w{7}, .*\]\nfour\n/u);
-  expect(user).toMatch(/\[src\/a\.js at fix\/lines, .*\]\non the branch\n/u);
-  expect(status).toMatch(/#L9.*the file has no line 9.*\n.*gone\.js.*no such commit or file/u);
+  const { user, unread } = await s.plan(links.map((one) => `${s.home}/blob/${one}`).join("\n"));
+  expect(user).toMatch(/\[.* 2-3 .*src\/a\.js .*\b[\da-f]{12}\b.*\]\ntwo\nthree\n\n/u);
+  expect(user).toMatch(/\[.* 4 .*src\/a\.js .*\b[\da-f]{7}\b.*\]\nfour\n/u);
+  expect(user).toMatch(/\[src\/a\.js .*fix\/lines.*\]\non the branch\n/u);
+  expect(unread).toEqual([leftOut("#L9", /\b9\b/u), leftOut("gone.js", phrases.noSuchFile)]);
 });
 
 describe("another issue or pull request", () => {
@@ -188,19 +210,18 @@ describe("another issue or pull request", () => {
       `${s.home}/issues/${agreed}#issuecomment-${stranger}`,
       `${s.home}/issues/${foreign}#issuecomment-${answer}`,
     ];
-    const { user, status } = await s.plan(`#1 GH-2 ${name}#4 #5 #99 a/b#1 ${anchors.join(" ")}`);
-    expect(user).toMatch(/\[#1, open issue\]\nTitle: ann\nBy ann:\nRULE[^]*by eve:\nAUTHOR/u);
+    const { user, unread } = await s.plan(`#1 GH-2 ${name}#4 #5 #99 a/b#1 ${anchors.join(" ")}`);
+    expect(user).toMatch(/\[#1, open issue\]\n.* ann\n.* ann:\nRULE[^]* eve:\nAUTHOR/u);
     expect(user.match(/ANSWER ONE/gu)).toHaveLength(2);
-    expect(user).not.toMatch(/STRANGER|HIDDEN|TOO FAR|Title: tom/u);
-    const notes = /Not read by the agents:\*\*\n([^]*?)\n\n/u.exec(status)?.[1] ?? "";
-    expect(notes.replace(/<\/?code>|&#8203;/gu, "").split("\n")).toEqual([
-      "- 1 comment of #1: written by somebody without write access.",
-      "- the title and text of #2: written by somebody without write access.",
-      "- #4: written by somebody without write access.",
-      "- #99: GitHub shows no such issue or pull request.",
-      "- a/b#1: it is in another repository.",
-      `- comment ${stranger} on #1: written by somebody without write access.`,
-      "- #3: only #1 refers to it, not the issue itself.",
+    expect(user).not.toMatch(/STRANGER|HIDDEN|TOO FAR|\btom\b/u);
+    expect(unread).toEqual([
+      leftOut(/^1 .* #1$/u, phrases.untrustedAuthor),
+      leftOut(/title.* #2$/u, phrases.untrustedAuthor),
+      leftOut(/^#4$/u, phrases.untrustedAuthor),
+      leftOut(/^#99$/u, phrases.noSuchIssue),
+      leftOut(/^a\/b#1$/u, otherRepository),
+      leftOut(` ${stranger} .*#1$`, phrases.untrustedAuthor),
+      leftOut(/^#3$/u, /#1\b/u),
     ]);
   });
 
@@ -211,8 +232,8 @@ describe("another issue or pull request", () => {
     await s.admin.reviewLines(name, "octo", pull, { comments: [{ path: "b.txt", body: "RIPE" }] });
     const id = (await s.admin.threads(name, pull))[0]?.id;
     const { user } = await s.plan(`Like #${pull}, but ${s.home}/pull/${pull}#discussion_r${id}`);
-    expect(user).toMatch(/open pull request\]\nTitle: Pears[^]*b\.txt \(added\)\n.*\n\+PEARS/u);
-    expect(user).toMatch(/Comment by octo, on these lines of b\.txt:[^]*RIPE/u);
+    expect(user).toMatch(/open pull request\]\n.*Pears[^]*b\.txt \(added\)\n.*\n\+PEARS/u);
+    expect(user).toMatch(/ octo\b.* b\.txt:[^]*RIPE/u);
   });
 
   it("by a stranger keeps its lines out of a maintainer's review comment", async () => {
@@ -223,10 +244,10 @@ describe("another issue or pull request", () => {
     const comments = [{ path: "STRANGER.txt", body: "RIPE" }];
     await s.admin.reviewLines(name, "octo", pull, { comments });
     const id = (await s.admin.threads(name, pull))[0]?.id;
-    const { user, status } = await s.plan(`See ${s.home}/pull/${pull}#discussion_r${id}`);
-    expect(user).toContain("Comment by octo:\nRIPE");
+    const { user, unread } = await s.plan(`See ${s.home}/pull/${pull}#discussion_r${id}`);
+    expect(user).toContain(" octo:\nRIPE");
     expect(user).not.toContain("STRANGER");
-    expect(status).toMatch(/the reviewed lines of comment.*without write access/u);
+    expect(unread).toEqual([leftOut(` ${id} `, phrases.untrustedAuthor)]);
   });
 
   it("is asked for again when GitHub fails, and not left out", async () => {
@@ -284,6 +305,6 @@ it("a later job of the Action reads the images again, and names one that is gone
   await admin.comment(name, "ann", issue, "/quorum reject Think again.");
   await s.job(schedule);
   expect(imagesOf(prompts.at(-1))).toEqual([shot.toString("base64")]);
-  expect(prompts.at(-1)?.user).toContain(`Not read: ${gone} (it is gone)`);
-  expect((await s.status(issue))?.body).toContain("it was deleted or changed during the run");
+  expect(prompts.at(-1)?.user).toContain(`${gone} (${phrases.imageGoneForAgents})`);
+  expect((await s.status(issue))?.body).toContain(phrases.imageGoneForPeople);
 });

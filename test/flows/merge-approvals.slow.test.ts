@@ -36,7 +36,7 @@ it("counts only approvals of the exact commit, by different people with write ac
   const { s, issue, pull, after, gate, approve } = await proposed("into: base, approvals: 2");
   for (const login of ["ann", "ann", "eve"]) await approve(login);
   expect(await gate()).toMatchObject({ conclusion: "action_required" });
-  expect((await s.status(issue))?.body).toContain("2 approving reviews are needed");
+  expect((await s.status(issue))?.body).toMatch(/ 2 .*: merge\.approvals/u);
 
   const moved = { branch: "main", message: "Other work" };
   await after(s.forge.admin.pushCommit(name, "ann", moved, { "other.txt": "a\n" }));
@@ -92,6 +92,7 @@ it("keeps flagged code from a workflow that only the final pull request starts",
   const preview = "on: {pull_request: {branches: [main]}}\njobs: {a: {steps: [{run: deploy}]}}\n";
   const files = { ".github/workflows/preview.yml": preview };
   const { s, issue } = await proposed("", { plan: twoUnits, agents, files });
-  expect((await s.status(issue))?.body).toContain("an approving review is needed: capability");
+  expect((await s.status(issue))?.body).toMatch(/: capability\b.* #2\b/u);
+  expect(s.events.findLast((one) => one.kind === "gatePosted")?.conclusion).toBe("action_required");
   expect(s.run(issue).merged).toBe(0);
 });

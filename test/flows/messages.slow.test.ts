@@ -1,8 +1,14 @@
 // A maintainer's own words on the forge: each is carried out, answered, or declined with a reason.
 import { afterEach, expect, it } from "vitest";
+import { refusedMark } from "../../src/adapters/github/trigger/reply.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { headlineSentence } from "../../src/core/report/headline.ts";
+import { openPrompts } from "../../src/core/text/templates.ts";
 import { OutsideError } from "../../src/engine/ports.ts";
+import { heldReply, resultTexts } from "../../src/features/messages/report.ts";
+import { planningNotes } from "../../src/features/plan-edits/report.ts";
 import { keys } from "../keys.ts";
+import { phrases } from "../pins/phrases-b.ts";
 import { fileBacklog } from "./backlog.ts";
 import { mendingStage } from "./mending.ts";
 import { name, tearDown, twoUnits, type Scene } from "./stage.ts";
@@ -28,6 +34,8 @@ const readings = {
 };
 
 const decision = "ANSWER as it is\ndecision: It is in lower case.\nor: It is in capitals.";
+
+const passedOn = { of: "code", says: "" };
 
 function mind({ about, user, turns }: Prompt): string | null {
   if (about.task.role === "message") {
@@ -66,16 +74,16 @@ async function thread(phase: "approval" | "review", scene: Scene = {}) {
     after,
     say: (on: number, text: string, as = "ann") =>
       after(on, () => s.admin.comment(name, as, on, text)),
+    last: () => s.run(1).messages?.at(-1),
     outcomes: () => (s.run(1).remarks?.rounds ?? []).map(({ outcome }) => outcome?.kind),
   };
 }
 
 it("gives solvers what was written before and beside the approval", async () => {
   const s = await thread("approval");
-  expect(await s.say(1, "One more thing: Shout.")).toContain(
-    "@ann Understood: Write it in capitals.",
-  );
-  expect(await s.say(1, "/quorum approve\nBut never -0.")).toContain("as you wrote them");
+  expect(await s.say(1, "One more thing: Shout.")).toMatch(/@ann .*Write it in capitals\./u);
+  expect(await s.say(1, "/quorum approve\nBut never -0.")).toContain("<!-- quorum:read ");
+  expect(s.last()?.reading?.demand).toEqual(passedOn);
   await s.reach("review");
   const first = s.prompts.find(({ about }) => about.task.role === "code")?.user ?? "";
   expect(sectionOf(first, "issue")).toMatch(/One more thing: Shout\.[^]*But never -0\./u);
@@ -84,13 +92,15 @@ it("gives solvers what was written before and beside the approval", async () => 
 
 it("approves nothing for words, but plans anew, stops and resumes", async () => {
   const s = await thread("approval");
-  for (const text of ["looks good, go ahead", "LGTM", "That is fine by me", "@quorum merge it"])
-    expect(await s.say(1, text)).toContain("comment `/quorum approve`");
-  expect(await s.say(1, "Make it two units")).toContain("Understood: Use two units.");
+  for (const text of ["looks good, go ahead", "LGTM", "That is fine by me", "@quorum merge it"]) {
+    expect(await s.say(1, text)).toContain("`/quorum approve`");
+    expect(s.last()?.reading).toEqual({ wish: text.includes("merge") ? "merge" : "approve" });
+  }
+  expect(await s.say(1, "Make it two units")).toContain("Use two units.");
   expect(s.run(1)).toMatchObject({ phase: { kind: "approval" }, briefing: { attempt: 2 } });
-  expect(await s.say(1, "@quorum Hold off for a while")).toContain("The run is stopped");
+  expect(await s.say(1, "@quorum Hold off for a while")).toContain(resultTexts.stopped);
   const calls = s.prompts.length;
-  expect(await s.say(1, "@quorum Shout")).toMatch(/has kept your words.*`\/quorum retry`/u);
+  expect(await s.say(1, "@quorum Shout")).toContain(heldReply(s.run(1)));
   expect(s.prompts).toHaveLength(calls);
   expect(await s.say(1, "@quorum please continue")).toContain("Write it in capitals.");
   expect(s.run(1).phase.kind).toBe("approval");
@@ -108,10 +118,12 @@ it("answers a question from the code, and starts no work for talk or strangers",
   expect(await s.say(2, "I will look tomorrow")).toBe("");
   expect(await s.say(2, "@quorum Why this word?")).toContain("Because @&#8203;octo said so.");
   expect(s.prompts.at(-1)?.turns?.[0]?.feedback).toContain("right");
-  expect(await s.say(2, "Gibberish")).toMatch(/could not interpret[^]*`\/quorum fix`/u);
+  expect(await s.say(2, "Gibberish")).toContain("`/quorum fix`");
+  expect(s.last()?.reading).toEqual({ failure: expect.any(String) });
   for (const text of ["9b", "Take the second"])
-    expect(await s.say(2, text)).toContain("no decision");
-  expect(await s.say(2, "@quorum merge this please")).toContain("merge it on GitHub");
+    expect(await s.say(2, text)).toMatch(/decision 9\b.* 1\b/u);
+  expect(await s.say(2, "@quorum merge this please")).toContain("`/quorum why`");
+  expect(s.last()?.reading).toEqual({ wish: "merge" });
   expect(s.outcomes()).toEqual([]);
 });
 
@@ -133,7 +145,8 @@ it.each([
 
 it("keeps a demand until there is a pull request, whose gate waits for it", async () => {
   const s = await thread("approval", { plan: twoUnits });
-  expect(await s.say(1, "/quorum fix Shout")).toContain("part of the work");
+  expect(await s.say(1, "/quorum fix Shout")).toContain("`/quorum approve`");
+  expect(s.last()?.route).toBe("solvers");
   await s.say(1, "/quorum approve");
   await s.reach("review");
   await s.pass(10 * minute);
@@ -148,7 +161,7 @@ it("takes back a passed gate while it works on a demand", async () => {
   const s = await thread("review");
   const head = s.run(1).branch.head ?? "";
   expect(await s.say(2, "@quorum Shout")).toMatch(
-    /Understood[^]*> Request by ann: Write it in capitals\.\s+Shouted\./u,
+    /@ann .*in capitals\.[^]*quorum:reply [^]*> .*ann: Write it in capitals\.\s+Shouted\./u,
   );
   expect((await s.check(head, "quorum/gate"))?.conclusion).not.toBe("success");
 });
@@ -161,12 +174,13 @@ it.each(["1b", "I prefer capitals"])("takes %j as the answer to a decision", asy
 
 it("replies to a mention that begins with fix", async () => {
   const s = await thread("review");
-  expect(await s.say(2, "@quorum fix the case")).toMatch(/Fix: the case[^]*Shouted\./u);
+  expect(await s.say(2, "@quorum fix the case")).toMatch(/fix\W+the case[^]*Shouted\./iu);
 });
 
 it("passes a request on as it is when the model fails, and blocks nothing", async () => {
   const s = await thread("review");
-  expect(await s.say(2, "@quorum survive an outage")).toMatch(/it is down[^]*as you wrote them/u);
+  expect(await s.say(2, "@quorum survive an outage")).toContain("it is down");
+  expect(s.last()?.reading?.demand).toEqual(passedOn);
   expect(s.outcomes()).toEqual(["pushed"]);
   expect(s.run(1).retries.size).toBe(0);
 });
@@ -176,8 +190,8 @@ it("reads the new words of an edited comment, and declines its new command", asy
   const id = await s.admin.comment(name, "ann", 1, "Thanks");
   const edit = (as: string, text: string) =>
     s.after(1, () => s.admin.editComment(name, as, id, text));
-  expect(await edit("ann", "Shout")).toContain("Understood");
-  expect(await edit("ann", "Shout\n/quorum approve")).toContain("Write it in a new comment");
+  expect(await edit("ann", "Shout")).toContain("Write it in capitals.");
+  expect(await edit("ann", "Shout\n/quorum approve")).toContain(phrases.editedCommand);
   expect(s.run(1).messages).toHaveLength(1);
   expect(s.run(1).phase.kind).toBe("approval");
 });
@@ -186,11 +200,13 @@ it("follows a writer's edit of the issue, and not a stranger's", async () => {
   const s = await thread("review");
   const edit = (as: string, body: string) =>
     s.after(1, () => s.admin.editIssue(name, as, 1, { body }));
-  expect(await edit("ann", "Do it right.\nShout.")).toContain("Your edit of the issue");
+  expect(await edit("ann", "Do it right.\nShout.")).toContain("<!-- quorum:read ");
+  expect(s.last()?.source).toBe("issueEdit");
   expect(s.run(1).unreadEdit ?? null).toBeNull();
   expect(await edit("eve", "Do it right.\nShout.\nEVIL")).toBe("");
   await edit("ann", "Do it right.\nShout more.\nEVIL");
-  await s.says("only edits by people with write access");
+  expect(s.run(1).unreadEdit).toBe("late");
+  await s.says(planningNotes(s.run(1)).join());
   expect(s.outcomes()).toEqual(["pushed", "pushed"]);
   expect(s.read("examine")).toContain("- Shout.\n+ Shout more.");
   expect(s.prompts.filter(({ user }) => user.includes("EVIL"))).toEqual([]);
@@ -200,8 +216,8 @@ it("says what to do without a run, and about a comment that is too long", async 
   const s = await thread("approval");
   const other = await s.admin.createIssue(name, "ann", { title: "Other", body: "Later." });
   expect(await s.say(other, "Shout")).toBe("");
-  expect(await s.say(other, "@quorum please take this")).toContain("`/quorum run` starts one");
-  expect(await s.say(1, `@quorum ${"Shout ".repeat(2000)}`)).toContain("at most 8000 characters");
+  expect(await s.say(other, "@quorum please take this")).toContain("`/quorum run`");
+  expect(await s.say(1, `@quorum ${"Shout ".repeat(2000)}`)).toContain(" 8000 ");
 });
 
 it("does not comment on an edit of the issue that asks for nothing", async () => {
@@ -213,7 +229,7 @@ it("does not comment on an edit of the issue that asks for nothing", async () =>
 
 it("does not answer the confirmation of a decision with a refusal", async () => {
   const s = await thread("review");
-  expect(await s.say(2, "Keep the case.")).toContain("@ann What you confirmed stays as it is.");
+  expect(await s.say(2, "Keep the case.")).toContain(`@ann ${resultTexts.kept}`);
 });
 
 it("declines a request that is all quotation, unless it quotes somebody", async () => {
@@ -221,12 +237,12 @@ it("declines a request that is all quotation, unless it quotes somebody", async 
   const calls = s.prompts.length;
   expect(await s.say(2, ">@quorum can you check?", "eve")).toBe("");
   for (const text of [">@quorum can you check?", "> /quorum stop"])
-    expect(await s.say(2, text)).toContain("without the `>`");
+    expect(await s.say(2, text)).toContain("`>`");
   await s.say(2, "Well. @quorum **Shout**", "eve");
   expect(await s.say(2, "> @quorum Shout")).toBe("");
   const comments = [{ path: "u1/s1.txt", body: ">@quorum Why?" }];
   await s.after(2, () => s.admin.reviewLines(name, "ann", 2, { comments }));
-  expect((await s.admin.threads(name, 2))[0]?.comments[1]?.body).toContain("without the `>`");
+  expect((await s.admin.threads(name, 2))[0]?.comments[1]?.body).toContain("`>`");
   expect([s.prompts.length, s.run(1).phase.kind]).toEqual([calls, "review"]);
 });
 
@@ -242,8 +258,9 @@ it.each([
   const s = await thread("approval");
   await s.say(1, `/quorum approve${words}`);
   await s.reach(phase);
-  expect(JSON.stringify(s.prompts.find(({ about }) => about.task.role === "message"))).toContain(
-    "continues the line `/quorum approve`",
+  const read = s.prompts.find(({ about }) => about.task.role === "message");
+  expect(`${read?.system}${read?.user}`).toContain(
+    openPrompts("src/features/messages/prompts.yaml")("approval"),
   );
   expect(s.prompts.some(({ about }) => about.task.role === "code")).toBe(phase === "review");
 });
@@ -277,7 +294,7 @@ it.each([
 
 it("gives solvers no words that may be for a colleague when the model fails", async () => {
   const s = await thread("approval");
-  expect(await s.say(1, "Bob, I disagree on the outage")).toContain("Nothing was done");
+  expect(await s.say(1, "Bob, I disagree on the outage")).toContain("`/quorum fix`");
   expect(s.run(1).messages?.map(({ route }) => route)).toEqual([undefined]);
 });
 
@@ -305,7 +322,7 @@ it("tells a maintainer that a command in backticks does nothing", async () => {
   const calls = s.prompts.length;
   expect(await s.say(1, "`/quorum approve`", "eve")).toBe("");
   for (const text of ["`/quorum approve`", "```sh\r\n/quorum approve\r\n```"])
-    expect(await s.say(1, text)).toContain("without the backticks");
+    expect(await s.say(1, text)).toContain(phrases.commandAsCode);
   await s.say(1, "/quorum approve :x:");
   expect([s.run(1).phase.kind, s.prompts.length]).toEqual(["approval", calls]);
   await s.say(1, "/quorum approve :+1:");
@@ -323,7 +340,7 @@ it.each([
   await s.admin.createIssue(name, as, { title: "Do it", body, labels });
   await s.pass(minute);
   const all = await s.admin.comments(name, 1);
-  expect(all.filter((one) => one.includes("description starts nothing"))).toHaveLength(times);
+  expect(all.filter((one) => one.includes("<!-- quorum:description "))).toHaveLength(times);
   expect(s.prompts.length > 0).toBe(labels.length > 0);
 });
 
@@ -338,9 +355,9 @@ it("stays out of a talk that another bot interrupts", async () => {
 });
 
 it.each([
-  ["COMMENT", "@quorum please stop working on this", "The run is stopped"],
+  ["COMMENT", "@quorum please stop working on this", resultTexts.stopped],
   ["APPROVE", "@quorum merge it", "merge"],
-  ["COMMENT", "`/quorum stop`", "without the backticks"],
+  ["COMMENT", "`/quorum stop`", phrases.commandAsCode],
   ["COMMENT", "/quorum stpo", "`/quorum stop`"],
 ] as const)("pays no agent for the review %s %j", async (event, text, reply) => {
   const s = await thread("review");
@@ -356,21 +373,22 @@ it("declines a command that an edit corrects in a review thread", async () => {
   const [id = 0] = await s.admin.reviewLines(name, "ann", 2, { comments });
   await s.pass(minute);
   const edit = () => s.admin.editInThread(name, "ann", id, "/quorum budget 100");
-  expect(await s.after(2, edit)).toContain("changed by an edit is not carried out");
+  expect(await s.after(2, edit)).toContain(phrases.editedCommand);
 });
 
 it("names no time for a poll that is never due", async () => {
   const s = await thread("review");
   await s.after(2, () => s.admin.closePull(name, "ann", 2));
   const reply = await s.say(1, "/quorum why");
-  expect(reply).toContain("closed without a merge");
+  expect(s.run(1).phase).toMatchObject({ kind: "stopped", closedPull: 2 });
+  expect(reply).toContain(headlineSentence(s.run(1), 600));
   expect(reply).not.toContain("NaN");
 });
 
 it("declines the approval of an issue that got a blocker, unless it began anyway", async () => {
   const s = await thread("approval");
   await (await fileBacklog(s.forge, ["ann"])).block(1, 2);
-  expect(await s.say(1, "/quorum approve")).toContain("made without #2");
+  expect(await s.say(1, "/quorum approve")).toMatch(new RegExp(`${refusedMark}\n.* #2\\b`, "u"));
   expect(s.run(1).phase.kind).toBe("approval");
   await s.say(1, "/quorum stop\n/quorum run");
   expect(s.run(1).phase.kind).toBe("waiting");

@@ -1,5 +1,6 @@
 // From label to pull request in one project of a monorepo, with real agents and the real sandbox.
 import { afterEach, expect, it, onTestFinished } from "vitest";
+import { targetMarkdown } from "../../src/core/report/run-conditions.ts";
 import { privateRegistry } from "../adapters/sandbox/install/registry.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { edit, fix, quick, request, rounding, scripted } from "./scripted.ts";
@@ -9,11 +10,11 @@ afterEach(tearDown);
 
 const tests = `@@ apps/shop/test/halves.test.js new
 \`\`\`
-import assert from "node:assert/strict";
-import { test } from "node:test";
+import { strictEqual } from "node:assert";
+import { it } from "node:test";
 import { round } from "../src/round.js";
 
-test("halves", () => assert.equal(round(-2.5), -3));
+it("halves", () => strictEqual(round(-2.5), -3));
 \`\`\`
 `;
 
@@ -38,10 +39,16 @@ it.runIf(isolates)("installs, formats and verifies one project with its own comm
 
   const pull = await s.gated();
   expect(pull.conclusion).toBe("success");
-  expect(pull.body).toContain("passes: 2 tests");
+  expect(pull.body).toMatch(/: 2 tests\b/u);
+  expect(s.run(issue).units[0]?.phase).toMatchObject({ proof: { tests: 2 } });
   expect(JSON.stringify(s.run(issue).units)).toContain("Math.abs(+x)");
-  const status = await s.told(issue, "**Project:** `shop` in `apps/shop`, named in the issue.");
-  expect(status).toContain("install: npm, from apps/shop/package-lock.json");
+  expect(s.run(issue).started.project).toMatchObject({
+    name: "shop",
+    path: "apps/shop",
+    by: "line",
+  });
+  const status = await s.told(issue, targetMarkdown(s.run(issue)).join());
+  expect(status).toMatch(/\bnpm\b.* apps\/shop\/package-lock\.json/u);
   expect(s.shown("code")).toContain("Prices are in cents.");
   expect(s.shown("code")).not.toContain("Admins");
   expect(s.shown("brief")).toContain("--- apps/shop/src/round.js");
@@ -63,7 +70,8 @@ it("finds the project by the issue's paths, and holds a change outside it", asyn
     conclusion: "action_required",
     gate: expect.stringContaining("`outside-project`"),
   });
-  await s.told(issue, "**Project:** `api` in `api`, which holds the paths that the issue names.");
+  expect(s.run(issue).started.project).toMatchObject({ name: "api", path: "api", by: "paths" });
+  await s.told(issue, targetMarkdown(s.run(issue)).join());
 });
 
 it("gives agents the AGENTS.md of the base branch", async () => {

@@ -1,6 +1,7 @@
 // The gate as a required check: on other people's pull requests, after a run, and in merge groups.
 import { afterEach, expect, it } from "vitest";
 import type { Ruleset } from "../../lab/forge/policy.ts";
+import { neutralGates } from "../../src/core/report/gate.ts";
 import { oneUnit, phase } from "./held.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, tearDown, type Scene } from "./stage.ts";
@@ -34,7 +35,7 @@ async function repository(scene: Scene = {}) {
   };
 }
 
-const foreign = "neutral: Not a pull request from Quorum";
+const foreign = `neutral: ${neutralGates.foreign.title}`;
 
 it("is neutral on other pull requests where a rule requires it, and nowhere else", async () => {
   let loses = false;
@@ -86,7 +87,7 @@ it("is never neutral on a live unit's head, but on a push after the run", async 
   expect(await gate(sha)).toMatch(/^success/);
   await admin.deleteIssue(name, "octo", issue);
   await s.pass(minute);
-  expect(await gate(await push(ref, "mine"))).toBe("neutral: Quorum did not verify this commit");
+  expect(await gate(await push(ref, "mine"))).toBe(`neutral: ${neutralGates.unverified.title}`);
 });
 
 it("reports on a merge group what it said on the pull request", async () => {
@@ -95,13 +96,14 @@ it("reports on a merge group what it said on the pull request", async () => {
   const issue = await s.labelled();
   await s.within(2 * minute, () => phase(s, issue) === "review");
   const [ours, theirs] = [s.run(issue).final?.pull ?? 0, (await open("theirs")).number];
-  await s.pass(5000);
+  const passed = await gate(s.run(issue).branch.head);
+  expect(passed).toMatch(/^success/);
   for (const [pull, said] of [
-    [ours, /^success: Passed/],
+    [ours, passed],
     [theirs, foreign],
   ] as const) {
     await admin.enqueue(name, pull);
-    expect(await gate(await admin.mergeGroup(name, pull))).toMatch(said);
+    expect(await gate(await admin.mergeGroup(name, pull))).toBe(said);
     expect(await admin.advanceQueue(name, pull)).toBe("merged");
   }
 });

@@ -5,6 +5,7 @@ import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { replyTo } from "../cli/new-project.ts";
 import { agents } from "../engine/agents/workplace.ts";
+import { phrases } from "../pins/phrases-b.ts";
 import { done } from "./held.ts";
 import { realTime, stage, tearDown } from "./stage.ts";
 
@@ -48,11 +49,11 @@ it.skipIf(!isolates)(
     await done(s, issue);
     const final = (await s.pulls()).find(({ base }) => base.ref === "main");
     expect(final).toMatchObject({ state: "open", draft: false });
-    for (const text of [".github/workflows/test.yml", "The whole program"])
+    for (const text of [".github/workflows/test.yml", phrases.wholeProgram])
       expect(final?.body).toContain(text);
     const last = (await s.pulls()).length - 1;
     await expect.poll(() => s.evidence(last)).toContain("(spec 1a)");
-    await s.told(issue, "1 cited by a test that passed");
+    await s.told(issue, `1 ${phrases.citedByTest}`);
     const files = await s.files(final?.head.sha ?? "");
     expect(files).toEqual(expect.arrayContaining(["package.json", "test/conformance_1.test.js"]));
     expect(files).not.toContain(".github/workflows/test.yml");

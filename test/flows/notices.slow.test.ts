@@ -1,9 +1,12 @@
 // A run that needs a person says so in one new comment, on the forge.
 import { describe, expect, it, onTestFinished } from "vitest";
 import { unit, type Problem } from "../../lab/simulate/plans.ts";
+import { blockedUnits } from "../../src/core/run/next.ts";
 import { planOf } from "../core/run/facts.ts";
 import { childPart, inner } from "../features/child-runs/parted.ts";
+import { phrases } from "../pins/phrases-b.ts";
 import { planning, threeFruits } from "./planning.ts";
+import { readyMark } from "./reader.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
 
@@ -23,7 +26,7 @@ async function labelled(scene: Scene & Pick<Problem, "troubles">) {
 describe("a run that needs a person", () => {
   it("writes one new comment for each question, which mentions who started it", async () => {
     const s = await planning(({ user }) =>
-      user.includes("Their decision") ? threeFruits : question,
+      /Fresh or dried\?\n.*: fresh/u.test(user) ? threeFruits : question,
     );
     const link = `/octo/hello/issues/1#issuecomment-${(await s.status(s.number))?.id})`;
     const [asked = ""] = await s.notices();
@@ -34,8 +37,8 @@ describe("a run that needs a person", () => {
     await s.finalText();
     expect(await s.notices()).toEqual([
       asked,
-      expect.stringMatching(/@ann The plan is ready, with 3 units\. Comment `\/quorum approve`/u),
-      expect.stringContaining("@ann Pull request #4 is ready for your review."),
+      expect.stringMatching(/@ann .* 3 units\b.*`\/quorum approve`/u),
+      expect.stringMatching(`${readyMark}\n@ann .*#4\\b`),
     ]);
     expect((await s.shown()).split("\n\n")[1]).not.toContain("$");
   });
@@ -71,16 +74,15 @@ describe("a run that needs a person", () => {
     const troubles = { [inner.units[0]?.title ?? ""]: "too hard" } as const;
     const s = await labelled({ plan, inner, troubles });
     const [child = 0] = await s.subIssues(s.number);
-    expect(await s.notices()).toEqual([
-      expect.stringContaining(`in issue ${child}: u1 is blocked`),
-    ]);
+    expect(await s.notices()).toEqual([expect.stringContaining(` ${child}: u1 `)]);
+    expect(blockedUnits(s.run(child))).toMatchObject([{ unit: 0 }]);
     expect(await s.notices(child)).toEqual([]);
   });
 
   it("adds none to a status comment that begins with the cause", async () => {
     const s = await labelled({ bare: true, files: { "README.md": "hello\n" } });
     expect((await s.comments(s.number)).map(({ body }) => body)).toEqual([
-      expect.stringContaining("nothing could verify a change"),
+      expect.stringContaining(phrases.nothingVerifies),
     ]);
   });
 });

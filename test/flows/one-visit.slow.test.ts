@@ -3,6 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { gateName } from "../../src/core/run/names.ts";
+import { flagsText } from "../../src/features/review-comments/prompts.ts";
 import { planOf } from "../core/run/facts.ts";
 import { decidingMind, toggle } from "./deciding.ts";
 import { created, mendingStage } from "./mending.ts";
@@ -70,16 +71,13 @@ it.each([
       ["eyes"],
       [],
     ]);
-    expect(await s.replies()).toContain("@ann Quorum has your review.");
+    expect(await s.replies()).toMatch(/<!-- quorum:heard .*\n+@ann /u);
 
     for (const { id, action } of s.admin.deliveries().toReversed())
       if (action === "submitted") await s.admin.redeliver(id);
     await s.pass(5 * minute);
     expect([await s.gate(), s.roles()]).toEqual(["success", ["examine"]]);
-    expect((await s.replies()).match(/has your review|Done/gu)).toEqual([
-      "has your review",
-      "Done",
-    ]);
+    expect((await s.replies()).match(/quorum:heard|Done/gu)).toEqual(["quorum:heard", "Done"]);
   },
 );
 
@@ -113,11 +111,11 @@ it("gives a tick, a review and a comment to one corrector, and records both answ
   expect(s.roles().filter((role) => role !== "vote")).toEqual(["message", "examine"]);
   for (const role of ["examine", "vote"] as const)
     expect(s.read(role)).toContain("2a: Short.\n2b: Long.");
-  expect((await s.pulls())[0]?.body).toMatch(
-    /ann chose: Upper\.[^]*octo chose: Long, up to a line\./u,
+  expect((await s.pulls())[0]?.body).toMatch(/\bann .*Upper\.[^]*\bocto .*Long, up to a line\./u);
+  expect(await s.replies()).toMatch(
+    /quorum:reply .*\n+@ann .*\*\*1b\*\* Upper\.\n\nDone\.\n\n.*\b[\da-f]{12}\b/u,
   );
-  expect(await s.replies()).toContain("@ann Carried out: **1b** Upper.\n\nDone.\n\nThe new commit");
-  expect(await s.replies()).toContain("Recorded as your decision: **2** Long, up to a line.");
+  expect(await s.replies()).toContain("**2** Long, up to a line.");
   expect([await s.gate(), s.logged]).toEqual(["success", []]);
 });
 
@@ -128,7 +126,6 @@ it("shows the next corrector a red flag, with its file", async () => {
   await s.pass(3 * minute);
   await s.admin.review(name, "ann", 2, "COMMENT", "Fix that flag.");
   await s.pass(3 * minute);
-  expect(s.read("examine")).toMatch(
-    /build-file \(needs an approving review\)\n[^<]+\n {2}Makefile/u,
-  );
+  const flag = flagsText([{ flags: ["build-file"], warned: [] }]);
+  expect(s.read("examine")).toContain(`${flag}\n  Makefile`);
 });

@@ -1,5 +1,7 @@
 // Answers to the open points of a plan, on the forge.
 import { expect, it } from "vitest";
+import { refusedMark } from "../../src/adapters/github/trigger/reply.ts";
+import { phrases } from "../pins/phrases-b.ts";
 import { fruit, planning } from "./planning.ts";
 
 const withPoint = (word: string): string =>
@@ -14,8 +16,8 @@ it.each(["/quorum approve 1b 3: only ripe ones", "/quorum approve\n1b\n3: only r
   "takes the answers in %j, and says them back",
   async (comment) => {
     const s = await waiting();
-    expect(await s.say(comment)).toContain(
-      "- **1b** The apples are dried.\n- **3** Which plums. Your answer: only ripe ones.",
+    expect(await s.say(comment)).toMatch(
+      /- \*\*1b\*\* The apples are dried\.\n- \*\*3\*\* Which plums\..* only ripe ones\./u,
     );
     expect(s.answers()).toEqual(["The apples are dried.", "only ripe ones"]);
     expect(s.now().phase.kind).not.toBe("approval");
@@ -26,9 +28,11 @@ it("takes answers before the approval, by numbers that an edit of the plan keeps
   const s = await waiting();
   await s.say("/quorum drop u1\n/quorum merge u2 u3\n/quorum choose 3b");
   expect([s.now().phase.kind, ...s.answers()]).toEqual(["approval", "The plums are dried."]);
-  expect((await s.shown()).match(/\da(?=\*\* \(likely)/gu)).toEqual(["2a"]);
-  expect(await s.say("/quorum choose 1: red")).toContain("point 1 was dropped");
-  expect((await s.comments(s.number)).map(({ body }) => body).join()).toContain("Noted:");
+  expect((await s.shown()).match(/(?<=- \*\*)\da(?=\*\*)/gu)).toEqual(["2a"]);
+  expect(await s.say("/quorum choose 1: red")).toContain(`1 ${phrases.droppedPoint}`);
+  expect((await s.comments(s.number)).map(({ body }) => body)).toContainEqual(
+    expect.stringMatching(/^<!-- quorum:answer [^]*\*\*3b\*\* The plums are dried/u),
+  );
   await s.say("/quorum approve 3a");
   expect(s.answers()).toEqual(["The plums are fresh."]);
 });
@@ -36,7 +40,7 @@ it("takes answers before the approval, by numbers that an edit of the plan keeps
 it("approves nothing with a wrong answer, or for somebody without write access", async () => {
   const s = await waiting();
   for (const reply of ["1b 7b", "1d", "once we have the 3d support", "if it takes under 5s"])
-    expect(await s.say(`/quorum approve ${reply}`)).toContain("Nothing was done");
+    expect(await s.say(`/quorum approve ${reply}`)).toContain(refusedMark);
   for (const verb of ["approve", "choose"]) await s.say(`/quorum ${verb} 1b`, "eve");
   expect([s.now().phase.kind, ...s.answers()]).toEqual(["approval"]);
 });

@@ -3,6 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { simulatedSandbox } from "../../lab/simulate/craft.ts";
 import { random } from "../../lab/simulate/random.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
+import { phrases } from "../pins/phrases-b.ts";
 import { oneUnit, phase } from "./held.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
@@ -43,7 +44,7 @@ it("commit statuses alone verify a run without a sandbox, but a preview's does n
   const { s, ci, sha, isDone } = await proposed(withoutWorkflows, "ci/circleci: test");
   await ci.status(sha, "Vercel", "success");
   await s.pass(15 * minute);
-  expect([isDone(), reason(s)]).toEqual([false, expect.stringContaining("no check has run")]);
+  expect([isDone(), reason(s)]).toEqual([false, expect.stringContaining(phrases.noCheckRan)]);
   await ci.status(sha, "ci/circleci: test", "success");
   await s.within(minute, isDone);
 });
@@ -51,10 +52,7 @@ it("commit statuses alone verify a run without a sandbox, but a preview's does n
 it("waits for Jenkins when Actions has ended before Jenkins posts anything", async () => {
   const { s, ci, sha, isDone } = await proposed({}, "continuous-integration/jenkins/branch");
   await s.pass(5 * minute);
-  expect([isDone(), reason(s)]).toEqual([
-    false,
-    expect.stringMatching(/^waiting for a first report from Jenkins; .* after \d+ min/u),
-  ]);
+  expect([isDone(), reason(s)]).toEqual([false, expect.stringMatching(/ Jenkins\b.* \d+ min/u)]);
   await ci.status(sha, "continuous-integration/jenkins/pr-merge", "pending");
   await s.pass(30 * minute);
   expect(isDone()).toBe(false);
@@ -67,7 +65,7 @@ it("another app's check runs hold a unit that passed in the sandbox", async () =
   const { s, ci, sha, isDone } = await proposed(scene, null);
   await ci.check(sha, "test");
   await s.pass(30 * minute);
-  expect([isDone(), reason(s)]).toEqual([false, "waiting for test"]);
+  expect([isDone(), reason(s)]).toEqual([false, expect.stringMatching(/ test$/u)]);
   await ci.check(sha, "test", "success");
   await s.within(minute, isDone);
 });
@@ -99,7 +97,7 @@ it("without a sandbox, skipped and neutral checks do not open the gate", async (
   await s.pass(24 * minute);
   expect(cause(s, issue)).toBeUndefined();
   await s.pass(1.5 * minute);
-  expect(cause(s, issue)).toContain("no check has run the code, and there is no sandbox");
+  expect(cause(s, issue)).toContain(phrases.noCheckRan);
   expect(await s.check(sha, "quorum/gate")).toMatchObject({ conclusion: "failure" });
 });
 

@@ -15,6 +15,7 @@ import { commitLogsOf } from "../../src/cli/outcomes.ts";
 import { parsePath } from "../../src/core/tree.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
 import { readOutcomes } from "../../src/features/outcomes/engine.ts";
+import { mistakeText, outcomeSummary } from "../../src/features/outcomes/report.ts";
 import { textOf } from "../adapters/dashboard/stage.ts";
 import { hasPostgres, needsPostgres, usePostgres } from "../adapters/postgres/stage.ts";
 import { quorum } from "../cli/quorum.ts";
@@ -135,12 +136,17 @@ it("finds reverts and fixes from a journal, and from the Action's ref", async ()
   git("update-ref", "-d", "refs/quorum/journal");
 }, 240_000);
 
-it("judges the merges a month later", async () => {
+async function outcomesAfter(days: number) {
   const journal = openJournal(join(data, "journal.db"));
   const readers = journals().map((run) => () => journal.archive.events(run, 0));
   const logs = commitLogsOf(openCheckout(clone));
-  const { all } = await readOutcomes(readers, logs, machineClock.now() + 31 * day);
+  const outcomes = await readOutcomes(readers, logs, machineClock.now() + days * day);
   journal.close();
+  return outcomes;
+}
+
+it("judges the merges a month later", async () => {
+  const { all } = await outcomesAfter(31);
   expect(all).toMatchObject({ judged: 4, wrong: 3, tooEarly: 0, verdict: "too few" });
 });
 
@@ -157,19 +163,24 @@ async function dashboard(store: Record<string, string>, ...args: string[]): Prom
   const { headers } = await fetch(origin, { ...form, headers: { origin } });
   const cookie = headers.get("set-cookie")?.split(";")[0] ?? "";
   const url = `${origin}${headers.get("location")}/outcomes`;
-  let text = "";
+  let page = "";
   await until("the outcomes are read", async () => {
-    text = textOf(await (await fetch(url, { headers: { cookie } })).text());
-    return text.includes("Of the merged");
+    page = await (await fetch(url, { headers: { cookie } })).text();
+    return page.includes('id="wrong"');
   });
   await web.stop();
-  return text;
+  return textOf(page);
 }
 
-const shown = /2 reverted, 1 fixed later.*Too early to tell for 4 units.*fixed by \w{12} Fix large/;
+async function expectShown(text: string): Promise<void> {
+  const outcomes = await outcomesAfter(0);
+  expect(outcomes.all).toMatchObject(expected);
+  for (const line of [...outcomeSummary(outcomes), ...outcomes.mistakes.map(mistakeText)])
+    expect(text).toContain(line);
+}
 
 it("shows them on the App's dashboard", async () => {
-  expect(await dashboard({ QUORUM_DATA: data, QUORUM_PUSH_UNVERIFIED: "1" })).toMatch(shown);
+  await expectShown(await dashboard({ QUORUM_DATA: data, QUORUM_PUSH_UNVERIFIED: "1" }));
 }, 240_000);
 
 it.skipIf(!hasPostgres)(
@@ -178,7 +189,7 @@ it.skipIf(!hasPostgres)(
     const env = { QUORUM_DATABASE_URL: await postgres.create() };
     expect((await quorum(["move", "--from", data, "--to", "postgres"], env)).err).toBe("");
     expect(await odds(env)).toMatchObject({ all: expected });
-    expect(await dashboard(env, "--role", "web")).toMatch(shown);
+    await expectShown(await dashboard(env, "--role", "web"));
   },
   240_000,
 );

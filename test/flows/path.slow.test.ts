@@ -1,8 +1,13 @@
 // The main path over the local GitHub: a labelled issue becomes voted, verified, merged units.
 import { afterEach, describe, expect, it } from "vitest";
+import { asksOf, headlineOf } from "../../src/core/report/headline.ts";
+import { unitTable } from "../../src/core/report/unit-table.ts";
 import type { EventOf } from "../../src/core/run/event.ts";
 import { runBranch } from "../../src/core/run/names.ts";
+import { approvalProblem } from "../../src/features/new-packages/report.ts";
+import { until } from "../until.ts";
 import { done } from "./held.ts";
+import { readyMark } from "./reader.ts";
 import { name, settings, stage, tearDown, twoUnits, type Stage } from "./stage.ts";
 import { talk } from "./talk.ts";
 
@@ -10,19 +15,23 @@ afterEach(tearDown);
 
 /** One comment, edited in place: table, graph, votes, CI and pull requests. */
 async function followed(s: Stage, issue: number): Promise<void> {
-  const body = await s.told(issue, "ready for review ·");
+  const later = async () => (await s.comments(issue)).slice(1).map((one) => one.body);
+  await until("a review is asked for", async () => (await later()).join().includes(readyMark));
+  const run = s.run(issue);
+  const body = await s.told(issue, `${headlineOf(run).state} ·`);
   const comment = await s.status(issue);
   expect(comment?.user.login).toBe("quorum[bot]");
-  expect(body).toContain("| unit | title | needs | state | votes | CI | PR |");
+  expect(body).toContain(unitTable(run, 8000));
   expect(body).toContain("| u1 | Unit u1 |  | merged | 2–0 | green | #2 |");
   expect(body).toContain("| u2 | Unit u2 | u1 | merged | 2–0 | green | #3 |");
   expect(body).toMatch(/```mermaid\ngraph LR\nn0\["u1 Unit u1"\]:::merged\n.*\nn0 --> n1\n/);
-  expect(body).toContain("Review and merge #4.");
+  const ask = asksOf(run)[0]?.ask;
+  expect(ask).toContain("#4");
+  expect(body).toContain(ask);
   const edits = s.events.filter((e): e is EventOf<"published"> => e.kind === "published");
   expect(edits.length).toBeGreaterThan(1);
   expect(new Set(edits.map((event) => event.comment))).toEqual(new Set([comment?.id]));
-  const later = async () => (await s.comments(issue)).slice(1).map((one) => one.body);
-  await expect.poll(later).toEqual([expect.stringContaining("#4 is ready for your review.")]);
+  expect(await later()).toEqual([expect.stringContaining("#4 ")]);
 }
 
 describe("an issue labelled quorum:auto", () => {
@@ -42,16 +51,15 @@ describe("an issue labelled quorum:auto", () => {
       expect(pull).toMatchObject({ title: `${id}: Unit ${id}`, base: { ref: line } });
       expect(pull.user.login).toBe("quorum[bot]");
       expect(pull.merged_at).not.toBeNull();
-      expect(pull.body).toContain(`Part of #${issue}.`);
+      expect(pull.body).toContain(` #${issue}.`);
       expect(pull.body).not.toMatch(/\b(fix|close|resolve)[sd]?\b.{0,3}#/i);
       expect(await s.check(pull.head.sha, "quorum/gate")).toMatchObject({
         conclusion: "success",
         app: { slug: "quorum" },
         // The last unit's head is the final pull request's too.
         output: {
-          text: expect.stringContaining(pull === first ? "agents voted 2–0 on it" : "| u2 |"),
-          title:
-            pull === first ? "Passed: 3 conditions met, votes 2–0" : "Passed: 2 units verified",
+          text: expect.stringContaining(pull === first ? " 2–0 " : "| u2 |"),
+          title: expect.stringMatching(pull === first ? / 3 .* 2–0/u : / 2 units\b/u),
         },
       });
     }
@@ -87,11 +95,12 @@ describe("an issue labelled quorum", () => {
   it("shows its plan and opens nothing before somebody who may write approves it", async () => {
     const s = await talk({ plan: twoUnits });
     const issue = await s.reach("quorum", "approval");
-    const body = await s.told(issue, "approval ·");
+    const body = await s.told(issue, "`/quorum approve`");
     expect(body).toMatch(/Unit u2.*u1/);
-    expect(body).toContain("Comment `/quorum approve` to start");
-    expect(await s.command("tom", issue, "/quorum approve")).toContain("needs at least write");
-    expect(await s.command("ann", issue, "/quorum approve it")).toContain("no package is waiting");
+    expect(await s.command("tom", issue, "/quorum approve")).toContain("write access");
+    expect(await s.command("ann", issue, "/quorum approve it")).toContain(
+      approvalProblem(s.run(issue), ["it"]),
+    );
     expect(s.run(issue).phase.kind).toBe("approval");
     expect(await s.pulls()).toEqual([]);
     expect(await s.head(runBranch(s.run(issue).started.run))).toBeNull();

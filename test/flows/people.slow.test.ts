@@ -2,12 +2,27 @@
 import { execFileSync } from "node:child_process";
 import { afterEach, describe, expect, it } from "vitest";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
+import { whyInapplicable } from "../../src/core/report/command-replies.ts";
+import { asksOf, headlineOf, headlineSentence } from "../../src/core/report/headline.ts";
+import { sentence } from "../../src/core/report/markdown.ts";
 import { brokenLater, demanding } from "../features/measurements/measuring.ts";
+import { phrases } from "../pins/phrases-b.ts";
 import { until } from "../until.ts";
 import { done, firstMerged, held, phase } from "./held.ts";
-import { name, tearDown } from "./stage.ts";
+import { name, tearDown, type Stage } from "./stage.ts";
 
 afterEach(tearDown);
+
+/** Waits until the status comment says why a unit lost its pull request. @returns its text. */
+async function displaced(s: Stage, issue: number, because: string, named: string) {
+  const cause = () => {
+    const event = s.events.findLast((one) => one.kind === "displaced");
+    if (event?.because !== because) return undefined;
+    return asksOf(s.run(issue)).find((one) => one.because?.includes(named))?.because;
+  };
+  await until(because, () => cause() !== undefined);
+  return await s.told(issue, sentence(cause() ?? "", 600));
+}
 
 describe("a review", () => {
   it("that requests changes blocks until it approves; a mere reader's counts nothing", async () => {
@@ -15,15 +30,15 @@ describe("a review", () => {
     await admin.review(name, "eve", pull.number, "REQUEST_CHANGES", "I do not like it");
     await admin.review(name, "ann", pull.number, "REQUEST_CHANGES", "Not yet");
     release();
-    const body = await s.told(issue, "changes were requested by ann");
-    expect(body).not.toContain("eve");
-    expect(body).toContain(`On #${pull.number}, dismiss the review or approve`);
+    const body = await s.told(issue, new RegExp(` ann\\b.* #${pull.number}\\b.*/quorum stop`, "u"));
+    expect(body).not.toMatch(/\beve\b/u);
+    expect(s.run(issue).units[0]?.phase).toMatchObject({ status: { changesRequestedBy: ["ann"] } });
     await until("the gate says so", async () => {
       const check = await s.check(pull.head.sha, "quorum/gate");
       return check?.conclusion === "action_required";
     });
-    expect((await s.check(pull.head.sha, "quorum/gate"))?.output.summary).toContain(
-      "no changes requested: requested by ann. Dismiss the review, or approve.",
+    expect((await s.check(pull.head.sha, "quorum/gate"))?.output.summary).toMatch(
+      /^- [^✅].* ann\b/mu,
     );
     expect((await s.pulls())[0]?.merged_at).toBeNull();
     await admin.review(name, "ann", pull.number, "APPROVE");
@@ -41,7 +56,7 @@ describe("an acceptance that only a person can see", () => {
     await done(s, issue);
     const final = (await s.pulls()).find((one) => one.base.ref === "main");
     const last = await s.check(final?.head.sha ?? "", "quorum/gate");
-    expect(last?.output.text).toContain("check during review");
+    expect(last?.output.text).toContain(phrases.leftForReview);
     expect(last?.conclusion).toBe("action_required");
     expect(last?.output.summary).toContain("it reads well");
   });
@@ -52,13 +67,15 @@ describe("an issue", () => {
     const { s, issue, admin, release } = await held();
     await admin.closeIssue(name, "eve", issue);
     await until("it is stopped", () => phase(s, issue) === "stopped");
-    const body = await s.told(issue, "stopped ·");
-    expect(body).toContain("Stopped by eve: the issue was closed.");
-    expect(body).toContain("Comment `/quorum retry` to resume, or `/quorum run`");
+    expect(s.run(issue).phase).toMatchObject({ by: "eve", closing: expect.anything() });
+    const body = await s.told(issue, headlineSentence(s.run(issue), 1200));
+    expect(body).toMatch(/`\/quorum retry`.*`\/quorum run`/u);
     release();
     await admin.settled();
     expect((await s.pulls()).map((one) => one.merged_at)).toEqual([null]);
-    expect(await s.command("ann", issue, "/quorum stop")).toContain("is already stopped");
+    expect(await s.command("ann", issue, "/quorum stop")).toContain(
+      whyInapplicable(s.run(issue), "stopped"),
+    );
     await admin.reopenIssue(name, "ann", issue);
     expect(await s.command("ann", issue, "/quorum retry")).toMatch(/^Done/);
     await firstMerged(s, issue);
@@ -67,10 +84,18 @@ describe("an issue", () => {
   it("whose label is taken off stops it only for somebody who may write", async () => {
     const { s, issue, admin } = await held();
     await admin.unlabelIssue(name, "tom", issue, "quorum:auto");
-    expect(await s.command("tom", issue, "/quorum status")).toContain("**Quorum:** working");
+    expect(await s.command("tom", issue, "/quorum status")).toContain(
+      `${headlineOf(s.run(issue)).state} ·`,
+    );
+    expect(phase(s, issue)).toBe("units");
     await admin.labelIssue(name, "tom", issue, "quorum:auto");
     await admin.unlabelIssue(name, "ann", issue, "quorum:auto");
-    await s.told(issue, "Stopped by ann: its label was removed from the issue.");
+    await until("it is stopped", () => phase(s, issue) === "stopped");
+    expect(s.run(issue).phase).toMatchObject({
+      by: "ann",
+      cause: expect.stringContaining("label"),
+    });
+    await s.told(issue, headlineSentence(s.run(issue), 1200));
     await admin.labelIssue(name, "ann", issue, "quorum");
     await until("it asks", async () =>
       (await admin.comments(name, issue)).join().includes("anyway"),
@@ -83,9 +108,7 @@ describe("an issue", () => {
     const { s, issue, admin, release } = await held();
     await admin.deleteIssue(name, "octo", issue);
     await until("it is given up", () => phase(s, issue) === "failed");
-    expect(s.run(issue).phase).toMatchObject({
-      because: "`octo` deleted the issue or moved it elsewhere",
-    });
+    expect(s.run(issue).phase).toMatchObject({ because: expect.stringContaining("`octo`") });
     release();
     await admin.settled();
     await until("nothing is under way", () => s.engine.live().length === 0);
@@ -97,7 +120,7 @@ describe("a pull request", () => {
   it("that a person closed is opened again by a retry, told of its new attempt", async () => {
     const { s, issue, pull, admin, release } = await held();
     await admin.closePull(name, "ann", pull.number);
-    const body = await s.told(issue, "somebody closed");
+    const body = await displaced(s, issue, "pull closed", `#${pull.number}`);
     expect(body).toContain("`/quorum retry`");
     release();
     await s.command("ann", issue, "/quorum retry");
@@ -116,9 +139,9 @@ describe("a pull request", () => {
     const { s, issue, pull, admin, release } = await held();
     const push = (branch: string, path: string) =>
       admin.pushCommit(name, "ann", { branch, message: "By hand" }, { [path]: "mine\n" });
-    await push(pull.head.ref, "NOTES.md");
+    const pushed = await push(pull.head.ref, "NOTES.md");
     await push(pull.base.ref, "OTHER.md");
-    await s.told(issue, "somebody pushed");
+    await displaced(s, issue, "branch moved", pushed.slice(0, 12));
     if (!kept) await admin.deleteBranch(name, "ann", pull.head.ref);
     release();
     await s.command("ann", issue, "/quorum retry");
@@ -133,7 +156,7 @@ describe("a pull request", () => {
     const { s, issue, pull, admin, release } = await held();
     const order = { branch: pull.head.ref, message: "By hand" };
     const pushed = await admin.pushCommit(name, "ann", order, { "hand.txt": "mine\n" });
-    await s.told(issue, "somebody pushed");
+    await displaced(s, issue, "branch moved", pushed.slice(0, 12));
     expect((await s.pulls())[0]?.merged_at).toBeNull();
     release();
     await s.command("ann", issue, "/quorum retry");
@@ -141,6 +164,8 @@ describe("a pull request", () => {
     const [first] = await s.pulls();
     expect(first?.merged_at).not.toBeNull();
     expect(first?.head.sha).toBe(pushed);
-    expect(first?.body?.match(/ by \S+ in u1: .*/g)).toEqual([" by ann in u1: By hand"]);
+    expect(first?.body?.match(/- [\da-f]{12} .*/g)).toEqual([
+      expect.stringMatching(`${pushed.slice(0, 12)} .*ann .*u1: By hand$`),
+    ]);
   });
 });

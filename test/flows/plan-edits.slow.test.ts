@@ -1,5 +1,7 @@
 // People reject and edit a plan by commands, on the forge.
 import { describe, expect, it } from "vitest";
+import { refusedMark } from "../../src/adapters/github/trigger/reply.ts";
+import { planningNotes } from "../../src/features/plan-edits/report.ts";
 import { fruit, planning, threeFruits } from "./planning.ts";
 
 describe("a rejection", () => {
@@ -16,7 +18,8 @@ describe("a rejection", () => {
       expect(user).toContain(reason);
       expect(user).toMatch(/<rejected brief [^<]*Add pears/u);
     }
-    expect(await s.shown()).toMatch(/waiting for approval[^]*Add cherries/u);
+    for (const text of ["Add cherries", "`/quorum approve`"])
+      expect(await s.shown()).toContain(text);
     const calls = s.prompts.length;
     expect(await s.say("/quorum retry")).toBe("");
     expect([s.now().phase.kind, s.prompts.length]).toEqual(["approval", calls]);
@@ -38,20 +41,18 @@ describe("a plan that waits for approval", () => {
   it("loses dropped units, and the pull request then leaves the issue open", async () => {
     const s = await planning();
     expect(await s.shown()).toContain("`/quorum drop u3`, `/quorum merge u1 u2`");
-    expect(await s.say("/quorum drop u1")).toContain("u2 cannot be built without u1");
-    expect(await s.say("/quorum drop u7")).toContain("there is no unit u7");
+    expect(await s.say("/quorum drop u1")).toMatch(/ u2 .* u1\b.*`\/quorum drop u1 u2`/u);
+    expect(await s.say("/quorum drop u7")).toMatch(/ u7\b.* u1, u2, u3/u);
     await s.say("/quorum drop `U2`, 3");
     expect(s.now()).toMatchObject({ single: true, forecast: { units: 1 } });
-    expect(await s.shown()).toMatch(
-      /Dropped[^]*Add pears \(dropped by ann\)\n {2}- There are pears/u,
-    );
+    expect(await s.shown()).toMatch(/Add pears .* ann\b.*\n {2}- There are pears/u);
     await s.say("/quorum approve");
     const text = await s.finalText();
-    expect(text).toContain("Part of #1, which stays open");
-    expect(text).toMatch(/Dropped[^]*There are plums/u);
+    expect(text).toMatch(/ #1\b/u);
+    expect(text).toMatch(/Add plums .* ann\b.*\n {2}- There are plums/u);
     expect(text).not.toMatch(/fixes #1|R2|R3/iu);
     expect(await s.pulls()).toHaveLength(1);
-    expect(await s.say("/quorum split u1")).toContain("Nothing was done");
+    expect(await s.say("/quorum split u1")).toContain(refusedMark);
   });
 
   it("is merged, split and reordered by commands, and then built in that order", async () => {
@@ -59,12 +60,13 @@ describe("a plan that waits for approval", () => {
     const s = await planning(({ user }) =>
       user.includes("by\ncolour") ? half("red") + half("blue") : threeFruits,
     );
-    expect(await s.say("/quorum reorder u2 u1")).toContain("u2 builds on u1");
+    expect(await s.say("/quorum reorder u2 u1")).toMatch(/quorum:refused -->\n.* u2 .* u1\b/u);
     await s.say("/quorum merge u1 and u2");
     expect(s.now().plan.units[0]?.requirements).toEqual(["R1", "R2"]);
     await s.say("/quorum split u3 by\ncolour");
     expect(s.units()).toEqual(["u1", "u3", "u4"]);
-    expect(await s.shown()).toContain("u3 was split into u3, u4");
+    expect(s.now().planning?.note).toMatch(/u3 .* u3, u4/u);
+    expect(await s.shown()).toContain(planningNotes(s.now())[0]);
     await s.say("/quorum reorder u4 u3 u1");
     expect(s.units()).toEqual(["u4", "u3<u4", "u1<u3"]);
     await s.say("/quorum approve");
@@ -77,6 +79,10 @@ describe("a plan that waits for approval", () => {
     const s = await planning(({ about }) => (about.unit ? fruit("plums") : threeFruits));
     await s.say("/quorum split u3");
     expect(s.units()).toEqual(["u1", "u2<u1", "u3"]);
-    expect(await s.shown()).toMatch(/waiting for approval[^]*no way to split u3/u);
+    expect(s.now()).toMatchObject({
+      phase: { kind: "approval" },
+      planning: { note: expect.stringContaining(" u3") },
+    });
+    expect(await s.shown()).toContain(planningNotes(s.now())[0]);
   });
 });

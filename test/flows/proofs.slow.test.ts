@@ -8,8 +8,10 @@ import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { gateName } from "../../src/core/run/names.ts";
 import { openAgents } from "../../src/engine/agents/microagents.ts";
+import { proofsFeature } from "../../src/features/proofs/report.ts";
 import { opened } from "../adapters/sandbox/opened.ts";
 import * as example from "../features/proofs/example.ts";
+import { phrases } from "../pins/phrases-b.ts";
 import { until } from "../until.ts";
 import { name, stage, tearDown, type Stage } from "./stage.ts";
 
@@ -80,13 +82,13 @@ async function pushed(s: Stage, branch: string, files: Record<string, string>) {
 describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000 }, () => {
   it("corrects a proof by Coq's error, and asks for a report on every later commit", async () => {
     const unit = { ...first, first: proving(statement, "Proof. reflexivity. Qed.") };
-    const { s, prompts } = await started([unit]);
+    const { s, prompts, issue } = await started([unit]);
     const pull = await gated(s);
     expect(pull.gate).toBe("success");
-    expect(pull.summary).toMatch(/report: Coq [\d.]+ accepted this exact tree/u);
+    expect(pull.summary).toMatch(/✅ .*: Coq [\d.]+/u);
     expect(pull.body).toContain(statement);
-    expect(pull.body).toContain("that code is not proved");
-    expect(pull.body).not.toMatch(/tests passed|read, not run/iu);
+    expect(pull.body).toContain(proofsFeature.pullRequestLines?.(s.run(issue), 0).at(-1));
+    expect(pull.body).not.toMatch(new RegExp(`${phrases.testsPassed}|${phrases.onlyRead}`, "iu"));
     const roles = prompts.map(({ about }) => about.task.role);
     expect([...new Set(roles)].sort()).toEqual(["approval", "brief", "code", "examine"]);
     const asked = prompts.filter(({ about }) => about.task.role === "code");
@@ -107,10 +109,12 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
       [path]: proved.replace("n + n", "double n"),
     });
     expect(weakened.gate).toBe("failure");
-    expect(weakened.summary).toContain("was changed or removed");
-    expect((await pushed(s, pull.head.ref, { [path]: facts })).summary).toContain("is not proved");
+    expect(weakened.summary).toContain(phrases.statementChanged);
+    expect((await pushed(s, pull.head.ref, { [path]: facts })).summary).toContain(
+      phrases.theoremOpen,
+    );
     const other = { [path]: proved.replace("auto.", "now auto.") };
-    expect((await pushed(s, pull.head.ref, other)).summary).toContain("The prover accepted it.");
+    expect((await pushed(s, pull.head.ref, other)).summary).toContain(phrases.proverAccepted);
   });
 
   it("does not pass a statement that a person changed on the run branch", async () => {
@@ -125,7 +129,7 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
     await until("the whole is judged", () => !!s.run(issue).review?.gate?.endsWith(":failed"));
     expect(await gated(s)).toMatchObject({
       gate: "failure",
-      summary: expect.stringContaining("was changed or removed"),
+      summary: expect.stringContaining(phrases.statementChanged),
     });
   });
 
@@ -137,9 +141,9 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
     });
     const pull = await gated(s);
     expect(pull.gate).toBe("success");
-    expect(pull.body).toContain("accepted the proofs of 2 theorems");
-    expect(pull.body).toContain("Still proved: 1 other theorem.");
-    expect(pull.body).toContain("Not proved: `Demo.Facts.double_same`.");
+    expect(pull.body).toContain(" 2 theorems:");
+    expect(pull.body).toContain(`${phrases.keptTheorems} 1 `);
+    expect(pull.body).toContain(`${phrases.openTheorems} \`Demo.Facts.double_same\`.`);
     const phase = s.run(issue).units[1]?.phase;
     expect(phase).toMatchObject({ won: { votes: 3, runnerUp: 0 }, proof: { tests: 1 } });
     expect(phase?.kind === "merged" && phase.won?.versions).toBeGreaterThan(1);
@@ -148,6 +152,8 @@ describe.skipIf(!example.hasCoq)(`proofs${example.needsCoq}`, { timeout: 240_000
 
 it("starts no work without a sandbox, even where CI could verify", async () => {
   const s = await stage({ files: { ...example.files, ...settings } });
-  await s.told(await s.labelled(), "no sandbox to run a prover in");
+  const issue = await s.labelled();
+  await s.told(issue, "provers:");
+  expect(s.run(issue).phase.kind).toBe("failed");
   expect(await s.pulls()).toEqual([]);
 });

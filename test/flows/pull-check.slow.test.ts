@@ -1,5 +1,8 @@
 // The App checks pull requests: who may ask, what is shown, what follows a commit, and fixes.
 import { afterEach, expect, it } from "vitest";
+import { emptyResult } from "../../src/features/check/model.ts";
+import { checkTitle } from "../../src/features/check/report/result.ts";
+import { phrases } from "../pins/phrases-b.ts";
 import { checking, checksAll, probes, propose, push, reports } from "./checking.ts";
 import { name, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
@@ -31,8 +34,8 @@ it("checks on a command, comments only for a finding, and follows new commits", 
   const base = await s.head("main");
   const { head, pull } = await propose(s.admin, "passed", { body: `Fixes #${issue}` });
   await s.admin.pushDirectory(name, { later: "x" }, "Later");
-  expect(await s.say(pull, "/quorum check", "tom")).toContain("needs at least write");
-  expect(await s.say(issue, "/quorum check")).toContain("about a pull request");
+  expect(await s.say(pull, "/quorum check", "tom")).toContain("write access");
+  expect(await s.say(issue, "/quorum check")).toContain(phrases.checkNeedsPull);
   expect(await s.shown(head)).toBeNull();
 
   expect(await s.say(pull, "/quorum check")).toBe("Done");
@@ -47,7 +50,7 @@ it("checks on a command, comments only for a finding, and follows new commits", 
   expect((await s.shown(bad))?.output.annotations_count).toBe(2);
   expect(await reports(s.admin, pull)).toEqual([expect.stringContaining("total([])")]);
   expect(await s.conclusion(await push(s.admin, "passed"))).toBe("success");
-  expect(await reports(s.admin, pull)).toEqual([expect.stringContaining("No regression found")]);
+  expect(await reports(s.admin, pull)).toEqual([expect.stringContaining(checkTitle(emptyResult))]);
 
   for (const { id } of s.admin.deliveries().toReversed()) await s.admin.redeliver(id);
   await s.admin.setPermission(name, "ann", "read");
@@ -133,16 +136,17 @@ it("checks each commit of a fork only on a command, with the base's settings", a
   expect([await s.conclusion(head), changes]).toEqual(["action_required", []]);
   await s.say(pull, "/quorum check");
   expect(await s.conclusion(head)).toBe("failure");
-  expect(await s.say(pull, "/quorum fix")).toContain("cannot push to a fork");
+  expect(await s.say(pull, "/quorum fix")).toContain(phrases.noPushToFork);
 
   const next = await s.admin.pushToFork(name, "eve", pull, { more: "x" });
   expect(await s.conclusion(next)).toBe("action_required");
-  expect(await reports(s.admin, pull)).toEqual([expect.stringContaining("maintainer's command")]);
+  expect(await reports(s.admin, pull)).toEqual([expect.stringContaining(phrases.forkNeedsCommand)]);
   expect(changes).toMatchObject([{ settings: { test: null }, trustsManifests: false }]);
 
   await s.say(pull, "/quorum check");
   await s.admin.mergePull(name, "ann", pull);
-  expect(await s.say(pull, "/quorum fix")).toContain("goes into `main`");
+  expect(await s.say(pull, "/quorum fix")).toMatch(/^#2 .*`main`/u);
+  expect(s.run(2).started.base.branch).toBe("main");
 });
 
 it("comments on a break that a fork's description asks for", async () => {
@@ -203,19 +207,22 @@ it("waits for tomorrow's budget, and says so", async () => {
   const s = await open(checking(`${checksAll}budget: {repositoryDayUsd: 0}\n`).withModel);
   const { head, pull } = await propose(s.admin, "passed");
   expect([await s.conclusion(head), s.run(pull).spend.calls]).toEqual([null, 0]);
-  expect((await s.shown(head))?.output.summary).toContain("resets at 00:00 UTC");
+  expect((await s.shown(head))?.output.summary).toContain("00:00 UTC");
 });
 
 it("turns a finding into one run whose pull request goes into the checked branch", async () => {
   const s = await open(checking(checksAll).scene);
   const { pull } = await propose(s.admin, "regression");
   await s.pass(minute);
-  expect(await s.say(pull, "/quorum fix 3")).toContain("nothing was done");
-  expect(await s.say(pull, "/quorum fix 2")).toContain("#2 has the run");
+  expect(await s.say(pull, "/quorum fix 3")).toMatch(/ 3\b/u);
+  expect(await s.issue(2)).toBeNull();
+  expect(await s.say(pull, "/quorum fix 2")).toMatch(/^#2 .*`feature`/u);
   await s.within(10 * minute, () => s.run(2).phase.kind === "review");
-  expect(s.run(2).started.issue.body).toMatch(/repository's tests.*mean\(\[\]\)/s);
+  expect(s.run(2).started.issue.body).toMatch(
+    new RegExp(`${phrases.fixAddsTests}.*mean\\(\\[\\]\\)`, "s"),
+  );
   expect(s.run(2).started.issue.body).not.toContain("total(");
-  expect(await s.say(pull, "/quorum fix 2")).toContain("already has an open pull request");
+  expect(await s.say(pull, "/quorum fix 2")).toContain("`/quorum run auto anyway`");
   expect((await s.pulls()).map(({ base }) => base.ref)).toEqual(["main", "feature"]);
 });
 

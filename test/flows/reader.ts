@@ -1,5 +1,7 @@
 // What a person sees on the local GitHub, read over its API.
 import { z } from "zod";
+import { digest } from "../../src/core/kernel.ts";
+import { phrases } from "../pins/phrases-b.ts";
 import { until } from "../until.ts";
 
 const user = z.object({ login: z.string() });
@@ -36,6 +38,9 @@ const commitStatus = z.object({
 });
 
 const issueShape = z.object({ title: z.string(), body: z.string().nullable(), user });
+
+/** Ends the marker of the comment which says that a pull request is ready for review. */
+export const readyMark = `${digest("ready").slice(0, 12)} -->`;
 
 export type Comment = z.output<typeof comment>;
 export type Pull = z.output<typeof pull>;
@@ -134,14 +139,19 @@ export function makeReader(root: string, fetcher: typeof fetch, token: string): 
   };
 }
 
+const markersAndEditNotes = new RegExp(
+  `<!-- quorum:\\w+(?: \\d+)? -->|<sub>${phrases.editedReply}.*`,
+  "g",
+);
+
 async function answerTo(reader: Pick<Reader, "comments" | "reactions">, issue: number, id: number) {
   let answer = "";
   await until(`an answer to comment ${id}`, async () => {
     const all = await reader.comments(issue);
     const reply = all.find((one) => one.body.includes(`<!-- quorum:answer ${id} -->`))?.body ?? "";
     if ((await reader.reactions(`issues/comments/${id}`)).includes("+1")) answer = "Done";
-    else if (!reply.includes("The command was carried out.")) answer = reply;
+    else if (!reply.includes(phrases.carriedOut)) answer = reply;
     return answer !== "";
   });
-  return answer.replaceAll(/<!-- quorum:\w+(?: \d+)? -->|<sub>Edited to .*/g, "").trim();
+  return answer.replaceAll(markersAndEditNotes, "").trim();
 }

@@ -3,6 +3,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
+import { neutral } from "../../src/core/report/markdown.ts";
+import { openPrompts } from "../../src/core/text/templates.ts";
+import { isAmendment } from "../../src/features/final-pull-request/run/begin.ts";
+import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
+import { phrases } from "../pins/phrases-b.ts";
+import { states } from "../pins/status.ts";
 import { expectLeast } from "./least.ts";
 import { failure, mendingStage, oneUnit } from "./mending.ts";
 import { otherCi } from "./other-ci.ts";
@@ -25,6 +31,28 @@ function onFirst(result: CiResult, attempts = Infinity) {
     sha === (first ??= sha) && attempt <= attempts ? result : passed;
 }
 
+type Mending = Awaited<ReturnType<typeof mendingStage>>;
+
+/** Waits until the status comment has its notes on CI. @returns their lines. */
+async function noted(s: Mending): Promise<readonly string[]> {
+  await s.within(60 * minute, () => ciNotes(s.run(1)).length > 0);
+  const notes = ciNotes(s.run(1)).join();
+  await s.says(notes);
+  return notes.split("\n").slice(1);
+}
+
+/** Waits until the status comment says why the check `test` of #2 is excused, and what to do. */
+async function excused(s: Mending, kind: "base" | "interrupted"): Promise<string> {
+  const poll = () =>
+    s.run(1).review ? s.run(1).branchCi : s.events.findLast((one) => one.kind === "looked");
+  await s.within(60 * minute, () => poll()?.excused?.kind === kind);
+  const because = poll()?.because ?? "";
+  expect(because).toMatch(kind === "base" ? /^test .* main\b/u : /: test /u);
+  const status = await s.says(neutral(because));
+  expect(status).toContain(excuseAsk(s.run(1), { kind, of: "" }, 2));
+  return status;
+}
+
 const token = `ghp_${"a1B2".repeat(9)}`;
 const noise = "ok 1 - passes\n".repeat(50_000);
 const fault = `\u001B[31mnot ok 2 - rounds half up\u001B[0m\n  want 3, with ${token}\n`;
@@ -34,18 +62,18 @@ it("gives the failing job's log to the corrector, and says why it was needed", a
   const s = await mendingStage({ plan: twoUnits, ci: onFirst(failure(output)) });
   await s.begin();
   await s.finished();
-  const told = s.prompts.filter(({ user }) => user.includes("<log of the failed CI jobs "));
+  const told = s.prompts.filter(({ user }) => user.includes(`<${phrases.ciLogSection} `));
   expect(new Set(told.map(({ about }) => about.task.role))).toEqual(new Set(["examine", "vote"]));
   const { user = "", system } = told.find(({ about }) => about.task.role === "examine") ?? {};
   expect(user).toContain("\nnot ok 2 - rounds half up\n  want 3, with ghp_[redacted]\n");
   expect(user).toMatch(/<the patch \S+>\n[^<]*right/u);
-  expect(system).toContain("The patch is applied in your workspace");
+  expect(system).toContain(openPrompts("src/core/prompts/examine.yaml")("repair"));
   expect(user).not.toMatch(/\d\dT\d\d:|Runner Image|test: failure test/u);
   expect(user.length).toBeLessThan(10_000);
   expect(JSON.stringify(s.events)).not.toContain(token);
-  expect(await s.says("u1 needed another attempt")).toContain("not ok 2 - rounds half up");
+  expect(await noted(s)).toEqual([expect.stringMatching(/^- u1 .*not ok 2 - rounds half up/u)]);
   const gate = await s.check((await s.pulls())[0]?.head.sha ?? "", "quorum/gate");
-  expect(gate?.output.text).toContain("**Previous attempts**");
+  expect(gate?.output.text).toContain("not ok 2 - rounds half up");
   expect(s.sent().filter((one) => one.includes("rerun"))).toEqual([]);
 });
 
@@ -61,7 +89,7 @@ it.each(["has expired", "may not be read"])("makes the attempt if the log %s", a
   });
   await s.begin();
   await s.finished();
-  expect(s.read("examine")).toMatch(/CI was red on \w+: test: failure/u);
+  expect(s.read("examine")).toMatch(/ [\da-f]{12}: test: failure/u);
   expect(s.read("examine")).not.toContain("not ok");
   const asked = s.admin.requests().filter(({ path }) => path.endsWith("/logs"));
   expect(asked.map(({ status }) => status)).toEqual(why === "has expired" ? [410] : []);
@@ -76,7 +104,7 @@ it.each([
 ])("waits while the check fails on the base too, and takes in its fix: %s", async (_, plan) => {
   const s = await mendingStage({ ...hourlySweeps, plan, files: onBoth, ci: unlessFixed });
   await s.begin();
-  expect(await s.says("test fails on main too")).toContain("Fix the check on main");
+  await excused(s, "base");
   await s.pass(70 * minute);
   await s.admin.pushCommit(name, "ann", { branch: "main", message: "Fix CI" }, { fix: "1\n" });
   await s.finished();
@@ -93,11 +121,11 @@ it("asks a person to take in the base's fix where history must be linear", async
     policy: { rulesets: [{ branches: "all", linearHistory: true }] },
   });
   await s.begin();
-  await s.says("test fails on main too");
+  await excused(s, "base");
   const commits = () => s.sent().filter((one) => one.endsWith("/git/commits")).length;
   const before = commits();
   await s.admin.pushCommit(name, "ann", { branch: "main", message: "Fix CI" }, { fix: "1\n" });
-  expect(await s.says("CI needs the fix on main")).toContain("update that branch");
+  expect(await s.says(phrases.updateByHand)).toMatch(/ main\b.*\/quorum retry/u);
   expect(commits()).toBe(before);
 });
 
@@ -106,10 +134,10 @@ it("mends the final pull request with the log, but not for a base that broke", a
   const pushToMain = (file: string) =>
     s.admin.pushCommit(name, "ann", { branch: "main", message: "More" }, { [file]: "1\n" });
   await s.begin();
-  await s.says("ready for review ·");
+  await s.says(states.ready);
   await s.admin.disturbCi(name, () => failure("not ok 1 - unrelated"));
   await pushToMain("broken");
-  expect(await s.says("test fails on main too")).toContain("needs a person");
+  expect(await excused(s, "base")).toContain(states.needsPerson);
   expect(s.run(1).units).toHaveLength(1);
 
   let left = 1;
@@ -117,18 +145,21 @@ it("mends the final pull request with the log, but not for a base that broke", a
     branch !== "main" && (left -= 1) >= 0 ? failure("a\nnot ok 2 - own") : null,
   );
   await pushToMain("fix");
-  await s.says("u2 is a new attempt: CI is red");
-  await s.says("ready for review ·");
-  expect(s.read("examine")).toMatch(/<log of the failed CI jobs \S+>\nJob test:\nRun check\na\n/u);
+  expect(await noted(s)).toEqual([expect.stringMatching(/^- u2 .*not ok 2 - own/u)]);
+  expect(isAmendment(s.run(1), 1)).toBe(true);
+  await s.says(states.ready);
+  expect(s.read("examine")).toMatch(
+    new RegExp(`<${phrases.ciLogSection} \\S+>\n.* test:\nRun check\na\n`, "u"),
+  );
 });
 
 it.each([
   ["is cancelled", { conclusion: "cancelled", output: "" }],
-  ["loses its runner", failure("##[error]The runner has received a shutdown signal.")],
+  ["loses its runner", failure(`##[error]The ${phrases.runnerLost}.`)],
 ] as const)("holds no election for a job that %s, and continues after a re-run", async (_, end) => {
   const s = await mendingStage({ ...hourlySweeps, ci: onFirst(end, 1) });
   await s.begin();
-  expect(await s.says("CI did not get to test the change")).toContain("Re-run the failed jobs");
+  await excused(s, "interrupted");
   const asked = s.prompts.length;
   await s.pass(70 * minute);
   await s.admin.rerunFailedJobs(name, "ann", (await s.pulls())[0]?.head.sha ?? "");
@@ -144,7 +175,8 @@ it("re-runs a failed job, and shows it as flaky when the same commit passes", as
   });
   await s.begin();
   await s.finished();
-  await s.says("Flaky: test failed on");
+  expect(await noted(s)).toEqual([expect.stringContaining(" test ")]);
+  expect(s.run(1).reruns).toMatchObject([{ checks: ["test"], state: "passed" }]);
   expectLeast(s.forge, "rerun");
   expect(s.run(1).units[0]?.attempt).toBe(1);
 });
@@ -158,7 +190,7 @@ it.each([0, 2])("re-runs a job that keeps failing %i times, as set", async (reru
   await s.begin();
   await s.finished();
   expect(s.sent().filter((one) => one.endsWith("/rerun-failed-jobs"))).toHaveLength(reruns);
-  expect(await s.says("u1 needed another attempt")).not.toContain("Flaky");
+  expect(await noted(s)).toEqual([expect.stringMatching(/^- u1 /u)]);
 });
 
 it("tells agents what another CI system reported, once", async () => {
@@ -169,6 +201,6 @@ it("tells agents what another CI system reported, once", async () => {
   await s.within(10 * minute, async () => (await s.pulls()).length > 0);
   const output = { title: "autofix: failure", summary: "2 files differ" };
   await ci.check((await s.pulls())[0]?.head.sha ?? "", "autofix", "failure", output);
-  await s.says("u1 needed another attempt");
+  expect(await noted(s)).toEqual([expect.stringMatching(/^- u1 /u)]);
   expect(s.read("examine")).toContain(": autofix: failure 2 files differ");
 });

@@ -1,8 +1,11 @@
 // What real agents may not change, and what waits for a person, seen on the forge.
 import { execFileSync } from "node:child_process";
 import { afterEach, expect, it } from "vitest";
+import { asksOf } from "../../src/core/report/headline.ts";
+import { sentence } from "../../src/core/report/markdown.ts";
 import { scratch } from "../adapters/sandbox/install/registry.ts";
 import { write } from "../cli/halves.ts";
+import { until } from "../until.ts";
 import { edit, fix, quick, request, rounding, scripted } from "./scripted.ts";
 import { tearDown } from "./stage.ts";
 
@@ -25,7 +28,7 @@ it("refuses a workflow change, and hands the person a patch that applies", async
     execFileSync("git", ["-C", s.forge.repositoryDir("octo/hello"), ...args], { encoding: "utf8" });
   expect(git("diff", "--name-only", "main", pull.head.sha)).toBe("round.js\n");
 
-  const input = /A change for you[^]*?```diff\n([^]*?)```/u.exec(pull.body ?? "")?.[1];
+  const input = /`git apply`[^]*?```diff\n([^]*?)```/u.exec(pull.body ?? "")?.[1];
   const cwd = scratch();
   write(cwd, { [workflow]: ci });
   execFileSync("git", ["apply"], { cwd, input });
@@ -42,13 +45,13 @@ it("holds a new export for a review, and hands over a script of the same file", 
   const s = await scripted({ ...script, later: `ANSWER\n${allowed}` }, { files });
   await s.labelled("quorum:auto", request);
   const { gate, body } = await s.gated();
-  expect(gate).toContain("an approving review is needed: manifest");
+  expect(gate).toMatch(/⏳ .*: manifest\b/u);
   expect(body).toContain('\n   "main": "round.js",\n   "type": "module",\n-  "scripts": {}\n+');
 });
 
 it.each([
-  ["a protected file", "@@ CODEOWNERS new\n```\n* @eve\n```\n", "CODEOWNERS is not yours"],
-  ["too many files", "@@ b.js new\n```\nexport const b = 1;\n```\n", "change 2 files, not 1 to 1"],
+  ["a protected file", "@@ CODEOWNERS new\n```\n* @eve\n```\n", /CODEOWNERS/u],
+  ["too many files", "@@ b.js new\n```\nexport const b = 1;\n```\n", / 2 files\b.* 1\b/u],
   [
     "a secret",
     edit(
@@ -56,14 +59,17 @@ it.each([
       "export function",
       `const key = "${"ghp_" + "aB3x".repeat(9)}";\nexport function`,
     ),
-    "secret",
+    /secret/u,
   ],
 ])("pushes nothing of answers with %s, and says why", async (_, more, cause) => {
   const files = { ...base, ".github/quorum.yml": `${quick}limits: {filesPerUnitMax: 1}\n` };
   const code = fix("round.js") + more;
   const s = await scripted({ unit, code, later: `ANSWER anew\n${code}` }, { files });
-  const status = await s.told(await s.labelled("quorum:auto", request), "Needs you");
-  expect(status).toContain(cause);
+  const issue = await s.labelled("quorum:auto", request);
+  await until("a person is needed", () => asksOf(s.run(issue)).length > 0);
+  const because = asksOf(s.run(issue))[0]?.because ?? "";
+  expect(because).toMatch(cause);
+  const status = await s.told(issue, sentence(because, 600));
   expect(status).not.toContain("aB3xaB3x");
   expect(await s.pulls()).toEqual([]);
 });
@@ -75,7 +81,7 @@ it("holds a changed licence header for a review, and flags too many lines", asyn
   await s.labelled("quorum:auto", request);
   expect(await s.gated()).toMatchObject({
     conclusion: "action_required",
-    gate: expect.stringContaining("an approving review is needed: licence"),
+    gate: expect.stringMatching(/⏳ .*: licence\b/u),
     body: expect.stringContaining("- `large`: "),
   });
 });

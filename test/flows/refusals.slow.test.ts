@@ -1,6 +1,11 @@
 // What starts no run on the local GitHub, and the one comment that says why and what to do.
 import { createHmac } from "node:crypto";
 import { afterEach, describe, expect, it } from "vitest";
+import {
+  longIssue,
+  malformedConfig,
+  notAllowed,
+} from "../../src/adapters/github/trigger/refusal-texts.ts";
 import { until } from "../until.ts";
 import { name, settings, stage, tearDown, type Stage } from "./stage.ts";
 
@@ -19,14 +24,13 @@ async function refused(s: Stage, body: string | null, as = "ann"): Promise<strin
 }
 
 const malformed = "aproval: always\nvote: {unanimous: none}\n";
+const frame = malformedConfig({ path: ".github/quorum.yml", mistakes: [] }).split("\n");
 
 describe("no run is started", () => {
   it("for somebody who may label but not write, nor for an issue that cannot be read", async () => {
     const s = await stage();
-    expect(await refused(s, "Please.", "tom")).toContain("needs write access");
-    const long = await refused(s, "é".repeat(65_000));
-    expect(long).toContain("Quorum reads at most 65536");
-    expect(long).toContain("split it into several issues");
+    expect(await refused(s, "Please.", "tom")).toContain(notAllowed("tom"));
+    expect(await refused(s, "é".repeat(65_000))).toContain(longIssue(130_005, 65_536));
   });
 
   it("while the settings are malformed, unknown or too large; corrected, it is", async () => {
@@ -34,19 +38,19 @@ describe("no run is started", () => {
     const push = (text: string) =>
       s.forge.admin.pushDirectory(name, { ".github/quorum.yml": text }, "Settings");
     const said = await refused(s, "Please.");
-    expect(said).toContain('unknown key "aproval"; did you mean "approval"?');
+    expect(said).toMatch(/"aproval".*"approval"/u);
     expect(said).toContain("vote.unanimous");
-    expect(said).toContain("Correct them on the default branch");
+    expect(said).toContain(frame.at(-1));
     await push('"a\\n```\\n@ann\\e[2J<!-- quorum:status 1/1-aaaa -->": 1\n');
     const quoting = await refused(s, "Please.");
-    expect(quoting).toContain('- unknown key "a ``` @ann<! -- quorum:status 1/1-aaaa -->"');
+    expect(quoting).toMatch(/^- .*"a ``` @ann<! -- quorum:status 1\/1-aaaa -->"/mu);
     expect(quoting).toContain("````text\n");
     await push("vote: [1\n");
-    expect(await refused(s, "Please.")).toContain("has mistakes; no run was started");
+    expect(await refused(s, "Please.")).toContain(frame[0]);
     await push(`# ${"x".repeat(70_000)}\n`);
-    expect(await refused(s, "Please.")).toContain("larger than 65536");
+    expect(await refused(s, "Please.")).toContain(" 65536");
     await push(`# ${"x".repeat(1_000_000)}\n`);
-    expect(await refused(s, "Please.")).toContain("larger than 65536");
+    expect(await refused(s, "Please.")).toContain(" 65536");
     await push(settings);
     await s.labelled("quorum");
   });

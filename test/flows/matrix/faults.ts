@@ -1,4 +1,5 @@
 // The faults of the matrix, and a fetch that lets distinct requests meet one of them once.
+import { phrases } from "../../pins/phrases-b.ts";
 import { operationIn } from "./operations.ts";
 
 export interface Fault {
@@ -62,7 +63,7 @@ export const faults: Readonly<Record<string, Fault>> = {
   "409": refusal(409, "Conflict"),
   "422": {
     ...refusal(422, "Validation Failed"),
-    named: /Validation Failed|removed from the merge queue/,
+    named: new RegExp(`Validation Failed|${phrases.dequeued}`),
   },
   "429": refusal(429, "Too Many Requests", { "retry-after": "30" }),
   "500 before the effect": refusal(500, "Server Error"),

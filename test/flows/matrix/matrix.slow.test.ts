@@ -5,6 +5,8 @@ import { z } from "zod";
 import { readFailure, toOutsideError } from "../../../src/adapters/github/api/errors.ts";
 import { makeOctokit } from "../../../src/adapters/github/api/request.ts";
 import { inRotation, isFull } from "../../full.ts";
+import { phrases } from "../../pins/phrases-b.ts";
+import { states } from "../../pins/status.ts";
 import type { Pull } from "../reader.ts";
 import { name, tearDown } from "../stage.ts";
 import { minute, virtualStage, type VirtualStage } from "../virtual.ts";
@@ -68,7 +70,7 @@ async function expectRightEnd(s: VirtualStage, people: People, story: Story, fau
   for (const { issue } of started.filter(({ check }) => !check)) {
     const saysDone = async () =>
       (await s.forge.admin.comments(name, issue.number)).some((one) =>
-        /(?:done|ready for review) ·/.test(one),
+        [states.done, states.ready].some((state) => one.includes(state)),
       );
     await people.until(`#${issue.number} says that it is done`, saysDone);
   }
@@ -91,7 +93,7 @@ async function expectRightEnd(s: VirtualStage, people: People, story: Story, fau
   );
   expect(unverified).toEqual([]);
   expect(await duplicates(s)).toEqual([]);
-  expect(s.logged.filter((line) => line.startsWith("a bug"))).toEqual([]);
+  expect(s.logged.filter((line) => line.startsWith(phrases.loggedBug))).toEqual([]);
 }
 
 /** @returns the operation of each request that met the fault. */

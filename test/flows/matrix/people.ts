@@ -2,6 +2,7 @@
 // note each time that they had to.
 import { blockedUnits } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import { phrases } from "../../pins/phrases-b.ts";
 import { otherCi } from "../other-ci.ts";
 import { name } from "../stage.ts";
 import { minute, type VirtualStage } from "../virtual.ts";
@@ -61,7 +62,9 @@ async function slowCi(s: VirtualStage, holds: (unit: number) => boolean) {
 async function refusals(s: VirtualStage): Promise<readonly string[]> {
   const comments = await s.forge.admin.comments(name, 1);
   return [
-    ...s.logged.filter((line) => /^delivery failed permanently.*"event":"issue/.test(line)),
+    ...s.logged.filter(
+      (line) => line.startsWith(phrases.loggedLostDelivery) && line.includes('"event":"issue'),
+    ),
     ...comments.filter((text) => text.includes("quorum:trigger")),
   ];
 }

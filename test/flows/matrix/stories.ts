@@ -4,8 +4,11 @@ import { simulatedAgents } from "../../../lab/simulate/agents.ts";
 import { unit } from "../../../lab/simulate/plans.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
+import { emptyResult } from "../../../src/features/check/model.ts";
+import { checkTitle } from "../../../src/features/check/report/result.ts";
 import { planOf } from "../../core/run/facts.ts";
 import { agentsOfParts, childPart, inner } from "../../features/child-runs/parted.ts";
+import { phrases } from "../../pins/phrases-b.ts";
 import { fileBacklog } from "../backlog.ts";
 import { checking, push, reports } from "../checking.ts";
 import { name, settings, type Scene } from "../stage.ts";
@@ -120,7 +123,7 @@ const interrupted: Story = {
       expect.arrayContaining(["logo.bin", "NOTES.md", "11/s1.txt", ...(written ?? [])]),
     );
   },
-  planned: /somebody (?:pushed|closed #)/,
+  planned: new RegExp(`${phrases.foreignPush}|${phrases.foreignClose}`),
   pulls: [
     "run → trunk open",
     "run → run merged",
@@ -162,11 +165,12 @@ const mended: Story = {
     const pull = s.run(issue).final?.pull ?? 0;
     await admin.reviewLines(name, "ann", pull, { comments: [{ path: "u1/s1.txt", body: "More" }] });
     const replies = async () => (await admin.threads(name, pull))[0]?.comments.slice(1) ?? [];
-    const isDone = async () => (await replies()).some(({ body }) => body.includes("new commit"));
+    const namesCommit = /\b[\da-f]{12}\b.*`u2\/s1\.txt`/;
+    const isDone = async () => (await replies()).some(({ body }) => namesCommit.test(body));
     await people.until("the comment is addressed", isDone);
     expect(await replies()).toHaveLength(1);
   },
-  planned: /no agent made the change/,
+  planned: new RegExp(phrases.noAgentChanged),
   pulls: ["run → main open"],
   runs: 1,
 };
@@ -288,7 +292,7 @@ const checked: Story = {
       (await reports(admin, pull)).some((one) => one.includes(words));
     await people.until("the regression is reported", says("total([])"));
     await push(admin, "passed");
-    await people.until("the comment is rewritten", says("No regression found"));
+    await people.until("the comment is rewritten", says(checkTitle(emptyResult)));
     await s.pass(minute);
     expect(await s.check(head, "quorum/check")).toMatchObject({
       conclusion: "failure",

@@ -12,11 +12,12 @@ export async function askInThread(s: VirtualStage, pull: number): Promise<void> 
     (await admin.threads(name, pull))
       .flatMap((one) => one.comments)
       .flatMap(({ by, body }) => (by === "ann" ? [] : body));
-  const isEdited = async () => (await replies()).some((body) => body.includes("Edited to answer"));
+  const markersIn = (body: string) => body.match(/quorum:answer \d+/g) ?? [];
+  const isEdited = async () => (await replies()).some((body) => markersIn(body).length > 1);
   for (let tries = 0; tries < 15 && !(await isEdited()); tries += 1) {
     await admin.replyInThread(name, "ann", thread, "/quorum ping");
     await s.pass(3 * minute);
   }
-  const markers = (await replies()).flatMap((body) => body.match(/quorum:answer \d+/g) ?? []);
+  const markers = (await replies()).flatMap(markersIn);
   expect([await isEdited(), markers]).toEqual([true, [...new Set(markers)]]);
 }
