@@ -5,7 +5,7 @@ import { faults, injector } from "../../../flows/matrix/faults.ts";
 import { operationIn, operationsInSource } from "../../../flows/matrix/operations.ts";
 import { name } from "../../../flows/stage.ts";
 import { minute } from "../../../flows/virtual.ts";
-import { jobStage, schedule } from "./stage.ts";
+import { jobStage, quickStage, schedule } from "./stage.ts";
 
 const ofStatuses = "action/commit-statuses.ts";
 const ofReactions = "GET /repos/{owner}/{repo}/issues/comments/{comment_id}/reactions";
@@ -57,7 +57,7 @@ it.each(passing)("a job's requests meet %s", async (_, fault) => {
 });
 
 it.each(passing)("a command with a person's thumb is answered after %s", async (_, fault) => {
-  const s = await jobStage({ readLagMs: fault.readLagMs ?? 0 });
+  const s = await quickStage({ readLagMs: fault.readLagMs ?? 0 });
   const faulty = injector(fault);
   await s.pass(minute);
   const issue = await s.labelled();
@@ -72,7 +72,7 @@ it.each(passing)("a command with a person's thumb is answered after %s", async (
 });
 
 it.each(passing)("a check's commit status meets %s", async (_, fault) => {
-  const s = await jobStage({ ...checking(checksAll).scene, readLagMs: fault.readLagMs ?? 0 });
+  const s = await quickStage({ ...checking(checksAll).scene, readLagMs: fault.readLagMs ?? 0 });
   const [faulty, wanted] = [injector(fault), operationsInSource((file) => file === ofStatuses)];
   const head = await push(s.admin, "passed");
   await s.pass(minute);
