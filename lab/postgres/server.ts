@@ -24,13 +24,15 @@ const [initdb] = places.flatMap((folder) => globSync(join(folder, "initdb")));
 /** The folder of initdb, pg_dump and the others; null if no server is installed. */
 export const postgresPrograms = initdb === undefined ? null : dirname(realpathSync(initdb));
 
+const password = randomBytes(12).toString("hex");
+/** The first server's new data as an archive. Unpacking it takes a tenth of the time of initdb. */
+let pristine: Buffer | undefined;
+
 /** @param more settings of the server, such as `fsync=off`. */
 export async function startPostgres(more: readonly string[] = []): Promise<PostgresServer> {
   if (postgresPrograms === null) throw new Error("Install PostgreSQL: apt install postgresql");
   const folder = mkdtempSync(join(tmpdir(), "quorum-postgres-"));
   const [data, secret] = [join(folder, "data"), join(folder, "password")];
-  const password = randomBytes(12).toString("hex");
-  writeFileSync(secret, password);
   const user = unprivileged();
   if (user) chownSync(folder, user.uid, user.gid);
   const env = { PGPASSWORD: password, LC_ALL: "C" };
@@ -40,7 +42,12 @@ export async function startPostgres(more: readonly string[] = []): Promise<Postg
   const settings = [`-h 127.0.0.1 -p ${port} -k ''`, "max_connections=200", ...more].join(" -c ");
   const start = () => run("pg_ctl", "-D", data, "-l", join(folder, "log"), "-o", settings, "start");
   const crash = () => run("pg_ctl", "-D", data, "-m", "immediate", "stop");
-  await run("initdb", data, "-Uquorum", "-EUTF8", "-Ascram-sha-256", "-N", "--pwfile", secret);
+  if (pristine) execFileSync("tar", ["-xf", "-"], { ...user, cwd: folder, input: pristine });
+  else {
+    writeFileSync(secret, password);
+    await run("initdb", data, "-Uquorum", "-EUTF8", "-Ascram-sha-256", "-N", "--pwfile", secret);
+    pristine = execFileSync("tar", ["-cf", "-", "data"], { cwd: folder, maxBuffer: Infinity });
+  }
   await start();
   return {
     port,
