@@ -201,7 +201,8 @@ it("shows a short plan for a hundred issues, with an estimate for all", async ()
   expect(one.status()).toContain("roughly $49.00");
 });
 
-it.each([12, 100])(
+// `npm run bench:backlog` works through 100.
+it.each([12, 30])(
   "works through %i issues despite crashes, an edit, a closed part and a moving base",
   async (issues) => {
     const { run, counts, faults } = await buildBacklog(issues, 1, syntax, terminalLog("error"));
