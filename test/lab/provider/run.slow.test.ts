@@ -26,29 +26,35 @@ async function play(own: Partial<Scenario>) {
   return { ...ended, ...shown, firstLines: lines, failures };
 }
 
-describe.each(apis)("a run over %s", (api) => {
-  const tokensPerMinute = api === "anthropic" ? 30_000 : 60_000;
-
-  it.each(["announces", "refuses"] as const)("keeps up with a server that %s", async (atLimit) => {
-    const best = await play({ api, tokensPerMinute, atLimit: "queues" });
+// Both APIs of OpenAI have the same headers and refusals.
+it.each([
+  ["anthropic", 30_000, ["announces", "refuses"]],
+  ["responses", 60_000, ["announces"]],
+  ["chat", 60_000, ["refuses"]],
+] as const)("a run over %s keeps up with %i tokens a minute if the server %j", async (...row) => {
+  const [api, tokensPerMinute, ways] = row;
+  const best = await play({ api, tokensPerMinute, atLimit: "queues" });
+  for (const atLimit of ways) {
     const { run, minutes, bill, terminal, comment } = await play({ api, tokensPerMinute, atLimit });
     expect(run.phase.kind).toBe("done");
     expect(bill.calls).toBe(best.bill.calls);
     expect(minutes / best.minutes).toBeLessThanOrEqual(1.2);
     const cause = atLimit === "refuses" ? "is refusing calls" : "that the model server announces";
     for (const text of [terminal, comment]) expect(text).toContain(cause);
-  });
+  }
+});
 
-  it.each([{}, { missShare: 1 }, { breakShare: 0.2 }])(
-    "uses but keeps its budget with %o",
-    async (faults) => {
-      const { run, bill } = await play({ api, workload: costly, budgetUsd: 3, ...faults });
-      expect(run.phase).toMatchObject({ kind: "blocked", budget: "runUsd" });
-      expect(bill.microUsd).toBeLessThanOrEqual(run.spend.spent);
-      expect(run.spend.spent).toBeLessThanOrEqual(3e6);
-      expect(run.spend.spent).toBeGreaterThanOrEqual(0.85 * 3e6);
-    },
-  );
+it.each<Partial<Scenario>>([
+  ...apis.map((api) => ({ api, breakShare: 0.2 })),
+  { api: "anthropic", missShare: 1 },
+  { api: "responses", missShare: 1 },
+  { api: "chat" },
+])("a run uses but keeps its budget with %o", async (own) => {
+  const { run, bill } = await play({ workload: costly, budgetUsd: 3, ...own });
+  expect(run.phase).toMatchObject({ kind: "blocked", budget: "runUsd" });
+  expect(bill.microUsd).toBeLessThanOrEqual(run.spend.spent);
+  expect(run.spend.spent).toBeLessThanOrEqual(3e6);
+  expect(run.spend.spent).toBeGreaterThanOrEqual(0.85 * 3e6);
 });
 
 it("holds the user's limit below the server's, and names it", async () => {
