@@ -71,13 +71,16 @@ describe.each(stories)("%s, whose process dies", (_name, story) => {
   }
 
   // A death loses the appends that are not flushed, and flushes and effects take virtual time. So
-  // a death before any call of one step leaves the same behind.
-  it("before any append, flush or outside effect, goes on to the same end", () => {
-    const calls = callsOf(["append", ...lasting]);
-    return expectSameEnd("before", [...new Map(calls.map((i) => [steps[i], i])).values()]);
+  // a death before any call of one step leaves the same behind. That is nearly what a death after
+  // the last flush or effect leaves, so each sequence of two calls is tried once.
+  it("before an append, flush or outside effect, goes on to the same end", () => {
+    const ofSteps = new Map(callsOf(["append", ...lasting]).map((i) => [steps[i], i]));
+    const pairAt = (i: number): string => `${whole.calls[i - 1]}, ${whole.calls[i]}`;
+    const ofPairs = new Map([...ofSteps.values()].map((i) => [pairAt(i), i]));
+    return expectSameEnd("before", [...ofPairs.values()]);
   });
 
-  // So does a death after an append, unless the dying process still writes something.
+  // A death after an append loses it too, unless the dying process still writes something.
   it("after any append, flush or outside effect, goes on to the same end", () => {
     const appends = callsOf(["append"]).filter((i) => written.has(i));
     return expectSameEnd("after", [...appends, ...callsOf(lasting)]);
