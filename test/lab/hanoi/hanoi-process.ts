@@ -8,7 +8,7 @@ const journal: Store & { close(): void } = openJournal(file);
 let appends = 0;
 
 const report = await runHanoi(
-  { disks: Number(disks), p: 0.9, k: 4, seed: 5 },
+  { disks: Number(disks), p: 0.99, k: 3, seed: 5 },
   {
     ...journal,
     append(run, seen, events) {
