@@ -83,10 +83,11 @@ export async function check(
   const example = assertion([exercise.example.call, exercise.example.expected]);
   const run = (lines: readonly string[]) => outcomesOf(exercise, after, lines, tools.sandbox);
   const hidden = await run([example, ...exercise.hidden.map(assertion)]);
+  const others = own.filter((line) => line !== example);
   return {
     key: voteKey(before, changes.value, tools.syntax),
     isRight: hidden.every(({ holds }) => holds),
-    seen: await run([example, ...own.filter((line) => line !== example)]),
+    seen: others.length > 0 ? await run([example, ...others]) : hidden.slice(0, 1),
   };
 }
 

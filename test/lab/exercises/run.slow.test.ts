@@ -87,7 +87,8 @@ const judge = modelOf(({ about: { task } }) => {
 
 describe("a whole run with short prompts", () => {
   const vote = { ...defaultConfig.vote, proposals: 1, replan: false };
-  const config = { ...defaultConfig, shortPrompts: true, vote };
+  const test = "node --test --experimental-test-isolation=none";
+  const config = { ...defaultConfig, test, shortPrompts: true, vote };
   const run = (name: string, bodies: readonly string[]) =>
     runExercise(
       digits,
