@@ -3,7 +3,7 @@ import { mkdirSync } from "node:fs";
 import { afterEach, describe, expect, it } from "vitest";
 import { readProcess } from "../../src/service/settings.ts";
 import { connect, hasPostgres, usePostgres } from "../adapters/postgres/stage.ts";
-import { quorum } from "../cli/quorum.ts";
+import { inProcess } from "../cli/in-process.ts";
 import { name, stage, started, tearDown } from "../cli/verbs/app.ts";
 import { copyRuns, fill, stores } from "../cli/verbs/sites.ts";
 import { until } from "../until.ts";
@@ -58,7 +58,7 @@ describe.each(stores)("on %s", (store) => {
     await until("a run has started", async () =>
       (await forge.admin.comments(name, issue)).join().includes("quorum:status"),
     );
-    const { out } = await quorum(["replay", "--check"], env);
+    const { out } = await inProcess(["replay", "--check"], env);
     const intact = out.match(/(?<=of run )\d\/\S+(?= is intact)/g);
     expect(intact).toEqual(["1/1-anew", "3/1-kept", "4/1-held", "5/1-ends"]);
     expect(out).toMatch(new RegExp(`5/1-ends is intact: .* last hash ${logged}\\.`));
@@ -79,7 +79,7 @@ it.runIf(hasPostgres)(
       until("it has joined", () => app.said().match(/joined as a worker/g)?.length === n);
     await forge.admin.labelIssue(name, "octo", issue, "quorum");
     await until("a run has started", async () => (await runs()) === 1);
-    const { out } = await quorum(["forget", "--repository", String(id)], env);
+    const { out } = await inProcess(["forget", "--repository", String(id)], env);
     expect(out).toMatch(/^Deleted 1 run /);
     await joins(2);
     await forge.admin.comment(name, "octo", issue, "/quorum stop");

@@ -10,6 +10,7 @@ import {
   usePostgres,
   workerIdOf,
 } from "../adapters/postgres/stage.ts";
+import { inProcess } from "../cli/in-process.ts";
 import { quorum } from "../cli/quorum.ts";
 import { name, stage, started, statusOf, tearDown } from "../cli/verbs/app.ts";
 import { until } from "../until.ts";
@@ -109,7 +110,7 @@ describe.skipIf(!hasPostgres)(`processes on one database${needsPostgres}`, () =>
     const { code, err } = await quorum(["start"], wrong);
     expect(code).toBe(1);
     expect(err).toContain("cannot be used: password authentication failed");
-    const doctor = await quorum(["doctor", "--for", "start"], wrong);
+    const doctor = await inProcess(["doctor", "--for", "start"], wrong);
     expect(doctor.out).toContain("password authentication failed");
   });
 });

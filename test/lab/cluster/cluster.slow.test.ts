@@ -1,6 +1,7 @@
 // A small cluster of real processes through a kill, a crash of the database and a partition.
 import { expect, it } from "vitest";
 import { hasPostgres, needsPostgres } from "../../adapters/postgres/stage.ts";
+import { inProcess } from "../../cli/in-process.ts";
 import { quorum } from "../../cli/quorum.ts";
 
 it.runIf(hasPostgres)(
@@ -20,6 +21,6 @@ it.runIf(hasPostgres)(
 );
 
 it("refuses to kill the only worker", async () => {
-  const { code, err } = await quorum(["cluster", "--workers", "1", "--kills", "1"]);
+  const { code, err } = await inProcess(["cluster", "--workers", "1", "--kills", "1"]);
   expect([code, err]).toEqual([2, expect.stringContaining("at least 2 workers")]);
 });

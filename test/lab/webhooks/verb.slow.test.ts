@@ -1,5 +1,6 @@
 // The benchmark of acknowledgements on a handful of deliveries: that it measures what it says.
 import { expect, it } from "vitest";
+import { inProcess } from "../../cli/in-process.ts";
 import { quorum } from "../../cli/quorum.ts";
 
 it("acknowledges and keeps every delivery while a run votes beside it", async () => {
@@ -41,7 +42,7 @@ it("acknowledges and keeps every delivery while a run votes beside it", async ()
 });
 
 it("refuses a rate that is none", async () => {
-  const { code, err } = await quorum(["webhooks", "--rate", "many"]);
+  const { code, err } = await inProcess(["webhooks", "--rate", "many"]);
   expect(code).toBe(2);
   expect(err).toContain('--rate must be a number from 1 to 5000; it is "many".');
 });
