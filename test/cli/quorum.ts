@@ -12,6 +12,9 @@ export interface Ended {
 
 const bin = join(top, "bin/quorum.js");
 
+/** Node's cache of compiled sources. */
+export const compiled = join(top, "node_modules/.cache/compiled");
+
 /** The variables that a process needs to start; no setting of whoever runs the tests gets in. */
 export const bare: Readonly<Record<string, string>> = {
   ...offline,
@@ -19,6 +22,8 @@ export const bare: Readonly<Record<string, string>> = {
   HOME: "/nonexistent",
   // With a random seed, an answer book now and then spoils enough samples to end a run.
   QUORUM_SEED: "7",
+  // The command sets this cache for its main thread only, and after any preloaded module.
+  NODE_COMPILE_CACHE: compiled,
 };
 
 export function open(
@@ -29,8 +34,7 @@ export function open(
   return spawn(process.execPath, [bin, ...args], {
     // The App would read the `.env` and the saved app of this checkout.
     cwd: cwd ?? (args.includes("start") ? import.meta.dirname : undefined),
-    // The command sets this cache for its main thread only.
-    env: { ...bare, NODE_COMPILE_CACHE: join(top, "node_modules/.cache/compiled"), ...env },
+    env: { ...bare, ...env },
     stdio: ["ignore", "pipe", "pipe"],
   });
 }

@@ -11,7 +11,7 @@ import { messagesIn, sendTo, type ToHost } from "../../../src/cli/container/chan
 import { digestOfContext, ownManifest } from "../../../src/cli/container/engine.ts";
 import { top } from "../../tidy/source.ts";
 import { committed, git, installed, issue, repository, write } from "../halves.ts";
-import { bare } from "../quorum.ts";
+import { bare, compiled } from "../quorum.ts";
 
 const podmanInfo = '{\n  "host": {"arch": "arm64", "security": {"rootless": true}}\n}';
 const ended = (code: number) => ({ kind: "ended", code });
@@ -32,6 +32,9 @@ function openMachine(engines: readonly string[] = ["podman"]) {
   for (const one of [bin, temporary]) fs.mkdirSync(one);
   repository(repo, committed);
   fs.writeFileSync(log, "");
+  // The container's home, in which the command would otherwise compile all its sources anew.
+  fs.mkdirSync(`${log}-home`);
+  fs.symlinkSync(compiled, `${log}-home/compiled`);
   fs.symlinkSync(execFileSync("which", ["git"], { encoding: "utf8" }).trim(), join(bin, "git"));
   const program = join(import.meta.dirname, "fake-engine.ts");
   const fake = `#!/bin/sh\nexec '${process.execPath}' '${program}' "$@"\n`;
