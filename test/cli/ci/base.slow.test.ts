@@ -1,12 +1,13 @@
 // The base that a check finds in each kind of CI job, from a server that allows only reading.
-import { globSync, statSync } from "node:fs";
+import { globSync, mkdtempSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, it } from "vitest";
+import { afterAll, expect, it } from "vitest";
 import { readSides } from "../../../src/cli/checkout/change.ts";
 import { openCheckout } from "../../../src/cli/checkout/checkout.ts";
 import { findBase } from "../../../src/cli/ci/base.ts";
 import { changesBetween } from "../../../src/engine/tree/merge.ts";
-import { repositoryAfter } from "../checkout/repository.ts";
+import { repositoryAfter, runScript, start } from "../checkout/repository.ts";
 import { git, write } from "../halves.ts";
 import {
   checkOut,
@@ -27,7 +28,11 @@ const history = `git tag fork; git checkout -qb work; echo 2 > a; save 'Edit a';
   git -c user.name=a -c user.email=a@b merge -qm Merge work; git update-ref ${merge} HEAD
   git checkout -q main; echo 1 > d; save 'Add d'`;
 
-const onGitHub = () => serve(repositoryAfter(history), "x-access-token");
+const served = mkdtempSync(join(tmpdir(), "quorum-served-"));
+afterAll(() => rmSync(served, { recursive: true }));
+runScript(served, `${start}\n${history}`);
+
+const onGitHub = () => serve(served, "x-access-token");
 const pullJob = (s: Server, body?: string) =>
   gitHubJob(s, "pull_request", merge, pullEvent(s, body));
 const withToken = (env: object) => ({ ...env, "INPUT_WORKFLOW-TOKEN": token });
@@ -73,7 +78,7 @@ it.each<[string, string, Readonly<Record<string, string>>, string]>([
   ],
   ["a branch", "work", { CI_COMMIT_BEFORE_SHA: "work^" }, "fork"],
 ])("on GitLab, finds the base of %s at depth 1", async (_, head, commits, base) => {
-  const s = await serve(repositoryAfter(history), "gitlab-ci-token");
+  const s = await serve(served, "gitlab-ci-token");
   const own = Object.entries(commits).map(([name, commit]) => [name, s.commit(commit)]);
   const env = { ...gitLabJob(s, head), CI_COMMIT_BRANCH: "work", ...Object.fromEntries(own) };
   const found = await read(checkOut(s, head), env);
