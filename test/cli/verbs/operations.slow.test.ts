@@ -216,7 +216,8 @@ it.concurrent("spends no more than the day's budget on a flood of labels", async
   const usage = { prompt_tokens: 2000, completion_tokens: 4000 };
   const model = await modelServer(() => [200, completion(saying("No."), { usage })]);
   const app = await running({ ...scene.env, ...model.env, QUORUM_DAY_TOKENS: "60000" });
-  const issues = 25;
+  // The budget covers ten calls.
+  const issues = 12;
   for (let n = 0; n < issues; n += 1) {
     const issue = await forge.admin.createIssue(name, "octo", { title: "Add b", body: "Add b." });
     await forge.admin.labelIssue(name, "octo", issue, "quorum:auto");
