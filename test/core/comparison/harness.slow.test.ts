@@ -7,11 +7,14 @@ import { readRows } from "../../../src/core/comparison/script-output.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { projectWith, treeOf } from "../../adapters/sandbox/job.ts";
 import { finished, isolates, opened } from "../../adapters/sandbox/opened.ts";
+import { withLessPatience } from "../../features/sharing.ts";
 import { quickGo } from "./quick-go.ts";
 
 let sandbox: OpenSandbox;
 
 const lacks = (tool: string): boolean => spawnSync("sh", ["-c", `command -v ${tool}`]).status !== 0;
+
+const endless = ["for (;;);", "[[0] * 999 for _ in iter(int, 1)]"];
 
 /** Runs the example import of the first file, then the statements, then the calls. */
 const runner =
@@ -22,7 +25,9 @@ const runner =
     assert(harness !== null, "the language has a harness");
     const script = harness.scriptOf([harness.setupExample, ...statements].join("\n"), calls);
     const job = { ...harness.job(tree, script), project: projectWith(tree), env };
-    const outcome = await sandbox.run({ ...job, limitMs: 150_000 });
+    const hangs = calls.some((call) => endless.includes(call));
+    const given = hangs ? withLessPatience(job, ".quorum-run.cjs") : job;
+    const outcome = await sandbox.run({ ...given, limitMs: 150_000 });
     const read = readRows(finished(outcome).output);
     return { ...read, rows: read.rows.map(({ input, result }) => `${input} → ${result}`) };
   };
