@@ -95,25 +95,6 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
     writeFileSync(path("two.json"), halves.twoUnits(halves.rightCode));
   });
 
-  it(
-    "by SIGTERM after its first solution leaves that on a branch, and resumes all the same",
-    async () => {
-      const args = line("interrupted with a solution");
-      const { code, out } = await ended(
-        args,
-        { TMPDIR: folder },
-        /solution \d: version/,
-        "SIGTERM",
-      );
-      expect([code, out]).toEqual([143, expect.stringContaining("It is an unverified draft.")]);
-      const [, copy = ""] = / fetch '(.+?)' /.exec(out) ?? [];
-      const [, branch = ""] = / merge (quorum\/\S+\.draft)$/m.exec(out) ?? [];
-      expect(halves.git(copy, "show", `${branch}:src/round.js`)).toContain(halves.rightCode);
-      expect((await quorum(args, { TMPDIR: folder })).code).toBe(0);
-    },
-    busyMs,
-  );
-
   // What was told last may not be in the journal yet: then it is found where it was done.
   it.each([
     ["push", "u1 committed as", "good.json", { opened: 1, merged: 0, finalOpened: 0 }],
@@ -169,7 +150,7 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
   });
 
   it(
-    "by Ctrl-C says where it is kept and how it resumes, and leaves no staged file behind",
+    "by Ctrl-C leaves its first solution on a branch and no staged file, and says how it resumes",
     async () => {
       const temporary = path("tmp");
       mkdirSync(temporary);
@@ -177,10 +158,13 @@ sandboxed(`a run that ended before its time${needsBubblewrap}`, () => {
       const { code, out, err } = await ended(
         args,
         { TMPDIR: temporary, QUORUM_SEED: "7" },
-        /u1 solution/,
+        /solution \d: version/,
         "SIGINT",
       );
-      expect(code).toBe(130);
+      expect([code, out]).toEqual([130, expect.stringContaining("It is an unverified draft.")]);
+      const [, copy = ""] = /git -C \S+ fetch (\S+)/.exec(out) ?? [];
+      const [, branch = ""] = / merge (quorum\/\S+\.draft)$/m.exec(out) ?? [];
+      expect(halves.git(copy, "show", `${branch}:src/round.js`)).toContain(halves.rightCode);
       const [, kept = ""] = /^the copy and the journal are kept in (.+)$/m.exec(out) ?? [];
       expect(err).toContain("Ending: saving work in progress.");
       expect(err).toContain(
