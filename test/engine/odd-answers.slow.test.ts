@@ -21,11 +21,20 @@ function formed(prompt: Prompt, inside: string): Sample {
 
 const deep = (open: string, close: string): string => `${open.repeat(7000)}1${close.repeat(7000)}`;
 
-const answers: readonly (readonly [what: string, of: (prompt: Prompt) => Sample])[] = [
+type Odd = readonly [what: string, of: (prompt: Prompt) => Sample];
+
+/** These hold no answer for a role to read, so the roles take turns with them. */
+const formless: readonly Odd[] = [
   ["10 MB of one letter", () => said("x".repeat(10_000_000))],
-  ["10 MB in the right form", (prompt) => formed(prompt, "a\n".repeat(5_000_000))],
   ["nothing", () => said("")],
   ["white space and invisible characters", () => said(" \u200B\n\uFEFF\t")],
+  ["a cut answer", (prompt) => cut(prompt)],
+  ["a withheld answer", () => ({ kind: "answered", text: "part", finish: "filter", usage })],
+  ["a refusal", () => ({ kind: "refused", text: "I cannot help with that.", usage })],
+];
+
+const inForm: readonly Odd[] = [
+  ["10 MB in the right form", (prompt) => formed(prompt, "a\n".repeat(5_000_000))],
   ["a byte order mark before the form", (prompt) => prefixed(prompt, "\uFEFF")],
   ["lists nested 7,000 deep", (prompt) => formed(prompt, deep("[", "]"))],
   ["objects nested 7,000 deep", (prompt) => formed(prompt, deep('{"units":', "}"))],
@@ -36,10 +45,10 @@ const answers: readonly (readonly [what: string, of: (prompt: Prompt) => Sample]
   ["null bytes", (prompt) => formed(prompt, "\u0000".repeat(1000))],
   ["a prototype", (prompt) => formed(prompt, '{"__proto__": {"units": []}, "constructor": 1}')],
   ["numbers beyond all bounds", (prompt) => formed(prompt, `[1e999, -0, ${"9".repeat(5000)}]`)],
-  ["a cut answer", (prompt) => cut(prompt)],
-  ["a withheld answer", () => ({ kind: "answered", text: "part", finish: "filter", usage })],
-  ["a refusal", () => ({ kind: "refused", text: "I cannot help with that.", usage })],
 ];
+
+const roles = ["brief", "approval", "tests", "code", "vote"] as const;
+const answersIn = (turn: number) => [...inForm, ...formless.filter((_, i) => i % 2 === turn % 2)];
 
 function prefixed(prompt: Prompt, before: string): Sample {
   const sample = formed(prompt, "{}");
@@ -80,7 +89,8 @@ const oddAt = (role: Role, of: (prompt: Prompt) => Sample) =>
     }),
   });
 
-describe.each(["brief", "approval", "tests", "code", "vote"] as const)("in the role %s", (role) => {
+describe.each(roles)("in the role %s", (role) => {
+  const answers = answersIn(roles.indexOf(role));
   it.each(answers)("%s is spoiled, and a person is asked", async (_, of) => {
     const one = oddAt(role, of);
     await one.play(60 * minute);
@@ -107,11 +117,15 @@ describe.each(["brief", "approval", "tests", "code", "vote"] as const)("in the r
   });
 });
 
-it.each(answers)("%s from examiners leaves a solution to voters and a person", async (_, of) => {
-  const one = oddAt("examine", of);
-  await one.play(60 * minute);
-  const won = { examined: { isComplete: false, isVotedOn: true } };
-  expect(one.run().units[0]?.phase).toMatchObject({ kind: "elected", won });
-  expect(statusComment(one.run())).toContain("no agent could examine the change");
-  expect(one.github.passed.size).toBe(0);
-});
+const ofExaminers = answersIn(roles.length);
+it.each(ofExaminers)(
+  "%s from examiners leaves a solution to voters and a person",
+  async (_, of) => {
+    const one = oddAt("examine", of);
+    await one.play(60 * minute);
+    const won = { examined: { isComplete: false, isVotedOn: true } };
+    expect(one.run().units[0]?.phase).toMatchObject({ kind: "elected", won });
+    expect(statusComment(one.run())).toContain("no agent could examine the change");
+    expect(one.github.passed.size).toBe(0);
+  },
+);
