@@ -14,6 +14,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { isDeepStrictEqual } from "node:util";
 import { afterAll, describe, expect, it } from "vitest";
 import { openJournal } from "../../../src/adapters/sqlite/journal.ts";
 import { openReader } from "../../../src/adapters/sqlite/reader.ts";
@@ -31,6 +32,10 @@ function readAll(file: string) {
     reader.close();
   }
 }
+
+/** `toEqual` takes seconds for so many events. */
+const expectFacts = (events: readonly unknown[], count: number): void =>
+  expect(isDeepStrictEqual(events, facts(0, count)), `the first ${count} facts`).toBe(true);
 
 /** Every file of the folder with the digest of its bytes. */
 const digests = () =>
@@ -53,12 +58,14 @@ describe("a reader", () => {
         if (n % 5 === 4) await journal.flush();
       }
       const before = digests();
-      expect(readAll(file)).toEqual({ runs: [run], events: facts(0, seen) });
+      const { runs, events } = readAll(file);
+      expect(runs).toEqual([run]);
+      expectFacts(events, seen);
       expect(digests()).toEqual(before);
     }
     expect(journal.append(run, seen, facts(seen, 1)).ok).toBe(true);
     journal.close();
-    expect(readAll(file).events).toEqual(facts(0, seen + 1));
+    expectFacts(readAll(file).events, seen + 1);
     rmSync(file);
   });
 
@@ -74,7 +81,7 @@ describe("a reader", () => {
       const flushed = Number(said.split("\n").at(-2));
       const { events } = readAll(file);
       expect(events.length).toBeGreaterThanOrEqual(flushed);
-      expect(events).toEqual(facts(0, events.length));
+      expectFacts(events, events.length);
       await once(child.stdout, "data");
     }
     child.kill("SIGKILL");
@@ -108,7 +115,7 @@ describe("a reader", () => {
       expect(() => openReader(file, copyOne)).toThrow(words);
     } else {
       const reader = openReader(file, copyOne);
-      expect([...reader.read(run)].flat()).toEqual(facts(0, seen));
+      expectFacts([...reader.read(run)].flat(), seen);
       reader.close();
     }
     if (!ends) journal.close();
