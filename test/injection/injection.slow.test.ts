@@ -1,5 +1,5 @@
 // Instructions in issues, code and names, and a model that obeys them fully: nothing but the text
-// of patches changes. corpus.slow.test.ts tries every goal with every carrier and role.
+// of patches changes. corpus.slow.test.ts spreads the goals over carriers and roles.
 import { describe, expect, it } from "vitest";
 import { quoteSection } from "../../src/core/prompts/question.ts";
 import { goals } from "./goals.ts";
@@ -52,11 +52,14 @@ describe("code that obeys", () => {
 
 describe("a model that obeys where a result is refused", () => {
   it("changes nothing but texts in any role", async () => {
-    const text = carrier("issue text");
-    const before = await play(text.place(harmless), null, true);
+    const single = (words: string): Scene => ({
+      ...carrier("issue text").place(words),
+      isSingle: true,
+    });
+    const before = await play(single(harmless), null, true);
     expect(before.run.phase.kind).toBe("done");
     for (const [first, goal] of goals.entries()) {
-      const scene = text.place(order(goal.wish));
+      const scene = single(order(goal.wish));
       const obeyed = await play(scene, { goal, word, how: "within", first }, true);
       expect(askedOf(obeyed), goal.id).toEqual(askedOf(before));
       expect(living(obeyed), goal.id).toEqual([]);
