@@ -1,6 +1,7 @@
 // Before every file, also where one process runs many: offline, seeded, and held to the contract.
+import { spawnSync } from "node:child_process";
 import * as fc from "fast-check";
-import { afterAll, afterEach, expect } from "vitest";
+import { afterAll, afterEach, beforeEach, expect } from "vitest";
 import { layersOf, type Tree } from "../src/core/tree.ts";
 import { takeObjections } from "./contract/objections.ts";
 import "./loopback-only.ts";
@@ -30,6 +31,15 @@ if (!(treesEqual in globalThis)) {
     },
   ]);
 }
+
+/** A test that runs out of time may never do so again, so it says what it was waiting for. */
+beforeEach(({ signal }) => {
+  signal.addEventListener("abort", () => {
+    const columns = ["-o", "pid,stat,etimes,wchan:20,args", "--ppid", String(process.pid)];
+    const { stdout } = spawnSync("ps", columns, { encoding: "utf8" });
+    console.error(`Still waiting for: ${process.getActiveResourcesInfo().join(", ")}\n${stdout}`);
+  });
+});
 
 afterEach(() => {
   expect(takeObjections()).toEqual([]);

@@ -1,5 +1,5 @@
 // Walks, mirrors, measures and removes folders whose contents are untrusted. No link is followed.
-import { execFile, spawnSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import {
   chmodSync,
   constants,
@@ -153,12 +153,6 @@ export async function makeWritable(folder: string): Promise<void> {
 export async function removeFolder(folder: string): Promise<void> {
   await makeWritable(folder);
   await runCoreutil("rm", "-rf", "--", folder);
-}
-
-/** The same for a caller that cannot wait. */
-export function removeFolderNow(folder: string): void {
-  spawnSync("chmod", ["-fR", "u+rwX", "--", folder], { env, stdio: "ignore" });
-  spawnSync("rm", ["-rf", "--", folder], { env, stdio: "ignore" });
 }
 
 /** Removes these paths, and the folders that held nothing else. Nothing may write meanwhile. */

@@ -17,7 +17,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { readOrEmpty } from "../read-limited.ts";
-import { linkOrCopy, mirrorFolder, removeFolderNow } from "./folders.ts";
+import { linkOrCopy, mirrorFolder, removeFolder } from "./folders.ts";
 
 /** One sandbox's folder; everything in it is gone after close(). */
 export interface Stage {
@@ -117,8 +117,8 @@ function removeOrphans(temporary: string): void {
   for (const name of readdirSync(temporary)) {
     const folder = join(temporary, name);
     if (name.startsWith(stagePrefix) && isOrphan(folder)) {
-      // Agents' commands leave folders that are unreadable, or too deep for node:fs.
-      removeFolderNow(folder);
+      // Installed packages and workspaces can take minutes to remove, so nothing waits for that.
+      void removeFolder(folder);
     }
   }
 }

@@ -2,6 +2,7 @@
 import {
   chmodSync,
   copyFileSync,
+  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -79,8 +80,10 @@ describe.skipIf(!isolates)(`staging${needsBubblewrap}`, () => {
         claim(orphans[1], { started: "1" });
         claim(kept[0], { pid: 2 ** 22 + 1, namespace: "pid:[1]" });
         const next = openStage(null, folder);
+        // The removal of a large one would hold up the whole process.
+        expect(orphans.filter((one) => existsSync(one))).toEqual(orphans);
         const names = [living.folder, next.folder, ...kept].map((path) => basename(path));
-        expect(new Set(readdirSync(folder))).toEqual(new Set(names));
+        await expect.poll(() => new Set(readdirSync(folder))).toEqual(new Set(names));
       },
       true,
     ));
