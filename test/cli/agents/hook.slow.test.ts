@@ -10,7 +10,7 @@ import { emptyFolder, openLibrary, throwing, writing } from "./library.ts";
 
 function openUnjudged() {
   const library = openLibrary();
-  library.sh("mkdir .github; echo 'nonsense: 1' > .github/quorum.yml; save settings");
+  library.sh("echo 'nonsense: 1' > .github/quorum.yml; save settings");
   vi.stubEnv("QUORUM_CACHE", library.cache);
   onTestFinished(() => void vi.unstubAllEnvs());
   return library;

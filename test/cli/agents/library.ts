@@ -1,11 +1,12 @@
 // A small library in git, and the hook as a host calls it.
-import { execFile, execFileSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import { top } from "../../tidy/source.ts";
-import { repositoryAfter } from "../checkout/repository.ts";
+import { repositoryAfter, runScript } from "../checkout/repository.ts";
+import { nodeTest } from "../halves.ts";
 import { bare, type Ended } from "../quorum.ts";
 
 /** A shell command that gives the library's one function this body. */
@@ -23,18 +24,15 @@ export function emptyFolder(): string {
 export function openLibrary() {
   const folder = realpathSync(
     repositoryAfter(`${writing(sound)}
-    echo '{"type": "module", "main": "index.js", "scripts": {"test": "node --test"}}' > package.json
+    echo '{"type": "module", "main": "index.js"}' > package.json
+    mkdir .github; echo 'test: ${nodeTest}' > .github/quorum.yml
     echo 'import assert from "node:assert"; import { test } from "node:test";
     import { initial } from "./index.js";
     test("first letter", () => { assert.equal(initial("ab"), "A"); });' > index.test.js
     save library`),
   );
   const cache = emptyFolder();
-  const save = 'save() { git add -A; git -c user.name=a -c user.email=a@b commit -qm "$1"; }';
-  const sh = (script: string): string =>
-    execFileSync("sh", ["-ec", `${save}\n${script}`], { cwd: folder, env: bare })
-      .toString()
-      .trim();
+  const sh = (script: string): string => runScript(folder, script);
   const hook = (args: readonly string[], input = "", env: Record<string, string> = {}) =>
     new Promise<Ended>((resolve) => {
       const child = execFile(

@@ -9,7 +9,9 @@ import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { packageFile } from "../../../src/core/package-files.ts";
 import { isolates, needsBubblewrap } from "../../adapters/sandbox/opened.ts";
 import { top } from "../../tidy/source.ts";
-import { bare, quorum } from "../quorum.ts";
+import { nodeTest, write } from "../halves.ts";
+import { inProcess } from "../in-process.ts";
+import { bare } from "../quorum.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-mcp-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -26,17 +28,14 @@ function repository(name: string, changed: string) {
   const path = join(folder, name);
   const git = (...args: string[]) =>
     execFileSync("git", ["-C", path, "-c", "user.name=A", "-c", "user.email=a@b.test", ...args]);
-  mkdirSync(path);
-  writeFileSync(
-    join(path, "package.json"),
-    '{ "type": "module", "private": true, "scripts": { "test": "node --test" } }',
-  );
-  writeFileSync(join(path, "index.js"), before);
-  writeFileSync(
-    join(path, "index.test.js"),
-    'import { test } from "node:test";\nimport { other } from "./index.js";\n' +
+  write(path, {
+    ".github/quorum.yml": `test: ${nodeTest}\n`,
+    "package.json": '{ "type": "module", "private": true }',
+    "index.js": before,
+    "index.test.js":
+      'import { test } from "node:test";\nimport { other } from "./index.js";\n' +
       'test("other", (t) => t.assert.equal(other(), 0));\n',
-  );
+  });
   git("init", "--quiet", "--initial-branch=main");
   git("add", ".");
   git("commit", "--quiet", "--message=Start");
@@ -104,7 +103,7 @@ describe.skipIf(!isolates)(`a caller's probe${needsBubblewrap}`, { timeout: 240_
     const { path } = repository("saved", sound);
     const file = join(path, "probe.js");
     writeFileSync(file, `\uFEFF${script.replaceAll("\n", "\r\n")}`, "utf16le");
-    const { code: exit, out } = await quorum(
+    const { code: exit, out } = await inProcess(
       ["check", "--repo", path, "--probe", file, "--quick", "--json"],
       env,
     );

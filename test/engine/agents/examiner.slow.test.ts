@@ -22,12 +22,13 @@ import {
   suite,
   swap,
   testCase,
+  together,
   votingOn,
   workplace,
 } from "./workplace.ts";
 
 const sandboxed = await inSandbox();
-const place = sandboxed();
+const place = sandboxed({ config: { test: together } });
 const containing = (text: string): unknown => expect.stringContaining(text);
 const asItIs = "ANSWER as it is";
 const answering = (...lines: readonly string[]) =>

@@ -15,11 +15,13 @@ import {
   suite,
   swap,
   testCase,
+  together,
   workplace,
 } from "./workplace.ts";
 
 const sandboxed = await inSandbox();
-const placeWith = (files = {}) => sandboxed({ config: { vote: defaultConfig.vote }, files });
+const placeWith = (files = {}) =>
+  sandboxed({ config: { vote: defaultConfig.vote, test: together }, files });
 const place = placeWith();
 const solving = { ...coding, withTests: true } as const;
 const away = append(testCase("goes away from zero", -2.5, -3));

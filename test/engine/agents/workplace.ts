@@ -45,6 +45,9 @@ const files = {
   [suite]: imports + testCase("rounds halves up", 2.5, 3),
 };
 
+/** Runs all test files in one process, which takes half the time. */
+export const together = "node --test --experimental-test-isolation=none test/*.test.mjs";
+
 /** Prints the report of the suite above at once, for tests that are about something else. */
 export const passing = String.raw`printf 'TAP version 13\nok 1 - rounds halves up\n1..1\n'`;
 

@@ -242,7 +242,7 @@ describe.skipIf(!isolates)(`a check${needsBubblewrap}`, () => {
     const agentWith = (probes: string[]) =>
       scripted({ "examination 1": [...probes, bad], "vote 2": [bad] }).agent;
     const broken = program('echo "hello $1"');
-    const { probes } = await check(greeting, broken, agentWith([probe]));
+    const { probes = [] } = await check(greeting, broken, agentWith([probe]));
     const blind = probing("show 'sh greet you'");
     expect(await check(greeting, broken, agentWith([blind]), { probes })).toMatchObject({
       verdict: "regression",
