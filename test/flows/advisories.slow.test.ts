@@ -11,7 +11,7 @@ import { publicRegistry, scratch } from "../adapters/sandbox/install/registry.ts
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { write } from "../cli/halves.ts";
 import { wanted } from "../core/run/answers.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { expectIn } from "./held.ts";
 import { faults, injector } from "./matrix/faults.ts";

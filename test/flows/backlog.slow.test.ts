@@ -14,7 +14,7 @@ import { planningNotes } from "../../src/features/plan-edits/report.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { replyTo } from "../cli/new-project.ts";
 import { agents } from "../engine/agents/workplace.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { closedBy, fileBacklog, proposeFix } from "./backlog.ts";
 import { expectIn, expectRefused, inPhase, isReady, shown } from "./held.ts";

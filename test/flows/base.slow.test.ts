@@ -3,7 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { contradictionText, suggestionText } from "../../src/core/report/choices.ts";
 import { targetMarkdown } from "../../src/core/report/run-conditions.ts";
 import { jobStage } from "../adapters/github/action/stage.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { expectIn, oneUnit } from "./held.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";

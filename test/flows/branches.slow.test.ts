@@ -7,7 +7,7 @@ import { unit } from "../../lab/simulate/plans.ts";
 import { whyInapplicable } from "../../src/core/report/command-replies.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import { planOf, stateOf } from "../core/run/facts.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { done, firstMerged, held, inPhase, isUnitBlocked, oneUnit, phase, shown } from "./held.ts";
 import { name, settings, stage, tearDown } from "./stage.ts";

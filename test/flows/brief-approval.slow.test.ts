@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { planningNotes } from "../../src/features/plan-edits/report.ts";
 import { jobStage, schedule } from "../adapters/github/action/stage.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { expectIn, expectRefused } from "./held.ts";
 import { fruit, planning, threeFruits, wishes } from "./planning.ts";
 import { name } from "./stage.ts";

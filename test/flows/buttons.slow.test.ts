@@ -2,7 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
 import { simulatedAgents } from "../../lab/simulate/agents.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { expectIn, phase } from "./held.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";

@@ -5,7 +5,7 @@ import { notPermittedReply } from "../../src/core/command/replies.ts";
 import { commands } from "../../src/core/command/table.ts";
 import { whyInapplicable } from "../../src/core/report/command-replies.ts";
 import { headlineSentence } from "../../src/core/report/headline.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { inPhase, phase, shown } from "./held.ts";
 import { name, tearDown } from "./stage.ts";
 import { talk } from "./talk.ts";

@@ -3,7 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { z } from "zod";
 import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";
 import { playedOnce } from "./thrift.ts";

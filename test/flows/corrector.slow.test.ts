@@ -18,7 +18,7 @@ import {
   swap,
   testCase,
 } from "../engine/agents/workplace.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { reports } from "./checking.ts";
 import { isReady, isUnitBlocked, shown } from "./held.ts";

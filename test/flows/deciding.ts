@@ -1,7 +1,7 @@
 // A pull request with two decisions, a corrector who writes down the answers, and a person's ticks.
 import type { Forge } from "../../lab/forge/forge.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import type { Reader } from "./reader.ts";
 import { name } from "./stage.ts";
 

@@ -14,7 +14,7 @@ import {
   suite,
   testCase,
 } from "../engine/agents/workplace.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { isUnitBlocked, phase } from "./held.ts";
 import { settings, stage, tearDown } from "./stage.ts";

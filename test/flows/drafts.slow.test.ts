@@ -5,7 +5,7 @@ import { random } from "../../lab/simulate/random.ts";
 import { rulesMarkdown } from "../../src/core/report/run-conditions.ts";
 import { runBranch } from "../../src/core/run/names.ts";
 import { finalGate } from "../../src/features/final-pull-request/report.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { done, expectIn, firstMerged, held, isReady, shown } from "./held.ts";
 import { name, settings, stage, tearDown, twoUnits, type Stage } from "./stage.ts";

@@ -18,7 +18,7 @@ import { riskOf } from "../../src/features/risk/run.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { book, issue as text, rightCode } from "../cli/halves.ts";
 import { quorum } from "../cli/quorum.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { expectIn, needsPerson, shown } from "./held.ts";
 import { name, openForge, openServer, stage, tearDown, type Stage } from "./stage.ts";

@@ -4,7 +4,6 @@ import { defaultPacing, makeRateLimit } from "../../src/adapters/github/api/rate
 import { openModel } from "../../src/adapters/models/model.ts";
 import { localLimits } from "../../src/engine/limits/local.ts";
 import { settings as modelSettings } from "../adapters/models/questions.ts";
-import { isFull } from "../full.ts";
 import { oneUnit } from "./held.ts";
 import { modelOf, name, settings, stage, tearDown } from "./stage.ts";
 import { minute, virtualTime } from "./virtual.ts";
@@ -53,28 +52,24 @@ async function app() {
   return { s, time, rateLimit, label, newcomer };
 }
 
-it.runIf(isFull)(
-  "gives another repository's first issue its pull request within minutes",
-  async () => {
-    const { s, time, rateLimit, label, newcomer } = await app();
-    // So that the backlog uses up the hour's writes while the other repository needs its own.
-    const earlier = 270;
-    for (let n = 0; n < earlier; n += 1) void rateLimit.write(() => Promise.resolve());
-    await time.pass(earlier * 1000);
-    // More than the 50 open runs, the 130 writes left and the dispatcher's 256 deliveries together.
-    for (let n = 0; n < 500; n += 1) await label(name);
-    await time.pass(10_000);
+it("gives another repository's first issue its pull request within minutes", async () => {
+  const { s, time, rateLimit, label, newcomer } = await app();
+  // So that the backlog uses up the hour's writes while the other repository needs its own.
+  const earlier = 270;
+  for (let n = 0; n < earlier; n += 1) void rateLimit.write(() => Promise.resolve());
+  await time.pass(earlier * 1000);
+  // More than the 50 open runs, the 130 writes left and the dispatcher's 256 deliveries together.
+  for (let n = 0; n < 500; n += 1) await label(name);
+  await time.pass(10_000);
 
-    await time.within(6 * minute, await newcomer("second"));
-    expect(s.engine.live().filter((run) => run.phase.kind !== "review")).toHaveLength(50);
-    const writes = earlier + s.edge.figures().writes;
-    expect(writes).toBeGreaterThan(400);
-    expect(writes).toBeLessThanOrEqual(440);
+  await time.within(6 * minute, await newcomer("second"));
+  expect(s.engine.live().filter((run) => run.phase.kind !== "review")).toHaveLength(50);
+  const writes = earlier + s.edge.figures().writes;
+  expect(writes).toBeGreaterThan(400);
+  expect(writes).toBeLessThanOrEqual(440);
 
-    // Waiting writes and calls end only while the clock moves.
-    let isStopped = false;
-    void Promise.all([s.edge.drain(), s.engine.stop()]).then(() => (isStopped = true));
-    await time.within(10 * minute, () => isStopped);
-  },
-  600_000,
-);
+  // Waiting writes and calls end only while the clock moves.
+  let isStopped = false;
+  void Promise.all([s.edge.drain(), s.engine.stop()]).then(() => (isStopped = true));
+  await time.within(10 * minute, () => isStopped);
+}, 600_000);

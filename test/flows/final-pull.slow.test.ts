@@ -4,7 +4,7 @@ import { afterEach, expect, it } from "vitest";
 import { asksOf, headlineOf } from "../../src/core/report/headline.ts";
 import { unitTable } from "../../src/core/report/unit-table.ts";
 import { finalProgress } from "../../src/features/final-pull-request/report.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { expectIn, held, inPhase, isReady, needsPerson, oneUnit, shown } from "./held.ts";
 import { reviewing } from "./reviewing.ts";
 import { modelOf, name, tearDown, twoUnits } from "./stage.ts";

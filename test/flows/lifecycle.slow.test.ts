@@ -6,7 +6,7 @@ import type { Admin } from "../../lab/forge/admin.ts";
 import type { FaultPlan } from "../../lab/forge/forge.ts";
 import { permissions } from "../../src/adapters/github/app-manifest.ts";
 import type { Model } from "../../src/engine/ports.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { oneUnit, phase } from "./held.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
 import { minute, virtualStage, type VirtualStage } from "./virtual.ts";

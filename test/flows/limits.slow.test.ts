@@ -1,7 +1,7 @@
 // GitHub's rate limits, met by a whole run on the local GitHub: obeyed, told, and outlived.
 import { afterEach, describe, expect, it } from "vitest";
 import type { FaultPlan } from "../../lab/forge/forge.ts";
-import { phrases } from "../pins/phrases-a.ts";
+import { phrases } from "../pins/phrases.ts";
 import { oneUnit } from "./held.ts";
 import { name, tearDown, type Scene, type Stage } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";

@@ -2,7 +2,6 @@
 import { afterEach, expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { planOf } from "../core/run/facts.ts";
-import { isFull } from "../full.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, settings, tearDown } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";
@@ -61,58 +60,55 @@ async function busyRepository() {
   return { s, ci, admin, hourOf, nth };
 }
 
-it.runIf(isFull)(
-  "30 open units and 1,000 events cost fewer than 1,500 requests an hour",
-  async () => {
-    const { s, ci, admin, hourOf, nth } = await busyRepository();
+it("30 open units and 1,000 events cost fewer than 1,500 requests an hour", async () => {
+  const { s, ci, admin, hourOf, nth } = await busyRepository();
 
-    // Only a read shows that these reviews do not count, so each of them asks for a poll.
-    const worst = await hourOf("every event asks for a poll", (n) =>
-      admin.review(name, "eve", nth(n).pull, "APPROVE"),
-    );
-    expect(worst).toBeLessThan(1500);
+  // Only a read shows that these reviews do not count, so each of them asks for a poll.
+  const worst = await hourOf("every event asks for a poll", (n) =>
+    admin.review(name, "eve", nth(n).pull, "APPROVE"),
+  );
+  expect(worst).toBeLessThan(1500);
 
-    const onUnit = (n: number): Promise<unknown> => {
-      const { pull, sha, round } = nth(n);
-      const job = `job ${Math.floor(round / 5)}`;
-      const steps = [
-        () => ci.check(sha, job),
-        () => ci.status(sha, job, "pending"),
-        () => ci.check(sha, job, "success"),
-        () => ci.status(sha, job, "success"),
-        () => admin.review(name, "ann", pull, "COMMENT", "Hm."),
-      ];
-      return steps[round % 5]?.() ?? Promise.resolve();
-    };
-    expect(await hourOf("every event concerns a unit", onUnit)).toBeLessThan(1500);
+  const onUnit = (n: number): Promise<unknown> => {
+    const { pull, sha, round } = nth(n);
+    const job = `job ${Math.floor(round / 5)}`;
+    const steps = [
+      () => ci.check(sha, job),
+      () => ci.status(sha, job, "pending"),
+      () => ci.check(sha, job, "success"),
+      () => ci.status(sha, job, "success"),
+      () => admin.review(name, "ann", pull, "COMMENT", "Hm."),
+    ];
+    return steps[round % 5]?.() ?? Promise.resolve();
+  };
+  expect(await hourOf("every event concerns a unit", onUnit)).toBeLessThan(1500);
 
-    const talk = await admin.createIssue(name, "eve", { title: "Talk" });
-    let head = "";
-    const mixed = await hourOf("a mix with other people's work", async (n) => {
-      const [step, push] = [n % 20, Math.floor(n / 20)];
-      if (step === 0) {
-        const branch = `feature-${Math.floor(push / 4)}`;
-        head = await admin.pushCommit(name, "ann", { branch, message: "Work" }, { a: `${n}` });
-        if (push % 4 > 0) return;
-        await admin.openPull(name, "ann", { title: "Work", head: branch, base: "main" });
-      } else if (step <= 6) await ci.check(head, `job ${step}`);
-      else if (step <= 12) await ci.check(head, `job ${step - 6}`, "success");
-      else if (step <= 15) await admin.comment(name, "eve", talk, "Any news?");
-      else await onUnit(push * 4 + step - 16);
-    });
-    expect(mixed).toBeLessThan(1500);
+  const talk = await admin.createIssue(name, "eve", { title: "Talk" });
+  let head = "";
+  const mixed = await hourOf("a mix with other people's work", async (n) => {
+    const [step, push] = [n % 20, Math.floor(n / 20)];
+    if (step === 0) {
+      const branch = `feature-${Math.floor(push / 4)}`;
+      head = await admin.pushCommit(name, "ann", { branch, message: "Work" }, { a: `${n}` });
+      if (push % 4 > 0) return;
+      await admin.openPull(name, "ann", { title: "Work", head: branch, base: "main" });
+    } else if (step <= 6) await ci.check(head, `job ${step}`);
+    else if (step <= 12) await ci.check(head, `job ${step - 6}`, "success");
+    else if (step <= 15) await admin.comment(name, "eve", talk, "Any news?");
+    else await onUnit(push * 4 + step - 16);
+  });
+  expect(mixed).toBeLessThan(1500);
 
-    expect((await s.pulls()).filter((one) => one.user.login !== "ann")).toMatchObject(
-      Array.from({ length: 30 }, () => ({ state: "open" })),
-    );
-    expect(s.engine.live().map((run) => run.phase.kind)).toEqual(Array(10).fill("units"));
-    expect(s.logged).toEqual([]);
-    // However often CI ran again, people were asked once for each unit that waits for them.
-    const asked = (await admin.comments(name, 1)).filter((text) => text.includes("quorum:ask"));
-    expect(asked).toHaveLength(2);
+  expect((await s.pulls()).filter((one) => one.user.login !== "ann")).toMatchObject(
+    Array.from({ length: 30 }, () => ({ state: "open" })),
+  );
+  expect(s.engine.live().map((run) => run.phase.kind)).toEqual(Array(10).fill("units"));
+  expect(s.logged).toEqual([]);
+  // However often CI ran again, people were asked once for each unit that waits for them.
+  const asked = (await admin.comments(name, 1)).filter((text) => text.includes("quorum:ask"));
+  expect(asked).toHaveLength(2);
 
-    // The fast path still works.
-    await admin.closePull(name, "ann", nth(0).pull);
-    await s.within(10_000, () => s.events.some((event) => event.kind === "displaced"));
-  },
-);
+  // The fast path still works.
+  await admin.closePull(name, "ann", nth(0).pull);
+  await s.within(10_000, () => s.events.some((event) => event.kind === "displaced"));
+});

@@ -11,7 +11,7 @@ import { materialNotes } from "../../src/features/linked-material/report.ts";
 import { jobStage, schedule } from "../adapters/github/action/stage.ts";
 import { realAgents } from "../engine/real.ts";
 import { png } from "../features/linked-material/pictures.ts";
-import { phrases } from "../pins/phrases-b.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { fruit } from "./planning.ts";
 import { fix, quick, request, rounding, scripted } from "./scripted.ts";

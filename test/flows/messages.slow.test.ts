@@ -8,7 +8,7 @@ import { OutsideError } from "../../src/engine/ports.ts";
 import { heldReply, resultTexts } from "../../src/features/messages/report.ts";
 import { planningNotes } from "../../src/features/plan-edits/report.ts";
 import { keys } from "../keys.ts";
-import { phrases } from "../pins/phrases-b.ts";
+import { phrases } from "../pins/phrases.ts";
 import { fileBacklog } from "./backlog.ts";
 import { mendingStage } from "./mending.ts";
 import { name, tearDown, twoUnits, type Scene } from "./stage.ts";

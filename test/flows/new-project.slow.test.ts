@@ -5,7 +5,7 @@ import type { Prompt } from "../../src/core/prompts/prompt.ts";
 import { isolates, needsBubblewrap, opened } from "../adapters/sandbox/opened.ts";
 import { replyTo } from "../cli/new-project.ts";
 import { agents } from "../engine/agents/workplace.ts";
-import { phrases } from "../pins/phrases-b.ts";
+import { phrases } from "../pins/phrases.ts";
 import { done } from "./held.ts";
 import { realTime, stage, tearDown } from "./stage.ts";
 

@@ -4,7 +4,7 @@ import { unit, type Problem } from "../../lab/simulate/plans.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
 import { planOf } from "../core/run/facts.ts";
 import { childPart, inner } from "../features/child-runs/parted.ts";
-import { phrases } from "../pins/phrases-b.ts";
+import { phrases } from "../pins/phrases.ts";
 import { planning, threeFruits } from "./planning.ts";
 import { readyMark } from "./reader.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";

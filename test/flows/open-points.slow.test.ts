@@ -1,7 +1,7 @@
 // Answers to the open points of a plan, on the forge.
 import { expect, it } from "vitest";
 import { refusedMark } from "../../src/adapters/github/trigger/reply.ts";
-import { phrases } from "../pins/phrases-b.ts";
+import { phrases } from "../pins/phrases.ts";
 import { fruit, planning } from "./planning.ts";
 
 const withPoint = (word: string): string =>

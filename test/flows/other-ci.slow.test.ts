@@ -3,7 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { simulatedSandbox } from "../../lab/simulate/craft.ts";
 import { random } from "../../lab/simulate/random.ts";
 import { blockedUnits } from "../../src/core/run/next.ts";
-import { phrases } from "../pins/phrases-b.ts";
+import { phrases } from "../pins/phrases.ts";
 import { oneUnit, phase } from "./held.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, settings, tearDown, type Scene } from "./stage.ts";

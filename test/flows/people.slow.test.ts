@@ -6,7 +6,7 @@ import { whyInapplicable } from "../../src/core/report/command-replies.ts";
 import { asksOf, headlineOf, headlineSentence } from "../../src/core/report/headline.ts";
 import { sentence } from "../../src/core/report/markdown.ts";
 import { brokenLater, demanding } from "../features/measurements/measuring.ts";
-import { phrases } from "../pins/phrases-b.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { done, firstMerged, held, phase } from "./held.ts";
 import { name, tearDown, type Stage } from "./stage.ts";

@@ -11,7 +11,7 @@ import { openAgents } from "../../src/engine/agents/microagents.ts";
 import { proofsFeature } from "../../src/features/proofs/report.ts";
 import { opened } from "../adapters/sandbox/opened.ts";
 import * as example from "../features/proofs/example.ts";
-import { phrases } from "../pins/phrases-b.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { name, stage, tearDown, type Stage } from "./stage.ts";
 

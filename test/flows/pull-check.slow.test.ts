@@ -2,7 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import { emptyResult } from "../../src/features/check/model.ts";
 import { checkTitle } from "../../src/features/check/report/result.ts";
-import { phrases } from "../pins/phrases-b.ts";
+import { phrases } from "../pins/phrases.ts";
 import { checking, checksAll, probes, propose, push, reports } from "./checking.ts";
 import { name, tearDown, type Scene } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";

@@ -1,7 +1,7 @@
 // What a person sees on the local GitHub, read over its API.
 import { z } from "zod";
 import { digest } from "../../src/core/kernel.ts";
-import { phrases } from "../pins/phrases-b.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 
 const user = z.object({ login: z.string() });

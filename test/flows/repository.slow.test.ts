@@ -3,8 +3,8 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { FaultPlan } from "../../lab/forge/forge.ts";
 import { permissions } from "../../src/adapters/github/app-manifest.ts";
-import { phrases } from "../pins/phrases-c.ts";
-import { states } from "../pins/status.ts";
+import { phrases } from "../pins/phrases.ts";
+import { states } from "./status.ts";
 import { until } from "../until.ts";
 import { done, held, oneUnit } from "./held.ts";
 import { name, stage, tearDown } from "./stage.ts";
@@ -51,10 +51,10 @@ describe("an installation", () => {
     const { s, issue, admin, release } = await held({ plan: oneUnit });
     await admin.suspend(s.installation);
     release();
-    await blockedOn(s, issue, phrases.installationSuspended);
+    await blockedOn(s, issue, phrases.appSuspended);
     const asked = admin.requests().filter((one) => one.by === "quorum" && one.status !== 403);
     await admin.unsuspend(s.installation);
-    const body = await s.told(issue, phrases.installationSuspended);
+    const body = await s.told(issue, phrases.appSuspended);
     expect(body).toContain(states.needsPerson);
     expect(body).toContain("`/quorum retry`");
     expect(asked.at(-1)?.status).toBeOneOf([200, 201, 304]);
@@ -66,9 +66,9 @@ describe("an installation", () => {
     const { s, issue, admin, release } = await held({ plan: oneUnit });
     await admin.takeFrom(s.installation, name);
     release();
-    await blockedOn(s, issue, phrases.removedFromRepository);
+    await blockedOn(s, issue, phrases.repositoryRemoved);
     await admin.install("quorum", [name]);
-    await s.told(issue, phrases.removedFromRepository);
+    await s.told(issue, phrases.repositoryRemoved);
     await s.command("ann", issue, "/quorum retry");
     await done(s, issue);
   });
@@ -103,7 +103,9 @@ describe("an installation", () => {
     await admin.setPermissions(s.installation, less);
     const issue = await admin.createIssue(name, "eve", { title: "Do it", body: "Please." });
     await admin.labelIssue(name, "ann", issue, "quorum:auto");
-    await until("the label is given up", () => s.logged.join().includes(phrases.deliveryGivenUp));
+    await until("the label is given up", () =>
+      s.logged.join().includes(phrases.loggedLostDelivery),
+    );
     expect(s.logged.join()).toContain(phrases.permissionMissing);
     await admin.setPermissions(s.installation, permissions);
     await until("a run begins", () => s.events.some((event) => event.kind === "started"));

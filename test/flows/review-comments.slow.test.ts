@@ -19,9 +19,9 @@ import type { RoundOutcome } from "../../src/features/review-comments/run/remark
 import { planOf } from "../core/run/facts.ts";
 import { plainScene, reading, stored, units } from "../injection/scene.ts";
 import { keys } from "../keys.ts";
-import { phrases } from "../pins/phrases-c.ts";
+import { phrases } from "../pins/phrases.ts";
 import { key, replyTo } from "../pins/review-replies.ts";
-import { firstAskOf, shows, states } from "../pins/status.ts";
+import { firstAskOf, shows, states } from "./status.ts";
 import { created, mendingStage } from "./mending.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
@@ -294,7 +294,7 @@ it("says when no attempt succeeded, and corrects that reply after /quorum fix", 
   await s.comment("ann", "Do the impossible.");
   await s.replied(1);
   expect(s.run(1).remarks?.rounds).toMatchObject([{ outcome: { kind: "blocked" } }]);
-  expect((await s.replies()).flat()).toEqual([expect.stringContaining(phrases.noChangeMade)]);
+  expect((await s.replies()).flat()).toEqual([expect.stringContaining(phrases.noAgentChanged)]);
   await s.admin.comment(name, "ann", 2, "/quorum fix Shout instead.");
   await shows(s, 1, listing("pushed"));
   await s.pass(minute);

@@ -17,7 +17,7 @@ import { readFolder } from "../../lab/demo/folder.ts";
 import { bookOf, sample } from "../adapters/answer-book/stage.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { pathAt } from "../core/patch/trees.ts";
-import { phrases } from "../pins/phrases-c.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { edit } from "./scripted.ts";
 import { name, stage, tearDown } from "./stage.ts";

@@ -14,8 +14,7 @@ import { privateRegistry } from "../adapters/sandbox/install/registry.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { conda, lacks, needs } from "../adapters/sandbox/servers.ts";
 import { book, issue as text, rightCode } from "../cli/halves.ts";
-import { isFull } from "../full.ts";
-import { states } from "../pins/status.ts";
+import { states } from "./status.ts";
 import { done } from "./held.ts";
 import { stage, tearDown } from "./stage.ts";
 import { nodeTest } from "./thrift.ts";
@@ -45,7 +44,7 @@ const replies = [
   "ANSWER as it is",
 ];
 
-it.runIf(isFull && isolates && !lacks("postgresql"))(
+it.runIf(isolates && !lacks("postgresql"))(
   `verifies a change with the PostgreSQL of a setup agent's recipe${needs("postgresql")}`,
   async () => {
     const sandbox = await opened({ conda, install: (await privateRegistry()).settings() });

@@ -1,7 +1,7 @@
 // A run of one unit on the local GitHub: one pull request to the base branch, left to people.
 import { afterEach, expect, it } from "vitest";
 import { runBranch } from "../../src/core/run/names.ts";
-import { states } from "../pins/status.ts";
+import { states } from "./status.ts";
 import { done, held, oneUnit, phase } from "./held.ts";
 import { name, tearDown } from "./stage.ts";
 

@@ -2,7 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import type { Policy, Ruleset } from "../../lab/forge/policy.ts";
 import { updateAt } from "../../src/features/final-pull-request/run/updates-from-base.ts";
-import { firstAskOf, shows, unitQueued } from "../pins/status.ts";
+import { firstAskOf, shows, unitQueued } from "./status.ts";
 import { until } from "../until.ts";
 import { proposeFix } from "./backlog.ts";
 import { done, firstMerged, held, oneUnit } from "./held.ts";

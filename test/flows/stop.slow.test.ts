@@ -7,8 +7,8 @@ import { pingReply } from "../../src/core/command/replies.ts";
 import type { Model } from "../../src/engine/ports.ts";
 import { holdingServer } from "../adapters/models/holding.ts";
 import { settings } from "../adapters/models/questions.ts";
-import { phrases } from "../pins/phrases-c.ts";
-import { states } from "../pins/status.ts";
+import { phrases } from "../pins/phrases.ts";
+import { states } from "./status.ts";
 import { until } from "../until.ts";
 import { oneUnit, phase } from "./held.ts";
 import { name, stage, tearDown, type Scene, type Stage } from "./stage.ts";
@@ -93,7 +93,7 @@ it("an earlier /quorum retry whose reply failed does not undo a stop", async () 
   failing = true;
   const replied = s.command("ann", issue, "/quorum retry\n/quorum ping");
   await until("the reply fails", () =>
-    s.logged.some((line) => line.includes(phrases.deliveryRetried)),
+    s.logged.some((line) => line.includes(phrases.loggedRetriedDelivery)),
   );
   await s.forge.admin.closeIssue(name, "ann", issue);
   await until("a second stop", () => s.events.filter(({ kind }) => kind === "stopped").length > 1);

@@ -9,8 +9,8 @@ import {
 import { commandOf } from "../../src/core/command/table.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { jobStage, schedule } from "../adapters/github/action/stage.ts";
-import { phrases } from "../pins/phrases-c.ts";
-import { firstAskOf, states } from "../pins/status.ts";
+import { phrases } from "../pins/phrases.ts";
+import { firstAskOf, states } from "./status.ts";
 import { oneUnit } from "./held.ts";
 import { name, settings, tearDown, twoUnits } from "./stage.ts";
 import { talk } from "./talk.ts";
@@ -31,13 +31,13 @@ it("reacts within seconds, keeps one status comment, and edits an outdated refus
   expect(await s.say(issue, "/quorum stpo")).toEqual(refused);
   expect(await s.replies(issue)).toEqual(holding(unknownReply("stpo", "stop")));
   expect(await s.say(issue, "/quorum stop")).toEqual(done);
-  expect(await s.replies(issue)).toEqual(holding(phrases.commandCarriedOut));
+  expect(await s.replies(issue)).toEqual(holding(phrases.carriedOut));
   expect(await s.say(issue, "/quorum status")).toEqual(["eyes"]);
   expect(await s.say(issue, "/quorum retry")).toEqual(done);
   const [first, reply, ...more] = await s.replies(issue);
   expect([reply, more]).toEqual([expect.stringContaining(states.stopped), []]);
   expect(reply).not.toContain("stpo");
-  expect(reply).not.toContain(phrases.commandCarriedOut);
+  expect(reply).not.toContain(phrases.carriedOut);
   expect(await s.status(issue)).not.toBeNull();
 
   for (const { id, event } of s.admin.deliveries().toReversed()) {
@@ -145,7 +145,7 @@ it("carries out the commands in a review's summary once, and answers below it", 
   await s.admin.review(name, "ann", pull, "REQUEST_CHANGES", "Wait for me.\n/quorum stop");
   await s.pass(5000);
   expect(s.run(issue).phase).toMatchObject({ kind: "stopped", by: "ann" });
-  expect(await s.replies(pull)).toEqual(holding(phrases.commandCarriedOut));
+  expect(await s.replies(pull)).toEqual(holding(phrases.carriedOut));
   await s.admin.review(name, "ann", pull, "APPROVE", "/quorum retry\n/quorum fix Shout.");
   await s.pass(5000);
   for (const { id, event } of s.admin.deliveries().toReversed()) {

@@ -8,7 +8,7 @@ import type { Poll, Voter } from "../../src/features/vote/engine/poll.ts";
 import { undecided, type HeldVote } from "../../src/features/vote/model/result.ts";
 import { voteComment } from "../../src/features/vote/report/comment.ts";
 import { withFiles } from "../../src/languages/supervisor.ts";
-import { phrases } from "../pins/phrases-c.ts";
+import { phrases } from "../pins/phrases.ts";
 import { checking, propose } from "./checking.ts";
 import { name, tearDown } from "./stage.ts";
 import { minute, virtualStage } from "./virtual.ts";

@@ -10,7 +10,7 @@ import { winnerOf } from "../../src/core/run/unit/state.ts";
 import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import { commandLimitMs } from "../../src/core/verify/time-limits.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
-import { phrases } from "../pins/phrases-c.ts";
+import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { edit, fix, quick as votes, request, rounding, scripted, type Script } from "./scripted.ts";
 import { name, tearDown, type Scene } from "./stage.ts";

@@ -19,7 +19,7 @@ import { planningNotes } from "../../src/features/plan-edits/report.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
 import { commit, fold, opened, planOf, plus, readyUnit, startedWith } from "../core/run/facts.ts";
 import { eventsOf } from "../golden/golden.ts";
-import { firstAskOf } from "./status.ts";
+import { firstAskOf } from "../flows/status.ts";
 import { titled } from "./titled.ts";
 
 const plan = planOf({ ...unit("u1"), tests: [] }, unit("u2", ["u1"]));

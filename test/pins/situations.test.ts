@@ -46,7 +46,11 @@ import { eventsOf } from "../golden/golden.ts";
 type Change = (event: Event) => Event;
 
 /** A recorded run at its end, or as soon as something is so. */
-function recorded(name: string, so = (_: Run) => false, change: Change = (one) => one): Run {
+function recorded(
+  name: string,
+  so: (run: Run) => boolean = () => false,
+  change: Change = (one) => one,
+): Run {
   let run: Run | null = null;
   for (const event of eventsOf(name)) if (so((run = evolve(run, change(event))))) break;
   if (run === null) throw new Error(`${name} has no events`);
@@ -64,7 +68,7 @@ const standingOf = (run: Run): readonly string[] => [
   headlineSentence(run, 1200),
   ...asksOf(run).map(({ ask }) => ask),
 ];
-const noticeOf = ({ asked: _, ...run }: Run): string | undefined =>
+const noticeOf = ({ asked: _asked, ...run }: Run): string | undefined =>
   noticesOf(startedAs(run, { notifies: true, announcesReady: true }), "LINK")?.comments[0]?.body;
 const sent = { at: 0, by: maintainer };
 

@@ -1,5 +1,5 @@
 // The faults of the matrix, and a fetch that lets distinct requests meet one of them once.
-import { phrases } from "../../pins/phrases-b.ts";
+import { phrases } from "../../pins/phrases.ts";
 import { operationIn } from "./operations.ts";
 
 export interface Fault {
@@ -56,25 +56,40 @@ const truncated: Fault = {
 
 const readLagMs = 10_000;
 
-export const faults: Readonly<Record<string, Fault>> = {
-  "401": { ...refusal(401, "Bad credentials"), named: /Bad credentials/ },
-  "403 secondary limit": refusal(403, "You have exceeded a secondary rate limit."),
-  "404": { ...refusal(404, "Not Found"), named: /Not Found/ },
-  "409": refusal(409, "Conflict"),
-  "422": {
-    ...refusal(422, "Validation Failed"),
-    named: new RegExp(`Validation Failed|${phrases.dequeued}`),
+/** Each group has a test file of its name. */
+export const groups = {
+  denials: {
+    "401": { ...refusal(401, "Bad credentials"), named: /Bad credentials/ },
+    "404": { ...refusal(404, "Not Found"), named: /Not Found/ },
   },
-  "429": refusal(429, "Too Many Requests", { "retry-after": "30" }),
-  "500 before the effect": refusal(500, "Server Error"),
-  "502 in HTML after the effect": after(html),
-  "truncated body": truncated,
-  "timeout before the effect": timeout,
+  rejections: {
+    "409": refusal(409, "Conflict"),
+    "422": {
+      ...refusal(422, "Validation Failed"),
+      named: new RegExp(`Validation Failed|${phrases.dequeued}`),
+    },
+  },
+  outages: {
+    "403 secondary limit": refusal(403, "You have exceeded a secondary rate limit."),
+    "429": refusal(429, "Too Many Requests", { "retry-after": "30" }),
+    "500 before the effect": refusal(500, "Server Error"),
+    "timeout before the effect": timeout,
+  },
+  lostAnswers: {
+    "502 in HTML after the effect": after(html),
+    "truncated body": truncated,
+    "reset after the effect": after(reset),
+  },
+  lags: {
+    "read lag": { respond: (send) => send(), readLagMs },
+    "read lag with a lost response": { ...after(reset), readLagMs },
+  },
+} satisfies Record<string, Record<string, Fault>>;
+
+export const faults: Readonly<Record<string, Fault>> = {
+  ...Object.fromEntries(Object.values(groups).flatMap((group) => Object.entries<Fault>(group))),
   "timeout after the effect": after(timeout),
   "reset before the effect": reset,
-  "reset after the effect": after(reset),
-  "read lag": { respond: (send) => send(), readLagMs },
-  "read lag with a lost response": { ...after(reset), readLagMs },
 };
 
 /** Requests to one address differ in what they are for by these fields of their bodies. */

@@ -2,7 +2,7 @@
 // note each time that they had to.
 import { blockedUnits } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { phrases } from "../../pins/phrases-b.ts";
+import { phrases } from "../../pins/phrases.ts";
 import { otherCi } from "../other-ci.ts";
 import { name } from "../stage.ts";
 import { minute, type VirtualStage } from "../virtual.ts";

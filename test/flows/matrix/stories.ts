@@ -8,7 +8,7 @@ import { emptyResult } from "../../../src/features/check/model.ts";
 import { checkTitle } from "../../../src/features/check/report/result.ts";
 import { planOf } from "../../core/run/facts.ts";
 import { agentsOfParts, childPart, inner } from "../../features/child-runs/parted.ts";
-import { phrases } from "../../pins/phrases-b.ts";
+import { phrases } from "../../pins/phrases.ts";
 import { fileBacklog } from "../backlog.ts";
 import { checking, push, reports } from "../checking.ts";
 import { name, settings, type Scene } from "../stage.ts";

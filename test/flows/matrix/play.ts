@@ -1,21 +1,16 @@
 // The fault matrix: every GitHub operation meets every fault, inside runs of the whole app.
 // The runs must end as they do without faults. Only a final refusal may need a person on the way.
-import { afterEach, expect, it } from "vitest";
+import { expect } from "vitest";
 import { z } from "zod";
-import { readFailure, toOutsideError } from "../../../src/adapters/github/api/errors.ts";
-import { makeOctokit } from "../../../src/adapters/github/api/request.ts";
-import { inRotation, isFull } from "../../full.ts";
-import { phrases } from "../../pins/phrases-b.ts";
-import { states } from "../../pins/status.ts";
+import { phrases } from "../../pins/phrases.ts";
 import type { Pull } from "../reader.ts";
 import { name, tearDown } from "../stage.ts";
+import { states } from "../status.ts";
 import { minute, virtualStage, type VirtualStage } from "../virtual.ts";
 import { faults, injector, type Fault } from "./faults.ts";
 import { operationsInSource } from "./operations.ts";
 import { peopleAround, type People } from "./people.ts";
 import { stories, type Story } from "./stories.ts";
-
-afterEach(tearDown);
 
 const short = (branch: string): string =>
   /\.(u\d)/.exec(branch)?.[1] ?? branch.replace(/^quorum.*/, "run");
@@ -132,49 +127,10 @@ async function play(
   return fired;
 }
 
-/** A timeout before the effect and a reset after it stand for these, as the next test shows. */
-const alike = ["reset before the effect", "timeout after the effect"];
-
-it.each(Object.entries(faults).filter(([named]) => /^(?:reset|timeout)/.test(named)))(
-  "a %s is a failure to retry, after which only a write has an unknown outcome",
-  async (_name, fault) => {
-    const octokit = makeOctokit("http://127.0.0.1", () =>
-      fault.respond(async () => new Response()),
-    );
-    const failure = readFailure(await octokit.request("GET /app").catch((error: unknown) => error));
-    expect([false, true].map((write) => toOutsideError(failure, "trying", write, 0))).toMatchObject(
-      ["none", "unknown"].map((outcome) => ({ outcome, lasting: false, retryAfterMs: null })),
-    );
-  },
-);
-
-const distinct = Object.entries(faults).filter(([named]) => !alike.includes(named));
-
-const rotating = Object.entries(stories).flatMap(([title, story], i) =>
-  inRotation(distinct, i).map(([named, fault]) => ({ title, story, named, fault })),
-);
-
-it.skipIf(isFull).each(rotating)("the story $title meets $named", async ({ story, fault }) => {
-  expect(await play(story, fault)).not.toEqual([]);
-});
-
-it.runIf(isFull).each(distinct)("every operation meets %s", async (_name, fault) => {
+export async function expectEveryOperationToMeet(fault: Fault, transport?: typeof fetch) {
   const fired: string[] = [];
-  for (const story of Object.values(stories)) fired.push(...(await play(story, fault)));
+  for (const story of Object.values(stories)) fired.push(...(await play(story, fault, transport)));
   // Only the answer to an asynchronous merge has the address at which it can be polled.
   const isReached = (one: string) => !fault.losesAnswer || !one.endsWith("merge-async/{uuid}");
   expect([...new Set(fired)].toSorted()).toEqual(operationsInSource().filter(isReached));
-});
-
-it("every operation works with the responses of the newest API version", async () => {
-  // Not checked against the contract, which describes the version that Quorum names.
-  const newest: typeof fetch = (url, init) => {
-    const headers = new Headers(init?.headers);
-    headers.set("x-github-api-version", "2026-03-10");
-    return fetch(url, { ...init, headers });
-  };
-  const sent: string[] = [];
-  const none: Fault = { respond: (send) => send() };
-  for (const story of Object.values(stories)) sent.push(...(await play(story, none, newest)));
-  expect([...new Set(sent)].toSorted()).toEqual(operationsInSource());
-});
+}

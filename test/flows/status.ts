@@ -3,7 +3,7 @@ import { asksOf, headlineSentence, type headlineOf } from "../../src/core/report
 import { sentence } from "../../src/core/report/markdown.ts";
 import { unitWait } from "../../src/core/report/waits.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import type { Reader } from "../flows/reader.ts";
+import type { Reader } from "./reader.ts";
 import { until } from "../until.ts";
 
 const leadOf = (state: ReturnType<typeof headlineOf>["state"]): string => `${state} ·`;
