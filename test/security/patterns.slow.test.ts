@@ -1,9 +1,13 @@
 // Checks Quorum's own regular expressions for catastrophic backtracking, with recheck.
+// All of them take minutes, so only those are analysed whose verdict is not on record.
 import { execFileSync } from "node:child_process";
+import { hash } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { expect, it } from "vitest";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
 import { z } from "zod";
-import { isFull, recentChanges } from "../full.ts";
+import manifest from "../../package.json" with { type: "json" };
 import { top } from "../tidy/source.ts";
 
 const recheck: { check(source: string, flags: string, limits: object): Promise<unknown> } =
@@ -36,6 +40,8 @@ const limits = {
   attackTimeout: null,
 };
 
+const degreeMax = 2;
+
 /** Worse than quadratic time takes two unbounded repetitions, or a repeated group. */
 function isSuspect(source: string): boolean {
   const operators = source.replace(/\\[^]|\[(?:\\[^]|[^\]\\])*\]/g, "x");
@@ -46,7 +52,9 @@ function isSuspect(source: string): boolean {
 async function attackOn(source: string, flags: string): Promise<string | null> {
   if (!isSuspect(source)) return null;
   const verdict = verdicts.parse(await recheck.check(source, flags, limits));
-  return verdict.status === "safe" || verdict.complexity.degree < 3 ? null : verdict.attack.pattern;
+  return verdict.status === "safe" || verdict.complexity.degree <= degreeMax
+    ? null
+    : verdict.attack.pattern;
 }
 
 it.each(["^(a+)+$", "^(a|a)*$", "a*b?a*$", String.raw`^(?=a)(\w+\s?)*$`, "(?<!b)a*b?a*$"])(
@@ -55,21 +63,36 @@ it.each(["^(a+)+$", "^(a|a)*$", "a*b?a*$", String.raw`^(?=a)(\w+\s?)*$`, "(?<!b)
 );
 
 const printed = execFileSync(process.execPath, ["test/security/patterns.ts"], { cwd: top });
-const isRecent = recentChanges();
-const fileOf = (at: string): string => at.replace(/:.*/u, "");
 const patterns = z
   .array(z.object({ source: z.string(), flags: z.string(), at: z.string() }))
   .min(1000)
-  .parse(JSON.parse(printed.toString()))
-  // A pattern keeps its verdict until it is changed.
-  .filter(({ at }) => isFull || isRecent(fileOf(at)));
-const byFile = [...Map.groupBy(patterns, ({ at }) => fileOf(at))];
+  .parse(JSON.parse(printed.toString()));
+
+/** A verdict depends on nothing else, so it is recorded under this key. */
+const keyOf = (source: string, flags: string): string =>
+  hash(
+    "sha256",
+    JSON.stringify([manifest.devDependencies.recheck, limits, degreeMax, source, flags]),
+  ).slice(0, 16);
+
+const recordFile = join(import.meta.dirname, "safe-patterns.txt");
+const recorded = new Set(readFileSync(recordFile, "utf8").split("\n"));
+const safe = new Set<string>();
+
+afterAll(() => {
+  if (process.env["TEST_RECORD"]) writeFileSync(recordFile, `${[...safe].toSorted().join("\n")}\n`);
+});
+
+const suspects = patterns.filter(({ source }) => isSuspect(source));
+const byFile = [...Map.groupBy(suspects, ({ at }) => at.replace(/:.*/u, ""))];
 
 it.each(byFile)("finds no pattern that takes cubic or exponential time in %s", async (_, own) => {
   const slow: string[] = [];
   for (const { source, flags, at } of own) {
-    const attack = await attackOn(source, flags);
-    if (attack !== null) slow.push(`${at} is slow for ${attack}`);
+    const key = keyOf(source, flags);
+    const attack = recorded.has(key) ? null : await attackOn(source, flags);
+    if (attack === null) safe.add(key);
+    else slow.push(`${at} is slow for ${attack}`);
   }
   expect(slow).toEqual([]);
 });
