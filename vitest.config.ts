@@ -1,5 +1,6 @@
 import { delimiter, dirname, join } from "node:path";
 import { defineConfig } from "vitest/config";
+import { LongestFirst, recorder } from "./scripts/slow-tests/durations.ts";
 
 // Node then strips the types of a file once for all workers, and for the processes that they start.
 process.env["NODE_COMPILE_CACHE"] ??= join(import.meta.dirname, "node_modules/.cache/compiled");
@@ -21,6 +22,8 @@ export default defineConfig({
     env: { PATH: `${dirname(process.execPath)}${delimiter}${process.env["PATH"]}` },
     // Node runs the source as it does for users. Vite's runner makes every use of an import a call.
     experimental: { viteModuleRunner: false, nodeLoader: false },
+    sequence: { sequencer: LongestFirst },
+    ...(process.env["TEST_RECORD"] && { reporters: ["default", recorder] }),
     setupFiles: ["test/setup.ts"],
   },
 });

@@ -16,6 +16,7 @@ const shape = z.strictObject({
     z.string(),
     z.strictObject({
       name: z.string(),
+      if: z.string().optional(),
       needs: z.string().optional(),
       permissions: mapping,
       strategy: mapping.optional(),
@@ -54,7 +55,8 @@ describe.each(names.filter((name) => name !== "release.yml"))("%s", (name) => {
     const checkouts = steps.filter((step) => step.uses?.startsWith("actions/checkout@"));
     // The self-test proves that tested code cannot find this read-only token.
     const isKept = name === "self-test.yml";
-    expect(checkouts.map((step) => step.with?.["persist-credentials"])).toEqual([isKept]);
+    const kept = new Set(checkouts.map((step) => step.with?.["persist-credentials"]));
+    expect([...kept]).toEqual([isKept]);
     expect(text).not.toMatch(/\bsecrets\b/);
   });
 
@@ -120,14 +122,20 @@ describe("release.yml", () => {
   });
 });
 
-it("ends with what everybody runs, and each night with everything", () => {
-  const { on, steps } = workflow("test.yml");
+it("runs what a push needs, and everything for a pull request and each night", () => {
+  const { on, jobs } = workflow("test.yml");
+  const [changed, shard, verdict] = jobs;
   expect(on["schedule"]).toEqual([{ cron: expect.stringMatching(/^\d+ \d+ \* \* \*$/u) }]);
-  expect(steps.slice(-2)).toEqual([
-    { if: "github.event_name != 'schedule'", run: ".ci/run" },
-    { if: "github.event_name == 'schedule'", run: ".ci/run --full" },
+  expect([changed, shard].map((job) => [job?.if, job?.steps.at(-1)?.run])).toEqual([
+    ["github.event_name == 'push'", ".ci/run"],
+    ["github.event_name != 'push'", '.ci/run --full --shard "$SHARD"'],
   ]);
-  expect(read(".ci/run")).toMatch(/^npm ci\n(?:begin .*\n)?npm test$/m);
+  const { shard: parts } = z
+    .object({ shard: z.array(z.string()) })
+    .parse(shard?.strategy?.["matrix"]);
+  expect(parts).toEqual(parts.map((_, i) => `${i + 1}/${parts.length}`));
+  expect(verdict).toMatchObject({ needs: "shard", if: expect.stringMatching(/^always\(\)/u) });
+  expect(read(".ci/run")).toMatch(/\{ npm ci; \}[^]*^ {2}npm test$/mu);
 });
 
 it("lints workflows with a pinned linter, and audits dependencies", () => {
