@@ -12,7 +12,7 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { rm } from "node:fs/promises";
+import { readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { z } from "zod";
@@ -91,6 +91,7 @@ export function isTraversable(path: string): boolean {
 
 const stagePrefix = "stage-";
 const ownerFile = "owner";
+const removing = new Set<string>();
 
 /** A process of this machine, told apart from later ones with the same number. */
 const owner = z.object({ pid: z.number(), started: z.string(), namespace: z.string() });
@@ -116,11 +117,21 @@ function claimStage(folder: string): void {
 function removeOrphans(temporary: string): void {
   for (const name of readdirSync(temporary)) {
     const folder = join(temporary, name);
-    if (name.startsWith(stagePrefix) && isOrphan(folder)) {
-      // Installed packages and workspaces can take minutes to remove, so nothing waits for that.
-      void removeFolder(folder);
-    }
+    if (!name.startsWith(stagePrefix) || removing.has(folder) || !isOrphan(folder)) continue;
+    removing.add(folder);
+    // Installed packages and workspaces can take minutes to remove, so nothing waits for that.
+    void removeStage(folder)
+      .catch(() => undefined)
+      .finally(() => removing.delete(folder));
   }
+}
+
+/** The owner's file goes last, so that the next process finishes a removal that was interrupted. */
+async function removeStage(folder: string): Promise<void> {
+  for (const name of await readdir(folder)) {
+    if (name !== ownerFile) await removeFolder(join(folder, name));
+  }
+  await removeFolder(folder);
 }
 
 function isOrphan(folder: string): boolean {

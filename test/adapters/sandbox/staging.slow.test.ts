@@ -72,7 +72,8 @@ describe.skipIf(!isolates)(`staging${needsBubblewrap}`, () => {
         const living = openStage(null, folder);
         const orphans = ["stage-killed", "stage-reused"].map((name) => join(folder, name));
         const kept = ["stage-elsewhere", "stage-unclaimed", "other"].map((n) => join(folder, n));
-        for (const made of [...orphans, ...kept]) mkdirSync(made);
+        for (const made of [...orphans, ...kept])
+          mkdirSync(join(made, "part"), { recursive: true });
         const mine = JSON.parse(readFileSync(join(living.folder, "owner"), "utf8"));
         const claim = (at: string | undefined, owner: object): void =>
           writeFileSync(join(at ?? "", "owner"), JSON.stringify({ ...mine, ...owner }));
