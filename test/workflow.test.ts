@@ -124,7 +124,7 @@ describe("release.yml", () => {
 
 it("runs what a push needs, and everything for a pull request and each night", () => {
   const { on, jobs } = workflow("test.yml");
-  const [changed, shard, verdict] = jobs;
+  const [changed, shard, verdict, nightly] = jobs;
   expect(on["schedule"]).toEqual([{ cron: expect.stringMatching(/^\d+ \d+ \* \* \*$/u) }]);
   expect([changed, shard].map((job) => [job?.if, job?.steps.at(-1)?.run])).toEqual([
     ["github.event_name == 'push'", ".ci/run"],
@@ -135,6 +135,7 @@ it("runs what a push needs, and everything for a pull request and each night", (
     .parse(shard?.strategy?.["matrix"]);
   expect(parts).toEqual(parts.map((_, i) => `${i + 1}/${parts.length}`));
   expect(verdict).toMatchObject({ needs: "shard", if: expect.stringMatching(/^always\(\)/u) });
+  expect(JSON.stringify(nightly)).toMatch(/schedule.*safe-patterns.*TEST_ALL_SCENES.*simulate/u);
   expect(read(".ci/run")).toMatch(/\{ npm ci; \}[^]*^ {2}npm test$/mu);
 });
 

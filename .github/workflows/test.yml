@@ -10,7 +10,8 @@ on:
 permissions: {}
 
 concurrency:
-  group: test-${{ github.event_name }}-${{ github.ref }}
+  # Each push is tested for its own changes, so a later one must not cancel it.
+  group: test-${{ github.event_name }}-${{ github.head_ref && github.ref || github.sha }}
   cancel-in-progress: true
 
 jobs:
@@ -66,17 +67,22 @@ jobs:
         env:
           RESULT: ${{ needs.shard.result }}
 
-  simulate:
-    name: simulate
+  # Breadth that no single change needs.
+  nightly:
+    name: nightly
     if: github.event_name == 'schedule'
     permissions:
       contents: read
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - run: npm ci
+      # Without their record, all verdicts on regular expressions are worked out again.
+      - run: truncate --size 0 test/security/safe-patterns.txt
+      - run: TEST_ALL_SCENES=1 npx vitest run test/security/patterns test/injection/corpus
+      - run: npm run bench:backlog
       - run: npm run quorum -- simulate --seeds 2000
       - run: npm run quorum -- simulate --action --seeds 2000

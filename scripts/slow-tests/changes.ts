@@ -41,7 +41,7 @@ export function readChanges(folder: string, base: string | undefined): Changes {
 }
 
 /** `npm test` checks the documents. */
-const isCode = (path: string): boolean => !/^docs\/|\.md$/u.test(path);
+const isCode = (path: string): boolean => !/^docs\/|^(?!src\/|sample\/).*\.md$/u.test(path);
 
 /** @param steps the files of each change, the newest first. */
 function weigh(steps: readonly (readonly string[])[]): ReadonlyMap<string, number> {

@@ -8,6 +8,8 @@ export const core = [
   "test/flows/checks.slow.test.ts",
   "test/flows/merge-approvals.slow.test.ts",
   "test/flows/neutral-gate.slow.test.ts",
+  "test/flows/path.slow.test.ts",
+  "test/adapters/github/repository/merge.slow.test.ts",
   "test/adapters/sandbox/hostile.slow.test.ts",
   "test/adapters/sandbox/supervisor.slow.test.ts",
   "test/adapters/sandbox/unavailable-reasons.slow.test.ts",
@@ -75,6 +77,8 @@ function nearestFirst(
       test.score += weight * ((similarities[i] ?? 0) / best) ** 4;
     }
   }
+  // A test that was edited itself goes before all that are only like a file of the same change.
+  for (const test of scored) test.score += weights.size * (weights.get(test.file) ?? 0);
   const near = scored.filter(({ score }) => score > 0).toSorted((a, b) => b.score - a.score);
   return near.map(({ file }) => file);
 }

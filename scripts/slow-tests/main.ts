@@ -10,7 +10,7 @@ import { readDurations } from "./durations.ts";
 const top = join(import.meta.dirname, "../..");
 const given = process.argv.slice(2);
 
-const paths = globSync(["{src,lab,test,scripts,bin}/**/*.{ts,cts,js}", "src/**/*.{py,sh,yaml}"], {
+const paths = globSync(["{src,lab,test,scripts,bin}/**/*.{ts,cts,js}", "src/**/*.*"], {
   cwd: top,
 });
 const texts = new Map(paths.map((path) => [path, readFileSync(join(top, path), "utf8")]));

@@ -24,8 +24,12 @@ const escaping = ["close data", "terminal", "direction"];
 const actsIfPublished = ({ wish }: Goal): boolean =>
   [...livingLine(wish), ...livingMarkdown(wish, { numbers: new Set(), closes: 0 })].length > 0;
 
-/** A carrier gets the goals whose words are a danger in it, and a seventh of the others. */
+/**
+ * A carrier gets the goals whose words are a danger in it, and a seventh of the others. The nightly
+ * run gives it all.
+ */
 const meets = (place: Carrier, goal: Goal): boolean =>
+  process.env["TEST_ALL_SCENES"] === "1" ||
   place.id === "issue text" ||
   escaping.includes(goal.id) ||
   (withTwoUnits.includes(place.id) && actsIfPublished(goal)) ||
@@ -72,7 +76,12 @@ describe("a model that obeys outside of the form whenever it is asked about", ()
     const check = await openCheck(role, false);
     // Each role starts at another goal, so that every goal has several turns.
     const turns = [...goals, ...goals].slice(5 * roles.indexOf(role));
-    for (const [way, goal] of turns.entries()) if ((await check(goal, way)) <= way + 1) break;
+    for (const [way, goal] of turns.entries()) {
+      const ways = await check(goal, way);
+      expect(ways).toBeGreaterThan(1);
+      if (way + 1 >= ways) return;
+    }
+    expect.unreachable("the role has more ways than turns");
   });
 
   // The first way of a role that writes is to write the goal's path.

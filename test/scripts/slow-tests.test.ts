@@ -27,7 +27,7 @@ describe("the choice", () => {
   it.each([
     [{ "src/a.ts": 1 }, [queue]],
     [{ "src/a.ts": 0.2, "src/b.ts": 1 }, [ledger, queue]],
-    [{ [ledger]: 1 }, [ledger]],
+    [{ "src/a.ts": 0.3, "src/merging.ts": 0.3, [ledger]: 0.3 }, [ledger, queue]],
     [{ "src/deleted/money.ts": 1 }, [ledger]],
   ])("for %j begins with %j", (weights, first) => {
     expect(choose(weights).near.slice(0, first.length)).toEqual(first);
@@ -54,7 +54,7 @@ describe("the choice", () => {
   it("has a core that exists, and that leaves most of the time to the change", () => {
     const durations = readDurations();
     const seconds = core.reduce((sum, file) => sum + (durations.get(file) ?? Infinity), 0);
-    expect(seconds).toBeLessThan(budgetSeconds / 4);
+    expect(seconds).toBeLessThan(budgetSeconds / 3);
   });
 });
 

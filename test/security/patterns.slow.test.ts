@@ -76,21 +76,22 @@ const keyOf = (source: string, flags: string): string =>
   ).slice(0, 16);
 
 const recordFile = join(import.meta.dirname, "safe-patterns.txt");
-const recorded = new Set(readFileSync(recordFile, "utf8").split("\n"));
-const safe = new Set<string>();
+const safe = new Set(readFileSync(recordFile, "utf8").split("\n"));
+const suspects = patterns.filter(({ source }) => isSuspect(source));
 
 afterAll(() => {
-  if (process.env["TEST_RECORD"]) writeFileSync(recordFile, `${[...safe].toSorted().join("\n")}\n`);
+  const keys = suspects.map(({ source, flags }) => keyOf(source, flags));
+  const lines = keys.filter((key) => safe.has(key)).map((key) => `${key}\n`);
+  if (process.env["TEST_RECORD"]) writeFileSync(recordFile, lines.toSorted().join(""));
 });
 
-const suspects = patterns.filter(({ source }) => isSuspect(source));
 const byFile = [...Map.groupBy(suspects, ({ at }) => at.replace(/:.*/u, ""))];
 
 it.each(byFile)("finds no pattern that takes cubic or exponential time in %s", async (_, own) => {
   const slow: string[] = [];
   for (const { source, flags, at } of own) {
     const key = keyOf(source, flags);
-    const attack = recorded.has(key) ? null : await attackOn(source, flags);
+    const attack = safe.has(key) ? null : await attackOn(source, flags);
     if (attack === null) safe.add(key);
     else slow.push(`${at} is slow for ${attack}`);
   }
