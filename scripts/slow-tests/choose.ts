@@ -20,7 +20,7 @@ export const core = [
 ];
 
 /** Recorded seconds for all chosen files, which three workers share. */
-export const budgetSeconds = 900;
+export const budgetSeconds = 1100;
 const rotatingSecondsMin = 150;
 
 export interface Project {
