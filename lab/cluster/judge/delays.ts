@@ -44,7 +44,24 @@ export const slow = (evidence: Evidence): readonly string[] =>
     .filter(({ ms, otherCause }) => ms > delayMsMax && otherCause === null)
     .map(({ of, name, ms, fault }) => `the ${of} ${name} waited ${ms} ms after a ${fault.kind}`);
 
-/** Until the next owner records that it resumed the run. If it dies first, its wait counts. */
+/**
+ * When a living worker next gives up the shard, which it does only after loading it. One that is
+ * gone loses all its shards at once.
+ */
+function nextHandOver(owners: Evidence["owners"], shard: number, { from, member: lost }: Fault) {
+  const handOver = owners.find(({ to, members }, index) => {
+    const before = owners[index - 1]?.members[shard];
+    return (
+      to > from && before && ![lost, members[shard]].includes(before) && members.includes(before)
+    );
+  });
+  return handOver?.to ?? Infinity;
+}
+
+/**
+ * Until the next owner records that it resumed the run. If it dies first, its wait counts.
+ * A dormant run records that only when it is due, so an owner may hand it on without a trace.
+ */
 function ofRuns({ faults, owners, records }: Evidence) {
   const losses = faults
     .filter(({ member }) => member !== undefined)
@@ -61,7 +78,10 @@ function ofRuns({ faults, owners, records }: Evidence) {
     });
     return waits
       .filter(({ at }, index) => waits[index + 1]?.at !== at)
-      .map(({ fault, at }) => ({ of: "run" as const, name, fault, ms: at - fault.from }));
+      .map(({ fault, at }) => {
+        const ms = Math.min(at, nextHandOver(owners, shard, fault)) - fault.from;
+        return { of: "run" as const, name, fault, ms };
+      });
   });
 }
 

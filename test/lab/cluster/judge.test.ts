@@ -59,6 +59,14 @@ describe("the judge of a cluster", () => {
     expect(delaysOf(sound).map(({ ms }) => ms)).toEqual([10_500, 11_000]);
   });
 
+  it.each([
+    ["hands it on", ["b", null], 11_000],
+    ["is lost too", [null, null], 15_001],
+  ])("counts the wait of a run whose next owner %s before it resumes", (_, members, ms) => {
+    const owners = [...sound.owners.slice(0, 3), { from: 12_000, to: 12_000, members }];
+    expect(delaysOf({ ...sound, ...late, owners })[0]?.ms).toBe(ms);
+  });
+
   it("does not count a delay during which the database was down", () => {
     const faults = [kill, { kind: "restart", from: 5000, to: 6000 } as const];
     expect(judge({ ...sound, ...late, faults })).toEqual([]);
