@@ -1,9 +1,10 @@
 // Simulated samples for the election of a unit, in the forms that its rules read.
 import type { Answer, Patch, Suite, Task } from "../../src/core/election/election.ts";
 import { assert } from "../../src/core/kernel.ts";
+import { reviewOf } from "../../src/engine/agents/voter.ts";
 import { draft, tried, writeTests, type Agent } from "./agent.ts";
 import type { Proposal } from "./ballots.ts";
-import { examine, vote } from "./examining.ts";
+import { examine } from "./examining.ts";
 import type { Results } from "./world.ts";
 
 /** What each patch does or expects, by its key. The rules never see it. */
@@ -41,15 +42,14 @@ export function answerTo(task: Task, agent: Agent, brief: Proposal, truth: Truth
       const tests = task.withTests && { suite: suite() };
       return { kind: "code", ...patch(code.key, code.results), ...tests };
     }
-    case "examine": {
-      const examined = examine(task, agent, (key) => truthOf(truth, key));
+    default: {
+      assert(task.role === "examine" || task.role === "vote", `${task.role} is no role here`);
+      const review = task.role === "vote" ? reviewOf(task, false) : task;
+      const examined = examine(review, agent, (key) => truthOf(truth, key));
       if (!examined) return failed("a test fails");
       truth.set(examined.patch.key, examined.results);
       return { ...examined.patch, kind: "code" };
     }
-    default:
-      assert(task.role === "vote", `${task.role} is no role in a unit's election`);
-      return vote(agent, truthOf(truth, task.patch.key));
   }
 }
 

@@ -1,6 +1,6 @@
 // Simulated examiners and voters. They share the misreadings of those whom they judge.
-import type { Solution, TaskOf } from "../../src/core/election/election.ts";
-import type { Comparison, Examination, Vote } from "../../src/core/election/examination.ts";
+import type { Review, Solution } from "../../src/core/election/election.ts";
+import type { Comparison, Examination } from "../../src/core/election/examination.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { failures, fixed, objectsTo, tried, type Agent } from "./agent.ts";
 import { examples } from "./ballots.ts";
@@ -45,9 +45,12 @@ function corrected(agent: Agent, results: Results, faults: readonly string[]) {
   return tried(agent, { ...fixed(agent, results, faults), ...Object.fromEntries(misread) });
 }
 
-/** Takes the version in which it sees the fewest faults, and corrects those. Null if tests fail. */
+/**
+ * Takes the version in which it sees the fewest faults, and corrects those. Null if tests fail.
+ * A voter does the same with its one version.
+ */
 export function examine(
-  { versions, objections, purpose }: TaskOf<"examine">,
+  { versions, objections }: Review,
   agent: Agent,
   resultsOf: (key: string) => Results,
 ): { readonly patch: Solution; readonly results: Results } | null {
@@ -55,10 +58,8 @@ export function examine(
   const red = versions.flatMap(({ key, suite }) =>
     suite ? failures(resultsOf(suite.key), resultsOf(key)) : [],
   );
-  const seen =
-    purpose === "correct"
-      ? objections.map(({ says }) => says)
-      : [...new Set([...inputsSeen(agent, all), ...red])];
+  const leads = objections.map(({ says }) => says);
+  const seen = [...new Set([...inputsSeen(agent, all), ...red, ...leads])];
   const judge = openJudgment(agent, seen);
   const [best] = versions
     .map((taken) => ({ taken, found: judge(resultsOf(taken.key)) }))
@@ -94,15 +95,4 @@ function compare(patch: Results, rivals: readonly Results[], seen: readonly stri
   const differences = seen.filter((input) => differOn(rivals, input)).length;
   const unchanged = seen.length - changed.length;
   return { changed, unchanged, differences, departures: [], unreached: [], worse: [] };
-}
-
-export function vote(agent: Agent, results: Results): Vote {
-  const objections = inputsSeen(agent, [results])
-    .filter((input) => objectsTo(agent, input, resultOf(results, input)))
-    .map((input) => ({
-      ...claimOn(input, resultOf(results, input)),
-      should: "",
-      isRegression: !demands.includes(input),
-    }));
-  return { kind: "vote", objections, remote: [] };
 }

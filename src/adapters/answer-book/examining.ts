@@ -101,7 +101,10 @@ export function examinerReply(
   return ok(lines.join("\n"));
 }
 
-/** Objects with every listed result, of which Quorum keeps those that the patch gets wrong. */
+/**
+ * Corrects a wrong patch like an examiner, and lists every result of the book as its fault. Quorum
+ * keeps those that the correction changes, or that the patch still gets wrong.
+ */
 export function voterReply(
   asking: BookQuestion,
   { patch }: TaskOf<"vote">,
@@ -118,7 +121,10 @@ export function voterReply(
     `call: ${call}`,
     `should: ${result}`,
   ]);
-  return [...probesOf(asking, entry.scripts), "ANSWER", ...(faults[0] ? faults : fault)].join("\n");
+  const correction = correctionOf(asking, patch, entry);
+  const edits = correction.ok ? correction.value : "";
+  const answer = [edits === "" ? "ANSWER" : "ANSWER anew", ...(faults[0] ? faults : fault), edits];
+  return [...probesOf(asking, entry.scripts), ...answer].join("\n");
 }
 
 const approval = "ANSWER\napprove";

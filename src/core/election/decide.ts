@@ -1,6 +1,5 @@
-// The election of a unit's code: solve, examine and correct the best solution, then vote on that
-// patch until approvals are ahead by k since its last correction. A revision begins with the
-// correction.
+// The election of a unit's code: solve, examine and correct the best solution, then let voters
+// correct that patch until it has their lead. A revision begins with the correction.
 import { contractQuestion } from "../../features/contracts/model/breaches.ts";
 import { stopsWorking } from "../comparison/given-probe.ts";
 import {
@@ -14,14 +13,12 @@ import {
   type RoleTask,
   type Solution,
   type SpoiledAnswer,
-  type TaskOf,
 } from "./election.ts";
-import { claimLine, distinctClaims, type Vote } from "./examination.ts";
+import { claimLine, type Vote } from "./examination.ts";
 import { emptyCount, type Count, type UnitOutcome, type Winner } from "./outcome.ts";
 import {
   beganWithSolvers,
   examinersMax,
-  isSmallRevision,
   isWithCorrector,
   pastObjections,
   smallFixLinesMax,
@@ -29,16 +26,13 @@ import {
   unchangedWinner,
   type Revision,
 } from "./revision.ts";
-import { collectAnswers } from "./samples.ts";
+import { collectAnswers, failuresMax } from "./samples.ts";
 import { drawSolutions, solutionsSoFar, solverSamples, type SolvingRules } from "./solutions.ts";
-import { failedCheckFlag, type StopRule } from "./stop-rule.ts";
-import { limitationsOf, winnerFrom, type WinnerRules } from "./winner.ts";
+import { failedCheckFlag } from "./stop-rule.ts";
+import { countVotes, findingsAfter, needsVoter, nextVote, type VoteRules } from "./vote.ts";
+import { winnerFrom, type WinnerRules } from "./winner.ts";
 
-export interface VotingRules extends WinnerRules {
-  readonly rule: Pick<StopRule, "lead" | "capVotes">;
-  /** Approvals that every patch needs, however small; 0 where the settings name no panel. */
-  readonly approvalsMin: number;
-}
+export type VotingRules = WinnerRules & VoteRules;
 
 export type ElectionRules = SolvingRules & VotingRules;
 
@@ -49,9 +43,6 @@ export interface CountedElection {
   readonly outcome: OpenElection | UnitOutcome;
   readonly count: Count;
 }
-
-/** The rounds whose objections go to a corrector. One that comes later is left to a person. */
-const correctionsMax = 3;
 
 export type ExaminerTask = Extract<RoleTask, { readonly role: "examine" }>;
 
@@ -89,10 +80,13 @@ function decideRevision(
   rules: ElectionRules,
 ): ElectionOutcome {
   const task = examinerTask(revision.purpose, [solutionOf(revision)], rules);
-  const first = askExaminer(election, { ...task, past: pastObjections(election, 0, revision) }, 0);
+  const first = askExaminer(election, { ...task, past: pastObjections(revision) });
   if (first.kind === "failed") return blockElection(`no agent made the change: ${first.cause}`);
   if (first.kind === "open") return first;
-  const won = unchangedWinner(revision, winnerFrom(election, first.patch, null, rules));
+  const won = unchangedWinner(
+    revision,
+    winnerFrom(election, findingsIn(first.patch, rules), rules),
+  );
   return won ? { kind: "elected", won } : voteOn(first, task, election, rules);
 }
 
@@ -107,7 +101,7 @@ export function decideAmong(
   areEnough: boolean,
 ): ElectionOutcome {
   const { versions } = task;
-  const first = askExaminer(election, task, 0, rules.firstSeat);
+  const first = askExaminer(election, task, rules.firstSeat);
   if (first.kind === "open") return first;
   if (first.kind === "failed") {
     const [patch] = versions;
@@ -121,15 +115,15 @@ export function decideAmong(
     return voteOn({ patch: tried, corrector: null }, task, election, rules);
   }
   return areEnough && isSmallAndAgreed(first.patch, versions) && rules.approvalsMin === 0
-    ? { kind: "elected", won: winnerFrom(election, first.patch, null, rules) }
+    ? { kind: "elected", won: winnerFrom(election, findingsIn(first.patch, rules), rules) }
     : voteOn(first, task, election, rules);
 }
 
-function askExaminer(election: Election, task: ExaminerTask, round: number, firstSeat = 0) {
+function askExaminer(election: Election, task: ExaminerTask, firstSeat = 0) {
   const spoiled: SpoiledAnswer[] = [];
   for (let n = firstSeat; n < firstSeat + examinersMax; n += 1) {
-    const sample = sampleAt(election, { ...task, round, n });
-    if (!sample) return awaitTasks([{ ...task, round, n }]);
+    const sample = sampleAt(election, { ...task, round: 0, n });
+    if (!sample) return awaitTasks([{ ...task, round: 0, n }]);
     const { answer: patch, model: corrector } = sample;
     if (patch.kind === "code") return { kind: "examined", patch, corrector } as const;
     if (patch.kind === "spoiled") spoiled.push(patch);
@@ -147,10 +141,14 @@ function askExaminer(election: Election, task: ExaminerTask, round: number, firs
 /** Effort follows evidence: such a patch needs no vote. */
 function isSmallAndAgreed(patch: Solution, versions: readonly Solution[]): boolean {
   if (!patch.examination || patch.lines > smallFixLinesMax) return false;
-  const { isCorrected, hasUnshownFault, isUncompared, comparison } = patch.examination;
+  const { isCorrected, hasUnshownFault, isUncompared, comparison, remote, dismissed } =
+    patch.examination;
   const { changed, differences, departures } = comparison;
   const areAlike = versions.length === 1 || (changed.length > 0 && differences === 0);
-  const foundNothing = !isCorrected && !hasUnshownFault && departures.length === 0;
+  const listed = versions.flatMap(({ limitations = [] }) => limitations);
+  const leavesLead =
+    remote.length + dismissed.length > 0 || patch.limitations?.some((one) => !listed.includes(one));
+  const foundNothing = !isCorrected && !hasUnshownFault && !leavesLead && departures.length === 0;
   // One agent alone never accepts a side effect, a new failure, or a rewritten test.
   const needsSecondOpinion =
     changed.some(({ kind, today, after }) => kind !== "asked" || stopsWorking(today, after)) ||
@@ -158,51 +156,31 @@ function isSmallAndAgreed(patch: Solution, versions: readonly Solution[]): boole
   return areAlike && !isUncompared && foundNothing && !needsSecondOpinion;
 }
 
-/**
- * Each round asks as many fresh voters as could decide. Their objections go to a corrector. If that
- * changes the patch, the count starts again; if not, they count against it.
- */
+/** What is known before the vote. A revision adds to what was found in its patch. */
+function findingsIn(patch: Solution, { revises }: VotingRules) {
+  const { faults = [], remote = [] } = revises?.won?.examined ?? {};
+  return findingsAfter({ faults, remote, objections: [] }, patch);
+}
+
 function voteOn(
-  first: Pick<TaskOf<"vote">, "patch" | "corrector">,
-  examining: ExaminerTask,
+  first: { readonly patch: Solution; readonly corrector: number | null },
+  { withTests }: ExaminerTask,
   election: Election,
   rules: VotingRules,
 ): ElectionOutcome {
-  let { patch, corrector } = first;
-  let votes: readonly Vote[] = [];
-  const fullLead = Math.max(rules.rule.lead, rules.approvalsMin);
-  const isSmall = rules.revises && isSmallRevision(rules.revises, patch);
-  let lead = isSmall ? Math.max(Math.ceil(rules.rule.lead / 2), rules.approvalsMin) : fullLead;
-  const lacking = () => lead - leadOf(votes);
-  for (let round = 0; votes.length + lacking() <= Math.max(rules.rule.capVotes, lead); round += 1) {
-    const voting = { role: "vote", patch, corrector } as const;
-    const { tasks, answers, cause } = collectAnswers(election, "vote", voting, round, lacking());
-    if (tasks.length > 0) return awaitTasks(tasks);
-    votes = [...votes, ...answers];
-    if (lacking() <= 0) {
-      return { kind: "elected", won: winnerFrom(election, patch, { votes, isWon: true }, rules) };
-    }
-    const objections = distinctClaims(answers.flatMap((one) => one.objections));
-    if (answers.length === 0) return blockElection(`too few usable votes: ${cause}`, patch.diff);
-    if (objections.length === 0) continue;
-    lead = fullLead;
-    if (round >= correctionsMax) break;
-    const past = pastObjections(election, round + 1, rules.revises);
-    // The correction may remove what another voter took for a limitation.
-    const versions = [{ ...patch, ...limitationsOf(patch, votes) }];
-    const task = { purpose: "correct", versions, suites: [], objections, past } as const;
-    const next = askExaminer(election, { ...examining, ...task }, round + 1);
-    if (next.kind === "open") return next;
-    if (next.kind === "failed") break;
-    patch = next.patch;
-    if (patch.examination?.isCorrected) [votes, corrector] = [[], next.corrector];
+  const poll = countVotes(election, findingsIn(first.patch, rules), first.corrector, rules);
+  const { patch, failures, objections } = poll;
+  if (needsVoter(poll, rules)) {
+    return failures.length < failuresMax
+      ? awaitTasks([{ ...nextVote(election, poll, rules), withTests }])
+      : blockElection(`too few usable votes: ${failures.at(-1)}`, patch.diff);
   }
-  // A wrong contract leaves only wrong code, which no corrector can help.
+  // A wrong contract leaves only wrong code, which no voter can correct.
   const answers = solverSamples(election).map(({ answer }) => answer);
-  const question = contractQuestion(answers, "", true);
+  const question = objections[0] && contractQuestion(answers, "", true);
   if (question)
     return blockElection("voters object to what meets a contract", patch.diff, question);
-  return { kind: "elected", won: winnerFrom(election, patch, { votes, isWon: false }, rules) };
+  return { kind: "elected", won: winnerFrom(election, poll, rules) };
 }
 
 const leadOf = (votes: readonly Vote[]): number =>

@@ -7,7 +7,7 @@ import type { Brief, Question } from "../brief/brief.ts";
 import type { Edit } from "../patch/edit.ts";
 import type { Generation } from "../patch/generated-files.ts";
 import type { FlaggedLine } from "../red-flags/flag.ts";
-import type { Examination, Objection, PastObjections, Vote } from "./examination.ts";
+import type { Claim, Examination, Fault, Objection, PastObjections, Vote } from "./examination.ts";
 
 /** What a sample is asked for. */
 export type Role =
@@ -21,9 +21,9 @@ export type Role =
   | "tests"
   /** Write the unit's code, and its tests too unless others do. */
   | "code"
-  /** Hold the solutions against the issue and correct the best, also after a vote. */
+  /** Hold the solutions against the issue and correct the best, or change an elected patch. */
   | "examine"
-  /** Approve the patch, or object with a call. */
+  /** Search the patch and correct it. In a check: approve it, or object with a call. */
   | "vote"
   // The roles below serve the check of a whole program, and stored journals.
   /** Write a script that prints what the code does. */
@@ -56,7 +56,7 @@ export interface Patch {
   readonly summary?: string;
   /** What its author decided where the issue leaves it open. */
   readonly choices?: readonly string[];
-  /** What users will meet, although it is no fault. Agents state it, and nothing confirms it. */
+  /** What the issue or the environment rules out. Agents state it, and nothing confirms it. */
   readonly limitations?: readonly string[];
   /** The limitations of earlier units that no longer hold. */
   readonly lifted?: readonly string[];
@@ -97,7 +97,7 @@ export interface Suite extends Patch {
 /** Code, whose edits never include tests, and the usable tests that its author wrote with it. */
 export interface Solution extends Patch {
   readonly suite?: Suite;
-  /** Present in the answer of an examiner. */
+  /** Present in the answer of an examiner or a voter. */
   readonly examination?: Examination;
 }
 
@@ -149,7 +149,7 @@ export type Answer =
         readonly fault: string;
       }[];
     }
-  /** From the roles `code`, `examine` and `repair`. */
+  /** From the roles `code`, `examine` and `repair`, and from a voter who has found something. */
   | ({ readonly kind: "code"; readonly breaches?: readonly Breach[] } & Solution)
   /** From `tests` and `amend`. */
   | Suite
@@ -291,11 +291,15 @@ export const sampleAt = (
 ): DrawnSample | undefined =>
   samples.find((one) => one.role === role && one.round === round && one.n === n);
 
+/** Within a round, the examination comes before the votes. */
+export const inOrderOfSeats = (a: Seat, b: Seat): number =>
+  a.round - b.round || Number(a.role === "vote") - Number(b.role === "vote") || a.n - b.n;
+
 /** The patch after each examination and correction, the latest last. */
 export const examinedPatches = ({ samples }: Election): readonly Solution[] =>
   samples
-    .filter(({ role }) => role === "examine")
-    .toSorted((a, b) => a.round - b.round)
+    .filter(({ role }) => role === "examine" || role === "vote")
+    .toSorted(inOrderOfSeats)
     .flatMap(({ answer }) => (answer.kind === "code" ? answer : []));
 
 /** The observation of a version by its key, or of `today`, once it has arrived. */
@@ -340,6 +344,15 @@ export interface FailingCase {
   readonly error: string;
 }
 
+/** What earlier agents have corrected in a patch, and what they have left. */
+interface PatchHistory {
+  /** The patch before the latest corrections by voters; null without any. */
+  readonly before: Solution | null;
+  readonly faults: readonly Fault[];
+  readonly objections: readonly Objection[];
+  readonly remote: readonly Claim[];
+}
+
 /** What an agent is asked to do in one role. */
 export type RoleTask =
   /** `ids`: sections of the specification. */
@@ -352,18 +365,30 @@ export type RoleTask =
   | { readonly role: "code"; readonly withTests?: true }
   | {
       readonly role: "examine";
-      /** `correct`: look into the objections. The last three are those of a `Revision`. */
-      readonly purpose: "compare" | "correct" | "repair" | "review" | "revise";
+      /** The last three are those of a `Revision`. */
+      readonly purpose: "compare" | "repair" | "review" | "revise";
       readonly versions: readonly Solution[];
       /** Tests by authors of their own that no version has. */
       readonly suites: readonly Suite[];
+      /** What a check has found, for the repair of somebody's change. */
       readonly objections: readonly Objection[];
       readonly past?: PastObjections;
       /** Whether the patch comes with tests. Without, it may change none. */
       readonly withTests: boolean;
     }
-  /** `corrector`: the index of the model that examined the patch last. */
-  | { readonly role: "vote"; readonly patch: Solution; readonly corrector: number | null }
+  | {
+      readonly role: "vote";
+      readonly patch: Solution;
+      /** The index of the model that examined or changed the patch last. */
+      readonly corrector: number | null;
+      /** Absent in a check, whose voters correct nothing. */
+      readonly history?: PatchHistory;
+      readonly withTests?: boolean;
+      /** The patch has been searched enough, so only the corrections and the leads are judged. */
+      readonly isNarrow?: true;
+      /** An approval would end the election, and there is little left in which to find a fault. */
+      readonly isLikelyLast?: true;
+    }
   | { readonly role: "script" }
   | { readonly role: "review"; readonly suite: Suite; readonly findings: readonly FailingCase[] }
   | {
@@ -376,6 +401,16 @@ export type RoleTask =
 /** One sample that is to be drawn. */
 export type Task = RoleTask & Seat;
 export type TaskOf<R extends Task["role"]> = Extract<Task, { readonly role: R }>;
+
+/** The work of an examiner or a voter: it looks at a patch, and may change it. */
+export interface Review extends Omit<TaskOf<"examine">, keyof Seat | "purpose"> {
+  readonly purpose: TaskOf<"examine">["purpose"] | "vote" | "voteOnCorrection";
+  /** Rare faults that earlier agents have left. */
+  readonly remote?: readonly Claim[];
+}
+
+export const isVote = ({ purpose }: Review): boolean =>
+  purpose === "vote" || purpose === "voteOnCorrection";
 
 /** Scripts and tests that are to be run on one version; null is today's code. */
 export interface ObservationTask {

@@ -21,9 +21,9 @@ export interface Claim {
   readonly call: Call | null;
 }
 
-/** A fault that a voter found. */
+/** A fault that is not corrected. */
 export interface Objection extends Claim {
-  /** The result that the voter expects. */
+  /** The result that its finder expects. */
   readonly should: string;
   /** Today's code gives that result, or at least does not fail like the patch. */
   readonly isRegression: boolean;
@@ -32,13 +32,18 @@ export interface Objection extends Claim {
 /** A fault that is corrected. Its call has the result after the correction. */
 export interface Fault extends Claim {
   readonly before: string;
-  /** The sentence is a voter's, and so describes the fault as if it were still there. */
+  /** No real caller would have met it, so its correction does not restart the count. */
+  readonly isRare?: true;
+  /** Its finder had left it, so the sentence describes it as if it were still there. */
   readonly isObjection?: true;
   /** Another fault of the same correction says the same, with another call. */
   readonly isRepeated?: true;
 }
 
-/** A change that today's callers may not expect. `before` is what its call gives today. */
+/**
+ * A change that was asked for, but that today's callers may not expect.
+ * `before` is what its call gives today.
+ */
 export interface Surprise extends Claim {
   readonly before: string;
   /** Its call works only since an earlier issue of the same backlog. */
@@ -48,7 +53,7 @@ export interface Surprise extends Claim {
 /** What a corrector must know, so that it does not undo an earlier correction. */
 export interface PastObjections {
   /** Each call has the result after its correction. */
-  readonly corrected: readonly Claim[];
+  readonly corrected: readonly Fault[];
   readonly dismissed: readonly Claim[];
 }
 
@@ -56,7 +61,7 @@ export interface PastObjections {
 export interface Decision extends Claim {
   /** The other readings, which people choose by the letters from `b` on. */
   readonly others: readonly string[];
-  /** The solutions gave different results, or a voter objected to this one. */
+  /** The solutions gave different results, or agents wanted different ones. */
   readonly isDisputed: boolean;
   /** Its call has had another result since people saw it, so `says` may no longer hold. */
   readonly isOutdated?: true;
@@ -95,7 +100,7 @@ export interface Comparison {
   readonly worse: readonly { readonly key: string; readonly line: string }[];
 }
 
-/** One agent's work on a patch: the first examination, or a later correction. */
+/** One agent's work on a patch: the first examination, a vote, or a revision. */
 export interface Examination {
   /** The key of the version that it started from. */
   readonly taken: string;
@@ -112,13 +117,13 @@ export interface Examination {
   readonly hasUnshownFault: boolean;
   /** Calls could have run, and none did. */
   readonly isUncompared?: true;
-  /** Faults that no real caller would meet. They are listed, and not corrected. */
+  /** Rare faults that it has found and left. */
   readonly remote: readonly Claim[];
   /** Of the other versions. Each call has the result of this patch. */
   readonly faultsOfRivals?: readonly Claim[];
   /** The issue's own case, for a person who chooses among the versions. */
   readonly example?: Claim;
-  /** The objections so far whose calls still give the same result. */
+  /** The ordinary faults and regressions so far whose calls still give the same result. */
   readonly dismissed: readonly Objection[];
   /** All so far, the most doubtful first. */
   readonly decisions: readonly Decision[];
@@ -127,7 +132,7 @@ export interface Examination {
   readonly comparison: Comparison;
 }
 
-/** A vote approves the patch unless it has an objection. */
+/** A vote that changes nothing. It approves the patch unless it has an objection. */
 export interface Vote {
   readonly kind: "vote";
   readonly objections: readonly Objection[];
@@ -145,12 +150,30 @@ export function claimLine({ says, call }: Claim): string {
   return `${says.replace(/\.$/u, "")}: \`${input}\` gives \`${result}\``;
 }
 
+/** Without the fields of its kind. */
+export const bareClaim = ({ says, quote, call }: Claim): Claim => ({ says, quote, call });
+
 /** Whether two claims are about the same call or, without one, say the same. */
 export const isSameClaim = (a: Claim, b: Claim): boolean =>
   (a.call?.input ?? a.says) === (b.call?.input ?? b.says);
 
 export const distinctClaims = <C extends Claim>(claims: readonly C[]): readonly C[] =>
   claims.filter((one, i) => claims.findIndex((other) => isSameClaim(one, other)) === i);
+
+/** Each of the claims once, unless it is among the others. */
+export const withoutClaims = <C extends Claim>(claims: readonly C[], others: readonly Claim[]) =>
+  distinctClaims(claims).filter((one) => !others.some((other) => isSameClaim(one, other)));
+
+/**
+ * The faults that hold the gate. One that another agent calls a decision is shown as that, but only
+ * the issue's own words excuse a regression.
+ */
+export function openObjections({ dismissed, decisions, surprises = [] }: Examination) {
+  const asked = [...decisions, ...surprises].filter(({ quote }) => quote !== "");
+  return dismissed.filter(
+    (one) => !(one.isRegression ? asked : decisions).some((other) => isSameClaim(one, other)),
+  );
+}
 
 /** An input whose result the winner changes. */
 export interface ChangedRow {

@@ -103,7 +103,7 @@ export interface Winner
   readonly notes?: { readonly code: Patch["notes"]; readonly tests: Patch["notes"] };
   /** Changed lines of code. */
   readonly lines: number;
-  /** Approvals and objections since its last correction. */
+  /** Approvals and objections since an ordinary fault was last corrected. */
   readonly votes: number;
   readonly runnerUp: number;
   /** Samples of code that were drawn, and how many texts were among them. */
@@ -146,8 +146,11 @@ export interface Winner
   };
 }
 
-/** The flags of a winner that did not win its vote: it breaks a call, or misses the issue. */
+/** The flags of a winner with a known fault: it breaks a call, or misses the issue. */
 export const [regressionFlag, unmetFlag] = ["regression", "unmet"] as const;
 
+/** The flag of a winner whose voters were still finding faults when their rounds ended. */
+export const unsettledFlag = "unsettled";
+
 export const hasLostVote = ({ flags }: Winner): boolean =>
-  flags.includes(regressionFlag) || flags.includes(unmetFlag);
+  [regressionFlag, unmetFlag, unsettledFlag].some((id) => flags.includes(id));

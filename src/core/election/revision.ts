@@ -1,7 +1,7 @@
 // A revision is a later change of an elected patch. One corrector makes it, and the vote is on that
 // change. These rules say what it starts from, what it must remember, and how much voting it needs.
-import { examinedPatches, sampleAt, type Election, type Solution } from "./election.ts";
-import { distinctClaims, isSameClaim, type Claim, type PastObjections } from "./examination.ts";
+import { sampleAt, type Election, type Solution } from "./election.ts";
+import { distinctClaims, withoutClaims, type PastObjections } from "./examination.ts";
 import { hasLostVote, type Winner } from "./outcome.ts";
 
 export interface Revision {
@@ -71,32 +71,17 @@ export function keepsApproval({ won, purpose }: Revision, patch: Solution): bool
   return keepsCases && outdated.every((name) => won?.outdated?.includes(name));
 }
 
-/** Such a change needs only half the lead, as long as no voter objects. */
+/** Such a change needs only half the lead, as long as no voter finds an ordinary fault. */
 export const isSmallRevision = (revision: Revision, patch: Solution): boolean =>
   keepsApproval(revision, patch) &&
   (patch.examination?.revisedLines ?? Infinity) <= smallFixLinesMax;
 
-/** What was held against the patch before the objections that this round's corrector gets. */
-export function pastObjections(
-  { samples, observations }: Election,
-  round: number,
-  revision?: Revision,
-): PastObjections {
-  const before = samples
-    .filter((one) => one.round < (one.role === "vote" ? round - 1 : round))
-    .toSorted((a, b) => a.round - b.round || a.n - b.n);
-  const reports = [
-    ...[...(revision?.merged ?? []), revision?.won].map((won) => won?.examined),
-    ...examinedPatches({ samples: before, observations }).map((one) => one.examination),
-  ].flatMap((one) => one ?? []);
-  const without = (claims: readonly Claim[], others: readonly Claim[]) =>
-    distinctClaims(claims).filter((one) => !others.some((other) => isSameClaim(one, other)));
+/** What earlier elections have corrected and left in the work that a revision changes. */
+export function pastObjections({ merged = [], won }: Revision): PastObjections {
+  const reports = [...merged, won].flatMap((one) => one?.examined ?? []);
   const faults = reports.flatMap((one) => one.faults).toReversed();
-  const declined = reports.flatMap((one) => one.dismissed ?? []);
-  const dismissed = without(declined, faults);
-  // A corrected objection without a call is not among the faults, because nothing confirms it.
-  const raised = before.flatMap(({ answer }) => (answer.kind === "vote" ? answer.objections : []));
-  return { corrected: without([...faults, ...raised], dismissed), dismissed };
+  const left = reports.flatMap(({ dismissed = [], remote }) => [...dismissed, ...remote]);
+  return { corrected: distinctClaims(faults), dismissed: withoutClaims(left, faults) };
 }
 
 /** An attempt starts from the earlier edits, so a file that it did not touch has the same edits. */

@@ -1,26 +1,11 @@
 // The record of the patch with which an election ends: its edits, its votes, and what was found.
-import { distinctSentences } from "../text/sentences.ts";
 import { flaggedField } from "../red-flags/flag.ts";
-import { examinedPatches, type Election, type Solution } from "./election.ts";
-import {
-  claimLine,
-  distinctClaims,
-  isSameClaim,
-  type Claim,
-  type Decision,
-  type Objection,
-  type Vote,
-} from "./examination.ts";
-import { hasLostVote, regressionFlag, unmetFlag, type Winner } from "./outcome.ts";
+import { examinedPatches, type Election } from "./election.ts";
+import { claimLine, type Decision } from "./examination.ts";
+import { regressionFlag, unmetFlag, unsettledFlag, type Winner } from "./outcome.ts";
 import type { Revision } from "./revision.ts";
 import { isLeftOut, solverSamples } from "./solutions.ts";
-
-/** The votes since the patch's last correction. */
-interface FinalVote {
-  readonly votes: readonly Vote[];
-  /** Otherwise the patch gets a flag, and passes no gate without a person. */
-  readonly isWon: boolean;
-}
+import { isWon, type Findings, type Poll } from "./vote.ts";
 
 export interface WinnerRules {
   /** Whether a sandbox runs calls and tests. */
@@ -33,14 +18,10 @@ export interface WinnerRules {
 
 const remoteMax = 10;
 
-/** @param vote null where the patch needed none. */
-export function winnerFrom(
-  election: Election,
-  patch: Solution,
-  vote: FinalVote | null,
-  rules: WinnerRules,
-): Winner {
-  const { observes, revises } = rules;
+/** @param found without votes where the patch needed none. */
+export function winnerFrom(election: Election, found: Findings | Poll, rules: WinnerRules): Winner {
+  const [{ observes, revises }, { patch, objections }] = [rules, found];
+  const poll = "approvals" in found ? found : null;
   const { key, edits, diff, lines, suite, docs, withheld, summary, stated, generation } = patch;
   const {
     changed = [],
@@ -49,8 +30,10 @@ export function winnerFrom(
     unreached = [],
     reachedPercent,
   } = patch.examination?.comparison ?? {};
-  const lost = standingObjections(patch, vote, revises?.won ?? null);
-  const doubts = lost.map(({ isRegression }) => (isRegression ? regressionFlag : unmetFlag));
+  const doubts = [
+    ...objections.map(({ isRegression }) => (isRegression ? regressionFlag : unmetFlag)),
+    ...(poll && !isWon(poll) ? [unsettledFlag] : []),
+  ];
   const isChecked = patch.typesOnly ?? patch.proves !== undefined;
   // Without a sandbox, CI is what runs the tests.
   const isShown = suite ? suite.red || !observes : changed.some(({ kind }) => kind === "asked");
@@ -70,9 +53,9 @@ export function winnerFrom(
     flags: [...new Set([...patch.flags, ...(suite?.flags ?? []), ...doubts])],
     warned: [...new Set([...patch.warned, ...(suite?.warned ?? [])])],
     ...flaggedField(patch.flagged, suite?.flagged),
-    ...scoreOf(election, vote),
+    ...scoreOf(election, poll),
     ...(revises && authorsOf(revises)),
-    ...reportOf(election, lost, vote !== null, rules),
+    ...reportOf(election, found, poll !== null, rules),
     ...(departures.length > 0 && { departures }),
     ...(unreached.length > 0 && { unreached }),
     ...(reachedPercent !== undefined && { reachedPercent }),
@@ -80,7 +63,7 @@ export function winnerFrom(
     ...(stated && { stated }),
     ...(patch.lifted && { lifted: patch.lifted }),
     ...(suite?.skipped?.[0] && { skipped: suite.skipped }),
-    ...limitationsOf(patch, vote?.votes ?? []),
+    ...(patch.limitations?.[0] && { limitations: patch.limitations }),
     ...(outdated && { outdated }),
     ...(patch.notes && { notes: { code: patch.notes, tests: suite?.notes } }),
     ...(withheld !== undefined && { withheld }),
@@ -90,26 +73,7 @@ export function winnerFrom(
   };
 }
 
-/** Those of the patch's authors, and then those of its voters. */
-export function limitationsOf(
-  patch: Solution,
-  votes: FinalVote["votes"],
-): Pick<Winner, "limitations"> {
-  const noted = votes.flatMap((one) => one.limitations ?? []);
-  const limitations = distinctSentences([...(patch.limitations ?? []), ...noted]);
-  return limitations.length > 0 ? { limitations } : {};
-}
-
-/** Those over which the patch lost a vote. An answer to a decision does not wipe them out. */
-function standingObjections(patch: Solution, vote: FinalVote | null, revised: Winner | null) {
-  const hadLost = revised && hasLostVote(revised);
-  return [
-    ...(vote?.isWon === false ? vote.votes.flatMap(({ objections }) => objections) : []),
-    ...((hadLost && patch.examination?.dismissed) || []),
-  ];
-}
-
-function scoreOf(election: Election, vote: FinalVote | null) {
+function scoreOf(election: Election, poll: Poll | null) {
   const samples = solverSamples(election).filter((one) => !isLeftOut(one));
   const solutions = samples.flatMap(({ answer, model }) =>
     answer.kind === "code" ? { key: answer.key, model } : [],
@@ -118,10 +82,9 @@ function scoreOf(election: Election, vote: FinalVote | null) {
   const { agreed = [], disagreed = [] } = Object.groupBy(solutions, ({ key }) =>
     worse.some((one) => one.key === key) ? "disagreed" : "agreed",
   );
-  const runnerUp = vote?.votes.filter(({ objections }) => objections.length > 0).length ?? 0;
   return {
-    votes: (vote?.votes ?? solutions).length - runnerUp,
-    runnerUp,
+    votes: poll?.approvals ?? solutions.length,
+    runnerUp: poll?.against ?? 0,
     samples: samples.length,
     versions: new Set(solutions.map(({ key }) => key)).size,
     agreed: agreed.map(({ model }) => model),
@@ -130,13 +93,8 @@ function scoreOf(election: Election, vote: FinalVote | null) {
   };
 }
 
-/** @param lost the objections over which the patch lost its vote. */
-function reportOf(
-  election: Election,
-  lost: readonly Objection[],
-  isVotedOn: boolean,
-  rules: WinnerRules,
-) {
+function reportOf(election: Election, found: Findings, isVotedOn: boolean, rules: WinnerRules) {
+  const { faults, objections, remote, patch } = found;
   const revised = rules.revises?.won;
   // Without an examination, nobody has run their calls on this patch.
   const unchecked = (rules.listed ?? []).map((one): Decision => ({
@@ -145,42 +103,25 @@ function reportOf(
     isOutdated: true,
   }));
   const all = examinedPatches(election).flatMap(({ examination }) => examination ?? []);
-  const { decisions = unchecked, dismissed = [], probes = [], surprises } = all.at(-1) ?? {};
-  const { overruled } = all.at(-1) ?? {};
-  const reports = [...(revised?.examined ? [revised.examined] : []), ...all];
-  const faults = distinctClaims(reports.flatMap((one) => one.faults).toReversed()).toReversed();
-  const noted = election.samples
-    .toSorted((a, b) => a.round - b.round || a.n - b.n)
-    .flatMap(({ answer }) => (answer.kind === "vote" ? answer.remote : []));
-  const without = (claims: readonly Claim[], shown: readonly Claim[]) =>
-    distinctClaims(claims).filter((one) => !shown.some((other) => isSameClaim(one, other)));
-  // No corrector may fold a regression away as remote.
-  const regressions = dismissed.filter(({ isRegression }) => isRegression);
-  const open = distinctClaims([...lost, ...dismissed]);
-  const listed = [...reports.flatMap((one) => one.remote), ...noted];
-  const remote = without(listed, [...faults, ...decisions, ...lost, ...regressions]).slice(
-    0,
-    remoteMax,
-  );
+  const { decisions = unchecked, probes = [], surprises, overruled } = patch.examination ?? {};
   const isComplete =
     revised?.examined?.isComplete ??
     election.samples.some(
       ({ role, round, answer }) => role === "examine" && round === 0 && answer.kind === "code",
     );
-  const outvoted = without(dismissed, [...decisions, ...remote]);
   return {
     repaired: revised?.repaired === true || all.some(({ isCorrected }) => isCorrected),
-    objections: distinctClaims([...lost, ...outvoted]).map(claimLine),
+    objections: objections.map(claimLine),
     examined: {
       isComplete,
       isVotedOn,
       faults,
-      remote,
+      remote: remote.slice(0, remoteMax),
       decisions,
       probes,
       ...(overruled && { overruled }),
       ...(surprises && { surprises }),
-      ...(open[0] && { dismissed: open }),
+      ...(objections[0] && { dismissed: objections }),
     },
   };
 }

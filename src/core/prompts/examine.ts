@@ -1,13 +1,13 @@
 // The questions for examiners and voters, and how the claims in their answers are read.
 import type { Harness } from "../../languages/scripts.ts";
 import { collidingNames, withoutRedeclared } from "../comparison/shared-setup.ts";
-import type { TaskOf } from "../election/election.ts";
+import { isVote, type Review, type TaskOf } from "../election/election.ts";
 import { decisionsMax, type Claim, type Objection } from "../election/examination.ts";
 import { editForm } from "../patch/format.ts";
 import { clipText } from "../text/clip.ts";
 import { openPrompts } from "../text/templates.ts";
 import type { Instruction } from "./code.ts";
-import { isLimitationLine, limitationNotes } from "./limitations.ts";
+import { isLimitationLine } from "./limitations.ts";
 import type { AgentQuestion, Section } from "./question.ts";
 
 const prompts = openPrompts("src/core/prompts/examine.yaml");
@@ -26,58 +26,95 @@ export const examinationTexts = {
   newFailures: (rows: readonly string[]) => prompts("newFailures", { rows: rows.join("\n") }),
   unexplained: (rows: readonly string[]) => prompts("unexplained", { rows: rows.join("\n") }),
   nextExamination: prompts("nextExamination"),
-  nextVote: prompts("nextVote"),
+  left: (rows: readonly string[]) => prompts("left", { rows: rows.join("\n") }),
+  undone: (rows: readonly string[]) => prompts("undone", { rows: rows.join("\n") }),
 };
 
-const claimRules = (harness: Harness | null): string =>
-  `${prompts("claims")} ${harness ? prompts("calls") : prompts("noCalls")}`;
+/** How claims are written, for agents who correct and for those of a check. */
+export const claimRules = (harness: Harness | null) => ({
+  setupExample: harness?.setupExample.split("\n").at(-1) ?? "",
+  text: `${prompts("claims")} ${harness ? prompts("calls") : prompts("noCalls")}`,
+  notes: harness ? [prompts("redefinedNames")] : [],
+});
 
-const setupNotes = (harness: Harness | null) => (harness ? [prompts("redefinedNames")] : []);
+/** Voters take turns, so that they overlook different faults. */
+export const angleOf = ({ n }: TaskOf<"vote">): string =>
+  n % 2 === 0 ? prompts("angleIssue") : prompts("angleCallers");
 
-const setupOf = (harness: Harness | null): string => harness?.setupExample.split("\n").at(-1) ?? "";
+function taskOf({ purpose, versions }: Review, canProbe: boolean): readonly string[] {
+  const search = `${prompts("search")} ${prompts(canProbe ? "searchByProbes" : "searchByReading")}`;
+  const [terms, correct] = [prompts("terms"), prompts("correct")];
+  const restrained = `${correct} ${prompts("restraint")}`;
+  switch (purpose) {
+    case "compare": {
+      const role = prompts(versions.length > 1 ? "compare" : "examine");
+      return [role, search, terms, `${correct} ${prompts("tidy")}`, examinationTexts.decisions];
+    }
+    case "vote":
+      return [prompts("vote"), search, terms, restrained];
+    case "voteOnCorrection":
+      return [
+        prompts(purpose, { settle: canProbe ? "with a probe" : "by reading" }),
+        terms,
+        restrained,
+      ];
+    default:
+      return [prompts(purpose)];
+  }
+}
 
 /** @param harness null where nothing can be called. */
-export function askExamination(
+export function askReview(
   sections: readonly Section[],
-  { purpose, versions, objections, past }: TaskOf<"examine">,
+  review: Review,
   harness: Harness | null,
   instructions: readonly Instruction[],
 ): AgentQuestion {
-  const tasksFor = (settle: string) => ({
-    compare: [prompts("compare", { settle }), examinationTexts.decisions, prompts("terms")],
-    correct: [prompts("correct"), prompts("terms")],
-    repair: [prompts("repair")],
-    review: [prompts("review")],
-    revise: [prompts("revise")],
-  });
-  const taskFor = (settle: string) =>
-    [...tasksFor(settle)[purpose], ...instructions.map(({ rule }) => rule)].join("\n");
+  const { purpose, versions, objections, past } = review;
+  const taskFor = (canProbe: boolean) =>
+    [...taskOf(review, canProbe), ...instructions.map(({ rule }) => rule)].join("\n");
   const unless = purpose === "revise" ? ", unless an answer changes their result" : "";
-  const makesClaims = purpose === "compare" || purpose === "correct";
+  const { setupExample, text, notes } = claimRules(harness);
+  const makesClaims = purpose === "compare" || isVote(review);
   const form = [
     ...(versions.length > 1 ? [prompts("takeLine")] : []),
     ...(makesClaims
-      ? [prompts("examinerForm", { setupExample: setupOf(harness) }), claimRules(harness)]
+      ? [prompts("findingsForm", { setupExample }), text]
       : [prompts("revisionForm")]),
     editForm,
   ];
+  const corrected = (past?.corrected ?? []).map((one) => clipText(shortClaimText(one), 400));
   return {
-    task: taskFor(prompts("settleByProbes")),
-    taskWithoutProbes: taskFor(prompts("settleByReading")),
+    task: taskFor(true),
+    taskWithoutProbes: taskFor(false),
     form: form.join("\n"),
-    formNotes: makesClaims ? setupNotes(harness) : [],
+    formNotes: makesClaims ? notes : [],
     sections: [
       ...sections,
       ...instructions.flatMap(({ section }) => (section ? [section] : [])),
       ["how to write a probe", harness?.instructions ?? ""],
-      [`earlier faults, which are corrected and must stay so${unless}`, pastText(past?.corrected)],
-      ["earlier objections for which the code was left as it is", pastText(past?.dismissed)],
-      ["objections", objections.map(objectionText).join("\n\n")],
+      [`earlier faults, which are corrected and must stay so${unless}`, corrected.join("\n")],
+      ["known faults that are not corrected", claimsText(past?.dismissed)],
+      ["objections", isVote(review) ? "" : objections.map(objectionText).join("\n\n")],
     ],
   };
 }
 
-const pastText = (claims: readonly Claim[] = []): string =>
+/** @param search the task of a voter who searches the whole patch, and so gets an angle. */
+export const asVoteQuestion = (
+  asked: AgentQuestion,
+  search: TaskOf<"vote"> | null,
+): AgentQuestion => ({
+  ...asked,
+  ...(search && { angle: angleOf(search) }),
+  form: `${prompts("approvalForm")}\n${asked.form}`,
+});
+
+/** The patch has a test for a corrected fault, so its setup can be left out. */
+const shortClaimText = ({ says, call }: Claim): string =>
+  call ? `${says} Now ${call.input} gives ${call.result}` : says;
+
+export const claimsText = (claims: readonly Claim[] = []): string =>
   claims.map((one) => clipText(objectionText(one), 1500)).join("\n\n");
 
 const objectionText = ({ says, call, should, quote }: Claim & Partial<Objection>): string =>
@@ -88,30 +125,6 @@ const objectionText = ({ says, call, should, quote }: Claim & Partial<Objection>
     ...(should ? [`should: ${should}`] : []),
     ...(quote ? [`quote: ${quote}`] : []),
   ].join("\n");
-
-export const askVote = (
-  sections: readonly Section[],
-  { n }: TaskOf<"vote">,
-  harness: Harness | null,
-): AgentQuestion => ({
-  task: `${prompts("vote")}\n${prompts("terms")}`,
-  taskWithoutProbes: `${prompts("voteByReading")}\n${prompts("terms")}`,
-  angle: n % 2 === 0 ? prompts("angleIssue") : prompts("angleCallers"),
-  form: [prompts("voterForm", { setupExample: setupOf(harness) }), claimRules(harness)].join("\n"),
-  formNotes: [...setupNotes(harness), limitationNotes.state],
-  sections: [...sections, ["how to write a probe", harness?.instructions ?? ""]],
-});
-
-export const askVoteOnRevision: typeof askVote = (...given) => {
-  const { form, formNotes = [], sections } = askVote(...given);
-  return {
-    task: prompts("voteOnRevision", { settle: "with a probe" }),
-    taskWithoutProbes: prompts("voteOnRevision", { settle: "by reading" }),
-    formNotes,
-    form,
-    sections,
-  };
-};
 
 const claimKinds = [
   "fault",
@@ -131,6 +144,8 @@ export interface WrittenClaim {
   call: string;
   should: string;
   quote: string;
+  /** Of a fault: no real user would meet it. The kind `remote` also says that it is left. */
+  isRare?: true;
   readonly others: string[];
   /** Where the answer's shared setup is not this call's. */
   setup?: readonly string[];
@@ -143,7 +158,7 @@ export interface WrittenClaims {
   readonly lifted?: readonly string[];
 }
 
-const names = ["take|setup|call|should|quote|or", ...claimKinds].join("|");
+const names = ["take|setup|call|should|quote|or|rare", ...claimKinds].join("|");
 const field = new RegExp(
   String.raw`^[-*# ]{0,6}(?:\d\d?[.)] \**)?(${names})(?: \d\d?)?(?::\*\*|\*\*:|:) ?(.*)`,
   "iu",
@@ -195,6 +210,7 @@ export function readClaims(body: string) {
       claims.push(last);
     } else if (last && (name === "call" || name === "should")) last[name] ||= code;
     else if (last && name === "quote") last.quote ||= says.replace(/^["“](.*)["”]$/u, "$1");
+    else if (last && name === "rare" && !/^(?:no|false)\W*$/iu.test(says)) last.isRare = true;
     else if (last && name === "or" && says && last.others.length < othersMax)
       last.others.push(says);
   }

@@ -1,45 +1,56 @@
-# The questions for the examiner, who corrects a patch, and for those who vote on it.
+# The questions for the examiner and the voters, who search a patch and correct what they find.
 
 compare: >-
   You are the examiner. Independent agents have solved the issue, or the part of it that the unit
-  names. Each version probably has faults of its own that the tests miss, and they may share
-  some. Make the best one into the patch that a demanding maintainer would merge.
+  names. Take the best version, bring in whatever another handles better, and make it the patch that
+  a demanding maintainer would merge. Judge by the issue's words, never by how many versions agree.
 
-  1. Go through the issue sentence by sentence, and read how each version carries it out. Note where
-  they differ, what all of them missed, and which existing features, options and entry points meet
-  the new code.
+examine: >-
+  You are the examiner. An agent has solved the issue, or the part of it that the unit names, and its
+  patch is applied in your workspace. Make it the patch that a demanding maintainer would merge.
 
-  2. {{settle}}
+vote: >-
+  You are a voter. The patch for the issue, or the part of it that the unit names, is applied in your
+  workspace, and its tests pass. It is merged on your word, so you answer for every fault that stays.
 
-  3. Take the best version. You now answer for it. Bring in whatever another handles better, error
-  messages included. Correct each fault at its cause, and add a test for it that reads like its
-  neighbours. Remove behaviour that nobody asked for. A red flag makes the patch wait for a person: do without
-  the flagged behaviour if the issue does not need it, but never disguise it.
+voteOnCorrection: >-
+  You are a voter. A finished patch was corrected, and you judge only that correction and the leads.
+  Both are applied in your workspace, and the tests pass. Does the correction do what it should, and
+  keep what the patch did? Settle a suspicion {{settle}}.
 
-  4. List the decisions. Build the most likely reading of each: the plain sense of the issue's words,
-  then the repository's own code and data, and only then your taste.
+search: >-
+  Expect faults that the tests miss. Go through the issue sentence by sentence, and read the code
+  against each, and against the helpers, options and entry points that it meets.
 
-settleByProbes: >-
-  Settle your suspicions with probes: many calls at once, with input as real users have it. Use
-  the feature from end to end, through the entry that they use, and try what works today near the
-  changed lines. The authors have tried small, tidy input. So hold each promise of a large change
-  against its purpose: at default settings, at real size (such as on the repository's own files),
-  and in the step that a user takes next. If that finds nothing, read the code around the change and
-  aim a second probe there. Judge by the issue's words and the repository's habits, never by how
-  many versions agree. Run at least one probe.
+searchByProbes: >-
+  Then try to break it, with a probe of many calls: from end to end, with untidy input of real size,
+  where two sentences of the issue meet, and with what works today. Where the issue promises a rule
+  for all input, such as a round trip, try that in the shell on generated input. Where you find one
+  fault, look for more of its kind.
 
-settleByReading: >-
-  Settle your suspicions by following input, as real users have it, through each version and the code
-  around it. Judge by the issue's words and the repository's habits, never by how many versions agree.
+searchByReading: >-
+  Then follow untidy input, as real users have it, through the patch and the code around it.
+
+terms: >-
+  A fault is a call whose result contradicts the issue, breaks what works today, or crashes on real
+  input, whatever anybody has called it. So is new code that ignores a setting which should govern it,
+  or that fails its purpose through a flawed helper or at default settings. A flaw that today's code
+  shows in just the same way is none, unless it breaks a promise of the issue. Where the issue allows
+  two readings, neither is a fault, whichever an agent or a plan guessed. What a maintainer decided
+  wins over the issue.
 
 correct: >-
-  You are the examiner. Voters object to the patch, which is applied in your workspace, and Quorum
-  has run their calls. Hold each objection against the issue. If it is a fault, correct its cause
-  wherever that occurs, and add a test that reads like its neighbours. List each cause once as a fault, with
-  the same call.
-  If it is remote, or a decision, list it as that with the same call, and leave the code. If it is
-  mistaken, leave the code. Any edit needs a new vote, so make none for style. State a listed
-  decision again only if you change its result.
+  Correct every fault that you find, rare ones too, at its cause, and add a short test for it. Prefer
+  a deletion, the repository's own parser or helper, or a library that it has, to a new pattern or a
+  special case. Leave a rare fault only if its correction takes more code than a maintainer would want.
+
+tidy: >-
+  Remove behaviour that nobody asked for. A red flag makes the patch wait for a person: do without the
+  flagged behaviour if the issue does not need it, but never disguise it.
+
+restraint: >-
+  Make no edit for style or taste. If you would undo an earlier correction or a listed decision, and
+  the issue's words allow both results, leave the code and list a decision.
 
 revise: >-
   You are the examiner. The patch is applied in your workspace, and a maintainer has answered its
@@ -58,108 +69,58 @@ review: >-
   code, tests and documents, and pin a change of behaviour in a test. Change nothing else: the rest
   is accepted. If they ask for no change, write `ANSWER as it is`.
 
-voteOnRevision: >-
-  You are a voter. A finished patch had to be changed, and you judge only that correction. Both are
-  applied in your workspace, and the tests pass, so do not run them. Does the correction do what was
-  asked, and keep what the patch did? Settle a suspicion {{settle}}. Object only to a fault that
-  shows in a result: it contradicts the issue or a maintainer, whose word wins, breaks what
-  worked, or crashes. Style and missing tests are no faults.
-
-vote: >-
-  You are a voter. The patch shown is applied in your workspace, and its tests pass, so do not run
-  them. Would you merge it for the issue, or the part of it that the unit names? Read it against the
-  issue, and settle your suspicions with a probe of many calls. Object only to a fault that you have
-  seen in a result. Style, missing tests and the work of other units are no faults.
-
-voteByReading: >-
-  You are a voter. Would you merge the patch for the issue, or the part of it that the unit names?
-  Read it against the issue. Object only to a fault for which you can name the input and the wrong
-  result. Style, missing tests and the work of other units are no faults.
-
-# Follows each task that looks for faults.
-terms: >-
-  A fault is a call whose result contradicts a sentence of the issue, breaks what works today, or
-  crashes on real input. So is new code that ignores an existing setting which should govern it, or
-  that fails its purpose because it reuses a flawed helper, and so is a complaint of the issue that
-  still holds at default settings. A fault is remote if no real user would meet it within a year: it
-  is listed, unless the first examiner can correct it in a line or two. A flaw that shows today in
-  just the same way is no fault, unless it breaks a promise of the issue. Neither is a point on
-  which the issue allows two readings. What a maintainer decided wins over the issue.
-
 decisions: >-
-  A decision is a point on which the issue allows two results that callers could tell apart, and on
-  which its author may well have meant the other. If only one of them keeps the issue's words to the
-  letter, or no user could want the other (such as lost work), there is nothing to decide: that
-  one is right. Versions mostly share one reading, so find decisions by reading: a sentence with two
-  meanings; two sentences that meet in one call; values, types, texts, order, errors and defaults
-  that are left open; places where the repository's own code or data suggests another answer.
-  List at most {{decisionsMax}}, first those that the author would
-  most likely overrule in everyday use. A small, clear issue has none. Each must be clear without
-  the others: name the actual value, order or files, never just "the default", in at most 20 words.
-  Each other reading is a whole sentence too, with its own subject and result. A reader may not see
-  the call, so do not refer to it. Leave out what a maintainer has answered.
+  List the decisions: points on which the issue allows two results that callers could tell apart, and
+  on which its author may well have meant the other. Find them by reading: a sentence with two
+  meanings, two sentences that meet in one call, or values, texts, order, errors and defaults that are
+  left open. If only one result keeps the issue's words to the letter, or no user could want the other,
+  there is nothing to decide. List at most {{decisionsMax}}, first those that the author would most
+  likely overrule in everyday use, and none that a maintainer has answered. A small, clear issue has
+  none. Each reading is a whole sentence of at most 20 words that names the actual value, and is clear
+  without the call.
 
 # Voters take these in turn.
 angleIssue: >-
-  Begin with the issue's sentences, one by one, and with calls in which two of them meet. Use input
-  of real size too, such as the repository's own files.
+  Begin with the issue's sentences, one by one, and with every kind of input that each covers: empty,
+  nested, repeated, huge, and the repository's own files.
 
 angleCallers: >-
   Begin outside the diff: read the helpers that the new code calls, and list the existing options
   and entry points. Try the new code with each, repeatedly, and when what it relies on is slow or
   fails.
 
-examinerForm: |-
-  Then what you found, if anything, in lines like these:
+findingsForm: |-
+  Then what you found, in lines like these:
   setup: {{setupExample}}
   fault: Fractions of an hour were cut off.
   call: parse("1.5h")
   quote: a number followed by a unit
-  remote: More than 308 digits give Infinity.
-  call: parse("9".repeat(309) + "s")
   decision: `1m` means one minute.
   call: parse("1m")
   or: `1m` means a month of 30 days.
   quote: the usual units
-  surprise: A duration with a leading space, which was accepted, now throws a SyntaxError.
-  call: parse(" 5s")
-  fault: in the past tense, one that you corrected in the version that you took.
-  or: a line for each other reading. The decision's call must give another result under each,
-  with input laid out as in the issue's examples.
-  surprise: a change that you accept in what works today, other than the reported bug itself. Say who
-  meets it, and what happens before and after. Add a quote only if the issue asks for it.
-  Quorum runs the tests when you answer, and each call before and after your correction.
-  A person waits, so run at most the tests that you add or repair, and never a folder of them.
+  fault: one for each cause, in the past tense. Add a line `rare: why` if no real user would meet it
+  within a year. If you leave it, use the present tense and add `should: the right result`.
+  or: a line for each other reading, under which the call gives another result.
+  surprise: with a call, a change of what works today that the issue leaves no way around, other than
+  the reported bug. Say who meets it, and quote the words that demand it. Without them, it is a fault.
+  Quorum runs the tests when you answer, and each call before and after your edits. So run at most the
+  tests that you add or repair.
+
+approvalForm: If you found no fault and changed nothing, only the line `approve`. Otherwise, as follows.
 
 revisionForm: >-
   Quorum runs the tests when you answer, so run at most those that you add or repair. If your edit changes
   what worked before the patch, say how in a line `surprise: …`, with lines `setup:` and `call:` that
-  show it.
-
-voterForm: |-
-  approve
-  or, for each fault:
-  setup: {{setupExample}}
-  fault: Fractions of an hour are cut off.
-  call: parse("1.5h")
-  should: 5400000
-  quote: a number followed by a unit
-  Either may be followed by:
-  remote: More than 308 digits give Infinity.
-  call: parse("9".repeat(309) + "s")
-  For a regression, write `should: as today`.
-  Quorum runs each call, and drops a claim that does not reproduce. A fault that is no regression
-  and no crash needs a quote: for an ignored setting, the words that ask for the new feature.
+  show it, and a line `quote:` with the words that demand it.
 
 claims: >-
-  A maintainer who has read neither code nor versions must understand each sentence: make it plain
-  and short, and about one point. quote: the issue's exact words, if it has any on the point.
+  Write each sentence plainly, for a maintainer who has not read the code. quote: the issue's exact words.
 
 calls: >-
-  call: one line with literal arguments and a short result that shows just this point. Its reader
-  sees no setup, so use the repository's own names, and a helper only if its name says what it does.
-  It is the label of a row of your probes, or an expression after the setup lines, which all share.
-  A call or setup line that starts with `$ ` is a shell command, as for a command line or a document.
+  call: one line with literal arguments and a short result that shows just this point. It is the label
+  of a row of your probes, or an expression after the setup lines, which all share. Its reader sees no
+  setup, so a helper's name must say what it does. A line that starts with `$ ` is a shell command.
 
 redefinedNames: >-
   A name that a setup line defines again has its new meaning for the calls below that line.
@@ -190,13 +151,18 @@ unexplained: |-
   Correct that, or add a line `surprise:` with a call for each cause:
   {{rows}}
 
+left: |-
+  You leave these faults, or changes of today's results that no words of the issue demand. Correct them, or the patch waits for a person:
+  {{rows}}
+
+undone: |-
+  You undo earlier corrections. If the issue allows both results, list each as a decision:
+  {{rows}}
+
 nextExamination: >-
   Your edits stay. Answer again, with further edits if needed. Lines of one kind, such as all
-  decisions, replace your earlier ones of that kind; the others stay. `ANSWER as it is` drops only
+  faults, replace your earlier ones of that kind; the others stay. `ANSWER as it is` drops only
   what could not be confirmed.
-
-nextVote: >-
-  Send your whole vote again, with calls that show the faults, or approve.
 
 # Whether the build runs.
 

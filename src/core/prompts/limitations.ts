@@ -1,4 +1,4 @@
-// Limitations: what users of a change will meet, although it is no fault. Any agent may state one.
+// Limitations: what the issue itself or the environment keeps a change from doing.
 import { clipText } from "../text/clip.ts";
 import { distinctSentences, wordsOf } from "../text/sentences.ts";
 import { openPrompts } from "../text/templates.ts";
@@ -9,7 +9,6 @@ const prompts = openPrompts("src/core/prompts/limitations.yaml");
 export const limitationNotes = {
   state: prompts("state"),
   lift: prompts("lift"),
-  listed: prompts("listed"),
 };
 
 /** @param mayLift the agent continues a change that can have limitations already. */

@@ -1,15 +1,9 @@
 # How any agent states what a change leaves undone.
 
 state: >-
-  If users will meet a limit of the change that is no fault, such as a case that it does not cover or
-  a step that they must take themselves, or if a part of it could not be tested here, say so before any
-  edits, in at most 25 words on one line:
-  `limitation: Durations in weeks are still refused.` A maintainer reads it. Most changes have none.
+  If the issue itself sets a limit that users will meet, or this environment keeps you from doing or
+  testing a part, say so before any edits, in at most 25 words on a line `limitation: …`. Most changes
+  have none. A result that contradicts the issue, or breaks what worked, is never one: correct it.
 
 lift: >-
-  The limitations of the version that you hand in stay listed, so do not repeat them. Withdraw one that
-  no longer holds, or such a surprise, with `lifted: its sentence`.
-
-listed: >-
-  Your vote is counted. The pull request lists these limitations already. Answer with a line
-  `limitation:` only for what they do not say, or with `limitation: none`.
+  Limitations stay listed. Withdraw one that no longer holds, or such a surprise, with `lifted: its sentence`.

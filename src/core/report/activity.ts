@@ -36,7 +36,6 @@ export function briefingActivity(run: Run): string {
 }
 
 const corrections: Readonly<Record<Exclude<TaskOf<"examine">["purpose"], "compare">, string>> = {
-  correct: "correcting what voters objected to",
   repair: "repairing the change",
   review: "making the changes that were asked for",
   revise: "carrying out the answers to the decisions",
@@ -51,13 +50,12 @@ function stepOf(task: Task, count: number): string {
     case "amend":
       return `${who} writing tests`;
     case "examine": {
-      const { purpose, versions, round } = task;
+      const { purpose, versions } = task;
       if (purpose === "compare") return `${who} examining ${many(versions.length, "solution")}`;
-      const when = purpose === "correct" ? ` in round ${round}` : "";
-      return `${who} ${corrections[purpose]}${when}`;
+      return `${who} ${corrections[purpose]}`;
     }
     case "vote":
-      return `${who} voting on the change, in round ${task.round + 1}`;
+      return `${who} ${task.isNarrow ? "checking a correction" : "searching the change for faults"}, in vote ${task.n + 1}`;
     default:
       return `${who} checking the whole program`;
   }

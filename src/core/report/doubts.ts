@@ -1,6 +1,6 @@
 // Red flags and other doubts in words: what each means, and the lines and issues that it is about.
 import { lintWarning } from "../election/election.ts";
-import { regressionFlag, unmetFlag } from "../election/outcome.ts";
+import { regressionFlag, unmetFlag, unsettledFlag } from "../election/outcome.ts";
 import type { Doubts } from "../gate/doubts.ts";
 import { placeText, type FlaggedLine } from "../red-flags/flag.ts";
 import { redFlags } from "../red-flags/table.ts";
@@ -9,19 +9,24 @@ import { code, exact, fitLines, flat, prose } from "./markdown.ts";
 const lintMeaning = "- `lint`: The linter has complaints about this change that were not fixed.";
 
 const regressionMeaning =
-  `- \`${regressionFlag}\`: A voter found that ` +
+  `- \`${regressionFlag}\`: An agent found that ` +
   "this change breaks something that works today, " +
   "and that was not corrected. Merge it only if you accept what is listed " +
   "under “Check these first”.";
 
 const unmetMeaning =
-  `- \`${unmetFlag}\`: A voter found that a result is not what the issue asks for, and that ` +
+  `- \`${unmetFlag}\`: An agent found that a result is not what the issue asks for, and that ` +
   "was not corrected. It is listed under “Check these first”.";
+
+const unsettledMeaning =
+  `- \`${unsettledFlag}\`: Voters were still finding faults in this change when their rounds ` +
+  "ended, so it may have more. Read it with care.";
 
 /** The flags that no rule of the table of red flags raises. */
 const otherMeanings = new Map<string, string>([
   [regressionFlag, regressionMeaning],
   [unmetFlag, unmetMeaning],
+  [unsettledFlag, unsettledMeaning],
   [lintWarning, lintMeaning],
 ]);
 

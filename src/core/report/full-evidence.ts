@@ -145,7 +145,7 @@ function voteLines(run: Run, i: number): readonly string[] {
     ];
   }
   const work = won.repaired ? "and the best was corrected" : "and left the best as it was";
-  const since = won.repaired ? " after the last correction" : "";
+  const since = won.repaired ? " after the last ordinary fault" : "";
   return [
     examined.isComplete
       ? `- An examiner held ${solutions} against the issue, ${work}.`

@@ -203,7 +203,7 @@ function faultItems(faults: readonly Fault[], medium: Medium): readonly string[]
   const items = faults.flatMap(({ says, isObjection, isRepeated }) => {
     if (isRepeated) return [];
     const text = sentenceIn(medium, says);
-    return isObjection ? `A voter had objected: “${text}”` : text;
+    return isObjection ? `An agent had found: “${text}”` : text;
   });
   return distinctSentences(items);
 }

@@ -21,7 +21,7 @@ import { completingPull } from "./unit/merge-order-and-drafts.ts";
 import type { UnitState } from "./unit/state.ts";
 
 /** Raise it when a field changes, or what is due in a run. Stored snapshots are then made again. */
-const format = 3;
+const format = 4;
 
 export interface RunSnapshot {
   readonly format: typeof format;

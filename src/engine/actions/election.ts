@@ -47,13 +47,13 @@ export async function drawSample(
     ...base,
     lostInMerge: await findLostLines(action.onto, context),
     earlier: await recallIssues(run, action.onto, context.runs),
-    ...(task.role === "examine" && (await readBacklogSoFar(context))),
+    ...(["examine", "vote"].includes(task.role) && (await readBacklogSoFar(context))),
     images: shown,
     sandbox: usesSandbox(run) ? sandbox : null,
   };
   const { call, model, blind, ...own } = openCalls(action, context);
   const ask = () => agents.sample(action, { ...place, ...own }, call).catch(answerIfLeftOut);
-  const answer = await (task.role === "vote" && unit !== null && place.sandbox
+  const answer = await (task.role === "vote" && task.isLikelyLast && unit !== null && place.sandbox
     ? testBesideVote({ unit, base: tree, patch: task.patch }, context, ask)
     : ask());
   if (isEarlySolutionAction(action)) {

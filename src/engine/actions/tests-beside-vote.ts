@@ -1,5 +1,5 @@
-// Runs the jobs of a patch's verification while its voters work. Nothing is judged here: if the
-// patch wins, its verification asks for the same jobs and finds their outcomes.
+// Runs the jobs of a patch's verification while its last voter works. Nothing is judged here: if
+// the patch wins, its verification asks for the same jobs and finds their outcomes.
 import type { Answer, Solution } from "../../core/election/election.ts";
 import { memoizeWeakly } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
@@ -21,23 +21,21 @@ interface VotedPatch {
   readonly patch: Solution;
 }
 
-/** Aborted by the first objection to a patch, since a corrector will probably change it. */
-const objectionTo = memoizeWeakly((_patch: Solution) => new AbortController());
-
-/** All voters on a patch ask for the same jobs, so these go on for as long as one of them works. */
+/** The jobs are stopped if the voter finds anything, since the patch will then change. */
 export async function testBesideVote(
   voted: VotedPatch,
   context: VoteContext,
   vote: () => Promise<Answer>,
 ): Promise<Answer> {
-  const objection = objectionTo(voted.patch);
+  const objection = new AbortController();
   const sandbox = context.sandboxUntil(AbortSignal.any([context.signal, objection.signal]));
   let isVoting = true;
   const background = inBackground(sandbox, lockOf(context.agents), () => isVoting);
   // Whatever fails here fails again in the verification, which reports it.
   runVerificationJobs(voted, background, context).catch(() => {});
   const answer = await vote().finally(() => (isVoting = false));
-  if (answer.kind === "vote" && answer.objections.length > 0) objection.abort();
+  const changes = answer.kind === "code" && answer.examination?.isCorrected;
+  if (changes || (answer.kind === "vote" && answer.objections.length > 0)) objection.abort();
   return answer;
 }
 

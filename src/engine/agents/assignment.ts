@@ -134,8 +134,8 @@ export const projectSection = ({ started: { project } }: Run): Section => [
   project ? prompts("project", { name: project.name, path: project.path }) : "",
 ];
 
-/** Those who judge get no guides: they hold a change against the issue alone. */
-const guidedRoles: readonly Task["role"][] = ["brief", "code", "examine", "tests", "amend"];
+/** Those who write no code get no guides: they hold a plan or a result against the issue alone. */
+const guidedRoles: readonly Task["role"][] = ["brief", "code", "examine", "vote", "tests", "amend"];
 
 /** The repository's instructions for the unit's files, or for the project. */
 function guideSection({ role }: Task, { run, unit, tree, room }: AgentContext): Section {
@@ -319,8 +319,8 @@ export async function converse(
         isFinished: !run.started.parent,
       })
     : assignment.asked;
-  const works = !opening && (draft !== undefined || task.role === "vote");
-  const sections = [...asked.sections, ...(works ? await conditionSections(context, draft) : [])];
+  const conditions = draft && !opening ? await conditionSections(context, draft) : [];
+  const sections = [...asked.sections, ...conditions];
   // An early solution is saved in the seat of the first unit's solver, who may get other work.
   const isFirstSolver =
     task.role === "code" && !context.index && (run.units[0]?.attempt ?? 1) === 1;

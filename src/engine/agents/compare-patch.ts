@@ -11,7 +11,7 @@ import {
 } from "../../core/comparison/script-output.ts";
 import { compareTrees } from "../../core/comparison/undo-one-edit.ts";
 import { departuresOf, isAsStated } from "../../core/election/departures.ts";
-import type { Patch, Solution, TaskOf } from "../../core/election/election.ts";
+import type { Patch, Review, Solution } from "../../core/election/election.ts";
 import type { ChangedRow, Claim, Comparison } from "../../core/election/examination.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
@@ -26,7 +26,7 @@ import { findUnreached } from "./probes.ts";
 import { examplesScript } from "./scripts.ts";
 
 interface Comparing extends Hearing {
-  readonly task: TaskOf<"examine">;
+  readonly task: Review;
   readonly prober: Prober;
   readonly taken: Solution;
   readonly probes: readonly string[];
@@ -60,7 +60,7 @@ export async function comparePatch(patch: Solution, comparing: Comparing): Promi
   const fresh = changed.filter((one) => !isWorkingResult(one.today) && !isSlip(one.after));
   const unasked = [
     ...claims.flatMap(({ kind, call, quote }) =>
-      (kind === "also" || kind === "remote" || (kind === "surprise" && !quote)) && call ? call : [],
+      (kind === "also" || (kind === "surprise" && !quote)) && call ? call : [],
     ),
     ...(taken.examination?.comparison.changed ?? comparing.shown?.changed ?? []).filter(
       ({ kind }) => kind === "also",

@@ -1,35 +1,31 @@
-// Nothing that an examiner says is evidence. Quorum runs each of its calls before and after the
-// correction, and keeps what that confirms.
+// Nothing that an examiner or a voter says is evidence. Quorum runs each of its calls before and
+// after the correction, and keeps what that confirms.
 import { stopsWorking } from "../../core/comparison/given-probe.ts";
-import { explainsItself, setupFor } from "../../core/comparison/pasteable-calls.ts";
+import { explainsItself } from "../../core/comparison/pasteable-calls.ts";
 import { isSlip, matchesSteady } from "../../core/comparison/script-output.ts";
 import { isDocument } from "../../core/context/documents.ts";
-import type { Patch, Solution, TaskOf } from "../../core/election/election.ts";
+import type { Patch, Review, Solution } from "../../core/election/election.ts";
 import {
+  bareClaim,
   decisionsMax,
   distinctClaims,
   isSameClaim,
-  type Call,
+  withoutClaims,
   type Claim,
   type Decision,
   type Examination,
   type Fault,
-  type Objection,
   type Surprise,
 } from "../../core/election/examination.ts";
 import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
-import {
-  examinationTexts,
-  type WrittenClaim,
-  type WrittenClaims,
-} from "../../core/prompts/examine.ts";
-import { repeatsEarlier } from "../../core/text/sentences.ts";
+import { examinationTexts, type WrittenClaims } from "../../core/prompts/examine.ts";
 import type { Tree } from "../../core/tree.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { allEnded } from "../verification/sandbox.ts";
 import { comparePatch, markPatch } from "./compare-patch.ts";
+import { confirmFaults, type Correction, type RunClaim } from "./confirm-faults.ts";
 import type { Hearing } from "./hearing.ts";
 import {
   hasResult,
@@ -41,20 +37,17 @@ import {
 } from "./prober.ts";
 import { changedRowText } from "./version-diffs.ts";
 
-export interface Examining extends Hearing {
-  readonly task: TaskOf<"examine">;
+export interface Reviewing extends Hearing {
+  readonly task: Review;
   readonly prober: Prober;
+}
+
+export interface Examining extends Reviewing {
   /** The version that the examiner started from. */
   readonly taken: Solution;
 }
 
-interface Confirming extends Examining {
-  readonly before: Tree;
-  readonly after: Tree;
-  readonly isCorrected: boolean;
-}
-
-type RunClaim = Claim & Pick<WrittenClaim, "kind" | "others">;
+type Confirming = Examining & Correction;
 
 /** Each kept probe runs again after every correction. */
 const probesMax = 3;
@@ -72,11 +65,16 @@ function probesOf(examining: Examining): readonly string[] {
   return [...new Set([...(earlierOf(examining)?.probes ?? ofDecisions), ...own])];
 }
 
+const leadsOf = ({ objections, remote = [] }: Review): readonly Claim[] => [
+  ...objections,
+  ...remote,
+];
+
 /** Runs side by side what the steps of `confirmClaims` need. Callers may start it early. */
 export async function runCalls(patch: Patch, written: WrittenClaims, examining: Examining) {
   const { task, prober, tree } = examining;
-  const locate = locateCalls(prober, written, task.objections);
-  const calls = [...written.claims.map(locate), ...task.objections.map(({ call }) => call)];
+  const locate = locateCalls(prober, written, leadsOf(task));
+  const calls = [...written.claims.map(locate), ...leadsOf(task).map(({ call }) => call)];
   const scripts = new Set([
     ...calls.flatMap((call) => call?.script ?? []),
     ...(prober.harness ? probesOf(examining) : []),
@@ -93,40 +91,33 @@ export async function runCalls(patch: Patch, written: WrittenClaims, examining: 
 
 /** @returns the examination, and what its author should hear about the rest of its answer. */
 export async function confirmClaims(patch: Solution, written: WrittenClaims, examining: Examining) {
-  const { task, prober, taken } = examining;
-  const confirming = withTrees(patch, examining);
-  const locate = locateCalls(prober, written, task.objections);
-  const terms = { prober, tree: confirming.after, demands: examining.demands };
-  const probes = probesOf(examining);
+  const { prober, taken } = examining;
+  const [confirming, probes] = [withTrees(patch, examining), probesOf(examining)];
   await runCalls(patch, written, examining);
-  const claims = await Promise.all(
-    written.claims.map(async (one) => ({
-      ...(await runClaim(one, locate(one), terms)),
-      kind: one.kind,
-      others: one.others,
-    })),
-  );
+  const claims = await runClaims(written, confirming);
   const isSound = (one: RunClaim): boolean =>
     isShown(one, prober) && (one.kind !== "decision" || one.others.length > 0);
-  const of = (kind: RunClaim["kind"]) => claims.filter((one) => one.kind === kind);
-  const { faults, unshown, dismissed } = await confirmFaults(of("fault"), confirming);
+  const of = (kind: RunClaim["kind"]) => claims.filter((one) => one.kind === kind && isSound(one));
+  const found = await confirmFaults(claims, earlierOf(confirming)?.dismissed ?? [], confirming);
+  const { faults, unshown, dismissed, remote, undone } = found;
+  const accepted = withoutClaims(of("surprise"), found.left);
   const { surprises, outdated } = await confirmSurprises(
-    of("surprise").filter(isSound),
+    accepted,
     written.lifted ?? [],
     confirming,
   );
-  // The next voters see what the calls of objections give now.
-  const objected = [
+  // The next voters see what the calls of all faults give now.
+  const called = [
     ...faults.map((one) => ({ ...one, kind: "fault" }) as const),
-    ...[...dismissed, ...outdated].map((one) => ({ ...one, kind: "also" }) as const),
+    ...[...dismissed, ...remote, ...outdated].map((one) => ({ ...one, kind: "also" }) as const),
   ];
+  const decided = [...of("decision"), ...withoutClaims(undone, of("decision"))];
   const [isUnpinned, decisions, comparison] = await allEnded([
     lacksTest(patch, faults, confirming),
-    confirmDecisions(of("decision").filter(isSound), dismissed, confirming),
-    comparePatch(patch, { ...examining, probes, claims: [...claims, ...objected] }),
+    confirmDecisions(decided, [...dismissed, ...undone], confirming),
+    comparePatch(patch, { ...examining, probes, claims: [...claims, ...called] }),
   ]);
-  const worse = of("worse").filter(isSound).map(bareClaim);
-  const example = of("asked").find(isSound);
+  const [worse, [example]] = [of("worse").map(bareClaim), of("asked")];
   const hasRows = comparison.changed.length + comparison.unchanged > 0;
   const examination: Examination = {
     taken: taken.key,
@@ -134,7 +125,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     faults,
     ...(surprises.length > 0 && { surprises }),
     hasUnshownFault: unshown.length > 0,
-    remote: of("remote").filter(isSound).map(bareClaim),
+    remote,
     ...(worse.length > 0 && { faultsOfRivals: worse }),
     ...(example && { example: bareClaim(example) }),
     dismissed,
@@ -143,16 +134,29 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
     ...(!hasRows && mustProbe(patch, confirming) && { isUncompared: true }),
     comparison,
   };
+  const unworded = withoutClaims(undone, of("decision"));
   const problems = [
     ...listClaims("No steady result of these faults changes with your edits:", unshown),
+    ...(found.left[0] ? [examinationTexts.left(found.left.map(unconfirmedText))] : []),
+    ...(unworded[0] ? [examinationTexts.undone(unworded.map(({ says }) => says))] : []),
     ...listClaims(
       "These decisions lack a call that runs, or a line `or:`:",
-      of("decision").filter((one) => !isSound(one)),
+      claims.filter((one) => one.kind === "decision" && !isSound(one)),
     ),
     ...(await findOmissions(patch, { ...examination, probes }, confirming)),
     ...(isUnpinned ? [examinationTexts.unpinned(correctedCode(confirming))] : []),
   ];
   return { examination, problems };
+}
+
+function runClaims(written: WrittenClaims, { task, prober, after, demands }: Confirming) {
+  const locate = locateCalls(prober, written, leadsOf(task));
+  return Promise.all(
+    written.claims.map(async (one): Promise<RunClaim> => ({
+      ...one,
+      ...(await runClaim(one, locate(one), { prober, tree: after, demands })),
+    })),
+  );
 }
 
 const treeOf = (tree: Tree, edits: readonly Edit[]): Tree =>
@@ -172,42 +176,6 @@ const earlierOf = ({ taken, shown }: Examining) => taken.examination ?? shown?.e
 
 const listClaims = (heading: string, some: readonly Claim[]): readonly string[] =>
   some.length > 0 ? [heading, ...some.map(unconfirmedText)] : [];
-
-const bareClaim = ({ says, quote, call }: Claim): Claim => ({ says, quote, call });
-
-/** A fault is corrected if its call gives another result than before. So is an objection. */
-async function confirmFaults(claimed: readonly Claim[], confirming: Confirming) {
-  const { task, prober, before, after, isCorrected } = confirming;
-  const [faults, unshown, dismissed]: [Fault[], Claim[], Objection[]] = [[], [], []];
-  async function asCorrected(claim: Claim): Promise<Fault | null> {
-    if (!isCorrected || !isShown(claim, prober)) return null;
-    const was = claim.call ? (await prober.run(claim.call, before, false)).result : "";
-    return matchesSteady(was, claim.call?.result) ? null : { ...bareClaim(claim), before: was };
-  }
-  for (const claim of claimed) {
-    const call = claim.call ?? (claimed.length === 1 ? await findCorrectedRow(confirming) : null);
-    const fault = await asCorrected({ ...claim, call });
-    if (fault) faults.push(fault);
-    else unshown.push(claim);
-  }
-  const earlier = earlierOf(confirming)?.dismissed ?? [];
-  for (const objection of distinctClaims([...task.objections, ...earlier])) {
-    const call = objection.call && (await prober.run(objection.call, after));
-    // Without a call, only the corrector can say which objections it has met.
-    const fault =
-      call && !isNewFailure(objection, call) && (await asCorrected({ ...objection, call }));
-    if (fault) faults.push(markObjection(fault, faults));
-    else if (call || !isCorrected || earlier.includes(objection))
-      dismissed.push({ ...objection, call });
-  }
-  return { faults: distinctClaims(faults), unshown, dismissed };
-}
-
-function markObjection(fault: Fault, others: readonly Fault[]): Fault {
-  const sentences = others.map(({ says }) => says);
-  const isRepeated = repeatsEarlier(fault.says, sentences);
-  return { ...fault, isObjection: true, ...(isRepeated && { isRepeated }) };
-}
 
 /**
  * A surprise holds if its call gives another result today. Earlier ones run again: where the result
@@ -234,35 +202,13 @@ async function confirmSurprises(
   return { surprises: distinctClaims(surprises), outdated };
 }
 
-/** A crash corrects nothing, unless the voter has asked for an error. */
-const isNewFailure = ({ call, should }: Objection, now: Call): boolean =>
-  stopsWorking(call?.result ?? "", now.result) &&
-  !/^(?:an? )?(?:throw|raise|panic|\w*error|exit|fail)/iu.test(should);
-
-/** The only fault needs no call of its own, if a row of a probe shows the correction. */
-async function findCorrectedRow({ prober, before, after }: Confirming): Promise<Call | null> {
-  for (const { script } of prober.memory.probes) {
-    const was = await prober.resultsOf(script, before, false);
-    for (const [input, result] of await prober.resultsOf(script, after)) {
-      const call = { input, result, script, setup: setupFor(input, script) };
-      if (
-        hasResult(call) &&
-        !matchesSteady(was.get(input) ?? "", result) &&
-        !result.startsWith("throws TypeError")
-      )
-        return call;
-    }
-  }
-  return null;
-}
-
 /**
  * The calls of known decisions run again. Those that people have seen keep their places. Until
  * then, a corrector's come first, and one whose result it has changed needs a new sentence.
  */
 async function confirmDecisions(
-  claimed: readonly RunClaim[],
-  objections: readonly Objection[],
+  claimed: readonly Pick<Decision, keyof Claim | "others">[],
+  objections: readonly Claim[],
   confirming: Confirming,
 ) {
   const { task, prober, after, tree, shown } = confirming;
@@ -313,9 +259,8 @@ async function findOmissions(patch: Solution, examination: Examination, confirmi
   const obscure = failing.filter(
     (row) => row.setup && !unseen.includes(row) && !explainsItself({ ...row, result: "" }),
   );
-  const isElecting = ["compare", "correct"].includes(confirming.task.purpose);
-  const owesSentence =
-    isElecting && confirming.brief && obscure.length > 0 && !examination.surprises;
+  const isFirst = confirming.task.purpose === "compare";
+  const owesSentence = isFirst && confirming.brief && obscure.length > 0 && !examination.surprises;
   return [
     ...(owesSentence
       ? [examinationTexts.unexplained(obscure.slice(0, 5).map(changedRowText))]

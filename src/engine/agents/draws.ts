@@ -23,7 +23,7 @@ const efforts: Readonly<Record<Task["role"], Effort>> = {
   tests: "medium",
   amend: "medium",
   review: "medium",
-  vote: "medium",
+  vote: "high",
   examine: "high",
 };
 
@@ -69,7 +69,7 @@ export function drawFor(
   return { how, model };
 }
 
-/** With several models, none votes on its own correction. */
+/** With several models, none votes on its own last correction. */
 function modelInTurn({ started, modelsDown }: Run, action: Action, n: number): number {
   const task = action.kind === "sample" ? action.task : null;
   if (task?.role !== "vote" && task?.role !== "examine") return modelOf(started, n);

@@ -1,7 +1,7 @@
-// The assignment of an examiner: it takes one version and corrects it. Its answer is tried, and
-// then Quorum confirms what it claims.
+// The review by an examiner or a voter: it takes one version and corrects it. Its answer is tried,
+// and then Quorum confirms what it claims.
 import { letterOf } from "../../core/brief/brief.ts";
-import { lintWarning, type Solution, type TaskOf } from "../../core/election/election.ts";
+import { isVote, lintWarning, type Review, type Solution } from "../../core/election/election.ts";
 import { claimLine } from "../../core/election/examination.ts";
 import { assert } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
@@ -18,7 +18,13 @@ import { joinWithheld } from "../../features/withheld-patches/model.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { AgentAssignment } from "./assignment.ts";
 import type { BesideTry } from "./code.ts";
-import { confirmClaims, knownDecisions, runCalls, type Examining } from "./confirm-claims.ts";
+import {
+  confirmClaims,
+  knownDecisions,
+  runCalls,
+  type Examining,
+  type Reviewing,
+} from "./confirm-claims.ts";
 import { refuseMalformed, type CheckedAnswer, type ToolResult } from "./conversation.ts";
 import type { Hearing } from "./hearing.ts";
 import { testFilesText, wholeTreeOf } from "./version-diffs.ts";
@@ -32,12 +38,12 @@ type OpenTry = (
 ) => AgentAssignment | Promise<AgentAssignment>;
 
 /** One version, with the examiner's edits of it. */
-interface Correction extends AgentAssignment {
+interface Candidate extends AgentAssignment {
   readonly version: Solution;
   readonly draft: AgentDraft;
 }
 
-function correctionOf(version: Solution, { draft, ...assignment }: AgentAssignment): Correction {
+function candidateOf(version: Solution, { draft, ...assignment }: AgentAssignment): Candidate {
   assert(draft !== undefined, "a correction has a draft");
   return { ...assignment, draft, version };
 }
@@ -53,21 +59,18 @@ interface Progress {
   isTold: boolean;
 }
 
-export async function openExaminer(
-  context: Omit<Examining, "taken">,
-  openTry: OpenTry,
-): Promise<AgentAssignment> {
+export async function openExaminer(context: Reviewing, openTry: OpenTry): Promise<AgentAssignment> {
   const { task, prober } = context;
   const progress: Progress = { taken: 0, written: { setup: [], claims: [] }, isTold: false };
   const beside: BesideTry = (patch) =>
     runCalls(patch, progress.written, { ...context, taken: current().version });
   const all = await Promise.all(
-    task.versions.map(async (one, i) => correctionOf(one, await openTry(one, i, beside))),
+    task.versions.map(async (one, i) => candidateOf(one, await openTry(one, i, beside))),
   );
-  function current(): Correction {
-    const correction = all[progress.taken];
-    assert(correction !== undefined, "an examiner has no version");
-    return correction;
+  function current(): Candidate {
+    const candidate = all[progress.taken];
+    assert(candidate !== undefined, "an examiner has no version");
+    return candidate;
   }
   function take(text: string): ToolResult {
     const letters = all.map((_, i) => letterOf(i));
@@ -81,7 +84,7 @@ export async function openExaminer(
     Object.entries(memory).map(([name, part]) => [`${name} ${i}`, part] as const),
   );
   return {
-    task,
+    task: current().task,
     asked: current().asked,
     effort: 1,
     draft: switchingDraft(context.tree, () => current().draft),
@@ -139,7 +142,8 @@ export function aboutVersions(examining: Hearing & Pick<Examining, "task">): rea
   const about = task.versions.flatMap((version, i): Section[] => {
     const { suite, flags, flagged = [], docs } = version;
     const lines = [
-      accountText(version),
+      // A voter gets the limitations as leads.
+      accountText(isVote(task) ? { ...version, limitations: [] } : version),
       suite && `tests: ${testFilesText(version)}`,
       flags.length > 0 && `red flags that a person would have to approve: ${flags.join(", ")}`,
       ...flagged.flatMap(({ id, path, text }) =>
@@ -160,12 +164,10 @@ export function aboutVersions(examining: Hearing & Pick<Examining, "task">): rea
     ];
   });
   const decisions = knownDecisions(examining).map(claimLine).join("\n");
-  const remote = task.versions[0]?.examination?.remote.map(claimLine).join("\n") ?? "";
   return [
     ...about,
     ["surprises that are listed already", knownSurprises(examining).map(claimLine).join("\n")],
     ["decisions that are listed already", decisions],
-    ["remote faults that are listed already", remote],
   ];
 }
 
@@ -188,7 +190,7 @@ const switchingDraft = (first: Tree, current: () => AgentDraft): AgentDraft => (
 });
 
 /** Versions are probed without their tests, so that later runs find these results and builds. */
-function treesOf({ versions }: TaskOf<"examine">, { draft }: Correction, { tree }: Hearing) {
+function treesOf({ versions }: Review, { draft }: Candidate, { tree }: Hearing) {
   const code = changesBetween(tree, draft.tree()).filter(({ path }) => !isTestPath(path, tree));
   return [
     ...versions.map(({ edits }, i) => ({ name: letterOf(i), tree: treeAfterEdits(tree, edits) })),
@@ -198,7 +200,7 @@ function treesOf({ versions }: TaskOf<"examine">, { draft }: Correction, { tree 
 
 /** The size of an election's first correction says how much voting a revision needs. */
 function measureRevision(patch: Solution, { task, taken, tree }: Examining) {
-  if (task.round > 0 || task.purpose === "compare") return {};
+  if (isVote(task) || task.purpose === "compare") return {};
   const [before, generated] = [wholeTreeOf(tree, taken), regeneratedIn(patch.generation)];
   const changes = changesBetween(before, wholeTreeOf(tree, patch));
   return {

@@ -47,10 +47,9 @@ import { codeAssignment, earlySolutionAssignment } from "./code.ts";
 import { inShrinkingRoom } from "./conversation.ts";
 import { askReader } from "./reader.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
-import { unitVoterAssignment } from "./revision.ts";
 import { runOnVersion } from "./scripts.ts";
 import { testsAssignment } from "./tests.ts";
-import { examinerAssignment, tryPostponed } from "./unit-examiner.ts";
+import { examinerAssignment, tryPostponed, voterAssignment } from "./unit-examiner.ts";
 
 const prompts = openPrompts("src/engine/agents/microagents.yaml");
 
@@ -161,7 +160,7 @@ function assignmentFor(
       return examinerAssignment(task, own);
     default:
       assert(task.role === "vote", `${task.role} is no role in the election of a unit's code`);
-      return unitVoterAssignment(task, own);
+      return voterAssignment(task, own);
   }
 }
 

@@ -1,15 +1,14 @@
 // The agents of a revision: what its corrector and its voters are shown, and what its answer owes.
 import { numberedDiff } from "../../core/comparison/readable-diff.ts";
-import type { Solution, TaskOf } from "../../core/election/election.ts";
-import { keepsApproval, solutionOf, type Revision } from "../../core/election/revision.ts";
+import type { Solution } from "../../core/election/election.ts";
+import { solutionOf, type Revision } from "../../core/election/revision.ts";
 import { lostLinesOf, omitsEdits, refitEdits, rejectedText } from "../../core/patch/refit.ts";
 import type { Instruction } from "../../core/prompts/code.ts";
-import { askVoteOnRevision } from "../../core/prompts/examine.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { changesAssertion } from "../../core/red-flags/weakened-tests.ts";
-import { activeRevisionOf, isFollowUp } from "../../core/run/unit/revision.ts";
+import { isFollowUp } from "../../core/run/unit/revision.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
@@ -24,10 +23,8 @@ import {
   type AgentAssignment,
   type UnitContext,
 } from "./assignment.ts";
-import { hearingOfUnit } from "./judged-unit.ts";
 import { failTestRun, failTry } from "./patching.ts";
 import { correctionSection, wholeTreeOf } from "./version-diffs.ts";
-import { voterAssignment } from "./voter.ts";
 
 const prompts = openPrompts("src/engine/agents/revision.yaml");
 
@@ -206,31 +203,23 @@ export function markDroppedWork(
   };
 }
 
-/** A unit's voter judges the whole patch, or only what a revision changes in an approved one. */
-export function unitVoterAssignment(task: TaskOf<"vote">, context: UnitContext): AgentAssignment {
-  const [hearing, revision] = [
-    hearingOfUnit(context),
-    activeRevisionOf(context.run, context.index),
-  ];
-  if (!revision) return voterAssignment(task, hearing);
+/** What a voter must know of a revision. @param isNarrow it judges only the correction. */
+export function revisionSections(
+  revision: Revision,
+  patch: Solution,
+  isNarrow: boolean,
+  context: UnitContext,
+): readonly Section[] {
   const before = wholeTreeOf(context.tree, startOf(revision, context).version);
-  const isWhole = !keepsApproval(revision, task.patch);
-  const sections = (versions: readonly Solution[]): readonly Section[] => [
-    ...hearing.sections(isWhole ? versions : []),
-    ["the patch", isWhole && revision.won ? "" : patchText(before, "", context)],
+  return [
+    ["the patch", !isNarrow && revision.won ? "" : patchText(before, "", context)],
     ...causeSections(revision, context),
-    correctionSection(before, task.patch, context.tree),
+    correctionSection(before, patch, context.tree),
   ];
-  if (isWhole) return voterAssignment(task, { ...hearing, sections });
-  const patch = withoutApprovedFacts(task.patch, revision);
-  return {
-    ...voterAssignment({ ...task, patch }, { ...hearing, sections }, askVoteOnRevision),
-    task,
-  };
 }
 
 /** Earlier voters have seen the patch's tests, and the results that it had then. */
-function withoutApprovedFacts(patch: Solution, { won }: Revision): Solution {
+export function withoutApprovedFacts(patch: Solution, { won }: Revision): Solution {
   const { suite, examination } = patch;
   if (!examination) return patch;
   const changed = examination.comparison.changed.filter(

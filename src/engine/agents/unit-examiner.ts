@@ -1,11 +1,17 @@
-// The examiner of a run's unit, who is also the corrector of an elected patch: its question, and
-// the try of its answer, which is that of a solver.
-import type { Answer, Solution, TaskOf } from "../../core/election/election.ts";
-import { examinersMax } from "../../core/election/revision.ts";
+// The examiner and the voters of a run's unit, and the corrector of an elected patch: their
+// questions, and the try of their answers, which is that of a solver.
+import {
+  isVote,
+  type Answer,
+  type Review,
+  type Solution,
+  type TaskOf,
+} from "../../core/election/election.ts";
+import { examinersMax, keepsApproval, pastObjections } from "../../core/election/revision.ts";
 import { failedCheckFlag } from "../../core/election/stop-rule.ts";
 import { readEdits } from "../../core/patch/format.ts";
 import { testLimitsOf } from "../../core/prompts/code.ts";
-import { askExamination } from "../../core/prompts/examine.ts";
+import { askReview } from "../../core/prompts/examine.ts";
 import type { AgentQuestion, Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { shownTestCommand } from "../../core/run/test-commands.ts";
@@ -22,9 +28,9 @@ import { withSummary } from "../../features/summary/engine.ts";
 import { dutySections } from "../../features/whole-program/engine/checks.ts";
 import { evidenceSections, type AgentAssignment, type UnitContext } from "./assignment.ts";
 import { openTries, type BesideTry } from "./code.ts";
+import type { Reviewing } from "./confirm-claims.ts";
 import type { CheckedAnswer } from "./conversation.ts";
 import { aboutVersions, openExaminer } from "./examiner.ts";
-import type { Hearing } from "./hearing.ts";
 import { hearingOfUnit } from "./judged-unit.ts";
 import { withOutdatedTests } from "./outdated-tests.ts";
 import { failTestRun, failTry } from "./patching.ts";
@@ -34,77 +40,107 @@ import {
   correctorSections,
   markDroppedWork,
   requireChange,
+  revisionSections,
   startOf,
+  withoutApprovedFacts,
 } from "./revision.ts";
 import { failuresText } from "./test-runs-in-tries.ts";
 import { runAuthorsTests } from "./tests.ts";
+import { asVoter, reviewOf, voterSections } from "./voter.ts";
 
 export async function examinerAssignment(
   task: TaskOf<"examine">,
   context: UnitContext,
 ): Promise<AgentAssignment> {
-  const revision = activeRevisionOf(context.run, context.index);
-  if (!revision) return openExamination(task, context);
-  const isFirst = task.round === 0;
-  const versions = isFirst ? [startOf(revision, context).version] : task.versions;
-  const opened = await openExamination({ ...task, versions }, context);
-  const assignment = markDroppedWork(opened, revision, context);
-  return isFirst ? requireChange(assignment, revision, context) : assignment;
-}
-
-async function openExamination(task: TaskOf<"examine">, context: UnitContext) {
-  const hearing = hearingOfUnit(context);
-  const prober = hearing.openProber(task.versions);
-  const asked = await questionFor(task, context, hearing, prober);
-  const examiner = await openExaminer({ ...hearing, task, prober }, (one, _, beside) =>
-    openUnitTry(one, { task, asked }, context, beside),
-  );
-  const checked = withLayoutCheck(examiner, task, context);
-  return withOverruling(withBaseCallers(checked, context, prober), context, prober);
-}
-
-async function questionFor(
-  task: TaskOf<"examine">,
-  context: UnitContext,
-  hearing: Hearing,
-  { harness }: Prober,
-) {
-  const { run, index, unit, room } = context;
-  const [revision, [version]] = [activeRevisionOf(run, index), task.versions];
-  // In a small window, it reads the rest of a version in its workspace.
-  const diffCharsMax = Math.floor(room / 2 / task.versions.length);
+  const [hearing, revision] = [
+    hearingOfUnit(context),
+    activeRevisionOf(context.run, context.index),
+  ];
+  const version = revision && startOf(revision, context).version;
+  const review = version ? { ...task, versions: [version] } : task;
   const sections: readonly Section[] = [
-    ...hearing
-      .sections(revision ? [] : task.versions)
-      .map(([name, text]): Section => [
-        name,
-        name.startsWith("version ") ? clipText(text, diffCharsMax) : text,
-      ]),
-    ...aboutVersions({ ...hearing, task }),
+    ...hearing.sections(revision ? [] : task.versions),
+    ...aboutVersions({ ...hearing, task: review }),
     ["tests by other authors", task.suites.map(({ diff }) => diff).join("\n")],
-    ...(revision && version
-      ? await correctorSections(revision, version, context)
-      : evidenceSections(context)),
+    ...(version ? await correctorSections(revision, version, context) : evidenceSections(context)),
     ...(await dutySections(context)),
-    ["test command", shownTestCommand(run)],
   ];
-  const duties = task.withTests ? testDuties(run, unit) : null;
+  const prober = hearing.openProber(review.versions);
+  const opened = await openReview(review, { ...hearing, task: review, prober }, sections, context);
+  if (!revision) return opened;
+  return requireChange(markDroppedWork(opened, revision, context), revision, context);
+}
+
+/** A unit's voter judges the whole patch, or only what has changed in one that was searched. */
+export async function voterAssignment(
+  task: TaskOf<"vote">,
+  context: UnitContext,
+): Promise<AgentAssignment> {
+  const [hearing, revision] = [
+    hearingOfUnit(context),
+    activeRevisionOf(context.run, context.index),
+  ];
+  const isNarrow = task.isNarrow ?? (revision !== null && keepsApproval(revision, task.patch));
+  const review = reviewOf(task, isNarrow, revision ? pastObjections(revision).corrected : []);
+  const patch = revision && isNarrow ? withoutApprovedFacts(task.patch, revision) : task.patch;
+  const sections = [
+    ...hearing.sections(isNarrow ? [] : [patch]),
+    ...(revision ? revisionSections(revision, patch, isNarrow, context) : []),
+    ...voterSections({ ...task, patch }, { ...hearing, task: review }, revision === null),
+  ];
+  const reviewing = { ...hearing, task: review, prober: hearing.openProber([patch]) };
+  const opened = await openReview(task, reviewing, sections, context);
+  return asVoter(revision ? markDroppedWork(opened, revision, context) : opened, task, reviewing);
+}
+
+async function openReview(
+  task: TaskOf<"examine" | "vote">,
+  reviewing: Reviewing,
+  sections: readonly Section[],
+  context: UnitContext,
+): Promise<AgentAssignment> {
+  const { task: review, prober } = reviewing;
+  const asked = questionFor(review, sections, context, prober);
+  const reviewer = await openExaminer(reviewing, (one, _, beside) =>
+    openUnitTry(one, { task, asked }, review, context, beside),
+  );
+  const checked = withLayoutCheck(reviewer, review, context);
+  return withOverruling(withBaseCallers(checked, context, prober), review, context, prober);
+}
+
+function questionFor(
+  review: Review,
+  given: readonly Section[],
+  context: UnitContext,
+  { harness }: Prober,
+): AgentQuestion {
+  const { run, index, unit, room } = context;
+  const revision = !isVote(review) && activeRevisionOf(run, index);
+  // In a small window, it reads the rest of a version in its workspace.
+  const diffCharsMax = Math.floor(room / 2 / review.versions.length);
+  const sections = given.map(([name, text]): Section => [
+    name,
+    name.startsWith("version ") ? clipText(text, diffCharsMax) : text,
+  ]);
+  const duties = review.withTests ? testDuties(run, unit) : null;
   const instructions = [
-    ...testLimitsOf(unit, task.withTests),
-    ...layoutInstructions(task, context),
+    ...testLimitsOf(unit, review.withTests),
+    ...layoutInstructions(review, context),
     ...(duties ? [duties] : []),
-    ...(revision && task.round === 0 ? correctorInstructions(revision, context) : []),
+    ...(revision ? correctorInstructions(revision, context) : []),
   ];
-  return askExamination(sections, task, harness, instructions);
+  const command = ["test command", shownTestCommand(run)] as const;
+  return askReview([...sections, command], review, harness, instructions);
 }
 
 async function openUnitTry(
   version: Solution,
-  question: { readonly task: TaskOf<"examine">; readonly asked: AgentQuestion },
+  question: Pick<AgentAssignment, "task" | "asked">,
+  review: Review,
   context: UnitContext,
   beside: BesideTry,
 ): Promise<AgentAssignment> {
-  const { withTests, purpose } = question.task;
+  const { withTests, purpose } = review;
   const start = combineEdits(version.edits, version.suite?.edits ?? []);
   const outdated = version.suite?.outdated ?? version.outdated ?? [];
   const named = { withTests, outdated, affects: version.suite?.affects ?? [] };
@@ -114,7 +150,7 @@ async function openUnitTry(
       const read = readEdits(reply.body, tries.tree());
       if (!read.ok || read.value.length > 0) return tries.check(reply);
       // A solution has passed its try already, and its breaches of contracts are counted.
-      const isTried = tries.draft.edits().length === 0 && ["compare", "correct"].includes(purpose);
+      const isTried = tries.draft.edits().length === 0 && (purpose === "compare" || isVote(review));
       if (isTried && !version.suite?.isPostponed && reply.mode !== "again")
         return { answer: { ...version, kind: "code", breaches: [] } };
       const checked = await tries.check(reply);
@@ -123,7 +159,7 @@ async function openUnitTry(
     return withSummary({ ...question, effort: 1, ...tries, check }, own, version);
   });
   const check: AgentAssignment["check"] = async (reply) =>
-    requirePassingTests(await assignment.check(reply), question.task, context);
+    requirePassingTests(await assignment.check(reply), review, context);
   return { ...assignment, check };
 }
 
@@ -141,7 +177,7 @@ export async function tryPostponed(
   if (!task.versions.every(({ suite }) => suite?.isPostponed)) return answer;
   const failures: Answer[] = [];
   for (const version of task.versions) {
-    const opened = await openUnitTry(version, { task, asked }, context, async () => {});
+    const opened = await openUnitTry(version, { task, asked }, task, context, async () => {});
     const { answer: tried } = await opened.check({ kind: "answer", body: "", mode: "as it is" });
     if (tried.kind === "code") return { ...answer, tried: { ...version, ...tried } };
     failures.push(tried);
@@ -152,7 +188,7 @@ export async function tryPostponed(
 /**
  * Only a reviewer can have a patch's tests removed. Those on the branch already cover an amendment.
  */
-function needsTests({ withTests }: TaskOf<"examine">, { run, index, unit }: UnitContext): boolean {
+function needsTests({ withTests }: Review, { run, index, unit }: UnitContext): boolean {
   const areInCode = unit.onlyTests || unit.duty?.kind === "refactoring";
   if (!withTests || areInCode || openRounds(run, index).length > 0) return false;
   const revision = activeRevisionOf(run, index);
@@ -164,13 +200,13 @@ function needsTests({ withTests }: TaskOf<"examine">, { run, index, unit }: Unit
 /** A solution counts even with tests that fail on it. The patch that may be merged does not. */
 async function requirePassingTests(
   checked: CheckedAnswer,
-  task: TaskOf<"examine">,
+  review: Review,
   context: UnitContext,
 ): Promise<CheckedAnswer> {
   const [{ answer, feedback }, { sandbox, unit }] = [checked, context];
   if (answer.kind !== "code") return checked;
   const { suite, edits, diff: draft } = answer;
-  if (!suite && needsTests(task, context)) {
+  if (!suite && needsTests(review, context)) {
     const cause = "the patch has no usable tests";
     return failTry({ ...spoilSample("check", cause), draft }, feedback?.problem ?? cause);
   }

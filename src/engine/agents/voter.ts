@@ -1,120 +1,159 @@
-// The assignment of a voter: approve the patch, or object with a call. An objection counts only if
-// Quorum can reproduce it.
-import { stopsWorking, succeeds } from "../../core/comparison/given-probe.ts";
-import { callKey } from "../../core/comparison/pasteable-calls.ts";
-import {
-  isSlip,
-  isWorkingResult,
-  notReached,
-  reportsError,
-} from "../../core/comparison/script-output.ts";
+// A voter: what it is shown of a patch, and how its answer becomes a vote. It searches and corrects
+// like an examiner, and approves if it finds nothing.
+import { stopsWorking } from "../../core/comparison/given-probe.ts";
+import { isWorkingResult, reportsError } from "../../core/comparison/script-output.ts";
 import { sharedSetupText } from "../../core/comparison/shared-setup.ts";
-import { isAsStated } from "../../core/election/departures.ts";
-import type { Solution, TaskOf } from "../../core/election/election.ts";
-import type {
-  ChangedRow,
-  Claim,
-  Decision,
-  Objection,
-  Vote,
+import type { Review, Solution, TaskOf } from "../../core/election/election.ts";
+import {
+  withoutClaims,
+  type ChangedRow,
+  type Claim,
+  type Decision,
+  type Fault,
+  type Objection,
+  type Vote,
 } from "../../core/election/examination.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import {
-  askVote,
-  examinationTexts,
+  asVoteQuestion,
+  claimsText,
   readClaims,
   type WrittenClaims,
 } from "../../core/prompts/examine.ts";
-import { limitationNotes, readLimitations } from "../../core/prompts/limitations.ts";
+import { editStart, readLimitations } from "../../core/prompts/limitations.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Tree } from "../../core/tree.ts";
-import { combineEdits } from "../../features/generated-files/model.ts";
+import { changesBetween } from "../tree/merge.ts";
 import { allEnded } from "../verification/sandbox.ts";
 import type { AgentAssignment } from "./assignment.ts";
-import { refuseMalformed, type CheckedAnswer } from "./conversation.ts";
+import type { Reviewing } from "./confirm-claims.ts";
+import { confirmObjection } from "./confirm-faults.ts";
+import { refuseMalformed } from "./conversation.ts";
+import { aboutVersions } from "./examiner.ts";
 import type { Hearing } from "./hearing.ts";
-import {
-  hasResult,
-  isShown,
-  locateCalls,
-  runClaim,
-  unconfirmedText,
-  type Prober,
-} from "./prober.ts";
-import { changedRowText, testFilesText } from "./version-diffs.ts";
+import { isShown, locateCalls, runClaim, unconfirmedText, type Prober } from "./prober.ts";
+import { changedRowText, orderedDiff, testFilesText, wholeTreeOf } from "./version-diffs.ts";
 
 /** Not `approve: no`. */
-const approval =
+export const approval =
   /^\W{0,4}(?:I )?approved?\b(?![* ]*[:?][* ]*(?:no|none|false)\b(?! fault| obj))/imu;
-const [workingRowsMax, failingRowsMax, testsCharsMax] = [15, 3, 20_000];
 
-interface Progress {
-  isTold: boolean;
-  limitations: readonly string[];
-  /** It has voted, and only says which of its limitations are new. */
-  cast?: Vote;
-}
-
-/** A voter sees the listed limitations only after its vote, which they must not sway. */
-function castVote(
-  vote: Vote,
-  { limitations: listed = [] }: Solution,
-  told: Progress,
-): CheckedAnswer {
-  const { limitations } = told;
-  const answer = { ...vote, ...(limitations[0] && { limitations }) };
-  if (!limitations[0] || !listed[0] || told.cast || vote.objections[0]) return { answer };
-  told.cast = vote;
-  return { answer, feedback: { problem: listed.join("\n"), next: limitationNotes.listed } };
-}
-
-/** @param ask makes the question, where that is not the usual one. */
-export function voterAssignment(
+/** @param earlier the faults that were corrected before this election. */
+export function reviewOf(
   task: TaskOf<"vote">,
-  context: Hearing,
-  ask = askVote,
-): AgentAssignment {
-  const { patch } = task;
-  const prober = context.openProber([patch]);
-  const code = treeAfterEdits(context.tree, patch.edits);
-  const whole = treeAfterEdits(context.tree, combineEdits(patch.edits, patch.suite?.edits ?? []));
-  const sections = [...context.sections([patch]), ...factsAbout(patch, context)];
-  const told: Progress = { isTold: false, limitations: [] };
-  const probe = (text: string) => prober.probe(text, [{ name: "patch", tree: code }]);
+  isNarrow: boolean,
+  earlier: readonly Fault[] = [],
+): Review {
+  const { faults = [], objections = [], remote = [] } = task.history ?? {};
+  const corrected = [...withoutClaims(earlier, faults), ...faults];
   return {
-    task,
-    asked: ask(sections, task, prober.harness),
-    effort: 1 / 2,
-    tree: () => whole,
-    memory: { probes: prober.memory, told },
-    ...(prober.harness && { tools: { probe } }),
-    async check({ body, mode }) {
-      if (told.cast) {
-        if (mode !== "as it is") told.limitations = readLimitations(body).limitations;
-        return castVote(told.cast, patch, told);
+    purpose: isNarrow ? "voteOnCorrection" : "vote",
+    versions: [task.patch],
+    suites: [],
+    objections,
+    remote,
+    past: { corrected, dismissed: [] },
+    withTests: task.withTests ?? true,
+  };
+}
+
+/** @param opened the assignment of an examiner with the voter's review. */
+export function asVoter(
+  opened: AgentAssignment,
+  task: TaskOf<"vote">,
+  reviewing: Reviewing,
+): AgentAssignment {
+  const voting = { hasAnswered: false, hasPatch: false, written: null as WrittenClaims | null };
+  const code = treeAfterEdits(reviewing.tree, task.patch.edits);
+  return {
+    ...opened,
+    asked: asVoteQuestion(opened.asked, reviewing.task.purpose === "vote" ? task : null),
+    memory: { ...opened.memory, voting },
+    async check(reply) {
+      const { claims, setup, rest } = readClaims(reply.body);
+      const head = rest.slice(0, editStart.exec(rest)?.index);
+      const approves = approval.test(head);
+      const hasEdits = head !== rest || (opened.draft?.edits().length ?? 0) > 0;
+      if (!voting.hasAnswered && !hasEdits && claims.length === 0) {
+        if (!approves && reply.mode !== "as it is")
+          return refuseMalformed("The reply has neither a line `approve` nor a line `fault:`.");
+        if (!changesAccount(head, task.patch))
+          return { answer: { kind: "vote", objections: [], remote: [] } };
       }
-      const written = readClaims(body);
-      const objects = written.claims.some(({ kind }) => kind === "fault");
-      const isApproval = approval.test(written.rest);
-      // After an objection, "as it is" insists on it.
-      if (!objects && !isApproval && (mode !== "as it is" || told.isTold)) {
-        return refuseMalformed("The reply has neither a line `approve` nor a line `fault:`.");
-      }
-      const { vote, problems } = await confirmVote(written, { ...context, prober, code, ...told });
-      told.limitations = readLimitations(body, told.limitations).limitations;
-      if (!objects || vote.objections.length > 0) return castVote(vote, patch, told);
-      const answer = spoilSample("check", "its objection did not reproduce");
-      if (told.isTold) return { answer };
-      told.isTold = true;
-      return {
-        answer,
-        feedback: { problem: problems.join("\n"), next: examinationTexts.nextVote },
-      };
+      voting.hasAnswered = true;
+      if (claims.some(({ kind }) => kind === "fault")) voting.written = { claims, setup };
+      const body = reply.body.replace(/^\W{0,4}approved?\W*$\n?/imu, (line) =>
+        approves ? "" : line,
+      );
+      const checked = await opened.check({
+        ...reply,
+        body,
+        mode: reply.mode ?? (body.trim() ? null : "as it is"),
+      });
+      const { answer } = checked;
+      if (answer.kind === "code" && !approves && isUnproved(answer, task))
+        return { ...checked, answer: spoilSample("check", "its objection did not reproduce") };
+      voting.hasPatch ||= answer.kind === "code";
+      if (voting.hasPatch || checked.malformed || !voting.written) return checked;
+      // If its correction never passes the try, the next voter gets the fault as a lead.
+      const { vote } = await confirmVote(voting.written, { ...reviewing, code });
+      return vote.objections.length + vote.remote.length > 0
+        ? { ...checked, answer: vote }
+        : checked;
     },
   };
 }
+
+function changesAccount(text: string, { limitations: listed = [] }: Solution): boolean {
+  const { limitations } = readLimitations(text, listed);
+  return (
+    limitations.join() !== listed.join() || /^\W{0,4}(?:lifted:|overview>|overrules:)/imu.test(text)
+  );
+}
+
+/** A voter who claims a fault that does not show, and does nothing else, has cast no vote. */
+function isUnproved({ examination }: Solution, { history }: TaskOf<"vote">): boolean {
+  const { hasUnshownFault = false, isCorrected = false, dismissed = [] } = examination ?? {};
+  return hasUnshownFault && !isCorrected && dismissed.length <= (history?.objections.length ?? 0);
+}
+
+/**
+ * What a voter is told besides the issue and the patch. It hears what earlier agents have noticed,
+ * but not what they made of it.
+ * @param showsCorrection false where a larger correction is shown, which contains the last one.
+ */
+export function voterSections(
+  { patch, history }: TaskOf<"vote">,
+  reviewing: Hearing & Pick<Reviewing, "task">,
+  showsCorrection: boolean,
+): readonly Section[] {
+  const { tree, task } = reviewing;
+  const { before = null, objections = [], remote = [] } = history ?? {};
+  const isNarrow = task.purpose === "voteOnCorrection";
+  const changes = before && showsCorrection ? correctionText(before, patch, tree, isNarrow) : "";
+  const leads = [claimsText([...objections, ...remote]), ...(patch.limitations ?? [])];
+  const [probe = ""] = patch.examination?.probes ?? [];
+  return [
+    ...aboutVersions(reviewing).filter(([title]) => !title.startsWith("tests of")),
+    ...factsAbout(patch, reviewing, isNarrow && showsCorrection),
+    [isNarrow ? "the correction" : "its last correction, to be checked too", changes],
+    ["leads: noticed and left by earlier agents; judge each yourself", leads.join("\n\n").trim()],
+    ["how an earlier probe began, which ran", clipText(probe.split(/^show\b/mu, 1).join(""), 1200)],
+  ];
+}
+
+function correctionText(before: Solution, patch: Solution, base: Tree, withTests: boolean): string {
+  const treeOf = (one: Solution) =>
+    withTests ? wholeTreeOf(base, one) : treeAfterEdits(base, one.edits);
+  return clipText(
+    orderedDiff(treeOf(before), changesBetween(treeOf(before), treeOf(patch))),
+    testsCharsMax,
+  );
+}
+
+const [workingRowsMax, failingRowsMax, testsCharsMax] = [15, 3, 20_000];
 
 /** The riskiest first. Calls of a new feature all fail alike today, so one stands for them. */
 function selectChangedRows(changed: readonly ChangedRow[]) {
@@ -123,9 +162,14 @@ function selectChangedRows(changed: readonly ChangedRow[]) {
   const rows = changed
     .filter(({ today }) => isWorkingResult(today))
     .toSorted((a, b) => riskOf(b) - riskOf(a));
+  // An unknown flag gives one result for any input, which need not look like an error.
+  const isUnknown = (today: string): boolean =>
+    new Set(rows.flatMap((one) => (one.today === today ? one.after : []))).size > 2;
   // A result may only look like an error, so a call that newly fails always counts as working.
   const { working = [], failing = [] } = Object.groupBy(rows, ({ today, after }) =>
-    reportsError(today) && !stopsWorking(today, after) ? "failing" : "working",
+    (reportsError(today) || isUnknown(today)) && !stopsWorking(today, after)
+      ? "failing"
+      : "working",
   );
   const examples = [...Map.groupBy(failing, ({ today }) => today).values()].flatMap((same) =>
     same.slice(0, 1),
@@ -133,35 +177,41 @@ function selectChangedRows(changed: readonly ChangedRow[]) {
   return { working: working.slice(0, workingRowsMax), failing: examples.slice(0, failingRowsMax) };
 }
 
-/** What Quorum has measured. A voter hears no earlier agent's opinion. */
-function factsAbout(patch: Solution, context: Hearing): readonly Section[] {
+/** What Quorum has measured. @param isSeen earlier voters have judged all but a correction. */
+export function factsAbout(
+  patch: Solution,
+  { hasShell }: Hearing,
+  isSeen = false,
+): readonly Section[] {
   const { suite, examination, outdated = suite?.outdated ?? [] } = patch;
   const { changed = [], unreached = [] } = examination?.comparison ?? {};
   const { working, failing } = selectChangedRows(changed);
   const { diff = "" } = suite ?? {};
-  const showsTests = /^-(?!--)/mu.test(diff) || !context.hasShell;
+  const showsTests = !isSeen && (/^-(?!--)/mu.test(diff) || !hasShell);
   return [
     ["its tests", showsTests ? clipText(diff, testsCharsMax) : testFilesText(patch)],
     ["existing tests that it calls outdated; only the issue can make them so", outdated.join("\n")],
     ["what the calls rely on", clipText(sharedSetupText([...working, ...failing]), 3000)],
     ["calls that work today and now give something else", working.map(changedRowText).join("\n")],
     [
-      "examples of calls that report an error today and now give something else",
+      "examples of calls that fail or do nothing today, and now give something else",
       failing.map(changedRowText).join("\n"),
     ],
-    ["changed lines that no probe has run", clipText(unreached.join("\n"), 1000)],
+    ["changed lines that no probe has run", isSeen ? "" : clipText(unreached.join("\n"), 1000)],
   ];
 }
 
-interface Voting extends Hearing {
+interface Voting extends Pick<Hearing, "tree" | "demands"> {
   readonly prober: Prober;
+  /** The patch without its tests. */
   readonly code: Tree;
   /** The voter has seen what its calls give. */
-  readonly isTold: boolean;
+  readonly isTold?: boolean;
 }
 
-async function confirmVote(written: WrittenClaims, voting: Voting) {
-  const { prober, code, demands } = voting;
+/** The vote on a patch that stays as it is. An objection counts only if Quorum can reproduce it. */
+export async function confirmVote(written: WrittenClaims, voting: Voting) {
+  const { prober, code, demands, isTold } = voting;
   const locate = locateCalls(prober, written);
   const [objections, remote, problems]: [Objection[], Claim[], string[]] = [[], [], []];
   const [decisions, accepted]: [Decision[], NonNullable<Vote["accepted"]>[number][]] = [[], []];
@@ -174,9 +224,9 @@ async function confirmVote(written: WrittenClaims, voting: Voting) {
   );
   for (const one of written.claims) {
     const claim = await runClaim(one, locate(one), { prober, tree: code, demands });
-    const { kind, others } = one;
+    const [kind, { others }] = [one.isRare ? "remote" : one.kind, one];
     if (kind === "fault") {
-      const { objection, problem } = await confirmObjection(claim, one.should, voting);
+      const { objection, problem } = await confirmObjection(claim, one.should, voting, isTold);
       if (problem === null) objections.push(objection);
       else problems.push(`${unconfirmedText(claim)}\n  ${problem}`);
     } else if (kind === "asked" || kind === "harmless") accepted.push({ ...claim, kind });
@@ -187,35 +237,4 @@ async function confirmVote(written: WrittenClaims, voting: Voting) {
   }
   const more = { ...(decisions[0] && { decisions }), ...(accepted[0] && { accepted }) };
   return { vote: { kind: "vote", objections, remote, ...more } as const, problems };
-}
-
-async function confirmObjection(claim: Claim, wanted: string, voting: Voting) {
-  const { call, quote } = claim;
-  const before = call && (await voting.prober.run(call, voting.tree));
-  const today = before?.result ?? notReached;
-  const should = /(?:^|, |\()(?:(?:the )?same )?as (?:today|before)\)?\.?$/iu.test(wanted)
-    ? today
-    : wanted;
-  const changes = before !== null && hasResult(before) && today !== call?.result;
-  const isRegression =
-    changes && (should === today || isAsStated(today, should) || (succeeds(today) && quote === ""));
-  const objection = { ...claim, should, isRegression };
-  return { objection, problem: whyUnreproduced(objection, today, voting) };
-}
-
-/** Types and nesting count, unlike in the brief's examples. An error may lack its message. */
-const isExpected = (result: string, should: string): boolean =>
-  callKey(result) === callKey(should) || (should.startsWith("throws") && result.startsWith(should));
-
-/** Null for a call that breaks what works today, newly crashes, or is held against a quote. */
-function whyUnreproduced(objection: Objection, today: string, { prober, isTold }: Voting) {
-  const { call, should, quote, isRegression } = objection;
-  if (call === null) return prober.harness ? "An objection needs one." : null;
-  if (should !== "" && isExpected(call.result, should)) return "That is what you expect.";
-  if (isRegression) return null;
-  // A name that the issue demands may really be missing.
-  const isInsisted = isTold && isSlip(call.result) && quote !== "";
-  if (!hasResult(call) && !isInsisted) return "The call or its setup may be wrong.";
-  const crashes = !succeeds(call.result) && call.result !== today;
-  return crashes || quote !== "" ? null : "It breaks nothing, and quotes no words of the issue.";
 }

@@ -1,5 +1,5 @@
 // Holds a unit's agents to the design of what they add, and a refactoring to changing nothing.
-import type { Patch, Solution, TaskOf } from "../../core/election/election.ts";
+import type { Patch, Review, Solution } from "../../core/election/election.ts";
 import { digest } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Instruction } from "../../core/prompts/code.ts";
@@ -17,20 +17,17 @@ import { isRearrangement } from "./run.ts";
 export const choosesLayout = ({ run, index, unit }: UnitContext): boolean =>
   readsIssue(run, index) && !unit.onlyTests;
 
-const judgesLayout = ({ purpose }: TaskOf<"examine">, context: UnitContext): boolean =>
+const judgesLayout = ({ purpose }: Review, context: UnitContext): boolean =>
   purpose === "compare" && choosesLayout(context);
 
-export function layoutInstructions(
-  task: TaskOf<"examine">,
-  context: UnitContext,
-): readonly Instruction[] {
+export function layoutInstructions(task: Review, context: UnitContext): readonly Instruction[] {
   if (judgesLayout(task, context)) return [designRule("examiner")];
   return task.purpose === "compare" && isRearrangement(context.run, context.index)
     ? [comparisonRule]
     : [];
 }
 
-function layoutFeedback(patch: Solution, task: TaskOf<"examine">, context: UnitContext) {
+function layoutFeedback(patch: Solution, task: Review, context: UnitContext) {
   const [{ tree }, comparison] = [context, patch.examination?.comparison];
   if (judgesLayout(task, context)) return pilingFeedback(tree, treeAfterEdits(tree, patch.edits));
   if (!comparison) return null;
@@ -43,7 +40,7 @@ function layoutFeedback(patch: Solution, task: TaskOf<"examine">, context: UnitC
  */
 export function withLayoutCheck(
   examiner: AgentAssignment,
-  task: TaskOf<"examine">,
+  task: Review,
   context: UnitContext,
 ): AgentAssignment {
   if (!judgesLayout(task, context) && !isRearrangement(context.run, context.index)) return examiner;

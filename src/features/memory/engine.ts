@@ -1,6 +1,7 @@
 // Fetches the earlier issues for an agent, and finds out which of their points a patch overrules.
 import { isQuoted } from "../../core/brief/issue.ts";
 import { matchesSteady } from "../../core/comparison/script-output.ts";
+import type { Review } from "../../core/election/election.ts";
 import type { Overruling } from "../../core/election/examination.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
@@ -76,19 +77,20 @@ const overrulesLine = /^[-*` ]{0,4}overrules:(.*)\n?/gimu;
 const holdsLine = /^[-*` ]{0,4}still holds:(.*)\n?/gimu;
 
 /**
- * Lets the examiner of a later issue name the points that it overrules, each with that issue's
+ * Lets the reviewers of a later issue name the points that it overrules, each with that issue's
  * words. Quorum also runs the calls that showed them, so that none changes only in silence.
  */
 export function withOverruling(
   assignment: AgentAssignment,
+  { versions }: Review,
   context: UnitContext,
   prober: Prober,
 ): AgentAssignment {
-  const [{ run, index, tree, earlier = [] }, { asked, task }] = [context, assignment];
+  const [{ run, index, tree, earlier = [] }, { asked }] = [context, assignment];
   const points = pointsOf(earlier);
-  if (!run.started.parent || points.length === 0 || task.role !== "examine") return assignment;
+  if (!run.started.parent || points.length === 0) return assignment;
   const { overruled: known = [] } =
-    task.versions[0]?.examination ?? activeRevisionOf(run, index)?.won?.examined ?? {};
+    versions[0]?.examination ?? activeRevisionOf(run, index)?.won?.examined ?? {};
   const watched = new Set([
     ...points.filter(({ id }) => known.some((one) => one.id === id)),
     ...selectRelevant(earlier, issueOf(run)).points,

@@ -4,7 +4,6 @@ import type { OpenPoint } from "./model.ts";
 
 const prompts = openPrompts("src/features/open-points/prompts.yaml");
 
-export function pointForJudges({ topic, options: [likely], answer }: OpenPoint): string {
-  if (answer !== undefined) return prompts("answered", { topic, answer });
-  return likely === undefined ? prompts("open", { topic }) : prompts("shown", { topic, likely });
-}
+/** The plan's likely reading is left out, because an agent would take that guess for a demand. */
+export const pointForJudges = ({ topic, answer }: OpenPoint): string =>
+  answer === undefined ? prompts("open", { topic }) : prompts("answered", { topic, answer });

@@ -49,7 +49,7 @@ export function withSummary(
   const usual = features.flatMap((feature) => feature.authorFields?.(run) ?? []);
   const fields = isLater
     ? [
-        followUpSummary(account.summary ? task.round : 0),
+        followUpSummary(account.summary !== undefined && task.role === "vote"),
         ...usual.filter(({ name }) => name !== "summary"),
       ]
     : usual;

@@ -25,9 +25,9 @@ export const summaryFields = [
 ];
 
 /** For the author of a later commit on a pull request that people have seen. */
-export const followUpSummary = (round: number) => ({
+export const followUpSummary = (isWritten: boolean) => ({
   name: "summary",
-  instruction: round > 0 ? prompts("correctedLaterSummary") : prompts("laterSummary"),
+  instruction: isWritten ? prompts("correctedLaterSummary") : prompts("laterSummary"),
 });
 
 export const overviewRules = { write: prompts("overview"), keep: prompts("keepOverview") };

@@ -22,7 +22,7 @@ chooseForm: |-
   asked: A duration may have a fraction.
   call: parse("0.5s")
   For each other version, its gravest fault that yours lacks, without its letter. That refuses it,
-  so leave out a fault that is remote:
+  so leave out a rare fault:
   worse: A number without a unit counts as seconds.
   call: parse("5")
   Choose a call on which only versions with that fault differ from yours.
@@ -79,8 +79,27 @@ regressions: >-
   expects the failure would. Report it as a fault. You may cite a listed call as it stands,
   also one that is cut short.
 
-onlyRegressions: >-
-  Report nothing but regressions. One is remote if no real user would meet it within a year.
+onlyRegressions: Report nothing but regressions.
+
+remote: A fault is remote if no real user would meet it within a year.
+
+voteForm: |-
+  approve
+  or, for each fault:
+  setup: {{setupExample}}
+  fault: Fractions of an hour are cut off.
+  call: parse("1.5h")
+  should: 5400000
+  quote: a number followed by a unit
+  Either may be followed by:
+  remote: More than 308 digits give Infinity.
+  call: parse("9".repeat(309) + "s")
+  For a regression, write `should: as today`.
+  Quorum runs each call, and drops a claim that does not reproduce. A fault that is no regression
+  and no crash needs a quote: for an ignored setting, the words that ask for the new feature.
+
+nextVote: >-
+  Send your whole vote again, with calls that show the faults, or approve.
 
 listOnly: >-
   State the reading that the change takes. Before you list a decision, read its result against its

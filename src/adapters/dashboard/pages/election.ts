@@ -4,6 +4,7 @@ import {
   distinctPatches,
   emptyElection,
   examinedPatches,
+  inOrderOfSeats,
   observationOf,
   type DrawnSample,
   type Election,
@@ -201,7 +202,7 @@ function codeSections(run: Run, index: number, poll: Poll): HtmlValue {
   if (dutyOf(run, run.plan.units[index])) return null;
   if (isByBallots(poll)) return versionSections(poll);
   const { election = emptyElection, decided } = poll;
-  const samples = election.samples.toSorted((a, b) => a.round - b.round || a.n - b.n);
+  const samples = election.samples.toSorted(inOrderOfSeats);
   const none = decided ? "There were none." : "None has arrived yet.";
   const isRevision =
     samples.length > 0 && samples.every(({ role }) => role === "examine" || role === "vote");
@@ -212,18 +213,23 @@ function codeSections(run: Run, index: number, poll: Poll): HtmlValue {
       : none;
   const notes = [
     "An agent holds the solutions against the issue, and corrects the best.",
-    "Fresh agents approve the patch, or object with a call.",
+    "Fresh agents search the patch in turn, and correct what they find.",
   ];
   return [
     section("answers", "Solutions", list(solutionRows({ ...election, samples }), unsolved)),
-    section("examinations", "Examinations", list(samples.flatMap(examinationRow), none), notes[0]),
+    section(
+      "examinations",
+      "Examinations",
+      list(samples.filter(({ role }) => role !== "vote").flatMap(examinationRow), none),
+      notes[0],
+    ),
     section("votes", "Votes", list(voteRows(samples), unvoted), notes[1]),
   ];
 }
 
 function solutionRows(election: Election): readonly Html[] {
   const solutions = election.samples.flatMap(({ role, answer }) =>
-    answer.kind === "code" && role !== "examine" ? answer : [],
+    answer.kind === "code" && role !== "examine" && role !== "vote" ? answer : [],
   );
   const { taken, comparison } = examinedPatches(election)[0]?.examination ?? {};
   return distinctPatches(solutions).map(({ key, lines, summary, suite, diff: text }, i) => {
@@ -256,14 +262,21 @@ ${quote && markup`The issue says “${prose(quote, 300)}”.`}</p>
 ${call?.setup[0] && block(call.setup.join("\n"), 2000)}`;
 }
 
-function examinationRow({ answer, round }: DrawnSample): readonly Html[] {
+function examinationRow(sample: DrawnSample): readonly Html[] {
+  const { answer, role, round, n } = sample;
   if (answer.kind !== "code" || !answer.examination) return [];
   const { isCorrected, faults, dismissed, remote, decisions, comparison } = answer.examination;
-  const id = `examination-${round}`;
+  const id = role === "vote" ? `vote-${round}-${n}` : `examination-${round}`;
+  const earlier = round === 0 ? "First examination" : `After the objections of round ${round}`;
   const claims = [
-    faults.map((one) => claimText("Corrected fault", one, ["before,", one.before])),
-    dismissed.map((one) => claimText("Dismissed objection", one)),
-    remote.map((one) => claimText("Remote fault", one)),
+    faults.map((one) =>
+      claimText(one.isRare ? "Corrected rare fault" : "Corrected fault", one, [
+        "before,",
+        one.before,
+      ]),
+    ),
+    dismissed.map((one) => claimText("Fault, not corrected", one)),
+    remote.map((one) => claimText("Rare fault, not corrected", one)),
     decisions.map((one) => [
       claimText(
         one.isOutdated
@@ -277,7 +290,7 @@ function examinationRow({ answer, round }: DrawnSample): readonly Html[] {
     ]),
   ];
   const row = markup`<li id="${id}"><div class="spread">
-<h3>${round === 0 ? "First examination" : `After the objections of round ${round}`}</h3>
+<h3>${role === "vote" ? capitalize(seatName(sample)) : earlier}</h3>
 ${isCorrected ? pill("good", "Changed") : pill("plain", "Left as it is")}</div>
 ${facts(
   `Version ${answer.key.slice(-7)}`,
@@ -292,18 +305,18 @@ ${isCorrected && details(`${id}-diff`, many(answer.lines, "changed line"), diff(
 
 /** @param samples in the order of their rounds. */
 function voteRows(samples: readonly DrawnSample[]): readonly Html[] {
-  const corrected = samples.findLast(
-    ({ answer }) => answer.kind === "code" && answer.examination?.isCorrected,
+  const restart = samples.findLastIndex(
+    ({ answer }) => answer.kind === "code" && answer.examination?.faults.some((one) => !one.isRare),
   );
-  return samples.flatMap((sample) => {
-    const { answer, round, n } = sample;
-    if (answer.kind !== "vote") return [];
+  return samples.flatMap((sample, i) => {
+    const { answer, role, round, n } = sample;
+    if (answer.kind !== "vote") return role === "vote" ? examinationRow(sample) : [];
     const verdict = answer.objections[0] ? pill("bad", "Objects") : pill("good", "Approves");
     return markup`<li id="vote-${round}-${n}"><div class="spread">
 <h3>${capitalize(seatName(sample))}</h3>${verdict}</div>
-${round < (corrected?.round ?? 0) && facts("No longer counts: the patch was corrected since")}
+${i < restart && facts("No longer counts: the patch was corrected since")}
 ${answer.objections.map((one) => claimText("Objection", one, ["expected", one.should]))}
-${answer.remote.map((one) => claimText("Remote fault", one))}</li>`;
+${answer.remote.map((one) => claimText("Rare fault, not corrected", one))}</li>`;
   });
 }
 

@@ -382,9 +382,10 @@ function redPart({ red, redCases, cases }: AnswerOf<"tests">): string {
   return `, ${some}red on today's code`;
 }
 
-/** Null unless the patch is only the best result of an election whose vote it lost. */
+/** Null unless the patch is only the best result of its election. */
 export function lostVoteText(won: Winner): string | null {
-  return hasLostVote(won) && won.examined ? `did not win its vote (${scoreText(won)})` : null;
+  if (!hasLostVote(won) || !won.examined) return null;
+  return won.objections[0] ? "has a known fault" : `did not win its vote (${scoreText(won)})`;
 }
 
 function examinationSummary({ taken, isCorrected, faults, decisions }: Examination): string {

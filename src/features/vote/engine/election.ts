@@ -1,4 +1,4 @@
-// The election among patches that others wrote: an examiner corrects the best, and voters vote.
+// The election among patches that others wrote: an examiner corrects the best, and then voters do.
 import { letterOf } from "../../../core/brief/brief.ts";
 import { decideAmong, type ExaminerTask } from "../../../core/election/decide.ts";
 import {
@@ -10,12 +10,11 @@ import {
   type Task,
   type TaskOf,
 } from "../../../core/election/election.ts";
-import { claimLine, type Objection } from "../../../core/election/examination.ts";
-import { hasLostVote } from "../../../core/election/outcome.ts";
+import { claimLine, withoutClaims, type Objection } from "../../../core/election/examination.ts";
+import { unsettledFlag } from "../../../core/election/outcome.ts";
 import { assert } from "../../../core/kernel.ts";
 import { editsBetween } from "../../../core/patch/between.ts";
 import { diffOf } from "../../../core/patch/diff.ts";
-import { askVoteOnRevision } from "../../../core/prompts/examine.ts";
 import type { Section } from "../../../core/prompts/question.ts";
 import { flat } from "../../../core/report/markdown.ts";
 import { clipText } from "../../../core/text/clip.ts";
@@ -28,7 +27,7 @@ import type { Hearing } from "../../../engine/agents/hearing.ts";
 import type { KnownRow } from "../../../engine/agents/prober.ts";
 import { failuresText } from "../../../engine/agents/test-runs-in-tries.ts";
 import { correctionSection, wholeTreeOf } from "../../../engine/agents/version-diffs.ts";
-import { voterAssignment } from "../../../engine/agents/voter.ts";
+import { asVoter, reviewOf, voterSections } from "../../../engine/agents/voter.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
 import { askCorrection } from "../prompts.ts";
@@ -77,14 +76,17 @@ export async function electAmong(electing: Electing) {
     return own;
   }
   async function answer(task: Task): Promise<Answer> {
-    if (task.role === "vote") return hear(voterOf(task, hearing, electing), context, versions);
+    if (task.role === "vote") {
+      const voter = await voterOf(task, await contenderOf(task.patch), hearing, tries, electing);
+      return hear(voter, context, versions);
+    }
     assert(task.role === "examine", "others have written the solutions");
     const starts = await Promise.all(task.versions.map(contenderOf));
     return hear(await examinerOf(task, starts, hearing, tries), context, versions);
   }
   const task: ExaminerTask = {
     role: "examine",
-    purpose: found ? "correct" : "compare",
+    purpose: found ? "repair" : "compare",
     versions: versions.map(versionOf),
     suites: [],
     objections: found?.objections ?? [],
@@ -107,18 +109,32 @@ export async function electAmong(electing: Electing) {
 }
 
 /** A check has judged the change itself, so the voters on its fix judge only that. */
-function voterOf(task: TaskOf<"vote">, hearing: Hearing, { versions: [own], found }: Electing) {
-  if (!found) return voterAssignment(task, hearing);
+async function voterOf(
+  task: TaskOf<"vote">,
+  start: Contender,
+  hearing: Hearing,
+  tries: Tries,
+  { versions: [own], found }: Electing,
+): Promise<AgentAssignment> {
+  const review = reviewOf(task, task.isNarrow ?? found !== undefined);
+  const reviewing = { ...hearing, task: review, prober: hearing.openProber([task.patch]) };
   const failures = [
-    ...found.objections.map(claimLine),
-    ...own.broken.map(({ name }) => `The test ${name} failed.`),
+    ...(found?.objections ?? []).map(claimLine),
+    ...(found ? own.broken : []).map(({ name }) => `The test ${name} failed.`),
   ];
-  const sections: Hearing["sections"] = (shown) => [
-    ...hearing.sections(shown),
+  // The first examiner's summary is about versions that a voter does not see.
+  const shown = { ...review, versions: [{ ...task.patch, summary: "" }] };
+  const sections: readonly Section[] = [
+    ...hearing.sections([task.patch]),
     ["what had to be corrected", failures.join("\n")],
-    correctionSection(own.context.head.tree, task.patch, hearing.tree),
+    ...(found ? [correctionSection(own.context.head.tree, task.patch, hearing.tree)] : []),
+    ...voterSections(task, { ...hearing, task: shown }, !found),
   ];
-  return voterAssignment(task, { ...hearing, sections }, askVoteOnRevision);
+  const question = { task, asked: askCorrection(sections, review, reviewing.prober.harness) };
+  const opened = await openExaminer(reviewing, (one) =>
+    openCandidateTry(one, question, start, tries),
+  );
+  return asVoter(opened, task, reviewing);
 }
 
 async function examinerOf(
@@ -130,15 +146,10 @@ async function examinerOf(
   const prober = hearing.openProber(task.versions);
   const { givenProbe } = starts[0]?.context ?? {};
   const trees = starts.map(({ code }, i) => ({ name: letterOf(i), tree: code }));
-  const probed =
-    givenProbe && task.round === 0 ? await prober.probe(givenProbe.script, trees) : null;
+  const probed = givenProbe && (await prober.probe(givenProbe.script, trees));
   const sections: readonly Section[] = [
     ...hearing.sections(task.versions),
-    // The first examiner's summary is about versions that a later one does not see.
-    ...aboutVersions({
-      ...hearing,
-      task: { ...task, versions: task.versions.map((one) => ({ ...one, summary: "" })) },
-    }),
+    ...aboutVersions({ ...hearing, task }),
     ...starts.map(({ broken }, i): Section => [
       `existing tests that ${letterOf(i)} breaks`,
       broken[0] ? failuresText(broken) : "",
@@ -158,11 +169,15 @@ const diffCharsMax = 20_000;
 export const offeredDiff = (from: Tree, to: Tree): string =>
   clipText(diffOf(from, changesBetween(from, to)), diffCharsMax);
 
-/** The corrections, if there are any and they won their vote. */
-export function fixOf({ won, taken, last }: Elected) {
+/**
+ * The corrections, if there are any and they won their vote.
+ * @param known the faults that a check has found. A fix helps even if it leaves some of them.
+ */
+export function fixOf({ won, taken, last }: Elected, known: readonly Objection[] = []) {
   const [from, to] = [taken.context.head.tree, last.context.head.tree];
   const edits = editsBetween(from, to);
-  if (edits.length === 0 || hasLostVote(won)) return null;
+  const others = withoutClaims(won.examined?.dismissed ?? [], known);
+  if (edits.length === 0 || others.length > 0 || won.flags.includes(unsettledFlag)) return null;
   const mended = taken.broken.filter(({ name }) => !last.broken.some((one) => one.name === name));
   const repairs = [
     ...new Set(won.examined?.faults.map(({ says }) => redactShapes(says))),

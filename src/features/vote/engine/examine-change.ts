@@ -1,6 +1,5 @@
 // A check with a model, and the election that corrects what it found.
 import { claimLine } from "../../../core/election/examination.ts";
-import { hasLostVote } from "../../../core/election/outcome.ts";
 import { no, ok } from "../../../core/kernel.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { checkChange } from "../../check/engine/check.ts";
@@ -54,8 +53,8 @@ async function correct(change: CheckedChange, means: CheckMeans, found: Found) {
   if (!("solution" in own)) return no(own.because);
   const elected = await electAmong({ versions: [own], admit, found });
   if (elected.kind === "blocked") return no(elected.cause);
-  const [{ won }, offered] = [elected, fixOf(elected)];
-  if (!offered) return no(hasLostVote(won) ? "none won its vote" : "the examiner changed nothing");
+  const [{ won }, offered] = [elected, fixOf(elected, found.objections)];
+  if (!offered) return no(won.repaired ? "none won its vote" : "the examiner changed nothing");
   const { commits, ...fix } = offered;
   const left = won.examined?.dismissed ?? [];
   return ok({

@@ -24,15 +24,14 @@ import { withChanges } from "../../../core/tree.ts";
 import type { Hearing } from "../../../engine/agents/hearing.ts";
 import type { KnownRow, Prober } from "../../../engine/agents/prober.ts";
 import { changedRowText } from "../../../engine/agents/version-diffs.ts";
-import { voterAssignment } from "../../../engine/agents/voter.ts";
 import { selectDistinct } from "../../check/engine/check.ts";
 import type { CheckContext } from "../../check/engine/context.ts";
 import type { CheckRuling, Judged, SeenDifference } from "../../check/engine/observe.ts";
 import { observeProbe } from "../../check/engine/probes.ts";
 import { failsNow, usesNewOption } from "../../check/engine/regressions-and-causes.ts";
-import { askInCheck } from "../prompts.ts";
 import { limitationNote } from "../report/words.ts";
 import { patchOf, type Contender } from "./admit.ts";
+import { checkVoterAssignment } from "./check-voter.ts";
 import { versionOf } from "./correction.ts";
 import {
   hear,
@@ -137,7 +136,7 @@ async function castVote(task: TaskOf<"vote">, sitting: Sitting): Promise<Answer>
     openProber: () => ({ ...prober, probe }),
   };
   const [examines, before] = [votes.length === 0, seen.length];
-  const assignment = voterAssignment(task, hearing, askInCheck(examines, !!context.issue));
+  const assignment = checkVoterAssignment(task, hearing, { examines, hasIssue: !!context.issue });
   const given = await hear(assignment, context, [heard], examines);
   await observeAll(prober.memory.probes);
   if (given.kind !== "vote") return given;

@@ -1,0 +1,233 @@
+// Which of the faults that agents name are corrected, and which are left. Only the results of their
+// calls decide that, whatever an agent has called them.
+import { stopsWorking, succeeds } from "../../core/comparison/given-probe.ts";
+import { callKey, setupFor } from "../../core/comparison/pasteable-calls.ts";
+import {
+  isSlip,
+  matchesSteady,
+  notReached,
+  reportsError,
+} from "../../core/comparison/script-output.ts";
+import { isAsStated } from "../../core/election/departures.ts";
+import { isVote, type Review } from "../../core/election/election.ts";
+import {
+  bareClaim,
+  claimLine,
+  distinctClaims,
+  withoutClaims,
+  type Call,
+  type Claim,
+  type Fault,
+  type Objection,
+} from "../../core/election/examination.ts";
+import type { WrittenClaim } from "../../core/prompts/examine.ts";
+import { repeatsEarlier } from "../../core/text/sentences.ts";
+import type { Tree } from "../../core/tree.ts";
+import type { Hearing } from "./hearing.ts";
+import { hasResult, isShown, type Prober } from "./prober.ts";
+
+/** A written claim, with its call's result on the agent's patch. */
+export type RunClaim = Claim & Pick<WrittenClaim, "kind" | "others" | "should" | "isRare">;
+
+/** The code of a patch before and after an agent's edits. */
+export interface Correction {
+  readonly before: Tree;
+  readonly after: Tree;
+  /** The agent has changed code or tests. */
+  readonly isCorrected: boolean;
+}
+
+interface Probing extends Pick<Hearing, "tree" | "brief"> {
+  readonly prober: Prober;
+}
+
+type Confirming = Probing & Correction & { readonly task: Review };
+
+/**
+ * @param earlier the objections that the last agent left, also in an earlier election.
+ * @returns `left` has the objections that are new, and `dismissed` all that are not corrected.
+ */
+export async function confirmFaults(
+  claims: readonly RunClaim[],
+  earlier: readonly Objection[],
+  confirming: Confirming,
+) {
+  const own = await confirmOwnFaults(claims, confirming);
+  const leads = await confirmLeads(own.faults, earlier, confirming);
+  const undone = await findUndone(confirming);
+  const left = [...own.left, ...(await findRegressions(claims, confirming))];
+  return {
+    ...own,
+    faults: withoutClaims(leads.faults, undone),
+    left: withoutClaims(left, leads.open),
+    dismissed: distinctClaims([...leads.open, ...left]),
+    undone,
+  };
+}
+
+/** A fault is corrected if its call gives another result than before. */
+async function asCorrected(claim: Claim, { prober, before, isCorrected }: Confirming) {
+  if (!isCorrected || !isShown(claim, prober)) return null;
+  const was = claim.call ? (await prober.run(claim.call, before, false)).result : "";
+  return matchesSteady(was, claim.call?.result) ? null : { ...bareClaim(claim), before: was };
+}
+
+async function confirmOwnFaults(claims: readonly RunClaim[], confirming: Confirming) {
+  const { task, prober, isCorrected } = confirming;
+  const claimed = claims.filter(({ kind }) => kind === "fault" || kind === "remote");
+  const [faults, left]: [Fault[], Objection[]] = [[], []];
+  const [remote, unshown]: [Claim[], Claim[]] = [[], []];
+  for (const claim of claimed) {
+    const isRare = claim.isRare === true || claim.kind === "remote";
+    // An examiner's fault that shows no correction may be one of a version that it did not take.
+    const isLeft = claim.kind === "remote" || claim.should !== "" || (isVote(task) && !isCorrected);
+    const isOnly = claimed.length === 1 && !isLeft;
+    const call = claim.call ?? (isOnly ? await findCorrectedRow(confirming) : null);
+    const fault = (call ?? !isLeft) && (await asCorrected({ ...claim, call }, confirming));
+    if (fault) {
+      faults.push({ ...fault, ...(isRare && { isRare }) });
+      continue;
+    }
+    const { objection, problem } = await confirmObjection(claim, claim.should, confirming);
+    if (isLeft && problem === null && (!isRare || objection.isRegression)) left.push(objection);
+    else if (isLeft && isRare && isShown(claim, prober)) remote.push(bareClaim(claim));
+    else if (claim.kind === "fault") unshown.push(claim);
+  }
+  return { faults, left, remote, unshown };
+}
+
+/** Runs the calls of what earlier agents have left. @returns also the agent's `own` faults. */
+async function confirmLeads(
+  own: readonly Fault[],
+  earlier: readonly Objection[],
+  confirming: Confirming,
+) {
+  const { task, prober, after, isCorrected } = confirming;
+  const [faults, open]: [Fault[], Objection[]] = [[...own], []];
+  const stored = isVote(task) ? [] : earlier;
+  for (const lead of distinctClaims([...task.objections, ...stored])) {
+    const call = lead.call && (await prober.run(lead.call, after));
+    const fault =
+      call && !isNewFailure(lead, call) && (await asCorrected({ ...lead, call }, confirming));
+    if (fault) faults.push(markLead(fault, faults));
+    // Without a call, only the corrector can say which objections it has met.
+    else if (call || !isCorrected || stored.includes(lead)) open.push({ ...lead, call });
+  }
+  for (const lead of isCorrected ? (task.remote ?? []) : []) {
+    const call = lead.call && (await prober.run(lead.call, after));
+    const fault = call && (await asCorrected({ ...lead, call }, confirming));
+    if (fault) faults.push({ ...markLead(fault, faults), isRare: true });
+  }
+  return { faults, open };
+}
+
+function markLead(fault: Fault, others: readonly Fault[]): Fault {
+  const sentences = others.map(({ says }) => says);
+  const isRepeated = repeatsEarlier(fault.says, sentences);
+  return { ...fault, isObjection: true, ...(isRepeated && { isRepeated }) };
+}
+
+/** A crash corrects nothing, unless the finder has asked for an error. */
+const isNewFailure = ({ call, should }: Objection, now: Call): boolean =>
+  stopsWorking(call?.result ?? "", now.result) &&
+  !/^(?:an? )?(?:throw|raise|panic|\w*error|exit|fail)/iu.test(should);
+
+/** The only fault needs no call of its own, if a row of a probe shows the correction. */
+async function findCorrectedRow({ prober, before, after }: Confirming): Promise<Call | null> {
+  for (const { script } of prober.memory.probes) {
+    const was = await prober.resultsOf(script, before, false);
+    for (const [input, result] of await prober.resultsOf(script, after)) {
+      const call = { input, result, script, setup: setupFor(input, script) };
+      if (
+        hasResult(call) &&
+        !matchesSteady(was.get(input) ?? "", result) &&
+        !result.startsWith("throws TypeError")
+      )
+        return call;
+    }
+  }
+  return null;
+}
+
+/** Each is a job in the sandbox. One usually has all the calls of an agent. */
+const scriptsMax = 4;
+
+/** The earlier corrections that a voter reverses, as decisions between the two results. */
+async function findUndone({ task, prober, before, after, isCorrected }: Confirming) {
+  const earlier = isVote(task) && isCorrected && prober.canRun ? (task.past?.corrected ?? []) : [];
+  const scripts = [...new Set(earlier.flatMap(({ call }) => call?.script ?? []))].slice(
+    -scriptsMax,
+  );
+  const undone: (Claim & { readonly others: readonly string[] })[] = [];
+  for (const { call: known, quote, before: wrong } of earlier) {
+    if (!known || !scripts.includes(known.script)) continue;
+    const call = await prober.run(known, after, false);
+    if (call.result !== wrong || (await prober.run(known, before, false)).result === wrong)
+      continue;
+    const reading = (one: Call) => `${claimLine({ says: "One reading", quote, call: one })}.`;
+    undone.push({ says: reading(call), quote, call, others: [reading(known)] });
+  }
+  return undone;
+}
+
+/**
+ * A change of a working call that no words demand is a regression, also if it is listed as a
+ * surprise or a decision. What a person has asked for in a review needs no quote.
+ */
+async function findRegressions(claims: readonly RunClaim[], confirming: Confirming) {
+  const { task, prober, tree, brief } = confirming;
+  if (!brief || task.purpose === "review" || task.purpose === "revise") return [];
+  const regressions: Objection[] = [];
+  for (const claim of claims.filter((one) => one.quote === "" && isShown(one, prober))) {
+    const { kind, call } = claim;
+    if (kind !== "surprise" && (kind !== "decision" || !call)) continue;
+    const today = call ? (await prober.run(call, tree, false)).result : "";
+    const worked = succeeds(today) && !reportsError(today);
+    const breaks =
+      kind === "surprise"
+        ? !call || (worked && !matchesSteady(today, call.result))
+        : worked && stopsWorking(today, call?.result ?? "");
+    if (breaks) regressions.push({ ...bareClaim(claim), should: today, isRegression: true });
+  }
+  return regressions;
+}
+
+/**
+ * @param isTold the agent has seen what its call gives.
+ * @returns the claim as an objection, and why it does not count, if so.
+ */
+export async function confirmObjection(
+  claim: Claim,
+  wanted: string,
+  probing: Probing,
+  isTold = false,
+) {
+  const { call, quote } = claim;
+  const before = call && (await probing.prober.run(call, probing.tree));
+  const today = before?.result ?? notReached;
+  const should = /(?:^|, |\()(?:(?:the )?same )?as (?:today|before)\)?\.?$/iu.test(wanted)
+    ? today
+    : wanted;
+  const changes = before !== null && hasResult(before) && today !== call?.result;
+  const isRegression =
+    changes && (should === today || isAsStated(today, should) || (succeeds(today) && quote === ""));
+  const objection = { ...bareClaim(claim), should, isRegression };
+  return { objection, problem: whyUnreproduced(objection, today, probing.prober, isTold) };
+}
+
+/** Types and nesting count, unlike in the brief's examples. An error may lack its message. */
+const isExpected = (result: string, should: string): boolean =>
+  callKey(result) === callKey(should) || (should.startsWith("throws") && result.startsWith(should));
+
+/** Null for a call that breaks what works today, newly crashes, or is held against a quote. */
+function whyUnreproduced(objection: Objection, today: string, prober: Prober, isTold: boolean) {
+  const { call, should, quote, isRegression } = objection;
+  if (call === null) return prober.harness ? "An objection needs one." : null;
+  if (should !== "" && isExpected(call.result, should)) return "That is what you expect.";
+  if (isRegression) return null;
+  // A name that the issue demands may really be missing.
+  const isInsisted = isTold && isSlip(call.result) && quote !== "";
+  if (!hasResult(call) && !isInsisted) return "The call or its setup may be wrong.";
+  const crashes = !succeeds(call.result) && call.result !== today;
+  return crashes || quote !== "" ? null : "It breaks nothing, and quotes no words of the issue.";
+}
