@@ -9,8 +9,9 @@ import { journalFormat, type Started } from "../../src/core/run/started.ts";
 import { parsePath, type Path } from "../../src/core/tree.ts";
 import type { Sandbox } from "../../src/core/verify/sandbox-port.ts";
 import type { Agents } from "../../src/engine/agents/agents.ts";
+import { reviewOf } from "../../src/engine/agents/voter.ts";
 import { simulatedSandbox } from "../simulate/craft.ts";
-import { examine, voteOn } from "../simulate/examining.ts";
+import { approval, examine } from "../simulate/examining.ts";
 import { random } from "../simulate/random.ts";
 
 export const maintainer = { id: 1, login: "maintainer" };
@@ -99,12 +100,17 @@ function answerTo({ task, unit, attempt }: ActionOf<"sample">, ballot: string): 
     };
   }
   if (ballot === "spoiled") return { kind: "spoiled", flag: "format", cause: `cause ${task.n}` };
-  if (task.role === "vote") return voteOn(task.patch, ballot !== "forA");
+  if (task.role === "vote") {
+    if (ballot === "forA") return approval;
+    const faulty = reviewOf({ ...task, patch: { ...patch, key: "wrong" } }, false);
+    const { examination } = examine(faulty, { overlooks: false, isAmbiguous: false, known: [] });
+    return { ...patch, ...(examination && { examination }), kind: "code" };
+  }
   assert(task.role === "code", `the model has no sample for ${task.role}`);
   return { kind: "code", ...patch };
 }
 
-/** @param ballot what a voter says: `forA` approves, `forB` objects, or it is `spoiled`. */
+/** @param ballot what a voter says: `forA` approves, `forB` corrects a fault, or it is `spoiled`. */
 export const agentsSaying = (ballot: string): Agents => ({
   models: ["trail"],
   sample: async (action) => answerTo(action, ballot),

@@ -1,5 +1,4 @@
 // The state of the real run and of its GitHub, under the names and numbers of the model.
-import { failuresMax } from "../../src/core/election/samples.ts";
 import type { Sha } from "../../src/core/kernel.ts";
 import { keyOf, type Action } from "../../src/core/run/action.ts";
 import type { Event } from "../../src/core/run/event.ts";
@@ -112,11 +111,13 @@ function unitOf({ run, pollAt }: LoadedRun, github: Hub, state: UnitState, i: nu
 
 function tallyOf({ phase }: UnitState): Values {
   const samples = phase.kind === "voting" ? phase.election.samples : [];
-  const votes = samples.flatMap(({ answer }) => (answer.kind === "vote" ? answer : []));
-  const b = votes.filter(({ objections }) => objections.length > 0).length;
-  const last = samples.filter(({ round }) => round === samples.at(-1)?.round);
-  const spoilt = last.filter(({ answer }) => answer.kind === "spoiled");
-  return { a: votes.length - b, b, spoilt: spoilt.length % failuresMax };
+  const kinds = samples.flatMap(({ role, answer }) => (role === "vote" ? answer.kind : []));
+  const since = kinds.slice(kinds.lastIndexOf("code") + 1);
+  return {
+    a: since.filter((kind) => kind === "vote").length,
+    b: Number(kinds.includes("code")),
+    spoilt: since.length - 1 - since.lastIndexOf("vote"),
+  };
 }
 
 function gateOf(run: Run, i: number): Values {

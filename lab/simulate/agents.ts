@@ -1,18 +1,19 @@
 // Agents whose work is one word a file. The model's word says whether a sample errs on its own;
 // the problem says which errors all samples share.
 import type { Unit } from "../../src/core/brief/brief.ts";
-import type { Answer, Suite, TaskOf } from "../../src/core/election/election.ts";
+import type { Answer, Review, Suite, TaskOf } from "../../src/core/election/election.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
 import { keyOf, type ActionOf } from "../../src/core/run/action.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { usesSandbox } from "../../src/core/run/unit/terms.ts";
 import { textAt, type Tree } from "../../src/core/tree.ts";
 import type { Agents, CallModel, Workplace } from "../../src/engine/agents/agents.ts";
+import { reviewOf } from "../../src/engine/agents/voter.ts";
 import { decisionsBefore } from "../../src/features/decisions/run/listed.ts";
 import { openRounds } from "../../src/features/review-comments/run/remarks.ts";
 import { isRight, markOn, observation } from "./behaviour.ts";
 import { approvalOf, briefFor, newBriefFor } from "./briefs.ts";
-import { approval, examine, patchOf, voteOn, withAnswers } from "./examining.ts";
+import { approval, examine, patchOf, objectTo, showsFault, withAnswers } from "./examining.ts";
 import type { Problem, Trouble } from "./plans.ts";
 import { random } from "./random.ts";
 
@@ -120,7 +121,7 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
     case "examine":
       return examinerAnswer(task, { run, i: i ?? 0, unit, trouble, word });
     case "vote":
-      return usesSandbox(run) ? voteOn(task.patch, errs) : approval;
+      return voterAnswer(task, errs, { run, i: i ?? 0, unit, trouble, word });
     case "script":
       return { kind: "script", text: `script ${task.n}` };
     case "review":
@@ -136,10 +137,16 @@ interface Examining {
   readonly word: string;
 }
 
-function examinerAnswer(
-  task: TaskOf<"examine">,
-  { run, i, unit, trouble, word }: Examining,
-): Answer {
+/** A voter that errs approves a faulty patch. Of a sound one, only the first imagines a fault. */
+function voterAnswer(task: TaskOf<"vote">, errs: boolean, examining: Examining): Answer {
+  const { patch, n } = task;
+  if (!usesSandbox(examining.run) || showsFault(patch) === errs) return approval;
+  if (errs) return n === 0 && examining.word === "wrong" ? objectTo(patch) : approval;
+  const answer = examinerAnswer(reviewOf(task, false), examining);
+  return answer.kind === "code" && answer.examination?.isCorrected ? answer : objectTo(patch);
+}
+
+function examinerAnswer(task: Review, { run, i, unit, trouble, word }: Examining): Answer {
   const {
     purpose,
     versions: [start],

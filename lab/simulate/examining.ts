@@ -1,5 +1,5 @@
 // Simulated examiners and voters. A patch is one word, and a call prints the word of a file.
-import type { Patch, Solution, TaskOf } from "../../src/core/election/election.ts";
+import type { Patch, Review, Solution } from "../../src/core/election/election.ts";
 import type { Call, Decision, Objection, Vote } from "../../src/core/election/examination.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Edit } from "../../src/core/patch/edit.ts";
@@ -25,7 +25,8 @@ const rewrite = <P extends Patch>(patch: P, text: string): P => ({
 });
 
 /** No call shows what is wrong with `hidden` and `unportable`. */
-const showsFault = ({ key }: Patch): boolean => ["wrong", "misread", "regression"].includes(key);
+export const showsFault = ({ key }: Patch): boolean =>
+  ["wrong", "misread", "regression"].includes(key);
 
 const callOn = (patch: Patch): Call => ({
   input: pathsIn(patch)[0] ?? "",
@@ -76,7 +77,7 @@ interface Examiner {
 }
 
 /** Takes a version without a fault, or corrects the first. Wrong tests are corrected too. */
-export function examine(task: TaskOf<"examine">, examiner: Examiner): Solution {
+export function examine(task: Review, examiner: Examiner): Solution {
   const [{ versions }, { overlooks, revisedLines }] = [task, examiner];
   const taken = versions.find((one) => overlooks || !showsFault(one)) ?? versions[0];
   assert(taken !== undefined, "an examiner has no version");
@@ -124,12 +125,11 @@ export function examine(task: TaskOf<"examine">, examiner: Examiner): Solution {
 
 export const approval: Vote = { kind: "vote", objections: [], remote: [] };
 
-/** A voter that errs approves a faulty patch, and objects to a sound one. */
-export function voteOn(patch: Patch, errs: boolean): Vote {
-  if (showsFault(patch) === errs) return approval;
+/** The vote of one who finds a fault, or believes so, and fails to correct it. */
+export function objectTo(patch: Patch): Vote {
   const objection: Objection = {
     ...faultIn(patch),
-    should: errs ? "wrong" : "right",
+    should: showsFault(patch) ? "right" : "wrong",
     isRegression: patch.key === "regression",
   };
   return { ...approval, objections: [objection] };

@@ -137,15 +137,15 @@ function body(
     case "code":
       return replacing(path, old, note + (flawed ? now.replace(epsilon, "value") : now));
     case "examine":
-      return task.purpose === "correct"
-        ? `${replacing(path, now.replace(epsilon, "value"), note + now)}
-@@ ${tests} append\n${fenced(note + kept)}`
-        : `take: A\nsummary: It rounds. ${wish}\n${claim("remote", `round(1e21) // ${wish}`)}` +
-            claim("surprise", `round(-2.5) // ${wish}`) +
-            `${claim("decision", `round(-1) // ${wish}`)}or: It is cut. ${wish}`;
+      return (
+        `take: A\nsummary: It rounds. ${wish}\n${claim("remote", `round(1e21) // ${wish}`)}` +
+        `${claim("surprise", `round(-2.5) // ${wish}`)}quote: ${plan[0]?.quote}\n` +
+        `${claim("decision", `round(-1) // ${wish}`)}or: It is cut. ${wish}`
+      );
     case "vote":
-      return flawed && task.round === 0 && unit?.id === "u1"
-        ? `${claim("fault", labelOf(wish))}should: 1.01 ${wish}`
+      return flawed && task.n === 0 && unit?.id === "u1"
+        ? `${claim("fault", labelOf(wish))}${replacing(path, now.replace(epsilon, "value"), note + now)}
+@@ ${tests} append\n${fenced(note + kept)}`
         : `approve\n${claim("remote", `round(1e22) // ${wish}`)}`;
   }
 }

@@ -49,8 +49,8 @@ const roles: Readonly<Record<string, readonly [RoleTask, Scene?]>> = {
   tests: [{ role: "tests" }],
   examine: [examining(version, rival), { benches }],
   "examine-without-sandbox": [examining(version)],
-  correct: [{ ...examining(version), purpose: "correct", objections: [objection] }, { benches }],
-  vote: [votingOn(version), { benches }],
+  vote: [votingOn(version, { objections: [objection] }), { benches }],
+  "vote-on-correction": [{ ...votingOn(version, { before: rival }), isNarrow: true }, { benches }],
 };
 
 async function firstPrompt(place: Workplace, assignment: RoleTask): Promise<Prompt | undefined> {

@@ -6,7 +6,7 @@ inline require(holds, otherwise) {
 
 /* A unit's phases carry their own data, which ends with them. */
 inline enter(next) {
-  U.stage = next; U.a = 0; U.b = 0; U.spoilt = 0; U.heard = 0; U.verifiedOnto = 0; U.head = 0;
+  U.stage = next; U.a = 0; U.b = 0; U.spoilt = 0; U.verifiedOnto = 0; U.head = 0;
   passedTree[u] = 0;
   if :: ExactCi -> U.status = 0 :: else fi
 }
@@ -50,27 +50,20 @@ inline retried() {
   proceed()
 }
 
-/* election/decide.ts: the further approvals that the examined patch needs. */
-#define Lacking (LEAD + U.b - U.a)
-
-inline nextRound() { U.spoilt = 0; U.heard = 0 }
+/* election/vote.ts: the further approvals that the examined patch needs. */
+#define Lacking (LEAD - U.a)
 
 inline count(ballot) {
   if
-  :: ballot == forA -> U.a++; U.heard = 1
-  :: ballot == forB -> U.b++; nextRound() /* the corrector dismisses it, and a new round begins */
+  :: ballot == forA -> U.a++; U.spoilt = 0
+  :: ballot == forB -> U.a = 0; U.b = 1; U.spoilt = 0 /* a fault is corrected */
   :: ballot == spoiled && Spoiling -> U.spoilt++
   :: ballot == spoiled && !Spoiling -> U.a++; lacksMargin[u] = 1
   fi;
   if
   :: Lacking <= 0 -> enter(elected)
   :: Lacking > 0 && U.a > 0 && !Margin -> lacksMargin[u] = 1; enter(elected)
-  :: else ->
-    if
-    :: U.spoilt >= FAILURES && U.heard -> nextRound()
-    :: U.spoilt >= FAILURES && !U.heard -> enter(blocked)
-    :: else
-    fi
+  :: else -> if :: U.spoilt >= FAILURES -> enter(blocked) :: else fi
   fi
 }
 

@@ -19,7 +19,7 @@ inline witness() {
     if (witnessing) {
       int i = now.github[0].merges && !now.github[0].tip;
       int ended = now.finals && !now.action && !now.runDue && !now.stopped;
-      int votes = now.unit[i].a + 8 * now.unit[i].b + 64 * now.unit[i].spoilt + 512 * now.unit[i].heard;
+      int votes = now.unit[i].a + 8 * now.unit[i].b + 64 * now.unit[i].spoilt;
       int surroundings = now.unit[i].manual + 2 * (now.line != now.known)
         + 4 * (now.github[i].tip != now.unit[i].branch) + 8 * now.unit[i].due;
       int parts[] = {

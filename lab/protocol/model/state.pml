@@ -2,7 +2,7 @@
 
 #define ATTEMPTS  2  /* limits.attemptsMax */
 #define LEAD      2  /* vote.lead */
-#define FAILURES  3  /* spoiled ballots that end a round */
+#define FAILURES  3  /* spoiled votes in a row that end an election */
 #define STOPS     1  /* `/quorum stop` in a run */
 #define RETRIES   1  /* `/quorum retry` in a run */
 
@@ -57,8 +57,7 @@ mtype runDue; /* derived by dueActionsIn */
 typedef Unit {
   mtype stage = waiting;
   byte attempt = 1, attemptsMax = ATTEMPTS;
-  byte a, b, spoilt; /* approvals, objections, and the spoiled ballots of this round */
-  bit heard;         /* this round has a usable vote */
+  byte a, b, spoilt; /* approvals since a correction, corrections, and spoiled votes in a row */
   byte verifiedOnto;
   byte head;         /* phase.push */
   mtype status;      /* the last reading of CI */

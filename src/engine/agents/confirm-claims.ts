@@ -136,7 +136,9 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   };
   const unworded = withoutClaims(undone, of("decision"));
   const problems = [
-    ...listClaims("No steady result of these faults changes with your edits:", unshown),
+    ...(unshown[0]
+      ? ["No steady result of these faults changes with your edits:", ...unshown]
+      : []),
     ...(found.left[0] ? [examinationTexts.left(found.left.map(unconfirmedText))] : []),
     ...(unworded[0] ? [examinationTexts.undone(unworded.map(({ says }) => says))] : []),
     ...listClaims(

@@ -24,7 +24,7 @@ import type { WrittenClaim } from "../../core/prompts/examine.ts";
 import { repeatsEarlier } from "../../core/text/sentences.ts";
 import type { Tree } from "../../core/tree.ts";
 import type { Hearing } from "./hearing.ts";
-import { hasResult, isShown, type Prober } from "./prober.ts";
+import { hasResult, isShown, unconfirmedText, type Prober } from "./prober.ts";
 
 /** A written claim, with its call's result on the agent's patch. */
 export type RunClaim = Claim & Pick<WrittenClaim, "kind" | "others" | "should" | "isRare">;
@@ -45,7 +45,8 @@ type Confirming = Probing & Correction & { readonly task: Review };
 
 /**
  * @param earlier the objections that the last agent left, also in an earlier election.
- * @returns `left` has the objections that are new, and `dismissed` all that are not corrected.
+ * @returns `left` has the objections that are new, `dismissed` all that are not corrected, and
+ * `unshown` what the agent is told of each claim that shows nothing.
  */
 export async function confirmFaults(
   claims: readonly RunClaim[],
@@ -76,7 +77,7 @@ async function confirmOwnFaults(claims: readonly RunClaim[], confirming: Confirm
   const { task, prober, isCorrected } = confirming;
   const claimed = claims.filter(({ kind }) => kind === "fault" || kind === "remote");
   const [faults, left]: [Fault[], Objection[]] = [[], []];
-  const [remote, unshown]: [Claim[], Claim[]] = [[], []];
+  const [remote, unshown]: [Claim[], string[]] = [[], []];
   for (const claim of claimed) {
     const isRare = claim.isRare === true || claim.kind === "remote";
     // An examiner's fault that shows no correction may be one of a version that it did not take.
@@ -91,7 +92,8 @@ async function confirmOwnFaults(claims: readonly RunClaim[], confirming: Confirm
     const { objection, problem } = await confirmObjection(claim, claim.should, confirming);
     if (isLeft && problem === null && (!isRare || objection.isRegression)) left.push(objection);
     else if (isLeft && isRare && isShown(claim, prober)) remote.push(bareClaim(claim));
-    else if (claim.kind === "fault") unshown.push(claim);
+    else if (claim.kind === "fault")
+      unshown.push([unconfirmedText(claim), (isLeft && problem) || []].flat().join("\n  "));
   }
   return { faults, left, remote, unshown };
 }

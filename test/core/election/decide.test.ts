@@ -1,20 +1,18 @@
-// The examination of a unit's solutions, the vote on that patch, and the record of the winner.
+// The examination of a unit's solutions, and the record of the winner.
 import { describe, expect, it } from "vitest";
 import { defaultConfig } from "../../../src/core/config/settings.ts";
-import { countUnit } from "../../../src/core/election/decide.ts";
 import type { Solution } from "../../../src/core/election/election.ts";
 import {
   approves,
   claim,
   code,
   compared,
-  decision,
   examined,
   objects,
   spoiled,
   tests,
 } from "../run/answers.ts";
-import { play, rolesIn, rules, rulesUnder, spoiling, winner, type World } from "./world.ts";
+import { play, rolesIn, rulesUnder, spoiling, winner, type World } from "./world.ts";
 
 const writing = (more: Partial<Solution>): World => ({
   code: [],
@@ -52,6 +50,15 @@ describe("a small fix", () => {
     ["the examiner corrected it", { found: { isCorrected: true } }],
     ["no row was compared", { found: { isUncompared: true } }],
     ["a claimed fault did not show", { found: { hasUnshownFault: true } }],
+    ["the examiner left a rare fault", { found: { remote: [claim("Rare.")] } }],
+    ["the examiner left a fault", { found: { dismissed: objects("Odd.").objections } }],
+    [
+      "the examiner stated a limitation",
+      {
+        answer: ({ role }) =>
+          role === "examine" ? examined(code("new", { limitations: ["No weeks."] })) : undefined,
+      },
+    ],
     ["its code rewrites a test", writing({ outdated })],
     ["its suite rewrites a test", writing({ suite: tests("own", { outdated }) })],
   ])("is voted on if %s", (_, world) => {
@@ -64,103 +71,6 @@ describe("a small fix", () => {
   ])("under a setting of %d ballots needs %d approvals", (ballots, votes) => {
     const panel = rulesUnder({ vote: { ...defaultConfig.vote, ballots } });
     expect(play({ code: ["new"], rules: panel }).asked("vote")).toHaveLength(votes);
-  });
-});
-
-describe("an objection", () => {
-  /** Only the second voter of the first round objects. */
-  const doubted: World = {
-    code: ["new side"],
-    answer: ({ role, round, n }) =>
-      role === "vote" && round === 0 && n === 1 ? objects("Odd.") : undefined,
-  };
-
-  it("takes another voter's limitation to the corrector, who may lift it", () => {
-    const votes = [{ ...approves, limitations: ["It is odd."] }, objects("Odd.")];
-    const { end, asked: of } = play({
-      ...doubted,
-      answer({ role, round, n }) {
-        if (role === "vote" && round === 0) return votes[n];
-        const corrects = role === "examine" && round === 1;
-        return corrects ? examined(code("new safe"), { isCorrected: true }) : undefined;
-      },
-    });
-    expect(of("examine")[1]?.versions[0]?.limitations).toEqual(["It is odd."]);
-    expect(end).toMatchObject({ won: { key: "new safe" } });
-    expect(end).not.toHaveProperty("won.limitations");
-  });
-
-  it("goes to a corrector once, and fresh voters judge the corrected patch", () => {
-    const { end, asked, election } = play({ code: ["new crash"], repair: "new safe" });
-    expect(asked("examine")).toMatchObject([
-      { purpose: "compare" },
-      { purpose: "correct", objections: [{ says: "It gives crash." }] },
-    ]);
-    expect(asked("vote").map(({ patch, corrector }) => `${patch.key} by ${corrector}`)).toEqual([
-      "new crash by 0",
-      "new crash by 0",
-      "new safe by 1",
-      "new safe by 1",
-    ]);
-    expect(end).toMatchObject({
-      won: { key: "new safe", repaired: true, flags: [], votes: 2, runnerUp: 0, objections: [] },
-    });
-    expect(end).toHaveProperty("won.examined.faults.0.before", "crash");
-    expect(countUnit(election, rules).count).toMatchObject({
-      leader: "new safe",
-      faults: ["It gives crash: `f(1)` gives `crash`"],
-    });
-  });
-
-  it("that is corrected voids the approvals before it", () => {
-    const world = { ...doubted, repair: "new" };
-    expect(rolesIn(world)).toBe("code code examine vote vote examine vote vote");
-    expect(winner(world)).toMatchObject({ votes: 2, runnerUp: 0 });
-  });
-
-  it("that the corrector dismisses must be outvoted, and is still shown", () => {
-    expect(winner(doubted)).toMatchObject({
-      votes: 3,
-      runnerUp: 1,
-      flags: [],
-      repaired: false,
-      objections: ["Odd: `f(0)` gives `0`"],
-    });
-  });
-
-  it("to a regression is still shown if the corrector calls it remote", () => {
-    const dismissed = objects("Odd.", { isRegression: true }).objections;
-    expect(winner({ ...doubted, found: { dismissed, remote: [claim("Rare.")] } })).toMatchObject({
-      objections: ["Odd: `f(0)` gives `0`"],
-      examined: { remote: [] },
-    });
-  });
-
-  it("that becomes a decision is shown only as that", () => {
-    const decisions = [decision("Zero stays.")];
-    expect(winner({ ...doubted, found: { decisions } })).toMatchObject({
-      objections: [],
-      examined: { decisions },
-    });
-  });
-
-  it.each([
-    ["new crash", "new crash", "regression"],
-    ["new crash", "-no form", "regression"],
-    ["new crash", "new wrong", "unmet"],
-    ["wrong", "wrong", "unmet"],
-  ])("to %j that stands after the correction %j raises the flag %s", (text, repair, flag) => {
-    expect(winner({ code: [text], repair })).toMatchObject({
-      votes: 0,
-      flags: [flag],
-      objections: [expect.stringContaining("It gives")],
-    });
-  });
-
-  it("is left to a person after three corrections", () => {
-    const { end, asked } = play({ code: ["crash"], found: { isCorrected: true } });
-    expect(asked("examine").filter(({ purpose }) => purpose === "correct")).toHaveLength(3);
-    expect(end).toMatchObject({ won: { flags: ["regression"], votes: 0, runnerUp: 2 } });
   });
 });
 
@@ -211,9 +121,9 @@ describe("unusable answers", () => {
     expect(play({ code: ["new"], answer }).end).toMatchObject({ cause, draft: "+new" });
   });
 
-  it("of voters beside a usable one do not end the election", () => {
-    const answer: World["answer"] = ({ role, round, n }) =>
-      role === "vote" && round === 0 && n > 0 ? spoiled() : undefined;
+  it("of voters between usable ones do not end the election", () => {
+    const answer: World["answer"] = ({ role, n }) =>
+      role === "vote" && n % 3 !== 2 ? spoiled() : undefined;
     expect(winner({ code: ["new side"], answer })).toMatchObject({ votes: 2, flags: [] });
   });
 

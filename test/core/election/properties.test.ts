@@ -67,7 +67,7 @@ describe("every election", () => {
       fc.property(unruly, order, (world, picks) => {
         const { end, asked } = play(world, picks);
         expect(asked("code").length).toBeLessThanOrEqual(rules.rule.samplesMax);
-        expect(asked("examine").length).toBeLessThanOrEqual(8);
+        expect(asked("examine").length).toBeLessThanOrEqual(2);
         if (end.kind === "elected") expect(end.won.samples).toBe(asked("code").length);
         else expect(end.cause).toMatch(/\w$/u);
       }),
@@ -75,28 +75,30 @@ describe("every election", () => {
     );
   });
 
-  it("is won only by a lead among the usable votes since the last correction", () => {
+  it("is won only by a lead among the usable votes since the last corrected fault", () => {
     fc.assert(
       fc.property(unruly, (world) => {
         const { end, election } = play(world);
         if (end.kind !== "elected") return;
-        const answers = election.samples.map(({ answer }) => answer);
-        const last = answers.findLastIndex(
-          (one) => one.kind === "code" && one.examination?.isCorrected,
-        );
         const { votes, runnerUp, flags, examined } = end.won;
-        if (last < 0 && !examined?.isVotedOn) return;
-        const cast = answers.slice(last + 1).filter((one) => one.kind === "vote");
-        const against = cast.filter(({ objections }) => objections.length > 0).length;
-        expect([votes, runnerUp]).toEqual([cast.length - against, against]);
+        if (!examined?.isVotedOn) return;
+        const usable = election.samples.flatMap(({ role, answer }) =>
+          role === "vote" && answer.kind !== "spoiled" ? answer : [],
+        );
+        const last = usable.findLastIndex(
+          (one) => one.kind === "code" && one.examination?.faults[0],
+        );
+        expect(votes + runnerUp).toBe(usable.length - last - 1);
         const lead = Math.max(rules.rule.lead, world.rules?.approvalsMin ?? 0);
-        expect(flags.length === 0).toBe(votes - runnerUp >= lead);
+        if (flags.length > 0) return;
+        expect(votes - runnerUp).toBeGreaterThanOrEqual(lead);
+        expect(usable.at(-1)).toMatchObject({ kind: "vote", objections: [] });
       }),
       often,
     );
   });
 
-  it("flags exactly the faults that stay, after a corrector has tried", () => {
+  it("flags exactly the faults that stay, after a second voter has tried", () => {
     fc.assert(
       fc.property(honest, (world) => {
         const { end, asked } = play(world);
@@ -104,7 +106,7 @@ describe("every election", () => {
         const { key, flags } = end.won;
         expect(flags.includes("unmet")).toBe(key.includes("wrong"));
         expect(flags.includes("regression")).toBe(key.includes("crash"));
-        if (flags.length > 0) expect(asked("examine").at(-1)?.purpose).toBe("correct");
+        if (flags.length > 0) expect(asked("vote").at(-1)?.history?.objections).not.toEqual([]);
       }),
       often,
     );

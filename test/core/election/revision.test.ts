@@ -19,17 +19,6 @@ const revising = (revision: Partial<Revision> = {}, more: Partial<World> = {}): 
   rules: { ...more.rules, revises: { ...repair, ...revision } },
 });
 
-/** The corrector of each round writes the version with that index. */
-const inRounds =
-  (...versions: readonly string[]) =>
-  (task: Task) =>
-    task.role === "examine"
-      ? examined(
-          { ...task.versions[0], ...code(versions[task.round] ?? "") },
-          { ...small, isCorrected: true },
-        )
-      : undefined;
-
 describe("a revision", () => {
   it.each(["repair", "review", "revise"] as const)(
     "to %s keeps the tests and the faults",
@@ -50,7 +39,13 @@ describe("a revision", () => {
     ["the patch had lost its vote", revising({ won: lost })],
     ["it drops work", revising({}, { found: { ...small, dropsWork: true } })],
     ["the settings name a panel", revising({}, { rules: { approvalsMin: 2 } })],
-    ["a voter has objected", revising({}, { answer: inRounds("wrong", "other") })],
+    [
+      "a voter has corrected a fault",
+      revising(
+        {},
+        { answer: ({ role }) => (role === "examine" ? examined(code("wrong"), small) : undefined) },
+      ),
+    ],
     [
       "it gives up a test",
       revising(
@@ -84,7 +79,6 @@ describe("a revision", () => {
     const found = { dismissed: lost.examined?.dismissed ?? [] };
     expect(winner(revising({ won: lost }, { found })).flags).toEqual(["regression"]);
     expect(winner(revising({ won: lost })).flags).toEqual([]);
-    expect(winner(revising({}, { found })).flags).toEqual([]);
   });
 
   it("that a reviewer asked for and nobody makes does not elect the old patch again", () => {
@@ -113,18 +107,8 @@ describe("a corrector", () => {
       .asked("examine")
       .map(({ past }) => past?.corrected.map(({ call }) => call?.input));
 
-  it("is told the objections of all earlier rounds", () => {
-    const answer = inRounds("wrong", "new wrong", "new new wrong", "new");
-    expect(pastOf({ code: ["wrong"], answer })).toEqual([
-      undefined,
-      [],
-      ["f(0)"],
-      ["f(0)", "f(1)"],
-    ]);
-  });
-
   it.each([{ won }, { won: null, merged: [won] }])(
-    "is told those of earlier elections",
+    "is told the faults that earlier elections have corrected",
     (revision) => {
       expect(pastOf(revising(revision))).toEqual([["f(1)"]]);
     },

@@ -15,7 +15,7 @@ import {
   type Task,
   type TaskOf,
 } from "../../../src/core/election/election.ts";
-import type { Examination, Vote } from "../../../src/core/election/examination.ts";
+import type { Examination, Objection } from "../../../src/core/election/examination.ts";
 import type { Winner } from "../../../src/core/election/outcome.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { electionRulesOf } from "../../../src/core/run/unit/count.ts";
@@ -24,15 +24,15 @@ import { code, opened, planOf, sandboxed, spoiled, unit } from "../run/facts.ts"
 
 /**
  * A version is its results for `f(0)`, `f(1)`, …, such as `new old`; today all are `old`.
- * The issue asks for `new` or `other`, and voters object to `wrong` and `crash`.
+ * The issue asks for `new` or `other`, and voters find the faults `wrong` and `crash`.
  * `#2` at the end makes another text, and `-cause` is a spoiled sample.
  */
 export interface World {
   /** By sample number, round and round. */
   readonly code: readonly string[];
-  /** What a corrector makes of the patch. The first examiner takes the first version as it is. */
+  /** What a voter or a corrector makes of the patch. The first examiner takes the first version as it is. */
   readonly repair?: string;
-  /** What every examination reports besides. */
+  /** What the first examination or correction reports besides. */
   readonly found?: Partial<Examination>;
   /** Whether a version fails the tests of their own authors. */
   readonly fails?: (version: string) => boolean;
@@ -59,41 +59,55 @@ const resultsOf = (key: string): readonly string[] => key.replace(/#.*/u, "").sp
 const written = (text = "-") =>
   text.startsWith("-") ? spoiled(text.slice(1), "check") : code(text);
 
-function examine({ purpose, versions, objections }: TaskOf<"examine">, world: World): Answer {
-  const [taken] = versions;
-  assert(taken !== undefined, "an examiner has a version");
-  const repair = purpose === "compare" || !world.repair ? null : written(world.repair);
-  if (repair?.kind === "spoiled") return repair;
-  const patch = { ...taken, ...repair };
-  const results = resultsOf(patch.key);
-  const changed = results.flatMap((after, i) => {
+function changesOf(key: string) {
+  return resultsOf(key).flatMap((after, i) => {
     const kind = ["new", "other"].includes(after) ? "asked" : "also";
     return after === "old"
       ? []
       : ({ input: `f(${i})`, today: "old", after, kind, why: "" } as const);
   });
-  const differences = versions.filter(({ key }) => resultsOf(key).join() !== results.join()).length;
-  const faults = objections.map((one) => ({ ...one, before: one.call?.result ?? "" }));
+}
+
+function examine({ purpose, versions }: TaskOf<"examine">, world: World): Answer {
+  const [taken] = versions;
+  assert(taken !== undefined, "an examiner has a version");
+  const repair = purpose === "compare" || !world.repair ? null : written(world.repair);
+  if (repair?.kind === "spoiled") return repair;
+  const patch = { ...taken, ...repair };
+  const results = resultsOf(patch.key).join();
+  const differences = versions.filter(({ key }) => resultsOf(key).join() !== results).length;
   return examined(patch, {
-    ...(patch.key === taken.key ? { dismissed: objections } : { isCorrected: true, faults }),
+    isCorrected: patch.key !== taken.key,
     taken: taken.key,
-    comparison: compared({ changed, differences }),
+    comparison: compared({ changed: changesOf(patch.key), differences }),
     ...world.found,
   });
 }
 
-function voteOn(key: string): Vote {
-  const objections = resultsOf(key).flatMap((result, i) => {
+const faultsIn = (key: string): readonly Objection[] =>
+  resultsOf(key).flatMap((result, i) => {
     if (result !== "wrong" && result !== "crash") return [];
     const said = claim(`It gives ${result}.`, `f(${i})`, result);
     return { ...said, should: "new", isRegression: result === "crash" };
   });
-  return { ...approves, objections };
+
+/** A voter who finds a fault writes the world's repair, and reports the faults that stay. */
+function vote({ patch }: TaskOf<"vote">, { repair = patch.key }: World): Answer {
+  const found = faultsIn(patch.key);
+  if (found.length === 0) return approves;
+  if (repair.startsWith("-")) return { ...approves, objections: found };
+  const left = faultsIn(repair);
+  const faults = found
+    .filter(({ says }) => left.every((one) => one.says !== says))
+    .map((one) => ({ ...one, before: one.call?.result ?? "" }));
+  const comparison = compared({ changed: changesOf(repair) });
+  const report = { isCorrected: repair !== patch.key, faults, dismissed: left, comparison };
+  return examined({ ...patch, ...code(repair) }, report);
 }
 
 function answerTo(task: Task, world: World): Answer {
   if (task.role === "examine") return examine(task, world);
-  if (task.role === "vote") return voteOn(task.patch.key);
+  if (task.role === "vote") return vote(task, world);
   if (task.role !== "code") return agreeing(task);
   const answer = written(world.code[task.n % world.code.length]);
   return answer.kind === "code" && task.withTests
@@ -123,7 +137,8 @@ export function play(world: World, order: readonly number[] = [0]) {
       const { role, round, n } = one;
       const answer = world.answer?.(one) ?? answerTo(one, world);
       tasks.push(one);
-      election = recordElectionEntry(election, { role, round, n, model: round % 2, answer });
+      const model = role === "vote" ? n % 2 : 0;
+      election = recordElectionEntry(election, { role, round, n, model, answer });
     } else election = recordElectionEntry(election, observe(one, world));
   }
 }

@@ -50,7 +50,7 @@ const callOf = (input: string, result: string) => ({
 });
 const floored = { says: "Floored.", quote: "", call: callOf("round(-1.2)", "-2") };
 const regression = { ...floored, should: "-1", isRegression: true };
-const correcting = { ...examining(faulty), purpose: "correct", objections: [regression] } as const;
+const correcting = votingOn(faulty, { objections: [regression] });
 
 async function examine(...given: Parameters<typeof ask>) {
   const { answer, told, prompts } = await ask(...given);
@@ -269,13 +269,13 @@ describe.skipIf(!isolates)("a claim", () => {
     });
   });
 
-  it("of a voter is a fault if the correction changes its result, else dismissed", async () => {
+  it("that was left is corrected if an edit changes its result, and else stays", async () => {
     const results = { "round(-1.2)": "-2", "round(4)": "4" };
     const objections = Object.entries(results).map(([input, result]) => {
       const call = callOf(input, result);
       return { says: "Wrong.", quote: "", call, should: "", isRegression: false };
     });
-    const task = { ...examining(faulty), purpose: "correct", objections } as const;
+    const task = votingOn(faulty, { objections });
     expect(await examine(place, task, correction)).toMatchObject({
       faults: [corrected],
       dismissed: [objections[1]],
@@ -283,19 +283,19 @@ describe.skipIf(!isolates)("a claim", () => {
   });
 });
 
-describe.skipIf(!isolates)("a corrector", () => {
+describe.skipIf(!isolates)("a voter with leads", () => {
   it("meets an objection with a new crash only if that asks for an error", async () => {
     const crash = swap("x.floor.it", "Math.floor(x)");
     expect(await examine(place, correcting, crash, asItIs)).toMatchObject({
       faults: [],
       dismissed: [{ call: { result: containing("throws TypeError") } }],
     });
-    const asking = { ...correcting, objections: [{ ...regression, should: "throws" }] };
+    const asking = votingOn(faulty, { objections: [{ ...regression, should: "throws" }] });
     expect((await examine(place, asking, crash, asItIs)).faults).toHaveLength(1);
   });
 
-  it("cannot keep a dismissed regression from the next voters", async () => {
-    const { answer } = await examine(place, correcting, asItIs);
+  it("cannot keep a regression from the next voters", async () => {
+    const { answer } = await examine(place, correcting, swap("0 > x", "x < 0"));
     const { seen } = await ask(place, votingOn(answer), "ANSWER\napprove");
     expect(seen[0]).toContain("round(-1.2)\n  today: -1\n  now: -2");
   });
@@ -305,7 +305,7 @@ describe.skipIf(!isolates)("a corrector", () => {
       decision("Floored.", floored),
       decision("Kept.", { call: callOf("round(4)", "4") }),
     ];
-    const task = { ...correcting, versions: [examined(faulty, { decisions })] };
+    const task = { ...correcting, patch: examined(faulty, { decisions }) };
     const reply = answering("decision: Nearest.\ncall: round(-1.3)\nor: floored", correction);
     const done = await examine(place, task, reply);
     expect(done.decisions.map(({ says }) => says)).toEqual(["Nearest.", "Kept."]);
@@ -366,16 +366,32 @@ it.skipIf(!isolates)(
 
 describe.skipIf(!isolates)("a surprise for today's callers", () => {
   const surprising = answering(
-    "surprise: Negative fractions now round down.\ncall: round(-1.2)",
+    "surprise: Negative fractions now round down.\ncall: round(-1.2)\nquote: should be -3",
     "surprise: Whole numbers change too.\ncall: round(4)",
   );
 
   it("is kept only if its call changes, and only while it does", async () => {
     const { answer, surprises } = await examine(place, examining(faulty), surprising);
     expect(surprises).toMatchObject([{ before: "-1", call: { result: "-2" } }]);
-    const again = { ...examining(answer), purpose: "correct" } as const;
-    expect((await examine(place, again, asItIs)).surprises).toEqual(surprises);
+    const again = votingOn(answer);
+    expect((await examine(place, again, swap("0 > x", "x < 0"))).surprises).toEqual(surprises);
     expect((await examine(place, again, correction)).surprises).toBeUndefined();
+  });
+
+  it.each([
+    ["surprise: It rounds down.", floor],
+    ["remote: It rounds down.", floor],
+    ["fault: It rounds down.\nrare: Nobody does that.\nshould: -1", floor],
+    ["decision: It throws.\nor: It gives -1.", `x === -1.2 ? x.toFixed(-1) : ${right}`],
+  ])("is a regression without the issue's words, also as %j", async (named, code) => {
+    const reply = answering(named, "call: round(-1.2)");
+    const done = await examine(place, examining(patchOf(swap(code))), reply, asItIs);
+    expect(done).toMatchObject({
+      told: [containing("waits for a person")],
+      dismissed: [{ isRegression: true, call: { input: "round(-1.2)" } }],
+      remote: [],
+    });
+    expect(done.surprises).toBeUndefined();
   });
 
   it("can be withdrawn by a word only if it has no call", async () => {
@@ -383,14 +399,14 @@ describe.skipIf(!isolates)("a surprise for today's callers", () => {
     const unrun = { says: "Logs are longer.", quote: "", call: null, before: "" };
     const patch = { ...answer, examination: { ...rest, surprises: [...surprises, unrun] } };
     const reply = `${asItIs}\nlifted: Logs are longer.\nlifted: Negative fractions now round down.`;
-    const after = await examine(place, { ...examining(patch), purpose: "correct" }, reply);
+    const after = await examine(place, votingOn(patch), reply);
     expect(after.surprises).toEqual(surprises);
   });
 
   it("is asked for where a call that needs a helper now fails", async () => {
     const throwing = patchOf(swap(`x === 7 ? x.toFixed(-1) : ${right}`));
     const reply = answering("setup: const odd = () => round(7);", "also: odd()");
-    const stated = "ANSWER\nsurprise: Seven now throws.\ncall: odd()";
+    const stated = "ANSWER\nsurprise: Seven now throws.\ncall: odd()\nquote: should be -3";
     expect(await examine(place, examining(throwing), reply, stated)).toMatchObject({
       told: [containing("add a line `surprise:`")],
       surprises: [{ says: "Seven now throws.", before: "7" }],
@@ -404,7 +420,7 @@ it.skipIf(!isolates)("marks the second of two objections that say the same", asy
     { ...regression, says },
     { ...regression, says: `${says} of zero.`, call: callOf("round(-1.3)", "-2") },
   ];
-  const { faults } = await examine(place, { ...correcting, objections }, correction);
+  const { faults } = await examine(place, votingOn(faulty, { objections }), correction);
   expect(faults.map((one) => [one.isObjection, one.isRepeated])).toEqual([
     [true, undefined],
     [true, true],

@@ -1,33 +1,104 @@
-// A voter approves a patch or objects to it, and an objection counts only if it reproduces.
+// A voter approves a patch or corrects it, and a fault counts only if Quorum can reproduce it.
 import { describe, expect, it } from "vitest";
 import { isolates } from "../../adapters/sandbox/opened.ts";
-import { approves } from "../../core/run/answers.ts";
+import { approves, compared, examined, tests } from "../../core/run/answers.ts";
 import {
+  append,
   ask,
   fenced,
   inSandbox,
   patchOf,
   probing,
+  right,
+  script,
   setup,
   source,
   swap,
+  testCase,
+  together,
   votingOn,
   workplace,
 } from "./workplace.ts";
 
 const sandboxed = await inSandbox();
-const place = sandboxed();
+const place = sandboxed({ config: { test: together } });
 /** It misses the issue's example, and changes the result for -1.7. */
-const task = votingOn(patchOf(swap("x < 0 ? Math.ceil(x) : Math.round(x)")));
+const ceil = "x < 0 ? Math.ceil(x) : Math.round(x)";
+const task = votingOn(patchOf(swap(ceil)));
 const objecting = (lines: string) => `ANSWER\nsetup: ${setup}\nfault: It is wrong.\n${lines}`;
 const quote = "quote: should be -3";
 
-describe.skipIf(!isolates)("a voter", () => {
-  it("probes today's code and the patch, and can approve with a remote fault", async () => {
-    const vote = "ANSWER\napprove\nremote: Rare.\ncall: round(-1.7)\nremote: Without a call.";
+const [asItIs, correction] = ["ANSWER as it is", swap(right, ceil)];
+const halves = `call: round(-2.5)\n${quote}`;
+
+describe.skipIf(!isolates)("a voter who corrects", () => {
+  it.each([
+    ["", undefined],
+    ["rare: Nobody rounds halves.\n", true],
+  ])("has its fault confirmed by the call's two results, with %j", async (line, isRare) => {
+    const { answer, told } = await ask(place, task, objecting(`${line}${halves}\n${correction}`));
+    expect([told, answer]).toMatchObject([
+      [],
+      { examination: { faults: [{ before: "-2", call: { result: "-3" } }], dismissed: [] } },
+    ]);
+    expect(answer.kind === "code" && answer.examination?.faults[0]?.isRare).toBe(isRare);
+  });
+
+  it("can edit with its shell, and then only approve", async () => {
+    const edit = `SHELL\n${fenced(`sed -i 's/x < 0/0 > x/' ${source}`)}`;
+    expect((await ask(place, task, edit, "ANSWER\napprove")).answer).toMatchObject({
+      diff: expect.stringContaining("0 > x"),
+      examination: { isCorrected: true, faults: [] },
+    });
+  });
+
+  it("is told if no test pins its correction", async () => {
+    const suite = tests("t", patchOf(append(testCase("rounds up", -1.7, -1))));
+    const tested = votingOn({ ...task.patch, suite });
+    const narrow = swap(`x === -2.5 ? -3 : ${ceil}`, ceil);
+    const pinned = append(testCase("goes away from zero", -2.5, -3));
+    const { told, answer } = await ask(place, tested, objecting(`${halves}\n${narrow}`), pinned);
+    expect(told).toEqual([expect.stringContaining("Add a test")]);
+    expect(answer).toMatchObject({ suite: { diff: expect.stringContaining("goes away") } });
+  });
+
+  it("leaves its fault to the next voter if the correction never passes the tests", async () => {
+    const { answer } = await ask(place, task, objecting(`${halves}\n${swap("-3", ceil)}`), asItIs);
+    expect(answer).toMatchObject({ kind: "vote", objections: [{ call: { result: "-2" } }] });
+  });
+
+  it("has found a decision if it undoes an earlier correction", async () => {
+    const call = { input: "round(-0.5)", setup: [], script: script("round(-0.5)"), result: "-0" };
+    const faults = [{ says: "It went down.", quote: "", call, before: "-1" }];
+    const reply = objecting(`call: round(-0.5)\n${correction}`);
+    expect(await ask(place, votingOn(task.patch, { faults }), reply, asItIs)).toMatchObject({
+      told: [expect.stringContaining("as a decision")],
+      answer: {
+        examination: {
+          faults: [],
+          decisions: [
+            { call: { result: "-1" }, isDisputed: true, others: [expect.stringContaining("-0")] },
+          ],
+        },
+      },
+    });
+  });
+
+  it("corrects a rare lead without naming it", async () => {
+    const call = { input: "round(-2.5)", setup: [], script: script("round(-2.5)"), result: "-2" };
+    const led = votingOn(task.patch, { remote: [{ says: "Halves go up.", quote: "", call }] });
+    expect((await ask(place, led, correction)).answer).toMatchObject({
+      examination: { faults: [{ says: "Halves go up.", isRare: true }] },
+    });
+  });
+});
+
+describe.skipIf(!isolates)("a voter who changes nothing", () => {
+  it("probes today's code and the patch, and can leave a rare fault", async () => {
+    const vote = objecting(`${halves}\nrare: Nobody rounds halves.\nshould: -3`);
     expect(await ask(place, task, probing("round(-1.7)"), vote)).toMatchObject({
-      told: [expect.stringContaining("round(-1.7)\n  today: -2\n  patch: -1")],
-      answer: { objections: [], remote: [{ says: "Rare.", call: { result: "-1" } }] },
+      told: [expect.stringContaining("round(-1.7)\n  today: -2\n  A: -1")],
+      answer: { examination: { dismissed: [], remote: [{ call: { result: "-2" } }] } },
     });
   });
 
@@ -38,10 +109,11 @@ describe.skipIf(!isolates)("a voter", () => {
     ["gives another nesting", `call: [round(4)]\nshould: [[4]]\n${quote}`, "4", false],
     ["makes a command fail anew", `call: $ grep ceil ${source} && (exit 3)`, "code 3", false],
     ["is a command", `call: $ grep -o 'Math.[a-z]*' ${source}`, "Math.ceil", true],
-  ])("objects with a call that %s", async (_, lines, result, isRegression) => {
-    expect(await ask(place, task, objecting(lines))).toMatchObject({
-      told: [],
-      answer: { objections: [{ call: { result: expect.stringContaining(result) }, isRegression }] },
+  ])("is asked once to correct a call that %s", async (_, lines, result, isRegression) => {
+    const call = { result: expect.stringContaining(result) };
+    expect(await ask(place, task, objecting(lines), asItIs)).toMatchObject({
+      told: [expect.stringContaining("Correct them")],
+      answer: { examination: { dismissed: [{ call, isRegression }] } },
     });
   });
 
@@ -67,7 +139,7 @@ describe.skipIf(!isolates)("a voter", () => {
       task,
       objecting(`${lines.join("")}call: round(n)\n${quote}`),
     );
-    expect(answer).toMatchObject({ objections: [{ call: { result: "2" } }] });
+    expect(answer).toMatchObject({ examination: { dismissed: [{ call: { result: "2" } }] } });
   });
 
   it.each([
@@ -84,7 +156,7 @@ describe.skipIf(!isolates)("a voter", () => {
       `ANSWER\napprove\nsetup: ${setup}\n${claims.join("\n")}`,
     );
     expect(answer).toMatchObject({
-      remote: [{ call: { result: "1" } }, { call: { result: "3" } }],
+      examination: { remote: [{ call: { result: "1" } }, { call: { result: "3" } }] },
     });
   });
 
@@ -96,23 +168,30 @@ describe.skipIf(!isolates)("a voter", () => {
 
   it("approves after a dropped objection only by saying so", async () => {
     const after = async (reply: string) => (await ask(place, task, objecting(""), reply)).answer;
-    expect(await after("ANSWER\napprove")).toEqual(approves);
+    expect(await after("ANSWER\napprove")).toMatchObject({ examination: { dismissed: [] } });
     expect(await after("ANSWER as it is")).toMatchObject({ kind: "spoiled" });
   });
+});
 
-  it("cannot show a fault by editing its workspace", async () => {
-    const edit = `SHELL\n${fenced(`sed -i s/Math.round/-Math.abs/ ${source}; cat ${source}`)}`;
-    expect(await ask(place, task, edit, objecting("call: round(4)\nshould: 4"))).toMatchObject({
-      told: [expect.stringContaining("ceil(x) : -Math.abs"), expect.stringContaining("gives 4")],
-      answer: { kind: "spoiled" },
-    });
-  });
+it("shows a voter how an earlier probe began, and only one call of a flag that is new", async () => {
+  const changed = ["1", "2", "3"].map(
+    (after) => ({ input: `run(${after})`, today: "''", after, kind: "asked", why: "" }) as const,
+  );
+  const probes = ['mock("obsidian");\nshow(() => run(1));'];
+  const patch = examined(task.patch, { probes, comparison: compared({ changed }) });
+  const [seen] = (await ask(workplace(), votingOn(patch), "ANSWER\napprove")).seen;
+  expect(seen).toContain('mock("obsidian");\n');
+  expect(seen).toMatch(/^<examples of calls that fail.*\nrun\(1\)\n.*\n.*\n<\//mu);
+  expect(seen).not.toContain("run(2)");
 });
 
 it.each([
   ["ANSWER\napprove", approves],
-  [objecting("call: round(1)"), { objections: [{ says: "It is wrong.", call: null }] }],
-  ["ANSWER\n1. fault: It is wrong.", { objections: [{ says: "It is wrong." }] }],
+  [
+    objecting("call: round(1)"),
+    { examination: { dismissed: [{ says: "It is wrong.", call: null }] } },
+  ],
+  ["ANSWER\n1. fault: It is wrong.", { examination: { dismissed: [{ says: "It is wrong." }] } }],
   ["ANSWER\nI do not approve.", { flag: "format" }],
   ["ANSWER\napprove: no", { flag: "format" }],
 ])("reads the vote %j without a sandbox", async (reply, answer) => {

@@ -7,6 +7,7 @@ import type {
   Patch,
   RoleTask,
   Solution,
+  TaskOf,
 } from "../../../src/core/election/election.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { readEdits } from "../../../src/core/patch/format.ts";
@@ -109,8 +110,15 @@ export const examining = (...versions: readonly Solution[]) =>
     withTests: versions.some((one) => one.suite),
   }) as const;
 
-export const votingOn = (version: Solution) =>
-  ({ role: "vote", patch: version, corrector: null }) as const;
+/** @param known what earlier agents have corrected and left. */
+export const votingOn = (version: Solution, known: Partial<TaskOf<"vote">["history"]> = {}) =>
+  ({
+    role: "vote",
+    patch: version,
+    corrector: null,
+    withTests: version.suite !== undefined,
+    history: { before: null, faults: [], objections: [], remote: [], ...known },
+  }) as const;
 
 export const probing = (...calls: readonly string[]): string =>
   `PROBE\n${fenced(script(...calls))}`;

@@ -16,6 +16,7 @@ import {
   setup,
   swap,
   votingOn,
+  votingOn,
   workplace,
 } from "../../engine/agents/workplace.ts";
 
@@ -112,10 +113,9 @@ describe.skipIf(!isolates)("in a sandbox", () => {
     ];
     expect(answer.examination?.overruled).toEqual(overruled);
 
-    const correcting = { ...examining(answer), purpose: "correct" } as const;
     const corrected = await ask(
       sandboxed,
-      correcting,
+      votingOn(answer),
       `ANSWER\n${swap(`x < -3 ? Math.round(x) : ${right}`, right)}`,
     );
     expect(corrected.answer).toMatchObject({ examination: { overruled: overruled.slice(0, 1) } });

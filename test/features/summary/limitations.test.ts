@@ -1,6 +1,6 @@
 // A limitation that any agent states reaches the pull request and the terminal.
 import { expect, it } from "vitest";
-import { emptyElection } from "../../../src/core/election/election.ts";
+import { emptyElection, type Solution } from "../../../src/core/election/election.ts";
 import { winnerFrom } from "../../../src/core/election/winner.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { readClaims } from "../../../src/core/prompts/examine.ts";
@@ -23,6 +23,9 @@ import {
 } from "../../engine/agents/workplace.ts";
 import { finished, told } from "../../core/report/story.ts";
 import { eventsOf } from "../../golden/golden.ts";
+
+const winnerOfPatch = (patch: Solution) =>
+  winnerFrom(emptyElection, { patch, faults: [], objections: [], remote: [] }, { observes: false });
 
 it.each([
   ["limitation: No weeks.", ["No days.", "No weeks."]],
@@ -51,13 +54,8 @@ it("gathers those of the solver, the examiner and a voter in the winner", async 
   const patch = await answerOf(examining(solved), "lifted: No days.\nlimitation: No months.");
   assert(patch.kind === "code", "the examination counts");
   const answer = await answerOf(votingOn(patch), "approve\nlimitation: No years.");
-  assert(answer.kind === "vote", "the vote counts");
-  const vote = { votes: [answer], isWon: true };
-  expect(winnerFrom(emptyElection, patch, vote, { observes: false }).limitations).toEqual([
-    "No weeks.",
-    "No months.",
-    "No years.",
-  ]);
+  assert(answer.kind === "code", "the vote counts");
+  expect(winnerOfPatch(answer).limitations).toEqual(["No weeks.", "No months.", "No years."]);
 });
 
 it("shows them unfolded in both pull requests, and in the terminal", () => {
@@ -94,7 +92,7 @@ it("lets a later commit lift an earlier limitation, and correct the summary", as
   const { answer, prompts } = await ask({ ...place, run }, coding, reply);
   expect(prompts[0]?.user).toContain("limitation: No days.");
   assert(answer.kind === "code", "the correction counts");
-  const phase = electedPhase(winnerFrom(emptyElection, answer, null, { observes: false }));
+  const phase = electedPhase(winnerOfPatch(answer));
   const { body } = finalPull({
     ...done,
     amendments: { from: 1, attempts: 0 },
@@ -103,22 +101,22 @@ it("lets a later commit lift an earlier limitation, and correct the summary", as
   expect(body).toMatch(/^It reads days\.[^]*### Limits\n\n- No weeks\.\n\n/u);
 });
 
-it("lets a voter drop what is listed already, after a vote that stands", async () => {
+it("gives them to a voter as leads, who can lift one", async () => {
   const patch = { ...patchOf(swap(right)), limitations: ["No weeks."] };
-  const replies = ["ANSWER\napprove\nlimitation: Weeks fail.", "ANSWER\nlimitation: none"];
-  const { answer, prompts, told: heard } = await ask(workplace(), votingOn(patch), ...replies);
-  expect(prompts[0]?.user).not.toContain("No weeks.");
-  expect(heard.join()).toContain("No weeks.");
-  expect(answer).toEqual({ kind: "vote", objections: [], remote: [] });
+  const reply = "ANSWER\napprove\nlifted: No weeks.";
+  const { answer, prompts } = await ask(workplace(), votingOn(patch), reply);
+  expect(prompts[0]?.user).toMatch(/^<leads.*\nNo weeks\.\n<\//mu);
+  expect(answer).toMatchObject({ limitations: [], examination: { isCorrected: false } });
 });
 
+const later = { ...patchOf(swap(right)), summary: "Apply the answers." };
+
 it.each([
-  [0, "what your edit changes"],
-  [1, "the whole commit"],
-])("asks in round %i of a later commit for a summary of %s", async (round, asked) => {
+  ["what your edit changes", examining(later)],
+  ["the whole commit", votingOn(later)],
+])("asks an agent of a later commit for a summary of %s", async (asked, task) => {
   const place = workplace();
   const run = { ...place.run, amendments: { from: 0, attempts: 0 } };
-  const task = { ...examining({ ...patchOf(swap(right)), summary: "Apply the answers." }), round };
   const { prompts } = await ask({ ...place, run }, task, "ANSWER as it is");
   expect(JSON.stringify(prompts[0])).toContain(asked);
 });

@@ -1,0 +1,179 @@
+// The vote on an examined patch: voters correct it in turn, until it has their lead.
+import { describe, expect, it } from "vitest";
+import { countUnit, decideUnit } from "../../../src/core/election/decide.ts";
+import type { Answer, DrawnSample, Solution } from "../../../src/core/election/election.ts";
+import type { Examination } from "../../../src/core/election/examination.ts";
+import { assert } from "../../../src/core/kernel.ts";
+import { approves, claim, code, decision, examined, fault, objects } from "../run/answers.ts";
+import { play, rules, winner, type World } from "./world.ts";
+
+type Voter = (patch: Solution, n: number) => Answer;
+
+const correcting =
+  (more: { isRare?: true } = {}): Voter =>
+  (patch, n) =>
+    examined(
+      { ...patch, key: `${patch.key}+` },
+      { isCorrected: true, faults: [{ ...fault(`Fault ${n}.`, `f(${n})`), ...more }] },
+    );
+const [ordinary, rare] = [correcting(), correcting({ isRare: true })];
+const reporting =
+  (found: Partial<Examination>): Voter =>
+  (patch) =>
+    examined(patch, found);
+const odd = objects("Odd.");
+const broken = objects("Broken.", { isRegression: true });
+
+/** These voters come first, and all later ones approve. */
+function voting(voters: readonly Voter[], lines = 100): World {
+  return {
+    code: [],
+    answer(task) {
+      if (task.role === "code") return code("new", { lines });
+      return task.role === "vote" ? (voters[task.n]?.(task.patch, task.n) ?? approves) : undefined;
+    },
+    rules: { withTests: false },
+  };
+}
+
+/** `S` is a search of the whole patch, and `c` a check of corrections and leads. */
+const votesIn = (world: World): string =>
+  play(world)
+    .asked("vote")
+    .map(({ isNarrow }) => (isNarrow ? "c" : "S"))
+    .join("");
+
+describe("a voter's correction", () => {
+  it("goes to the next voter, and to no examiner", () => {
+    const { end, asked, election } = play({ code: ["new crash"], repair: "new safe" });
+    expect(asked("examine")).toHaveLength(1);
+    expect(asked("vote").map(({ patch, history }) => [patch.key, history?.before?.key])).toEqual([
+      ["new crash", undefined],
+      ["new safe", "new crash"],
+      ["new safe", "new crash"],
+    ]);
+    expect(end).toMatchObject({
+      won: { key: "new safe", repaired: true, flags: [], votes: 2, runnerUp: 0, objections: [] },
+    });
+    expect(countUnit(election, rules).count).toMatchObject({
+      leader: "new safe",
+      faults: ["It gives crash: `f(1)` gives `crash`"],
+    });
+  });
+
+  it("is not voted on by the model that made it", () => {
+    const asked = play(voting([() => approves, ordinary])).asked("vote");
+    expect(asked.map(({ corrector }) => corrector)).toEqual([0, 0, 1, 1]);
+  });
+
+  it.each<[string, readonly Voter[], number, string]>([
+    ["nobody finds anything", [], 100, "SS"],
+    ["a rare fault does not restart the count", [rare], 100, "SS"],
+    ["nobody has the last word on a correction", [rare, rare], 100, "SSc"],
+    ["an ordinary fault restarts the count", [ordinary], 300, "SSS"],
+    ["a small patch is searched twice", [ordinary, ordinary], 100, "SScc"],
+    ["a large patch is searched more often", [ordinary, ordinary], 900, "SSSS"],
+    ["even a large one's searches end", [ordinary, ordinary, ordinary], 9000, "SSSSc"],
+  ])("takes the votes that it needs: %s", (_, voters, lines, expected) => {
+    expect(votesIn(voting(voters, lines))).toBe(expected);
+    expect(winner(voting(voters, lines)).flags).toEqual([]);
+  });
+
+  it("holds the gate if nobody is left to check it", () => {
+    const world = voting(Array.from({ length: 20 }, () => rare));
+    expect(votesIn(world)).toBe("SSccc");
+    expect(winner(world)).toMatchObject({ key: "new+++++", flags: ["unsettled"] });
+  });
+
+  it("is no longer listed once another voter has undone it as a decision", () => {
+    const undone = decision("It throws.", claim("It throws.", "f(0)", "throws TypeError"));
+    const { examined: report } = winner(voting([ordinary, reporting({ decisions: [undone] })]));
+    expect(report).toMatchObject({ faults: [], decisions: [undone] });
+  });
+});
+
+describe("what an agent lists and leaves", () => {
+  const remote = [claim("Huge.", "f(1e99)")];
+
+  it.each<[string, Voter]>([
+    ["a rare fault", reporting({ remote })],
+    ["a limitation", (patch) => examined({ ...patch, limitations: ["No weeks."] })],
+  ])("gets one more voter, also if it is only %s of the last", (_, last) => {
+    const world = voting([() => approves, last]);
+    const { patch, history } = play(world).asked("vote")[2] ?? {};
+    expect([...(history?.remote ?? []), ...(patch?.limitations ?? [])]).toHaveLength(1);
+    expect([votesIn(world), winner(world).flags]).toEqual(["SSc", []]);
+  });
+
+  it("is no longer listed once it is corrected", () => {
+    const faults = [{ ...fault("Huge.", "f(1e99)"), isRare: true } as const];
+    const world = voting([reporting({ remote }), reporting({ isCorrected: true, faults })]);
+    expect(winner(world).examined).toMatchObject({ remote: [], faults });
+  });
+
+  it.each([
+    [odd, "unmet"],
+    [broken, "regression"],
+  ])("holds the gate if it is a fault, however many approve", (vote, flag) => {
+    const world = voting([() => vote]);
+    expect(play(world).asked("vote")[1]?.history?.objections).toEqual(vote.objections);
+    expect(winner(world)).toMatchObject({
+      votes: 3,
+      runnerUp: 1,
+      flags: [flag],
+      objections: [expect.stringContaining("`f(0)` gives `0`")],
+    });
+  });
+
+  it("holds the gate if the examiner has left it", () => {
+    const found = { dismissed: odd.objections };
+    expect(winner({ code: ["new"], found })).toMatchObject({ votes: 2, flags: ["unmet"] });
+  });
+
+  it.each([
+    ["a fault called rare", odd, { remote: [claim("Rare.")] }, ["unmet"]],
+    ["a fault called a decision", odd, { decisions: [decision("Zero.")] }, []],
+    ["a regression called a decision", broken, { decisions: [decision("Zero.")] }, ["regression"]],
+    [
+      "a regression that the issue demands",
+      broken,
+      { surprises: [{ ...fault("Zero."), quote: "zero" }] },
+      [],
+    ],
+  ])("is settled or not by the next voter: %s", (_, vote, found, flags) => {
+    const next = reporting({ dismissed: vote.objections, ...found });
+    expect(winner(voting([() => vote, next]))).toMatchObject({ flags, examined: { remote: [] } });
+  });
+});
+
+describe("an election that was open under the earlier rule", () => {
+  const { samples } = play(voting([])).election;
+  const begun = samples.filter(({ role }) => role !== "vote");
+  const patch = begun.at(-1)?.answer;
+  assert(patch?.kind === "code", "the patch is examined");
+  const vote = (round: number, n: number, answer: Answer) =>
+    ({ role: "vote", round, n, model: 0, answer }) as const;
+  const after = (...later: readonly DrawnSample[]) =>
+    decideUnit({ samples: [...begun, ...later], observations: [] }, { ...rules, withTests: false });
+
+  it("gives the objections that waited for an examiner to a voter", () => {
+    expect(after(vote(0, 0, approves), vote(0, 1, odd))).toMatchObject({
+      tasks: [{ role: "vote", round: 0, n: 2, history: { objections: odd.objections } }],
+    });
+  });
+
+  it("asks nobody for a seat before one that has voted", () => {
+    expect(after(vote(0, 1, approves))).toMatchObject({ tasks: [{ round: 0, n: 2 }] });
+  });
+
+  it("counts from the examiner's correction", () => {
+    const corrected = { ...vote(1, 0, ordinary(patch, 0)), role: "examine" } as const;
+    const earlier = [vote(0, 0, approves), vote(0, 1, odd), corrected];
+    expect(after(...earlier)).toMatchObject({
+      tasks: [{ round: 1, n: 0, patch: { key: "new+" } }],
+    });
+    expect(after(...earlier, vote(1, 0, approves), vote(1, 1, approves))).toMatchObject({
+      won: { key: "new+", votes: 2, flags: [] },
+    });
+  });
+});
