@@ -88,9 +88,10 @@ function useOf(tool: ToolName, text: string): ToolUse {
       return text.trim() === "" || text.includes("\0")
         ? { kind: "invalid", problem: "The command is empty, or holds a null byte." }
         : { kind: "shell", command: text };
+    case "probe":
+      return text.trimStart().startsWith("```") ? readFenced(tool, text) : { kind: tool, text };
     case "edit":
     case "try":
-    case "probe":
     case "take":
     case "reuse":
       return { kind: tool, text };
@@ -114,14 +115,17 @@ function readWritten(reply: string, offered: readonly ToolName[]): readonly Tool
   const parts: { readonly tool: ToolName; readonly lines: string[] }[] = [];
   const preamble: string[] = [];
   let closer: RegExp | null = null;
-  for (const line of reply.split(/\r?\n/u)) {
+  const rest = reply.split(/\r?\n/u);
+  while (rest.length > 0) {
+    const isScript = parts.at(-1)?.tool === "shell" || parts.at(-1)?.tool === "probe";
+    const [line = "", ...document] = rest.splice(0, isScript ? countLinesOfFirst(rest) : 1);
     const [, name, argument] = toolHeads.map((one) => one.exec(line)).find(Boolean) ?? [];
     const tool = offered.find((one) => one === name?.toLowerCase());
     const isInside = closer !== null || parts.at(-1)?.tool === "answer";
     const first = tool === "answer" ? line : argument;
     if (tool && !isInside) parts.push({ tool, lines: first ? [first] : [] });
     else {
-      (parts.at(-1)?.lines ?? preamble).push(line);
+      (parts.at(-1)?.lines ?? preamble).push(line, ...document);
       if (closer === null) closer = closerOf(line);
       else if (closer.test(line)) closer = null;
     }
@@ -131,8 +135,32 @@ function readWritten(reply: string, offered: readonly ToolName[]): readonly Tool
     parts.unshift({ tool: "edit", lines: preamble });
   return parts.map(({ tool, lines }) => {
     const text = lines.join("\n");
-    return useOf(tool, tool === "shell" ? (fencedIn(text) ?? text.trim()) : text);
+    return tool === "shell" ? readFenced(tool, text) : useOf(tool, text);
   });
+}
+
+const hereDocumentStart = /(?<!<)<<-? ?\\?(["']?)([a-z_][\w-]{0,80})\1(?![\w"'-])/iu;
+
+/** The first line of a script takes with it the here-document that it opens, if that ends. */
+function countLinesOfFirst(lines: readonly string[]): number {
+  const word = hereDocumentStart.exec(lines[0] ?? "")?.[2];
+  const last = word ? lines.findIndex((line) => line.trim() === word) : 0;
+  return Math.max(0, last) + 1;
+}
+
+/** A script whose end is in doubt is refused, because a part of it must never run. */
+function readFenced(tool: "shell" | "probe", text: string): ToolUse {
+  const [rest, lines] = [text.trim().split("\n"), [] as string[]];
+  while (rest.length > 0) lines.push(rest.splice(0, countLinesOfFirst(rest)).join("\n"));
+  const start = lines.findIndex((line) => /^`{3,}[^`]*$/u.test(line));
+  const ticks = /^`+/u.exec(lines[start] ?? "")?.[0];
+  if (!ticks) return tool === "shell" ? useOf(tool, text.trim()) : { kind: tool, text };
+  const end = lines.findIndex((line, i) => i > start && line.startsWith(ticks));
+  const isClear =
+    lines[end]?.trimEnd() === ticks && !lines.slice(end + 1).some((one) => one.startsWith(ticks));
+  if (!isClear) return { kind: "invalid", problem: prompts("unclearFence") };
+  const script = lines.slice(start + 1, end).join("\n");
+  return tool === "shell" ? useOf(tool, script) : { kind: tool, text: script };
 }
 
 function closerOf(line: string): RegExp | null {

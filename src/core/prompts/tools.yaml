@@ -39,6 +39,10 @@ writtenShell: >-
 writtenShellOrEdit: >-
   Without tool calls, write a line SHELL and a fenced command, or a line EDIT and edits.
 
+unclearFence: >-
+  Nothing of this block was run, because its end is unclear. Write one closed block for each use of
+  a tool, with a longer fence than any inside it, such as ````.
+
 # The setup agent reads this in place of all the above.
 
 setupTools: >-

@@ -21,7 +21,6 @@ import { sideBySideText } from "../../core/comparison/side-by-side.ts";
 import type { Call, Claim } from "../../core/election/examination.ts";
 import { assert } from "../../core/kernel.ts";
 import type { WrittenClaim, WrittenClaims } from "../../core/prompts/examine.ts";
-import { fencedIn } from "../../core/prompts/tools.ts";
 import { clipText } from "../../core/text/clip.ts";
 import type { Path, Tree } from "../../core/tree.ts";
 import { secretFingerprint } from "../tree/digest.ts";
@@ -89,8 +88,7 @@ export function openProber(terms: ProberTerms) {
     resultsOf,
     /** From now on, probes of this tree also show which of the marked lines they run. */
     mark: (tree: Tree, lines: MarkedLines): void => void marks.set(secretFingerprint(tree), lines),
-    async probe(text: string, trees: readonly NamedTree[]): Promise<ToolResult> {
-      const script = (text.trimStart().startsWith("```") && fencedIn(text)) || text;
+    async probe(script: string, trees: readonly NamedTree[]): Promise<ToolResult> {
       if (script.length > scriptCharsMax) {
         return { text: `A probe has at most ${scriptCharsMax} characters.`, hasFailed: true };
       }

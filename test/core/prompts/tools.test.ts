@@ -87,3 +87,37 @@ it.each([
   const uses = written(`${line}\nSHELL\nls`, [...all, "take", "reuse"]);
   expect(uses).toEqual([use, { kind: "shell", command: "ls" }]);
 });
+
+describe.each([
+  ["SHELL", (command: string) => ({ kind: "shell", command })],
+  ["PROBE", (text: string) => ({ kind: "probe", text })],
+])("a block of %s", (head, useOf) => {
+  const read = (block: string) => written(`${head}\n${block}`, [...all, "probe"]);
+
+  it.each([
+    "cat > a.md <<'EOF'\n```sh\nls\n```\nMore.\nEOF\nwc a.md",
+    "cat <<-END | wc\n```\nANSWER\n\tEND\ncat <<END\n```\nSHELL\nEND",
+    "echo $((1 << bits))",
+  ])("is read whole, and so is the next: %j", (script) => {
+    expect(read(`\`\`\`sh\n${script}\n\`\`\`\nSHELL\nls`)).toEqual([
+      useOf(script),
+      { kind: "shell", command: "ls" },
+    ]);
+  });
+
+  it("may hold any shorter fence", () => {
+    const script = "echo '\n```\na\n```\n'";
+    expect(read(`\`\`\`\`\n${script}\n\`\`\`\``)).toEqual([useOf(script)]);
+  });
+
+  it.each([
+    "```\nrm a; echo '\n```js\na\n```\n' > a\n```",
+    "```\ncat > a <<EOF\n```\na\n```\n```",
+    "```\nls\n```\n```\npwd\n```",
+    "```\nls",
+  ])("is refused where its end is unclear: %j", (block) => {
+    expect(read(block)).toEqual([
+      { kind: "invalid", problem: expect.stringContaining("longer fence") },
+    ]);
+  });
+});
