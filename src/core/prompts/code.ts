@@ -23,7 +23,7 @@ const sectionsOf = (all: readonly Instruction[]) =>
 
 /** How merged tests must read. Their titles cite requirements only if there is a specification. */
 const testStyle = (duties: TestDuties | null): string =>
-  duties ? prompts("testStyleWithSpec") : prompts("testStyle");
+  `${duties ? prompts("testStyleWithSpec") : prompts("testStyle")} ${prompts("sharedHelpers")}`;
 
 interface CodeTerms {
   /** Null where the repository sets no limit. */

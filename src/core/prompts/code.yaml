@@ -31,7 +31,8 @@ refactoring: >-
 withTests: >-
   Write the unit's tests with it, through the public interface: cases for each thing that must hold
   afterwards (they fail today), and for what stays if no test covers it. Correct or remove the
-  existing tests that assert what the issue calls wrong, and change no others.
+  existing tests that assert what the issue calls wrong. Keep the titles and assertions of all
+  others.
 
 # Tests that come with code, or are written before it.
 
@@ -39,13 +40,15 @@ writeTests: >-
   You write the tests of one unit of work before its code exists; others write the code. Write a few
   cases through the public interface: for what must hold afterwards (they fail today), and for what
   stays if no test covers it (they pass today). Assert nothing that issue and unit leave open.
-  Correct or remove the existing tests that the unit calls outdated, and change no others.
+  Correct or remove the existing tests that the unit calls outdated. Keep the titles and
+  assertions of all others.
 
 writeTestsWithSpec: >-
   You write the tests of one unit of work before its code exists; others write the code. Write cases
   through the public interface: for what must hold afterwards (they fail today), and for what stays
   if no test covers it (they pass today). Assert nothing that issue, specification and unit leave
-  open. Correct or remove the existing tests that the unit calls outdated, and change no others.
+  open. Correct or remove the existing tests that the unit calls outdated. Keep the titles and
+  assertions of all others.
 
 testStyle: >-
   They are merged, so they must read like their neighbours: same style and helpers, titles
@@ -54,6 +57,10 @@ testStyle: >-
 testStyleWithSpec: >-
   They are merged, so they must read like their neighbours: same style and helpers, titles
   that differ. Put each into the file of its subject, and new rows at the end of a table.
+
+sharedHelpers: >-
+  If you need a helper of another test file, do not copy it: import it, or move it unchanged to a
+  shared file among the tests.
 
 # A unit whose work is tests of code that stays as it is.
 

@@ -1,5 +1,6 @@
 // Code that only moves raises no flag, and a move hides nothing that is new.
 import { expect, it } from "vitest";
+import { askTests } from "../../../src/core/prompts/code.ts";
 import { judge } from "./reading.ts";
 
 const python = `def run(a):
@@ -94,4 +95,13 @@ it("lets tests move with their helpers and skips, but no skip to another test", 
   expect(splitInto(b, check + skip + a)).toEqual([]);
   expect(splitInto(a, check + skip + b)).toEqual(["test-weakened person"]);
   expect(splitInto(b, check.replace("assert", "return") + a)).toEqual(["test-weakened person"]);
+});
+
+it("lets a helper move to a shared file, as authors of tests are told", () => {
+  const helper = "def check(a):\n    assert a.size == 12\n";
+  const [test, imports] = ["def test_a():\n    check(1)\n", "from .helpers import check\n"];
+  const moved = { "tests/test_a.py": imports + test, "tests/helpers.py": helper };
+  expect(judge({ "tests/test_a.py": helper + test }, moved, { role: "tests" })).toEqual([]);
+  const { task } = askTests([], { duties: null, request: "", rules: [] });
+  expect(task).toContain("move it unchanged");
 });
