@@ -8,7 +8,7 @@ import type { Run } from "../../src/core/run/state.ts";
 import { ciRunsTheRest, gateInputOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
 import { winnerOf } from "../../src/core/run/unit/state.ts";
 import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
-import { commandLimitMs } from "../../src/core/verify/time-limits.ts";
+import { testLimitMs } from "../../src/core/verify/time-limits.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";
 import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
@@ -54,7 +54,7 @@ const escaped = (text: string): string => JSON.stringify(text).slice(1, -1);
 
 /** What agents are told about the test command. */
 const checksOf = ({ findings, started: { config } }: Run): string =>
-  escaped(checksSection(findings?.test, commandLimitMs(config.limits))[1]);
+  escaped(checksSection(findings?.test, testLimitMs(config.limits, findings?.test))[1]);
 
 const passingCi = async () => ({ conclusion: "success", output: "" }) as const;
 

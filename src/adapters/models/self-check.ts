@@ -137,7 +137,7 @@ function trivialPrompt(): Prompt {
     about: { task, unit: null, part: null, tree: new Map() },
     ...openingMessages(
       { ...asked, sections: [["issue", prompts("issue")]] },
-      { nonce, variant: 0, replies: 1, tools: [] },
+      { nonce, variant: 0, replies: 1, tools: [], shellSeconds: 0 },
     ),
     outputTokensMax,
   };

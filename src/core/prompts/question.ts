@@ -88,6 +88,8 @@ export interface OpeningTerms {
   readonly replies: number | null;
   /** None where the agent can only look things up. */
   readonly tools: readonly ToolName[];
+  /** The time limit of a command. It is stated only with tools. */
+  readonly shellSeconds: number;
 }
 
 /**
@@ -96,10 +98,11 @@ export interface OpeningTerms {
  */
 export function openingMessages(
   asked: AgentQuestion,
-  { nonce, variant, replies, tools }: OpeningTerms,
+  { nonce, variant, replies, tools, shellSeconds }: OpeningTerms,
 ) {
   const { task, taskWithoutProbes = task, angle, sections, form, formNotes = [] } = asked;
-  const means = tools.length > 0 ? toolsText(tools) : prompts("lookUps", { requestForm });
+  const means =
+    tools.length > 0 ? toolsText(tools, shellSeconds) : prompts("lookUps", { requestForm });
   const limit = replies === null ? "" : `You have up to ${replies} replies. `;
   const how = tools.length > 0 ? "call answer, or write" : "write";
   const system = [

@@ -35,11 +35,13 @@ export const describeTools = (names: readonly ToolName[]): NonNullable<Prompt["t
   });
 
 /** What a prompt says about the tools. */
-export function toolsText(names: readonly ToolName[]): string {
-  if (names.includes("try")) return prompts("setupTools");
+export function toolsText(names: readonly ToolName[], shellSeconds: number): string {
+  const limits = prompts("shellLimits", { seconds: shellSeconds });
+  if (names.includes("try")) return `${prompts("setupTools")} ${limits}`;
   const edits = names.includes("edit");
   return [
     prompts("shell"),
+    limits,
     edits ? prompts("changesCount") : prompts("changesDiscarded"),
     edits || names.includes("probe") ? prompts("fewReplies") : prompts("thrift"),
     edits ? prompts("writtenShellOrEdit") : prompts("writtenShell"),

@@ -2,7 +2,10 @@
 
 shell: >-
   shell runs a command in your own copy of the repository, with dependencies and no network.
-  Output beyond 10,000 characters loses its middle.
+
+shellLimits: >-
+  A command is stopped after {{seconds}} seconds. Output beyond 10,000 characters loses its middle,
+  which a command such as `read-on 120`, alone, shows from that line on.
 
 changesCount: >-
   Your answer includes all that you changed there, so keep scratch files in /tmp. The answer may
@@ -43,7 +46,7 @@ unclearFence: >-
   Nothing of this block was run, because its end is unclear. Write one closed block for each use of
   a tool, with a longer fence than any inside it, such as ````.
 
-# The setup agent reads this in place of all the above.
+# The setup agent reads this in place of all the above but the limits.
 
 setupTools: >-
   try runs a recipe from nothing on a sample of the tests. answer runs them all, and ends your work

@@ -10,12 +10,13 @@ const prompts = openPrompts("src/core/prompts/weak-evidence.yaml");
 const longMs = 60_000;
 
 /**
+ * @param suiteMs the time limit of one run of the tests.
  * @param setup the settings' `setup`.
  * @param findings the lines that say what the sandbox has prepared.
  */
 export const checksSection = (
   test: TestCommand | undefined,
-  shellMs: number,
+  suiteMs: number,
   setup: string | null = null,
   findings: readonly string[] = [],
 ): Section => [
@@ -26,7 +27,8 @@ export const checksSection = (
         ...buildNote(test, setup),
         ...evidenceNote(test),
         ...setAsideNote(test),
-        ...durationNote(test, shellMs),
+        ...durationNote(test),
+        ...(test.isBuildOnly ? [] : [prompts("suiteLimit", { limit: secondsText(suiteMs) })]),
       ].join(" ")
     : "",
 ];
@@ -52,16 +54,13 @@ function evidenceNote(test: TestCommand): readonly string[] {
 const setAsideNote = ({ setAside }: TestCommand): readonly string[] =>
   setAside ? [prompts("setAside", { files: setAside.join(", ") })] : [];
 
-function durationNote(
-  { part, time, isBuildOnly }: TestCommand,
-  shellMs: number,
-): readonly string[] {
+function durationNote({ part, time, isBuildOnly }: TestCommand): readonly string[] {
   if (!time || isBuildOnly || (!part && time.baseMs <= longMs)) return [];
   if (part?.printsTooMuch) return [prompts("loudSuite")];
   const takes = part
     ? `more than ${secondsText(time.limitMs)}`
     : `about ${secondsText(time.baseMs)}`;
-  return [prompts("longSuite", { takes, shellLimit: secondsText(shellMs) })];
+  return [prompts("longSuite", { takes })];
 }
 
 const secondsText = (ms: number): string => `${Math.round(ms / 1000)} seconds`;

@@ -24,8 +24,11 @@ exitCodeOnly: >-
   fail with them on today's code.
 
 longSuite: >-
-  The whole suite takes {{takes}}, and a shell command is stopped after {{shellLimit}}. Run only
-  single test files yourself. Quorum runs those that your change affects.
+  The whole suite takes {{takes}}. Run only single test files yourself. Quorum runs those that
+  your change affects.
+
+suiteLimit: >-
+  Quorum's run of the tests, with the new ones, must end within {{limit}}.
 
 loudSuite: >-
   The whole suite prints more than Quorum can read. Run only single test files yourself. Quorum runs

@@ -53,7 +53,7 @@ const charsPerToken = 3.6;
 const roomMin = 5000;
 
 /** Raise it in a release that rewords questions, whose saved subjects then no longer match. */
-const promptVersion = 3;
+const promptVersion = 4;
 
 const hurryNote =
   "The budget is nearly used up. Finish what you have begun, and answer within three replies.";
@@ -234,8 +234,9 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
   const replies = repliesMax === undefined ? null : Math.ceil(repliesMax * assignment.effort);
   const draft = assignment.draft ?? openDraft(assignment.tree?.() ?? about.tree);
   const mayRun = sandbox !== null && !assignment.opening && !assignment.readsOnly && replies !== 1;
+  const shellSeconds = commandLimitMs(limits) / 1000;
   const workspace = mayRun
-    ? { name: terms.workspace, draft, sandbox, limitSeconds: commandLimitMs(limits) / 1000 }
+    ? { name: terms.workspace, draft, sandbox, limitSeconds: shellSeconds }
     : null;
   const own: ToolName[] = ownTools.filter((name) => assignment.tools?.[name]);
   if (assignment.draft && !own.includes("try")) own.unshift("edit");
@@ -246,7 +247,7 @@ async function beginConversation(assignment: Dialogue, context: Surroundings, te
   const sections = [guides, ...asked.sections];
   const first =
     assignment.opening?.(terms.variant ?? 0) ??
-    openingMessages({ ...asked, sections }, { ...terms, replies, tools });
+    openingMessages({ ...asked, sections }, { ...terms, replies, tools, shellSeconds });
   // An author's saved draft stays valid if less code is shown after a restart, so only its task
   // identifies it. Other agents refer to what they were shown, so all of that must be the same.
   const question = assignment.draft

@@ -27,7 +27,7 @@ import {
   type CaseChanges,
 } from "../../core/verify/flaky-and-outdated-tests.ts";
 import { exitCodeRunner, readOutcome } from "../../core/verify/test-report.ts";
-import { commandLimitMs } from "../../core/verify/time-limits.ts";
+import { suiteLimitMs } from "../../core/verify/time-limits.ts";
 import { causeIn, namesWith } from "../../core/verify/usable-test-command.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
 import { pathIn } from "../../languages/manifests.ts";
@@ -49,7 +49,7 @@ import type { Workplace } from "./agents.ts";
 export const checksSectionOf = (run: Run): Section =>
   checksSection(
     testTermsOf(run)?.test,
-    commandLimitMs(run.started.config.limits),
+    suiteLimitMs(run.started.config.limits, testTermsOf(run)?.test, Boolean(run.whole)),
     run.started.config.setup,
     run.findings?.lines,
   );

@@ -11,12 +11,7 @@ import type {
   SandboxOutcome,
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
-import {
-  baseLimitMs,
-  commandLimitMs,
-  slowMachineFactor,
-  testLimitMs,
-} from "../../core/verify/time-limits.ts";
+import { commandLimitMs, slowMachineFactor, suiteLimitMs } from "../../core/verify/time-limits.ts";
 import { Aborted } from "../loop/loaded-run.ts";
 import { manifestsFor, type Trees } from "../tree/trees.ts";
 import { openJobOutcomes, processKey } from "./job-outcomes.ts";
@@ -130,7 +125,7 @@ export function openRunSandboxes(
     const { limits } = run.started.config;
     const test = run.findings?.test;
     // Conformance tests can take many times as long as the suite that the run began with.
-    const testMs = Math.max(testLimitMs(limits, test), run.whole ? baseLimitMs(limits, true) : 0);
+    const testMs = suiteLimitMs(limits, test, Boolean(run.whole));
     const commandMs = commandLimitMs(limits);
     const shared = async (tree: Tree) => ({
       tree,

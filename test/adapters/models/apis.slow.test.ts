@@ -274,7 +274,7 @@ describe("a request", () => {
   it("has its cache mark where the samples of a question begin to differ", () => {
     const asked = { task: "Do.", form: "x", sections: [["issue", "Text."]] } as const;
     const [a, b] = [0, 1].map((variant) =>
-      openingMessages(asked, { nonce: "n", variant, replies: 1, tools: [] }),
+      openingMessages(asked, { nonce: "n", variant, replies: 1, tools: [], shellSeconds: 0 }),
     );
     expect(a?.user).not.toBe(b?.user);
     for (const one of [a, b])

@@ -52,7 +52,7 @@ describe("quoted text", () => {
       null,
     );
     const all = Array.from({ length: variantCount }, (_, variant) =>
-      openingMessages(asked, { nonce, variant, replies: 3, tools: [] }),
+      openingMessages(asked, { nonce, variant, replies: 3, tools: [], shellSeconds: 0 }),
     );
     expect(new Set(all.map(({ system }) => system)).size).toBe(1);
     expect(new Set(all.map(({ user }) => user)).size).toBe(variantCount);

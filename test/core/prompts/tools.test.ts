@@ -1,6 +1,11 @@
 // Tools are read alike from tool calls and from plain text.
 import { describe, expect, it } from "vitest";
-import { readUses, type AnsweredSample, type ToolName } from "../../../src/core/prompts/tools.ts";
+import {
+  readUses,
+  toolsText,
+  type AnsweredSample,
+  type ToolName,
+} from "../../../src/core/prompts/tools.ts";
 
 const usage = { inputTokens: 0, outputTokens: 0, microUsd: 0 };
 const all: readonly ToolName[] = ["shell", "edit", "answer"];
@@ -120,4 +125,8 @@ describe.each([
       { kind: "invalid", problem: expect.stringContaining("longer fence") },
     ]);
   });
+});
+
+it.each(["edit", "try"] as const)("states the shell's limits to an agent with %s", (tool) => {
+  expect(toolsText(["shell", tool], 45)).toMatch(/stopped after 45 seconds.*`read-on /u);
 });

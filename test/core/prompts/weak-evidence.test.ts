@@ -18,3 +18,7 @@ it("names the runtime's version, without its place on the host", () => {
   const lines = ["toolchain: Python 3.11.7 from /opt/python", "install: uv, from uv.lock"];
   expect(checksSection({ ...test, build }, 1000, null, lines)[1]).toContain("on Python 3.11.7;");
 });
+
+it("states the time limit of the tests, also where they are quick today", () => {
+  expect(checksSection({ ...test, build }, 120_000)[1]).toContain("must end within 120 seconds");
+});
