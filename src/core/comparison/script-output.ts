@@ -2,6 +2,7 @@
 import { crashedText, rowMark, rowsMax, timedOutText } from "../../languages/scripts.ts";
 import { digest } from "../kernel.ts";
 import { jsonIn } from "../text/json.ts";
+import { escapeInvisible } from "../text/sanitize.ts";
 
 export interface ScriptRow {
   readonly input: string;
@@ -69,13 +70,22 @@ const callLengthMax = 4000;
  * A call whose label is shortened, on one line; null for any other. The last argument may be the
  * one that decides, so a very long call loses its middle.
  */
-export function wholeCallOf({ call = "" }: ScriptRow): string | null {
+export function wholeCallOf({ call = "" }: Pick<ScriptRow, "input" | "call">): string | null {
   const line = call.replace(/\n\s*/gu, " ");
   if (line.length <= inputLengthMax) return null;
   if (line.length <= callLengthMax) return line;
   const half = callLengthMax / 2;
   return `${line.slice(0, half)} … ${line.slice(-half)}`.toWellFormed();
 }
+
+/** What a claim records as a row's call. A long label is shortened, and the row has the whole. */
+export const inputOf = (row: Pick<ScriptRow, "input" | "call">): string =>
+  wholeCallOf(row) ?? row.input;
+
+const labelLengthMax = 140;
+
+/** A row's name for an agent, who may repeat it. The digest tells long calls apart. */
+export const labelOf = (input: string): string => escapeInvisible(shorten(input, labelLengthMax));
 
 const isUseful = (line: string): boolean =>
   line.trim() !== "" && !line.startsWith(rowMark) && !/^\s+at .*(?:node:|\.quorum-)/u.test(line);

@@ -2,13 +2,20 @@
 import { timedOutText } from "../../languages/scripts.ts";
 import { clipAround, clipText } from "../text/clip.ts";
 import { escapeInvisible } from "../text/sanitize.ts";
-import { absentCodeResult, isSlip, notReached, readRows } from "./script-output.ts";
+import {
+  absentCodeResult,
+  inputOf,
+  isSlip,
+  labelOf,
+  notReached,
+  readRows,
+} from "./script-output.ts";
 
 interface NamedRun extends ReturnType<typeof readRows> {
   readonly name: string;
 }
 
-const [labelCharsMax, resultCharsMax, charsMax] = [140, 500, 16_000];
+const [resultCharsMax, charsMax] = [500, 16_000];
 
 const stoppedNote =
   "A row that was stopped may only be slow. Time it in your shell before you call it a hang.";
@@ -16,8 +23,9 @@ const stoppedNote =
 /** @param today is named only where it has a result that the versions change. */
 export function sideBySideText(today: NamedRun, versions: readonly NamedRun[]): string {
   const all = [today, ...versions];
-  const inputs = new Set(all.toReversed().flatMap(({ rows }) => rows.map(({ input }) => input)));
-  const rows = [...inputs].map((input) => {
+  const given = all.toReversed().flatMap(({ rows }) => rows);
+  const labels = new Map(given.map((row) => [row.input, labelOf(inputOf(row))]));
+  const rows = [...labels].map(([input, label]) => {
     const resultIn = (one: NamedRun) =>
       one.rows.find((row) => row.input === input)?.result ?? notReached;
     const isAbsent = isSlip(resultIn(today)) || absentCodeResult.test(resultIn(today));
@@ -29,7 +37,7 @@ export function sideBySideText(today: NamedRun, versions: readonly NamedRun[]): 
     const differs = new Set(versions.map(resultIn)).size > 1;
     const alike = groups.has(timedOutText) ? "late" : "kept";
     const kind = differs ? "differ" : isAbsent || groups.size > 1 ? "changed" : alike;
-    return { kind, text: [clipText(input, labelCharsMax), ...lines].join("\n") };
+    return { kind, text: [label, ...lines].join("\n") };
   });
   const headings = {
     differ: "# The versions differ",

@@ -11,11 +11,11 @@ import {
 import { harnessOrShellFor, shellHarness } from "../../core/comparison/harness.ts";
 import { callKey, setupFor } from "../../core/comparison/pasteable-calls.ts";
 import {
+  inputOf,
   isSlip,
+  labelOf,
   notReached,
   unsteady,
-  wholeCallOf,
-  type ScriptRow,
 } from "../../core/comparison/script-output.ts";
 import { sideBySideText } from "../../core/comparison/side-by-side.ts";
 import type { Call, Claim } from "../../core/election/examination.ts";
@@ -117,10 +117,6 @@ export function openProber(terms: ProberTerms) {
   };
 }
 
-/** A long label is shortened, and its row then has the whole call. */
-const inputOf = ({ input, call }: Pick<ScriptRow, "input" | "call">): string =>
-  (call && wholeCallOf({ input, call, result: "" })) || input;
-
 /**
  * Finds each claim's call in the agent's probes or among known calls. The others become one script
  * in the unit's language, and one in bash, for each setup.
@@ -141,6 +137,7 @@ export function locateCalls(
   ];
   const rowOf = (call: string) =>
     rows.findLast(({ input }) => input === bare(call)) ??
+    rows.findLast(({ input }) => [call, bare(call)].includes(labelOf(input))) ??
     rows.findLast(({ input }) => !isCommand(call) && callKey(input) === callKey(call));
   const unknown = claims.filter(({ call }) => call && !rowOf(call));
   const bySetup = Map.groupBy(unknown, (one) => (one.setup ?? shared).join("\n"));
