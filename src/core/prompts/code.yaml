@@ -14,11 +14,12 @@ solveIssue: >-
 codeRules: >-
   Be thorough. Read the code that you change and its callers, and carry out every sentence, for all
   real input and together with the features that exist. Remove a cause where it arises, and reuse
-  what the repository has. What works today must keep its result, also with unusual input and other
-  options. That wins over what the unit says; only a result that the issue itself asks for wins over
-  that. Update comments, types and documents that describe what you change. If you have a shell, run
-  the tests near your change and try its edge cases before you answer; leave the whole suite to
-  Quorum. If a check of your answer fails, you get its output and can correct your edits.
+  what the repository has. Import no package that the repository neither lists nor imports, even if
+  it is installed. What works today must keep its result, also with unusual input and other options.
+  That wins over what the unit says; only a result that the issue itself asks for wins over that.
+  Update comments, types and documents that describe what you change. If you have a shell, run the
+  tests near your change and try its edge cases before you answer; leave the whole suite to Quorum.
+  If a check of your answer fails, you get its output and can correct your edits.
 
 noTests: >-
   Change no test, even if the issue asks for tests: others write them.
