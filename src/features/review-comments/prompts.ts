@@ -87,12 +87,25 @@ export const quotationsText = (remarks: readonly Remark[]): string =>
 
 /** With the numbers and letters by which people name them. */
 export const decisionsText = (decisions: readonly ListedDecision[]): string =>
-  decisions
-    .flatMap(({ says, others, answer }, i) => [
-      ...[says, ...others].map((option, n) => `${i + 1}${optionLetter(n)}: ${option}`),
-      `Now: ${answer ?? `${i + 1}a`}`,
-    ])
-    .join("\n");
+  decisions.flatMap(decisionLines).join("\n");
+
+/** A patch under review may differ from the pushed code, so no line says what holds "now". */
+function decisionLines(decision: ListedDecision, i: number): readonly string[] {
+  const [options, pushed] = [[decision.says, ...decision.others], standingAnswer(decision)];
+  const labelAt = (n: number): string => `${i + 1}${optionLetter(n)}`;
+  const nameOf = (answer: string): string =>
+    options.includes(answer) ? labelAt(options.indexOf(answer)) : answer;
+  const { pending = pushed } = decision;
+  return [
+    ...options.map((option, n) => `${labelAt(n)}: ${option}`),
+    pushed === null
+      ? prompts("outdatedDecision", { first: labelAt(0) })
+      : prompts("pushedAnswer", { answer: nameOf(pushed) }),
+    ...(pending && pending !== pushed
+      ? [prompts("pendingAnswer", { answer: nameOf(pending) })]
+      : []),
+  ];
+}
 
 /** Each red flag with its meaning, and the lines that raised it. */
 export function flagsText(

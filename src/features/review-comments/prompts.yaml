@@ -42,3 +42,12 @@ decisionsForm: >-
   COMMENT 1 DECIDES 3: b
 
   COMMENT 1 DECIDES 4: An empty list gives 0.
+
+pushedAnswer: >-
+  As last pushed: {{answer}}
+
+outdatedDecision: >-
+  As last pushed: the code has changed since {{first}} was written, so it may no longer hold.
+
+pendingAnswer: >-
+  Chosen since by a maintainer, and not pushed yet: {{answer}}

@@ -6,6 +6,7 @@ import type { Run } from "../../../src/core/run/state.ts";
 import { countElection } from "../../../src/core/run/unit/count.ts";
 import { disputedDecisions, listedDecisions } from "../../../src/features/decisions/run/listed.ts";
 import { readOverruling } from "../../../src/features/decisions/run/overrule.ts";
+import { decisionsText } from "../../../src/features/review-comments/prompts.ts";
 import * as story from "../../core/report/story.ts";
 import { decision } from "../../core/run/answers.ts";
 import {
@@ -183,5 +184,24 @@ describe("the decisions of a plan", () => {
     expect(disputedDecisions(propose(opened(two), 0, { decisions }), 0)).toEqual([]);
     const run = choose(intoBase, "1b");
     expect(disputedDecisions(plus(run, revision(run, 0, decisions)), 0)).toEqual([]);
+  });
+});
+
+describe("what agents are shown of a decision", () => {
+  const statesIn = (run: Run) => decisionsText(listedDecisions(run, 0)).match(/^\D.*/gmu);
+
+  it("tells an answer that waits from one that is carried out", () => {
+    const chosen = choose(single({ decisions: [minute] }), "1b");
+    expect(statesIn(chosen)).toEqual([
+      "As last pushed: 1a",
+      "Chosen since by a maintainer, and not pushed yet: 1b",
+    ]);
+    const revised = plus(chosen, ...revision(chosen, 0, [minute]));
+    expect(statesIn(revised)).toEqual(["As last pushed: 1b"]);
+  });
+
+  it("does not say that a first reading holds after the code has changed", () => {
+    const run = single({ decisions: [{ ...minute, isOutdated: true }] });
+    expect(statesIn(run)).toEqual([expect.stringContaining("may no longer hold")]);
   });
 });

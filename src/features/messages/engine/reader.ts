@@ -28,7 +28,7 @@ function sectionsFor({ run, wait }: LiveStatus, { on }: Message): readonly Secti
     .filter((_, i) => i === (unit ?? i))
     .flatMap((state) => state.pushedWon ?? winnerOf(state) ?? [])
     .map(({ summary = "", limitations = [], diff }) => [summary, ...limitations, diff].join("\n"));
-  const decisions = listedDecisions(run, unit, true);
+  const decisions = listedDecisions(run, unit);
   const earlier = (run.messages ?? []).flatMap(({ by, text, reading }) =>
     reading ? `${by.login}: ${clipText(text, 2000)}\nRead as: ${JSON.stringify(reading)}` : [],
   );
