@@ -58,7 +58,7 @@ export function repositoryOverview(
   words: string,
   charsMax: number,
   { folder = "", hasShell = false, isForAuthor = false } = {},
-): { readonly text: string; readonly paths: readonly string[] } {
+): { readonly text: string; readonly paths: readonly Path[] } {
   const query = withoutFillerWords(`${words.split("\n", 1).join("")}\n${words}`);
   const weight = (path: string) =>
     isInFolder(folder, path) || words.includes(path) ? 1 : outsideWeight;

@@ -1,5 +1,6 @@
 // What an author of code is asked and shown: the issue, its unit, the code, and what earlier work
 // of its own or earlier failures have taught.
+import { centralFilesText } from "../../core/context/central-files.ts";
 import { fileAt, type Sources } from "../../core/context/file.ts";
 import { parseRef, rangesOf } from "../../core/context/parts.ts";
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
@@ -77,6 +78,7 @@ export async function codeQuestion(
   const withTests = task.withTests === true;
   const state = run.units[index];
   const earlier = state?.failed?.won ?? state?.pushedWon;
+  const code = await codeFor(context, tree);
   const sections: readonly Section[] = [
     ...unitSections(context),
     importSection(run.plan),
@@ -86,7 +88,8 @@ export async function codeQuestion(
     ...(await dutySections(context)),
     proofSection(context),
     withProverChecks(checksSectionOf(run), context),
-    ["code", await codeFor(context, tree)],
+    ["code", code],
+    ["small files that this code builds on", await centralFilesFor(context, tree, code)],
     ...(withTests ? await testSections(context, tree) : []),
   ];
   return askCode(sections, task, {
@@ -117,6 +120,16 @@ async function codeFor(context: UnitContext, tree: Tree): Promise<string> {
       : named;
     return codeOf(refs, sources, unitWithRequirements(context), codeCharsFor(context, wanted));
   });
+}
+
+const centralCharsMax = 12_000;
+
+/** A later issue of a backlog must fit the code of earlier ones, which it could not name. */
+async function centralFilesFor(context: UnitContext, tree: Tree, shown: string): Promise<string> {
+  if (!context.earlier?.length) return "";
+  const { paths } = await overviewOf(context, tree);
+  const charsMax = Math.min(centralCharsMax, context.room / 8);
+  return context.read(tree, (sources) => centralFilesText(sources, paths, shown, charsMax));
 }
 
 /** Which files and symbols to create is the brief's design. A new symbol leaves only its file. */

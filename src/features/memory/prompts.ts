@@ -8,7 +8,7 @@ import { selectRelevant, type EarlierIssue, type Point } from "./model.ts";
 
 const prompts = openPrompts("src/features/memory/prompts.yaml");
 
-const [issuesCharsMax, lineCharsMax] = [20_000, 600];
+const [issuesCharsMax, lineCharsMax] = [8000, 600];
 
 export const overrulingTexts = {
   form: prompts("form"),

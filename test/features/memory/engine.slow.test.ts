@@ -14,6 +14,7 @@ import {
   right,
   script,
   setup,
+  source,
   swap,
   votingOn,
   workplace,
@@ -70,6 +71,18 @@ it.each([{ role: "brief", faults: [] } as const, coding, examining(patch), votin
     expect(seen?.length).toBe((await seenWith(12))?.length);
   },
 );
+
+it("gives a solver the small files that its code imports, and less of long issues", async () => {
+  const files = {
+    [source]: 'import "./errors.mjs";\nexport function round(x) {\n  return Math.round(x);\n}\n',
+    "src/errors.mjs": "export class Refusal extends Error {}\n",
+  };
+  const place = workplace({ files });
+  const [seen = ""] = (await ask(later(place, others(4)), coding, "")).seen;
+  expect(seen).toMatch(/builds on \w+>\n--- src\/errors.*\nexport class Refusal/u);
+  expect(seen.split("return Math.round(x)")).toHaveLength(2);
+  expect(seen.split("Paint it. ").length).toBeLessThan(800);
+});
 
 describe.skipIf(!isolates)("in a sandbox", () => {
   it("lets an agent with a shell look up the rest", async () => {
