@@ -17,7 +17,6 @@ import {
   source,
   swap,
   votingOn,
-  votingOn,
   workplace,
 } from "../../engine/agents/workplace.ts";
 
