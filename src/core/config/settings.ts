@@ -125,7 +125,7 @@ const vote = z
   .strictObject({
     /** Usable solutions for the examiner. With short prompts, they must behave alike. */
     unanimous: optional(1, 50),
-    /** By how many approvals a patch must be ahead since its last correction. */
+    /** By how many approvals a patch must be ahead since its last ordinary fault. */
     lead: optional(1, 100),
     /** Bounds the votes on one patch, and the usable solutions. */
     votesMax: optional(1, 500),
@@ -142,7 +142,7 @@ const vote = z
     /** Above 0, an examiner that ran no probe is reminded. */
     scripts: count(0, 9, 1),
     /** Strata that the solutions must come from; 1 switches the demand off. */
-    strataMin: count(1, 8, 2),
+    strataMin: optional(1, 8),
     /** With short prompts: solutions, all different, that end solving; below 2 no number does. */
     scatterMax: count(0, 50, 6),
     /** Samples from which on solving ends when most carry a spoiling red flag; 0 = never. */
@@ -153,7 +153,13 @@ const vote = z
     failuresDissent: z.boolean().default(false),
     ...retired.vote,
   })
-  .transform((given) => withCaps({ ...given, ...marginsOf(given) }));
+  .transform((given) => withCaps({ ...given, ...marginsOf(given), ...solversOf(given) }));
+
+/** A large unit gets one solver, unless a setting says how many or which solutions are wanted. */
+const solversOf = (given: Partial<Record<"unanimous" | "strataMin", number | undefined>>) => ({
+  strataMin: given.strataMin ?? Math.min(2, given.unanimous ?? 2),
+  ...((given.unanimous ?? given.strataMin) === undefined && { solvesLargeOnce: true as const }),
+});
 
 /** 2–0 and 3–1 decide. An unset margin yields to a written one. */
 function marginsOf(given: Partial<Record<"unanimous" | "lead", number | undefined>>) {

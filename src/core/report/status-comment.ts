@@ -178,7 +178,7 @@ function detailsMarkdown(run: Run): string {
     `- samples: ${spend.samples}; spoiled: ${spoiled.join(", ") || "none"}`,
     ...(judged === null ? [] : [`- ${judged}`]),
     `- elections: ${spend.elections}, without agreement: ${spend.noAgreement}`,
-    `- votes needed: ${rule.unanimous} unanimous, or a lead of ${rule.lead} after dissent`,
+    `- votes needed: a lead of ${rule.lead} since the last ordinary fault`,
     `- spent: ${dollars(spend.spent)} for ${spend.tokens} tokens` +
       interruptedCost(run.spend) +
       childSpend(run),

@@ -7,8 +7,9 @@ import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { isModular } from "../../features/modules/run.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
-import { asksQuestion } from "../brief/issue.ts";
+import { asksQuestion, issueText } from "../brief/issue.ts";
 import type { Seat, Task } from "../election/election.ts";
+import { smallFixLinesMax } from "../election/revision.ts";
 import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
 import { isPartOfPlan } from "./started.ts";
@@ -58,9 +59,28 @@ export const startsEarly = (run: Run): boolean =>
 export const isEarlySolutionAction = ({ unit, task }: ActionOf<"sample">): boolean =>
   unit === null && task.role === "code";
 
-/** Whether early solution `n` is due. They are as many as could decide an election. */
+/** A longer issue mostly asks for a feature. If it is a small fix, a second solver begins later. */
+const shortIssueCharsMax = 1000;
+
+/** How many solvers start beside the brief, which will tell how large the work is. */
+function earlySolversOf({ started, rule }: Run): number {
+  const isLong = issueText(started.issue).length > shortIssueCharsMax;
+  return started.config.vote.solvesLargeOnce && isLong ? 1 : rule.unanimous;
+}
+
+/**
+ * Whether one solution is enough for this unit. Two solutions of a small fix that agree spare its
+ * vote. In large work, voters remove more faults than a second solver, and for less.
+ */
+export function isSolvedOnce(run: Run, { lines }: Unit): boolean {
+  const { vote, shortPrompts } = run.started.config;
+  const hasRival = writesEarlySolutions(run) && earlySolversOf(run) > 1;
+  return vote.solvesLargeOnce === true && !shortPrompts && lines > smallFixLinesMax && !hasRival;
+}
+
+/** Whether early solution `n` is due. */
 function lacksEarlySolution(run: Run, n: number): boolean {
-  if (n >= run.rule.unanimous || run.merged > 0 || !writesEarlySolutions(run)) return false;
+  if (n >= earlySolversOf(run) || run.merged > 0 || !writesEarlySolutions(run)) return false;
   if (run.drafts?.[n]?.attempt === run.briefing.attempt) return false;
   if (run.phase.kind === "briefing") return run.branch.head === null;
   const isUnderWay = run.phase.kind === "units" && !run.plan.units.every(isChild);

@@ -92,7 +92,7 @@ function marginText(run: Run, index: number, poll: Poll): [string, string] {
   const { unanimous, lead } = rules?.rule ?? run.rule;
   return isByBallots(poll)
     ? [many(unanimous, "vote"), `or a lead of ${lead} after dissent`]
-    : [`A lead of ${Math.max(lead, rules?.approvalsMin ?? 0)}`, "since the last correction"];
+    : [`A lead of ${Math.max(lead, rules?.approvalsMin ?? 0)}`, "since the last ordinary fault"];
 }
 
 function approvalsNeeded(ballots: number | null): [string, string] {

@@ -8,7 +8,7 @@ import { decideBrief } from "../../election/briefs.ts";
 import { countUnit, type CountedElection, type ElectionRules } from "../../election/decide.ts";
 import { emptyElection, type Election } from "../../election/election.ts";
 import { majorityOf } from "../../election/samples.ts";
-import { writesEarlySolutions } from "../early-solutions.ts";
+import { isSolvedOnce, writesEarlySolutions } from "../early-solutions.ts";
 import { originOf } from "../sample-origin.ts";
 import type { Run } from "../state.ts";
 import { revisionOf } from "./revision.ts";
@@ -24,9 +24,11 @@ export function electionRulesOf(run: Run, i: number): ElectionRules {
   const hasTests = unit.tests.length > 0 && !areUnrunnable;
   const revises = revisionOf(run, i);
   // Work that was done in a hurry always gets a vote, however small it is.
-  const approvalsMin = run.spend.wasExaminerHurried || run.spend.wasSolverHurried ? 1 : 0;
+  // So does a patch that was expected to be large, and has no second solution to agree with.
+  const isHurried = run.spend.wasExaminerHurried ?? run.spend.wasSolverHurried ?? false;
+  const approvalsMin = Number(isHurried || isSolvedOnce(run, unit));
   return {
-    rule: run.rule,
+    rule: isSolvedOnce(run, unit) ? { ...run.rule, unanimous: 1, strataMin: 1 } : run.rule,
     ...(hasTests ? testWriters(config) : { testAuthors: 0, withTests: false }),
     countsAnswers: observes && config.shortPrompts === true,
     approvalsMin: config.vote.ballots === null ? approvalsMin : majorityOf(config.vote.ballots),
