@@ -1,6 +1,11 @@
 // Runs each job once. Whoever asks for the same job on the same tree gets the same outcome, also
 // while it is still running. Only a caller that asks for a second run gets one.
+import { isProtectedPath } from "../../core/red-flags/test-and-protected-paths.ts";
+import { isSameEntry, pathsReplaced } from "../../core/tree.ts";
+import { installsOf } from "../../core/verify/dependencies.ts";
 import type { Sandbox, SandboxJob, SandboxOutcome } from "../../core/verify/sandbox-port.ts";
+import { readOutcome } from "../../core/verify/test-report.ts";
+import { namesWith } from "../../core/verify/usable-test-command.ts";
 import { secretFingerprint } from "../tree/digest.ts";
 import { jobKey } from "./sandbox.ts";
 
@@ -28,6 +33,29 @@ const shelfCharsMax = 32_000_000;
 export const processKey = (job: SandboxJob): string =>
   JSON.stringify([jobKey(job, secretFingerprint), job.isExclusive, job.env, job.workspace?.name]);
 
+/**
+ * Equal for the job on a change and the job on the commit that the change becomes. Null where that
+ * commit may get other toolchains or packages.
+ */
+function keyOnAnyCommit({ project, ...job }: SandboxJob): string | null {
+  if (!project) return null;
+  const { id, manifests, install, folder, recipe } = project;
+  const inputs = new Set<string>(installsOf(project).flatMap((one) => one.inputs));
+  const installsAlike = pathsReplaced(manifests, job.tree)
+    .filter((path) => isProtectedPath(path, manifests) || inputs.has(path))
+    .every((path) => isSameEntry(manifests.get(path), job.tree.get(path)));
+  return installsAlike ? JSON.stringify([processKey(job), id, install, folder, recipe]) : null;
+}
+
+/** Otherwise a test that failed by chance would be allowed to fail in the next change. */
+function failsOnlyAsBase(change: SandboxOutcome, base: SandboxOutcome): boolean {
+  if (change.kind !== "finished" || base.kind !== "finished") return false;
+  if (change.code !== base.code && change.code !== 0) return false;
+  const [before, after] = [readOutcome(base), readOutcome(change)];
+  if (before.complete && !after.complete) return false;
+  return namesWith(after, "failed").every((name) => before.tests.get(name) === "failed");
+}
+
 /** The least recently used outcomes go first. A job that threw or had no sandbox is not kept. */
 export function openJobOutcomes() {
   const [bases, changes]: [Shelf, Shelf] = [new Map(), new Map()];
@@ -47,6 +75,9 @@ export function openJobOutcomes() {
     return kept;
   }
 
+  const find = (key: string | null): KeptOutcome | undefined =>
+    key === null ? undefined : (bases.get(key) ?? changes.get(key));
+
   return {
     /** @param start runs the job, if its outcome is not known. */
     once(job: SandboxJob, request: JobRequest, start: () => Promise<SandboxOutcome>) {
@@ -54,11 +85,19 @@ export function openJobOutcomes() {
       const key = `${time} ${processKey(job)}`;
       // A change that was merged is asked for as a base, and is kept as one from then on.
       const shelf = isBase || bases.has(key) ? bases : changes;
-      const known = bases.get(key) ?? changes.get(key);
+      const known = find(key) ?? (isBase && time === 1 ? find(keyOnAnyCommit(job)) : undefined);
       const kept = known ?? keep(key, { outcome: start(), owner, chars: 0 });
       drop(key, kept);
       shelf.set(key, kept);
       return kept.outcome;
+    },
+    /** Lets the first run of the suite on a change serve a later run that starts from that tree. */
+    async passOn(change: SandboxJob, base: SandboxJob): Promise<void> {
+      const key = keyOnAnyCommit(change);
+      const [after, before] = [change, base].map((job) => find(`1 ${processKey(job)}`));
+      if (key === null || !after || !before || find(key) === after) return;
+      const both = await Promise.all([after.outcome, before.outcome]).catch(() => null);
+      if (both && failsOnlyAsBase(...both)) changes.set(key, after);
     },
     forget(owner: JobRequest["owner"], which?: "changes"): void {
       const all = which === "changes" ? [...changes] : [...bases, ...changes];

@@ -152,13 +152,10 @@ export function openRunSandboxes(
           ...(isAlone(scope) && { isExclusive: true }),
         });
         const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
-        const outcome = await (base
-          ? runFairly(
-              { job, base: await jobOn(base), byExitCode, limitMs: testMs },
-              time,
-              of(scope),
-            )
-          : runOnce(job, time, of(scope)));
+        const suite = base && { job, base: await jobOn(base), byExitCode, limitMs: testMs };
+        const use = of(scope);
+        const outcome = await (suite ? runFairly(suite, time, use) : runOnce(job, time, use));
+        if (suite && scope === "change" && time === 1) await outcomes.passOn(job, suite.base);
         return byExitCode ? { ...outcome, byExitCode } : outcome;
       },
       async command({ isUnbuilt, ...job }, time, isPatient) {
