@@ -14,6 +14,7 @@ import type {
 import {
   baseLimitMs,
   commandLimitMs,
+  slowerMax,
   slowMachineFactor,
   testLimitMs,
 } from "../../core/verify/time-limits.ts";
@@ -71,8 +72,11 @@ export function openRunSandboxes(
 ): (run: Run, tested: () => void, signal?: AbortSignal) => ActionSandbox {
   const outcomes = openJobOutcomes();
 
-  /** Repositories whose base needed more than its time on this machine. */
-  const slow = new Set<JobUse["owner"]>();
+  /** What the base needed when it was last timed again, by repository and command. */
+  const baseMs = new Map<string, number>();
+
+  /** Counts those runs from 1. Jobs that began side by side share the next one. */
+  let nextTiming = 1;
 
   /** Repositories whose outcomes were forgotten, so that none from the cache folder will do. */
   const doubted = new Set<JobUse["owner"]>();
@@ -104,15 +108,19 @@ export function openRunSandboxes(
   function runFairly(suite: Suite, time: number, use: JobUse): Promise<SandboxOutcome> {
     const { job, base, byExitCode, limitMs: usualMs } = suite;
     return runOnce(job, time, use, async (box, first) => {
+      const [key, timing] = [`${use.owner} ${job.command}`, nextTiming];
       const again = (limitMs: number) => runJob(box, { ...job, limitMs, isExclusive: true });
       const baseAgain = async (limitMs: number) => {
-        const outcome = await runJob(box, { ...base, limitMs, isExclusive: true });
-        if (outcome.kind === "finished" && outcome.ms > usualMs) slow.add(use.owner);
-        else slow.delete(use.owner);
+        const alone = { ...base, limitMs, isExclusive: true };
+        const outcome = await runOnce(alone, timing, { ...use, scope: "part" });
+        nextTiming = Math.max(nextTiming, timing + 1);
+        baseMs.set(key, outcome.kind === "finished" ? outcome.ms : 0);
         return outcome;
       };
       const isBase = processKey(job) === processKey(base);
-      const limitMs = (slow.has(use.owner) ? slowMachineFactor : 1) * usualMs;
+      // The time that a retry got is given from the start, or each job would meet the limit first.
+      const neededMs = Math.ceil(slowerMax * (baseMs.get(key) ?? 0));
+      const limitMs = Math.min(Math.max(usualMs, neededMs), slowMachineFactor * usualMs);
       return withoutMachineFaults({
         outcome: await runJob(box, { ...first, limitMs }),
         limitMs: usualMs,

@@ -518,8 +518,11 @@ function explainUnusable(weaker: Trial | null, searched: RedBase): Inspection {
 }
 
 function withTime(trial: Trial, search: Search): Trial {
-  if (search.settings.isChildRun) return trial;
-  const time = { baseMs: Math.ceil(trial.outcome.ms), limitMs: jobOf(trial.test, search).limitMs };
+  const inherited = search.settings.isChildRun ? trial.test.time?.baseMs : 0;
+  if (inherited === undefined) return trial;
+  // Each issue of a backlog adds tests, so the time that its parent measured may be too short.
+  const baseMs = Math.max(inherited, Math.ceil(trial.outcome.ms));
+  const time = { baseMs, limitMs: jobOf(trial.test, search).limitMs };
   return { ...trial, test: { ...trial.test, time } };
 }
 

@@ -110,6 +110,15 @@ it("gives later jobs the time that the base needed", async () => {
   expect(jobs).toEqual(["base 300", "base 900", "change 900"]);
 });
 
+it("times the base once for jobs side by side, and gives later ones what they got", async () => {
+  const { jobs, sandbox, ofChange } = machine(late, late, green(100));
+  const ofOther = (a: string) => sandbox.tests(treeOf({ a }), 1, "change", base);
+  await Promise.all([ofChange(), ofOther("control")]);
+  await ofOther("later");
+  const retries = ["change 400", "change 400"];
+  expect(jobs).toEqual(["change 300", "change 300", "base 900", ...retries, "change 400"]);
+});
+
 it("gives a script that was stopped more time, instead of a row that did not end", async () => {
   const asked = `${rowMark}input "f()"\n`;
   const whole = { ...green(), output: `${asked}${rowMark}result "1"\n${rowMark}end ""\n` };

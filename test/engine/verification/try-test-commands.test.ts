@@ -180,6 +180,15 @@ describe("an unusable base is run once, and the cause is named", () => {
   });
 });
 
+it("a child run's time limit grows with the suite that it inherits", async () => {
+  const output = "ok 1 - a\n1..1\n# duration_ms 1\n";
+  const time = { baseMs: 1000, limitMs: 600_000 };
+  const inheritedTest = { command: "t", source: "s", build: null, time };
+  const child = { inheritedTest, isChildRun: true };
+  const { findings } = await inspected([{ ...ended(output), ms: 90_000 }], child);
+  expect(findings?.test.time).toEqual({ ...time, baseMs: 90_000 });
+});
+
 describe("a command that names no tests", () => {
   const totals = ended("652 passed, 0 failed");
 
