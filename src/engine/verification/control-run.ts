@@ -28,6 +28,25 @@ export async function runControl(
   return control && runSuite(tests, control, 1, isPart ? "part" : undefined);
 }
 
+/**
+ * Runs the control beside the suite. Only a pass has to be checked, so anything else stops it.
+ * @param passes whether the suite passes; never rejects.
+ */
+export async function runControlBeside(
+  passes: Promise<boolean>,
+  tree: Tree,
+  tests: RunTests,
+  omitted: readonly Omission[],
+): Promise<SuiteOutcome | null> {
+  const needless = new AbortController();
+  void passes.then((hasPassed) => hasPassed || needless.abort());
+  const stoppable: RunTests = (of, time, scope) => tests(of, time, scope, needless.signal);
+  return runControl(tree, stoppable, omitted).catch((error: unknown) => {
+    if (needless.signal.aborted) return null;
+    throw error;
+  });
+}
+
 /** @returns null if the change's report can be believed. */
 export async function doubtReport(
   control: SuiteOutcome | null,

@@ -147,7 +147,7 @@ export function openRunSandboxes(
       ...(projectOf && { project: await projectOf(run, tree) }),
     });
     return {
-      async tests(tree, time, scope = "change", base) {
+      async tests(tree, time, scope = "change", base, stop) {
         if (command === null) throw noSandboxError();
         const jobOn = async (one: Tree) => ({
           ...(await shared(
@@ -158,6 +158,7 @@ export function openRunSandboxes(
           // If the suite is too long, no run of the whole follows to show a broken build.
           ...(scope === "part" && !test?.part && { buildsOnDemand: true }),
           ...(isAlone(scope) && { isExclusive: true }),
+          ...(stop && { signal: signal ? AbortSignal.any([signal, stop]) : stop }),
         });
         const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
         const suite = base && { job, base: await jobOn(base), byExitCode, limitMs: testMs };

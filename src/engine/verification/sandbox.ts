@@ -28,8 +28,17 @@ export type TestOutcome = SandboxOutcome & { readonly byExitCode?: boolean };
 
 /** `time` counts the runs of the same thing from 1. Both throw OutsideError without a sandbox. */
 export interface RunSandbox {
-  /** @param base with it, a fault of the machine is retried, or thrown as an OutsideError. */
-  tests(tree: Tree, time: number, scope?: TestScope, base?: Tree): Promise<TestOutcome>;
+  /**
+   * @param base with it, a fault of the machine is retried, or thrown as an OutsideError.
+   * @param stop ends the run early, which then throws Aborted.
+   */
+  tests(
+    tree: Tree,
+    time: number,
+    scope?: TestScope,
+    base?: Tree,
+    stop?: AbortSignal,
+  ): Promise<TestOutcome>;
   /**
    * A command of Quorum's own: a script's, or a type check.
    * @param job `isUnbuilt` says whether it runs without the detected build step. Otherwise, it is
@@ -65,19 +74,21 @@ export interface TrialSandbox extends Sandbox {
 /** The sandbox whose tests run without these files, on the base and on a change alike. */
 export const withoutFiles = (sandbox: RunSandbox, deletions: readonly Change[]): RunSandbox => ({
   ...sandbox,
-  tests: (tree, time, scope = "part", base) =>
+  tests: (tree, time, scope = "part", base, stop) =>
     sandbox.tests(
       withChanges(tree, deletions),
       time,
       isAlone(scope) ? "part alone" : "part",
       base && withChanges(base, deletions),
+      stop,
     ),
 });
 
 /** The tests of changes to a base, without faults of the machine. */
 export const testsOn =
-  (sandbox: RunSandbox, base: Tree) => (tree: Tree, time: number, scope?: TestScope) =>
-    sandbox.tests(tree, time, scope ?? (tree === base ? "base" : "change"), base);
+  (sandbox: RunSandbox, base: Tree) =>
+  (tree: Tree, time: number, scope?: TestScope, stop?: AbortSignal) =>
+    sandbox.tests(tree, time, scope ?? (tree === base ? "base" : "change"), base, stop);
 
 /** Equal for jobs that run the same thing. */
 export function jobKey(job: SandboxJob, identify = treeDigest): string {

@@ -43,8 +43,13 @@ export const testVerdict = (
   tests,
 });
 
-/** Runs the test command on a tree, for the first time (1) or again. */
-export type RunTests = (tree: Tree, time: number, scope?: TestScope) => Promise<TestOutcome>;
+/** Runs the test command on a tree, for the first time (1) or again; see `RunSandbox.tests`. */
+export type RunTests = (
+  tree: Tree,
+  time: number,
+  scope?: TestScope,
+  stop?: AbortSignal,
+) => Promise<TestOutcome>;
 
 /** The same tests without some of their files; null where none is deleted. */
 export const testsWithout = (

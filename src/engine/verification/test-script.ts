@@ -17,21 +17,26 @@ const hasSucceeded = (outcome: SandboxOutcome): boolean =>
 
 /**
  * Throws OutsideError if the sandbox cannot run them.
+ * @param isBaseRed the suite fails on the base, so the whole script probably does too.
  * @returns what passes on the base and fails with the change, or null.
  */
 export async function findBrokenStep(
   script: ScriptCheck,
   base: Tree,
   tree: Tree,
+  isBaseRed = false,
 ): Promise<string | null> {
-  const { builds, run } = script;
+  const { whole, builds, run } = script;
+  // The whole script runs the suite, and cannot count against a change if it fails on the base.
+  const isWholeUseless =
+    isBaseRed && whole && !hasSucceeded(requireRan(await run(whole.command, base, 1)));
   const changes = changesBetween(base, tree);
   // The folders start at the project, which may lie below the top of the tree.
   const steps = (builds?.steps ?? []).filter(({ folder }) =>
     changes.some(({ path }) => `/${path}`.includes(`/${folder}`)),
   );
   const [ofScript, ofBuild] = await allEnded([
-    findFirstBroken(script, base, tree),
+    findFirstBroken(isWholeUseless ? { ...script, whole: null } : script, base, tree),
     builds ? findFirstBroken({ whole: builds.whole, steps, run }, base, tree) : null,
   ]);
   return ofScript ?? ofBuild;

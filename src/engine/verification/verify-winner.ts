@@ -37,7 +37,7 @@ import {
   requirementsCitedIn,
 } from "../../features/specification/model/section.ts";
 import { changesBetween } from "../tree/merge.ts";
-import { doubtReport, runControl, showsAddedTests } from "./control-run.ts";
+import { doubtReport, runControl, runControlBeside, showsAddedTests } from "./control-run.ts";
 import { flakyNote, repeatAlone, repeatNewTests, repeatsOfWinner } from "./flaky-test-reruns.ts";
 import { allEnded, testsOn, withoutFiles, type RunSandbox } from "./sandbox.ts";
 import {
@@ -67,17 +67,22 @@ export type Judgement = Omit<EventOf<"verified">, "kind" | "at" | "unit" | "atte
 export async function judgeCandidate(candidate: Candidate, given: RunTests): Promise<Judgement> {
   const { base, elected, near } = candidate;
   const { tree, restored } = protectedTreeOf(candidate);
-  const tests: RunTests = (of, time, scope) =>
-    given(of, time, scope ?? (of === base ? "base" : "change"));
+  const tests: RunTests = (of, time, scope, stop) =>
+    given(of, time, scope ?? (of === base ? "base" : "change"), stop);
   const known = await runSuite(tests, base, 1);
   const isCut = known.kind === "ran" && !known.ran.complete;
   const before = isCut ? await runSuite(tests, base, 1, "whole alone") : known;
   if (before.kind !== "ran")
     return testVerdict("inconclusive", `on the base, ${before.because}`, 0);
   const omitted = omittedInControl(candidate, before);
+  const compared = compareWithBase(candidate, tree, before, tests);
+  const passes = compared.then(
+    (one) => "result" in one && one.result.kind === "passed",
+    () => false,
+  );
   const [runs, first] = await allEnded([
-    compareWithBase(candidate, tree, before, tests),
-    restored.length > 0 ? null : runControl(tree, tests, omitted),
+    compared,
+    restored.length > 0 ? null : runControlBeside(passes, tree, tests, omitted),
   ]);
   const missed = (judged: TestVerdict): Judgement =>
     near && restored.length === 0 && judged.verdict === "failed"
@@ -97,7 +102,7 @@ export async function judgeCandidate(candidate: Candidate, given: RunTests): Pro
   const [steady, doubt, broken] = await allEnded([
     repeatNewTests({ ...candidate, tree, suite: after.ran, control }, fresh, tests, own),
     doubtReport(control, runs, base, tests),
-    candidate.script && findBrokenStep(candidate.script, base, tree),
+    candidate.script && findBrokenStep(candidate.script, base, tree, before.ran.code !== 0),
   ]);
   if ("verdict" in steady)
     return { ...steady, tests: steady.verdict === "failed" ? after.ran.tests.size : 0 };

@@ -1,10 +1,12 @@
 // What the machine does to a run of the tests is never held against a change.
 import { expect, it } from "vitest";
+import { textAt } from "../../../src/core/tree.ts";
 import type { SandboxJob, SandboxOutcome } from "../../../src/core/verify/sandbox-port.ts";
 import { cellsOf } from "../../../src/engine/agents/scripts.ts";
 import { openRunSandboxes } from "../../../src/engine/verification/run-sandbox.ts";
+import { judgeWithinLimit } from "../../../src/engine/verification/verify-winner.ts";
 import { rowMark, type Harness } from "../../../src/languages/scripts.ts";
-import { treeOf } from "../../core/patch/trees.ts";
+import { pathAt, treeOf } from "../../core/patch/trees.ts";
 import { opened, planOf, unit } from "../../core/run/facts.ts";
 
 const [base, change] = [treeOf({ a: "1" }), treeOf({ a: "2" })];
@@ -117,6 +119,20 @@ it("times the base once for jobs side by side, and gives later ones what they go
   await ofOther("later");
   const retries = ["change 400", "change 400"];
   expect(jobs).toEqual(["change 300", "change 300", "base 900", ...retries, "change 400"]);
+});
+
+it("stops the control of a change that has failed", async () => {
+  const withTest = (a: string) => treeOf({ a, "a.test.js": 'test("a", f);\n' });
+  const [old, tree] = [withTest("1"), withTest("2")];
+  const start = async (job: SandboxJob): Promise<SandboxOutcome> => {
+    const isControl = textAt(job.tree, pathAt("a.test.js"))?.includes("control");
+    if (!isControl) return job.tree === old ? green() : late;
+    await new Promise<void>((resolve) => job.signal?.addEventListener("abort", resolve));
+    return { kind: "unavailable", because: "stopped" };
+  };
+  const sandbox = openRunSandboxes({ run: start })(run, () => {});
+  const candidate = { base: old, tree, elected: { paths: [], names: [] }, outdated: [], runs: 1 };
+  expect(await judgeWithinLimit(run, candidate, sandbox)).toMatchObject({ verdict: "failed" });
 });
 
 it("gives a script that was stopped more time, instead of a row that did not end", async () => {

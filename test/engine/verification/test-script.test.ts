@@ -63,6 +63,19 @@ it.each<[string[], string[], string]>([
   });
 });
 
+it("does not run the whole script on a change if a red test fails it on the base", async () => {
+  const { script } = detected("xo && c8 --100 ava");
+  const jobs: string[] = [];
+  const run = async (command: string, of: Tree) => {
+    jobs.push(`${command} on the ${of === base ? "base" : "change"}`);
+    return ended("", Number(command === "npm test"));
+  };
+  const tests = async () => ended("ok 1 - a\nnot ok 2 - b\n1..2\n# duration_ms 1\n", 1);
+  const candidate = { ...change, script: script && { ...script, run } };
+  expect(await judgeCandidate(candidate, tests)).toMatchObject({ verdict: "passed" });
+  expect(jobs).toEqual(["npm test on the base", "xo on the change"]);
+});
+
 const member = (name: string, scripts: object, ...uses: readonly string[]) => ({
   [`p/${name}/package.json`]: JSON.stringify({
     name,
