@@ -41,6 +41,7 @@ const kinds: Readonly<Record<Exclude<Event["kind"], "started">, true>> = {
   drafted: true,
   baseTrying: true,
   tested: true,
+  timeLimitMet: true,
   specLoaded: true,
   riskLearned: true,
   rehearsed: true,

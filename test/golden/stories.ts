@@ -17,6 +17,7 @@ import { diamond, eventful } from "../engine/eventful.ts";
 import { flagging } from "../engine/flagging.ts";
 import { heldCi } from "../engine/held-ci.ts";
 import { pushOnto } from "../engine/pushing.ts";
+import { lateTests } from "../engine/late-tests.ts";
 import { minute, stage, type Play, type Stage } from "../engine/stage.ts";
 import { upgradedSolvers } from "../engine/upgraded-solvers.ts";
 import { eventfulBacklog } from "../features/backlog/backlog.ts";
@@ -168,6 +169,7 @@ export const stories: Readonly<Record<string, Story>> = {
       },
       5000,
     ),
+  "time-limit-met": async () => (await lateTests()).one,
   "short-of-money"() {
     const workload = { steps: 16, readTokens: 2000, outputTokens: 7000 };
     const provider = { api: "responses", tokensPerMinute: 1e7, atLimit: "announces" } as const;

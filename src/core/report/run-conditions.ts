@@ -8,7 +8,7 @@ import { unmetRoles } from "../run/models.ts";
 import type { Run } from "../run/state.ts";
 import { listFirst } from "../text/clip.ts";
 import { code, sentence } from "./markdown.ts";
-import { many } from "./numbers.ts";
+import { duration, many } from "./numbers.ts";
 
 const methodNames: Readonly<Record<MergeMethod, string>> = {
   merge: "a merge commit",
@@ -152,6 +152,15 @@ export function callWaitNotes({ callWaits: causes = [], phase, retries }: Run): 
     ...(words === "" ? [] : [`**Note:** Model calls have had to wait for ${words}.`]),
     ...(failure ? [`**Retrying after:** ${sentence(failure.because, 400)}`] : []),
   ];
+}
+
+export const timeLimitText = (limitMs: number): string =>
+  `tests met their time limit of ${duration(limitMs)}, so Quorum tries again, ` +
+  "with more time if this machine needs it";
+
+export function timeLimitNotes({ metLimitMs, phase }: Run): readonly string[] {
+  const isWorking = ["briefing", "units", "closing", "review"].includes(phase.kind);
+  return isWorking && metLimitMs ? [`**Note:** Some ${timeLimitText(metLimitMs)}.`] : [];
 }
 
 function rolesNote({ started }: Run): readonly string[] {

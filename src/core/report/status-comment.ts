@@ -23,7 +23,13 @@ import { asksOf, fileNotes, headlineSentence, retiredNote, statusLine } from "./
 import { folded, neutral, paragraphs, sentence } from "./markdown.ts";
 import { dollars, setupCostText } from "./numbers.ts";
 import { planComment } from "./plan.ts";
-import { callWaitNotes, modelNotes, rulesMarkdown, targetMarkdown } from "./run-conditions.ts";
+import {
+  callWaitNotes,
+  modelNotes,
+  rulesMarkdown,
+  targetMarkdown,
+  timeLimitNotes,
+} from "./run-conditions.ts";
 import { unitGraph, unitTable } from "./unit-table.ts";
 import { approvalFold, tokenNotes } from "./workflow-token-notes.ts";
 
@@ -74,6 +80,7 @@ const openingBlocks = (run: Run, wait: string | null = null): readonly string[] 
   ...questionMarkdown(run),
   ...askBlocks(run),
   ...callWaitNotes(run),
+  ...timeLimitNotes(run),
   ...planningNotes(run),
   ...materialNotes(run),
   ...draftFolds(run, 6000),

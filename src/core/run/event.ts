@@ -324,6 +324,8 @@ export type EventOf<K extends Event["kind"]> = Extract<Event, { readonly kind: K
 type SandboxEvent =
   /** The whole test suite was started once more. */
   | { readonly kind: "tested" }
+  /** Tests were stopped at this time limit, and are run again. */
+  | { readonly kind: "timeLimitMet"; readonly limitMs: number }
   /** A unit's elected code and tests were verified on a tree. */
   | {
       readonly kind: "verified";

@@ -62,7 +62,7 @@ import {
 } from "./samples.ts";
 import { journalFormat } from "./started.ts";
 import { isOver, type Run } from "./state.ts";
-import { recordBaseTest, recordBaseTrial } from "./test-commands.ts";
+import { clearMetLimit, recordBaseTest, recordBaseTrial } from "./test-commands.ts";
 import { recordVerification } from "./unit/attempts.ts";
 import { recordDeferral } from "./unit/deferred-merge.ts";
 import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
@@ -112,6 +112,7 @@ function applyEvent(run: Run | null, event: Event): Run {
 const steps: readonly ((run: Run, event: Event, before: Run) => Run)[] = [
   (run, event) =>
     run.started.format === 2 ? readFormat2(run, event, routeEvent) : routeEvent(run, event),
+  clearMetLimit,
   advanceBacklog,
   queueDemands,
   advanceRounds,
@@ -149,8 +150,6 @@ function routeEvent(run: Run, event: Event): Run {
       return recordCallWait(run, event);
     case "modelsReplaced":
       return replaceModels(run, event);
-    case "tested":
-      return { ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } };
     case "answered":
       return recordSample(run, event);
     case "drafted":
@@ -162,9 +161,10 @@ function routeEvent(run: Run, event: Event): Run {
     case "riskLearned":
       return { ...run, risk: event.risk };
     case "baseTrying":
-      return recordBaseTrial(run, event);
     case "rehearsed":
-      return recordBaseTest(run, event);
+    case "tested":
+    case "timeLimitMet":
+      return applyTestEvent(run, event);
     case "decided":
       return applyOutcome(run, event);
     case "upgraded":
@@ -187,6 +187,21 @@ function routeEvent(run: Run, event: Event): Run {
       return failRun(run, event);
     default:
       return applyUnitEvent(run, event);
+  }
+}
+
+type TestEvent = EventOf<"baseTrying" | "rehearsed" | "tested" | "timeLimitMet">;
+
+function applyTestEvent(run: Run, event: TestEvent): Run {
+  switch (event.kind) {
+    case "baseTrying":
+      return recordBaseTrial(run, event);
+    case "rehearsed":
+      return recordBaseTest(run, event);
+    case "tested":
+      return { ...run, spend: { ...run.spend, testRuns: run.spend.testRuns + 1 } };
+    case "timeLimitMet":
+      return markStatusStale({ ...run, metLimitMs: event.limitMs });
   }
 }
 

@@ -169,6 +169,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   callWaited: null,
   solversResumed: null,
   tested: null,
+  timeLimitMet: null,
   riskLearned: null,
   chosen: null,
   decided: null,

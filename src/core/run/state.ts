@@ -253,6 +253,8 @@ export interface Run {
   readonly formerModels?: readonly string[];
   /** What has held its model calls back noticeably. */
   readonly callWaits?: readonly CallWait[];
+  /** The time limit that tests have met since the last result of the base or a verification. */
+  readonly metLimitMs?: number;
   /** No merge before this instant: the outcome of an earlier one is not known yet. */
   readonly mergesHeldUntil: Instant;
   readonly resumedAt: Instant | null;

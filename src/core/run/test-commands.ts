@@ -2,7 +2,7 @@
 import { hasProvers } from "../../features/proofs/run.ts";
 import { withJunitFiles } from "../test-output/junit.ts";
 import { setupWith } from "../verify/test-command-order.ts";
-import type { EventOf } from "./event.ts";
+import type { Event, EventOf } from "./event.ts";
 import { actualSpend } from "./spend.ts";
 import type { Started } from "./started.ts";
 import { testTermsOf, type Run } from "./state.ts";
@@ -76,6 +76,14 @@ export function recordBaseTest(before: Run, event: EventOf<"rehearsed">): Run {
   const after = fallBackToCi(run, event.because);
   if (!event.mayAnswer || after.phase.kind !== "failed") return after;
   return markStatusStale({ ...run, baseTests: "passed", answersOnly: event.because });
+}
+
+/** A result of the tests replaces the note that they met their time limit. */
+export function clearMetLimit(run: Run, { kind }: Event): Run {
+  const isResult = kind === "rehearsed" || kind === "verified" || kind === "finalVerified";
+  if (!isResult || run.metLimitMs === undefined) return run;
+  const { metLimitMs: _settled, ...rest } = run;
+  return markStatusStale(rest);
 }
 
 /** Without a test command, the run continues with CI alone or fails. */

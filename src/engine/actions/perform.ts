@@ -127,7 +127,9 @@ export function openPerformer(ports: Ports, agents: Agents, spending: Spending, 
     let github: Repository | undefined;
     if (actions[action.kind].flush) await ports.journal.flush();
     const tested = () => spending.charge(loaded, { kind: "tested", at: now() });
-    const sandboxUntil = (end: AbortSignal) => sandboxOf(run, tested, end);
+    const metLimit = (limitMs: number) =>
+      spending.charge(loaded, { kind: "timeLimitMet", at: now(), limitMs });
+    const sandboxUntil = (end: AbortSignal) => sandboxOf(run, tested, end, metLimit);
     const context = {
       ...shared,
       run,

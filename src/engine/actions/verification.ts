@@ -62,7 +62,10 @@ export async function testBase(
   };
   const means = setupMeansOf(action, context);
   const watch = watchBaseTests(context);
-  const searched = await findVerifiers(project, settings, sandbox.trials, watch, means).finally(
+  const metLimit = (limitMs: number) =>
+    context.spending.charge(context.loaded, { kind: "timeLimitMet", at: now(), limitMs });
+  const progress = { ...watch, metLimit };
+  const searched = await findVerifiers(project, settings, sandbox.trials, progress, means).finally(
     () => watch?.end(),
   );
   const hasCi = mayUseCiAlone(run.started);

@@ -39,6 +39,7 @@ interface JobUse {
   readonly owner: number | null;
   readonly scope: TestScope;
   readonly tested: () => void;
+  readonly metLimit: (limitMs: number) => void;
 }
 
 /** The job of the test command on some tree, and the same on its base. */
@@ -63,13 +64,19 @@ export interface ActionSandbox extends RunSandbox {
 }
 
 /**
- * @returns the sandbox of a run; `tested` is called for each run of its whole test suite. Its jobs
- * throw Aborted once `signal` is aborted.
+ * @returns the sandbox of a run; `tested` is called for each run of its whole test suite, and
+ * `metLimit` before tests that met their time limit are run again. Its jobs throw Aborted once
+ * `signal` is aborted.
  */
 export function openRunSandboxes(
   sandbox: Sandbox | null,
   projectOf?: (run: Run, tree: Tree) => Promise<SandboxProject>,
-): (run: Run, tested: () => void, signal?: AbortSignal) => ActionSandbox {
+): (
+  run: Run,
+  tested: () => void,
+  signal?: AbortSignal,
+  metLimit?: JobUse["metLimit"],
+) => ActionSandbox {
   const outcomes = openJobOutcomes();
 
   /** What the base needed when it was last timed again, by repository and command. */
@@ -121,8 +128,10 @@ export function openRunSandboxes(
       // The time that a retry got is given from the start, or each job would meet the limit first.
       const neededMs = Math.ceil(slowerMax * (baseMs.get(key) ?? 0));
       const limitMs = Math.min(Math.max(usualMs, neededMs), slowMachineFactor * usualMs);
+      const outcome = await runJob(box, { ...first, limitMs });
+      if (outcome.kind === "limit" && outcome.which === "wall") use.metLimit(limitMs);
       return withoutMachineFaults({
-        outcome: await runJob(box, { ...first, limitMs }),
+        outcome,
         limitMs: usualMs,
         byExitCode,
         again: isBase ? null : again,
@@ -131,9 +140,9 @@ export function openRunSandboxes(
     });
   }
 
-  return (run, tested, signal) => {
+  return (run, tested, signal, metLimit = () => {}) => {
     const owner = run.started.repository?.id ?? null;
-    const of = (scope: TestScope): JobUse => ({ owner, scope, tested });
+    const of = (scope: TestScope): JobUse => ({ owner, scope, tested, metLimit });
     const { test: command, setup } = commandsOf(run);
     const { limits } = run.started.config;
     const test = run.findings?.test;

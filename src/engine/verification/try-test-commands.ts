@@ -102,6 +102,8 @@ export const causeWithoutNotes = (failure: Exclude<Inspection, { kind: "found" }
 export interface InspectionProgress {
   prepared?(prepared: PreparedNotes): void;
   trying?(test: TestCommand, project: SandboxProject): void;
+  /** The command met this time limit, and is tried again with a longer one. */
+  metLimit?(limitMs: number): void;
   tried?(trial: Trial): void;
 }
 
@@ -245,6 +247,7 @@ async function tryCandidate(test: TestCommand, search: Search): Promise<Trial | 
   if ("kind" in trial || settings.limits.testSeconds === undefined) return trial;
   const isFinal = test.command === settings.test || settings.isChildRun || test.isSlow || test.part;
   if (isFinal || !isCutShort(trial.outcome)) return trial;
+  search.progress.metLimit?.(jobOf(test, search).limitMs);
   return tryCommand({ ...test, isSlow: true }, search);
 }
 

@@ -243,6 +243,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     provers: fc.constantFrom(undefined, ["prover: Coq"]),
   }),
   record("tested", { at }),
+  record("timeLimitMet", { at, limitMs: fc.constant(120_000) }),
   record("called", {
     at,
     unit: fc.option(place),

@@ -27,7 +27,7 @@ import { budgetText } from "../budget.ts";
 import { headlineOf } from "../headline.ts";
 import { flat } from "../markdown.ts";
 import { dollars, electedText, many, scoreText } from "../numbers.ts";
-import { replacedModelsText } from "../run-conditions.ts";
+import { replacedModelsText, timeLimitText } from "../run-conditions.ts";
 import { sampleNames } from "../waits.ts";
 
 const lineMax = 300;
@@ -162,7 +162,13 @@ function messageOf(event: Exclude<Event, RemarkEvent>, run: Run): string | null 
 
 function circumstanceLine(
   event: EventOf<
-    "resultProposed" | "issueEdited" | "upgraded" | "modelsReplaced" | "resumed" | "callWaited"
+    | "resultProposed"
+    | "issueEdited"
+    | "upgraded"
+    | "modelsReplaced"
+    | "resumed"
+    | "callWaited"
+    | "timeLimitMet"
   >,
   run: Run,
 ): string | null {
@@ -175,6 +181,8 @@ function circumstanceLine(
       return "Quorum was updated: merged units stay, and a new brief covers what is left";
     case "callWaited":
       return `note: model calls have had to wait for ${callWaits[event.cause]}`;
+    case "timeLimitMet":
+      return `note: ${timeLimitText(event.limitMs)}`;
     case "modelsReplaced":
       return replacedModelsText(run, (name) => name);
     case "resumed":
