@@ -11,7 +11,12 @@ import type {
   SandboxOutcome,
   SandboxProject,
 } from "../../core/verify/sandbox-port.ts";
-import { commandLimitMs, slowMachineFactor, suiteLimitMs } from "../../core/verify/time-limits.ts";
+import {
+  commandLimitMs,
+  slowerMax,
+  slowMachineFactor,
+  suiteLimitMs,
+} from "../../core/verify/time-limits.ts";
 import { Aborted } from "../loop/loaded-run.ts";
 import { manifestsFor, type Trees } from "../tree/trees.ts";
 import { openJobOutcomes, processKey } from "./job-outcomes.ts";
@@ -33,6 +38,7 @@ interface JobUse {
   readonly owner: number | null;
   readonly scope: TestScope;
   readonly tested: () => void;
+  readonly metLimit: (limitMs: number) => void;
 }
 
 /** The job of the test command on some tree, and the same on its base. */
@@ -57,17 +63,26 @@ export interface ActionSandbox extends RunSandbox {
 }
 
 /**
- * @returns the sandbox of a run; `tested` is called for each run of its whole test suite. Its jobs
- * throw Aborted once `signal` is aborted.
+ * @returns the sandbox of a run; `tested` is called for each run of its whole test suite, and
+ * `metLimit` before tests that met their time limit are run again. Its jobs throw Aborted once
+ * `signal` is aborted.
  */
 export function openRunSandboxes(
   sandbox: Sandbox | null,
   projectOf?: (run: Run, tree: Tree) => Promise<SandboxProject>,
-): (run: Run, tested: () => void, signal?: AbortSignal) => ActionSandbox {
+): (
+  run: Run,
+  tested: () => void,
+  signal?: AbortSignal,
+  metLimit?: JobUse["metLimit"],
+) => ActionSandbox {
   const outcomes = openJobOutcomes();
 
-  /** Repositories whose base needed more than its time on this machine. */
-  const slow = new Set<JobUse["owner"]>();
+  /** What the base needed when it was last timed again, by repository and command. */
+  const baseMs = new Map<string, number>();
+
+  /** Counts those runs from 1. Jobs that began side by side share the next one. */
+  let nextTiming = 1;
 
   /** Repositories whose outcomes were forgotten, so that none from the cache folder will do. */
   const doubted = new Set<JobUse["owner"]>();
@@ -99,17 +114,23 @@ export function openRunSandboxes(
   function runFairly(suite: Suite, time: number, use: JobUse): Promise<SandboxOutcome> {
     const { job, base, byExitCode, limitMs: usualMs } = suite;
     return runOnce(job, time, use, async (box, first) => {
+      const [key, timing] = [`${use.owner} ${job.command}`, nextTiming];
       const again = (limitMs: number) => runJob(box, { ...job, limitMs, isExclusive: true });
       const baseAgain = async (limitMs: number) => {
-        const outcome = await runJob(box, { ...base, limitMs, isExclusive: true });
-        if (outcome.kind === "finished" && outcome.ms > usualMs) slow.add(use.owner);
-        else slow.delete(use.owner);
+        const alone = { ...base, limitMs, isExclusive: true };
+        const outcome = await runOnce(alone, timing, { ...use, scope: "part" });
+        nextTiming = Math.max(nextTiming, timing + 1);
+        baseMs.set(key, outcome.kind === "finished" ? outcome.ms : 0);
         return outcome;
       };
       const isBase = processKey(job) === processKey(base);
-      const limitMs = (slow.has(use.owner) ? slowMachineFactor : 1) * usualMs;
+      // The time that a retry got is given from the start, or each job would meet the limit first.
+      const neededMs = Math.ceil(slowerMax * (baseMs.get(key) ?? 0));
+      const limitMs = Math.min(Math.max(usualMs, neededMs), slowMachineFactor * usualMs);
+      const outcome = await runJob(box, { ...first, limitMs });
+      if (outcome.kind === "limit" && outcome.which === "wall") use.metLimit(limitMs);
       return withoutMachineFaults({
-        outcome: await runJob(box, { ...first, limitMs }),
+        outcome,
         limitMs: usualMs,
         byExitCode,
         again: isBase ? null : again,
@@ -118,9 +139,9 @@ export function openRunSandboxes(
     });
   }
 
-  return (run, tested, signal) => {
+  return (run, tested, signal, metLimit = () => {}) => {
     const owner = run.started.repository?.id ?? null;
-    const of = (scope: TestScope): JobUse => ({ owner, scope, tested });
+    const of = (scope: TestScope): JobUse => ({ owner, scope, tested, metLimit });
     const { test: command, setup } = commandsOf(run);
     const { limits } = run.started.config;
     const test = run.findings?.test;
@@ -134,7 +155,7 @@ export function openRunSandboxes(
       ...(projectOf && { project: await projectOf(run, tree) }),
     });
     return {
-      async tests(tree, time, scope = "change", base) {
+      async tests(tree, time, scope = "change", base, stop) {
         if (command === null) throw noSandboxError();
         const jobOn = async (one: Tree) => ({
           ...(await shared(
@@ -145,15 +166,13 @@ export function openRunSandboxes(
           // If the suite is too long, no run of the whole follows to show a broken build.
           ...(scope === "part" && !test?.part && { buildsOnDemand: true }),
           ...(isAlone(scope) && { isExclusive: true }),
+          ...(stop && { signal: signal ? AbortSignal.any([signal, stop]) : stop }),
         });
         const [job, byExitCode] = [await jobOn(tree), test?.byExitCode ?? false];
-        const outcome = await (base
-          ? runFairly(
-              { job, base: await jobOn(base), byExitCode, limitMs: testMs },
-              time,
-              of(scope),
-            )
-          : runOnce(job, time, of(scope)));
+        const suite = base && { job, base: await jobOn(base), byExitCode, limitMs: testMs };
+        const use = of(scope);
+        const outcome = await (suite ? runFairly(suite, time, use) : runOnce(job, time, use));
+        if (suite && scope === "change" && time === 1) await outcomes.passOn(job, suite.base);
         return byExitCode ? { ...outcome, byExitCode } : outcome;
       },
       async command({ isUnbuilt, ...job }, time, isPatient) {

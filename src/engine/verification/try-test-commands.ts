@@ -102,6 +102,8 @@ export const causeWithoutNotes = (failure: Exclude<Inspection, { kind: "found" }
 export interface InspectionProgress {
   prepared?(prepared: PreparedNotes): void;
   trying?(test: TestCommand, project: SandboxProject): void;
+  /** The command met this time limit, and is tried again with a longer one. */
+  metLimit?(limitMs: number): void;
   tried?(trial: Trial): void;
 }
 
@@ -245,6 +247,7 @@ async function tryCandidate(test: TestCommand, search: Search): Promise<Trial | 
   if ("kind" in trial || settings.limits.testSeconds === undefined) return trial;
   const isFinal = test.command === settings.test || settings.isChildRun || test.isSlow || test.part;
   if (isFinal || !isCutShort(trial.outcome)) return trial;
+  search.progress.metLimit?.(jobOf(test, search).limitMs);
   return tryCommand({ ...test, isSlow: true }, search);
 }
 
@@ -518,8 +521,11 @@ function explainUnusable(weaker: Trial | null, searched: RedBase): Inspection {
 }
 
 function withTime(trial: Trial, search: Search): Trial {
-  if (search.settings.isChildRun) return trial;
-  const time = { baseMs: Math.ceil(trial.outcome.ms), limitMs: jobOf(trial.test, search).limitMs };
+  const inherited = search.settings.isChildRun ? trial.test.time?.baseMs : 0;
+  if (inherited === undefined) return trial;
+  // Each issue of a backlog adds tests, so the time that its parent measured may be too short.
+  const baseMs = Math.max(inherited, Math.ceil(trial.outcome.ms));
+  const time = { baseMs, limitMs: jobOf(trial.test, search).limitMs };
   return { ...trial, test: { ...trial.test, time } };
 }
 
