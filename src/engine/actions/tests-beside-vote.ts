@@ -52,8 +52,8 @@ function inBackground(
     withLock("", () => (mayStart() && !isExclusive ? start() : Promise.reject(new Aborted())));
   return {
     ...sandbox,
-    tests: (tree, time, scope, base) =>
-      inTurn(() => sandbox.tests(tree, time, scope, base), scope && isAlone(scope)),
+    tests: (tree, time, scope, ...rest) =>
+      inTurn(() => sandbox.tests(tree, time, scope, ...rest), scope && isAlone(scope)),
     step: (...job) => inTurn(() => sandbox.step(...job)),
   };
 }
