@@ -245,7 +245,7 @@ export async function runCommand(
 
 /** The sandbox knows what the tests' build rewrites, but nothing about another build. */
 const buildCall = /\b(?:p?npm|yarn|bun|make) (?:run )?build\b/u;
-const buildAdvice = "Restore with `git checkout` what the build rewrote regardless of your edits.";
+const buildAdvice = "Keep what follows from your edits. Restore other files with `git checkout`.";
 
 function endingOf(outcome: EndedOutcome, seconds: number) {
   if (outcome.kind === "finished") return outcome.code === 0 ? "" : `Exit code ${outcome.code}.`;

@@ -34,6 +34,6 @@ describe.skipIf(!isolates)("an agent's shell", () => {
 
   it("points out that the agent's own build has rewritten a committed file", async () => {
     const { text } = await runInShell(`make() { echo >> ${source}; }; make build`);
-    expect(text).toContain("what the build rewrote");
+    expect(text).toContain("Keep what follows from your edits");
   });
 });
