@@ -220,7 +220,12 @@ async function judgeUnit(
   if (judged.verdict === "inconclusive") sandbox.forget();
   const planned = run.plan.units[unit];
   if (judged.verdict === "passed" && planned && phase.won?.generation && !manual) {
-    const stale = await explainStale({ run, tree: base, sandbox }, planned, tree);
+    const stale = await explainStale(
+      { run, tree: base, sandbox },
+      planned,
+      tree,
+      phase.won.generation,
+    );
     if (stale !== null) return testVerdict("failed", stale, judged.tests);
   }
   return await withContracts(judged);

@@ -27,6 +27,8 @@ export interface Workplace {
   readonly earlier?: readonly EarlierIssue[];
   /** For an examiner: the code before those issues, if there was any, and their limitations. */
   readonly backlog?: { readonly base: Tree | null; readonly limits: readonly string[] };
+  /** For an author of code: the generators that its tries run, which its answers can replace. */
+  readonly generators?: { commands: readonly string[] };
   /** Those that the issue shows. */
   readonly images?: readonly Image[];
   /** Null where nothing may be run. */

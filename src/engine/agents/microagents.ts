@@ -19,6 +19,7 @@ import { affectedTests } from "../../core/verify/affected-tests.ts";
 import { needsQuestion, parseNeeds } from "../../features/backlog/engine/needs.ts";
 import type { Checker } from "../../features/check/engine/context.ts";
 import { refuseMistypedContracts } from "../../features/contracts/engine.ts";
+import { inheritGenerators, withNamedGenerators } from "../../features/generated-files/engine.ts";
 import { flagManual } from "../../features/manual-commits/engine.ts";
 import { readerTaskFor } from "../../features/messages/engine/reader.ts";
 import { starterAssignment } from "../../features/new-project/engine.ts";
@@ -108,14 +109,19 @@ export function openAgents(
       };
       const tokens = conversationTokens(started.config, place.windowTokens ?? null);
       return inShrinkingRoom(tokens, call, async (room, measured) => {
-        const context = { ...place, index, unit, syntax, read, room };
+        const generators = inheritGenerators(task, place.run, index);
+        const context = { ...place, index, unit, syntax, read, room, ...generators };
         const own = index !== null && unit ? { ...context, index, unit } : null;
         const refused = own && task.role === "code" ? await refuseMistypedContracts(own) : null;
         if (refused) return refused;
         const shown = (await isWithoutBrief(action, place)) ? await withoutBrief(context) : null;
         const usual = await assignmentFor(task, context, own, shown);
         if (usual === null) return { kind: "script", text: "" };
-        const assignment = withEnvironmentComplaint(own ? withRemarks(usual, own) : usual, context);
+        const remarked = own ? withRemarks(usual, own) : usual;
+        const assignment = withNamedGenerators(
+          withEnvironmentComplaint(remarked, context),
+          context,
+        );
         const given = await converse(assignment, shown ?? context, terms, measured);
         const answer = own ? await tryPostponed(given, assignment, own) : given;
         return assignment.finish?.(answer) ?? answer;

@@ -313,7 +313,9 @@ async function styleEdits(
   const tools = onlyFormats ? formattersOf(style) : style;
   if (!sandbox || tools.length === 0) return { patch: written, complaints: [] };
   const made = regeneratedIn(written.generation);
-  const own = written.edits.filter(({ path }) => !made.includes(path));
+  const { own = [], generated = [] } = Object.groupBy(written.edits, ({ path }) =>
+    made.includes(path) ? "generated" : "own",
+  );
   const paths = own.map(({ path }) => path);
   // A linter that resolves names would miss those of the answer's other half.
   const beside = withoutGenerated(context.beside ?? [], made);
@@ -334,7 +336,7 @@ async function styleEdits(
   const quick = await styled(true);
   const needsBuild = quick.complaints.length > 0 && Boolean(run.findings?.test.build);
   const { edits, ...found } = needsBuild ? await styled(false) : quick;
-  const all = [...own, ...edits];
+  const all = [...own, ...edits, ...generated];
   const patch =
     edits.length === 0
       ? written

@@ -1,5 +1,5 @@
-// What an agent must know before it starts: protected files, formatters, failing tests, and
-// missing packages.
+// What an agent must know before it starts: protected files, formatters, generators, failing tests,
+// and missing packages.
 import { issueText } from "../../core/brief/issue.ts";
 import { takeFitting } from "../../core/context/view.ts";
 import { memoizeWeakly } from "../../core/kernel.ts";
@@ -44,6 +44,9 @@ export function protectedSection(all: readonly string[]): Section {
     paths && `${prompts("protectedPaths", { paths })} ${prompts("doWithout")}`,
   ];
 }
+
+/** For a correction of somebody else's change, whose generators Quorum does not run again. */
+export const generatedSection: Section = ["generated files", prompts("generate")];
 
 const manifestsIn = selectPaths((path) => manifestFormatOf(path) !== undefined);
 
@@ -95,6 +98,13 @@ function styleText({ run, tree, sandbox }: Workplace): string {
   return commands[0] ? prompts("style", { commands: commands.join(", ") }) : prompts("noStyle");
 }
 
+function generatorsText({ sandbox, generators }: Workplace): string {
+  if (sandbox === null || !generators) return "";
+  const commands = generators.commands.map((one) => `\`${one}\``).join(", ");
+  const known = commands && prompts("knownGenerators", { commands });
+  return `${prompts("generate")} ${prompts("nameGenerator")} ${known}`.trim();
+}
+
 const optionalPackagesIn = memoizeWeakly((tree: Tree) =>
   supportedLanguages.flatMap(({ testing: { optionalPackages } }) => {
     const names = [...new Set(optionalPackages?.namesIn(tree))].slice(0, packagesMax);
@@ -124,6 +134,7 @@ export async function conditionSections(
   return [
     ["protected files", draft ? writingRules(place, draft) : ""],
     ["formatting", draft ? styleText(place) : ""],
+    ["generated files", generatorsText(place)],
     ["tests that fail already", failingTestsText(place)],
     ["missing packages", await missingText(place)],
   ];

@@ -36,6 +36,18 @@ style: >-
 noStyle: >-
   Quorum has no formatter or linter to run here.
 
+generate: >-
+  If the repository generates committed files, such as documents, from what you change, find its
+  command for that and run it after your last edit. Never leave that to a maintainer.
+
+nameGenerator: >-
+  Name it in your answer before any edits, with the build that it needs but without tests:
+  `generate: npm run build && npm run docs`. Quorum runs it again after each answer, and leaves out
+  files that your change does not affect.
+
+knownGenerators: >-
+  Unless you name others, it runs these, so you need not: {{commands}}.
+
 missing: >-
   These optional packages are not installed, and you cannot install them: {{names}}. Code that needs
   one does not run here, and its tests are skipped.

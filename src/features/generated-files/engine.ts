@@ -2,27 +2,31 @@
 import { pathsOf, type Unit } from "../../core/brief/brief.ts";
 import { isMinified } from "../../core/context/code-index.ts";
 import { isVendored } from "../../core/context/vendored-files.ts";
-import type { Patch, SpoiledAnswer } from "../../core/election/election.ts";
+import type { Patch, SpoiledAnswer, Task } from "../../core/election/election.ts";
 import { no, ok, type Result } from "../../core/kernel.ts";
 import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { diffOf } from "../../core/patch/diff.ts";
 import { editCharsMax, type Edit } from "../../core/patch/edit.ts";
 import type { Generation } from "../../core/patch/generated-files.ts";
+import { editStart } from "../../core/prompts/limitations.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
 import { isRepositoryCommand, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import type { Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
+import { activeRevisionOf } from "../../core/run/unit/revision.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isSameEntry, type Change, type Tree } from "../../core/tree.ts";
 import { shortList } from "../../core/verify/compare-reports.ts";
 import type { Workplace } from "../../engine/agents/agents.ts";
-import type { UnitContext } from "../../engine/agents/assignment.ts";
+import type { AgentAssignment, UnitContext } from "../../engine/agents/assignment.ts";
+import { readNames } from "../../engine/agents/outdated-tests.ts";
 import { requireRan, type RunSandbox } from "../../engine/verification/sandbox.ts";
 import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
 import {
   findStaleGenerated,
+  generatorsIn,
   probeGenerator,
   regenerate,
   regeneratedIn,
@@ -37,14 +41,20 @@ function generatorContextOf(
   unit: Unit,
   base: Tree,
   sandbox: RunSandbox,
+  named: readonly string[] = [],
 ): GeneratorContext {
   const { setup } = commandsOf(run);
   const generators: Generator[] = [];
   if (setup !== null)
-    generators.push({ command: setup, setup: null, isPlanned: false, isImprovised: false });
+    generators.push({ command: setup, setup: null, origin: "build", isImprovised: false });
   if (unit.generate) {
     const isImprovised = !isRepositoryCommand(unit.generate, base);
-    generators.push({ command: unit.generate, setup, isPlanned: true, isImprovised });
+    generators.push({ command: unit.generate, setup, origin: "brief", isImprovised });
+  }
+  for (const command of named) {
+    // No ballot has seen an author's command, so only one of the repository's own is run.
+    if (generators.every((one) => one.command !== command) && isRepositoryCommand(command, base))
+      generators.push({ command, setup, origin: "author", isImprovised: false });
   }
   const index = run.plan.units.findIndex(({ id }) => id === unit.id);
   return {
@@ -68,10 +78,10 @@ const refuse = (cause: string, more: string) =>
 
 /** The edits with what the unit's generators make of them; unchanged where it has none. */
 export async function regenerateEdits(
-  { run, unit, index, tree, sandbox }: UnitContext,
+  { run, unit, index, tree, sandbox, generators: named }: UnitContext,
   edits: readonly Edit[],
 ): Promise<Result<Pick<Patch, "edits" | "written" | "generation">, Refusal>> {
-  const given = sandbox && generatorContextOf(run, unit, tree, sandbox);
+  const given = sandbox && generatorContextOf(run, unit, tree, sandbox, named?.commands);
   if (!given?.generators.length) return ok({ edits });
   // Tests among the edits of code are what a generator made of an earlier version.
   const own = unit.onlyTests ? edits : edits.filter(({ path }) => !isTestPath(path, tree));
@@ -81,17 +91,17 @@ export async function regenerateEdits(
   // The brief's command binds no independent solver if it fails just so on the base.
   const isUnusable =
     !first.ok &&
-    first.error.isPlanned &&
+    first.error.origin === "brief" &&
     solvesWholeIssue(run, index) &&
     (await probeGenerator(given, first.error)).failure?.output === first.error.output;
-  const generators = given.generators.filter(({ isPlanned }) => !isPlanned);
+  const generators = given.generators.filter(({ origin }) => origin !== "brief");
   const result = isUnusable
     ? await regenerate({ ...given, generators }, written, hasFailedBefore)
     : first;
   if (!result.ok) {
-    const { command, isPlanned, output } = result.error;
+    const { command, origin, output } = result.error;
     // The try of the tests reports a build that fails.
-    if (!isPlanned) return ok({ edits: own, generation: nothingGenerated });
+    if (origin === "build") return ok({ edits: own, generation: nothingGenerated });
     return refuse(`the generator \`${command}\` fails`, ` with your edits:\n${output}`);
   }
   const { tree: after, undone, ...generation } = result.value;
@@ -148,7 +158,7 @@ export async function doubtGenerators(units: readonly Unit[], { run, tree, sandb
   const doubts: string[] = [];
   for (const unit of units.filter(({ generate }) => generate !== undefined)) {
     const given = sandbox && generatorContextOf(run, unit, tree, sandbox);
-    const planned = given?.generators.find(({ isPlanned }) => isPlanned);
+    const planned = given?.generators.find(({ origin }) => origin === "brief");
     const failure = given && planned && (await probeGenerator(given, planned)).failure;
     if (!failure) continue;
     doubts.push(
@@ -167,10 +177,54 @@ export async function explainStale(
   { run, tree: base, sandbox }: Workplace & { readonly sandbox: RunSandbox },
   unit: Unit,
   tree: Tree,
+  generation?: Generation,
 ): Promise<string | null> {
-  const given = generatorContextOf(run, unit, base, sandbox);
+  const given = generatorContextOf(run, unit, base, sandbox, generatorsIn(generation));
   const stale = await findStaleGenerated(given, tree);
   if (stale.length === 0) return null;
   const commands = given.generators.map(({ command }) => `\`${command}\``).join(" and ");
   return `generated files are out of date: running ${commands} changes ${shortList(stale)}`;
+}
+
+// An author finds the generators that its change needs, and names them in lines `generate:` of its
+// answer. Its tries run them, and so do those of whoever corrects the patch later.
+
+const commandsMax = 3;
+const generateLine = /^[-* ]{0,4}generate:(.*)\n?/gimu;
+
+/** An agent that writes code starts with the generators of the patches that it continues. */
+export function inheritGenerators(
+  task: Task,
+  run: Run,
+  index: number | null,
+): Pick<Workplace, "generators"> {
+  if (task.role !== "code" && task.role !== "examine") return {};
+  const elected = index === null ? null : activeRevisionOf(run, index)?.won;
+  const patches = [...(task.role === "examine" ? task.versions : []), elected];
+  const commands = new Set(patches.flatMap((one) => generatorsIn(one?.generation)));
+  return { generators: { commands: [...commands] } };
+}
+
+/** The lines of an answer replace all earlier ones, so that a wrong command can be withdrawn. */
+export function withNamedGenerators(
+  assignment: AgentAssignment,
+  { generators }: Workplace,
+): AgentAssignment {
+  if (!generators) return assignment;
+  const answered = { toolUses: 0 };
+  return {
+    ...assignment,
+    memory: { ...assignment.memory, generators, answered },
+    check(reply) {
+      const { names, rest } = readNames(reply.body, generateLine);
+      const commands = rest === reply.body ? generators.commands : names.slice(0, commandsMax);
+      const areNew = commands.join("\n") !== generators.commands.join("\n");
+      const toolUses = assignment.draft?.toolUses() ?? 0;
+      const hasNewEdits = toolUses > answered.toolUses || editStart.test(rest);
+      [generators.commands, answered.toolUses] = [commands, toolUses];
+      // Other generators need another try, even of the same edits.
+      const mode = areNew && !hasNewEdits ? "again" : reply.mode;
+      return assignment.check({ ...reply, body: rest, mode });
+    },
+  };
 }

@@ -24,8 +24,8 @@ export interface Generator {
   readonly command: string;
   /** What has to run before it. */
   readonly setup: string | null;
-  /** The brief names it for the unit. Otherwise it is the repository's setup and build. */
-  readonly isPlanned: boolean;
+  /** It is the repository's setup and build, or the brief or an author of the change names it. */
+  readonly origin: "build" | "brief" | "author";
   /** A model composed it, so what it writes outside the tests is judged like an agent's edits. */
   readonly isImprovised: boolean;
 }
@@ -52,6 +52,9 @@ export interface GeneratorContext {
 
 export const regeneratedIn = (generation: Generation | undefined): readonly Path[] =>
   generation?.regenerated.flatMap(({ paths }) => paths) ?? [];
+
+export const generatorsIn = (generation: Generation | undefined): readonly string[] =>
+  generation?.regenerated.map(({ command }) => command) ?? [];
 
 /** A generator may have rewritten a snapshot for the code. Tests that bring their own keep it. */
 export const combineEdits = (code: readonly Edit[], tests: readonly Edit[]): readonly Edit[] => [
@@ -111,9 +114,10 @@ function touchCommand(old: readonly Path[], fresh: readonly Path[]): string {
  * The tests need the repository's build anyway, so its files are copied from that one. Make and
  * the writers of marked files go by times and differences, which only a run of their own can set.
  */
-function stepOf({ command, isPlanned }: Generator, base: Tree, time = 1) {
+function stepOf({ command, origin }: Generator, base: Tree, time = 1) {
   const hasMake = [...base.keys()].some((path) => /(?:^|\/)(?:gnu)?makefile$/iu.test(path));
-  if (isPlanned || time > 1 || hasMake || markedFilesIn(base).length > 0) return { command };
+  if (origin !== "build" || time > 1 || hasMake || markedFilesIn(base).length > 0)
+    return { command };
   const copy = 'cp -RP --preserve=mode --remove-destination "$QUORUM_BUILT/." .';
   return {
     command: `if [ -n "$QUORUM_BUILT" ]; then ${copy}; else (${command}\n); fi`,
@@ -163,12 +167,14 @@ export async function probeGenerator(
 }
 
 /**
- * A planned command is kept even if it fails on the base, as it may need the change. A build that
- * fails there is left out.
+ * A planned command is kept even if it fails on the base, as it may need the change. Any other
+ * that fails there is left out.
  */
 async function probeAll(given: GeneratorContext): Promise<readonly GeneratorProbe[]> {
   const probes = await Promise.all(given.generators.map((one) => probeGenerator(given, one)));
-  return probes.filter(({ generator, failure }) => generator.isPlanned || failure === null);
+  return probes.filter(
+    ({ generator, failure }) => generator.origin === "brief" || failure === null,
+  );
 }
 
 const changedPaths = (before: Tree, after: Tree): readonly Path[] =>
@@ -192,7 +198,7 @@ export async function regenerate(
     isCommittedOutput(base, path) || isMarkedGenerated(written, path);
   const probes = (await probeAll(given)).filter(
     ({ generator, outputs }) =>
-      isThorough || generator.isPlanned || outputs.size > 0 || changed.some(isMarked),
+      isThorough || generator.origin !== "build" || outputs.size > 0 || changed.some(isMarked),
   );
   const outputs = changed.filter(
     (path) => isMarked(path) || probes.some((one) => one.outputs.has(path)),
@@ -200,7 +206,7 @@ export async function regenerate(
   const runWith = (own: readonly Path[]) => {
     const changes = own.map((path) => ({ path, entry: written.get(path) ?? null }));
     const inputs = own.filter((path) => !isMarked(path));
-    return runGenerators(given, probes, withChanges(base, changes), inputs);
+    return runGenerators(given, probes, withChanges(base, changes), { inputs, changed });
   };
   const sources = changed.filter((path) => !outputs.includes(path));
   const first = await runWith(sources);
@@ -251,13 +257,13 @@ export async function findStaleGenerated(
 ): Promise<readonly Path[]> {
   const probes = await probeAll(given);
   const inputs = changedPaths(given.base, tree).filter((path) => !isMarkedGenerated(tree, path));
-  const first = await runGenerators(given, probes, tree, inputs);
+  const first = await runGenerators(given, probes, tree, { inputs });
   if (!first.ok) return [];
   const suspects = [...first.value.writers.keys()].filter(
     (path) => !isTestPath(path, tree) && probes.every(({ drift }) => !drift.has(path)),
   );
   if (suspects.length === 0) return [];
-  const second = await runGenerators(given, probes, tree, inputs, 2);
+  const second = await runGenerators(given, probes, tree, { inputs, time: 2 });
   return suspects.filter(
     (path) => second.ok && isSameEntry(first.value.tree.get(path), second.value.tree.get(path)),
   );
@@ -271,12 +277,18 @@ interface GeneratorPass extends Pick<Generation, "stale" | "drifting"> {
   readonly writers: ReadonlyMap<Path, GeneratorProbe>;
 }
 
+interface PassTerms {
+  readonly inputs: readonly Path[];
+  /** All files that the author changed, also those that this pass is to write again. */
+  readonly changed?: readonly Path[];
+  readonly time?: number;
+}
+
 async function runGenerators(
   given: GeneratorContext,
   probes: readonly GeneratorProbe[],
   start: Tree,
-  inputs: readonly Path[],
-  time = 1,
+  { inputs, changed = [], time = 1 }: PassTerms,
 ): Promise<Result<GeneratorPass, GeneratorFailure>> {
   const [made, writers] = [new Map<Path, Entry | null>(), new Map<Path, GeneratorProbe>()];
   const [stale, drifting] = [new Set<string>(), new Set<Path>()];
@@ -299,14 +311,15 @@ async function runGenerators(
       const { path, entry } = change;
       made.set(path, entry);
       // A folder in the brief stands for its files only where the brief names the generator too.
-      const isPlanned = generator.isPlanned
-        ? ownsPath(given.planned, path)
-        : given.planned.includes(path);
+      const isPlanned =
+        generator.origin === "brief" ? ownsPath(given.planned, path) : given.planned.includes(path);
       if (!isPlanned && !tree.has(path) && isBuildOutput(path)) continue;
       const cause = causeOf(change, probe, given.base);
+      // An author who ran the generator and kept this file wants it, although it was out of date.
+      const isKept = cause === "both" && generator.origin === "author" && changed.includes(path);
       if (isProtectedPath(path) || given.isProtected(path, generator)) {
         if (cause === "change") stale.add(path);
-      } else if (cause === "change" || isPlanned) {
+      } else if (cause === "change" || isPlanned || isKept) {
         taken.push(change);
         writers.set(path, probe);
       } else if (cause === "both") drifting.add(path);

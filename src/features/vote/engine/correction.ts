@@ -13,7 +13,7 @@ import type { AgentAssignment } from "../../../engine/agents/assignment.ts";
 import type { CheckedAnswer } from "../../../engine/agents/conversation.ts";
 import { outdatedOffer, readOutdated } from "../../../engine/agents/outdated-tests.ts";
 import { failuresText, leavesIn } from "../../../engine/agents/test-runs-in-tries.ts";
-import { protectedSection } from "../../../engine/agents/working-conditions.ts";
+import { generatedSection, protectedSection } from "../../../engine/agents/working-conditions.ts";
 import { openDraft } from "../../../engine/agents/workspace.ts";
 import { treeDigest } from "../../../engine/tree/digest.ts";
 import { changesBetween } from "../../../engine/tree/merge.ts";
@@ -142,7 +142,11 @@ export function openCandidateTry(
     if (edits.length > 0) return refuse(problem);
     return mode === "as it is" ? { answer } : { ...refuse(problem), answer };
   }
-  const sections = [...question.asked.sections, protectedSection(draft.protectedPaths())];
+  const sections = [
+    ...question.asked.sections,
+    protectedSection(draft.protectedPaths()),
+    generatedSection,
+  ];
   const asked = { ...question.asked, sections };
   return {
     ...question,

@@ -27,7 +27,7 @@ export async function formatAndGenerate(
   if (!terms.setup) return { tree: styled, complaints };
   const building: GeneratorContext = {
     base: head.tree,
-    generators: [{ command: terms.setup, setup: null, isPlanned: false, isImprovised: false }],
+    generators: [{ command: terms.setup, setup: null, origin: "build", isImprovised: false }],
     planned: [],
     isProtected: () => false,
     execute: async ({ isBase: _base, time: _time, ...job }) =>
