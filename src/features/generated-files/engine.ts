@@ -198,9 +198,10 @@ export function inheritGenerators(
   run: Run,
   index: number | null,
 ): Pick<Workplace, "generators"> {
-  if (task.role !== "code" && task.role !== "examine") return {};
+  if (!["code", "examine", "vote"].includes(task.role)) return {};
   const elected = index === null ? null : activeRevisionOf(run, index)?.won;
-  const patches = [...(task.role === "examine" ? task.versions : []), elected];
+  const given = task.role === "vote" ? [task.patch] : task.role === "examine" ? task.versions : [];
+  const patches = [...given, elected];
   const commands = new Set(patches.flatMap((one) => generatorsIn(one?.generation)));
   return { generators: { commands: [...commands] } };
 }

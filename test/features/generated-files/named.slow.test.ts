@@ -19,6 +19,7 @@ import {
   passing,
   patchOf,
   swap,
+  votingOn,
 } from "../../engine/agents/workplace.ts";
 
 const sandboxed = await inSandbox();
@@ -99,7 +100,8 @@ describe.skipIf(!isolates)(`a generator that an author names${needsBubblewrap}`,
     const examined = await ask(place, examining(patch), ...replies);
     const repairing = { ...examining(), purpose: "repair" } as const;
     const repaired = await ask(afterFailure(place, patch), repairing, ...replies);
-    for (const { answer } of [examined, repaired]) {
+    const voted = await ask(place, votingOn(patch), ...replies);
+    for (const { answer } of [examined, voted, repaired]) {
       expect(read(place, answer).text(page)).toBe(`${banner}\nquotes\nspaces\n`);
       expect(answer).toMatchObject({ flags: [] });
     }
