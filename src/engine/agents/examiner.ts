@@ -142,8 +142,8 @@ export function aboutVersions(examining: Hearing & Pick<Examining, "task">): rea
   const about = task.versions.flatMap((version, i): Section[] => {
     const { suite, flags, flagged = [], docs } = version;
     const lines = [
-      // A voter gets the limitations as leads.
-      accountText(isVote(task) ? { ...version, limitations: [] } : version),
+      // A voter gets the limitations as leads, and the decisions in place of choices.
+      accountText(isVote(task) ? { ...version, choices: [], limitations: [] } : version),
       suite && `tests: ${testFilesText(version)}`,
       flags.length > 0 && `red flags that a person would have to approve: ${flags.join(", ")}`,
       ...flagged.flatMap(({ id, path, text }) =>
