@@ -1,11 +1,10 @@
 // Settings under `vote` that ask every panel in full, as stored runs of earlier versions do.
 import { defaultConfig, type Config } from "../src/core/config/settings.ts";
 
-const { solvesLargeOnce: _, ...usual } = defaultConfig.vote;
-
 export const fullVote: Config["vote"] = {
-  ...usual,
+  ...defaultConfig.vote,
   unanimous: 3,
+  solveLargeOnce: false,
   lead: 5,
   votesMax: 9,
   samplesMax: 12,

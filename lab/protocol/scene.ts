@@ -110,7 +110,7 @@ function answerTo({ task, unit, attempt }: ActionOf<"sample">, ballot: string): 
   return { kind: "code", ...patch };
 }
 
-/** @param ballot what a voter says: `forA` approves, `forB` corrects a fault, or it is `spoiled`. */
+/** @param ballot what a voter says: `forA` approves, `forB` corrects, or it is `spoiled`. */
 export const agentsSaying = (ballot: string): Agents => ({
   models: ["trail"],
   sample: async (action) => answerTo(action, ballot),

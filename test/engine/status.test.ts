@@ -38,18 +38,19 @@ function slowRun(isShortOfWrites = () => false) {
 it("shows each step, and the calls of unfinished samples, within three minutes", async () => {
   const { one, written, shownCalls } = slowRun();
   await one.play(minute);
-  for (let step = 0; step < 9; step += 1) {
+  for (let step = 0; step < 12; step += 1) {
     const { calls } = one.run().spend;
     await one.play(3 * minute);
     expect(shownCalls()).toBeGreaterThanOrEqual(calls);
   }
-  expect(written.length).toBeLessThan(18);
+  expect(written.length).toBeLessThan(21);
   expect([...new Set(written.map((body) => body.split("\n\n")[2]))]).toMatchInlineSnapshot(`
     [
       "Running the tests on the base branch.",
       "2 agents are writing independent solutions.",
       "An agent is examining 1 solution.",
-      "2 agents are voting on the change, in round 1.",
+      "An agent is searching the change for faults, in vote 1.",
+      "An agent is searching the change for faults, in vote 2.",
       "The change is being tested.",
       "Pull request #&#8203;100 passed the gate and is ready to merge.",
     ]

@@ -144,8 +144,9 @@ function body(
       );
     case "vote":
       return flawed && task.n === 0 && unit?.id === "u1"
-        ? `${claim("fault", labelOf(wish))}${replacing(path, now.replace(epsilon, "value"), note + now)}
-@@ ${tests} append\n${fenced(note + kept)}`
+        ? claim("fault", labelOf(wish)) +
+            replacing(path, now.replace(epsilon, "value"), note + now) +
+            `\n@@ ${tests} append\n${fenced(note + kept)}`
         : `approve\n${claim("remote", `round(1e22) // ${wish}`)}`;
   }
 }

@@ -125,6 +125,8 @@ const vote = z
   .strictObject({
     /** Usable solutions for the examiner. With short prompts, they must behave alike. */
     unanimous: optional(1, 50),
+    /** Whether a unit that is no small fix gets only one. Runs of earlier releases lack it. */
+    solveLargeOnce: z.boolean().optional(),
     /** By how many approvals a patch must be ahead since its last ordinary fault. */
     lead: optional(1, 100),
     /** Bounds the votes on one patch, and the usable solutions. */
@@ -155,10 +157,16 @@ const vote = z
   })
   .transform((given) => withCaps({ ...given, ...marginsOf(given), ...solversOf(given) }));
 
-/** A large unit gets one solver, unless a setting says how many or which solutions are wanted. */
-const solversOf = (given: Partial<Record<"unanimous" | "strataMin", number | undefined>>) => ({
-  strataMin: given.strataMin ?? Math.min(2, given.unanimous ?? 2),
-  ...((given.unanimous ?? given.strataMin) === undefined && { solvesLargeOnce: true as const }),
+interface Solvers {
+  readonly unanimous?: number | undefined;
+  readonly strataMin?: number | undefined;
+  readonly solveLargeOnce?: boolean | undefined;
+}
+
+/** A setting that says how many or which solutions are wanted holds for large units too. */
+const solversOf = ({ unanimous, strataMin, solveLargeOnce }: Solvers) => ({
+  strataMin: strataMin ?? Math.min(2, unanimous ?? 2),
+  solveLargeOnce: solveLargeOnce ?? (unanimous ?? strataMin) === undefined,
 });
 
 /** 2–0 and 3–1 decide. An unset margin yields to a written one. */

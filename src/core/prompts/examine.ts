@@ -42,25 +42,24 @@ export const angleOf = ({ n }: TaskOf<"vote">): string =>
   n % 2 === 0 ? prompts("angleIssue") : prompts("angleCallers");
 
 function taskOf({ purpose, versions }: Review, canProbe: boolean): readonly string[] {
-  const search = `${prompts("search")} ${prompts(canProbe ? "searchByProbes" : "searchByReading")}`;
-  const [terms, correct] = [prompts("terms"), prompts("correct")];
-  const restrained = `${correct} ${prompts("restraint")}`;
-  switch (purpose) {
-    case "compare": {
-      const role = prompts(versions.length > 1 ? "compare" : "examine");
-      return [role, search, terms, `${correct} ${prompts("tidy")}`, examinationTexts.decisions];
-    }
-    case "vote":
-      return [prompts("vote"), search, terms, restrained];
-    case "voteOnCorrection":
-      return [
-        prompts(purpose, { settle: canProbe ? "with a probe" : "by reading" }),
-        terms,
-        restrained,
-      ];
-    default:
-      return [prompts(purpose)];
-  }
+  const means = canProbe ? prompts("searchByProbes") : prompts("searchByReading");
+  const [search, terms] = [`${prompts("search")} ${means}`, examinationTexts.terms];
+  const restrained = `${prompts("correct")} ${prompts("restraint")}`;
+  const settle = canProbe ? "with a probe" : "by reading";
+  return {
+    compare: [
+      versions.length > 1 ? prompts("compare") : prompts("examine"),
+      search,
+      terms,
+      `${prompts("correct")} ${prompts("tidy")}`,
+      examinationTexts.decisions,
+    ],
+    vote: [prompts("vote"), search, terms, restrained],
+    voteOnCorrection: [prompts("voteOnCorrection", { settle }), terms, restrained],
+    repair: [prompts("repair")],
+    review: [prompts("review")],
+    revise: [prompts("revise")],
+  }[purpose];
 }
 
 /** @param harness null where nothing can be called. */

@@ -54,8 +54,10 @@ function stepOf(task: Task, count: number): string {
       if (purpose === "compare") return `${who} examining ${many(versions.length, "solution")}`;
       return `${who} ${corrections[purpose]}`;
     }
-    case "vote":
-      return `${who} ${task.isNarrow ? "checking a correction" : "searching the change for faults"}, in vote ${task.n + 1}`;
+    case "vote": {
+      const work = task.isNarrow ? "checking a correction" : "searching the change for faults";
+      return `${who} ${work}, in vote ${task.n + 1}`;
+    }
     default:
       return `${who} checking the whole program`;
   }

@@ -65,7 +65,7 @@ const shortIssueCharsMax = 1000;
 /** How many solvers start beside the brief, which will tell how large the work is. */
 function earlySolversOf({ started, rule }: Run): number {
   const isLong = issueText(started.issue).length > shortIssueCharsMax;
-  return started.config.vote.solvesLargeOnce && isLong ? 1 : rule.unanimous;
+  return started.config.vote.solveLargeOnce && isLong ? 1 : rule.unanimous;
 }
 
 /**
@@ -75,7 +75,7 @@ function earlySolversOf({ started, rule }: Run): number {
 export function isSolvedOnce(run: Run, { lines }: Unit): boolean {
   const { vote, shortPrompts } = run.started.config;
   const hasRival = writesEarlySolutions(run) && earlySolversOf(run) > 1;
-  return vote.solvesLargeOnce === true && !shortPrompts && lines > smallFixLinesMax && !hasRival;
+  return vote.solveLargeOnce && !shortPrompts && lines > smallFixLinesMax && !hasRival;
 }
 
 /** Whether early solution `n` is due. */

@@ -30,7 +30,7 @@ import { code, opened, planOf, sandboxed, spoiled, unit } from "../run/facts.ts"
 export interface World {
   /** By sample number, round and round. */
   readonly code: readonly string[];
-  /** What a voter or a corrector makes of the patch. The first examiner takes the first version as it is. */
+  /** What a voter or a corrector makes of the patch. The examiner takes the first version. */
   readonly repair?: string;
   /** What the first examination or correction reports besides. */
   readonly found?: Partial<Examination>;

@@ -173,7 +173,7 @@ describe.skipIf(!isolates)("a voter who changes nothing", () => {
   });
 });
 
-it("shows a voter how an earlier probe began, and only one call of a flag that is new", async () => {
+it("shows a voter how an earlier probe began, and only one call of a new flag", async () => {
   const changed = ["1", "2", "3"].map(
     (after) => ({ input: `run(${after})`, today: "''", after, kind: "asked", why: "" }) as const,
   );

@@ -89,7 +89,7 @@ it("counts a fault once that two voters found, and does not state it as present"
     { ...fault("A broken link comes first.", "f(1)"), isObjection: true },
     { ...fault("Broken links come first.", "f(2)"), isObjection: true, isRepeated: true },
   ] as const;
-  expect(notesOf(single({ faults }))).toMatch(/>1 fault corrected.*\s+- A voter had objected: “/u);
+  expect(notesOf(single({ faults }))).toMatch(/>1 fault corrected.*\s+- An agent had found: “/u);
 });
 
 it("folds the least doubtful decisions to stay brief, and loses none", () => {

@@ -26,7 +26,7 @@ export function electionRulesOf(run: Run, i: number): ElectionRules {
   // Work that was done in a hurry always gets a vote, however small it is.
   // So does a patch that was expected to be large, and has no second solution to agree with.
   const isHurried = run.spend.wasExaminerHurried ?? run.spend.wasSolverHurried ?? false;
-  const approvalsMin = Number(isHurried || isSolvedOnce(run, unit));
+  const approvalsMin = isHurried || isSolvedOnce(run, unit) ? 1 : 0;
   return {
     rule: isSolvedOnce(run, unit) ? { ...run.rule, unanimous: 1, strataMin: 1 } : run.rule,
     ...(hasTests ? testWriters(config) : { testAuthors: 0, withTests: false }),

@@ -1,4 +1,4 @@
-// The assignment of a voter in a check, who may change nothing: it approves, or objects with a call.
+// A voter in a check, who may change nothing: it approves, or objects with a call.
 import type { TaskOf } from "../../../core/election/election.ts";
 import { treeAfterEdits } from "../../../core/patch/apply.ts";
 import { readClaims } from "../../../core/prompts/examine.ts";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { defaultConfig } from "../../../../src/core/config/settings.ts";
 import type { Event } from "../../../../src/core/run/event.ts";
 import { play, type World } from "../../../core/election/world.ts";
-import { claim, decision, fault } from "../../../core/run/answers.ts";
+import { claim, decision, objects, fault } from "../../../core/run/answers.ts";
 import {
   briefed,
   journalOf,
@@ -32,7 +32,7 @@ function pageOf(world: World, arrived = Infinity) {
   return get(`${run.path}/u1-1`);
 }
 
-it("follows an election through an objection and its correction", async () => {
+it("follows an election through a voter's correction", async () => {
   const decisions = [decision("Zero stays.", { others: ["It throws."], isDisputed: true })];
   const world = { code: ["crash", "wrong"], repair: "new", found: { decisions } };
   expect((await pageOf(world, 2)).text).toMatch(
@@ -42,15 +42,21 @@ it("follows an election through an objection and its correction", async () => {
   expect(text).toMatch(
     /Elected 2–0 .* A lead of 2 .* A Version crash Taken .* B Version wrong Written/,
   );
-  expect(text).toMatch(/First examination Left as it is .* round 1 Changed .* Corrected fault/);
+  expect(text).toMatch(/First examination Left as it is .* Vote 1 Changed .* Corrected fault/);
   expect(text).toContain("Disputed decision: Zero stays. f(0) gives 0. b: It throws.");
-  expect(text).toMatch(/Vote 1 Objects No longer counts.* f\(0\) gives crash; expected new\./);
-  expect(text).toContain("Vote 1 of round 2 Approves Vote 2 of round 2 Approves Red flags");
+  expect(text).toContain("Vote 2 Approves Vote 3 Approves Red flags");
+});
+
+it("shows an objection that its voter could not correct, until another has", async () => {
+  const answer: World["answer"] = ({ role, n }) =>
+    role === "vote" && n === 0 ? objects("Odd.") : undefined;
+  const { text } = await pageOf({ code: ["crash"], repair: "new", answer });
+  expect(text).toMatch(/Vote 1 Objects No longer counts.* f\(0\) gives 0; expected 1\./);
 });
 
 it("does not call a patch elected that lost its vote", async () => {
   const { text } = await pageOf({ code: ["crash"] });
-  expect(text).toMatch(/did not win its vote \(0–\d\).* Dismissed objection: It gives crash/);
+  expect(text).toMatch(/has a known fault.* Fault, not corrected: It gives crash/);
   expect(text).not.toMatch(/Elected|No longer counts/);
 });
 
