@@ -194,7 +194,6 @@ export function nextVote(election: Election, poll: Poll, rules: VoteRules) {
   const { role, round = 0, n = 0 } = samplesOfVote(election).at(-1) ?? {};
   const isNarrow = !needsSearch(poll, rules);
   const isBrief =
-    isNarrow ||
     patch.lines <= smallFixLinesMax ||
     (rules.revises !== undefined && keepsApproval(rules.revises, patch));
   return {

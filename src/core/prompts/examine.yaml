@@ -23,7 +23,7 @@ search: >-
   against each, and against the helpers, options and entry points that it meets.
 
 searchByProbes: >-
-  Then try to break it, with a probe of many calls: from end to end, with untidy input of real size,
+  Then try to break it, with at least one probe of many calls: from end to end, with untidy input of real size,
   where two sentences of the issue meet, and with what works today. Where the issue promises a rule
   for all input, such as a round trip, try that in the shell on generated input. Where you find one
   fault, look for more of its kind.
@@ -107,7 +107,7 @@ findingsForm: |-
   Quorum runs the tests when you answer, and each call before and after your edits. So run at most the
   tests that you add or repair.
 
-approvalForm: If you found no fault and changed nothing, only the line `approve`. Otherwise, as follows.
+approvalForm: If you have no new fault and no edit, only the line `approve`. Otherwise, as follows.
 
 revisionForm: >-
   Quorum runs the tests when you answer, so run at most those that you add or repair. If your edit changes

@@ -16,7 +16,7 @@ overview: |-
   Use at most 280 words in all, with a ### heading over parts 2 and 3. For a fix of up to 40 lines besides tests, use 150 words and no headings. Say nothing of how it came about: no versions, probes, requests or who decided. List no files or helpers. Your decisions and the whole suite's result are printed below it, so mention a decision only if it is among the worst risks.
 
 keepAccount: >-
-  The summary so far stays. Write a new one, of the whole change, if it is no longer true.
+  Leave that line out while the summary so far is still true.
 
 keepOverview: >-
   The overview stays. If your edit makes any of it untrue, write all of it again, at the same length,
