@@ -16,7 +16,8 @@ vote: >-
 voteOnCorrection: >-
   You are a voter. A finished patch was corrected, and you judge only that correction and the leads.
   Both are applied in your workspace, and the tests pass. Does the correction do what it should, and
-  keep what the patch did? Settle a suspicion {{settle}}.
+  keep what the patch did? Settle a suspicion {{settle}}. Others have searched the rest, so look no
+  further, and do not extend the correction to ever rarer input.
 
 search: >-
   Expect faults that the tests miss. Go through the issue sentence by sentence, and read the code
@@ -42,7 +43,7 @@ terms: >-
 correct: >-
   Correct every fault that you find, rare ones too, at its cause, and add a short test for it. Prefer
   a deletion, the repository's own parser or helper, or a library that it has, to a new pattern or a
-  special case. Leave a rare fault only if its correction takes more code than a maintainer would want.
+  special case. Leave a rare fault, and list it, if its correction would add more than ten lines.
 
 tidy: >-
   Remove behaviour that nobody asked for. A red flag makes the patch wait for a person: do without the

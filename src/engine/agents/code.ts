@@ -2,7 +2,7 @@
 // types, tests and contracts.
 import { testExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import { isDocument } from "../../core/context/documents.ts";
-import type { Patch, TaskOf } from "../../core/election/election.ts";
+import type { Patch, Suite, TaskOf } from "../../core/election/election.ts";
 import { smallFixLinesMax } from "../../core/election/revision.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import { diffOf } from "../../core/patch/diff.ts";
@@ -58,7 +58,7 @@ import {
   tryTests,
 } from "./test-runs-in-tries.ts";
 import { testFilesFor } from "./tests-of-a-try.ts";
-import { startSuite, trySuite, untriedSuite } from "./tests.ts";
+import { startSuite, staysRed, trySuite, untriedSuite } from "./tests.ts";
 
 /** Jobs that a patch needs if it passes its try, and that can run beside it. */
 export type BesideTry = (patch: Patch) => Promise<void>;
@@ -109,6 +109,8 @@ interface TryTerms {
   /** Leaves out linters, tests and the type check if the author has run tests itself. */
   readonly mayPostpone?: boolean;
   readonly beside?: BesideTry;
+  /** The tests that the agent continues, if they have been tried. */
+  readonly known?: Suite | undefined;
 }
 
 /** The draft of a solver or an examiner, and the try of each answer that it hands in. */
@@ -116,7 +118,7 @@ export function openTries(
   context: UnitContext,
   start: readonly Edit[],
   withTests: boolean,
-  { mayPostpone = false, beside }: TryTerms = {},
+  { mayPostpone = false, beside, known }: TryTerms = {},
 ): ReturnType<typeof openPatching> & Pick<AgentAssignment, "finish"> {
   const { unit } = context;
   if (unit.onlyTests) {
@@ -134,6 +136,7 @@ export function openTries(
   async function attempt(own: Patch, added?: Patch, isPostponed = false) {
     const [patch, tests] = refactors && added ? [joinPatches(own, added)] : [own, added];
     const ownTests = isPostponed ? undefined : tests;
+    const isRed = tests !== undefined && staysRed(known, tests, context.tree);
     // Once a check has spoiled the answer, the later ones return it as it is.
     const checks: readonly LaterCheck[] = [
       tryContracts,
@@ -141,7 +144,7 @@ export function openTries(
       tryDuty,
       refuseFlaggedRefactoring,
       tryDocumentation,
-      (checked) => trySuite(checked, ownTests, context),
+      (checked) => trySuite(checked, ownTests, context, isRed ? known?.cases : null),
     ];
     // A refusal does not wait for these. If one fails, it does so again where it is read.
     beside?.(patch).catch(() => {});
@@ -149,7 +152,10 @@ export function openTries(
     let [checked]: [CheckedAnswer, unknown?] =
       isPostponed && tests
         ? [{ answer: { kind: "code", ...patch, suite: { ...untriedSuite(tests), ...postponed } } }]
-        : await allEnded([tryCode(patch, context, tests), startSuite(patch, tests, context)]);
+        : await allEnded([
+            tryCode(patch, context, tests),
+            startSuite(patch, tests, context, isRed),
+          ]);
     for (const check of checks) checked = await check(checked, context);
     return checked;
   }

@@ -143,9 +143,11 @@ async function openUnitTry(
   const { withTests, purpose } = review;
   const start = combineEdits(version.edits, version.suite?.edits ?? []);
   const outdated = version.suite?.outdated ?? version.outdated ?? [];
+  // A revision may start on a branch that has moved, where its tests may pass.
+  const known = isVote(review) ? version.suite : undefined;
   const named = { withTests, outdated, affects: version.suite?.affects ?? [] };
   const assignment = await withOutdatedTests(named, context, async (own) => {
-    const tries = openTries(own, start, withTests, { beside });
+    const tries = openTries(own, start, withTests, { beside, known });
     const check: AgentAssignment["check"] = async (reply) => {
       const read = readEdits(reply.body, tries.tree());
       if (!read.ok || read.value.length > 0) return tries.check(reply);

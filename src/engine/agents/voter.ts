@@ -192,7 +192,7 @@ export function factsAbout(
     ["its tests", showsTests ? clipText(diff, testsCharsMax) : testFilesText(patch)],
     ["existing tests that it calls outdated; only the issue can make them so", outdated.join("\n")],
     ["what the calls rely on", clipText(sharedSetupText([...working, ...failing]), 3000)],
-    ["calls that work today and now give something else", working.map(changedRowText).join("\n")],
+    ["calls whose result the patch changes", working.map(changedRowText).join("\n")],
     [
       "examples of calls that fail or do nothing today, and now give something else",
       failing.map(changedRowText).join("\n"),

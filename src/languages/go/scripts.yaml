@@ -7,4 +7,4 @@ instructions: |-
     show(func() any { return values(F("a")) })
   }
   show (one row: value or panic) and values (for several results) are predefined.
-  Use names that do not exist yet only inside show: then only that row fails to compile.
+  Use names that do not exist yet only inside show, not in a helper: then only that row fails.

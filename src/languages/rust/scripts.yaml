@@ -5,4 +5,4 @@ instructions: |-
   {{setupExample}}
   show() is predefined and prints one row: the Debug value or the panic.
   show(|| f(2, 1));
-  Use names that do not exist yet only inside show: then only that row fails to compile.
+  Use names that do not exist yet only inside show, not in a helper: then only that row fails.

@@ -13,6 +13,7 @@ import {
   script,
   setup,
   source,
+  suite,
   swap,
   testCase,
   together,
@@ -53,13 +54,23 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
   });
 
   it("is told if no test pins its correction", async () => {
-    const suite = tests("t", patchOf(append(testCase("rounds up", -1.7, -1))));
-    const tested = votingOn({ ...task.patch, suite });
+    const own = tests("t", patchOf(append(testCase("rounds up", -1.7, -1))));
+    const tested = votingOn({ ...task.patch, suite: own });
     const narrow = swap(`x === -2.5 ? -3 : ${ceil}`, ceil);
     const pinned = append(testCase("goes away from zero", -2.5, -3));
     const { told, answer } = await ask(place, tested, objecting(`${halves}\n${narrow}`), pinned);
     expect(told).toEqual([expect.stringContaining("Add a test")]);
     expect(answer).toMatchObject({ suite: { diff: expect.stringContaining("goes away") } });
+  });
+
+  it.each([
+    ["adds to them", append(testCase("keeps four", 4, 4)), true],
+    ["rewrites one", swap("round(5), 5", "round(4), 4", suite), false],
+  ])("has tests that failed today tried again only if it must: it %s", async (_, edit, red) => {
+    // This case passes today, so only a skipped try leaves it red.
+    const known = tests("t", { ...patchOf(append(testCase("same", 4, 4))), cases: ["same"] });
+    const { answer } = await ask(place, votingOn({ ...task.patch, suite: known }), edit, asItIs);
+    expect(answer).toMatchObject({ suite: { red } });
   });
 
   it("leaves its fault to the next voter if the correction never passes the tests", async () => {
