@@ -159,7 +159,7 @@ function isSmallAndAgreed(patch: Solution, versions: readonly Solution[]): boole
 /** What is known before the vote. A revision adds to what was found in its patch. */
 function findingsIn(patch: Solution, { revises }: VotingRules) {
   const { faults = [], remote = [] } = revises?.won?.examined ?? {};
-  return findingsAfter({ faults, remote, objections: [] }, patch);
+  return findingsAfter({ faults, remote, objections: [] }, patch, revises?.won?.examined);
 }
 
 function voteOn(

@@ -165,12 +165,16 @@ export const withoutClaims = <C extends Claim>(claims: readonly C[], others: rea
   distinctClaims(claims).filter((one) => !others.some((other) => isSameClaim(one, other)));
 
 /**
- * The faults that hold the gate. One that another agent calls a decision is shown as that, but only
- * the issue's own words excuse a regression.
+ * The faults that hold the gate. One that an agent goes on to call a decision is shown as that, but
+ * only the issue's own words excuse a regression.
+ * @param listed what was listed before this agent's work. An objection to that stands.
  */
-export function openObjections({ dismissed, decisions, surprises = [] }: Examination) {
-  const asked = [...decisions, ...surprises].filter(({ quote }) => quote !== "");
-  return dismissed.filter(
+export function openObjections(examination: Examination, listed: readonly Claim[]) {
+  const fresh = (claims: readonly Claim[] = []) =>
+    claims.filter(({ says }) => listed.every((one) => one.says !== says));
+  const decisions = fresh(examination.decisions);
+  const asked = [...decisions, ...fresh(examination.surprises)].filter(({ quote }) => quote !== "");
+  return examination.dismissed.filter(
     (one) => !(one.isRegression ? asked : decisions).some((other) => isSameClaim(one, other)),
   );
 }

@@ -15,6 +15,7 @@ import {
   openObjections,
   withoutClaims,
   type Claim,
+  type Examination,
   type Fault,
   type Objection,
   type Vote,
@@ -92,12 +93,22 @@ export function needsVoter(poll: Poll, rules: VoteRules): boolean {
   );
 }
 
-/** What is known once an agent has handed in this patch. */
-export function findingsAfter(known: Omit<Findings, "patch">, patch: Solution): Findings {
+/**
+ * What is known once an agent has handed in this patch.
+ * @param earlier the report on the patch that it started from.
+ */
+export function findingsAfter(
+  known: Omit<Findings, "patch">,
+  patch: Solution,
+  earlier?: Pick<Examination, "decisions" | "surprises">,
+): Findings {
   const { examination } = patch;
   if (!examination) return { ...known, patch };
   const { decisions } = examination;
-  const objections = openObjections(examination);
+  const objections = openObjections(examination, [
+    ...(earlier?.decisions ?? []),
+    ...(earlier?.surprises ?? []),
+  ]);
   const isUndone = (fault: Fault): boolean =>
     decisions.some((one) => isSameClaim(one, fault) && one.call?.result === fault.before);
   const faults = [...withoutClaims(known.faults, examination.faults), ...examination.faults];
@@ -124,7 +135,11 @@ function findingsWith(known: Findings, vote: Vote): Findings {
   };
 }
 
+/** To excuse a fault is no last word either. */
 const hasNewLead = (before: Findings, after: Findings): boolean =>
+  (after.patch !== before.patch &&
+    withoutClaims(after.patch.examination?.dismissed ?? [], after.objections).length > 0) ||
+  withoutClaims(before.objections, after.objections).length > 0 ||
   withoutClaims(after.remote, before.remote).length > 0 ||
   (after.patch.limitations ?? []).some((one) => !before.patch.limitations?.includes(one));
 
@@ -133,7 +148,10 @@ function countSample(poll: Poll, { role, model, answer }: DrawnSample, rules: Vo
   if (answer.kind === "spoiled")
     return role === "vote" ? { ...poll, failures: [...poll.failures, answer.cause] } : poll;
   if (answer.kind !== "code" && answer.kind !== "vote") return poll;
-  const found = answer.kind === "vote" ? findingsWith(poll, answer) : findingsAfter(poll, answer);
+  const found =
+    answer.kind === "vote"
+      ? findingsWith(poll, answer)
+      : findingsAfter(poll, answer, poll.patch.examination);
   const { isCorrected = false, faults = [] } = (answer.kind === "code" && answer.examination) || {};
   const restarts = faults.some(({ isRare }) => !isRare);
   const objects =

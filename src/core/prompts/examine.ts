@@ -26,6 +26,7 @@ export const examinationTexts = {
   newFailures: (rows: readonly string[]) => prompts("newFailures", { rows: rows.join("\n") }),
   unexplained: (rows: readonly string[]) => prompts("unexplained", { rows: rows.join("\n") }),
   nextExamination: prompts("nextExamination"),
+  unshown: (rows: readonly string[]) => prompts("unshown", { rows: rows.join("\n") }),
   left: (rows: readonly string[]) => prompts("left", { rows: rows.join("\n") }),
   undone: (rows: readonly string[]) => prompts("undone", { rows: rows.join("\n") }),
 };
@@ -82,12 +83,13 @@ export function askReview(
       : [prompts("revisionForm")]),
     editForm,
   ];
+  const hasLeads = isVote(review) && objections.length + (review.remote?.length ?? 0) > 0;
   const corrected = (past?.corrected ?? []).map((one) => clipText(shortClaimText(one), 400));
   return {
     task: taskFor(true),
     taskWithoutProbes: taskFor(false),
     form: form.join("\n"),
-    formNotes: makesClaims ? notes : [],
+    formNotes: [...(makesClaims ? notes : []), ...(hasLeads ? [prompts("settleLeads")] : [])],
     sections: [
       ...sections,
       ...instructions.flatMap(({ section }) => (section ? [section] : [])),
@@ -153,7 +155,7 @@ export interface WrittenClaim {
 export interface WrittenClaims {
   readonly setup: readonly string[];
   readonly claims: readonly WrittenClaim[];
-  /** The sentences of earlier surprises that the agent withdraws. */
+  /** The sentences of earlier surprises and faults that the agent withdraws. */
   readonly lifted?: readonly string[];
 }
 

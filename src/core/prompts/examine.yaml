@@ -14,8 +14,8 @@ vote: >-
   workspace, and its tests pass. It is merged on your word, so you answer for every fault that stays.
 
 voteOnCorrection: >-
-  You are a voter. A finished patch was corrected, and you judge only that correction and the leads.
-  Both are applied in your workspace, and the tests pass. Does the correction do what it should, and
+  You are a voter. A finished patch is applied in your workspace, and its tests pass. You judge only
+  the correction and the leads that are shown. Does the correction do what it should, and
   keep what the patch did? Settle a suspicion {{settle}}. Others have searched the rest, so look no
   further, and do not extend the correction to ever rarer input.
 
@@ -110,6 +110,11 @@ findingsForm: |-
 
 approvalForm: If you have no new fault and no edit, only the line `approve`. Otherwise, as follows.
 
+settleLeads: >-
+  A lead stays listed as a fault until its call gives the right result. If the issue allows the present
+  one, list that call as a decision, or as a surprise with the words that demand it. Withdraw a lead
+  that has no call with `lifted: its sentence`.
+
 revisionForm: >-
   Quorum runs the tests when you answer, so run at most those that you add or repair. If your edit changes
   what worked before the patch, say how in a line `surprise: …`, with lines `setup:` and `call:` that
@@ -150,6 +155,10 @@ newFailures: |-
 unexplained: |-
   These calls return today and fail with your patch, and a maintainer cannot read their helpers.
   Correct that, or add a line `surprise:` with a call for each cause:
+  {{rows}}
+
+unshown: |-
+  No steady result of these faults changes with your edits. If one is still there, correct it or add its line `should:`. If it is gone, give a call that shows that:
   {{rows}}
 
 left: |-

@@ -98,7 +98,12 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   const isSound = (one: RunClaim): boolean =>
     isShown(one, prober) && (one.kind !== "decision" || one.others.length > 0);
   const of = (kind: RunClaim["kind"]) => claims.filter((one) => one.kind === kind && isSound(one));
-  const found = await confirmFaults(claims, earlierOf(confirming)?.dismissed ?? [], confirming);
+  const found = await confirmFaults(
+    claims,
+    earlierOf(confirming)?.dismissed ?? [],
+    written.lifted ?? [],
+    confirming,
+  );
   const { faults, unshown, dismissed, remote, undone } = found;
   const accepted = withoutClaims(of("surprise"), found.left);
   const { surprises, outdated } = await confirmSurprises(
@@ -136,9 +141,7 @@ export async function confirmClaims(patch: Solution, written: WrittenClaims, exa
   };
   const unworded = withoutClaims(undone, of("decision"));
   const problems = [
-    ...(unshown[0]
-      ? ["No steady result of these faults changes with your edits:", ...unshown]
-      : []),
+    ...(unshown[0] ? [examinationTexts.unshown(unshown)] : []),
     ...(found.left[0] ? [examinationTexts.left(found.left.map(unconfirmedText))] : []),
     ...(unworded[0] ? [examinationTexts.undone(unworded.map(({ says }) => says))] : []),
     ...listClaims(

@@ -45,21 +45,23 @@ type Confirming = Probing & Correction & { readonly task: Review };
 
 /**
  * @param earlier the objections that the last agent left, also in an earlier election.
+ * @param lifted the sentences of those without a call that the agent withdraws.
  * @returns `left` has the objections that are new, `dismissed` all that are not corrected, and
  * `unshown` what the agent is told of each claim that shows nothing.
  */
 export async function confirmFaults(
   claims: readonly RunClaim[],
   earlier: readonly Objection[],
+  lifted: readonly string[],
   confirming: Confirming,
 ) {
   const own = await confirmOwnFaults(claims, confirming);
-  const leads = await confirmLeads(own.faults, earlier, confirming);
-  const undone = await findUndone(confirming);
-  const left = [...own.left, ...(await findRegressions(claims, confirming))];
+  const leads = await confirmLeads(own.faults, earlier, lifted, confirming);
+  const { undone, broken } = await findUndone(confirming);
+  const left = [...own.left, ...broken, ...(await findRegressions(claims, confirming))];
   return {
     ...own,
-    faults: withoutClaims(leads.faults, undone),
+    faults: withoutClaims(leads.faults, [...undone, ...left]),
     left: withoutClaims(left, leads.open),
     dismissed: distinctClaims([...leads.open, ...left]),
     undone,
@@ -102,18 +104,18 @@ async function confirmOwnFaults(claims: readonly RunClaim[], confirming: Confirm
 async function confirmLeads(
   own: readonly Fault[],
   earlier: readonly Objection[],
+  lifted: readonly string[],
   confirming: Confirming,
 ) {
   const { task, prober, after, isCorrected } = confirming;
   const [faults, open]: [Fault[], Objection[]] = [[...own], []];
-  const stored = isVote(task) ? [] : earlier;
-  for (const lead of distinctClaims([...task.objections, ...stored])) {
+  for (const lead of distinctClaims([...task.objections, ...(isVote(task) ? [] : earlier)])) {
     const call = lead.call && (await prober.run(lead.call, after));
-    const fault =
-      call && !isNewFailure(lead, call) && (await asCorrected({ ...lead, call }, confirming));
+    // Without a call, only an agent can say that a fault is gone.
+    const isMet = call ? meets(lead, call) : lifted.includes(lead.says);
+    const fault = isMet && (await asCorrected({ ...lead, call }, confirming));
     if (fault) faults.push(markLead(fault, faults));
-    // Without a call, only the corrector can say which objections it has met.
-    else if (call || !isCorrected || stored.includes(lead)) open.push({ ...lead, call });
+    else if (call || !isMet) open.push({ ...lead, call });
   }
   for (const lead of isCorrected ? (task.remote ?? []) : []) {
     const call = lead.call && (await prober.run(lead.call, after));
@@ -129,10 +131,16 @@ function markLead(fault: Fault, others: readonly Fault[]): Fault {
   return { ...fault, isObjection: true, ...(isRepeated && { isRepeated }) };
 }
 
-/** A crash corrects nothing, unless the finder has asked for an error. */
-const isNewFailure = ({ call, should }: Objection, now: Call): boolean =>
-  stopsWorking(call?.result ?? "", now.result) &&
-  !/^(?:an? )?(?:throw|raise|panic|\w*error|exit|fail)/iu.test(should);
+/**
+ * Whether another result can be the correction. A crash is none, unless the finder has asked for an
+ * error. A call that worked must give its old result, or at least work again.
+ */
+function meets({ call, should, isRegression }: Objection, { result }: Call): boolean {
+  const was = call?.result ?? "";
+  if (stopsWorking(was, result))
+    return /^(?:an? )?(?:throw|raise|panic|\w*error|exit|fail)/iu.test(should);
+  return !isRegression || should === "" || isAsStated(result, should) || stopsWorking(result, was);
+}
 
 /** The only fault needs no call of its own, if a row of a probe shows the correction. */
 async function findCorrectedRow({ prober, before, after }: Confirming): Promise<Call | null> {
@@ -154,27 +162,34 @@ async function findCorrectedRow({ prober, before, after }: Confirming): Promise<
 /** Each is a job in the sandbox. One usually has all the calls of an agent. */
 const scriptsMax = 4;
 
-/** The earlier corrections that a voter reverses, as decisions between the two results. */
-async function findUndone({ task, prober, before, after, isCorrected }: Confirming) {
+/**
+ * The earlier corrections that a voter reverses, as decisions between the two results. Those that
+ * had restored today's result are `broken` again.
+ */
+async function findUndone(confirming: Confirming) {
+  const { task, prober, before, after, isCorrected } = confirming;
+  const broken: Objection[] = [];
   const earlier = isVote(task) && isCorrected && prober.canRun ? (task.past?.corrected ?? []) : [];
   const scripts = [...new Set(earlier.flatMap(({ call }) => call?.script ?? []))].slice(
     -scriptsMax,
   );
   const undone: (Claim & { readonly others: readonly string[] })[] = [];
-  for (const { call: known, quote, before: wrong } of earlier) {
+  for (const { says, call: known, quote, before: wrong } of earlier) {
     if (!known || !scripts.includes(known.script)) continue;
     const call = await prober.run(known, after, false);
     if (call.result !== wrong || (await prober.run(known, before, false)).result === wrong)
       continue;
     const reading = (one: Call) => `${claimLine({ says: "One reading", quote, call: one })}.`;
-    undone.push({ says: reading(call), quote, call, others: [reading(known)] });
+    const { objection } = await confirmObjection({ says, quote, call }, known.result, confirming);
+    if (objection.isRegression) broken.push(objection);
+    else undone.push({ says: reading(call), quote, call, others: [reading(known)] });
   }
-  return undone;
+  return { undone, broken };
 }
 
 /**
  * A change of a working call that no words demand is a regression, also if it is listed as a
- * surprise or a decision. What a person has asked for in a review needs no quote.
+ * surprise, a decision or a corrected fault. What a person has asked for in a review needs no quote.
  */
 async function findRegressions(claims: readonly RunClaim[], confirming: Confirming) {
   const { task, prober, tree, brief } = confirming;
@@ -182,7 +197,7 @@ async function findRegressions(claims: readonly RunClaim[], confirming: Confirmi
   const regressions: Objection[] = [];
   for (const claim of claims.filter((one) => one.quote === "" && isShown(one, prober))) {
     const { kind, call } = claim;
-    if (kind !== "surprise" && (kind !== "decision" || !call)) continue;
+    if (kind !== "surprise" && (!["decision", "fault"].includes(kind) || !call)) continue;
     const today = call ? (await prober.run(call, tree, false)).result : "";
     const worked = succeeds(today) && !reportsError(today);
     const breaks =

@@ -23,7 +23,7 @@ const efforts: Readonly<Record<Task["role"], Effort>> = {
   tests: "medium",
   amend: "medium",
   review: "medium",
-  vote: "high",
+  vote: "medium",
   examine: "high",
 };
 
@@ -59,12 +59,16 @@ export function drawFor(
   const turn = conversation ? modelOfConversation(conversation, modelCountOf(started)) : n;
   const own = modelForRole(started, role) ?? modelInTurn(run, action, mustShare ? 0 : turn);
   const model = workingModel(run, key, own, names);
+  // The voter of a run searches and corrects like its examiner.
+  const searches = action.kind === "sample" && role === "vote";
   const how = {
     model: names.indexOf(started.models[model]?.name ?? ""),
     variant: variantOf(started, n) % variantCount,
     temperature: temperatureOf(variantOf(started, n), roundOf(started, n)),
     seed: seedOf(`${started.seed}/${key}${conversation}`),
-    effort: ["readMessage", "findNeeds"].includes(action.kind) ? "low" : efforts[role],
+    effort: ["readMessage", "findNeeds"].includes(action.kind)
+      ? "low"
+      : efforts[searches ? "examine" : role],
   };
   return { how, model };
 }

@@ -101,7 +101,7 @@ export async function openExaminer(context: Reviewing, openTry: OpenTry): Promis
       if (!isInForm && reply.mode === null && current().draft.edits().length === 0) {
         return refuseMalformed("The reply has no line of the form, not even `summary:`.");
       }
-      const lifted = [...(progress.written.lifted ?? []), ...liftedSurprises(rest, context)];
+      const lifted = [...(progress.written.lifted ?? []), ...liftedClaims(rest, context)];
       progress.written = { ...mergeClaims(progress, read), lifted };
       const body = overview ? `${overviewBlock(overview)}\n${read.rest}` : read.rest;
       const checked = await current().check({ ...reply, body });
@@ -114,8 +114,14 @@ const knownSurprises = ({ task, shown }: Pick<Examining, "task" | "shown">) =>
   (task.versions[0]?.examination ?? shown?.examined)?.surprises ?? [];
 
 /** Only one without a call is withdrawn by a word. For the others, the call decides. */
-function liftedSurprises(body: string, examining: Pick<Examining, "task" | "shown">) {
-  const unrun = knownSurprises(examining).flatMap(({ says, call }) => (call ? [] : says));
+function liftedClaims(body: string, examining: Pick<Examining, "task" | "shown">) {
+  const { task, shown } = examining;
+  const known = [
+    ...knownSurprises(examining),
+    ...task.objections,
+    ...(shown?.examined?.dismissed ?? []),
+  ];
+  const unrun = known.flatMap(({ says, call }) => (call ? [] : says));
   const { limitations: kept } = readLimitations(body, unrun);
   return unrun.filter((says) => !kept.includes(says));
 }

@@ -83,8 +83,10 @@ export async function voterAssignment(
   const isNarrow = task.isNarrow ?? (revision !== null && keepsApproval(revision, task.patch));
   const review = reviewOf(task, isNarrow, revision ? pastObjections(revision).corrected : []);
   const patch = revision && isNarrow ? withoutApprovedFacts(task.patch, revision) : task.patch;
+  // With a shell, a voter can read the code around a correction.
+  const isCorrectionEnough = revision !== null || (hearing.hasShell && !!task.history?.before);
   const sections = [
-    ...hearing.sections(isNarrow ? [] : [patch]),
+    ...hearing.sections(isNarrow && isCorrectionEnough ? [] : [patch]),
     ...(revision ? revisionSections(revision, patch, isNarrow, context) : []),
     ...voterSections({ ...task, patch }, { ...hearing, task: review }, revision === null),
   ];

@@ -224,10 +224,12 @@ export async function confirmVote(written: WrittenClaims, voting: Voting) {
   );
   for (const one of written.claims) {
     const claim = await runClaim(one, locate(one), { prober, tree: code, demands });
-    const [kind, { others }] = [one.isRare ? "remote" : one.kind, one];
+    const { kind, others, isRare } = one;
     if (kind === "fault") {
       const { objection, problem } = await confirmObjection(claim, one.should, voting, isTold);
-      if (problem === null) objections.push(objection);
+      if (isRare && !objection.isRegression)
+        remote.push(...(isShown(claim, prober) ? [claim] : []));
+      else if (problem === null) objections.push(objection);
       else problems.push(`${unconfirmedText(claim)}\n  ${problem}`);
     } else if (kind === "asked" || kind === "harmless") accepted.push({ ...claim, kind });
     else if (!isShown(claim, prober)) continue;

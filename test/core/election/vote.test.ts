@@ -146,6 +146,19 @@ describe("what an agent lists and leaves", () => {
   });
 });
 
+describe("an excuse for a fault", () => {
+  const excused = { dismissed: odd.objections, decisions: [decision("Zero stays.")] };
+
+  it("is not the last word", () => {
+    expect(votesIn(voting([() => approves, reporting(excused)]))).toBe("SSc");
+  });
+
+  it("must be newer than the fault", () => {
+    const world = voting([reporting({ decisions: excused.decisions }), reporting(excused)]);
+    expect(winner(world).flags).toEqual(["unmet"]);
+  });
+});
+
 describe("an election that was open under the earlier rule", () => {
   const { samples } = play(voting([])).election;
   const begun = samples.filter(({ role }) => role !== "vote");

@@ -95,6 +95,42 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
     });
   });
 
+  const five = { input: "round(5)", setup: [], script: script("round(5)"), result: "5" };
+  const said = { says: "Five changed.", quote: "" };
+  const forFive = (result: string) => swap(`x === 5 ? ${result} : ${ceil}`, ceil);
+  const seven = patchOf(swap(`x === 5 ? 7 : ${ceil}`));
+  const regression = { ...said, call: { ...five, result: "7" }, should: "5", isRegression: true };
+
+  it.each([
+    [
+      "brings it back",
+      votingOn(task.patch, { faults: [{ ...said, call: five, before: "7" }] }),
+      forFive("7"),
+    ],
+    [
+      "calls a new crash a correction",
+      task,
+      objecting(`call: round(5)\n${forFive("x.toFixed(-1)")}`),
+    ],
+    [
+      "gives it another wrong result",
+      votingOn(seven, { objections: [regression] }),
+      swap("? 8", "? 7"),
+    ],
+    [
+      "fails to correct a rare one",
+      votingOn(seven),
+      objecting(`call: round(5)\nrare: yes\n${swap("-3", ceil)}`),
+    ],
+  ])("leaves a regression if it %s", async (_, given, reply) => {
+    const { answer } = await ask(place, given, reply, asItIs);
+    const left =
+      answer.kind === "code"
+        ? answer.examination?.dismissed
+        : answer.kind === "vote" && answer.objections;
+    expect(left).toMatchObject([{ call: { input: "round(5)" }, isRegression: true }]);
+  });
+
   it("corrects a rare lead without naming it", async () => {
     const call = { input: "round(-2.5)", setup: [], script: script("round(-2.5)"), result: "-2" };
     const led = votingOn(task.patch, { remote: [{ says: "Halves go up.", quote: "", call }] });
@@ -207,4 +243,14 @@ it.each([
   ["ANSWER\napprove: no", { flag: "format" }],
 ])("reads the vote %j without a sandbox", async (reply, answer) => {
   expect((await ask(workplace(), task, reply)).answer).toMatchObject(answer);
+});
+
+it.each([
+  ["", 1],
+  ["lifted: Halves go up.\n", 0],
+])("keeps a lead without a call after an edit with %j %i times", async (line, length) => {
+  const lead = { says: "Halves go up.", quote: "", call: null, should: "", isRegression: false };
+  const led = votingOn(task.patch, { objections: [lead] });
+  const { answer } = await ask(workplace(), led, `ANSWER\n${line}${correction}`);
+  expect(answer).toMatchObject({ examination: { dismissed: { length } } });
 });

@@ -396,11 +396,13 @@ export function lostVoteText(won: Winner): string | null {
   return won.objections[0] ? "has a known fault" : `did not win its vote (${scoreText(won)})`;
 }
 
-function examinationSummary({ taken, isCorrected, faults, decisions }: Examination): string {
+function examinationSummary(examination: Examination): string {
+  const { taken, isCorrected, faults, dismissed, decisions } = examination;
   const edited = isCorrected ? "changed" : "left as it is";
   const work = faults.length > 0 ? `${many(faults.length, "fault")} corrected` : edited;
+  const left = dismissed.length > 0 ? `, ${many(dismissed.length, "fault")} not corrected` : "";
   const open = decisions.length > 0 ? `, ${many(decisions.length, "decision")}` : "";
-  return `${taken === "" ? "the patch" : versionName(taken)}, ${work}${open}`;
+  return `${taken === "" ? "the patch" : versionName(taken)}, ${work}${left}${open}`;
 }
 
 /** `14 changed lines`; may quote outside text. */

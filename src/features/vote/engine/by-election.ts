@@ -78,12 +78,12 @@ async function findExcused(taken: Contender, { won, last }: Elected) {
 /** Why the candidate that the examiner took is not named as the winner. */
 function doubtOn({ won, first, taken }: Elected, rows: readonly Row[]): string | null {
   if (first.stated?.["unsolved"]) return "The examiner says that no candidate solves the issue.";
-  const objected = hasLostVote(won) ? (won.examined?.dismissed ?? []) : [];
+  const objected = won.examined?.dismissed ?? [];
   const isShown = rows.some(
     ({ call, results }) =>
       results.get(taken.solution.key)?.isWrong && objected.some((one) => one.call?.input === call),
   );
-  return isShown ? "Voters refuse the best candidate, and no correction won." : null;
+  return isShown ? "The best candidate has a fault that no agent could correct." : null;
 }
 
 async function notesOnElection({ won, first, taken }: Elected): Promise<readonly string[]> {
@@ -95,7 +95,7 @@ async function notesOnElection({ won, first, taken }: Elected): Promise<readonly
       ? [`${name} fails tests of its own: ${shortList(failed.map((one) => one.name))}.`]
       : []),
     ...(hasLostVote(won) ? [`No correction of ${name} won the vote.`] : []),
-    ...won.objections.map((one) => `A voter objects: ${one}`),
+    ...won.objections.map((one) => `A fault is not corrected: ${one}`),
     ...(outdated?.[0] ? [`The issue outdates these tests: ${shortList(outdated)}.`] : []),
     ...(first.examination?.isUncompared ? ["The model ran no call on the candidates."] : []),
   ];
@@ -155,9 +155,7 @@ async function claimRows(
       rowOf(one, (text, ofTaken) => text !== ofTaken && text !== one.call?.result),
     ),
     ...faults.map((one) => rowOf(one, (text) => text === one.before)),
-    ...(hasLostVote(won) ? dismissed : []).map((one) =>
-      rowOf(one, (text) => text === one.call?.result),
-    ),
+    ...dismissed.map((one) => rowOf(one, (text) => text === one.call?.result)),
   ]);
   const shown = rows
     .flat()

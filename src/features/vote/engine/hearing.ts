@@ -138,8 +138,7 @@ export async function hear(
 ): Promise<Answer> {
   assert(agent !== null, "an election needs a model");
   const { task } = assignment;
-  const round = task.round > 0 ? `round ${task.round + 1}, ` : "";
-  const name = `${round}${examines ? "examination" : "vote"} ${task.n + 1}`;
+  const name = `${examines ? "examination" : "vote"} ${task.n + 1}`;
   onStep?.(`asking the model: ${name}`);
   const terms = {
     nonce: nonceOf(agent.seed, task.role),
