@@ -105,6 +105,8 @@ describe("a run with much trouble", () => {
         if (event.kind === "looked") told.add(`CI ${event.ci}`);
         if (event.kind === "faltered") told.add(`${event.key.split("/")[0]} ${event.outcome}`);
         if (event.kind === "answered") told.add(`${event.sample.role} ${event.sample.round}`);
+        if (event.kind === "answered" && event.sample.role === "vote")
+          told.add(event.sample.answer.kind === "code" ? "a voter corrects" : "a voter judges");
       },
     });
     await one.play();
@@ -113,8 +115,7 @@ describe("a run with much trouble", () => {
         "approval 1",
         "CI red",
         "merge unknown",
-        "examine 1",
-        "vote 1",
+        "a voter corrects",
         "verification failed",
       ]),
     );

@@ -107,9 +107,7 @@ describe.each(roles)("in the role %s", (role) => {
       e.kind === "answered" && e.sample.role === role ? [e.sample.answer] : [],
     );
     const spoiled = { kind: "spoiled", cause: expect.stringMatching(/^.{1,400}$/u) };
-    expect(own).toMatchObject(
-      Array.from({ length: role === "code" || role === "vote" ? 4 : 3 }, () => spoiled),
-    );
+    expect(own).toMatchObject(Array.from({ length: role === "code" ? 4 : 3 }, () => spoiled));
     // Only a draft, which people may look at, is as long as a reply.
     const drafts = own.map((answer) => ("draft" in answer ? (answer.draft?.length ?? 0) : 0));
     expect(Math.max(...drafts)).toBeLessThan(8 * run.started.config.limits.outputTokensMax);

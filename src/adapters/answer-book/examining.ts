@@ -107,23 +107,30 @@ export function examinerReply(
  */
 export function voterReply(
   asking: BookQuestion,
-  { patch }: TaskOf<"vote">,
+  { patch, history }: TaskOf<"vote">,
   entry: UnitEntry,
 ): string {
   const { book, prompt, chance } = asking;
   const sides = ["right", "other", "none"] as const;
   const side = drawWeighted(sides, (one) => book.choice[one], chance("ballot"));
-  if (side !== "none" && isRight(asking, entry.code, patch) !== (side === "other")) return approval;
+  // A lead without a call stays until an agent withdraws it.
+  const lifted = (history?.objections ?? []).flatMap((one) =>
+    one.call ? [] : `lifted: ${one.says}`,
+  );
+  if (side !== "none" && isRight(asking, entry.code, patch) !== (side === "other"))
+    return [approval, ...(side === "right" ? lifted : [])].join("\n");
+  const correction = correctionOf(asking, patch, entry);
+  const edits = correction.ok ? correction.value : "";
   const [, title = ""] = /^<issue \w+>\n(.*)/mu.exec(prompt.user) ?? [];
   const fault = [`fault: ${faultOf(asking, entry, patch)}`, `quote: ${title}`];
   const faults = [...entry.results].flatMap(([call, result]) => [
     ...fault,
     `call: ${call}`,
-    `should: ${result}`,
+    ...(edits === "" ? [`should: ${result}`] : []),
   ]);
-  const correction = correctionOf(asking, patch, entry);
-  const edits = correction.ok ? correction.value : "";
-  const answer = [edits === "" ? "ANSWER" : "ANSWER anew", ...(faults[0] ? faults : fault), edits];
+  const claims = faults[0] ? faults : fault;
+  const answer =
+    edits === "" ? ["ANSWER", ...claims] : ["ANSWER anew", ...lifted, ...claims, edits];
   return [...probesOf(asking, entry.scripts), ...answer].join("\n");
 }
 

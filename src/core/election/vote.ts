@@ -62,15 +62,15 @@ export interface Poll extends Findings {
   readonly failures: readonly string[];
 }
 
-/** A patch gets one more search for so many lines, if its voters go on finding faults. */
-const [linesPerSearch, extraSearchesMax] = [250, 2];
+/** A patch of so many lines gets one more search, if its voters find an ordinary fault. */
+const largeLinesMin = 500;
 /** Corrections of corrections, after which a person must look at the patch. */
 const lateCorrectionsMax = 3;
 
 const fullLead = ({ rule, approvalsMin }: VoteRules): number => Math.max(rule.lead, approvalsMin);
 
 const searchesMax = ({ lines }: Solution, rules: VoteRules): number =>
-  fullLead(rules) + Math.min(extraSearchesMax, Math.floor(lines / linesPerSearch));
+  fullLead(rules) + Number(lines >= largeLinesMin);
 
 /** The approvals that the patch still needs, if nobody finds anything. */
 const lackingIn = ({ lead, approvals, against }: Poll): number => lead - approvals + against;

@@ -12,12 +12,14 @@ examine: >-
 vote: >-
   You are a voter. The patch for the issue, or the part of it that the unit names, is applied in your
   workspace, and its tests pass. It is merged on your word, so you answer for every fault that stays.
+  First hold each lead and each listed decision against the issue's words. If its result contradicts
+  them, it is a fault, however it is explained.
 
 voteOnCorrection: >-
   You are a voter. A finished patch is applied in your workspace, and its tests pass. You judge only
-  the correction and the leads that are shown. Does the correction do what it should, and
-  keep what the patch did? Settle a suspicion {{settle}}. Others have searched the rest, so look no
-  further, and do not extend the correction to ever rarer input.
+  the correction and the leads that are shown. Does the correction do what it should, and keep what
+  the patch did? Does a lead contradict the issue's words? Settle a suspicion {{settle}}. Others have
+  searched the rest, so look no further, and do not extend the correction to ever rarer input.
 
 search: >-
   Expect faults that the tests miss. Go through the issue sentence by sentence, and read the code
@@ -111,7 +113,7 @@ findingsForm: |-
 approvalForm: If you have no new fault and no edit, only the line `approve`. Otherwise, as follows.
 
 settleLeads: >-
-  A lead stays listed as a fault until its call gives the right result. If the issue allows the present
+  A lead stays listed as a fault until its call gives the right result, so do not repeat it. If the issue allows the present
   one, list that call as a decision, or as a surprise with the words that demand it. Withdraw a lead
   that has no call with `lifted: its sentence`.
 

@@ -70,10 +70,10 @@ describe("a voter's correction", () => {
     ["nobody finds anything", [], 100, "SS"],
     ["a rare fault does not restart the count", [rare], 100, "SS"],
     ["nobody has the last word on a correction", [rare, rare], 100, "SSc"],
-    ["an ordinary fault restarts the count", [ordinary], 300, "SSS"],
+    ["an ordinary fault restarts the count", [ordinary], 500, "SSS"],
     ["a small patch is searched twice", [ordinary, ordinary], 100, "SScc"],
-    ["a large patch is searched more often", [ordinary, ordinary], 900, "SSSS"],
-    ["even a large one's searches end", [ordinary, ordinary, ordinary], 9000, "SSSSc"],
+    ["a large one three times", [ordinary, ordinary], 500, "SSSc"],
+    ["a large one only twice if they find nothing ordinary", [rare], 9000, "SS"],
   ])("takes the votes that it needs: %s", (_, voters, lines, expected) => {
     expect(votesIn(voting(voters, lines))).toBe(expected);
     expect(winner(voting(voters, lines)).flags).toEqual([]);

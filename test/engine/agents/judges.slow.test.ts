@@ -88,21 +88,16 @@ describe("an examiner", () => {
   });
 });
 
-it("shows a voter what was measured, and no earlier agent's opinion", async () => {
+it("shows a voter what was measured and left, but no earlier agent's verdict", async () => {
   const claim = { says: "An opinion.", quote: "", call: null };
   const changed = [{ input: "round(7)", today: "7", after: "8", kind: "also", why: "" }] as const;
   const rest = { unchanged: 0, departures: [], differences: 0, worse: [] };
-  const patch = examined(
-    { ...one, summary: claim.says, choices: [claim.says] },
-    {
-      faults: [{ ...claim, before: "" }],
-      remote: [claim],
-      dismissed: [{ ...claim, should: "", isRegression: false }],
-      decisions: [{ ...claim, others: [claim.says], isDisputed: false }],
-      comparison: { ...rest, changed, unreached: [`${source}:77`] },
-    },
-  );
-  const [seen] = (await ask(workplace(), votingOn(patch))).seen;
+  const comparison = { ...rest, changed, unreached: [`${source}:77`] };
+  const patch = examined({ ...one, choices: [claim.says] }, { comparison });
+  const objections = [{ ...claim, says: "Grave.", should: "", isRegression: true }];
+  const known = { objections, remote: [{ ...claim, says: "Slight." }] };
+  const [seen] = (await ask(workplace(), votingOn(patch, known))).seen;
+  expect(seen).toMatch(/^<leads.*\nGrave\.\n\nSlight\.\n<\//mu);
   expect(seen).toMatch(/round\(7\)\n {2}today: 7\n {2}now: 8[^]*round.mjs:77/u);
   expect(seen).not.toContain(claim.says);
 });

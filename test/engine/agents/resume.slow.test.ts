@@ -110,10 +110,11 @@ describe("after a crash", () => {
     });
   });
 
-  it.skipIf(!isolates)("a voter can object with a row of its probe", async () => {
-    const replies = [probing("round(2.5)"), "ANSWER\nfault: Lost.\ncall: round(2.5)"] as const;
-    expect(await askBothWays(sandboxed(), votingOn(patchOf(swap("x"))), ...replies)).toMatchObject({
-      objections: [{ call: { result: "2.5" } }],
+  it.skipIf(!isolates)("a voter can show its correction with a row of its probe", async () => {
+    const answer = `ANSWER\nfault: Lost.\ncall: round(2.5)\n${swap("Math.round(+x)", "+x")}`;
+    const task = votingOn(patchOf(swap("+x")));
+    expect(await askBothWays(sandboxed(), task, probing("round(2.5)"), answer)).toMatchObject({
+      examination: { faults: [{ before: "2.5", call: { result: "3" } }] },
     });
   });
 

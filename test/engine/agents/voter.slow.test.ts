@@ -79,16 +79,16 @@ describe.skipIf(!isolates)("a voter who corrects", () => {
   });
 
   it("has found a decision if it undoes an earlier correction", async () => {
-    const call = { input: "round(-0.5)", setup: [], script: script("round(-0.5)"), result: "-0" };
-    const faults = [{ says: "It went down.", quote: "", call, before: "-1" }];
-    const reply = objecting(`call: round(-0.5)\n${correction}`);
+    const call = { input: "round(-1.7)", setup: [], script: script("round(-1.7)"), result: "-1" };
+    const faults = [{ says: "It went down.", quote: "", call, before: "-2" }];
+    const reply = objecting(`call: round(-1.7)\n${correction}`);
     expect(await ask(place, votingOn(task.patch, { faults }), reply, asItIs)).toMatchObject({
       told: [expect.stringContaining("as a decision")],
       answer: {
         examination: {
           faults: [],
           decisions: [
-            { call: { result: "-1" }, isDisputed: true, others: [expect.stringContaining("-0")] },
+            { call: { result: "-2" }, isDisputed: true, others: [expect.stringContaining("`-1`")] },
           ],
         },
       },

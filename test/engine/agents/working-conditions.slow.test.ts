@@ -50,8 +50,8 @@ it("lists no call as working today that reports an error", async () => {
   const comparison = { ...examination.comparison, changed };
   const task = votingOn({ ...patch, examination: { ...examination, comparison } });
   const { prompts } = await ask(workplace(), task, approve);
-  expect(prompts[0]?.user.match(/^(?:<calls that work|<examples of calls|f\(\d\))/gmu)).toEqual([
-    "<calls that work",
+  expect(prompts[0]?.user.match(/^(?:<calls whose result|<examples of calls|f\(\d\))/gmu)).toEqual([
+    "<calls whose result",
     "f(0)",
     "<examples of calls",
     "f(1)",

@@ -95,8 +95,8 @@ describe.skipIf(!isolates)("in a sandbox", () => {
   });
 
   it.each([
-    ["Text is refused", "vote"],
-    ["-3.5 gives -3", "vote"],
+    ["Text is refused", "code"],
+    ["-3.5 gives -3", "code"],
     ["Null counts as zero", "spoiled"],
   ])("makes of an objection that quotes %j: %s", async (quote, kind) => {
     const vote = `setup: ${setup}\nfault: Wrong.\ncall: round("2")\nshould: NaN\nquote: ${quote}`;
@@ -136,7 +136,7 @@ describe.skipIf(!isolates)("in a sandbox", () => {
 
 it.skipIf(!isolates)("keeps a surprise whose call the base branch has", async () => {
   const place = { ...sandboxed, earlier: [], backlog: { base: sandboxed.tree, limits: ["Slow."] } };
-  const claim = `setup: ${setup}\nsurprise: It goes down.\ncall: round(-1.5)`;
+  const claim = `setup: ${setup}\nsurprise: It goes down.\ncall: round(-1.5)\nquote: should be -3`;
   const { answer, seen } = await ask(place, examining(patch), probing("round(-1.5)"), claim);
   assert(answer.kind === "code", answer.kind);
   expect(seen[0]).toContain("limitation: Slow.");

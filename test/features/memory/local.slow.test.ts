@@ -35,7 +35,7 @@ decision: Lines count from 0.\ncall: parse("").line\nor: Lines count from 1.`;
 const limits = "summary: Adds parse.\nlimitation: Nothing checks.\nlimitation: It is slow.";
 const account = `summary: Adds check.\nlifted: Nothing checks.
 setup: import { parse } from "./src/parse.js";
-surprise: Callers get another code.\ncall: parse("").code`;
+surprise: Callers get another code.\ncall: parse("").code\nquote: All errors are E_PARSE`;
 
 function reply({ about: { task, part }, turns = [] }: Prompt): string {
   if (task.role === "brief") {

@@ -175,10 +175,10 @@ describe.skipIf(!isolates)(`a vote${needsBubblewrap}`, { timeout: 240_000 }, () 
     expect((await vote({ up, right })).standings).toEqual(["open", "open"]);
   });
 
-  it("names no winner that the voters refuse", async () => {
+  it("names no winner with a fault that no voter corrects", async () => {
     const replies = { "examination 1": [probe, "summary: Short."], "vote 1": [objection] };
     const { winner, because } = await vote({ narrow, right }, scripted(replies).agent);
-    expect([winner, because]).toEqual([null, expect.stringContaining("Voters refuse")]);
+    expect([winner, because]).toEqual([null, expect.stringContaining("could correct")]);
   });
 
   it("names the shorter of two that behave alike, and says that they tie", async () => {
