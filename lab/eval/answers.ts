@@ -45,7 +45,7 @@ export function answerTo(task: Task, agent: Agent, brief: Proposal, truth: Truth
     default: {
       assert(task.role === "examine" || task.role === "vote", `${task.role} is no role here`);
       const review = task.role === "vote" ? reviewOf(task, false) : task;
-      const examined = examine(review, agent, (key) => truthOf(truth, key));
+      const examined = examine(review, agent, (key) => truthOf(truth, key), task.role === "vote");
       if (!examined) return failed("a test fails");
       truth.set(examined.patch.key, examined.results);
       return { ...examined.patch, kind: "code" };

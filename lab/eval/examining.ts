@@ -47,18 +47,19 @@ function corrected(agent: Agent, results: Results, faults: readonly string[]) {
 
 /**
  * Takes the version in which it sees the fewest faults, and corrects those. Null if tests fail.
- * A voter does the same with its one version.
+ * A voter does the same with its one version, and leaves what it cannot correct to the next.
  */
 export function examine(
-  { versions, objections }: Review,
+  { versions, objections, past }: Review,
   agent: Agent,
   resultsOf: (key: string) => Results,
+  isVoter: boolean,
 ): { readonly patch: Solution; readonly results: Results } | null {
   const all = versions.map(({ key }) => resultsOf(key));
   const red = versions.flatMap(({ key, suite }) =>
     suite ? failures(resultsOf(suite.key), resultsOf(key)) : [],
   );
-  const leads = objections.map(({ says }) => says);
+  const leads = [...objections, ...(past?.corrected ?? [])].map(({ says }) => says);
   const seen = [...new Set([...inputsSeen(agent, all), ...red, ...leads])];
   const judge = openJudgment(agent, seen);
   const [best] = versions
@@ -66,7 +67,8 @@ export function examine(
     .toSorted((a, b) => a.found.length - b.found.length);
   assert(best !== undefined, "an examiner has no version");
   const [{ taken, found }, before] = [best, resultsOf(best.taken.key)];
-  const code = found[0] ? corrected(agent, before, found) : { key: taken.key, results: before };
+  const unchanged = { key: taken.key, results: before };
+  const code = found[0] ? (corrected(agent, before, found) ?? (isVoter && unchanged)) : unchanged;
   if (!code) return null;
   const { key, results } = code;
   const shown = found.filter((input) => differOn([before, results], input));
@@ -77,9 +79,15 @@ export function examine(
       ...claimOn(input, resultOf(results, input)),
       before: resultOf(before, input),
     })),
-    hasUnshownFault: shown.length < found.length,
+    hasUnshownFault: false,
     remote: [],
-    dismissed: objections.filter(({ says }) => !shown.includes(says)),
+    dismissed: [...new Set([...objections.map(({ says }) => says), ...found])]
+      .filter((input) => !shown.includes(input))
+      .map((input) => ({
+        ...claimOn(input, resultOf(results, input)),
+        should: "",
+        isRegression: !demands.includes(input),
+      })),
     decisions: [],
     probes: [],
     comparison: compare(results, all, seen),

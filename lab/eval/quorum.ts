@@ -10,7 +10,7 @@ import {
   type DrawnSample,
   type Task,
 } from "../../src/core/election/election.ts";
-import { regressionFlag, unmetFlag } from "../../src/core/election/outcome.ts";
+import { hasLostVote } from "../../src/core/election/outcome.ts";
 import { majorityOf } from "../../src/core/election/samples.ts";
 import { variantCount } from "../../src/core/prompts/question.ts";
 import { stopRuleOf } from "../../src/core/run/begin.ts";
@@ -43,9 +43,8 @@ export function quorum(issue: Issue, random: Random, config: Config): Outcome {
     const truth: Truth = new Map();
     const result = electUnit(attempt, brief, truth);
     if (result.kind === "elected") {
-      const { flags, key } = result.won;
-      const isHeld = flags.includes(regressionFlag) || flags.includes(unmetFlag);
-      return { merged: isHeld ? null : truthOf(truth, key), ...meter };
+      const { won } = result;
+      return { merged: hasLostVote(won) ? null : truthOf(truth, won.key), ...meter };
     }
     if (result.question) break;
   }

@@ -33,8 +33,8 @@ const purposeOf = ({ about: { task } }: Prompt) =>
 
 const examinePrompts = openPrompts("src/core/prompts/examine.yaml");
 const questions = {
-  patch: examinePrompts("voteByReading"),
-  correction: examinePrompts("voteOnRevision", { settle: "by reading" }),
+  patch: examinePrompts("vote"),
+  correction: examinePrompts("voteOnCorrection", { settle: "by reading" }),
 };
 
 function redAtFirst() {

@@ -17,13 +17,14 @@ const [says, other] = ["The word is in lower case.", "It is in capitals."];
 
 /** @param isDisputed the first voter objects to the decision, and the corrector lets it stand. */
 async function decided(scene: Scene, isDisputed = false) {
-  let objections = Number(isDisputed);
-  function mind({ about: { task, unit } }: Prompt): string | null {
-    if (task.role === "vote" && objections-- > 0) return `ANSWER\nfault: ${says}`;
+  const listing = `ANSWER as it is\ndecision: ${says}\nor: ${other}\nquote: Do it right`;
+  // One voter calls it a fault, and the next a decision.
+  const votes = isDisputed ? [`ANSWER\nfault: ${says}`, listing] : [];
+  function mind({ about: { task, unit }, turns = [] }: Prompt): string | null {
+    if (task.role === "vote") return turns[0] ? "ANSWER as it is" : (votes.shift() ?? null);
     if (task.role !== "examine") return null;
     if (task.purpose === "revise") return `ANSWER\n${edit("u1/s1.txt", "right", "RIGHT")}`;
-    if (unit?.id !== "u1") return null;
-    return `ANSWER as it is\ndecision: ${says}\nor: ${other}\nquote: Do it right`;
+    return unit?.id === "u1" && !isDisputed ? listing : null;
   }
   const s = await mendingStage(scene, mind);
   await s.begin();

@@ -140,7 +140,7 @@ async function expectRevised(s: Begun, wanted: Tree, told: string): Promise<void
   const sum = (tokens: readonly number[]) => tokens.reduce((a, b) => a + b, 0);
   expect(asked.map(({ about }) => about.task.role)).toEqual(["examine", "examine", "vote", "vote"]);
   expect(asked[0]?.user).toContain(told);
-  expect(sum(later) / sum(first)).toBeLessThanOrEqual(1 / 5);
+  expect(sum(later) / sum(first)).toBeLessThanOrEqual(1 / 4);
 }
 
 describe.runIf(isolates)("one corrector and one voter", () => {

@@ -8,8 +8,8 @@ import { readings } from "./readings.ts";
 const usual = await readings();
 
 it.each([
-  ["no objection is corrected", "election/decide.ts", "round >= correctionsMax", "round >= 0"],
-  ["a winner needs a further approval", "election/decide.ts", "lacking() <= 0", "lacking() <= -1"],
+  ["no correction restarts the count", "election/vote.ts", "=> !isRare", "=> false"],
+  ["a winner needs a further approval", "election/vote.ts", "+ against;", "+ against + 1;"],
   ["a further solution is needed", "election/stop-rule.ts", "lacking <= 0", "lacking <= -1"],
   [
     "a brief needs a further approval",
