@@ -70,7 +70,7 @@ function earlySolversOf({ started, rule }: Run): number {
 
 /**
  * Whether one solution is enough for this unit. Two solutions of a small fix that agree spare its
- * vote. In large work, voters remove more faults than a second solver, and for less.
+ * vote. In large work, a second solver adds much to the cost and removes few faults.
  */
 export function isSolvedOnce(run: Run, { lines }: Unit): boolean {
   const { vote, shortPrompts } = run.started.config;

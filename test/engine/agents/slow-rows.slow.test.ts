@@ -21,7 +21,7 @@ describe.skipIf(!isolates)("a row", () => {
 
   it("is stopped if it is quick today, and the agent hears what that proves", async () => {
     const told = await probe(waiting("(round(1) - 1) * 6000"));
-    expect(told).toContain(`patch: ${timedOutText}`);
+    expect(told).toContain(`A: ${timedOutText}`);
     expect(told).toContain("may only be slow");
   });
 
