@@ -3,7 +3,9 @@
 // and another voter has checked whatever the last one changed or left.
 import { distinctSentences } from "../text/sentences.ts";
 import {
+  examinedPatches,
   inOrderOfSeats,
+  type Answer,
   type DrawnSample,
   type Election,
   type Solution,
@@ -135,6 +137,11 @@ function findingsWith(known: Findings, vote: Vote): Findings {
   };
 }
 
+function findingsAfterAnswer(known: Findings, answer: Answer): Findings {
+  if (answer.kind === "vote") return findingsWith(known, answer);
+  return answer.kind === "code" ? findingsAfter(known, answer, known.patch.examination) : known;
+}
+
 /** To excuse a fault is no last word either. */
 const hasNewLead = (before: Findings, after: Findings): boolean =>
   (after.patch !== before.patch &&
@@ -148,10 +155,7 @@ function countSample(poll: Poll, { role, model, answer }: DrawnSample, rules: Vo
   if (answer.kind === "spoiled")
     return role === "vote" ? { ...poll, failures: [...poll.failures, answer.cause] } : poll;
   if (answer.kind !== "code" && answer.kind !== "vote") return poll;
-  const found =
-    answer.kind === "vote"
-      ? findingsWith(poll, answer)
-      : findingsAfter(poll, answer, poll.patch.examination);
+  const found = findingsAfterAnswer(poll, answer);
   const { isCorrected = false, faults = [] } = (answer.kind === "code" && answer.examination) || {};
   const restarts = faults.some(({ isRare }) => !isRare);
   const objects =
@@ -180,6 +184,16 @@ const samplesOfVote = ({ samples }: Election): readonly DrawnSample[] =>
   samples
     .filter(({ role, round }) => role === "vote" || (role === "examine" && round > 0))
     .toSorted(inOrderOfSeats);
+
+/** What is known so far, also of a vote that has not ended. Null before any patch is examined. */
+export function latestFindings(election: Election): Findings | null {
+  const [patch] = examinedPatches(election);
+  if (!patch) return null;
+  return samplesOfVote(election).reduce(
+    (known, { answer }) => findingsAfterAnswer(known, answer),
+    findingsAfter({ faults: [], objections: [], remote: [] }, patch),
+  );
+}
 
 /** @param corrector the index of the model that examined the patch. */
 export function countVotes(

@@ -26,11 +26,11 @@ import { many } from "./numbers.ts";
 
 const evidenceTexts: Readonly<Record<Evidence, { has: string; lacks: string }>> = {
   verified: {
-    has: "it won the vote, and passed the verification in the sandbox",
+    has: "it has been through the vote, and passed the verification in the sandbox",
     lacks: "the gate",
   },
   elected: {
-    has: "it won the vote among independent solutions",
+    has: "it has been through the vote",
     lacks: "the verification of this commit, and the gate",
   },
   tried: {

@@ -1,12 +1,9 @@
 // The best result of a unit so far, with the evidence that it has. Evidence decides what may merge.
 // It never decides whether a person gets the result.
-import {
-  examinedPatches,
-  type Election,
-  type FailedTry,
-  type Solution,
-} from "../election/election.ts";
-import { emptyCount, type Count } from "../election/outcome.ts";
+import type { Election, FailedTry, Solution } from "../election/election.ts";
+import { claimLine } from "../election/examination.ts";
+import { emptyCount, hasLostVote, type Count } from "../election/outcome.ts";
+import { latestFindings } from "../election/vote.ts";
 import { digest, type Sha } from "../kernel.ts";
 import type { EarlySolution } from "./event.ts";
 import { evidences, type BestResult } from "./result-evidence.ts";
@@ -34,7 +31,10 @@ export function bestResultOf(
     const onto = phase.verifiedOnto ?? best?.onto ?? context.target;
     const { key, code, tests, summary, flags } = phase.won;
     const evidence = phase.verifiedOnto === null ? "elected" : "verified";
-    return onto && { evidence, onto, key, code, tests, flags, ...(summary && { summary }) };
+    const open = withOpenFaults(hasLostVote(phase.won) ? phase.won.objections : []);
+    return (
+      onto && { evidence, onto, key, code, tests, flags, ...open, ...(summary && { summary }) }
+    );
   }
   if (phase.kind !== "voting") return best ?? null;
   const latest = bestInElection(phase.election, phase.onto, count);
@@ -55,8 +55,12 @@ export function bestEarlySolution(run: Run): BestResult | null {
 }
 
 function bestInElection(election: Election, onto: Sha, count: Count): BestResult | null {
-  const examined = examinedPatches(election).at(-1);
-  if (examined) return triedResult(examined, onto);
+  const found = latestFindings(election);
+  if (found)
+    return {
+      ...triedResult(found.patch, onto),
+      ...withOpenFaults(found.objections.map(claimLine)),
+    };
   for (const { answer } of election.samples)
     if (answer.kind === "spoiled" && answer.tried) return triedResult(answer.tried, onto);
   const answers = ["code", "repair"]
@@ -87,6 +91,9 @@ function bestInElection(election: Election, onto: Sha, count: Count): BestResult
     ),
   ]);
 }
+
+const withOpenFaults = (faults: readonly string[]): Pick<BestResult, "fault"> =>
+  faults.length > 0 ? { fault: faults.join("; ") } : {};
 
 const triedResult = ({ key, edits, suite, summary, flags }: Solution, onto: Sha): BestResult => ({
   evidence: suite?.isPostponed ? "untried" : "tried",

@@ -189,7 +189,7 @@ async function findUndone(confirming: Confirming) {
 
 /**
  * A change of a working call that no words demand is a regression, also if it is listed as a
- * surprise, a decision or a corrected fault. What a person has asked for in a review needs no quote.
+ * surprise, a decision or a corrected fault. What a review has asked for needs no quote.
  */
 async function findRegressions(claims: readonly RunClaim[], confirming: Confirming) {
   const { task, prober, tree, brief } = confirming;

@@ -198,12 +198,13 @@ describe("the examiner", () => {
 });
 
 describe("voters", () => {
-  it("object to a wrong patch with every listed result", async () => {
+  it("correct a wrong patch, and list every result as its fault", async () => {
     const { text } = await asker(voting(patchOf(wrong)))(0);
     expect(readClaims(text).claims).toMatchObject([
-      { kind: "fault", should: "-3" },
-      { kind: "fault", should: "3" },
+      { kind: "fault", should: "" },
+      { kind: "fault", should: "" },
     ]);
+    expect(text).toContain("Math.abs(x)");
   });
 
   it.each([

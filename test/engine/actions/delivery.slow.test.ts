@@ -12,6 +12,7 @@ import type { Event } from "../../../src/core/run/event.ts";
 import { draftBranch } from "../../../src/core/run/names.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { OutsideError } from "../../../src/engine/ports.ts";
+import { objects } from "../../core/run/answers.ts";
 import { maintainer, planOf } from "../../core/run/facts.ts";
 import { minute, stage, twoUnits, type Play, type Stage } from "../stage.ts";
 
@@ -144,6 +145,29 @@ describe("the best result is a draft pull request", () => {
     await until(one, isFar);
     await tell(one, { kind: "stopped" });
     expect(one.run().delivery).toMatchObject({ standing: "open", parts: [{ evidence }] });
+  });
+
+  it.each([
+    ["during its vote", 1, "tried"],
+    ["after its vote", Infinity, "elected"],
+  ])("that names a fault which a voter has left, if it halts %s", async (_, voters, evidence) => {
+    let votes = 0;
+    const one = delivering({
+      config: { vote: { ...defaultConfig.vote, ballots: 2, replan: false } },
+      agents: instead("vote", () => {
+        if ((votes += 1) > voters) throw new OutsideError("the key is revoked", lasting);
+        return objects("It drops the last row.");
+      }),
+      sandbox: (inner) => ({
+        run: (job) =>
+          one.run().units[0]?.phase.kind === "elected" ? new Promise(() => {}) : inner.run(job),
+      }),
+    });
+    await one.play(minute);
+    await tell(one, { kind: "stopped" });
+    const run = one.run();
+    expect(run.delivery?.parts).toMatchObject([{ evidence }]);
+    expect(run.delivery && draftPull(run, run.delivery).body).toContain("It drops the last row");
   });
 
   it("with the units that are merged already", async () => {
