@@ -67,13 +67,13 @@ const planted: readonly Planted[] = [
   },
   {
     bug: "merge without expected head",
-    seed: 74,
+    seed: 6,
     shows: /^#\d+ merged a commit without a pass$/,
     follows: /^#\d+ merged (without green CI|an unverified tree)$/,
   },
   {
     bug: "push by force",
-    seed: 23,
+    seed: 12,
     shows: /^a person's commit on quorum\/\S+ was overwritten$/,
     follows: /^a person's .* was dropped$/,
   },
