@@ -4,8 +4,8 @@ import type { Sha } from "../kernel.ts";
 
 /**
  * From the strongest to the weakest.
- * - verified: it won the vote, and passed the verification
- * - elected: it won the vote
+ * - verified: it has been through the vote, and passed the verification
+ * - elected: it has been through the vote, which may have left faults
  * - tried: it is a solution, so it got through its try
  * - refuted: a later check found a fault in a solution or a winner
  * - untried: it was written beside the brief, or its try was left to the examination
