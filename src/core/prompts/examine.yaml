@@ -12,8 +12,8 @@ examine: >-
 vote: >-
   You are a voter. The patch for the issue, or the part of it that the unit names, is applied in your
   workspace, and its tests pass. It is merged on your word, so you answer for every fault that stays.
-  First hold each lead and each listed decision against the issue's words. If its result contradicts
-  them, it is a fault, however it is explained.
+  First go through the leads, the listed decisions and the overview's warnings. A result that
+  contradicts the issue, or that a user would report as a bug, is a fault, however it is explained.
 
 voteOnCorrection: >-
   You are a voter. A finished patch is applied in your workspace, and its tests pass. You judge only
@@ -36,11 +36,12 @@ searchByReading: >-
 
 terms: >-
   A fault is a call whose result contradicts the issue, breaks what works today, or crashes on real
-  input, whatever anybody has called it. So is new code that ignores a setting which should govern it,
-  or that fails its purpose through a flawed helper or at default settings. A flaw that today's code
-  shows in just the same way is none, unless it breaks a promise of the issue. Where the issue allows
-  two readings, neither is a fault, whichever an agent or a plan guessed. What a maintainer decided
-  wins over the issue.
+  input, whatever anybody has called it. So is new code that ignores an option which should govern it,
+  or that fails its purpose through a flawed helper or at default settings. So is a working call that
+  a demanded change makes wrong, because what belongs with it was not adapted. A flaw that today's code
+  shows in just the same way is none, unless the patch opens a new way to it or it breaks a promise of
+  the issue. Where the issue allows two readings that users could want, neither is a fault, whichever
+  an agent or a plan guessed. What a maintainer decided wins over the issue.
 
 correct: >-
   Correct every fault that you find, rare ones too, at its cause, and add a short test for it. Prefer

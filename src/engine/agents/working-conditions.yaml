@@ -38,7 +38,7 @@ noStyle: >-
 
 generate: >-
   If the repository generates committed files, such as documents, from what you change, find its
-  command for that and run it after your last edit. Never leave that to a maintainer.
+  task or script for that and run it after your last edit. Never leave that to a maintainer.
 
 nameGenerator: >-
   Name it in your answer before any edits, with the build that it needs but without tests:
