@@ -150,8 +150,8 @@ export const generated: RedFlag = {
     "changes a file that Quorum may not write",
   explain: "A generated file may not match its source; please run its generator and compare.",
   fix:
-    "If a task or script of the repository writes it, such as `make -C parser`, name that and its " +
-    "build in a line `generate:`. No other command counts.",
+    "If a task or script of the repository writes it, such as `make -C parser`, name that and " +
+    "its build in a line `generate:`. No other command counts.",
   raised(reading) {
     const { path, before, after, changes, moves, isRegenerated, stale = [] } = reading;
     const old = moves?.get(path) ?? path;

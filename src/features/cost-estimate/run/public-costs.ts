@@ -13,8 +13,8 @@ const profiles = {
 
 const [fixLines, featureLines] = [30, 600];
 
-/** What the parts of a run cost, as multiples of one agent's work (lab/real-issues.md). */
-export const costShares = { brief: 0.3, solutions: 1.1, examination: 0.6, vote: 1.2 } as const;
+/** What the parts of a run cost, as multiples of one solution. */
+export const costShares = { brief: 0.3, solutions: 2, examination: 1.2, vote: 1 } as const;
 export const solutionsPerUnit = costShares.solutions + costShares.examination + costShares.vote;
 
 /** The mean over models that take turns. */
