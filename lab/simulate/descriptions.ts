@@ -4,7 +4,7 @@ import {
   hasOwnTitle,
   mergeDescriptions,
 } from "../../src/adapters/github/repository/pull-description-edits.ts";
-import type { Check, Wording } from "../../src/core/gate/ci-passed-or-failed.ts";
+import type { Check, Wording } from "../../src/core/ci/ci-passed-or-failed.ts";
 import type { Sha } from "../../src/core/kernel.ts";
 import { standsAt, type Hub, type Pull, type Version } from "./hub.ts";
 

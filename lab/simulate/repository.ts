@@ -1,7 +1,7 @@
 // The Repository port over the simulated GitHub: latency, read lag, faults before and after
 // effects.
 import { withoutBranchRules } from "../../src/adapters/git/repository.ts";
-import { nothingUpcoming } from "../../src/core/gate/ci-passed-or-failed.ts";
+import { nothingUpcoming } from "../../src/core/ci/ci-passed-or-failed.ts";
 import { no, ok, type Sha } from "../../src/core/kernel.ts";
 import { isOwnBranch } from "../../src/core/run/names.ts";
 import { withChanges } from "../../src/core/tree.ts";

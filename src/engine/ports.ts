@@ -1,20 +1,17 @@
 // The interfaces through which the engine reaches GitHub, models, storage and time.
-import type { SharedFiles } from "../core/config/account-presets.ts";
-import type { BranchRules, Deferral } from "../core/gate/branch-rules.ts";
+import type { BranchRules, Deferral } from "../core/ci/branch-rules.ts";
 import type {
   Checks,
   UpcomingChecks,
   Wording,
   WorkflowAttempt,
-} from "../core/gate/ci-passed-or-failed.ts";
-import type { Pass } from "../core/gate/gate.ts";
+} from "../core/ci/ci-passed-or-failed.ts";
+import type { SharedFiles } from "../core/config/account-presets.ts";
 import type { Instant, Result, Sha } from "../core/kernel.ts";
-import type { Draw, Prompt, Sample, Usage } from "../core/prompts/prompt.ts";
-import type { Backlog, BacklogIssue } from "../features/backlog/model.ts";
-import type { Omission } from "../features/backlog/run/event.ts";
-import type { TokenPrices } from "../features/cost-estimate/run/public-costs.ts";
 import type { WaitListener } from "../core/prompts/call-waits.ts";
-import type { Button } from "../core/report/gate.ts";
+import type { Draw, Prompt, Sample, Usage } from "../core/prompts/prompt.ts";
+import type { Pass } from "../core/pull-request/gate.ts";
+import type { Button } from "../core/pull-request/report.ts";
 import type { Event } from "../core/run/event.ts";
 import type { RepositoryRef, RunId } from "../core/run/names.ts";
 import type { RunSnapshot } from "../core/run/snapshot.ts";
@@ -22,7 +19,10 @@ import type { BudgetLimit, SpendSum } from "../core/run/spend.ts";
 import type { Actor, IssueSnapshot } from "../core/run/started.ts";
 import type { Change, Tree } from "../core/tree.ts";
 import type { Sandbox } from "../core/verify/sandbox-port.ts";
+import type { Backlog, BacklogIssue } from "../features/backlog/model.ts";
+import type { Omission } from "../features/backlog/run/event.ts";
 import type { PastCommit } from "../features/conventions/model/titles-and-scopes.ts";
+import type { TokenPrices } from "../features/cost-estimate/run/public-costs.ts";
 import type { CommentAnchor, IssueSite } from "../features/linked-material/model/references.ts";
 import type { ManualCommit } from "../features/manual-commits/model.ts";
 import type { Quotation, Remark } from "../features/review-comments/prompts.ts";

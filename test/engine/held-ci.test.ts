@@ -2,12 +2,12 @@
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { sha } from "../../src/core/kernel.ts";
+import { conclusionOf, verdictOf } from "../../src/core/pull-request/record.ts";
 import { asksOf } from "../../src/core/report/headline.ts";
 import { finalPull } from "../../src/core/report/pull-request.ts";
 import { unitTable } from "../../src/core/report/unit-table.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import { dueActionsIn } from "../../src/core/run/next.ts";
-import { conclusionOf, verdictOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
 import { OutsideError, type CheckDraft, type PullDraft } from "../../src/engine/ports.ts";
 import { maintainer, planOf } from "../core/run/facts.ts";
 import { heldCi } from "./held-ci.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterEach, expect, it, onTestFinished } from "vitest";
 import { readInstallSettings } from "../../src/adapters/sandbox/install/registries.ts";
 import { assert } from "../../src/core/kernel.ts";
-import { verdictOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
+import { verdictOf } from "../../src/core/pull-request/record.ts";
 import { checkAdvisories } from "../../src/features/new-packages/engine.ts";
 import { advisoryList } from "../../src/features/new-packages/report.ts";
 import { advisoryChecks, awaitedPackages } from "../../src/features/new-packages/run.ts";

@@ -1,6 +1,6 @@
 // Checks of a pull request's title and description on the forge: the code stays as it is.
 import { afterEach, expect, it } from "vitest";
-import type { Formality } from "../../src/core/gate/ci-passed-or-failed.ts";
+import type { Formality } from "../../src/core/ci/ci-passed-or-failed.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
 import { expectIn, isReady, shown } from "./held.ts";
 import { failure, mendingStage, oneUnit } from "./mending.ts";

@@ -1,7 +1,7 @@
 // The gate as a required check: on other people's pull requests, after a run, and in merge groups.
 import { afterEach, expect, it } from "vitest";
 import type { Ruleset } from "../../lab/forge/policy.ts";
-import { neutralGates } from "../../src/core/report/gate.ts";
+import { neutralGates } from "../../src/core/pull-request/report.ts";
 import { oneUnit, phase } from "./held.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, tearDown, type Scene } from "./stage.ts";

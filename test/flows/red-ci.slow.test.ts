@@ -3,16 +3,16 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
+import { isAmendment } from "../../src/core/pull-request/ready-for-review.ts";
 import { neutral } from "../../src/core/report/markdown.ts";
 import { openPrompts } from "../../src/core/text/templates.ts";
-import { isAmendment } from "../../src/features/final-pull-request/run/begin.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
 import { phrases } from "../pins/phrases.ts";
-import { states } from "./status.ts";
 import { expectLeast } from "./least.ts";
 import { failure, mendingStage, oneUnit } from "./mending.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, settings, tearDown, twoUnits } from "./stage.ts";
+import { states } from "./status.ts";
 import { hourlySweeps } from "./thrift.ts";
 import { minute } from "./virtual.ts";
 

@@ -3,13 +3,13 @@ import { afterEach, describe, expect, it } from "vitest";
 import type { CiResult } from "../../lab/forge/forge.ts";
 import type { Policy, Ruleset } from "../../lab/forge/policy.ts";
 import { unit } from "../../lab/simulate/plans.ts";
-import { noRules } from "../../src/core/gate/branch-rules.ts";
+import { noRules } from "../../src/core/ci/branch-rules.ts";
 import { rulesMarkdown } from "../../src/core/report/run-conditions.ts";
 import { planOf } from "../core/run/facts.ts";
-import { shows, unitBlocked, unitQueued } from "./status.ts";
 import { until } from "../until.ts";
 import { done, firstMerged, oneUnit, phase } from "./held.ts";
 import { name, settings, stage, tearDown, type Scene, type Stage } from "./stage.ts";
+import { shows, unitBlocked, unitQueued } from "./status.ts";
 
 afterEach(tearDown);
 

@@ -1,12 +1,12 @@
 // From the issue to the pull request where tests have no names, do not exist, or take too long.
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
-import { conditionNames } from "../../src/core/gate/gate.ts";
-import { openPrompts } from "../../src/core/text/templates.ts";
 import { checksSection } from "../../src/core/prompts/weak-evidence.ts";
+import { conditionNames } from "../../src/core/pull-request/gate.ts";
+import { ciRunsTheRest, gateInputOf } from "../../src/core/pull-request/record.ts";
 import { evidenceLines, weakerEvidenceOf } from "../../src/core/report/evidence.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { ciRunsTheRest, gateInputOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
 import { winnerOf } from "../../src/core/run/unit/state.ts";
+import { openPrompts } from "../../src/core/text/templates.ts";
 import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import { testLimitMs } from "../../src/core/verify/time-limits.ts";
 import { isolates, opened } from "../adapters/sandbox/opened.ts";

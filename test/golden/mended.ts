@@ -1,6 +1,6 @@
 // The golden stories of pull requests that CI or reviewers find fault with.
 import { unit } from "../../lab/simulate/plans.ts";
-import type { Check } from "../../src/core/gate/ci-passed-or-failed.ts";
+import type { Check } from "../../src/core/ci/ci-passed-or-failed.ts";
 import { planOf } from "../core/run/facts.ts";
 import { stage } from "../engine/stage.ts";
 

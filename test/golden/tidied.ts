@@ -1,6 +1,6 @@
 // Stories of how a final pull request ends: closed with its issue, not updated, and merged.
 import { unit } from "../../lab/simulate/plans.ts";
-import { noRules } from "../../src/core/gate/branch-rules.ts";
+import { noRules } from "../../src/core/ci/branch-rules.ts";
 import { WorkflowRefused } from "../../src/engine/ports.ts";
 import { maintainer } from "../core/run/facts.ts";
 import { pushOnto } from "../engine/pushing.ts";

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { assert } from "../../src/core/kernel.ts";
+import type { ReadyFinal } from "../../src/core/pull-request/state.ts";
 import { ciBlockOf } from "../../src/core/report/blocked.ts";
 import { whyInapplicable } from "../../src/core/report/command-replies.ts";
 import { headlineOf, headlineSentence } from "../../src/core/report/headline.ts";
@@ -14,12 +15,11 @@ import { evolve } from "../../src/core/run/evolve.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { blockedPhase } from "../../src/core/run/unit/state.ts";
 import { pullsSetting } from "../../src/core/run/workflow-token.ts";
-import type { ReadyFinal } from "../../src/features/final-pull-request/run/state.ts";
 import { planningNotes } from "../../src/features/plan-edits/report.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
 import { commit, fold, opened, planOf, plus, readyUnit, startedWith } from "../core/run/facts.ts";
-import { eventsOf } from "../golden/golden.ts";
 import { firstAskOf } from "../flows/status.ts";
+import { eventsOf } from "../golden/golden.ts";
 import { titled } from "./titled.ts";
 
 const plan = planOf({ ...unit("u1"), tests: [] }, unit("u2", ["u1"]));

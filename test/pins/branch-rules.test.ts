@@ -1,8 +1,8 @@
 // What people read about branch rules, merge queues and stacks.
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
+import { noRules, type BranchRules, type Deferral } from "../../src/core/ci/branch-rules.ts";
 import { defaultConfig } from "../../src/core/config/settings.ts";
-import { noRules, type BranchRules, type Deferral } from "../../src/core/gate/branch-rules.ts";
 import { rulesMarkdown, rulesRefusal } from "../../src/core/report/run-conditions.ts";
 import { unitWait } from "../../src/core/report/waits.ts";
 import {

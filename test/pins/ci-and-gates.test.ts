@@ -1,8 +1,8 @@
 // What people read about red CI, and on gates that wait, pass or do not judge.
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
+import { gateCheck, neutralGates } from "../../src/core/pull-request/report.ts";
 import { fullEvidence } from "../../src/core/report/full-evidence.ts";
-import { gateCheck, neutralGates } from "../../src/core/report/gate.ts";
 import { finalGate } from "../../src/features/final-pull-request/report.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
 import {

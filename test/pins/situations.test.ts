@@ -1,6 +1,6 @@
 // What people read in situations that no recorded run ends in. `vitest -u` records the files again.
 import { expect, it } from "vitest";
-import { ciSummary, confirmGreen, readCi } from "../../src/core/gate/ci-passed-or-failed.ts";
+import { ciSummary, confirmGreen, readCi } from "../../src/core/ci/ci-passed-or-failed.ts";
 import { assert } from "../../src/core/kernel.ts";
 import { contradictionText, suggestionText } from "../../src/core/report/choices.ts";
 import { commandRefusalOf } from "../../src/core/report/command-replies.ts";

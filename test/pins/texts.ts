@@ -1,8 +1,8 @@
 // Renders what Quorum would write about a run.
+import { gateCheck } from "../../src/core/pull-request/report.ts";
 import { noticesOf } from "../../src/core/report/comments-that-notify.ts";
 import { commitMessage } from "../../src/core/report/commit-message.ts";
 import { fullEvidence } from "../../src/core/report/full-evidence.ts";
-import { gateCheck } from "../../src/core/report/gate.ts";
 import { finalPull, unitPull } from "../../src/core/report/pull-request.ts";
 import { statusComment } from "../../src/core/report/status-comment.ts";
 import { endingText } from "../../src/core/report/terminal/ending.ts";

@@ -2,11 +2,11 @@
 import { expect, it } from "vitest";
 import { assert } from "../../src/core/kernel.ts";
 import { checksSection } from "../../src/core/prompts/weak-evidence.ts";
+import { verdictOf } from "../../src/core/pull-request/record.ts";
 import { evidenceLines, partLines } from "../../src/core/report/evidence.ts";
 import { fullEvidence } from "../../src/core/report/full-evidence.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { verdictOf } from "../../src/core/run/unit/gate-and-weak-evidence.ts";
 import type { TestCommand } from "../../src/core/verify/test-command-order.ts";
 import { pathAt } from "../core/patch/trees.ts";
 import { eventsOf } from "../golden/golden.ts";

@@ -13,7 +13,7 @@ const runningCode = [
 ];
 
 const runs = [
-  /^src\/core\/(run|election|gate|command)\//,
+  /^src\/core\/(run|election|ci|pull-request|command)\//,
   /^src\/engine\/(engine\.ts|actions\/|journal\/|loop\/)/,
   /^src\/features\/(table\.ts|[^/]+\/run(\.ts|\/))/,
   /^src\/features\/proofs\/(engine|model\/coq)/,
@@ -63,7 +63,7 @@ describe("the code that runs a repository's code", () => {
   it.each([
     "src/core/run/evolve.ts",
     "src/core/election/decide.ts",
-    "src/core/gate/gate.ts",
+    "src/core/pull-request/gate.ts",
     "src/engine/loop/loaded-run.ts",
     "src/features/proofs/model/coq.ts",
   ])("is caught when a file that the check loads imports %s", (file) => {

@@ -5,7 +5,7 @@ const levels: readonly (readonly string[])[] = [
   ["kernel.ts", "tree.ts", "text"],
   ["checkout", "languages", "test-output", "recipe"],
   ["patch", "brief", "config", "context", "red-flags"],
-  ["verify", "gate", "election", "prompts", "comparison"],
+  ["verify", "ci", "election", "prompts", "comparison"],
   ["run"],
   ["report", "command"],
 ];
@@ -80,6 +80,8 @@ export function layerOf(file: string): Layer {
     case "languages":
       return pure(first);
     case "core":
+      // Pull requests are a part of a run, and their texts a part of its report.
+      if (second === "pull-request") return pure(third === "report.ts" ? "report" : "run");
       return pure(second);
     default:
       return { kind: "unknown" };

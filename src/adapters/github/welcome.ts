@@ -1,10 +1,10 @@
 // Welcomes newly installed repositories with labels and a welcome issue, one at a time and with the
 // writes that runs leave unused.
 import { z } from "zod";
+import { noRules } from "../../core/ci/branch-rules.ts";
+import { otherSystems } from "../../core/ci/what-counts-as-ci.ts";
 import { settingsPaths } from "../../core/config/file.ts";
 import { guideNotes } from "../../core/context/agents-md-instructions.ts";
-import { noRules } from "../../core/gate/branch-rules.ts";
-import { otherSystems } from "../../core/gate/what-counts-as-ci.ts";
 import { no, ok } from "../../core/kernel.ts";
 import { welcomeMarkdown, welcomeTitle, type WelcomeFindings } from "../../core/report/welcome.ts";
 import { runBranch, runId, unitBranch, type RepositoryRef } from "../../core/run/names.ts";

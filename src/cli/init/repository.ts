@@ -2,9 +2,9 @@
 import { existsSync, lstatSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { readLimited } from "../../adapters/read-limited.ts";
+import { otherSystems } from "../../core/ci/what-counts-as-ci.ts";
 import { readSettings, settingsPaths } from "../../core/config/file.ts";
 import type { Config } from "../../core/config/settings.ts";
-import { otherSystems } from "../../core/gate/what-counts-as-ci.ts";
 import type { Entry } from "../../core/tree.ts";
 import { git } from "../checkout/checkout.ts";
 import { Refusal } from "../verb.ts";

@@ -1,10 +1,10 @@
 // What a person needs to unblock a run: the question that decides, the best drafts, and a remedy
 // for red CI.
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
-import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
-import type { FinalProblem } from "../../features/final-pull-request/run/state.ts";
 import { fixablePulls } from "../../features/review-comments/run/rounds.ts";
 import { letterOf, setupHeading, type Question } from "../brief/brief.ts";
+import { isAmendment } from "../pull-request/ready-for-review.ts";
+import type { FinalProblem } from "../pull-request/state.ts";
 import { heldBackResults, undeliveredEarlyAnswer } from "../run/delivery.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Evidence } from "../run/result-evidence.ts";

@@ -16,12 +16,12 @@ import { applyPlanEdit } from "../../features/plan-edits/run/rejections-and-edit
 import { fixProblem } from "../../features/review-comments/report.ts";
 import { answerTo } from "../brief/brief.ts";
 import { shortSha, unreachable, type Sha } from "../kernel.ts";
+import { unitAt } from "../pull-request/approve-button.ts";
 import type { RunOrder } from "../run/approve-stop-retry.ts";
 import type { CommandEvent, EventOf } from "../run/event.ts";
 import { shortName } from "../run/names.ts";
 import { allQuestions, parseAddressedAnswer, routeAnswer } from "../run/question.ts";
 import { isOver, type Run } from "../run/state.ts";
-import { unitAt } from "../run/unit/approve-button.ts";
 import { awaitsApproval } from "../run/unit/next.ts";
 import { noSuchOptionText, questionMarkdown } from "./blocked.ts";
 import { raiseProblem } from "./budget.ts";

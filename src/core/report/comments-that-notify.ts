@@ -3,9 +3,9 @@ import { blockersMarkdown, isWaitStuck } from "../../features/blockers/report.ts
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { unansweredPoints } from "../../features/open-points/report.ts";
 import { digest } from "../kernel.ts";
+import { conclusionOf, verdictOf } from "../pull-request/record.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
-import { conclusionOf, verdictOf } from "../run/unit/gate-and-weak-evidence.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { chooseAsk, questionBlock } from "./blocked.ts";
 import { draftLink } from "./delivery.ts";

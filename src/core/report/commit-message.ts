@@ -1,7 +1,6 @@
 // The message of a unit's commit: a subject, a short reason, and its trailers.
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
 import { requestForAnswers } from "../../features/final-pull-request/run/amendments.ts";
-import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import type { Remark } from "../../features/review-comments/prompts.ts";
 import { openRounds } from "../../features/review-comments/run/remarks.ts";
 import { summaryOf } from "../../features/summary/report.ts";
@@ -9,6 +8,7 @@ import type { Unit } from "../brief/brief.ts";
 import type { Winner } from "../election/outcome.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { assert } from "../kernel.ts";
+import { isAmendment } from "../pull-request/ready-for-review.ts";
 import type { Run } from "../run/state.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
 import { winnerOf } from "../run/unit/state.ts";

@@ -1,7 +1,7 @@
 // Red flags and other doubts in words: what each means, and the lines and issues that it is about.
 import { lintWarning } from "../election/election.ts";
 import { regressionFlag, unmetFlag, unsettledFlag } from "../election/outcome.ts";
-import type { Doubts } from "../gate/doubts.ts";
+import type { Doubts } from "../red-flags/doubts.ts";
 import { placeText, type FlaggedLine } from "../red-flags/flag.ts";
 import { redFlags } from "../red-flags/table.ts";
 import { code, exact, fitLines, flat, prose } from "./markdown.ts";

@@ -1,8 +1,8 @@
 // What people read about a run's conditions: the branch rules, its base branch and project, and
 // models that were replaced.
+import type { BranchRules, MergeMethod, RunRules } from "../ci/branch-rules.ts";
 import type { ChosenProject } from "../config/monorepo-projects.ts";
 import type { Config } from "../config/settings.ts";
-import type { BranchRules, MergeMethod, RunRules } from "../gate/branch-rules.ts";
 import { callWaits, isLongWait } from "../prompts/call-waits.ts";
 import { unmetRoles } from "../run/models.ts";
 import type { Run } from "../run/state.ts";

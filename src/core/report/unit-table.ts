@@ -5,8 +5,8 @@ import {
 } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { isUnprepared } from "../../features/new-packages/run.ts";
 import { reviewOrder, type RankedUnit } from "../../features/risk/report.ts";
+import { ciHasReported } from "../pull-request/record.ts";
 import type { Run } from "../run/state.ts";
-import { ciHasReported } from "../run/unit/gate-and-weak-evidence.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { fitLines, neutral } from "./markdown.ts";

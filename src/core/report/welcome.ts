@@ -1,7 +1,7 @@
 // The welcome issue: what Quorum found in a repository, what is in its way, and how to begin.
 import type { FoundCommand } from "../../languages/tooling.ts";
+import type { RunRules } from "../ci/branch-rules.ts";
 import type { Config } from "../config/settings.ts";
-import type { RunRules } from "../gate/branch-rules.ts";
 import type { Result } from "../kernel.ts";
 import type { Started } from "../run/started.ts";
 import { code, neutral, prose } from "./markdown.ts";

@@ -2,12 +2,12 @@
 import { blockersMarkdown } from "../../features/blockers/report.ts";
 import { catchesLine } from "../../features/contracts/report.ts";
 import type { Instant } from "../kernel.ts";
+import { flagLine } from "../pull-request/report.ts";
 import type { ActionKind } from "../run/action.ts";
 import { dueActionsIn, type RunPlace } from "../run/next.ts";
 import type { Run } from "../run/state.ts";
 import { draftFolds, questionMarkdown } from "./blocked.ts";
 import { draftMarkdown } from "./delivery.ts";
-import { flagLine } from "./gate.ts";
 import { asksOf, headlineOf, headlineSentence, statusLine } from "./headline.ts";
 import { fenced, fitLines, neutral, prose, sentence } from "./markdown.ts";
 import { capitalize, many, utcTimeText } from "./numbers.ts";

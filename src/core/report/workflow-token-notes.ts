@@ -1,6 +1,6 @@
 // What people read about the limits of a workflow's token: CI that waits for approval, and
 // workflows that do not start.
-import type { UnapprovedRun } from "../gate/ci-passed-or-failed.ts";
+import type { UnapprovedRun } from "../ci/ci-passed-or-failed.ts";
 import type { Run } from "../run/state.ts";
 import { pullsSetting, type TokenTerms } from "../run/workflow-token.ts";
 import { listFirst } from "../text/clip.ts";

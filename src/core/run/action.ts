@@ -1,10 +1,10 @@
 // The actions of a run: their arguments, and a table of how each is identified and scheduled.
 // Performing an action twice is harmless.
-import type { BaseMerge } from "../../features/final-pull-request/run/state.ts";
 import type { ReplyCause } from "../../features/messages/run/state.ts";
 import { todayKey, type ObservationTask, type Seat, type Task } from "../election/election.ts";
-import type { Pass } from "../gate/gate.ts";
 import type { Instant, Sha } from "../kernel.ts";
+import type { Pass } from "../pull-request/gate.ts";
+import type { BaseMerge } from "../pull-request/state.ts";
 import type { ElectionRef, ElectionResult, Event } from "./event.ts";
 
 type Attempt = { unit: number; attempt: number };

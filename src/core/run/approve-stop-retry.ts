@@ -1,16 +1,16 @@
 // Approving, rejecting, stopping, retrying and blocking a run.
 import { forwardRetry } from "../../features/child-runs/run/commands.ts";
-import { pollFinalNow, retryFinal } from "../../features/final-pull-request/run/begin.ts";
 import { missedOnBranch, waiveThresholds } from "../../features/measurements/run/run-branch.ts";
 import { approvePackages, rejectPackage } from "../../features/new-packages/run.ts";
 import { approvesProject, awaitsProjectApproval } from "../../features/new-project/run.ts";
 import { applyPlanAnswers } from "../../features/open-points/run.ts";
 import { rejectBrief } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { withPlanning } from "../../features/plan-edits/run/what-approval-covers.ts";
+import { approveHead } from "../pull-request/approve-button.ts";
+import { pollFinalNow, retryFinal } from "../pull-request/ready-for-review.ts";
 import type { Event, EventOf } from "./event.ts";
 import type { BudgetLimit } from "./spend.ts";
 import type { Phase, Run } from "./state.ts";
-import { approveHead } from "./unit/approve-button.ts";
 import { resumeUnit } from "./unit/attempts.ts";
 import { finishUnitsPhase, markStatusStale, startReadyUnits, withUnit } from "./unit/plan.ts";
 

@@ -1,12 +1,12 @@
 // What a run leaves on GitHub: open pull requests when its issue is closed, and merged branches.
 import { childOrders } from "../../features/child-runs/run/parent.ts";
-import { pollFinalNow } from "../../features/final-pull-request/run/begin.ts";
-import { mayBeMerged } from "../../features/final-pull-request/run/next.ts";
+import { mustDequeue } from "../pull-request/deferred-merge.ts";
+import { mayBeMerged } from "../pull-request/next.ts";
+import { pollFinalNow } from "../pull-request/ready-for-review.ts";
 import type { TimedAction } from "./action.ts";
 import { finalWithoutGate } from "./approve-stop-retry.ts";
 import type { EventOf } from "./event.ts";
 import type { ClosingPulls, Run } from "./state.ts";
-import { mustDequeue } from "./unit/deferred-merge.ts";
 import { markStatusStale, withUnit } from "./unit/plan.ts";
 
 /** The pull requests that are open as far as the run knows. */

@@ -1,6 +1,6 @@
 // A run that halts delivers what has no pull request yet as a draft, on a branch of its own. No
 // unit is ever on that branch, so the gate cannot pass it and Quorum cannot merge it.
-import { awaitsCi } from "../gate/ci-passed-or-failed.ts";
+import { awaitsCi } from "../ci/ci-passed-or-failed.ts";
 import { digest, memoizeWeakly, type Sha } from "../kernel.ts";
 import { actions, isDeliveryKey, keyOf, type Action, type TimedAction } from "./action.ts";
 import { bestEarlyAnswer, bestEarlySolution, bestResultOf } from "./best-result.ts";
@@ -8,11 +8,11 @@ import type { DeliveredPart, DeliveryEvent, EarlySolution, Event } from "./event
 import type { BestResult } from "./result-evidence.ts";
 import { hasMergedWork, type Delivery, type Run } from "./state.ts";
 import { countElection } from "./unit/count.ts";
-import { unitContext, usesSandbox } from "./unit/terms.ts";
 import { unitActions } from "./unit/next.ts";
 import { markStatusStale } from "./unit/plan.ts";
 import { isAhead } from "./unit/solve-ahead-of-review.ts";
 import type { UnitState } from "./unit/state.ts";
+import { unitContext, usesSandbox } from "./unit/terms.ts";
 
 /** What a draft is to hold. */
 export interface Deliverable {

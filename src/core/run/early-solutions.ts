@@ -3,19 +3,19 @@
 // solver of the same number; in any other plan, the solvers of that number are shown its solution.
 // It is tried only once there is a unit, so that every try has the same rules and the base's tests.
 // Journals record one as the event `drafted`, and a run keeps them in `drafts`.
-import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { isModular } from "../../features/modules/run.ts";
 import { hasProvers } from "../../features/proofs/run.ts";
 import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief.ts";
 import { asksQuestion, issueText } from "../brief/issue.ts";
 import type { Seat, Task } from "../election/election.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
+import { isAmendment } from "../pull-request/ready-for-review.ts";
 import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
 import { isPartOfPlan } from "./started.ts";
 import { isGated, type Run } from "./state.ts";
-import { testWriters, usesSandbox } from "./unit/terms.ts";
 import { markStatusStale } from "./unit/plan.ts";
+import { testWriters, usesSandbox } from "./unit/terms.ts";
 
 /**
  * Whether authors are held to the words of any plan: they divide a large program, or a person

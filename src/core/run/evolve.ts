@@ -9,10 +9,7 @@ import { recordResult } from "../../features/check/run.ts";
 import { applyChildEvent, isChildEvent } from "../../features/child-runs/run/parent.ts";
 import { withChildContracts } from "../../features/contracts/run/edits.ts";
 import { beginFollowUp } from "../../features/decisions/run/follow-up.ts";
-import {
-  applyFinalPullEvent,
-  isFinalPullEvent,
-} from "../../features/final-pull-request/run/transitions.ts";
+import { skipBlockedRefactorings } from "../../features/layout/run.ts";
 import { adoptManualCommits } from "../../features/manual-commits/run.ts";
 import { recordMeasurements } from "../../features/measurements/run/unit.ts";
 import {
@@ -30,8 +27,17 @@ import {
   isRemarkEvent,
 } from "../../features/review-comments/run/rounds.ts";
 import { recordLoadedSpec } from "../../features/specification/run.ts";
-import { skipBlockedRefactorings } from "../../features/layout/run.ts";
 import { assert, unreachable } from "../kernel.ts";
+import { recordDeferral } from "../pull-request/deferred-merge.ts";
+import { applyFinalPullEvent, isFinalPullEvent } from "../pull-request/final-transitions.ts";
+import {
+  displaceUnit,
+  markPullOpened,
+  recordPostedGate,
+  recordPullPoll,
+  recordUnitMerge,
+  recordUnitPush,
+} from "../pull-request/unit-transitions.ts";
 import { beginRun } from "./begin.ts";
 import { markPullsClosed } from "./cleanup.ts";
 import { applyCommandOnce, isCommand } from "./commands.ts";
@@ -64,16 +70,7 @@ import { journalFormat } from "./started.ts";
 import { isOver, type Run } from "./state.ts";
 import { clearMetLimit, recordBaseTest, recordBaseTrial } from "./test-commands.ts";
 import { recordVerification } from "./unit/attempts.ts";
-import { recordDeferral } from "./unit/deferred-merge.ts";
 import { markStatusStale, withUnitAndStatus } from "./unit/plan.ts";
-import {
-  displaceUnit,
-  markPullOpened,
-  recordPostedGate,
-  recordPullPoll,
-  recordUnitMerge,
-  recordUnitPush,
-} from "./unit/pull-request.ts";
 import { withUnitsAhead } from "./unit/solve-ahead-of-review.ts";
 
 /**

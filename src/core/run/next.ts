@@ -4,7 +4,6 @@ import { checkActions } from "../../features/check/run.ts";
 import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
 import { briefToFollowUp } from "../../features/decisions/run/follow-up.ts";
 import { gatheredDoubts } from "../../features/final-pull-request/run/gate-and-approvals.ts";
-import { finalPullActions, mayBeMerged } from "../../features/final-pull-request/run/next.ts";
 import { isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
 import { hasUnreadMessage } from "../../features/messages/run/state.ts";
 import { messageActions } from "../../features/messages/run/transitions.ts";
@@ -13,6 +12,7 @@ import { remarkActions } from "../../features/review-comments/run/rounds.ts";
 import { riskActions } from "../../features/risk/run.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
 import type { Sha } from "../kernel.ts";
+import { finalPullActions, mayBeMerged } from "../pull-request/next.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
 import { briefToCorrect, correctedPullOf } from "./corrected-pull.ts";
@@ -23,8 +23,8 @@ import { actionsBeforeUpgrade } from "./format1/read.ts";
 import { nextPollAt, statusDueAt, statusRefreshAt } from "./poll-and-status-intervals.ts";
 import { hasMergedWork, type Run } from "./state.ts";
 import { countBrief } from "./unit/count.ts";
-import { ciRouteOf } from "./unit/terms.ts";
 import { briefActions, haltedGateActions, unitActions } from "./unit/next.ts";
+import { ciRouteOf } from "./unit/terms.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */
 export type RunPlace = "run" | number;

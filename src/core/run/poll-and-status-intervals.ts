@@ -1,6 +1,6 @@
 // When CI is polled without a webhook, and when the status comment is edited.
 import { markBriefShown } from "../../features/plan-edits/run/what-approval-covers.ts";
-import { awaitsCi, type CiReading } from "../gate/ci-passed-or-failed.ts";
+import { awaitsCi, type CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant } from "../kernel.ts";
 import type { EventOf } from "./event.ts";
 import { isOver, type Run } from "./state.ts";

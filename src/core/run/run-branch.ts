@@ -1,17 +1,17 @@
 // How events about the run branch change the run. Stored events call that branch `line`.
 import { handleRedFinalCi, mayAmend } from "../../features/final-pull-request/run/amendments.ts";
-import { markFinalReady, pollFinalNow } from "../../features/final-pull-request/run/begin.ts";
-import { acceptPushToFinal } from "../../features/final-pull-request/run/transitions.ts";
 import { missedOnBranch } from "../../features/measurements/run/run-branch.ts";
-import { awaitsCi, awaitsStart, readingOf } from "../gate/ci-passed-or-failed.ts";
+import { awaitsCi, awaitsStart, readingOf } from "../ci/ci-passed-or-failed.ts";
 import { shortSha } from "../kernel.ts";
+import { unitAt } from "../pull-request/approve-button.ts";
+import { acceptPushToFinal } from "../pull-request/final-transitions.ts";
+import { markFinalReady, pollFinalNow } from "../pull-request/ready-for-review.ts";
+import { recordUnitMerge } from "../pull-request/unit-transitions.ts";
 import { blockRun, finalWithoutGate } from "./approve-stop-retry.ts";
 import type { EventOf } from "./event.ts";
 import { withSilentCi } from "./poll-and-status-intervals.ts";
 import { withBranchHead, withForeignHead, type Run } from "./state.ts";
-import { unitAt } from "./unit/approve-button.ts";
 import { markStatusStale, startReadyUnits, withUnit } from "./unit/plan.ts";
-import { recordUnitMerge } from "./unit/pull-request.ts";
 
 export function markBranchOpened(run: Run, { at: openedAt, head }: EventOf<"lineOpened">): Run {
   const isElsewhere = run.branch.head !== null && run.branch.head !== head;

@@ -4,20 +4,20 @@
 // with every change of `evolve`.
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { costOfReadyRun, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
-import { watchedPull } from "../../features/final-pull-request/run/begin.ts";
-import { awaitsPoll } from "../../features/final-pull-request/run/next.ts";
 import { isCiRunning } from "../../features/final-pull-request/run/updates-from-base.ts";
-import { awaitsCi } from "../gate/ci-passed-or-failed.ts";
+import { awaitsCi } from "../ci/ci-passed-or-failed.ts";
 import { memoizeWeakly, type Instant, type Sha } from "../kernel.ts";
+import { deferralOf, recheckAt } from "../pull-request/deferred-merge.ts";
+import { completingPull } from "../pull-request/merge-order-and-drafts.ts";
+import { awaitsPoll } from "../pull-request/next.ts";
+import { watchedPull } from "../pull-request/ready-for-review.ts";
+import { conclusionOf, verdictOf } from "../pull-request/record.ts";
 import { jsonIn } from "../text/json.ts";
 import { actions, type DueAction } from "./action.ts";
 import { retriesMax } from "./failed-action-retries.ts";
 import { runBranch, runOfBranch, type RepositoryRef, type RunId } from "./names.ts";
 import { allDueActions, type RunPlace } from "./next.ts";
 import { isOver, type Phase, type Run } from "./state.ts";
-import { deferralOf, recheckAt } from "./unit/deferred-merge.ts";
-import { conclusionOf, verdictOf } from "./unit/gate-and-weak-evidence.ts";
-import { completingPull } from "./unit/merge-order-and-drafts.ts";
 import type { UnitState } from "./unit/state.ts";
 
 /** Raise it when a field changes, or what is due in a run. Stored snapshots are then made again. */

@@ -1,12 +1,6 @@
 // The state of a run: what the fold of its journal says, each phase carrying only its own data.
 import type { LateChanges } from "../../features/backlog/run/event.ts";
 import type { CheckResult } from "../../features/check/model.ts";
-import type {
-  Amendments,
-  FinalProblem,
-  FinalWatch,
-  ReadyFinal,
-} from "../../features/final-pull-request/run/state.ts";
 import type { UnseenImages } from "../../features/linked-material/model/material.ts";
 import type { MeasureReading } from "../../features/measurements/model.ts";
 import type { Message } from "../../features/messages/run/state.ts";
@@ -20,12 +14,13 @@ import type { HeldVote } from "../../features/vote/model/result.ts";
 import type { Round } from "../../features/whole-program/model/conformance-round.ts";
 import type { NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
 import type { UnitsByRequirement } from "../brief/unit-graph.ts";
+import type { Check, CiReading, Rewording } from "../ci/ci-passed-or-failed.ts";
 import type { Election } from "../election/election.ts";
 import type { StopRule } from "../election/stop-rule.ts";
-import type { Check, CiReading, Rewording } from "../gate/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
+import type { Amendments, FinalProblem, FinalWatch, ReadyFinal } from "../pull-request/state.ts";
+import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { BaseTrial, EarlySolution, PushedResult } from "./event.ts";
 import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
 import type {

@@ -1,22 +1,22 @@
 // The actions on a unit's branch and pull request, from the push to the merge.
-import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
+import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
 import type { Sha } from "../../core/kernel.ts";
+import { approversOf } from "../../core/pull-request/approve-button.ts";
+import { deferralOf } from "../../core/pull-request/deferred-merge.ts";
+import {
+  completesRun,
+  isDraft,
+  isDraftTarget,
+} from "../../core/pull-request/merge-order-and-drafts.ts";
+import { runsWorkflows, verdictOf } from "../../core/pull-request/record.ts";
+import { gateCheck } from "../../core/pull-request/report.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
-import { gateCheck } from "../../core/report/gate.ts";
 import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { gateCheckId, gateName, isOwnBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
-import { approversOf } from "../../core/run/unit/approve-button.ts";
-import { deferralOf } from "../../core/run/unit/deferred-merge.ts";
-import { runsWorkflows, verdictOf } from "../../core/run/unit/gate-and-weak-evidence.ts";
-import {
-  completesRun,
-  isDraft,
-  isDraftTarget,
-} from "../../core/run/unit/merge-order-and-drafts.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { waitingGate } from "../../features/final-pull-request/report.ts";

@@ -1,12 +1,12 @@
 // The actions on the run as a whole: its branch and its final pull request.
-import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
-import { readingOf } from "../../core/gate/ci-passed-or-failed.ts";
+import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
+import { readingOf } from "../../core/ci/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
+import { isDraftTarget } from "../../core/pull-request/merge-order-and-drafts.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
 import { finalPull, isFullyDescribed } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, runBranch } from "../../core/run/names.ts";
-import { isDraftTarget } from "../../core/run/unit/merge-order-and-drafts.ts";
 import type { Tree } from "../../core/tree.ts";
 import { finalGate } from "../../features/final-pull-request/report.ts";
 import { gatheredDoubts } from "../../features/final-pull-request/run/gate-and-approvals.ts";

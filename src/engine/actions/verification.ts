@@ -2,6 +2,7 @@
 import { isChild, pathsOf } from "../../core/brief/brief.ts";
 import { asksQuestion } from "../../core/brief/issue.ts";
 import type { Sha } from "../../core/kernel.ts";
+import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { buildFile } from "../../core/red-flags/whole-files.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
@@ -19,7 +20,6 @@ import { budgetOf } from "../../features/child-runs/run/budget.ts";
 import { startContracts } from "../../features/contracts/engine.ts";
 import { contractsOf } from "../../features/contracts/run/record.ts";
 import { verifyFinalTree } from "../../features/final-pull-request/engine.ts";
-import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { explainStale } from "../../features/generated-files/engine.ts";
 import { regeneratedIn } from "../../features/generated-files/model.ts";
 import type { ManualChange } from "../../features/manual-commits/model.ts";

@@ -9,14 +9,15 @@ import {
   unitText,
 } from "../../core/brief/text.ts";
 import { guideCharsMax, guidesText } from "../../core/context/agents-md-instructions.ts";
+import { isDocument } from "../../core/context/documents.ts";
 import { codeExcerpts } from "../../core/context/excerpts-for-solutions.ts";
 import type { Sources } from "../../core/context/file.ts";
 import { parseRef } from "../../core/context/parts.ts";
 import { lookUp } from "../../core/context/requests.ts";
-import { isDocument } from "../../core/context/documents.ts";
 import type { Answer, Task } from "../../core/election/election.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Section } from "../../core/prompts/question.ts";
+import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import {
   readsIssue,
@@ -30,7 +31,6 @@ import { openPrompts } from "../../core/text/templates.ts";
 import type { Tree } from "../../core/tree.ts";
 import { answerText } from "../../features/decisions/model.ts";
 import { answersIn } from "../../features/decisions/run/listed.ts";
-import { isAmendment } from "../../features/final-pull-request/run/begin.ts";
 import { materialText, quotableText } from "../../features/linked-material/model/material.ts";
 import { isIssueRequest, lookUpIssues, withEarlierIssues } from "../../features/memory/prompts.ts";
 import { decidedText, quotedText } from "../../features/messages/prompts.ts";

@@ -5,6 +5,7 @@ import { isDocument } from "../../core/context/documents.ts";
 import { digest } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Instruction } from "../../core/prompts/code.ts";
+import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
@@ -16,7 +17,6 @@ import { runProbe } from "../../engine/agents/probes.ts";
 import { changesBetween } from "../../engine/tree/merge.ts";
 import { supportAt } from "../../languages/table.ts";
 import { belongsToOthers } from "../child-runs/run/parallel-parts.ts";
-import { isAmendment } from "../final-pull-request/run/begin.ts";
 import {
   assessDocumentation,
   exampleFaultsIn,

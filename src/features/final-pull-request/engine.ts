@@ -1,7 +1,8 @@
 // The actions that poll the final pull request and keep it up to date, verified and open.
-import { optionalUnlessRequired } from "../../core/gate/branch-rules.ts";
+import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
 import { assert, no, ok, parseSha, type Result, type Sha } from "../../core/kernel.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
+import type { BaseReading, Conflict, FinalReading } from "../../core/pull-request/state.ts";
 import { isDeclarativeEdit } from "../../core/red-flags/manifest-edits.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
@@ -10,8 +11,8 @@ import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
-import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
+import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath, type Tree } from "../../core/tree.ts";
 import type {
@@ -38,7 +39,6 @@ import { judgeWithProofs } from "../proofs/engine.ts";
 import { hasProvers } from "../proofs/run.ts";
 import { pollNewReviews } from "../review-comments/engine.ts";
 import { readyFinalGate, replacedGate, updateMessage } from "./report.ts";
-import type { BaseReading, Conflict, FinalReading } from "./run/state.ts";
 
 /** How often an inconclusive verification is repeated before it counts as the result. */
 const repeatsMax = 2;

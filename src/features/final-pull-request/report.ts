@@ -1,6 +1,8 @@
 // What people read about the final pull request: the run's headline, its requests to a person, the
 // check run `quorum/gate`, and the list of amendments.
 import { shortSha } from "../../core/kernel.ts";
+import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
+import type { FinalPullEvent } from "../../core/pull-request/state.ts";
 import { problemRemedy } from "../../core/report/blocked.ts";
 import { doubtsMarkdown } from "../../core/report/doubts.ts";
 import { code, flat, neutral, plainIn, prose } from "../../core/report/markdown.ts";
@@ -18,14 +20,12 @@ import type { Feature } from "../feature.ts";
 import { hasPendingDemand } from "../messages/run/state.ts";
 import { hasProvers, hasUngatedUnit, lacksProverReport } from "../proofs/run.ts";
 import { finalExcuseAsks } from "../red-ci/report.ts";
-import { isAmendment } from "./run/begin.ts";
 import {
   approvalsMissing,
   finalStandingOf,
   gatheredDoubts,
   isFirstGate,
 } from "./run/gate-and-approvals.ts";
-import type { FinalPullEvent } from "./run/state.ts";
 
 const pullOf = ({ final }: Run): string => `#${final?.pull ?? ""}`;
 

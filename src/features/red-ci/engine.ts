@@ -10,7 +10,7 @@ import {
   type Formality,
   type Rewording,
   type WorkflowAttempt,
-} from "../../core/gate/ci-passed-or-failed.ts";
+} from "../../core/ci/ci-passed-or-failed.ts";
 import { digest, type Sha } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { clipText } from "../../core/text/clip.ts";

@@ -1,7 +1,8 @@
 // What people read about red CI: the notes in the status comment, what they are asked to do, and
 // the title or description that a check demands.
-import type { Checks, CiExcuse, Formality, Wording } from "../../core/gate/ci-passed-or-failed.ts";
+import type { Checks, CiExcuse, Formality, Wording } from "../../core/ci/ci-passed-or-failed.ts";
 import { shortSha } from "../../core/kernel.ts";
+import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
 import { readableCause } from "../../core/report/blocked.ts";
 import { fitLines, neutral, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
@@ -9,7 +10,6 @@ import type { Run } from "../../core/run/state.ts";
 import { sectionsNamedIn } from "../conventions/report.ts";
 import { describeChange } from "../conventions/run.ts";
 import { hasOnlyDecisionsUnticked } from "../decisions/run/boxes.ts";
-import { isAmendment } from "../final-pull-request/run/begin.ts";
 import { excuseOf } from "../final-pull-request/run/updates-from-base.ts";
 import { formalityOf } from "./model/formalities.ts";
 import { correctTitle, ticketFor } from "./model/titles.ts";

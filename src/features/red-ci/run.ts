@@ -1,6 +1,6 @@
 // How a run deals with red CI that is not its change's fault: it runs failed workflow jobs again,
 // corrects titles and descriptions, and merges a fix from the base branch.
-import type { CiReading } from "../../core/gate/ci-passed-or-failed.ts";
+import type { CiReading } from "../../core/ci/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
 import type { TimedAction } from "../../core/run/action.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";

@@ -1,5 +1,5 @@
 // The replies to reviewers, and what the status comment says about their remarks.
-import type { Wording } from "../../core/gate/ci-passed-or-failed.ts";
+import type { Wording } from "../../core/ci/ci-passed-or-failed.ts";
 import { shortSha } from "../../core/kernel.ts";
 import { code, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";

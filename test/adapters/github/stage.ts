@@ -13,8 +13,8 @@ import { openGithubEdge, type GithubEdge } from "../../../src/adapters/github/ed
 import { signWebhook, webhookPath } from "../../../src/adapters/github/webhook-endpoint.ts";
 import { defaultLabels } from "../../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
-import { evaluateGate } from "../../../src/core/gate/gate.ts";
 import type { Result, Sha } from "../../../src/core/kernel.ts";
+import { evaluateGate } from "../../../src/core/pull-request/gate.ts";
 import type { RepositoryRef } from "../../../src/core/run/names.ts";
 import { parsePath } from "../../../src/core/tree.ts";
 import type { Log } from "../../../src/engine/log.ts";

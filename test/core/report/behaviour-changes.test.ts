@@ -1,17 +1,17 @@
 // What changes for callers: sentences in the pull request, and every call in the full evidence.
 import { expect, it } from "vitest";
+import * as story from "./story.ts";
 import type { ChangedRow, Winner } from "../../../src/core/election/outcome.ts";
+import { gateCheck } from "../../../src/core/pull-request/report.ts";
 import { allChangesText, overviewOf } from "../../../src/core/report/behaviour-changes.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { onGitHub } from "../../../src/core/report/medium.ts";
-import { reviewNotes, reviewNotesText } from "../../../src/core/report/review-notes.ts";
-import { gateCheck } from "../../../src/core/report/gate.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
+import { reviewNotes, reviewNotesText } from "../../../src/core/report/review-notes.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
 import { summaryText } from "../../../src/features/summary/report.ts";
 import { decision, fault } from "../run/answers.ts";
-import * as story from "./story.ts";
 
 /** A run whose units are elected with these winners. */
 function won(...winners: readonly Partial<Winner>[]): Run {

@@ -1,6 +1,6 @@
 // Describes the red flags of elected code.
 import { describe, expect, it } from "vitest";
-import { flagMeanings, flagLine } from "../../../src/core/report/gate.ts";
+import { flagLine, flagMeanings } from "../../../src/core/pull-request/report.ts";
 import { elect, opened, planOf, plus, unit } from "../run/facts.ts";
 
 describe("the report on red flags", () => {

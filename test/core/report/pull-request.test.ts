@@ -1,14 +1,14 @@
 // Pull requests, commits and the gate's check: the evidence is there, and nothing in it acts.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import * as facts from "../run/facts.ts";
+import * as story from "./story.ts";
+import { gateCheck } from "../../../src/core/pull-request/report.ts";
 import { commitMessage } from "../../../src/core/report/commit-message.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
-import { gateCheck } from "../../../src/core/report/gate.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import * as facts from "../run/facts.ts";
-import * as story from "./story.ts";
 
 const closing = /\b(?:close[sd]?|fix(?:e[sd])?|resolve[sd]?)[\s:]+(?:[\w./-]*#\d|GH-\d|https?:)/i;
 

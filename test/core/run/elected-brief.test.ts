@@ -1,8 +1,8 @@
 // How briefs enter a run: its own, and a new one for a unit that failed or is too large.
 import { describe, expect, it } from "vitest";
+import { verdictOf } from "../../../src/core/pull-request/record.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { verdictOf } from "../../../src/core/run/unit/gate-and-weak-evidence.ts";
 import {
   answered,
   briefed,

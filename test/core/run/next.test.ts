@@ -1,12 +1,12 @@
 // What should be running, and from when: waits are arithmetic, never loops.
 import { describe, expect, it } from "vitest";
 import type { Instant } from "../../../src/core/kernel.ts";
+import { nextToMerge } from "../../../src/core/pull-request/merge-order-and-drafts.ts";
 import { keyOf, laneOf } from "../../../src/core/run/action.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { retryAt } from "../../../src/core/run/failed-action-retries.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { nextToMerge } from "../../../src/core/run/unit/merge-order-and-drafts.ts";
 import {
   commit,
   elect,

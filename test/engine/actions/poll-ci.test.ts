@@ -1,6 +1,6 @@
 // When a required check is enough, although a workflow is still running.
 import { expect, it } from "vitest";
-import type { Check } from "../../../src/core/gate/ci-passed-or-failed.ts";
+import type { Check } from "../../../src/core/ci/ci-passed-or-failed.ts";
 import { pollCi } from "../../../src/engine/actions/poll-ci.ts";
 import type { Repository } from "../../../src/engine/ports.ts";
 import { minute, stage } from "../stage.ts";

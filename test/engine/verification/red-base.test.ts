@@ -1,8 +1,8 @@
 // A test command that fails on the base ends a run only where the code cannot run at all.
 import { describe, expect, it } from "vitest";
 import { unit } from "../../../lab/simulate/plans.ts";
+import { verdictOf } from "../../../src/core/pull-request/record.ts";
 import { evidenceLines, findingLines } from "../../../src/core/report/evidence.ts";
-import { verdictOf } from "../../../src/core/run/unit/gate-and-weak-evidence.ts";
 import { treeOf } from "../../core/patch/trees.ts";
 import { planOf } from "../../core/run/facts.ts";
 import { minute, stage, type Play } from "../stage.ts";

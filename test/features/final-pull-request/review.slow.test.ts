@@ -1,13 +1,13 @@
 // A run in review, under any order of commands, polls and results.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
+import type { FinalPullEvent } from "../../../src/core/pull-request/state.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
 import { readyFinalGate } from "../../../src/features/final-pull-request/report.ts";
 import { startAmendment } from "../../../src/features/final-pull-request/run/amendments.ts";
-import type { FinalPullEvent } from "../../../src/features/final-pull-request/run/state.ts";
 import { patch } from "../../core/run/answers.ts";
 import {
   commit,

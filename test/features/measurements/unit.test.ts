@@ -3,10 +3,10 @@ import { describe, expect, it } from "vitest";
 import type { Requirement } from "../../../src/core/brief/brief.ts";
 import type { Config } from "../../../src/core/config/settings.ts";
 import type { Departure } from "../../../src/core/election/outcome.ts";
+import { verdictOf } from "../../../src/core/pull-request/record.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { verdictOf } from "../../../src/core/run/unit/gate-and-weak-evidence.ts";
 import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
 import { linesToAccept, measuresOf } from "../../../src/features/measurements/run/unit.ts";
 import {

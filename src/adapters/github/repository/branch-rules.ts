@@ -1,7 +1,7 @@
 // Reads a branch's rules: rulesets by REST; settings and classic branch protection by GraphQL,
 // because their REST routes need the administration permission.
 import { z } from "zod";
-import { noRules, strictestRules, type BranchRules } from "../../../core/gate/branch-rules.ts";
+import { noRules, strictestRules, type BranchRules } from "../../../core/ci/branch-rules.ts";
 import { isOwnBranch } from "../../../core/run/names.ts";
 import { usesWorkflowToken } from "../../../core/run/workflow-token.ts";
 import type { Repository } from "../../../engine/ports.ts";

@@ -1,8 +1,9 @@
 // Reads, writes and compares branches and commits. This is the only place that writes branches, and
 // it writes only Quorum's own.
 import { z } from "zod";
-import type { Pass } from "../../../core/gate/gate.ts";
+import * as answers from "../api/responses.ts";
 import { assert, no, ok, sha, shortSha, type Result, type Sha } from "../../../core/kernel.ts";
+import type { Pass } from "../../../core/pull-request/gate.ts";
 import { requireOwnBranch, trailersOf } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import type { Change, Entry } from "../../../core/tree.ts";
@@ -16,7 +17,6 @@ import {
 import { redact } from "../../../engine/secrets.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
-import * as answers from "../api/responses.ts";
 import { earlierBots, type BotIdentity } from "./comments.ts";
 
 type Refs = Pick<Repository, "head" | "createBranch" | "commit">;

@@ -1,7 +1,8 @@
 // What CI says about a commit. Also the check runs that Quorum posts itself, which like their
 // statuses must not be taken for CI.
 import { isDeepStrictEqual } from "node:util";
-import type { Check } from "../../../core/gate/ci-passed-or-failed.ts";
+import * as answers from "../api/responses.ts";
+import type { Check } from "../../../core/ci/ci-passed-or-failed.ts";
 import { shortSha, type Instant, type Sha } from "../../../core/kernel.ts";
 import { checkName, gateName, runOfCheck } from "../../../core/run/names.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
@@ -9,7 +10,6 @@ import { openKeyedLock } from "../../../engine/limits/queues.ts";
 import { lastingError, type CheckDraft, type Repository } from "../../../engine/ports.ts";
 import { makeStatusRepeater } from "../action/commit-statuses.ts";
 import type { Api } from "../api/request.ts";
-import * as answers from "../api/responses.ts";
 
 const summaryMax = 4000;
 /** GitHub's own limit on a check run's summary and on an annotation, with room to spare. */

@@ -1,14 +1,14 @@
 // Whether more CI is to come on a commit: jobs that have not started, and workflows that wait for
 // approval.
+import * as answers from "../api/responses.ts";
 import {
   hasFailed,
   type UnapprovedRun,
   type UpcomingChecks,
-} from "../../../core/gate/ci-passed-or-failed.ts";
+} from "../../../core/ci/ci-passed-or-failed.ts";
 import { shortSha, type Sha } from "../../../core/kernel.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";
 import type { Api } from "../api/request.ts";
-import * as answers from "../api/responses.ts";
 import { isOwnWorkflow, listCheckRuns, listWorkflowRuns, wasHeld } from "./ci-and-own-checks.ts";
 
 /** GitHub shows a run that waits for "Approve workflows to run" as completed, without a job. */

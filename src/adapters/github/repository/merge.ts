@@ -3,15 +3,15 @@
 // fast-forward, the branch stands at the verified commit itself, and the pull request can stay a
 // draft.
 import { z } from "zod";
-import type { MergeMethod } from "../../../core/gate/branch-rules.ts";
-import type { Pass } from "../../../core/gate/gate.ts";
+import * as answers from "../api/responses.ts";
+import type { MergeMethod } from "../../../core/ci/branch-rules.ts";
 import { assert, no, ok, type Result, type Sha } from "../../../core/kernel.ts";
+import type { Pass } from "../../../core/pull-request/gate.ts";
 import { plain } from "../../../core/report/markdown.ts";
 import { isOwnBranch, requireOwnBranch } from "../../../core/run/names.ts";
 import { OutsideError, type Repository } from "../../../engine/ports.ts";
 import { shortMessage } from "../api/errors.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
-import * as answers from "../api/responses.ts";
 import { fastForward, readHead } from "./branches-and-pushes.ts";
 import {
   markPullReady,

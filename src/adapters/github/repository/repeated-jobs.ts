@@ -1,6 +1,6 @@
 // An edit or a label starts a workflow again on the same commit, in a new suite. That can cure a
 // formality or a cancellation. It never cures a fault of the code, since it may skip the tests.
-import { hasFailed, type Check, type Checks } from "../../../core/gate/ci-passed-or-failed.ts";
+import { hasFailed, type Check, type Checks } from "../../../core/ci/ci-passed-or-failed.ts";
 import type { Sha } from "../../../core/kernel.ts";
 import type { Jobs } from "../../../engine/ports.ts";
 import { readJobLog } from "../../../features/red-ci/model/failure-logs.ts";

@@ -1,8 +1,8 @@
 // GitHub's stacks. A member merges only asynchronously, and takes all members below it along.
 // Source: github/gh-stack, "Merge API".
 import { z } from "zod";
-import type { Pass } from "../../../core/gate/gate.ts";
 import { no, ok, parseSha, type Result, type Sha } from "../../../core/kernel.ts";
+import type { Pass } from "../../../core/pull-request/gate.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import type { Api, ExpectedRefusal } from "../api/request.ts";
 import type { PullRecord } from "./pull-record.ts";

@@ -1,8 +1,9 @@
 // Keeps Quorum from blocking commits that no live run judges: posts a neutral gate where a branch
 // rule requires one, and completes the check suites that GitHub creates for Quorum.
 import { z } from "zod";
+import * as answers from "../api/responses.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
-import { neutralGates } from "../../../core/report/gate.ts";
+import { neutralGates } from "../../../core/pull-request/report.ts";
 import {
   checkName,
   gateName,
@@ -23,7 +24,6 @@ import {
 } from "../../../engine/ports.ts";
 import { allowanceRule, spendAllowance } from "../api/rate-limit.ts";
 import type { Api } from "../api/request.ts";
-import * as answers from "../api/responses.ts";
 import { gateIds, suiteCheck, type OwnChecks } from "../repository/ci-and-own-checks.ts";
 import { readPullAs } from "../repository/pull-record.ts";
 import type { Runs } from "../runs-port.ts";

@@ -2,22 +2,23 @@
 // settings, and the way to CI.
 import { createHash } from "node:crypto";
 import { z } from "zod";
+import * as refusals from "./refusal-texts.ts";
 import { issueRefusal } from "../../../core/brief/issue.ts";
+import type { RunRules } from "../../../core/ci/branch-rules.ts";
+import type { Checks } from "../../../core/ci/ci-passed-or-failed.ts";
+import { otherSystems } from "../../../core/ci/what-counts-as-ci.ts";
 import { quoteWord } from "../../../core/command/replies.ts";
 import { resolveSettings, type Settings } from "../../../core/config/account-presets.ts";
 import { settingsFor } from "../../../core/config/monorepo-projects.ts";
 import type { Config } from "../../../core/config/settings.ts";
 import { guideNotes } from "../../../core/context/agents-md-instructions.ts";
-import type { RunRules } from "../../../core/gate/branch-rules.ts";
-import type { Checks } from "../../../core/gate/ci-passed-or-failed.ts";
-import { otherSystems } from "../../../core/gate/what-counts-as-ci.ts";
 import { no, ok, type Instant, type Result, type Sha } from "../../../core/kernel.ts";
 import { runId, shortName, type RepositoryRef, type RunId } from "../../../core/run/names.ts";
 import {
   currentRules,
   journalFormat,
-  type FollowUp,
   type Actor,
+  type FollowUp,
   type IssueSnapshot,
   type Started,
 } from "../../../core/run/started.ts";
@@ -45,7 +46,6 @@ import {
   type RunTarget,
   type TargetContext,
 } from "./choose-base-branch.ts";
-import * as refusals from "./refusal-texts.ts";
 import { addReaction, postReply, type ReplyContext } from "./reply.ts";
 import { busyRefusal, limitRefusal, openPullQuestion } from "./run-limits-and-duplicates.ts";
 import { ciTerms, readHistoryTerms, readRunRules, runRefusal, skipsDrafts } from "./terms.ts";

@@ -2,9 +2,9 @@
 // whether it can succeed at all, given who Quorum acts as.
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
+import { noRules, type RunRules } from "../../../core/ci/branch-rules.ts";
+import type { Check } from "../../../core/ci/ci-passed-or-failed.ts";
 import type { Config } from "../../../core/config/settings.ts";
-import { noRules, type RunRules } from "../../../core/gate/branch-rules.ts";
-import type { Check } from "../../../core/gate/ci-passed-or-failed.ts";
 import { parseSha, type Sha } from "../../../core/kernel.ts";
 import { rulesRefusal } from "../../../core/report/run-conditions.ts";
 import { appInputs, workflowList } from "../../../core/report/workflow-token-notes.ts";

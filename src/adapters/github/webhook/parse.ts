@@ -1,4 +1,5 @@
 // Decides what a webhook means to Quorum. Anything unknown is ignored, with a reason for the log.
+import { hasFailed } from "../../../core/ci/ci-passed-or-failed.ts";
 import {
   addresseeOf,
   isCommandAsCode,
@@ -6,9 +7,8 @@ import {
   quotedRequestIn,
 } from "../../../core/command/addressee.ts";
 import { ordersIn, parseCommand } from "../../../core/command/parse.ts";
-import { hasFailed } from "../../../core/gate/ci-passed-or-failed.ts";
 import { parseSha } from "../../../core/kernel.ts";
-import { parseButton } from "../../../core/report/gate.ts";
+import { parseButton } from "../../../core/pull-request/report.ts";
 import { runOfBranch } from "../../../core/run/names.ts";
 import type { GitHubNews } from "../../../core/run/snapshot.ts";
 import { boxesIn } from "../../../features/decisions/run/boxes.ts";

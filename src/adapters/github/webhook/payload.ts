@@ -2,7 +2,7 @@
 // that it can have.
 import { z } from "zod";
 import type { Instant, Sha } from "../../../core/kernel.ts";
-import type { ButtonVerb } from "../../../core/report/gate.ts";
+import type { ButtonVerb } from "../../../core/pull-request/report.ts";
 import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import { actionsApp } from "../../../core/run/workflow-token.ts";

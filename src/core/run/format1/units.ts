@@ -2,11 +2,11 @@
 // an event of a later attempt that the earlier one failed. Only that a unit is blocked has no event
 // of its own; that is inferred from its last votes, and any later event corrects it.
 import { emptyElection } from "../../election/election.ts";
+import { markUnitMerged } from "../../pull-request/unit-transitions.ts";
 import { stopRuleOf } from "../format2/stop-rule.ts";
 import { emptyChoice, type OldUnitProgress, type Run } from "../state.ts";
 import { restartUnit } from "../unit/attempts.ts";
 import { releaseDependents, startReadyUnits, withUnit, withUnitPlan } from "../unit/plan.ts";
-import { markUnitMerged } from "../unit/pull-request.ts";
 import { blockedPhase, electedPhase, type UnitPhase } from "../unit/state.ts";
 import type { ChoicePoll, OldVerified, OldVote, StepPoll, StepRef } from "./event.ts";
 import {

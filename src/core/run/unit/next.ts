@@ -1,25 +1,29 @@
 // The actions that are due for one unit, and the buttons that its gate offers.
 import { childActions } from "../../../features/child-runs/run/parent.ts";
 import { hasUncheckedContract } from "../../../features/contracts/run/record.ts";
-import { isAmendment } from "../../../features/final-pull-request/run/begin.ts";
 import { isUnprepared, mayPrepare } from "../../../features/new-packages/run.ts";
 import { hasProvers } from "../../../features/proofs/run.ts";
 import { awaitsRound } from "../../../features/review-comments/run/remarks.ts";
 import type { Election } from "../../election/election.ts";
-import { needsPerson } from "../../gate/gate.ts";
 import type { Instant, Sha } from "../../kernel.ts";
+import { deferralOf, mustDequeue, recheckAt } from "../../pull-request/deferred-merge.ts";
+import { needsPerson } from "../../pull-request/gate.ts";
+import {
+  isMisdescribed,
+  mayOpenPull,
+  nextToMerge,
+} from "../../pull-request/merge-order-and-drafts.ts";
+import { isAmendment } from "../../pull-request/ready-for-review.ts";
+import { conclusionOf, isUnitUnmeasured, verdictOf } from "../../pull-request/record.ts";
 import type { TimedAction } from "../action.ts";
 import { awaitsEarlySolution } from "../early-solutions.ts";
 import type { ElectionRef, ElectionResult } from "../event.ts";
 import { nextPollAt } from "../poll-and-status-intervals.ts";
 import { isOver, type Run } from "../state.ts";
 import { countBrief, countElection } from "./count.ts";
-import { deferralOf, mustDequeue, recheckAt } from "./deferred-merge.ts";
-import { usesSandbox } from "./terms.ts";
-import { conclusionOf, isUnitUnmeasured, verdictOf } from "./gate-and-weak-evidence.ts";
-import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
 import { isParked } from "./solve-ahead-of-review.ts";
 import { electionPhaseOf, type ElectedPhase, type UnitState } from "./state.ts";
+import { usesSandbox } from "./terms.ts";
 
 const inconclusivePauseMs = 5000;
 

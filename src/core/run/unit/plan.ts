@@ -1,16 +1,16 @@
 // Units inside the run: opening the plan, moving one unit, and releasing those that waited for it.
-import { markFinalReady } from "../../../features/final-pull-request/run/begin.ts";
 import { addDesign, withPartRevisions } from "../../../features/modules/run.ts";
 import { closingUnits } from "../../../features/whole-program/run/closing-units.ts";
 import type { Plan } from "../../brief/brief.ts";
 import { dependentsOf, servingOf } from "../../brief/unit-graph.ts";
 import { emptyCount, type Count } from "../../election/outcome.ts";
 import type { Sha } from "../../kernel.ts";
+import { markFinalReady } from "../../pull-request/ready-for-review.ts";
 import { keepBestResult } from "../best-result.ts";
 import { hasMergedWork, type Run } from "../state.ts";
 import { beginUnitWork, unitAtStart } from "./attempts.ts";
-import { unitContext } from "./terms.ts";
 import type { TransitionContext, UnitState } from "./state.ts";
+import { unitContext } from "./terms.ts";
 
 /** The run with a plan. @param known states of its first units; the others wait. */
 export function withUnitPlan(run: Run, plan: Plan, known: readonly UnitState[] = []): Run {

@@ -1,8 +1,8 @@
 // Whether a unit's attempt changes a patch that exists, and why. Every cause leads to one
 // corrector: a failed verification, red CI, a conflict, a review and an overruled decision.
-import { isAmendment } from "../../../features/final-pull-request/run/begin.ts";
 import { openRounds } from "../../../features/review-comments/run/remarks.ts";
 import { isWithCorrector, type Revision } from "../../election/revision.ts";
+import { isAmendment } from "../../pull-request/ready-for-review.ts";
 import { correctedPullOf } from "../corrected-pull.ts";
 import type { Run } from "../state.ts";
 import { electionPhaseOf, winnerOf } from "./state.ts";

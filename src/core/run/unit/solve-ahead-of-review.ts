@@ -3,9 +3,9 @@ import { combineEdits } from "../../../features/generated-files/model.ts";
 import { isChild, type Unit } from "../../brief/brief.ts";
 import { ancestorsOf } from "../../brief/unit-graph.ts";
 import { emptyElection } from "../../election/election.ts";
+import { deferralOf } from "../../pull-request/deferred-merge.ts";
+import { verdictOf } from "../../pull-request/record.ts";
 import type { Run } from "../state.ts";
-import { deferralOf } from "./deferred-merge.ts";
-import { verdictOf } from "./gate-and-weak-evidence.ts";
 import { markStatusStale, startUnit, withUnit } from "./plan.ts";
 import type { AheadBase, UnitState } from "./state.ts";
 

@@ -1,6 +1,6 @@
 // The tests that a backlog has added itself. The base branch never had them, so a later issue
 // rewrites them without asking, unless they may pin what a person decided.
-import type { Doubts } from "../../../core/gate/doubts.ts";
+import type { Doubts } from "../../../core/red-flags/doubts.ts";
 import { isTestPath } from "../../../core/red-flags/test-and-protected-paths.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";

@@ -1,8 +1,8 @@
 // What a run and its child runs know of each other: facts in the journals of both.
 import type { Question, Requirement } from "../../../core/brief/brief.ts";
 import type { Decision, Overruling, Surprise } from "../../../core/election/examination.ts";
-import type { Doubts } from "../../../core/gate/doubts.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
+import type { Doubts } from "../../../core/red-flags/doubts.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import type { BudgetLimit, InterruptedCalls, SpendSum } from "../../../core/run/spend.ts";
 import type { Package } from "../../../languages/packages.ts";

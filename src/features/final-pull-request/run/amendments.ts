@@ -1,7 +1,9 @@
 // Amendments: units whose commit goes straight onto the branch of the final pull request.
 import { codePathsOf, emptyLists, highestIdNumber, type Unit } from "../../../core/brief/brief.ts";
-import type { Check } from "../../../core/gate/ci-passed-or-failed.ts";
+import type { Check } from "../../../core/ci/ci-passed-or-failed.ts";
 import { shortSha, type Sha } from "../../../core/kernel.ts";
+import { isAmendment } from "../../../core/pull-request/ready-for-review.ts";
+import type { BaseMerge, FinalProblem } from "../../../core/pull-request/state.ts";
 import { blockRun } from "../../../core/run/approve-stop-retry.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { unitAtStart } from "../../../core/run/unit/attempts.ts";
@@ -14,8 +16,6 @@ import {
 } from "../../../core/run/unit/plan.ts";
 import { winnerOf } from "../../../core/run/unit/state.ts";
 import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";
-import { isAmendment } from "./begin.ts";
-import type { BaseMerge, FinalProblem } from "./state.ts";
 
 /** Why the final pull request has to change. */
 export interface AmendmentRequest {

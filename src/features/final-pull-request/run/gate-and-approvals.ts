@@ -1,13 +1,13 @@
 // What the gate says of the final pull request's head after it became ready, and which approvals it
 // lacks.
-import type { Doubts } from "../../../core/gate/doubts.ts";
+import { isAmendment } from "../../../core/pull-request/ready-for-review.ts";
+import { childDoubts, doubtsOfUnit } from "../../../core/pull-request/record.ts";
+import type { Doubts } from "../../../core/red-flags/doubts.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { childDoubts, doubtsOfUnit } from "../../../core/run/unit/gate-and-weak-evidence.ts";
 import { gathersDoubts } from "../../../core/run/unit/terms.ts";
 import { hasPendingDemand, lateDemandsOf } from "../../messages/run/state.ts";
 import { lacksProverReport } from "../../proofs/run.ts";
 import { hasReceipts } from "../../review-comments/run/remarks.ts";
-import { isAmendment } from "./begin.ts";
 import { isCiRunning } from "./updates-from-base.ts";
 
 /**

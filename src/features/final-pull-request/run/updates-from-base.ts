@@ -1,5 +1,5 @@
 // When the base branch is merged into the final pull request: at once, paced, or never.
-import { awaitsCi, type CiExcuse } from "../../../core/gate/ci-passed-or-failed.ts";
+import { awaitsCi, type CiExcuse } from "../../../core/ci/ci-passed-or-failed.ts";
 import type { Instant } from "../../../core/kernel.ts";
 import type { Run } from "../../../core/run/state.ts";
 

@@ -3,12 +3,12 @@
 import { isChild, type Unit } from "../../../core/brief/brief.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import type { Instant } from "../../../core/kernel.ts";
+import { isAmendment } from "../../../core/pull-request/ready-for-review.ts";
 import { evolve } from "../../../core/run/evolve.ts";
 import type { StoredEvent } from "../../../core/run/format1/event.ts";
 import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
 import { actualSpend, type SpendSum } from "../../../core/run/spend.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { isAmendment } from "../../final-pull-request/run/begin.ts";
 import type { ManualCommit } from "../../manual-commits/model.ts";
 import { parseDiff, touchesUnit, type Diff } from "./matching-lines.ts";
 

@@ -1,5 +1,5 @@
 // Finds the part of a workflow job's log that tells why it failed, and describes re-runs of jobs.
-import type { Checks, WorkflowAttempt } from "../../../core/gate/ci-passed-or-failed.ts";
+import type { Checks, WorkflowAttempt } from "../../../core/ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../../../core/kernel.ts";
 import { clipText } from "../../../core/text/clip.ts";
 

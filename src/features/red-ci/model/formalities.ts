@@ -1,5 +1,5 @@
 // Recognizes the checks that fail for a formality of the pull request, which no code can cure.
-import type { Check, Formality } from "../../../core/gate/ci-passed-or-failed.ts";
+import type { Check, Formality } from "../../../core/ci/ci-passed-or-failed.ts";
 import type { Instant } from "../../../core/kernel.ts";
 
 /** For each: the names of checks that test nothing else, and the words for it in a message. */

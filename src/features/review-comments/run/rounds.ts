@@ -2,6 +2,7 @@
 import { isChild } from "../../../core/brief/brief.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import { pathsChanged } from "../../../core/election/revision.ts";
+import { isAmendment } from "../../../core/pull-request/ready-for-review.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
@@ -14,7 +15,6 @@ import {
   startAmendment,
   withdrawAmendments,
 } from "../../final-pull-request/run/amendments.ts";
-import { isAmendment } from "../../final-pull-request/run/begin.ts";
 import { hasManualCommits } from "../../manual-commits/run.ts";
 import { hasUnreadMessage } from "../../messages/run/state.ts";
 import { ciLogsOf } from "../../red-ci/model/failure-logs.ts";

@@ -2,7 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import { makeRules } from "../../../../src/adapters/github/repository/branch-rules.ts";
 import { makeGraphqlClient } from "../../../../src/adapters/github/repository/pull-record.ts";
-import { noRules } from "../../../../src/core/gate/branch-rules.ts";
+import { noRules } from "../../../../src/core/ci/branch-rules.ts";
 import { nock } from "../../../nock.ts";
 import { bench, host, R, tokensFor } from "../world.ts";
 

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { withoutBranchRules } from "../../../../src/adapters/git/repository.ts";
 import { makeMerges } from "../../../../src/adapters/github/repository/merge.ts";
 import { makeGraphqlClient } from "../../../../src/adapters/github/repository/pull-record.ts";
-import { evaluateGate, type Pass } from "../../../../src/core/gate/gate.ts";
+import { evaluateGate, type Pass } from "../../../../src/core/pull-request/gate.ts";
 import { nock } from "../../../nock.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
 import { pullFrom } from "./pull.ts";

@@ -1,7 +1,7 @@
 // A later run of a workflow on the same commit never hides a fault of the code.
 import { expect, it } from "vitest";
 import { makeCurrentChecks } from "../../../../src/adapters/github/repository/repeated-jobs.ts";
-import { hasFailed, type Check } from "../../../../src/core/gate/ci-passed-or-failed.ts";
+import { hasFailed, type Check } from "../../../../src/core/ci/ci-passed-or-failed.ts";
 import { commit } from "../../../core/run/facts.ts";
 
 const logs: Readonly<Record<string, string>> = {

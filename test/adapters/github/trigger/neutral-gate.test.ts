@@ -3,7 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { makeChecks } from "../../../../src/adapters/github/repository/ci-and-own-checks.ts";
 import type { Runs } from "../../../../src/adapters/github/runs-port.ts";
 import { makeNeutralGates } from "../../../../src/adapters/github/trigger/neutral-gate.ts";
-import { noRules } from "../../../../src/core/gate/branch-rules.ts";
+import { noRules } from "../../../../src/core/ci/branch-rules.ts";
 import { nock } from "../../../nock.ts";
 import { started } from "../started.ts";
 import {

@@ -1,8 +1,8 @@
 // Where CI runs with a workflow's token, and which runs that token must not start.
 import { expect, it } from "vitest";
 import { ciTerms, runRefusal } from "../../../../src/adapters/github/trigger/terms.ts";
+import { noRules, type BranchRules } from "../../../../src/core/ci/branch-rules.ts";
 import { parseConfig } from "../../../../src/core/config/parse.ts";
-import { noRules, type BranchRules } from "../../../../src/core/gate/branch-rules.ts";
 import { runId } from "../../../../src/core/run/names.ts";
 import { treeOf } from "../memory.ts";
 import { repo } from "../world.ts";

@@ -1,6 +1,6 @@
 // Drafts are used only where the workflows were read for conditions on them.
 import { expect, it } from "vitest";
-import { isDraft } from "../../../../src/core/run/unit/merge-order-and-drafts.ts";
+import { isDraft } from "../../../../src/core/pull-request/merge-order-and-drafts.ts";
 import { opened, planOf, unit } from "../facts.ts";
 
 it.each([

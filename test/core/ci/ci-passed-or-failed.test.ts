@@ -1,6 +1,6 @@
 // What CI said: conclusions count as on GitHub, and only from the app that was expected.
 import { describe, expect, it } from "vitest";
-import { readCi, type Check } from "../../../src/core/gate/ci-passed-or-failed.ts";
+import { readCi, type Check } from "../../../src/core/ci/ci-passed-or-failed.ts";
 
 const check = (name: string, conclusion: string | null, app = "actions"): Check => ({
   name,

@@ -1,7 +1,7 @@
 // What a run knows of its final pull request while it looks after it, and the events about it.
-import type { Check, CiReading } from "../../../core/gate/ci-passed-or-failed.ts";
-import type { Instant, Sha } from "../../../core/kernel.ts";
-import type { ManualCommit } from "../../manual-commits/model.ts";
+import type { ManualCommit } from "../../features/manual-commits/model.ts";
+import type { Check, CiReading } from "../ci/ci-passed-or-failed.ts";
+import type { Instant, Sha } from "../kernel.ts";
 
 /** Exists once the pull request is ready. From then on, the run branch is its branch. */
 export interface ReadyFinal {

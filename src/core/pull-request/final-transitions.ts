@@ -1,13 +1,4 @@
 // How events about the final pull request change a run that follows it.
-import { ownUnitFilesMax } from "../../../core/config/settings.ts";
-import { awaitsStart, readingOf } from "../../../core/gate/ci-passed-or-failed.ts";
-import { shortSha, unreachable, type Instant, type Sha } from "../../../core/kernel.ts";
-import { continueRun } from "../../../core/run/approve-stop-retry.ts";
-import type { Event, EventOf } from "../../../core/run/event.ts";
-import { withSilentCi } from "../../../core/run/poll-and-status-intervals.ts";
-import { isOver, withBranchHead, withForeignHead, type Run } from "../../../core/run/state.ts";
-import { markStatusStale, withUnit } from "../../../core/run/unit/plan.ts";
-import { markUnitMerged } from "../../../core/run/unit/pull-request.ts";
 import {
   clearProblem,
   haltForProblem,
@@ -16,11 +7,20 @@ import {
   startAmendment,
   withdrawAmendments,
   type AmendmentRequest,
-} from "./amendments.ts";
-import { resetFinalAttempts } from "./begin.ts";
-import { finalStandingOf } from "./gate-and-approvals.ts";
+} from "../../features/final-pull-request/run/amendments.ts";
+import { finalStandingOf } from "../../features/final-pull-request/run/gate-and-approvals.ts";
+import { fixesCi, updateAt } from "../../features/final-pull-request/run/updates-from-base.ts";
+import { awaitsStart, readingOf } from "../ci/ci-passed-or-failed.ts";
+import { ownUnitFilesMax } from "../config/settings.ts";
+import { shortSha, unreachable, type Instant, type Sha } from "../kernel.ts";
+import { continueRun } from "../run/approve-stop-retry.ts";
+import type { Event, EventOf } from "../run/event.ts";
+import { withSilentCi } from "../run/poll-and-status-intervals.ts";
+import { isOver, withBranchHead, withForeignHead, type Run } from "../run/state.ts";
+import { markStatusStale, withUnit } from "../run/unit/plan.ts";
+import { resetFinalAttempts } from "./ready-for-review.ts";
 import type { BaseMerge, Conflict, FinalPullEvent, FinalReading, ReadyFinal } from "./state.ts";
-import { fixesCi, updateAt } from "./updates-from-base.ts";
+import { markUnitMerged } from "./unit-transitions.ts";
 
 const eventKinds = [
   "finalLooked",

@@ -1,6 +1,6 @@
 // The second reading of passed checks.
 import { expect, it } from "vitest";
-import { awaitsCi, confirmGreen } from "../../../src/core/gate/ci-passed-or-failed.ts";
+import { awaitsCi, confirmGreen } from "../../../src/core/ci/ci-passed-or-failed.ts";
 
 const first = confirmGreen("a succeeded", null, 100, 30);
 

@@ -1,12 +1,16 @@
 // The actions that are due for the final pull request from when it is ready until it is merged, and
 // when it is polled.
-import type { Instant, Sha } from "../../../core/kernel.ts";
-import type { TimedAction } from "../../../core/run/action.ts";
-import { nextPollAt } from "../../../core/run/poll-and-status-intervals.ts";
-import type { Run } from "../../../core/run/state.ts";
-import { watchedPull } from "./begin.ts";
-import { gateDue } from "./gate-and-approvals.ts";
-import { isCiRunning, settledAt, updateAt } from "./updates-from-base.ts";
+import { gateDue } from "../../features/final-pull-request/run/gate-and-approvals.ts";
+import {
+  isCiRunning,
+  settledAt,
+  updateAt,
+} from "../../features/final-pull-request/run/updates-from-base.ts";
+import type { Instant, Sha } from "../kernel.ts";
+import type { TimedAction } from "../run/action.ts";
+import { nextPollAt } from "../run/poll-and-status-intervals.ts";
+import type { Run } from "../run/state.ts";
+import { watchedPull } from "./ready-for-review.ts";
 
 /** With GitHub's pace, the wait for a lost webhook doubles from 16 minutes to 6 hours. */
 const [looksMin, looksMax] = [8, 180];

@@ -1,8 +1,8 @@
 // How a run comes to look after its final pull request, and which one it watches.
-import type { Instant } from "../../../core/kernel.ts";
-import { runBranch } from "../../../core/run/names.ts";
-import { withBranchHead, type Run } from "../../../core/run/state.ts";
-import { lacksProverReport } from "../../proofs/run.ts";
+import { lacksProverReport } from "../../features/proofs/run.ts";
+import type { Instant } from "../kernel.ts";
+import { runBranch } from "../run/names.ts";
+import { withBranchHead, type Run } from "../run/state.ts";
 
 /** The pull request is ready. A run that does not follow it is done. */
 export function markFinalReady(run: Run): Run {

@@ -1,20 +1,30 @@
 // The transitions of an elected unit: push, pull request, CI, gate and merge.
-import { handleRedChildCi } from "../../../features/child-runs/run/parallel-parts.ts";
-import { blockUntilBranchRead, hasManualCommits } from "../../../features/manual-commits/run.ts";
-import { linesToAccept } from "../../../features/measurements/run/unit.ts";
-import { ciLogsOf } from "../../../features/red-ci/model/failure-logs.ts";
-import { isChild } from "../../brief/brief.ts";
-import { awaitsCi, awaitsStart, readingOf } from "../../gate/ci-passed-or-failed.ts";
-import { shortSha } from "../../kernel.ts";
-import type { EventOf } from "../event.ts";
-import { withSilentCi } from "../poll-and-status-intervals.ts";
-import { withMergeCommit, type Run } from "../state.ts";
-import { blockKeepingWinner, evidenceMax, startNextAttempt } from "./attempts.ts";
-import { defersDoubts, doubtsOfUnit, gateInputOf } from "./gate-and-weak-evidence.ts";
+import { handleRedChildCi } from "../../features/child-runs/run/parallel-parts.ts";
+import { blockUntilBranchRead, hasManualCommits } from "../../features/manual-commits/run.ts";
+import { linesToAccept } from "../../features/measurements/run/unit.ts";
+import { ciLogsOf } from "../../features/red-ci/model/failure-logs.ts";
+import { isChild } from "../brief/brief.ts";
+import { awaitsCi, awaitsStart, readingOf } from "../ci/ci-passed-or-failed.ts";
+import { shortSha } from "../kernel.ts";
+import type { EventOf } from "../run/event.ts";
+import { withSilentCi } from "../run/poll-and-status-intervals.ts";
+import { withMergeCommit, type Run } from "../run/state.ts";
+import { blockKeepingWinner, evidenceMax, startNextAttempt } from "../run/unit/attempts.ts";
+import {
+  markStatusStale,
+  releaseDependents,
+  withUnit,
+  withUnitAndStatus,
+} from "../run/unit/plan.ts";
+import {
+  blockedPhase,
+  winnerOf,
+  type TransitionContext,
+  type UnitState,
+} from "../run/unit/state.ts";
+import { gathersDoubts } from "../run/unit/terms.ts";
 import { completesRun } from "./merge-order-and-drafts.ts";
-import { markStatusStale, releaseDependents, withUnit, withUnitAndStatus } from "./plan.ts";
-import { blockedPhase, winnerOf, type TransitionContext, type UnitState } from "./state.ts";
-import { gathersDoubts } from "./terms.ts";
+import { defersDoubts, doubtsOfUnit, gateInputOf } from "./record.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
 export function recordUnitPush(state: UnitState, event: EventOf<"pushed">): UnitState {

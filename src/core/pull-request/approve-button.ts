@@ -1,8 +1,8 @@
 // Approvals of one exact commit, given with the gate's button.
-import type { Sha } from "../../kernel.ts";
-import type { Run } from "../state.ts";
-import { withUnit } from "./plan.ts";
-import type { UnitState } from "./state.ts";
+import type { Sha } from "../kernel.ts";
+import type { Run } from "../run/state.ts";
+import { withUnit } from "../run/unit/plan.ts";
+import type { UnitState } from "../run/unit/state.ts";
 
 /** The unit whose pull request is at exactly this head. */
 export const unitAt = (run: Run, head: Sha): number | undefined =>

@@ -1,6 +1,6 @@
 // The merge gate: decides whether a head may be merged. Nothing else creates a Pass.
+import type { UnapprovedRun } from "../ci/ci-passed-or-failed.ts";
 import { shortSha, type Brand, type Sha } from "../kernel.ts";
-import type { UnapprovedRun } from "./ci-passed-or-failed.ts";
 
 /** Everything that the decision rests on, for one unit. */
 export interface GateInput {

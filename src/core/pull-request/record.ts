@@ -1,23 +1,23 @@
 // What the gate says of a unit as the run stands, and when its evidence is too weak to merge on.
-import { childFlags } from "../../../features/child-runs/run/parent.ts";
-import { conventionalTitleOf, creditsOf } from "../../../features/conventions/run.ts";
-import { linesToAccept, measuredBarsOf } from "../../../features/measurements/run/unit.ts";
-import { hasUnreadMessage } from "../../../features/messages/run/state.ts";
-import { advisoryFlags } from "../../../features/new-packages/run.ts";
-import { hasProvers, isProofUnit, onlyProves } from "../../../features/proofs/run.ts";
-import { awaitsRound } from "../../../features/review-comments/run/remarks.ts";
-import { isChild } from "../../brief/brief.ts";
-import { hasLostVote } from "../../election/outcome.ts";
-import { holdsRunBranch, reasonsOf, type Doubts } from "../../gate/doubts.ts";
-import { evaluateGate, needsPerson, type GateInput, type GateVerdict } from "../../gate/gate.ts";
-import { isKnownSystem } from "../../gate/what-counts-as-ci.ts";
-import type { Sha } from "../../kernel.ts";
-import { isProse } from "../../red-flags/test-and-protected-paths.ts";
-import { withoutShellSyntax } from "../../text/sanitize.ts";
-import type { GateConclusion } from "../action.ts";
-import type { Run } from "../state.ts";
-import { winnerOf, type UnitState } from "./state.ts";
-import { ciRouteOf, gathersDoubts, usesSandbox } from "./terms.ts";
+import { childFlags } from "../../features/child-runs/run/parent.ts";
+import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
+import { linesToAccept, measuredBarsOf } from "../../features/measurements/run/unit.ts";
+import { hasUnreadMessage } from "../../features/messages/run/state.ts";
+import { advisoryFlags } from "../../features/new-packages/run.ts";
+import { hasProvers, isProofUnit, onlyProves } from "../../features/proofs/run.ts";
+import { awaitsRound } from "../../features/review-comments/run/remarks.ts";
+import { isChild } from "../brief/brief.ts";
+import { isKnownSystem } from "../ci/what-counts-as-ci.ts";
+import { hasLostVote } from "../election/outcome.ts";
+import type { Sha } from "../kernel.ts";
+import { holdsRunBranch, reasonsOf, type Doubts } from "../red-flags/doubts.ts";
+import { isProse } from "../red-flags/test-and-protected-paths.ts";
+import type { GateConclusion } from "../run/action.ts";
+import type { Run } from "../run/state.ts";
+import { winnerOf, type UnitState } from "../run/unit/state.ts";
+import { ciRouteOf, gathersDoubts, usesSandbox } from "../run/unit/terms.ts";
+import { withoutShellSyntax } from "../text/sanitize.ts";
+import { evaluateGate, needsPerson, type GateInput, type GateVerdict } from "./gate.ts";
 
 /** The gate's verdict on a unit as it stands. */
 export const verdictOf = (run: Run, i: number): GateVerdict => evaluateGate(gateInputOf(run, i));

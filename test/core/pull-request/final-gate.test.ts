@@ -12,7 +12,7 @@ import {
   readyUnit,
   unit,
   type Told,
-} from "../../core/run/facts.ts";
+} from "../run/facts.ts";
 
 const [first, second, other] = [commit("a"), commit("b"), commit("c")];
 const gated = (i: number, head: typeof line, onto: typeof line) => [

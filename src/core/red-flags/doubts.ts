@@ -1,6 +1,6 @@
 // Doubts are what only a person can accept of a change. They guard the base branch, so on the way
 // into a run branch most are gathered for the final gate. This file says which red flags are not.
-import type { FlaggedLine, Switches } from "../red-flags/flag.ts";
+import type { FlaggedLine, Switches } from "./flag.ts";
 
 /** The doubts about one unit. */
 export interface Doubts {

@@ -1,7 +1,7 @@
 // Which CI systems a base shows, and which of them have yet to report on a commit.
 import { expect, it } from "vitest";
-import type { Check } from "../../../src/core/gate/ci-passed-or-failed.ts";
-import { otherSystems, unheardSystems } from "../../../src/core/gate/what-counts-as-ci.ts";
+import type { Check } from "../../../src/core/ci/ci-passed-or-failed.ts";
+import { otherSystems, unheardSystems } from "../../../src/core/ci/what-counts-as-ci.ts";
 
 const passed = { status: "completed", conclusion: "success", url: null, summary: "" } as const;
 const status = (name: string): Check => ({ ...passed, app: "status", name });

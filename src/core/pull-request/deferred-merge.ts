@@ -1,12 +1,12 @@
 // Merges that GitHub did not do at once: they wait for the branch's rules or in its merge queue.
-import { evaluateGate } from "../../gate/gate.ts";
-import type { Instant } from "../../kernel.ts";
-import type { DeferralEvent } from "../event.ts";
-import { isOwnBranch } from "../names.ts";
-import type { Run } from "../state.ts";
-import { gateInputOf } from "./gate-and-weak-evidence.ts";
-import { withUnitAndStatus } from "./plan.ts";
-import type { UnitState } from "./state.ts";
+import type { Instant } from "../kernel.ts";
+import type { DeferralEvent } from "../run/event.ts";
+import { isOwnBranch } from "../run/names.ts";
+import type { Run } from "../run/state.ts";
+import { withUnitAndStatus } from "../run/unit/plan.ts";
+import type { UnitState } from "../run/unit/state.ts";
+import { evaluateGate } from "./gate.ts";
+import { gateInputOf } from "./record.ts";
 
 export function recordDeferral(run: Run, event: DeferralEvent): Run {
   return withUnitAndStatus(run, event.unit, (state) => {

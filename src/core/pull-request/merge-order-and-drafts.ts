@@ -1,12 +1,12 @@
 // The merge order of units, and what follows for their pull requests. Only one unit is on its way
 // at a time: a merge makes every other pull request stale, which wastes its CI run and its writes.
-import { closingUnits } from "../../../features/whole-program/run/closing-units.ts";
-import { evaluateGate, type GateInput } from "../../gate/gate.ts";
-import { isOwnBranch } from "../names.ts";
-import type { Run } from "../state.ts";
+import { closingUnits } from "../../features/whole-program/run/closing-units.ts";
+import { isOwnBranch } from "../run/names.ts";
+import type { Run } from "../run/state.ts";
+import { isParked } from "../run/unit/solve-ahead-of-review.ts";
 import { deferralOf } from "./deferred-merge.ts";
-import { conclusionOf, gateInputOf, verdictOf } from "./gate-and-weak-evidence.ts";
-import { isParked } from "./solve-ahead-of-review.ts";
+import { evaluateGate, type GateInput } from "./gate.ts";
+import { conclusionOf, gateInputOf, verdictOf } from "./record.ts";
 
 /** The unit that may merge or be rebuilt. */
 export const nextToMerge = (run: Run): number | null => mergeOrderOf(run).next;

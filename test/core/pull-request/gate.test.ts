@@ -1,7 +1,7 @@
 // The gate: each condition keeps it closed alone, and only all of them together make a pass.
 import { describe, expect, it } from "vitest";
-import { evaluateGate, needsPerson, type GateInput } from "../../../src/core/gate/gate.ts";
 import { sha } from "../../../src/core/kernel.ts";
+import { evaluateGate, needsPerson, type GateInput } from "../../../src/core/pull-request/gate.ts";
 
 const [head, onto, other] = ["a", "b", "c"].map((digit) => sha(digit.repeat(40)));
 if (!head || !onto || !other) throw new Error("three commits");

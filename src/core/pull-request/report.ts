@@ -2,24 +2,24 @@
 // meaning of red flags, and the buttons.
 import { advisoryList } from "../../features/new-packages/report.ts";
 import type { Winner } from "../election/outcome.ts";
-import { reasonsOf } from "../gate/doubts.ts";
-import { conditionNames, needsPerson, type GateCondition, type GateVerdict } from "../gate/gate.ts";
 import { unreachable } from "../kernel.ts";
+import { reasonsOf } from "../red-flags/doubts.ts";
+import { canRetry } from "../report/command-replies.ts";
+import { doubtsMarkdown, lineBullet, meaningOf } from "../report/doubts.ts";
+import { code, fitLines, flat, neutral } from "../report/markdown.ts";
+import { scoreText } from "../report/numbers.ts";
+import { approvalAsk, unstartedNote } from "../report/workflow-token-notes.ts";
 import type { Run } from "../run/state.ts";
-import {
-  awaitedChildDoubts,
-  defersDoubts,
-  doubtsOfUnit,
-  conclusionOf,
-  verdictOf,
-} from "../run/unit/gate-and-weak-evidence.ts";
 import { awaitsApproval } from "../run/unit/next.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
-import { canRetry } from "./command-replies.ts";
-import { doubtsMarkdown, lineBullet, meaningOf } from "./doubts.ts";
-import { code, fitLines, flat, neutral } from "./markdown.ts";
-import { scoreText } from "./numbers.ts";
-import { approvalAsk, unstartedNote } from "./workflow-token-notes.ts";
+import { conditionNames, needsPerson, type GateCondition, type GateVerdict } from "./gate.ts";
+import {
+  awaitedChildDoubts,
+  conclusionOf,
+  defersDoubts,
+  doubtsOfUnit,
+  verdictOf,
+} from "./record.ts";
 
 const titleMax = 60;
 
