@@ -46,7 +46,7 @@ export function conclusion(
   const missing = unmerged(run);
   const wrong = measured.wrong.filter(({ unit }) => isMerged(run, unit));
   const good = done && merged && wrong.length === 0 && testsPassed && !action?.jobsFailed;
-  const branch = run.single ? runBranch(run.started.run) : run.branch.name;
+  const branch = run.final.isOfOnlyUnit ? runBranch(run.started.run) : run.branch.name;
   const lines = [
     "",
     ...(good ? ["Every unit passes the held-back tests, which no agent has seen."] : []),
@@ -77,14 +77,14 @@ const unmerged = (run: Run): readonly string[] =>
 
 function summary(run: Run, { wrong, testsPassed, writes, creating, seconds, action }: Measured) {
   const pulls = run.units.flatMap((unit) => (unit.pull === null ? [] : [unit.pull]));
-  const units = run.amendments?.from ?? run.units.length;
+  const units = run.final.amendments?.from ?? run.units.length;
   const { faults, decisions } = examinedIn(run);
   return {
     // Scripts read this summary, in which a run in review is `done` and a blocked one `stuck`.
     run: isFinished(run) ? "done" : run.phase.kind === "blocked" ? "stuck" : run.phase.kind,
     units,
     merged: Math.min(run.merged, units),
-    pullRequests: [...pulls, ...(run.final ? [run.final.pull] : [])].sort((a, b) => a - b),
+    pullRequests: pulls.concat(run.final.number ?? []).sort((a, b) => a - b),
     calls: run.spend.calls,
     samples: run.spend.samples,
     spoiled: run.spend.spoiled,

@@ -65,7 +65,7 @@ export async function solveIssue(
 
   say("maintainer re-runs the cancelled job");
   runner.rerun(job);
-  const pull = (await settled())?.final?.pull;
+  const pull = (await settled())?.final.number;
   if (pull === undefined) return await settled();
 
   const approveCi = async (): Promise<Run | null> => {

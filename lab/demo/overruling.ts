@@ -17,14 +17,15 @@ export function openOverruling(
 ) {
   let hasCommented = false;
   return async (run: Run): Promise<boolean> => {
-    if (run.phase.kind !== "review" || !run.final) return false;
+    const pull = run.final.number;
+    if (run.phase.kind !== "review" || !pull) return false;
     if (hasCommented)
       return !run.commands || gateDue(run) !== null || finalStandingOf(run) === "waiting";
     if (listedDecisions(run).length === 0) return false;
     hasCommented = true;
-    say(`#${run.final.pull} says:\n\n${reviewNotesText(run).join("\n\n")}\n`);
+    say(`#${pull} says:\n\n${reviewNotesText(run).join("\n\n")}\n`);
     say("maintainer comments /quorum choose 1b");
-    await admin.comment(repository, login, run.final.pull, "/quorum choose 1b");
+    await admin.comment(repository, login, pull, "/quorum choose 1b");
     return true;
   };
 }

@@ -31,7 +31,7 @@ export const simulatedAgents = (problem: Problem, hasLongSamples = false): Agent
     if (
       answer.kind !== "code" ||
       !(
-        place.run.amendments ||
+        place.run.final.amendments ||
         place.run.started.followsUp ||
         place.run.units.some((one) => one.manual)
       )
@@ -97,7 +97,7 @@ function answerOf(problem: Problem, { unit: i, task }: Sampling, run: Run, word:
   if (unit === null && task.role === "code") return { kind: "code", ...patchOf(["draft"], word) };
   if (unit === null) return { kind: "brief", brief: briefFor(problem, run, task.n, errs) };
   const trouble = troubleOf(problem, run, i);
-  const published = run.single && run.units[0]?.branch !== null;
+  const published = run.final.isOfOnlyUnit && run.units[0]?.branch !== null;
   const isWrong = errs || trouble === "wrong tests";
   const suite = testsOf(unit, trouble === "misreading" ? "misread" : isWrong ? "wrong" : word);
   switch (task.role) {

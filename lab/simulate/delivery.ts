@@ -48,7 +48,7 @@ export function undelivered(run: Run, events: readonly Event[], hub: Hub): reado
     (phase.kind === "units" && active.every((i) => units[i]?.phase.kind === "blocked"));
   const isTold = published?.revision === revision && events.at(-1)?.kind === "published";
   const isRetrying = [...run.retries.values()].some(({ lasting }) => !lasting);
-  if (!started.keepsResults || !isHalted || !isTold || isRetrying || run.review) return [];
+  if (!started.keepsResults || !isHalted || !isTold || isRetrying || run.final.ready) return [];
   const branch = draftBranch(started.run);
   if (hub.history.some((one) => one.kind === "ref" && one.branch === branch && one.by === "person"))
     return [];

@@ -15,7 +15,7 @@ export function recordGate(hub: Hub, check: Parameters<Repository["check"]>[0]):
 
 /** It goes by the winners and by GitHub's reviews, not by what the runs have gathered. */
 export function unreviewedFlags(hub: Hub, runs: readonly Run[]): readonly string[] {
-  const isFlagged = ({ units, amendments }: Run): boolean =>
+  const isFlagged = ({ units, final: { amendments } }: Run): boolean =>
     units.slice(0, amendments?.from).some(({ phase, pull, child, skipped }) => {
       if (phase.kind !== "merged" || skipped !== undefined) return false;
       if (hub.pulls.some((one) => one.number === pull && one.approvedBy.length > 0)) return false;

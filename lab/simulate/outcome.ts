@@ -123,7 +123,7 @@ function pathsTaken(run: Run, asked: Plan): readonly string[] {
   const taken = {
     answered: run.noChange !== null,
     backlog: run.started.backlog !== undefined,
-    "single unit": run.single,
+    "single unit": run.final.isOfOnlyUnit,
     "early solution": run.drafts !== undefined,
     decision: run.decisions.length > 0,
     overruled: overruledIn(run).length > 0,

@@ -154,7 +154,7 @@ export function meddle(scene: Scene, number: number, life: Life, withinMs = minu
   if (!chance.chance(0.08)) return;
   time.at(time.now() + chance.between(0, withinMs), () => {
     const pull = github.pulls.find((p) => p.number === number);
-    const ofUnit = pull?.base !== "main" || life.run()?.single;
+    const ofUnit = pull?.base !== "main" || life.run()?.final.isOfOnlyUnit;
     if (pull?.state === "open" && ofUnit) pushByPerson(scene, pull.branch, life);
   });
 }
@@ -265,5 +265,5 @@ function fixManual(run: Run, life: Life, scene: Scene): void {
     const red = state.phase.kind === "blocked" && state.phase.cause.startsWith("CI was red");
     if (red && hasManualCommits(state)) pushByPerson(scene, branchOf(run, i), life);
   });
-  if (run.phase.kind === "blocked" && run.problem) pushByPerson(scene, run.branch.name, life);
+  if (run.phase.kind === "blocked" && run.final.problem) pushByPerson(scene, run.branch.name, life);
 }

@@ -14,7 +14,7 @@ interface Around {
 }
 
 /** The plan without the units that amended the final pull request. */
-export const briefedPlan = ({ plan, amendments }: Run): Plan => ({
+export const briefedPlan = ({ plan, final: { amendments } }: Run): Plan => ({
   ...plan,
   units: plan.units.slice(0, amendments?.from),
 });
@@ -31,7 +31,7 @@ export function reviewer(around: Around, chance: Random): (runs: readonly Run[])
     const hasBase = head !== null && ancestry(github, head).some(({ sha }) => sha === base);
     // Quorum does not update what is approved, and tries each head of the base only once.
     const isTried = runs.some(
-      (run) => run.branch.head === head && run.review?.updates?.base === base,
+      (run) => run.branch.head === head && run.final.ready?.updates?.base === base,
     );
     const isCurrent = hasBase || isTried || approvedBy.length > 0;
     return isCurrent && head !== null && github.ci.get(head)?.green === true;
@@ -47,7 +47,7 @@ export function reviewer(around: Around, chance: Random): (runs: readonly Run[])
     const unreviewed = pulls.find(
       ({ number, approvedBy }) =>
         approvedBy.length === 0 &&
-        open.some((run) => isAsked(run, number) && run.review?.gate?.endsWith(":unreviewed")),
+        open.some((run) => isAsked(run, number) && run.final.ready?.gate?.endsWith(":unreviewed")),
     );
     if (movesBase) {
       movesBase = false;
@@ -66,7 +66,7 @@ export function reviewer(around: Around, chance: Random): (runs: readonly Run[])
 }
 
 const isAsked = ({ phase, final }: Run, pull: number): boolean =>
-  phase.kind === "review" && final?.pull === pull;
+  phase.kind === "review" && final.number === pull;
 
 function baseOf(github: Hub) {
   const head = standsAt(github, "main");

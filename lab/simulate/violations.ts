@@ -40,7 +40,8 @@ export function childrenIn(
     const runs = on(number);
     const child = { of: Number(of), unit, attempts: runs.length };
     const finished = runs[0]?.phase.kind === "done";
-    const { plan = { units: [] }, single = false } = runs[0] ?? {};
+    const { plan = { units: [] } } = runs[0] ?? {};
+    const single = runs[0]?.final.isOfOnlyUnit ?? false;
     const isClosed = part !== undefined && part.closedAt < Infinity;
     return [{ issue: number, plan, base, finished, single, isClosed, child }];
   });

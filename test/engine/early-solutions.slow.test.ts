@@ -5,6 +5,7 @@ import { defaultConfig } from "../../src/core/config/settings.ts";
 import { regressionFlag } from "../../src/core/election/outcome.ts";
 import { assert } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { withFinal } from "../../src/core/pull-request/state.ts";
 import { finalPull, unitPull } from "../../src/core/report/pull-request.ts";
 import { endingText } from "../../src/core/report/terminal/ending.ts";
 import type { Event } from "../../src/core/run/event.ts";
@@ -341,7 +342,7 @@ describe("an early solution", () => {
     const shown = (run: Run) =>
       ownEarlySolution(task, { run, index: 0, unit: run.plan.units[0] } as UnitContext);
     expect(shown(one.run())).toHaveLength(1);
-    expect(shown({ ...one.run(), amendments: { from: 0 } } as Run)).toEqual([]);
+    expect(shown(withFinal(one.run(), { amendments: { from: 0, attempts: 0 } }))).toEqual([]);
   });
 
   it("is shown to its author again, with a person's answer to the brief's question", async () => {

@@ -129,10 +129,10 @@ async function withHeldDraft(isPullUnreadable = () => false) {
 it("describes the whole change before a person lets its CI start", async () => {
   const { one, gates, approve } = await withHeldDraft();
   const early = finalPull(one.run());
-  expect([one.run().final?.draft, gates.at(-1)?.conclusion]).toEqual([true, "action_required"]);
+  expect([one.run().final.stage, gates.at(-1)?.conclusion]).toEqual(["draft", "action_required"]);
   expect(gates.at(-1)?.text).toContain("How it was checked");
   await approve();
-  expect([one.run().final?.draft, finalPull(one.run())]).toEqual([false, early]);
+  expect([one.run().final.stage, finalPull(one.run())]).toEqual(["proposed", early]);
 });
 
 it("carries out and describes a change that is requested on the draft", async () => {

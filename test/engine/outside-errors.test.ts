@@ -38,7 +38,7 @@ it.each([
 
 it("a single unit that is split gets a run branch", async () => {
   const one = await played("too hard", 2);
-  expect(one.run()).toMatchObject({ single: false, merged: 2 });
+  expect(one.run()).toMatchObject({ final: { isOfOnlyUnit: false }, merged: 2 });
   expect(one.violations()).toEqual([]);
 });
 

@@ -258,15 +258,16 @@ export function stage(play: Play = {}): Stage {
       await time.run(over, time.now() - 1_700_000_000_000 + ms);
     },
     summary() {
-      const { phase, merged, single, branch: line } = this.run();
+      const { phase, merged, final, branch: line } = this.run();
       const pulls = github.pulls.map((p) => [p.branch, p.base, p.state]);
-      const tip = standsAt(github, single ? runBranch(started.run) : line.name);
+      const tip = standsAt(github, final.isOfOnlyUnit ? runBranch(started.run) : line.name);
       const tree = tip === null ? null : github.commits.get(tip)?.tree;
       const files = [...(tree ?? [])].map(([path, entry]) => [path, entry.content] as const);
       return { phase, merged, pulls, files, comments: github.comments.length };
     },
     violations() {
-      const { phase, single, plan } = this.run();
+      const { phase, final, plan } = this.run();
+      const single = final.isOfOnlyUnit;
       const finished = phase.kind === "done";
       const children = childrenIn(github, base, (n) =>
         journal.ofIssue(1, n).flatMap((one) => engine.read(one.run) ?? []),

@@ -78,7 +78,7 @@ it("follows Quorum's own pull request for the blocker", async () => {
   await admin.labelIssue(name, "ann", 1, "quorum:auto");
   await shown(s, 1, isReady);
   expect(phase(s, 2)).toBe("waiting");
-  const head = await admin.mergePull(name, "ann", s.run(1).final?.pull ?? 0);
+  const head = await admin.mergePull(name, "ann", s.run(1).final.number ?? 0);
   await b.begun();
   expect(s.run(2).started.base.head).toBe(head);
 });

@@ -96,7 +96,7 @@ describe("a part that is too large for its plan", () => {
     });
     expect(status).toContain(unitTable(parent, 8000));
     expect(said).toMatch(new RegExp(`#${issue}\\b.*\\bu2\\b.*\\bann\\b`, "u"));
-    expect(own.final?.merged).toBeUndefined();
+    expect(own.final.stage).toBe("proposed");
   });
 
   it("shows on both issues what a person stopped, and goes on with its parent", async () => {

@@ -104,7 +104,7 @@ it("run, approve, reject, stop and retry lead a run from state to state", async 
   await s.told(issue, "/quorum approve");
   expect(await say("approve")).toMatch(/^Done/);
   await s.reaches(issue, "review");
-  await s.forge.admin.mergePull(name, "ann", s.run(issue).final?.pull ?? 0);
+  await s.forge.admin.mergePull(name, "ann", s.run(issue).final.number ?? 0);
   await shown(s, issue, inPhase("done"));
   expect(await say("stop")).toBe(whyInapplicable(s.run(issue), "stopped"));
   expect(await say("status")).toContain(headlineSentence(s.run(issue), 1200));

@@ -26,7 +26,7 @@ it.each([
   expectIn(ready.status, [finalProgress(ready.run) ?? ""]);
   await admin.mergePull(name, "ann", pull, method);
   const { run, status } = await shown(s, issue, inPhase("done"));
-  expect(run.final).toMatchObject({ pull, merged: true });
+  expect(run.final).toMatchObject({ number: pull, stage: "merged" });
   for (const words of [ask, phrases.readyToMerge]) expect(status).not.toContain(words);
   await s.pass(minute);
   expect([s.engine.live(), s.logged]).toEqual([[], []]);
@@ -99,7 +99,7 @@ it("stops when its pull request is closed, and resumes on reopening or a retry",
   const { s, admin, issue, pull, branch, command, gate } = await reviewing();
   await admin.closePull(name, "ann", pull);
   const { run, status } = await shown(s, issue, inPhase("stopped"));
-  expect(run).toMatchObject({ phase: { closedPull: pull }, watch: { isClosed: true } });
+  expect(run).toMatchObject({ phase: { closedPull: pull }, final: { polled: { isClosed: true } } });
   expect(status).toContain(unitTable(run, 8000));
   // Nothing is asked of somebody who closed it.
   for (const words of [phrases.needsYou, phrases.readyToMerge]) expect(status).not.toContain(words);

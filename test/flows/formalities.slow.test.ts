@@ -63,7 +63,7 @@ it.each([
   const s = await checkedBy(namesIssue, { plan });
   await s.begin();
   expect((await s.ready())?.title).toMatch(/^fix\(#1\): /u);
-  const { run, status } = await shown(s, 1, ({ rewordings = [] }) =>
+  const { run, status } = await shown(s, 1, ({ ci: { rewordings } }) =>
     rewordings.some(({ pull, title, doneAt }) => pull === 2 && title && doneAt),
   );
   expectIn(status, ciNotes(run));
@@ -77,7 +77,7 @@ it("names the issue as the history does, also one that has only a title", async 
   await s.admin.createIssue(name, "ann", { title: "Do it right", body: null });
   await s.admin.labelIssue(name, "ann", 1, "quorum:auto");
   await s.ready();
-  expect(s.run(1).rewordings).toBeUndefined();
+  expect(s.run(1).ci.rewordings).toEqual([]);
 });
 
 it("adds a section, and leaves the checklist to a person", async () => {
@@ -104,7 +104,7 @@ it("invents no ticket, keeps a person's title, and goes on once the check passes
   await s.says("must look like");
   await s.admin.editPull(name, "ann", 2, { title: "fix(#1): SHOP-4" });
   await s.ready();
-  expect(s.run(1).rewordings).toBeUndefined();
+  expect(s.run(1).ci.rewordings).toEqual([]);
 });
 
 it("asks for a re-run where the corrected title starts no workflow", async () => {
@@ -122,5 +122,5 @@ it("stops correcting for a check that is never content", async () => {
   );
   await s.begin();
   await s.asksFor("description");
-  expect(s.run(1).rewordings).toHaveLength(3);
+  expect(s.run(1).ci.rewordings).toHaveLength(3);
 });

@@ -115,7 +115,10 @@ describe("closing the issue", () => {
     hasExaminer = true;
     await say("run auto anyway");
     expect(s.engine.read(started.run)?.phase).toMatchObject({ isReplaced: true });
-    expect([await open(), phase()]).toEqual([[delivery?.pull, s.run(issue).final?.pull], "review"]);
+    expect([await open(), phase()]).toEqual([
+      [delivery?.pull, s.run(issue).final.number],
+      "review",
+    ]);
     await after(admin.closeIssue(name, "ann", issue));
     expect(await open()).toEqual([]);
   });
@@ -138,14 +141,14 @@ describe("the branches of a merged run", () => {
     expect(await left(s)).toHaveLength(5);
     const branch = (await s.pulls()).find(({ head }) => head.ref.includes(".u2"))?.head.ref ?? "";
     await admin.pushCommit(name, "ann", { branch, message: "Keep" }, { a: "a" });
-    await after(admin.mergePull(name, "ann", s.run(issue).final?.pull ?? 0, "squash"));
+    await after(admin.mergePull(name, "ann", s.run(issue).final.number ?? 0, "squash"));
     expect([phase(), await left(s)]).toEqual(["done", [expect.stringMatching(/^u2/)]]);
   });
 
   it("are kept where the setting was turned off during the run", async () => {
     const { s, admin, issue, after, phase } = await labelled({ policy: deleting });
     await admin.setPolicy(name, {});
-    await after(admin.mergePull(name, "ann", s.run(issue).final?.pull ?? 0));
+    await after(admin.mergePull(name, "ann", s.run(issue).final.number ?? 0));
     expect([phase(), (await left(s)).length]).toEqual(["done", 3]);
   });
 

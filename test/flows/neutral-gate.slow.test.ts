@@ -95,7 +95,7 @@ it("reports on a merge group what it said on the pull request", async () => {
   await require({ mergeQueue: true });
   const issue = await s.labelled();
   await s.within(2 * minute, () => phase(s, issue) === "review");
-  const [ours, theirs] = [s.run(issue).final?.pull ?? 0, (await open("theirs")).number];
+  const [ours, theirs] = [s.run(issue).final.number ?? 0, (await open("theirs")).number];
   const passed = await gate(s.run(issue).branch.head);
   expect(passed).toMatch(/^success/);
   for (const [pull, said] of [

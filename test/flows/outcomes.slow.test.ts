@@ -68,7 +68,7 @@ beforeAll(async () => {
   for (const [i, method] of (["merge", "squash", "rebase", "squash"] as const).entries()) {
     const issue = await s.labelled("quorum:auto", files[i]);
     await done(s, issue);
-    merges.push(await admin.mergePull(name, "ann", s.run(issue).final?.pull ?? 0, method));
+    merges.push(await admin.mergePull(name, "ann", s.run(issue).final.number ?? 0, method));
     await until("the merge is seen", () => s.run(issue).phase.kind === "done");
   }
   mkdirSync(clone);

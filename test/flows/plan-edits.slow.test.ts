@@ -44,7 +44,7 @@ describe("a plan that waits for approval", () => {
     expect(await s.say("/quorum drop u1")).toMatch(/ u2 .* u1\b.*`\/quorum drop u1 u2`/u);
     expect(await s.say("/quorum drop u7")).toMatch(/ u7\b.* u1, u2, u3/u);
     await s.say("/quorum drop `U2`, 3");
-    expect(s.now()).toMatchObject({ single: true, forecast: { units: 1 } });
+    expect(s.now()).toMatchObject({ final: { isOfOnlyUnit: true }, forecast: { units: 1 } });
     expect(await s.shown()).toMatch(/Add pears .* ann\b.*\n {2}- There are pears/u);
     await s.say("/quorum approve");
     const text = await s.finalText();

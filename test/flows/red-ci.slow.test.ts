@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
-import { isAmendment } from "../../src/core/pull-request/ready-for-review.ts";
+import { isAmendment } from "../../src/core/pull-request/state.ts";
 import { neutral } from "../../src/core/report/markdown.ts";
 import { openPrompts } from "../../src/core/text/templates.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
@@ -44,7 +44,7 @@ async function noted(s: Mending): Promise<readonly string[]> {
 /** Waits until the status comment says why the check `test` of #2 is excused, and what to do. */
 async function excused(s: Mending, kind: "base" | "interrupted"): Promise<string> {
   const poll = () =>
-    s.run(1).review ? s.run(1).branchCi : s.events.findLast((one) => one.kind === "looked");
+    s.run(1).final.ready ? s.run(1).final.ci : s.events.findLast((one) => one.kind === "looked");
   await s.within(60 * minute, () => poll()?.excused?.kind === kind);
   const because = poll()?.because ?? "";
   expect(because).toMatch(kind === "base" ? /^test .* main\b/u : /: test /u);
@@ -176,7 +176,7 @@ it("re-runs a failed job, and shows it as flaky when the same commit passes", as
   await s.begin();
   await s.finished();
   expect(await noted(s)).toEqual([expect.stringContaining(" test ")]);
-  expect(s.run(1).reruns).toMatchObject([{ checks: ["test"], state: "passed" }]);
+  expect(s.run(1).ci.reruns).toMatchObject([{ checks: ["test"], state: "passed" }]);
   expectLeast(s.forge, "rerun");
   expect(s.run(1).units[0]?.attempt).toBe(1);
 });

@@ -139,7 +139,7 @@ it("holds a unit's merge for a question, answers it and pushes nothing", async (
 it("addresses review comments on the final pull request in the same branch", async () => {
   const s = await reviewable({ plan: twoUnits });
   await s.says(states.ready);
-  const [pull = 0, asked] = [s.run(1).final?.pull, s.prompts.length];
+  const [pull = 0, asked] = [s.run(1).final.number, s.prompts.length];
   const before = await s.headOf(pull);
   const thread = await s.comment("ann", "Why this word?", pull);
   await s.replied(1, pull);

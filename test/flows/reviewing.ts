@@ -37,7 +37,7 @@ export async function reviewing(scene: Scene = {}, more = "") {
     passed,
     head,
     status,
-    pull: final?.pull ?? 0,
+    pull: final.number ?? 0,
     branch: branch.name,
     phase: () => phase(s, issue),
     gate: async () => (await s.check(await head(), "quorum/gate"))?.conclusion,

@@ -122,7 +122,7 @@ const ready = (s: Begun, elections: number) =>
   until("the pull request is ready", () => {
     const run = s.run(1);
     expect(blockedUnits(run)).toEqual([]);
-    const isGreen = run.branchCi?.head === run.branch.head && run.branchCi.ci === "green";
+    const isGreen = run.final.ci?.head === run.branch.head && run.final.ci.ci === "green";
     const decided = s.events.filter((one) => one.kind === "decided" && one.of === "code");
     return run.phase.kind === "review" && isGreen && decided.length >= elections;
   });

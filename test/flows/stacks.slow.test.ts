@@ -113,6 +113,6 @@ it("merges no lower member into the final pull request, and warns its reviewer",
   await done(s, await s.labelled());
   await s.forge.admin.stack(name, [await proposeFix(s.forge, 99), 2]);
   s.engine.wake();
-  await shows(s, 1, (run) => run.review?.base?.stack === "upper" && firstAskOf(run));
+  await shows(s, 1, (run) => run.final.ready?.base?.stack === "upper" && firstAskOf(run));
   expect(updateAt(s.run(1))).toBe(Infinity);
 });

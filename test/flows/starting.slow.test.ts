@@ -62,10 +62,10 @@ it("asks before a second run for an issue whose pull request is open", async () 
   const issue = await s.reach("quorum:auto", "review");
   const { started, final } = s.run(issue);
   // Without its keyword, only the branch ties it to the issue.
-  await s.admin.editIssue(name, "ann", final?.pull ?? 0, { body: "Reworded." });
+  await s.admin.editIssue(name, "ann", final.number ?? 0, { body: "Reworded." });
   await s.say(issue, "/quorum run auto");
   const [question] = await s.replies(issue);
-  expect(question).toMatch(new RegExp(`\\(#${final?.pull}\\).*\`/quorum run auto anyway\``));
+  expect(question).toMatch(new RegExp(`\\(#${final.number}\\).*\`/quorum run auto anyway\``));
   expect(s.count("started")).toBe(1);
   expect(await s.say(issue, "/quorum run auto anyway")).toEqual(["eyes", "+1"]);
   await s.within(10 * minute, () => s.run(issue).phase.kind === "review");

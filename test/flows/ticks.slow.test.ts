@@ -226,5 +226,5 @@ it.each([
   expect(await body()).toMatch(annsChoice);
   expect((await body()).match(/.*Long\./gu)).toEqual(["- **2b:** Long."]);
   expect(await body()).not.toContain(tickHint);
-  expect(s.run(1).rewordings).toMatchObject([{ dropsBoxes: true, doneAt: expect.any(Number) }]);
+  expect(s.run(1).ci.rewordings).toMatchObject([{ dropsBoxes: true, doneAt: expect.any(Number) }]);
 });

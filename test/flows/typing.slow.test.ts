@@ -119,7 +119,7 @@ it("takes commands below a greeting and above a mail, but none that is explained
 it("takes commands and mentions on an issue, a pull request and a review thread", async () => {
   const s = await talk({ plan: twoUnits });
   const issue = await s.reach("quorum:auto", "review");
-  const [unit, final] = [s.run(issue).units[0]?.pull ?? 0, s.run(issue).final?.pull ?? 0];
+  const [unit, final] = [s.run(issue).units[0]?.pull ?? 0, s.run(issue).final.number ?? 0];
   expect(await s.say(unit, "@quorum[bot] stop")).toEqual(done);
   expect(await s.say(final, "/quorum status")).toEqual(["eyes"]);
   expect(await s.replies(final)).toEqual(holding(states.stopped));
@@ -140,7 +140,7 @@ it("takes commands and mentions on an issue, a pull request and a review thread"
 it("carries out the commands in a review's summary once, and answers below it", async () => {
   const s = await talk();
   const issue = await s.reach("quorum:auto", "review");
-  const pull = s.run(issue).final?.pull ?? 0;
+  const pull = s.run(issue).final.number ?? 0;
   await s.admin.review(name, "eve", pull, "COMMENT", "/quorum stop");
   await s.admin.review(name, "ann", pull, "REQUEST_CHANGES", "Wait for me.\n/quorum stop");
   await s.pass(5000);
@@ -192,7 +192,7 @@ it("checks access on issues, pull requests and review threads, and ignores bots"
   await s.admin.createApp({ slug: "helper", permissions: {}, events: [], ...hook });
   await s.admin.setPermission(name, "helper[bot]", "admin");
   const issue = await s.reach("quorum:auto", "review");
-  const [pull, path] = [s.run(issue).final?.pull ?? 0, s.run(issue).plan.units[0]?.files[0] ?? ""];
+  const [pull, path] = [s.run(issue).final.number ?? 0, s.run(issue).plan.units[0]?.files[0] ?? ""];
   for (const [as, reactions] of Object.entries({ tom: refused, eve: [], "helper[bot]": [] })) {
     for (const on of [issue, pull]) expect(await s.say(on, "@quorum stop", as)).toEqual(reactions);
     const comments = [{ path, body: "/quorum stop" }];
@@ -236,7 +236,7 @@ it("ends a loop with a script that answers each of its answers", async () => {
 it("tells who asks it to merge a pull request how that is done", async () => {
   const s = await talk();
   const issue = await s.reach("quorum:auto", "review");
-  const pull = s.run(issue).final?.pull ?? 0;
+  const pull = s.run(issue).final.number ?? 0;
   expect(await s.say(pull, "/quorum merge this please")).toEqual(refused);
   expect(await s.replies(pull)).toEqual(holding(phrases.mergeByHand));
   expect((await s.replies(pull)).join()).not.toContain(`/quorum ${commandOf("merge")?.usage}`);

@@ -33,7 +33,7 @@ const passes = (r: Reviewing, pushes: number, conclusion = "success") =>
 const blocked = (r: Reviewing, named: string) => shows(r.s, r.issue, blockedBy(named));
 
 function firstAmendmentTitle(r: Reviewing): string {
-  const { plan, amendments } = r.s.run(r.issue);
+  const { plan, final: { amendments } } = r.s.run(r.issue);
   const unit = amendments && plan.units[amendments.from];
   assert(unit !== undefined, "there is an amendment");
   return unit.title;
@@ -242,7 +242,7 @@ function rewording(plan = oneUnit): Agents {
     sample: (action, place, call) =>
       usual.sample(action, place, async (prompt) => {
         const reply = await call(prompt);
-        return place.run.amendments ? { ...reply, text: "reworded" } : reply;
+        return place.run.final.amendments ? { ...reply, text: "reworded" } : reply;
       }),
   };
 }

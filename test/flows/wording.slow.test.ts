@@ -27,7 +27,10 @@ it("names the red check for which agents found no fix, and continues after a re-
   await s.admin.disturbCi(name, () => failure("Error: read ECONNRESET"));
   await s.admin.pushCommit(name, "ann", { branch: "main", message: "More" }, { more: "1\n" });
   const status = await s.says(states.needsPerson);
-  expect(s.run(1).problem).toMatchObject({ kind: "ci", because: expect.stringContaining("test") });
+  expect(s.run(1).final.problem).toMatchObject({
+    kind: "ci",
+    because: expect.stringContaining("test"),
+  });
   expect(status).toContain(firstAskOf(s.run(1)));
   expect(status).toContain(problemRemedy(s.run(1), "ci"));
   expect(status).toMatch(new RegExp(`\\(.*${phrases.answersFailed} [a-z]`, "u"));

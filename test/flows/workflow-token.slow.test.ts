@@ -61,7 +61,7 @@ it("with a sandbox asks once, on the final pull request, and waits without a lim
   // The last unit's pull request has the same head, and its run still waits.
   expect(await approve()).toBe(1);
   await reaches(s, "review");
-  expect(s.run()?.branchCi).toMatchObject({
+  expect(s.run()?.final.ci).toMatchObject({
     ci: "green",
     because: `test ${phrases.checkSucceeded}`,
   });

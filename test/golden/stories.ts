@@ -226,7 +226,7 @@ export const stories: Readonly<Record<string, Story>> = {
   },
   async "approved-by-button"() {
     const one = stage({ troubles: { "Unit u1": "too large" }, terms: { otherCi: ["Jenkins"] } });
-    await until(one, (run) => run.silentCi !== undefined);
+    await until(one, (run) => run.ci.silent.length > 0);
     const head = one.run().units[0]?.branch;
     if (!head) throw new Error("the unit was not pushed");
     const said = { at: one.time.now(), by: maintainer, key: "check:1", head };
@@ -415,7 +415,7 @@ export const stories: Readonly<Record<string, Story>> = {
   async "workflow-token"() {
     const ci = heldCi();
     const one = stage(ci.play);
-    await until(one, (run) => run.branchCi?.unapproved !== undefined);
+    await until(one, (run) => run.final.ci?.unapproved !== undefined);
     ci.approve(one.run().branch.head);
     await one.play();
     return one;

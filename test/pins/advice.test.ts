@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { assert } from "../../src/core/kernel.ts";
-import type { ReadyFinal } from "../../src/core/pull-request/state.ts";
+import { withFinal, withReadyFinal, type FinalPull } from "../../src/core/pull-request/state.ts";
 import { ciBlockOf } from "../../src/core/report/blocked.ts";
 import { whyInapplicable } from "../../src/core/report/command-replies.ts";
 import { headlineOf, headlineSentence } from "../../src/core/report/headline.ts";
@@ -12,7 +12,7 @@ import {
   unstartedNote,
 } from "../../src/core/report/workflow-token-notes.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
-import type { Run } from "../../src/core/run/state.ts";
+import { withCiHistory, type Run } from "../../src/core/run/state.ts";
 import { blockedPhase } from "../../src/core/run/unit/state.ts";
 import { pullsSetting } from "../../src/core/run/workflow-token.ts";
 import { planningNotes } from "../../src/features/plan-edits/report.ts";
@@ -35,16 +35,16 @@ function firstReady(): Run {
   throw new Error("the recorded run is never ready");
 }
 
-function askWith(more: Partial<ReadyFinal>) {
+function askWith(more: Parameters<typeof withReadyFinal>[1]) {
   const run = firstReady();
-  assert(run.review !== undefined, "it is in review");
-  return firstAskOf({ ...run, review: { ...run.review, ...more } });
+  assert(run.final.ready !== undefined, "it is in review");
+  return firstAskOf(withReadyFinal(run, more));
 }
 
-function blockOf(more: Partial<Run>) {
+function blockOf(more: Partial<FinalPull>) {
   const phase = { ...blockedPhase("CAUSE"), failedInCi: true } as const;
   const units = proposed.units.map((one) => ({ ...one, phase }));
-  const block = ciBlockOf({ ...proposed, units, ...more }, 0, "CAUSE");
+  const block = ciBlockOf(withFinal({ ...proposed, units }, more), 0, "CAUSE");
   return [block?.words, block?.ask];
 }
 
@@ -60,7 +60,7 @@ it("keeps the advice to people", async () => {
     "CI is red on every attempt": blockOf({}),
     "no fix for red CI": blockOf({ problem, amendments: { from: 0, attempts: 1 } }),
     "CI was interrupted": excuseAsk(proposed, { kind: "interrupted", of: "" }, 2),
-    "a corrected description": ciNotes({ ...proposed, rewordings }),
+    "a corrected description": ciNotes(withCiHistory(proposed, { rewordings })),
     "CI waits for approval": approvalAsk(byToken, 2, [{ name: "CI", url: null }]),
     "a workflow that does not start": unstartedNote(byToken),
     "no pull request may be opened": settingAsk(byToken, pullsSetting),

@@ -1,5 +1,6 @@
 // What reviewers read about their comments, and how agents are shown those comments.
 import { expect, it } from "vitest";
+import { withFinal } from "../../src/core/pull-request/state.ts";
 import { remarksText } from "../../src/features/review-comments/prompts.ts";
 import {
   receiptText,
@@ -36,7 +37,7 @@ it("keeps the texts about review comments", async () => {
     unchanged: replyTo(on, unchanged),
     reworded: replyTo(on, { ...unchanged, notes: reworded }),
     blocked: replyTo(on, { kind: "blocked", because: "CAUSE", notes: {} }),
-    "the run is stopped": unreadReviewText({ ...stopped, single: true }, 2),
+    "the run is stopped": unreadReviewText(withFinal(stopped, { isOfOnlyUnit: true }), 2),
     "there is no run": unreadReviewText(null, 2),
     "in the status comment": [pushed, unchanged].flatMap(listOf),
     "for agents": remarksText([remark, { ...remark, thread }], true),

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { ciSummary, confirmGreen, readCi } from "../../src/core/ci/ci-passed-or-failed.ts";
 import { assert } from "../../src/core/kernel.ts";
+import { withFinal } from "../../src/core/pull-request/state.ts";
 import { contradictionText, suggestionText } from "../../src/core/report/choices.ts";
 import { commandRefusalOf } from "../../src/core/report/command-replies.ts";
 import { noticesOf } from "../../src/core/report/comments-that-notify.ts";
@@ -17,7 +18,7 @@ import { unitTable } from "../../src/core/report/unit-table.ts";
 import type { Event } from "../../src/core/run/event.ts";
 import { evolve } from "../../src/core/run/evolve.ts";
 import type { Started } from "../../src/core/run/started.ts";
-import type { Run } from "../../src/core/run/state.ts";
+import { withCiHistory, type Run } from "../../src/core/run/state.ts";
 import { backlogFeature, backlogPlan } from "../../src/features/backlog/report.ts";
 import type { Blocker } from "../../src/features/blockers/model.ts";
 import { childIssue } from "../../src/features/child-runs/report.ts";
@@ -138,7 +139,7 @@ function children() {
   const own = recorded("part-of-a-backlog");
   assert(own.started.parent !== undefined, "the run has a parent");
   const { isBacklog: _, ...ofPlan } = own.started.parent;
-  const child = { ...startedAs(own, { parent: ofPlan }), single: false };
+  const child = withFinal(startedAs(own, { parent: ofPlan }), { isOfOnlyUnit: false });
   return [
     childIssue(parent, part).body,
     unitTable(parent, 8000),
@@ -158,7 +159,7 @@ function checks() {
     confirmGreen(ciSummary(readCi(passed, [])), null, 0, 1).because,
     ciSummary(readCi(passed, [], ["workflow CI"])),
     ...unmet.map((one) => excuseAsk(single(), { kind: "formality", of: "", unmet: one }, 2)),
-    ...ciNotes({ ...single(), rewordings }),
+    ...ciNotes(withCiHistory(single(), { rewordings })),
   ];
 }
 
@@ -189,7 +190,7 @@ function evidence() {
     ...(newPackagesFeature.pullRequestLines?.(clean) ?? []),
     ...documentationLines(plus(opened(planOf(unit("u1"))), elect(0, 1, { docs }))),
     ...linesToAccept(
-      { ...startedAs(disputed, { config: { ...config, merge } }), single: false },
+      withFinal(startedAs(disputed, { config: { ...config, merge } }), { isOfOnlyUnit: false }),
       0,
     ),
     noModelText({ kind: "none", cause: "short" }),

@@ -40,7 +40,7 @@ function textsOf(run: Run, { at }: Event): readonly Text[] {
     [`why (${run.phase.kind})`, explainRun(run, at)],
     ...(notices ? [["notices", json(notices)] as const] : []),
     ...units,
-    ...(run.final ? [["final pull request", pullText(finalPull(run))] as const] : []),
+    ...(run.final.number ? [["final pull request", pullText(finalPull(run))] as const] : []),
     ["full evidence", fullEvidence(run)],
     ["terminal", endingText(run, place)],
   ];

@@ -131,7 +131,7 @@ const answerFor = ({ question }: Pick<OpenQuestion, "question">): string =>
 function fix({ github, time, count }: Scene, { startCi }: Around, run: Run): void {
   const tip = standsAt(github, run.branch.name);
   const tree = tip && github.commits.get(tip)?.tree;
-  if (run.phase.kind !== "blocked" || run.branchCi?.ci !== "red" || !tip || !tree) return;
+  if (run.phase.kind !== "blocked" || run.final.ci?.ci !== "red" || !tip || !tree) return;
   const entry = { mode: "100644", content: "right" } as const;
   const failing = [...tree].filter((file) => !passesCi(new Map([file])));
   if (failing.length === 0) return;

@@ -3,6 +3,7 @@ import {
   clearProblem,
   haltForProblem,
   handleRedFinalCi,
+  mayAmend,
   settleAmendment,
   startAmendment,
   withdrawAmendments,
@@ -10,16 +11,25 @@ import {
 } from "../../features/final-pull-request/run/amendments.ts";
 import { finalStandingOf } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { fixesCi, updateAt } from "../../features/final-pull-request/run/updates-from-base.ts";
-import { awaitsStart, readingOf } from "../ci/ci-passed-or-failed.ts";
+import { awaitsCi, awaitsStart, readingOf } from "../ci/ci-passed-or-failed.ts";
 import { ownUnitFilesMax } from "../config/settings.ts";
 import { shortSha, unreachable, type Instant, type Sha } from "../kernel.ts";
-import { continueRun } from "../run/approve-stop-retry.ts";
+import { blockRun, continueRun } from "../run/approve-stop-retry.ts";
 import type { Event, EventOf } from "../run/event.ts";
 import { withSilentCi } from "../run/poll-and-status-intervals.ts";
 import { isOver, withBranchHead, withForeignHead, type Run } from "../run/state.ts";
 import { markStatusStale, withUnit } from "../run/unit/plan.ts";
-import { resetFinalAttempts } from "./ready-for-review.ts";
-import type { BaseMerge, Conflict, FinalPullEvent, FinalReading, ReadyFinal } from "./state.ts";
+import type { Conflict, FinalPullEvent, FinalReading } from "./events.ts";
+import { markFinalReady, resetFinalAttempts } from "./ready-for-review.ts";
+import {
+  amendedMergeOf,
+  finalNumberOf,
+  isFinalClosed,
+  isFinalMerged,
+  withFinal,
+  withReadyFinal,
+  type BaseMerge,
+} from "./state.ts";
 import { markUnitMerged } from "./unit-transitions.ts";
 
 const eventKinds = [
@@ -49,7 +59,7 @@ export function applyFinalPullEvent(run: Run, event: FinalPullEvent): Run {
       return withReadyFinal(run, { gate: event.gate, described: event.described });
     case "finalReopened": {
       const { at, pull } = event;
-      const after = { ...run, final: { pull, draft: false }, watch: { at: 0, since: at } };
+      const after = withFinal(run, { number: pull, polled: { at: 0, since: at } });
       return markStatusStale(withReadyFinal(after, { wroteAt: at }));
     }
     default:
@@ -57,18 +67,43 @@ export function applyFinalPullEvent(run: Run, event: FinalPullEvent): Run {
   }
 }
 
-const withReadyFinal = (run: Run, change: Partial<ReadyFinal>): Run =>
-  run.review ? { ...run, review: { ...run.review, ...change } } : run;
+export function markFinalOpened(run: Run, { pull, draft, gated }: EventOf<"finalOpened">): Run {
+  if (isFinalMerged(run)) return run;
+  const stage = draft ? "draft" : "proposed";
+  const after = markStatusStale(withFinal(run, { number: pull, stage, gatedDraft: gated }));
+  return draft ? after : markFinalReady(after);
+}
+
+/** If CI on the run branch failed or did not report in time, the run is amended or blocked. */
+export function recordBranchPoll(run: Run, event: EventOf<"lineLooked">): Run {
+  const { at, head, ci, because } = event;
+  const before = run.final.ci?.head === head ? run.final.ci : null;
+  const since = before && !awaitsStart(before) ? before.since : at;
+  // The gate is posted again when it has to ask for an approval, or to stop asking.
+  const isOutdated = Boolean(before?.unapproved) !== Boolean(event.unapproved);
+  const seen = withFinal(withSilentCi(run, event), {
+    ci: { at, since, head, ...readingOf(event) },
+    ...(isOutdated && { gatedDraft: undefined }),
+  });
+  const place = `the run branch at ${shortSha(head)}`;
+  if (run.started.follows && (head !== run.branch.head || run.phase.kind === "units")) return run;
+  if (ci === "red" && mayAmend(run)) return handleRedFinalCi(seen, because, event.failed ?? []);
+  if (ci === "red") return blockRun(seen, `CI is red on ${place}: ${because}`);
+  if (awaitsCi(event) && at - since > run.started.config.limits.ciMinutes * 60_000) {
+    return blockRun(seen, `CI did not report on ${place} in time: ${because}`);
+  }
+  return before?.ci === ci && before.because === because ? seen : markStatusStale(seen);
+}
 
 function applyPoll(run: Run, { at, pull, state, from, found }: EventOf<"finalLooked">): Run {
   if (state === "merged") return finishMergedRun(run, pull);
-  const { phase, review } = run;
-  const watch = { at, since: run.watch?.since ?? at };
+  const { phase } = run;
+  const polled = { at, since: run.final.polled?.since ?? at };
   // Before it is ready, a closed pull request is left to the actions that open it.
-  if (!review) return { ...run, watch };
+  if (!run.final.ready) return withFinal(run, { polled });
   if (state === "closed") {
-    const closed = { ...run, watch: { ...watch, isClosed: true } } as const;
-    if (run.watch?.isClosed || phase.kind === "done" || phase.kind === "failed") return closed;
+    const closed = withFinal(run, { polled: { ...polled, isClosed: true } });
+    if (isFinalClosed(run) || phase.kind === "done" || phase.kind === "failed") return closed;
     if (phase.kind === "stopped") return markStatusStale(closed);
     const resume = phase.kind === "blocked" ? phase.resume : phase;
     const cause = `#${pull} was closed without a merge`;
@@ -77,8 +112,10 @@ function applyPoll(run: Run, { at, pull, state, from, found }: EventOf<"finalLoo
   }
   const isReopened = phase.kind === "stopped" && phase.closedPull === pull;
   const open = isReopened
-    ? continueRun(markStatusStale({ ...run, phase: phase.resume, watch: { at, since: at } }))
-    : { ...run, watch };
+    ? continueRun(
+        markStatusStale(withFinal({ ...run, phase: phase.resume }, { polled: { at, since: at } })),
+      )
+    : withFinal(run, { polled });
   return found && from === run.branch.head ? applyReading(open, found, at) : open;
 }
 
@@ -91,19 +128,19 @@ function finishMergedRun(run: Run, pull: number): Run {
     const ended = { kind: "merged", won, proof: null, measured: null, head, commit: head } as const;
     return { ...state, phase: ended };
   });
-  const final = { pull, draft: false, merged: true } as const;
+  const merged = withFinal(before, { number: pull, stage: "merged", gatedDraft: undefined });
   const all = { units, merged: units.length, active: [] };
-  return markStatusStale({ ...before, ...all, final, phase: { kind: "done" } });
+  return markStatusStale({ ...merged, ...all, phase: { kind: "done" } });
 }
 
 function applyReading(before: Run, found: FinalReading, at: Instant): Run {
   const { head, base, approvedBy, changesRequestedBy } = found;
   const moved = head === before.branch.head ? before : acceptPushToFinal(before, head, at);
-  const known = moved.review?.base;
+  const known = moved.final.ready?.base;
   const wasBehind = known && known.head === head && known.common !== known.base;
   const movedAt = known?.base === base.base ? known.movedAt : at;
   const reading = { ...base, movedAt, since: wasBehind ? known.since : at };
-  const requests = (changesRequestedBy.length > 0 || moved.review?.changesRequestedBy) && {
+  const requests = (changesRequestedBy.length > 0 || moved.final.ready?.changesRequestedBy) && {
     changesRequestedBy,
   };
   const compared = withReadyFinal(moved, { base: reading, approvedBy, ...requests });
@@ -112,9 +149,9 @@ function applyReading(before: Run, found: FinalReading, at: Instant): Run {
     finalStandingOf(read) !== finalStandingOf(before) ||
     base.stack !== known?.stack ||
     base.commits.length !== (known?.commits.length ?? 0) ||
-    (read.branchCi?.excused && read.branchCi.because) !==
-      (before.branchCi?.excused && before.branchCi.because) ||
-    read.branchCi?.unapproved?.length !== before.branchCi?.unapproved?.length;
+    (read.final.ci?.excused && read.final.ci.because) !==
+      (before.final.ci?.excused && before.final.ci.because) ||
+    read.final.ci?.unapproved?.length !== before.final.ci?.unapproved?.length;
   const run = isNews ? markStatusStale(read) : read;
   if (run.phase.kind === "review" && found.ci?.ci === "red") {
     return handleRedFinalCi(run, found.ci.because, found.ci.failed);
@@ -127,18 +164,19 @@ function applyReading(before: Run, found: FinalReading, at: Instant): Run {
 
 function withCi(run: Run, { head, ci }: FinalReading, at: Instant): Run {
   if (!ci) return run;
-  const last = run.branchCi?.head === head ? run.branchCi : null;
+  const last = run.final.ci?.head === head ? run.final.ci : null;
   // The time that CI may take begins when a person has let it start, or has run it again.
   const since = last?.ci === "pending" && !awaitsStart(last) ? last.since : at;
-  const after = { ...withSilentCi(run, ci), branchCi: { at, since, head, ...readingOf(ci) } };
-  const isFixed = run.problem?.kind === "ci" && ci.ci === "green";
+  const after = withFinal(withSilentCi(run, ci), { ci: { at, since, head, ...readingOf(ci) } });
+  const isFixed = run.final.problem?.kind === "ci" && ci.ci === "green";
   return isFixed ? clearProblem(after, "CI passed when it ran again") : after;
 }
 
 /** Somebody else's commits are kept: they are verified, and later work builds on them. */
 export function acceptPushToFinal(run: Run, head: Sha, at: Instant): Run {
   if (head === run.branch.head) return run;
-  const moved = { ...run, branch: withForeignHead(run.branch, head), watch: { at: 0, since: at } };
+  const branch = withForeignHead(run.branch, head);
+  const moved = withFinal({ ...run, branch }, { polled: { at: 0, since: at } });
   const after = clearProblem(
     withReadyFinal(moved, { update: null, approvedBy: [] }),
     "a person pushed",
@@ -147,20 +185,19 @@ export function acceptPushToFinal(run: Run, head: Sha, at: Instant): Run {
 }
 
 function applyPush(before: Run, { at, head, unit }: EventOf<"finalPushed">): Run {
-  const { problem: _fixed, review, ...rest } = before;
-  const merge = unit === null ? review?.update : before.amendments?.merges;
-  const times = (review?.updates?.times ?? 0) + 1;
-  const updates = merge ? { times, at, base: merge.base } : (review?.updates ?? null);
+  const { ready } = before.final;
+  const merge = unit === null ? ready?.update : amendedMergeOf(before);
+  const times = (ready?.updates?.times ?? 0) + 1;
+  const updates = merge ? { times, at, base: merge.base } : (ready?.updates ?? null);
   // An amendment is only compared with the head before it, which may be a person's and failing.
-  const known = review?.verified;
+  const known = ready?.verified;
   const isWhole = !!merge || !known || (known.head === before.branch.head && !known.doubt);
   const verified = isWhole ? { head } : known;
   const change = { verified, update: null, updates, approvedBy: [], wroteAt: at };
-  const run = markStatusStale({
-    ...rest,
-    ...(review && { review: { ...review, ...change }, watch: { at: 0, since: at } }),
-    branch: withBranchHead(before.branch, head),
-  });
+  const pushed = withReadyFinal({ ...before, branch: withBranchHead(before.branch, head) }, change);
+  const run = markStatusStale(
+    withFinal(pushed, { problem: undefined, ...(ready && { polled: { at: 0, since: at } }) }),
+  );
   if (unit === null || run.units[unit]?.phase.kind !== "elected") return run;
   const ended = withUnit(run, unit, (state) => markUnitMerged(state, { head, commit: head }));
   return settleAmendment(ended, unit, head);
@@ -172,41 +209,43 @@ type VerifiedEvent = EventOf<"finalVerified">;
 
 /** A result for another head, or one that arrives while the run is halted, is dropped. */
 function applyVerification(run: Run, event: VerifiedEvent): Run {
-  const { review, phase, branch } = run;
+  const { phase, branch } = run;
+  const { ready } = run.final;
   const { at, head, base, verdict, because } = event;
-  if (!review || phase.kind !== "review" || head !== branch.head) return run;
-  const { update } = review;
+  if (!ready || phase.kind !== "review" || head !== branch.head) return run;
+  const { update } = ready;
   if (update === null) {
-    if (review.verified.head === head) return run;
+    if (ready.verified.head === head) return run;
     if (verdict === "failed") {
-      const cause = `the sandbox fails on #${run.final?.pull ?? ""} at ${shortSha(head)}`;
+      const cause = `the sandbox fails on #${finalNumberOf(run) ?? ""} at ${shortSha(head)}`;
       return haltForProblem(run, { kind: "sandbox", because: `${cause}: ${because}` });
     }
     const verified = { head, ...(verdict === "inconclusive" && { doubt: because }) };
-    return markStatusStale({ ...run, review: { ...review, verified } });
+    return markStatusStale(withReadyFinal(run, { verified }));
   }
   if (update.base !== base) return run;
   if (verdict === "passed") {
-    return { ...run, review: { ...review, update: { ...update, isVerified: true } } };
+    return withReadyFinal(run, { update: { ...update, isVerified: true } });
   }
   // This head of the base is not tried again. If its own tests are broken, a fix will move it soon.
-  const updates = { times: (review.updates?.times ?? 0) + 1, at, base };
-  if (verdict === "inconclusive") return { ...run, review: { ...review, update: null, updates } };
-  const ended = { ...run, review: { ...review, update: null } };
+  const updates = { times: (ready.updates?.times ?? 0) + 1, at, base };
+  if (verdict === "inconclusive") return withReadyFinal(run, { update: null, updates });
+  const ended = withReadyFinal(run, { update: null });
   return handleFailedUpdate(ended, { base, common: update.common }, event);
 }
 
 /** A person is asked only for an update without which the pull request cannot be merged. */
 function giveUpUpdate(run: Run, { at, head, base }: EventOf<"updateRefused">): Run {
-  const { review, branch, final, started } = run;
-  if (!review || head !== branch.head) return run;
-  const ended = { ...run, review: { ...review, update: null } };
-  if (review.update && !review.base?.blocksMerge && !fixesCi(run)) {
-    const updates = { times: (review.updates?.times ?? 0) + 1, at, base };
-    return { ...ended, review: { ...ended.review, updates } };
+  const { branch, started } = run;
+  const { ready } = run.final;
+  if (!ready || head !== branch.head) return run;
+  const ended = withReadyFinal(run, { update: null });
+  if (ready.update && !ready.base?.blocksMerge && !fixesCi(run)) {
+    const updates = { times: (ready.updates?.times ?? 0) + 1, at, base };
+    return withReadyFinal(ended, { updates });
   }
   const because =
-    `#${final?.pull ?? ""} needs ${started.base.branch} merged into it, ` +
+    `#${finalNumberOf(run) ?? ""} needs ${started.base.branch} merged into it, ` +
     "but GitHub does not let Quorum push the workflow files that changed there";
   return haltForProblem(ended, { kind: "base", because });
 }
@@ -216,7 +255,7 @@ function handleFailedUpdate(
   merges: BaseMerge,
   { because, conflicts = [] }: VerifiedEvent,
 ): Run {
-  const [pull, base] = [`#${run.final?.pull ?? ""}`, run.started.base.branch];
+  const [pull, base] = [`#${finalNumberOf(run) ?? ""}`, run.started.base.branch];
   const files = conflicts.map(({ path }) => path);
   const cause =
     files.length > 0

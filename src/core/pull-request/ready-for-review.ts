@@ -3,23 +3,24 @@ import { lacksProverReport } from "../../features/proofs/run.ts";
 import type { Instant } from "../kernel.ts";
 import { runBranch } from "../run/names.ts";
 import { withBranchHead, type Run } from "../run/state.ts";
+import { isSingle, plannedUnitCount, withFinal, withReadyFinal } from "./state.ts";
 
 /** The pull request is ready. A run that does not follow it is done. */
 export function markFinalReady(run: Run): Run {
-  const own = run.single ? run.units[0]?.phase : undefined;
+  const own = isSingle(run) ? run.units[0]?.phase : undefined;
   const head = own?.kind === "merged" ? own.head : run.branch.head;
-  if (!run.started.follows || run.final === null || head === null) {
+  if (!run.started.follows || !run.final.number || head === null) {
     return { ...run, phase: { kind: "done" } };
   }
   const resume = { kind: "review" } as const;
   const was = run.phase;
   const phase = was.kind === "stopped" || was.kind === "blocked" ? { ...was, resume } : resume;
-  if (run.review) return { ...run, phase };
+  if (run.final.ready) return { ...run, phase };
   const name = runBranch(run.started.run);
-  const branch = run.single
+  const branch = isSingle(run)
     ? withBranchHead({ ...run.branch, name, heads: [], foreign: [] }, head)
     : run.branch;
-  const review = {
+  const ready = {
     first: head,
     verified: { head: lacksProverReport(run) ? run.started.base.head : head },
     base: null,
@@ -30,15 +31,15 @@ export function markFinalReady(run: Run): Run {
     described: run.units.length,
     wroteAt: 0,
   };
-  return { ...run, phase, branch, review, watch: { at: 0, since: run.at } };
+  return withFinal({ ...run, phase, branch }, { ready, polled: { at: 0, since: run.at } });
 }
 
 /** The pull request whose merge ends the run; null if there is none, or another poll reads it. */
 export function watchedPull(run: Run): number | null {
   const { started, phase, final, units } = run;
   if (!started.follows || phase.kind === "done" || phase.kind === "failed") return null;
-  if (run.review || !run.single) {
-    return final && run.merged >= (run.amendments?.from ?? units.length) ? final.pull : null;
+  if (run.final.ready || !isSingle(run)) {
+    return run.merged >= plannedUnitCount(run) ? (final.number ?? null) : null;
   }
   const own = units[0]?.phase;
   const isPolled = phase.kind === "units" && own?.kind === "elected" && own.push !== null;
@@ -47,22 +48,31 @@ export function watchedPull(run: Run): number | null {
 
 /** Makes the next poll due at once, as after a person's command. */
 export const pollFinalNow = (run: Run, since: Instant): Run =>
-  watchedPull(run) === null ? run : { ...run, watch: { ...run.watch, at: 0, since } };
+  watchedPull(run) === null
+    ? run
+    : withFinal(run, { polled: { ...run.final.polled, at: 0, since } });
 
 /** A person has acted, so attempts and updates are counted from here. */
-export const resetFinalAttempts = (run: Run): Run => ({
-  ...run,
-  ...(run.review && { review: { ...run.review, updates: null } }),
-  ...(run.amendments && { amendments: { ...run.amendments, attempts: 0 } }),
-});
+export function resetFinalAttempts(run: Run): Run {
+  const { amendments } = run.final;
+  const reset = withReadyFinal(run, { updates: null });
+  return amendments ? withFinal(reset, { amendments: { ...amendments, attempts: 0 } }) : reset;
+}
 
 /** After a retry, whatever blocked the pull request is tried again. */
 export function retryFinal(run: Run, at: Instant): Run {
-  const { problem, ...rest } = pollFinalNow(resetFinalAttempts(run), at);
+  const after = pollFinalNow(resetFinalAttempts(run), at);
   const isAmending = run.merged < run.units.length;
-  return problem && isAmending ? { ...rest, problem } : rest;
+  return isAmending ? after : withFinal(after, { problem: undefined });
 }
 
-/** Whether unit `i` changes the final pull request in place. */
-export const isAmendment = ({ amendments }: Run, i: number): boolean =>
-  amendments !== undefined && i >= amendments.from;
+/** CI is read again. A draft whose CI was never let start is opened and gated again. */
+export const forgetFinalCi = (run: Run): Run =>
+  withFinal(run, { ci: null, ...(run.final.ci?.unapproved && { gatedDraft: undefined }) });
+
+/** Quorum has closed it with its issue. A retry opens it again. */
+export const markFinalClosed = (run: Run, at: Instant): Run =>
+  withFinal(
+    run,
+    run.final.ready ? { polled: { at, since: at, isClosed: true } } : { gatedDraft: undefined },
+  );

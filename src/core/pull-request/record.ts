@@ -18,6 +18,7 @@ import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { ciRouteOf, gathersDoubts, usesSandbox } from "../run/unit/terms.ts";
 import { withoutShellSyntax } from "../text/sanitize.ts";
 import { evaluateGate, needsPerson, type GateInput, type GateVerdict } from "./gate.ts";
+import { isSingle } from "./state.ts";
 
 /** The gate's verdict on a unit as it stands. */
 export const verdictOf = (run: Run, i: number): GateVerdict => evaluateGate(gateInputOf(run, i));
@@ -30,7 +31,7 @@ export function gateInputOf(run: Run, i: number): GateInput {
   const planned = run.plan.units[i]?.title ?? "";
   const { pastesTitles = true } = run.started.conventions ?? {};
   const title = pastesTitles ? withoutShellSyntax(planned) : planned;
-  const reworded = run.rewordings?.findLast((one) => one.pull === state?.pull && one.title);
+  const reworded = run.ci.rewordings.findLast((one) => one.pull === state?.pull && one.title);
   const isDeferred = defersDoubts(run, i);
   return {
     title: reworded?.title ?? conventionalTitleOf(run, title, i) ?? title,
@@ -83,7 +84,7 @@ export function defersDoubts(run: Run, i: number): boolean {
   const [state, { config, hasCiAfterMerge }] = [run.units[i], run.started];
   if (!gathersDoubts(run) || outsideFlags(state).length > 0) return false;
   // A system that is silent on units may still build the final pull request.
-  const reachesMoreCi = hasCiAfterMerge === true || (run.silentCi ?? []).length > 0;
+  const reachesMoreCi = hasCiAfterMerge === true || run.ci.silent.length > 0;
   const terms = {
     switches: config.redFlags,
     namesTests: usesSandbox(run) && !run.findings?.test.byExitCode,
@@ -149,11 +150,11 @@ const demandsCi = (run: Run): boolean => runsWorkflows(run) || run.started.other
 
 /** Whether what the gate has passed was passed by CI, and not by the sandbox alone. */
 export const ciHasReported = (run: Run): boolean =>
-  demandsCi(run) && (runsWorkflows(run) || !usesSandbox(run) || run.silentCi === undefined);
+  demandsCi(run) && (runsWorkflows(run) || !usesSandbox(run) || run.ci.silent.length === 0);
 
 /** Whether a workflow runs on units' pull requests; a single unit's goes to the base branch. */
 export const runsWorkflows = (run: Run): boolean =>
-  ciRouteOf(run) === "units" || (run.single && ciRouteOf(run) === "line");
+  ciRouteOf(run) === "units" || (isSingle(run) && ciRouteOf(run) === "line");
 
 // Where the sandbox's evidence is too weak to merge on, a person must approve.
 
@@ -163,7 +164,7 @@ export function ciRunsTheRest(run: Run): boolean {
   const route = ciRouteOf(run);
   const starts = route === "units" || (route === "line" && config.merge.into !== "base");
   if (starts && run.findings?.test.part?.isInWorkflows) return true;
-  return otherCi?.some((name) => isKnownSystem(name) && !run.silentCi?.includes(name)) ?? false;
+  return otherCi?.some((name) => isKnownSystem(name) && !run.ci.silent.includes(name)) ?? false;
 }
 
 /** Why every change of the run needs a review; null if the evidence can suffice. */

@@ -1,10 +1,31 @@
-// What a run knows of its final pull request while it looks after it, and the events about it.
+// What a run stores about its final pull request: the one that goes into the base branch.
 import type { ManualCommit } from "../../features/manual-commits/model.ts";
-import type { Check, CiReading } from "../ci/ci-passed-or-failed.ts";
+import type { CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
 
-/** Exists once the pull request is ready. From then on, the run branch is its branch. */
-export interface ReadyFinal {
+export interface FinalPull {
+  /**
+   * The run has one unit, whose commit is the run branch. Its pull request goes to the base branch,
+   * and becomes the final one when its gate opens.
+   */
+  readonly isOfOnlyUnit: boolean;
+  /** Absent until it is opened. */
+  readonly number?: number | undefined;
+  /** A draft only runs CI for the run branch. */
+  readonly stage: "draft" | "proposed" | "merged";
+  /** The head of the draft on which the gate waits. */
+  readonly gatedDraft?: Sha | undefined;
+  /** `since`: when the time that CI may take began. */
+  readonly ci:
+    (CiReading & { readonly at: Instant; readonly since: Instant; readonly head: Sha }) | null;
+  readonly ready?: ReadyFinal;
+  readonly polled?: FinalPoll;
+  readonly problem?: FinalProblem | undefined;
+  readonly amendments?: Amendments;
+}
+
+/** Exists once the pull request is ready for review. From then on, the run branch is its branch. */
+interface ReadyFinal {
   /** The head with which it became ready; its gate was posted before. */
   readonly first: Sha;
   /** The newest head that was verified. `doubt`: why the sandbox could not tell. */
@@ -46,7 +67,7 @@ export interface BaseReading extends BaseMerge {
 }
 
 /** When the final pull request was polled. */
-export interface FinalWatch {
+interface FinalPoll {
   /** 0: it is to be read at once. */
   readonly at: Instant;
   /** When something last happened to it. */
@@ -62,7 +83,7 @@ export interface FinalProblem {
 }
 
 /** The units that change the final pull request in place. */
-export interface Amendments {
+interface Amendments {
   /** The index of the first of them. */
   readonly from: number;
   /** Their attempts since a person last acted. */
@@ -71,49 +92,60 @@ export interface Amendments {
   readonly merges?: BaseMerge;
 }
 
-/** An open pull request as a poll found it. */
-export interface FinalReading {
-  readonly head: Sha;
-  readonly base: BaseReading;
-  /** Absent where it was not read. */
-  readonly ci?: CiReading & { readonly failed: readonly Check[] };
-  /** Absent in older journals, whose polls led to no re-run. */
-  readonly startsReruns?: true;
-  readonly approvedBy: readonly string[];
-  readonly changesRequestedBy: readonly string[];
+// The questions that the rest of the code asks. None of it reads `run.final` itself.
+
+interface WithFinal {
+  readonly final: FinalPull;
 }
 
-/** A file that both branches changed in ways that do not merge. */
-export interface Conflict {
-  readonly path: string;
-  /** Who can resolve it. */
-  readonly by: "code" | "tests" | "person";
-}
+/** Whether the run has one unit, whose pull request is the final one. */
+export const isSingle = ({ final }: WithFinal): boolean => final.isOfOnlyUnit;
 
-export type FinalPullEvent = { readonly at: Instant } & (
-  | {
-      readonly kind: "finalLooked";
-      readonly pull: number;
-      readonly state: "open" | "closed" | "merged";
-      /** The run branch's head when the poll began. */
-      readonly from: Sha | null;
-      /** Absent where only the state was read. */
-      readonly found?: FinalReading;
-    }
-  /** The sandbox judged `head`, merged with `base`. With `conflicts`, nothing was run. */
-  | {
-      readonly kind: "finalVerified";
-      readonly head: Sha;
-      readonly base: Sha;
-      readonly verdict: "passed" | "failed" | "inconclusive";
-      /** With `conflicts`: what the pull request changes in those files. */
-      readonly because: string;
-      readonly conflicts?: readonly Conflict[];
-    }
-  /** An update, or the commit of an amendment, is on the pull request's branch. */
-  | { readonly kind: "finalPushed"; readonly head: Sha; readonly unit: number | null }
-  /** GitHub refused the merge of `base` into `head`, because it changes a workflow file. */
-  | { readonly kind: "updateRefused"; readonly head: Sha; readonly base: Sha }
-  | { readonly kind: "finalGated"; readonly gate: string; readonly described: number }
-  | { readonly kind: "finalReopened"; readonly pull: number }
-);
+export const finalNumberOf = ({ final }: WithFinal): number | undefined => final.number;
+
+/** Whether it has been proposed for a merge, which may have happened since. */
+export const isFinalProposed = ({ final }: WithFinal): boolean => final.stage !== "draft";
+
+export const isFinalMerged = ({ final }: WithFinal): boolean => final.stage === "merged";
+
+export const isFinalClosed = ({ final }: WithFinal): boolean => final.polled?.isClosed === true;
+
+/** Whether it has become ready for review in a run that looks after it until its merge. */
+export const hasBecomeReady = ({ final }: WithFinal): boolean => final.ready !== undefined;
+
+/** How it differs from the base branch, as far as a poll has found. */
+export const baseReadingOf = ({ final }: WithFinal) => final.ready?.base ?? null;
+
+export const problemOf = ({ final }: WithFinal): FinalProblem | undefined => final.problem;
+
+/** What CI said last about its present head. */
+export const finalCiOf = (run: WithFinal & { readonly branch: { readonly head: Sha | null } }) =>
+  run.final.ci?.head === run.branch.head ? run.final.ci : null;
+
+/** Whether unit `i` changes it in place. */
+export const isAmendment = ({ final }: WithFinal, i: number): boolean =>
+  i >= (final.amendments?.from ?? Infinity);
+
+/** The units of the plan that people saw, which leaves out amendments. */
+export const plannedUnitCount = (run: WithFinal & { readonly units: readonly unknown[] }): number =>
+  run.final.amendments?.from ?? run.units.length;
+
+/** The merge of the base branch that the amendment in progress completes. */
+export const amendedMergeOf = ({ final }: WithFinal): BaseMerge | undefined =>
+  final.amendments?.merges;
+
+/** The commit of the base branch that it has, or is about to get; absent before the first poll. */
+export const mergedBaseOf = ({ final: { ready, amendments } }: WithFinal): Sha | undefined =>
+  (ready?.update ?? amendments?.merges)?.base ?? ready?.base?.common;
+
+export const isPushingUpdate = ({ final }: WithFinal): boolean =>
+  final.ready?.update?.isVerified === true;
+
+export const withFinal = <R extends WithFinal>(run: R, change: Partial<FinalPull>): R => ({
+  ...run,
+  final: { ...run.final, ...change },
+});
+
+/** Changes nothing before it has become ready. */
+export const withReadyFinal = <R extends WithFinal>(run: R, change: Partial<ReadyFinal>): R =>
+  run.final.ready ? withFinal(run, { ready: { ...run.final.ready, ...change } }) : run;

@@ -8,7 +8,7 @@ import { awaitsCi, awaitsStart, readingOf } from "../ci/ci-passed-or-failed.ts";
 import { shortSha } from "../kernel.ts";
 import type { EventOf } from "../run/event.ts";
 import { withSilentCi } from "../run/poll-and-status-intervals.ts";
-import { withMergeCommit, type Run } from "../run/state.ts";
+import { withCiHistory, withMergeCommit, type Run } from "../run/state.ts";
 import { blockKeepingWinner, evidenceMax, startNextAttempt } from "../run/unit/attempts.ts";
 import {
   markStatusStale,
@@ -25,6 +25,7 @@ import {
 import { gathersDoubts } from "../run/unit/terms.ts";
 import { completesRun } from "./merge-order-and-drafts.ts";
 import { defersDoubts, doubtsOfUnit, gateInputOf } from "./record.ts";
+import { isSingle, withFinal } from "./state.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
 export function recordUnitPush(state: UnitState, event: EventOf<"pushed">): UnitState {
@@ -121,8 +122,8 @@ export function markUnitMerged(
 
 /** The status comment changes only if the CI result or the unit's phase did. */
 export function recordPullPoll(run: Run, event: EventOf<"looked">): Run {
-  const redChecks = event.ci === "red" ? event.failed : run.redChecks;
-  const seen = { ...withSilentCi(run, event), redChecks };
+  const failed = event.ci === "red" ? event.failed : run.ci.failed;
+  const seen = withCiHistory(withSilentCi(run, event), { failed });
   const before = run.units[event.unit];
   const same =
     before?.phase.kind === "elected" &&
@@ -141,13 +142,13 @@ export function recordPostedGate(
   const after = withUnit(run, i, (s) => ({ ...s, gatePosted: `${head}:${conclusion}` }));
   const phase = run.units[i]?.phase;
   const passed = conclusion === "success" && phase?.kind === "elected" && phase.push?.head === head;
-  if (!run.single || !passed) return after;
+  if (!isSingle(run) || !passed) return after;
   const { status } = phase;
-  const branchCi =
+  const ci =
     run.started.follows && status
       ? { ...readingOf(status), at: status.at, since: status.at, head }
-      : run.branchCi;
-  return finishUnit({ ...after, branchCi }, i, { head, commit: head });
+      : run.final.ci;
+  return finishUnit(withFinal(after, { ci }), i, { head, commit: head });
 }
 
 /** A poll that began before a newer merge reports an older head, which is ignored. */
@@ -157,16 +158,18 @@ export function recordUnitMerge(run: Run, event: Omit<EventOf<"merged">, "kind" 
   const after = finishUnit({ ...run, branch }, event.unit, event);
   // Its merge closes the issue, which may have stopped the run first.
   if (completesRun(run, event.unit)) return { ...after, phase: { kind: "done" } };
-  if (!run.single) return after;
-  const final =
-    after.final && run.started.follows ? { ...after.final, merged: true as const } : after.final;
-  return { ...after, final, phase: { kind: "done" } };
+  if (!isSingle(run)) return after;
+  const isFollowed = after.final.number && run.started.follows;
+  return {
+    ...(isFollowed ? withFinal(after, { stage: "merged" }) : after),
+    phase: { kind: "done" },
+  };
 }
 
 function finishUnit(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" | "commit">): Run {
-  const pull = run.single ? (run.units[i]?.pull ?? null) : null;
-  const final = pull === null ? run.final : { pull, draft: false };
-  const merged = withUnitAndStatus({ ...run, final }, i, (s) => markUnitMerged(s, merge));
+  const pull = isSingle(run) ? (run.units[i]?.pull ?? null) : null;
+  const proposed = pull === null ? run : withFinal(run, { number: pull, stage: "proposed" });
+  const merged = withUnitAndStatus(proposed, i, (s) => markUnitMerged(s, merge));
   // A unit that had to wait for its review may have been merged by hand without one.
   const { status } = gateInputOf(run, i);
   const isAccepted =

@@ -2,6 +2,7 @@
 import { isUnprepared } from "../../features/new-packages/run.ts";
 import type { Task, TaskOf } from "../election/election.ts";
 import type { Instant } from "../kernel.ts";
+import { hasBecomeReady, isSingle } from "../pull-request/state.ts";
 import type { Action, ActionKind } from "../run/action.ts";
 import { earlySolutionActions } from "../run/early-solutions.ts";
 import { isSettingUp, type Run } from "../run/state.ts";
@@ -78,7 +79,7 @@ const unitsNamedMax = 3;
 /** One clause for each of the first units. */
 export function unitsActivity(run: Run, underWay: readonly number[]): string {
   const clauses = underWay.slice(0, unitsNamedMax).map((i) => {
-    const id = run.single || run.review ? null : run.plan.units[i]?.id;
+    const id = isSingle(run) || hasBecomeReady(run) ? null : run.plan.units[i]?.id;
     const step = electionStep(run, i);
     if (step) return id ? `for ${id}, ${step}` : step;
     const { on, words, briefly } = unitWait(run, i);

@@ -1,4 +1,5 @@
 // The evidence of one run as files: a report for people, and the journal and units for programs.
+import { finalNumberOf } from "../pull-request/state.ts";
 import type { StoredEvent } from "../run/format1/event.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
@@ -51,7 +52,7 @@ function reportMarkdown(run: Run, steps: readonly AuditStep[]): string {
 }
 
 function summaryOf(run: Run) {
-  const { started, phase, requirements, plan, units, final, spend } = run;
+  const { started, phase, requirements, plan, units, spend } = run;
   return {
     run: started.run,
     repository: started.repository,
@@ -61,7 +62,7 @@ function summaryOf(run: Run) {
     models: [...(run.formerModels ?? []), ...started.models.map(({ name }) => name)],
     settings: started.config,
     phase: phase.kind,
-    finalPull: final?.pull ?? null,
+    finalPull: finalNumberOf(run) ?? null,
     requirements,
     units: units.map((state, i) => {
       const won = winnerOf(state);

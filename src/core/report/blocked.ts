@@ -3,8 +3,7 @@
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { fixablePulls } from "../../features/review-comments/run/rounds.ts";
 import { letterOf, setupHeading, type Question } from "../brief/brief.ts";
-import { isAmendment } from "../pull-request/ready-for-review.ts";
-import type { FinalProblem } from "../pull-request/state.ts";
+import { isAmendment, isSingle, problemOf, type FinalProblem } from "../pull-request/state.ts";
 import { heldBackResults, undeliveredEarlyAnswer } from "../run/delivery.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Evidence } from "../run/result-evidence.ts";
@@ -40,7 +39,7 @@ export function questionMarkdown(run: Run): readonly string[] {
 export function questionBlock(run: Run, open: OpenQuestion, needsIds: boolean): string {
   const { id, issue, unit, question } = open;
   const { text, options, setup } = question;
-  const own = unit === null || run.single ? "" : neutral(run.plan.units[unit]?.id ?? "", 12);
+  const own = unit === null || isSingle(run) ? "" : neutral(run.plan.units[unit]?.id ?? "", 12);
   const about = issue === run.started.issue.number ? own : `#${issue}`;
   const lines = options.map((one, i) => `- **${letterOf(i)}** ${optionMarkdown(one)}`);
   return [
@@ -167,7 +166,7 @@ export const readableCause = (cause: string): string =>
 
 /** A blocked unit's words and ask; null where the usual ones say enough. */
 export function ciBlockOf(run: Run, i: number, cause: string) {
-  const { problem } = run;
+  const problem = problemOf(run);
   if (problem && isAmendment(run, i)) {
     return {
       words:

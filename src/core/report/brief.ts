@@ -23,6 +23,7 @@ import { isChild, measureLine, pathsOf, type Requirement, type Unit } from "../b
 import { isQuoted, issueText } from "../brief/issue.ts";
 import { callsNewCode } from "../comparison/pasteable-calls.ts";
 import { ciHasReported } from "../pull-request/record.ts";
+import { isSingle } from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf, type TestEvidence, type UnitState } from "../run/unit/state.ts";
 import { gathersDoubts } from "../run/unit/terms.ts";
@@ -232,12 +233,12 @@ function untestedResult(run: Run, r: Requirement, states: readonly UnitState[]):
     return { result: merged ? "its examples ran" : "not yet", shown: merged };
   }
   if (measure === null || plannedMeasurementOf(run, r) === null) {
-    if (run.single || !asksPeople(run) || gathersDoubts(run))
+    if (isSingle(run) || !asksPeople(run) || gathersDoubts(run))
       return { result: "check during review", shown: true };
     return { result: merged ? acceptedText : "awaiting review", shown: merged };
   }
   const bar = `${measure.metric} ${measure.op} ${measure.value}`;
-  const onBranch = run.branchMeasured?.found.find((one) => one.requirement === r.id);
+  const onBranch = run.branch.measured?.found.find((one) => one.requirement === r.id);
   const reading =
     onBranch ?? states.flatMap(readingsOf).findLast((one) => one.requirement === r.id);
   if (!reading) return { result: `${bar}: not measured yet`, shown: false };
@@ -245,7 +246,7 @@ function untestedResult(run: Run, r: Requirement, states: readonly UnitState[]):
   const holds = value !== null && reachesBar(value, measure);
   const words = `${bar}: ${readingText(reading)}${onBranch ? " on the run branch" : ""}`;
   if (holds) return { result: words, shown: true };
-  const passedBy = run.branchMeasured?.passedBy ?? null;
+  const passedBy = run.branch.measured?.passedBy ?? null;
   if (passedBy !== null) return { result: `${words}, ${passedBy} accepted it`, shown: true };
   const missed = !merged || missedOnBranch(run).some((line) => line.startsWith(`${r.id} `));
   return { result: `${words}, ${missed ? "missed" : acceptedText}`, shown: !missed };

@@ -17,6 +17,7 @@ import { fixProblem } from "../../features/review-comments/report.ts";
 import { answerTo } from "../brief/brief.ts";
 import { shortSha, unreachable, type Sha } from "../kernel.ts";
 import { unitAt } from "../pull-request/approve-button.ts";
+import { finalNumberOf } from "../pull-request/state.ts";
 import type { RunOrder } from "../run/approve-stop-retry.ts";
 import type { CommandEvent, EventOf } from "../run/event.ts";
 import { shortName } from "../run/names.ts";
@@ -176,7 +177,7 @@ function whyNoBriefWaits(run: Run): string | null {
     case "review":
       return (
         "has no plan that waits. To approve the change or ask for another, submit a review on " +
-        `#${run.final?.pull ?? ""}.`
+        `#${finalNumberOf(run) ?? ""}.`
       );
     default:
       return unnamedPackages(run) ?? "is already implementing its plan. `/quorum stop` stops it.";

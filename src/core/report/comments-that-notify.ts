@@ -4,6 +4,7 @@ import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { unansweredPoints } from "../../features/open-points/report.ts";
 import { digest } from "../kernel.ts";
 import { conclusionOf, verdictOf } from "../pull-request/record.ts";
+import { finalNumberOf, isSingle } from "../pull-request/state.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Run } from "../run/state.ts";
 import type { UnitState } from "../run/unit/state.ts";
@@ -103,7 +104,7 @@ function needsOf(run: Run): readonly Need[] {
       return phase.isReplaced ? [] : [{ key: "failed", words: said }];
     case "done":
       // The answer is an edit of the status comment, of which nobody would hear.
-      return run.noChange || (run.started.backlog && !run.final)
+      return run.noChange || (run.started.backlog && !finalNumberOf(run))
         ? [{ key: "answered", words: headlineSentence(run, 600) }]
         : [];
     case "units":
@@ -114,7 +115,7 @@ function needsOf(run: Run): readonly Need[] {
       if (heldPull) return [{ key: next, words: approvalNotice, pull: heldPull }];
       if (state === "needs a person") return [{ key: next, words: said }];
       if (state !== "ready for review" || !run.started.announcesReady) return [];
-      const words = `Pull request #${run.final?.pull ?? ""} is ready for your review.`;
+      const words = `Pull request #${finalNumberOf(run) ?? ""} is ready for your review.`;
       return [{ key: "ready", words }];
     }
     default:
@@ -149,7 +150,7 @@ function unitNeeds(run: Run, i: number): readonly Need[] {
   if (on !== "person" || ask === null || mayPass(run, i, state)) return [];
   const key = `${id} ${state.attempt} ${ask}`;
   if (heldPull) return [{ key, words: approvalNotice, pull: heldPull }];
-  return [need(key, `${run.single ? "The change" : unitName(run, i)} ${words}`, ask)];
+  return [need(key, `${isSingle(run) ? "The change" : unitName(run, i)} ${words}`, ask)];
 }
 
 /** Whether a pull request is held by something that may pass, such as a rule about checks. */

@@ -8,7 +8,7 @@ import type { Unit } from "../brief/brief.ts";
 import type { Winner } from "../election/outcome.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
 import { assert } from "../kernel.ts";
-import { isAmendment } from "../pull-request/ready-for-review.ts";
+import { amendedMergeOf, isAmendment } from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
 import { isFollowUp } from "../run/unit/revision.ts";
 import { winnerOf } from "../run/unit/state.ts";
@@ -74,7 +74,7 @@ function purposeOf(run: Run, unit: Unit, i: number) {
   if (!isAmendment(run, i)) return first;
   return later(
     unit.title,
-    run.amendments?.merges ? ["The two branches failed the tests together."] : [],
+    amendedMergeOf(run) ? ["The two branches failed the tests together."] : [],
   );
 }
 
@@ -95,8 +95,8 @@ function requestsIn({ by, text, summary = text, thread, answers }: Remark): read
 }
 
 /** The run keeps only the latest red checks, which may be those of another unit. */
-function ciFailureText({ redChecks }: Run, evidence: string): string {
-  const names = redChecks.flatMap(({ name }) => (evidence.includes(name) ? `\`${name}\`` : []));
+function ciFailureText({ ci }: Run, evidence: string): string {
+  const names = ci.failed.flatMap(({ name }) => (evidence.includes(name) ? `\`${name}\`` : []));
   return `${listFirst(names, 3) || "CI"} failed on the previous commit.`;
 }
 

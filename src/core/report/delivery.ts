@@ -7,6 +7,7 @@ import { examinedPatches } from "../election/election.ts";
 import { needsPerson } from "../pull-request/gate.ts";
 import { verdictOf } from "../pull-request/record.ts";
 import { flagMeanings } from "../pull-request/report.ts";
+import { finalNumberOf } from "../pull-request/state.ts";
 import { bestResultOf } from "../run/best-result.ts";
 import { currentDeliveryOf, deliveryFailureOf, heldBackResults } from "../run/delivery.ts";
 import type { DeliveredPart, PushedResult } from "../run/event.ts";
@@ -216,11 +217,13 @@ export const draftCommitMessage = (run: Run): string =>
     [`Quorum-Run: ${run.started.run}`, ...creditsOf(run)].join("\n"),
   ].join("\n\n");
 
-export function replacedNote({ final, delivery: draft, units, started }: Run): string {
+export function replacedNote(run: Run): string {
+  const { delivery: draft, units, started } = run;
+  const final = finalNumberOf(run);
   const own = units.flatMap(({ pull }, i) =>
     draft?.parts.some(({ unit }) => (unit ?? i) === i) ? (pull ?? []) : [],
   );
-  const pulls = (final ? [final.pull] : own).map((pull) => `#${pull}`).join(", ");
+  const pulls = (final ? [final] : own).map((pull) => `#${pull}`).join(", ");
   return pulls === ""
     ? `This draft is out of date: see #${started.issue.number}.`
     : `The run has continued, and its work is now in ${pulls}.`;

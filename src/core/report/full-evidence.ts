@@ -12,6 +12,7 @@ import { wholeSetupFor } from "../comparison/pasteable-calls.ts";
 import { sharedSetupText } from "../comparison/shared-setup.ts";
 import type { Call, Claim, Fault } from "../election/examination.ts";
 import { shortSha } from "../kernel.ts";
+import { isSingle } from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
 import { requirementsOf, unitContext } from "../run/unit/terms.ts";
@@ -32,8 +33,8 @@ import { reviewTable } from "./unit-table.ts";
  * @param bytesMax by default, what a check run takes.
  */
 export function fullEvidence(run: Run, unit?: number, bytesMax = 60_000): string {
-  const scope = run.single ? undefined : unit;
-  const only = run.single ? 0 : unit;
+  const scope = isSingle(run) ? undefined : unit;
+  const only = isSingle(run) ? 0 : unit;
   const { surprises, faults, remote } = examinedIn(run, scope);
   const share = bytesMax / 8;
   const limits = limitationsIn(run, scope).map((text) => sentence(text, 400));

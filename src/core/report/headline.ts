@@ -16,11 +16,18 @@ import { finalExcuseAsks } from "../../features/red-ci/report.ts";
 import { readingProgress } from "../../features/specification/report.ts";
 import { retiredSettings } from "../config/settings.ts";
 import { shortSha, unreachable } from "../kernel.ts";
+import {
+  finalCiOf,
+  finalNumberOf,
+  isFinalMerged,
+  isSingle,
+  plannedUnitCount,
+} from "../pull-request/state.ts";
 import { stoppedByCommand } from "../run/approve-stop-retry.ts";
 import { actualSpend } from "../run/spend.ts";
 import type { Run } from "../run/state.ts";
-import { ciRouteOf } from "../run/unit/terms.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
+import { ciRouteOf } from "../run/unit/terms.ts";
 import { briefingActivity, startingActivity, unitsActivity } from "./activity.ts";
 import { chooseAsk } from "./blocked.ts";
 import { budgetAsk } from "./budget.ts";
@@ -57,8 +64,7 @@ interface Ask {
 
 /** The run's state in the words that people and the dashboard read. */
 export function headlineOf(run: Run): Headline {
-  // Amendments change the final pull request, and are no part of the plan that people saw.
-  const units = run.amendments?.from ?? run.plan.units.length;
+  const units = plannedUnitCount(run);
   return { ...stateOf(run), merged: Math.min(run.merged, units), units };
 }
 
@@ -120,19 +126,15 @@ function stateOf(run: Run): Pick<Headline, "state" | "doing"> {
   }
 }
 
-const unapprovedOf = ({ branchCi, branch }: Run) =>
-  branchCi?.head === branch.head ? branchCi?.unapproved : undefined;
-
 function closingText(run: Run): string {
-  const { branchCi, branch } = run;
+  const [{ branch }, ci] = [run, finalCiOf(run)];
   if (branch.head === null) return "opening the final pull request";
-  const green = branchCi?.head === branch.head && branchCi.ci === "green";
-  if (ciRouteOf(run) !== "line" || green) {
+  if (ciRouteOf(run) !== "line" || ci?.ci === "green") {
     return isBranchUnmeasured(run, branch.head)
       ? `measuring the requirements on the run branch at ${shortSha(branch.head)}`
       : "opening the final pull request";
   }
-  const seen = branchCi?.head === branch.head ? `: ${branchCi.because}` : "";
+  const seen = ci ? `: ${ci.because}` : "";
   return `waiting for CI on the run branch at ${shortSha(branch.head)}${seen}`;
 }
 
@@ -142,28 +144,30 @@ function doneText(run: Run): string {
   if (run.started.check) return `the check has ended: ${run.checked?.verdict ?? "cancelled"}`;
   if (run.noChange?.kind === "answer") return "the issue is answered; it asks for no change";
   if (run.noChange) return "the code already does what the issue asks, so nothing was changed";
-  if (run.final?.merged) return `pull request #${run.final.pull} is merged`;
-  if (!run.final && run.started.backlog) return "no issue led to a change";
-  if (!run.final || isMergedByPerson(run)) return "every unit is merged";
+  const pull = finalNumberOf(run);
+  if (isFinalMerged(run)) return `pull request #${pull} is merged`;
+  if (!pull && run.started.backlog) return "no issue led to a change";
+  if (!pull || isMergedByPerson(run)) return "every unit is merged";
   const { parent } = run.started;
   if (parent?.isBacklog) {
-    return `the work is in #${run.final.pull}, and reaches you with the rest of #${parent.issue}`;
+    return `the work is in #${pull}, and reaches you with the rest of #${parent.issue}`;
   }
-  if (run.single) return `pull request #${run.final.pull} passed the gate and is ready to merge`;
+  if (isSingle(run)) return `pull request #${pull} passed the gate and is ready to merge`;
   const whose = parent ? `the gate of #${parent.issue}` : "review";
-  return `every unit is merged; pull request #${run.final.pull} is waiting for ${whose}`;
+  return `every unit is merged; pull request #${pull} is waiting for ${whose}`;
 }
 
 /** Somebody merged the pull request of a single unit before its gate opened. */
-function isMergedByPerson({ single, units }: Run): boolean {
-  const phase = single ? units[0]?.phase : undefined;
+function isMergedByPerson(run: Run): boolean {
+  const phase = isSingle(run) ? run.units[0]?.phase : undefined;
   return phase?.kind === "merged" && phase.commit !== phase.head;
 }
 
 function doneAsks(run: Run): readonly Ask[] {
-  if (!run.final || run.final.merged || run.started.parent || isMergedByPerson(run)) return [];
+  const pull = finalNumberOf(run);
+  if (!pull || isFinalMerged(run) || run.started.parent || isMergedByPerson(run)) return [];
   const because = `The change is not in ${run.started.base.branch} yet.`;
-  return [{ because, ask: `Review and merge #${run.final.pull}.` }];
+  return [{ because, ask: `Review and merge #${pull}.` }];
 }
 
 /** What only people can do, the run's own need first. */
@@ -205,9 +209,9 @@ export function asksOf(run: Run): readonly Ask[] {
     case "briefing":
       return [];
     case "closing": {
-      const unapproved = unapprovedOf(run);
+      const unapproved = finalCiOf(run)?.unapproved;
       return unapproved
-        ? [approvalRequest(run, run.final?.pull ?? null, unapproved)]
+        ? [approvalRequest(run, finalNumberOf(run) ?? null, unapproved)]
         : finalExcuseAsks(run);
     }
     case "units":

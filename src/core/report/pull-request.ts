@@ -16,6 +16,7 @@ import { assert } from "../kernel.ts";
 import { completesRun } from "../pull-request/merge-order-and-drafts.ts";
 import { awaitedChildDoubts, defersDoubts } from "../pull-request/record.ts";
 import { flagMeanings } from "../pull-request/report.ts";
+import { finalNumberOf, isFinalProposed, isSingle } from "../pull-request/state.ts";
 import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf } from "../run/unit/state.ts";
@@ -44,12 +45,12 @@ export function unitPull(run: Run, i: number): PullText {
   assert(unit !== undefined, `unit ${i} is not in the plan`);
   const { issue } = run.started;
   const purpose =
-    run.single || completesRun(run, i) ? purposeText(run) : `Part of #${issue.number}.`;
+    isSingle(run) || completesRun(run, i) ? purposeText(run) : `Part of #${issue.number}.`;
   const id = plainIn(run, unit.id, 12);
-  const prefix = run.single ? "" : `${id}: `;
+  const prefix = isSingle(run) ? "" : `${id}: `;
   const subject = plainIn(run, unit.title, 100);
   const title =
-    conventionalTitleOf(run, subject || unit.id, i, run.single ? "" : ` (${id})`) ??
+    conventionalTitleOf(run, subject || unit.id, i, isSingle(run) ? "" : ` (${id})`) ??
     (`${prefix}${subject}` || `Issue ${issue.number}`);
   return { title, body: describe(run, purpose + positionText(run, unit), i) };
 }
@@ -59,7 +60,7 @@ const bodyBytesMax = 59_000;
 
 /** @param i the unit; absent for the final pull request. */
 function describe(run: Run, opening: string, i?: number): string {
-  const scope = run.single ? undefined : i;
+  const scope = isSingle(run) ? undefined : i;
   const isConformance = i === undefined || run.plan.units[i]?.duty?.kind === "conformance";
   const flags = flagBlocks(run, i);
   const above = [
@@ -112,7 +113,7 @@ const forPrograms = (record: string): string =>
 
 /** Sentences on the unit's place in the plan, with a space before them. */
 function positionText(run: Run, unit: Unit): string {
-  if (run.single || run.plan.units.length === 1) return "";
+  if (isSingle(run) || run.plan.units.length === 1) return "";
   const place = ` This is unit ${neutral(unit.id, 12)} of ${run.plan.units.length}`;
   const before = unit.needs.slice(0, 12).map((id) => unitWithPull(run, id));
   const after = run.plan.units.filter((u) => u.needs.includes(unit.id)).slice(0, 12);
@@ -190,7 +191,10 @@ export const isFullyDescribed = (run: Run, isDraft: boolean): boolean =>
  * The pull request that merges the run branch into the base branch: `Fixes` is here, and not in
  * an incomplete draft that only runs CI for the run branch.
  */
-export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false): PullText {
+export function finalPull(
+  run: Run,
+  draft = finalNumberOf(run) !== undefined && !isFinalProposed(run),
+): PullText {
   const { issue, parent } = run.started;
   const early = run.started.workflowToken
     ? "Every unit is merged. Quorum asks for your review when CI has passed on the whole change."
@@ -209,9 +213,10 @@ export function finalPull(run: Run, draft: boolean = run.final?.draft ?? false):
 }
 
 /** Names the pull requests in which the change can be read step by step. */
-function stepsText({ units, final, started }: Run): string {
-  const pulls = units.flatMap(({ pull }) => (pull && pull !== final?.pull ? `#${pull}` : []));
-  if (pulls.length < 2 || started.backlog) return "";
+function stepsText(run: Run): string {
+  const own = finalNumberOf(run);
+  const pulls = run.units.flatMap(({ pull }) => (pull && pull !== own ? `#${pull}` : []));
+  if (pulls.length < 2 || run.started.backlog) return "";
   const named = pulls.length > 12 ? "" : `: ${pulls.join(", ")}`;
   return ` It was built in ${many(pulls.length, "step")}${named}.`;
 }

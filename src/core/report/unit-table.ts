@@ -6,6 +6,13 @@ import {
 import { isUnprepared } from "../../features/new-packages/run.ts";
 import { reviewOrder, type RankedUnit } from "../../features/risk/report.ts";
 import { ciHasReported } from "../pull-request/record.ts";
+import {
+  hasBecomeReady,
+  isAmendment,
+  isFinalClosed,
+  isFinalMerged,
+  isSingle,
+} from "../pull-request/state.ts";
 import type { Run } from "../run/state.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
@@ -51,16 +58,14 @@ export function unitTable(
   ];
   const rest = (left: number): string => `| … | ${many(left, "more unit")} | | | | | |`;
   // A comment that led to no change was never a part of the plan.
-  const listed = rows.filter(
-    (_, i) => !states[i]?.skipped || i < (run.amendments?.from ?? Infinity),
-  );
+  const listed = rows.filter((_, i) => !states[i]?.skipped || !isAmendment(run, i));
   const shown = order?.map(({ unit, risk }) => `${rows[unit]} ${risk} |`) ?? listed;
   return [...head, ...fitLines(shown, charsMax - 200, rest)].join("\n");
 }
 
 /** Whether the only pull request has a later commit, which has not passed yet. */
 const isCheckedAgain = (run: Run): boolean =>
-  run.single &&
+  isSingle(run) &&
   run.phase.kind === "review" &&
   ["waiting", "unapproved", "failed"].includes(finalStandingOf(run)) &&
   !isFirstGate(run);
@@ -122,11 +127,11 @@ export function stageText(run: Run, i: number): string {
       return "new plan";
     case "merged":
       if (run.units[i]?.skipped) return "skipped";
-      if (run.final?.merged) return "merged";
-      if (!run.single || phase.commit !== phase.head) return "merged";
+      if (isFinalMerged(run)) return "merged";
+      if (!isSingle(run) || phase.commit !== phase.head) return "merged";
       if (run.started.parent) return "verified";
-      if (run.watch?.isClosed) return "closed";
-      return (run.review && run.phase.kind !== "review") || isCheckedAgain(run)
+      if (isFinalClosed(run)) return "closed";
+      return (hasBecomeReady(run) && run.phase.kind !== "review") || isCheckedAgain(run)
         ? "pull request"
         : "ready to merge";
     case "child": {

@@ -48,7 +48,7 @@ export function explainRun(run: Run, now: Instant): string {
 function evidenceOf(run: Run): string[] {
   const { phase } = run;
   if (phase.kind !== "blocked" && phase.kind !== "failed") return [];
-  const checks = run.redChecks.slice(0, 3).map((check) => {
+  const checks = run.ci.failed.slice(0, 3).map((check) => {
     const link = check.url === null ? "" : `, ${neutral(check.url, 200)}`;
     const output = check.log ?? check.summary;
     const said = output === "" ? "" : `\n${fenced(output.slice(-1200))}`;

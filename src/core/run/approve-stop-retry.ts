@@ -7,10 +7,10 @@ import { applyPlanAnswers } from "../../features/open-points/run.ts";
 import { rejectBrief } from "../../features/plan-edits/run/rejections-and-edits.ts";
 import { withPlanning } from "../../features/plan-edits/run/what-approval-covers.ts";
 import { approveHead } from "../pull-request/approve-button.ts";
-import { pollFinalNow, retryFinal } from "../pull-request/ready-for-review.ts";
+import { forgetFinalCi, pollFinalNow, retryFinal } from "../pull-request/ready-for-review.ts";
 import type { Event, EventOf } from "./event.ts";
 import type { BudgetLimit } from "./spend.ts";
-import type { Phase, Run } from "./state.ts";
+import { withMeasurement, type Phase, type Run } from "./state.ts";
 import { resumeUnit } from "./unit/attempts.ts";
 import { finishUnitsPhase, markStatusStale, startReadyUnits, withUnit } from "./unit/plan.ts";
 
@@ -62,19 +62,13 @@ function resumeAfterRetry(before: Run): Run {
   const { phase } = run;
   const resumed: Phase =
     phase.kind === "blocked" || phase.kind === "stopped" ? phase.resume : phase;
-  const branchMeasured = missedOnBranch(run).length > 0 ? null : run.branchMeasured;
-  const fresh = { retries: new Map(), modelsDown: [], branchCi: null, branchMeasured };
-  const final = run.branchCi?.unapproved ? finalWithoutGate(run) : run.final;
-  let after: Run = markStatusStale({ ...run, ...fresh, final, phase: resumed });
+  const unread = forgetFinalCi(missedOnBranch(run).length > 0 ? withMeasurement(run, null) : run);
+  let after = markStatusStale({ ...unread, retries: new Map(), modelsDown: [], phase: resumed });
   for (const i of run.active) {
     after = withUnit(after, i, resumeUnit);
   }
   return continueRun(after);
 }
-
-/** The final pull request, due to be opened and to get its gate again. */
-export const finalWithoutGate = ({ final }: Run): Run["final"] =>
-  final && { pull: final.pull, draft: final.draft };
 
 /** A run that is back in its phase acts on what finished while it was blocked or stopped. */
 export function continueRun(run: Run): Run {

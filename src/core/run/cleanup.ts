@@ -2,18 +2,19 @@
 import { childOrders } from "../../features/child-runs/run/parent.ts";
 import { mustDequeue } from "../pull-request/deferred-merge.ts";
 import { mayBeMerged } from "../pull-request/next.ts";
-import { pollFinalNow } from "../pull-request/ready-for-review.ts";
+import { markFinalClosed, pollFinalNow } from "../pull-request/ready-for-review.ts";
+import { finalNumberOf, isFinalMerged } from "../pull-request/state.ts";
 import type { TimedAction } from "./action.ts";
-import { finalWithoutGate } from "./approve-stop-retry.ts";
 import type { EventOf } from "./event.ts";
 import type { ClosingPulls, Run } from "./state.ts";
 import { markStatusStale, withUnit } from "./unit/plan.ts";
 
 /** The pull requests that are open as far as the run knows. */
-export function openPullsOf({ active, units, final, delivery: draft }: Run): readonly number[] {
+export function openPullsOf(run: Run): readonly number[] {
+  const { active, units, delivery: draft } = run;
   const ofUnits = active.flatMap((i) => units[i]?.pull ?? []);
   const ofRun = [
-    final?.merged ? null : final?.pull,
+    isFinalMerged(run) ? null : finalNumberOf(run),
     draft?.standing === "open" ? draft.pull : null,
   ];
   return [...ofUnits, ...ofRun.flatMap((pull) => pull ?? [])];
@@ -40,9 +41,10 @@ export function hasClosedPulls(run: Run): boolean {
 }
 
 /** A child run's branches are merged only when those of the top run are. */
-function mustDeleteBranches({ started, phase, final, merged, branchesDeleted }: Run): boolean {
+function mustDeleteBranches(run: Run): boolean {
+  const { started, phase, merged, branchesDeleted } = run;
   if (!started.rules?.base.deletesMerged || started.parent || branchesDeleted) return false;
-  const isInBase = final ? final.merged === true : started.config.merge.into === "base";
+  const isInBase = finalNumberOf(run) ? isFinalMerged(run) : started.config.merge.into === "base";
   return phase.kind === "done" && merged > 0 && isInBase;
 }
 
@@ -52,7 +54,7 @@ export function markPullsClosed(before: Run, { at, seen, closed }: EventOf<"pull
   const run = before.active
     .filter((i) => isClosed(before.units[i]?.pull))
     .reduce((after, i) => withUnit(after, i, (state) => ({ ...state, pull: null })), before);
-  const { phase, final, review, delivery: draft } = run;
+  const { phase, delivery: draft } = run;
   const join = (earlier: ClosingPulls): ClosingPulls => ({
     seen: [...new Set([...(earlier.seen ?? []), ...seen])],
     closed: [...new Set([...earlier.closed, ...closed])],
@@ -62,8 +64,6 @@ export function markPullsClosed(before: Run, { at, seen, closed }: EventOf<"pull
   const shut = draft &&
     isClosed(draft.pull) && { delivery: { ...draft, standing: "closed" as const } };
   const after = markStatusStale({ ...run, ...shut, phase: noted || phase });
-  if (!isClosed(final?.pull)) return closed.length < seen.length ? pollFinalNow(after, at) : after;
-  return review
-    ? { ...after, watch: { at, since: at, isClosed: true } }
-    : { ...after, final: finalWithoutGate(after) };
+  if (isClosed(finalNumberOf(run))) return markFinalClosed(after, at);
+  return closed.length < seen.length ? pollFinalNow(after, at) : after;
 }

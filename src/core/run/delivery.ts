@@ -2,6 +2,7 @@
 // unit is ever on that branch, so the gate cannot pass it and Quorum cannot merge it.
 import { awaitsCi } from "../ci/ci-passed-or-failed.ts";
 import { digest, memoizeWeakly, type Sha } from "../kernel.ts";
+import { finalNumberOf, isFinalProposed } from "../pull-request/state.ts";
 import { actions, isDeliveryKey, keyOf, type Action, type TimedAction } from "./action.ts";
 import { bestEarlyAnswer, bestEarlySolution, bestResultOf } from "./best-result.ts";
 import type { DeliveredPart, DeliveryEvent, EarlySolution, Event } from "./event.ts";
@@ -69,9 +70,9 @@ const resultsOfUnits = (run: Run): Deliverable["results"] =>
 
 /** Null where there is nothing to deliver. Amendments belong to the final pull request. */
 export const deliverableOf = memoizeWeakly((run: Run): Deliverable | null => {
-  if (run.final?.draft === false || run.phase.kind === "done") return null;
+  if (isFinalProposed(run) || run.phase.kind === "done") return null;
   const results = unproposedResults(run).filter((one) => mayBePushed(run, one));
-  const isUnproposed = run.final === null && run.started.config.merge.into === "line";
+  const isUnproposed = !finalNumberOf(run) && run.started.config.merge.into === "line";
   const merged = isUnproposed && hasMergedWork(run) ? run.merged : 0;
   if (results.length + merged === 0) return null;
   const made = results.map(({ unit, key, evidence }) => [unit, key, evidence]);
@@ -101,8 +102,9 @@ function isAtWork(run: Run, i: number): boolean {
 }
 
 /** Whether the draft's work has gone on in other pull requests, or a parent has given it up. */
-function isReplaced({ phase, final, units, started }: Run, { merged, parts }: Delivery): boolean {
-  if (phase.kind === "done" || final?.draft === false) return true;
+function isReplaced(run: Run, { merged, parts }: Delivery): boolean {
+  const { phase, units, started } = run;
+  if (phase.kind === "done" || isFinalProposed(run)) return true;
   if (phase.kind === "failed" && started.parent) return true;
   const hasPull = ({ unit }: DeliveredPart): boolean =>
     units.some((state, i) => (unit ?? i) === i && isProposed(state));

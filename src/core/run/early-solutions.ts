@@ -9,7 +9,7 @@ import { emptyLists, isChild, type Requirement, type Unit } from "../brief/brief
 import { asksQuestion, issueText } from "../brief/issue.ts";
 import type { Seat, Task } from "../election/election.ts";
 import { smallFixLinesMax } from "../election/revision.ts";
-import { isAmendment } from "../pull-request/ready-for-review.ts";
+import { isAmendment } from "../pull-request/state.ts";
 import { sampleKey, type ActionOf, type TimedAction } from "./action.ts";
 import type { EventOf } from "./event.ts";
 import { isPartOfPlan } from "./started.ts";

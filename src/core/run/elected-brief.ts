@@ -13,6 +13,7 @@ import { splitInPlace } from "../brief/unit-graph.ts";
 import { emptyElection, type BlockedElection } from "../election/election.ts";
 import type { BriefOutcome } from "../election/outcome.ts";
 import { environmentCause } from "../election/samples.ts";
+import { hasBecomeReady, isSingle, withFinal } from "../pull-request/state.ts";
 import { runBranch } from "./names.ts";
 import { isPartOfPlan } from "./started.ts";
 import { isGated, type Run } from "./state.ts";
@@ -106,13 +107,16 @@ export function deriveFromPlan(run: Run): Run {
     units.length === 1 &&
     !units.some(isChild);
   const name = single ? base.branch : ownBranch ? runBranch(run.started.run) : run.branch.name;
-  return { ...run, single, branch: { ...run.branch, name }, forecast: forecastOf(run) };
+  const planned = { ...run, branch: { ...run.branch, name }, forecast: forecastOf(run) };
+  return withFinal(planned, { isOfOnlyUnit: single });
 }
 
 /** Drops the plan, unless work on it has begun. */
 export const withoutBrief = (run: Run): Run =>
   run.branch.head === null
-    ? { ...withUnits({ ...run, plan: { units: [] } }, [], []), forecast: null, single: false }
+    ? withFinal(withUnits({ ...run, plan: { units: [] }, forecast: null }, [], []), {
+        isOfOnlyUnit: false,
+      })
     : run;
 
 /** The plan waits for approval again, with the elected units in the place of unit `i`. */
@@ -186,7 +190,7 @@ export function endRebrief(run: Run, i: number, result: BriefOutcome): Run {
   // What moved a backlog's run branch is no push to the branch that its child run gets now.
   const unmoved = run.started.parent && { foreign: [] };
   const branch = { ...run.branch, name: runBranch(run.started.run), lost: true, ...unmoved };
-  const isSplit = run.single && !run.review && units.length > 1;
-  const grown = isSplit ? { ...after, single: false, branch } : after;
+  const isSplit = isSingle(run) && !hasBecomeReady(run) && units.length > 1;
+  const grown = isSplit ? withFinal({ ...after, branch }, { isOfOnlyUnit: false }) : after;
   return startReadyUnits(withUnitAndStatus(grown, i, restartWithNewBrief));
 }

@@ -29,7 +29,7 @@ import type { BriefOutcome, Count, UnitOutcome } from "../election/outcome.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
 import type { Usage } from "../prompts/prompt.ts";
-import type { FinalPullEvent } from "../pull-request/state.ts";
+import type { FinalPullEvent } from "../pull-request/events.ts";
 import type { PartRun } from "../verify/affected-tests.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { BestResult } from "./result-evidence.ts";

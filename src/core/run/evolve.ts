@@ -29,7 +29,12 @@ import {
 import { recordLoadedSpec } from "../../features/specification/run.ts";
 import { assert, unreachable } from "../kernel.ts";
 import { recordDeferral } from "../pull-request/deferred-merge.ts";
-import { applyFinalPullEvent, isFinalPullEvent } from "../pull-request/final-transitions.ts";
+import {
+  applyFinalPullEvent,
+  isFinalPullEvent,
+  markFinalOpened,
+  recordBranchPoll,
+} from "../pull-request/final-transitions.ts";
 import {
   displaceUnit,
   markPullOpened,
@@ -52,10 +57,8 @@ import { replaceModels } from "./models.ts";
 import { recordPublication } from "./poll-and-status-intervals.ts";
 import {
   markBranchOpened,
-  markFinalOpened,
   recordBranchMeasurement,
   recordBranchMove,
-  recordBranchPoll,
   renameBaseBranch,
 } from "./run-branch.ts";
 import {

@@ -3,16 +3,13 @@ import { briefOfBacklog } from "../../features/backlog/run/parts.ts";
 import { checkActions } from "../../features/check/run.ts";
 import { childClosings, childOrders } from "../../features/child-runs/run/parent.ts";
 import { briefToFollowUp } from "../../features/decisions/run/follow-up.ts";
-import { gatheredDoubts } from "../../features/final-pull-request/run/gate-and-approvals.ts";
-import { isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
 import { hasUnreadMessage } from "../../features/messages/run/state.ts";
 import { messageActions } from "../../features/messages/run/transitions.ts";
 import { fixedBaseActions, remedyActions } from "../../features/red-ci/run.ts";
 import { remarkActions } from "../../features/review-comments/run/rounds.ts";
 import { riskActions } from "../../features/risk/run.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
-import type { Sha } from "../kernel.ts";
-import { finalPullActions, mayBeMerged } from "../pull-request/next.ts";
+import { branchActions, finalPullActions, mayBeMerged } from "../pull-request/next.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
 import { briefToCorrect, correctedPullOf } from "./corrected-pull.ts";
@@ -20,11 +17,10 @@ import { deliveryActions, isDelivering } from "./delivery.ts";
 import { earlySolutionActions } from "./early-solutions.ts";
 import { heldUntil } from "./failed-action-retries.ts";
 import { actionsBeforeUpgrade } from "./format1/read.ts";
-import { nextPollAt, statusDueAt, statusRefreshAt } from "./poll-and-status-intervals.ts";
-import { hasMergedWork, type Run } from "./state.ts";
+import { statusDueAt, statusRefreshAt } from "./poll-and-status-intervals.ts";
+import type { Run } from "./state.ts";
 import { countBrief } from "./unit/count.ts";
 import { briefActions, haltedGateActions, unitActions } from "./unit/next.ts";
-import { ciRouteOf } from "./unit/terms.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */
 export type RunPlace = "run" | number;
@@ -102,34 +98,6 @@ function briefingActions(run: Run, mayAsk: boolean): TimedAction[] {
   if (!mayAsk) return [];
   if (run.spec?.unread?.length) return readingActions(run);
   return briefActions(run, election, { ...ref, onto: run.branch.head ?? run.started.base.head });
-}
-
-/**
- * The early draft pull request, which gets CI where those of units start none, and the final one.
- */
-function branchActions(run: Run, head: Sha): TimedAction[] {
-  const { phase, started, final, branchCi } = run;
-  const carriesCi = ciRouteOf(run) === "line";
-  if (phase.kind === "units") {
-    // With a workflow's token, every merge would ask for an approval that nothing needs yet.
-    const early = carriesCi && !started.workflowToken && final === null && hasMergedWork(run);
-    // Each merge gives the draft a head with a unit's passed gate, which must not cover doubts.
-    const isUngated =
-      final?.draft && !run.amendments && final.gated !== head && gatheredDoubts(run).length > 0;
-    return early || isUngated ? [[{ kind: "openFinal", draft: true, head }, 0]] : [];
-  }
-  if (phase.kind !== "closing") return [];
-  if (carriesCi) {
-    if (final === null) return [[{ kind: "openFinal", draft: true, head }, 0]];
-    if (branchCi?.head !== head || branchCi.ci !== "green") {
-      if (final.gated !== head) return [[{ kind: "openFinal", draft: true, head }, 0]];
-      const from = branchCi?.head === head ? nextPollAt(run, branchCi, branchCi.since) : 0;
-      return [[{ kind: "pollBranch", head }, from]];
-    }
-  }
-  if (isBranchUnmeasured(run, head)) return [[{ kind: "measureBranch", head }, 0]];
-  if (started.backlog && !run.lateChanges) return [[{ kind: "compareBacklog" }, 0]];
-  return [[{ kind: "openFinal", draft: false, head }, 0]];
 }
 
 /** The units that wait for a person, in the order of the plan. */

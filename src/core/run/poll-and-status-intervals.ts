@@ -3,7 +3,7 @@ import { markBriefShown } from "../../features/plan-edits/run/what-approval-cove
 import { awaitsCi, type CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant } from "../kernel.ts";
 import type { EventOf } from "./event.ts";
-import { isOver, type Run } from "./state.ts";
+import { isOver, withCiHistory, type Run } from "./state.ts";
 import type { UnitState } from "./unit/state.ts";
 
 /** With GitHub's pace, a lost webhook is noticed within 16 minutes. */
@@ -26,7 +26,7 @@ export function nextPollAt(
 
 /** Remembers the CI systems that a poll has stopped waiting for. */
 export const withSilentCi = (run: Run, { silent }: CiReading): Run =>
-  silent ? { ...run, silentCi: [...new Set([...(run.silentCi ?? []), ...silent])] } : run;
+  silent ? withCiHistory(run, { silent: [...new Set([...run.ci.silent, ...silent])] }) : run;
 
 // The status comment. An edit for each step would use up the installation's writes.
 

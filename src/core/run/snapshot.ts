@@ -12,6 +12,7 @@ import { completingPull } from "../pull-request/merge-order-and-drafts.ts";
 import { awaitsPoll } from "../pull-request/next.ts";
 import { watchedPull } from "../pull-request/ready-for-review.ts";
 import { conclusionOf, verdictOf } from "../pull-request/record.ts";
+import { finalCiOf, hasBecomeReady } from "../pull-request/state.ts";
 import { jsonIn } from "../text/json.ts";
 import { actions, type DueAction } from "./action.ts";
 import { retriesMax } from "./failed-action-retries.ts";
@@ -60,7 +61,7 @@ export const takeSnapshot = memoizeWeakly((run: Run): RunSnapshot => {
     startedAt: started.at,
     phase: phase.kind,
     unitPhases: run.active.flatMap((i) => run.units[i]?.phase.kind ?? []),
-    isInReview: run.review !== undefined,
+    isInReview: hasBecomeReady(run),
     isStalled: [...retries].some(([key, one]) => one.lasting && /^(?:publish|dequeue)/u.test(key)),
     isCheck: started.check !== undefined,
     isImported: Boolean(started.imported),
@@ -113,7 +114,7 @@ export function isRoutine(run: Run, { action, key, due }: DueAction, now: Instan
   if (retry) return retry.times >= retriesMax;
   if (actions[action.kind].access !== "poll") return false;
   if (action.kind === "pollFinal") return !awaitsPoll(run);
-  if (action.kind === "pollBranch") return run.branchCi?.confirmAt === undefined;
+  if (action.kind === "pollBranch") return finalCiOf(run)?.confirmAt === undefined;
   const state = action.kind === "pollPull" ? run.units[action.unit] : undefined;
   if (state?.phase.kind !== "elected") return true;
   const deferred = deferralOf(state);
@@ -130,10 +131,9 @@ export const isInterrupted = (run: Run, now: Instant): boolean =>
 
 /** The commits whose CI needs nobody's approval any more, and still has time to report. */
 export function headsAwaitingCi(run: Run): readonly Sha[] {
-  const { phase, branchCi, branch } = run;
+  const [{ phase }, ci] = [run, finalCiOf(run)];
   if (phase.kind === "closing" || phase.kind === "review") {
-    const isAwaited = branchCi?.head === branch.head && awaitsCi(branchCi) && isCiRunning(run);
-    return isAwaited ? [branchCi.head] : [];
+    return ci && awaitsCi(ci) && isCiRunning(run) ? [ci.head] : [];
   }
   if (phase.kind !== "units") return [];
   return run.active.flatMap((i) => {
@@ -167,7 +167,7 @@ export function placesOf(run: Run, { head, branch, pull, ci }: GitHubNews): read
   // Only a run that could act on it looks at each push to its base.
   const isOfBase =
     run.phase.kind === "review" && pull === undefined && branch === run.started.base.branch;
-  const isOfReview = run.review && (branch === run.branch.name || isOfBase);
+  const isOfReview = hasBecomeReady(run) && (branch === run.branch.name || isOfBase);
   const isWatched = watched !== null && (watched === pull || isOfReview);
   return isWatched || (ci && run.branch.head === head) ? ["run", ...units] : units;
 }
@@ -221,7 +221,7 @@ export function mayChangeDecision(
 }
 
 function lastReading(run: Run, place: RunPlace) {
-  if (place === "run") return run.branchCi;
+  if (place === "run") return finalCiOf(run);
   const phase = run.units[place]?.phase;
   return phase?.kind === "elected" ? phase.status : null;
 }

@@ -14,12 +14,12 @@ import type { HeldVote } from "../../features/vote/model/result.ts";
 import type { Round } from "../../features/whole-program/model/conformance-round.ts";
 import type { NoChange, Plan, Question, Requirement } from "../brief/brief.ts";
 import type { UnitsByRequirement } from "../brief/unit-graph.ts";
-import type { Check, CiReading, Rewording } from "../ci/ci-passed-or-failed.ts";
+import type { Check, Rewording } from "../ci/ci-passed-or-failed.ts";
 import type { Election } from "../election/election.ts";
 import type { StopRule } from "../election/stop-rule.ts";
 import type { Instant, Sha } from "../kernel.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
-import type { Amendments, FinalProblem, FinalWatch, ReadyFinal } from "../pull-request/state.ts";
+import type { FinalPull } from "../pull-request/state.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { BaseTrial, EarlySolution, PushedResult } from "./event.ts";
 import type { ChoicePoll, OldPlan, OldVerified, OldVote } from "./format1/event.ts";
@@ -62,7 +62,7 @@ export type Phase =
       readonly resume: LivePhase;
       /** The limit that blocks it, where that is the cause. */
       readonly budget?: BudgetLimit;
-      /** The run's `problem` is the cause, so the block ends with it. */
+      /** The final pull request's `problem` is the cause, so the block ends with it. */
       readonly isForProblem?: true;
     }
   | {
@@ -163,11 +163,6 @@ export interface Run {
   readonly approvedPackages?: readonly { readonly text: string; readonly by: string }[];
   /** Why a run that is done changed nothing. */
   readonly noChange: NoChange | null;
-  /**
-   * The run has one unit. Its commit is the run branch, its pull request goes to the base branch
-   * (`branch`), and is ready when the gate opens: people merge it, or the gate of its backlog.
-   */
-  readonly single: boolean;
   readonly plan: Plan;
   /** What the elected plan is expected to take; null while there is none. */
   readonly forecast: RunForecast | null;
@@ -198,21 +193,11 @@ export interface Run {
   readonly withoutCode?: string;
   /** Why no change can be verified, in a run that continues only to answer a question. */
   readonly answersOnly?: string;
-  /** `since`: when this head was polled first. */
-  readonly branchCi:
-    (CiReading & { readonly at: Instant; readonly since: Instant; readonly head: Sha }) | null;
-  /** CI systems that did not report in time, so that later commits do not wait for them. */
-  readonly silentCi?: readonly string[];
-  /** Absent before the first. */
-  readonly reruns?: readonly Rerun[];
-  /** The titles and descriptions that were corrected for checks; absent before the first. */
-  readonly rewordings?: readonly Rewording[];
+  readonly ci: CiHistory;
   /** What reviewers asked for; absent before the first review. */
   readonly remarks?: Remarks;
   /** What people said in their own words, oldest first; absent before the first. */
   readonly messages?: readonly Message[];
-  /** The newest measurement of the finished run branch; null before. */
-  readonly branchMeasured: BranchMeasurement | null;
   /** The verification of the whole program; absent before its first round has ended. */
   readonly whole?: {
     readonly last: Round;
@@ -221,21 +206,12 @@ export interface Run {
     readonly upheld: Round["upheld"];
     readonly rejected: Round["rejected"];
   };
-  readonly final: {
-    readonly pull: number;
-    readonly draft: boolean;
-    readonly gated?: Sha;
-    readonly merged?: true;
-  } | null;
+  readonly final: FinalPull;
   readonly delivery?: Delivery;
   readonly branchesDeleted?: true;
   /** What the check of a pull request found; null if it was cancelled. */
   readonly checked?: CheckResult | null;
   readonly voted?: HeldVote;
-  readonly review?: ReadyFinal;
-  readonly watch?: FinalWatch;
-  readonly problem?: FinalProblem;
-  readonly amendments?: Amendments;
   readonly spend: Spend;
   /** Limits that were raised, oldest first; absent before the first. */
   readonly raises?: readonly BudgetAmount[];
@@ -265,8 +241,6 @@ export interface Run {
   } | null;
   /** The open questions that people were notified of, and how many there were in all. */
   readonly asked?: { readonly open: readonly string[]; readonly count: number };
-  /** Failed checks of the newest red CI, for prompts and people. */
-  readonly redChecks: readonly Check[];
   /** The latest instant that an event told; a machine's clock may have been set back since. */
   readonly at: Instant;
 }
@@ -297,6 +271,22 @@ export const isSettingUp = (run: Run): boolean =>
 /** The test command and its environment, as far as they are known. */
 export const testTermsOf = ({ findings, baseTrial }: Run): BaseTrial | undefined =>
   findings ?? baseTrial;
+
+/** What the run has learned of CI on any of its pull requests. */
+interface CiHistory {
+  /** The failed checks of the newest red reading, for prompts and people. */
+  readonly failed: readonly Check[];
+  /** CI systems that did not report in time, so that later commits do not wait for them. */
+  readonly silent: readonly string[];
+  readonly reruns: readonly Rerun[];
+  /** The titles and descriptions that were corrected for checks. */
+  readonly rewordings: readonly Rewording[];
+}
+
+export const withCiHistory = (run: Run, change: Partial<CiHistory>): Run => ({
+  ...run,
+  ci: { ...run.ci, ...change },
+});
 
 /** A failed action, remembered until it succeeds. */
 export interface Retry {
@@ -335,6 +325,8 @@ interface RunBranch {
   readonly lost: boolean;
   /** Heads that somebody else moved it to, other than by merging a unit; at most 64. */
   readonly foreign: readonly Sha[];
+  /** The newest measurement of the finished branch; null before. */
+  readonly measured: BranchMeasurement | null;
 }
 
 /** The run branch with a new head, which was read or made. */
@@ -349,6 +341,11 @@ export const withBranchHead = (branch: RunBranch, head: Sha): RunBranch => ({
 export const withForeignHead = (branch: RunBranch, head: Sha): RunBranch => ({
   ...withBranchHead(branch, head),
   foreign: [head, ...branch.foreign].slice(0, headsMax),
+});
+
+export const withMeasurement = (run: Run, measured: BranchMeasurement | null): Run => ({
+  ...run,
+  branch: { ...run.branch, measured },
 });
 
 /** The run branch after a merge of ours, and after whatever somebody else has put on top of it. */

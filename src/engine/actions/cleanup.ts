@@ -1,5 +1,6 @@
 // Closes the pull requests of a run whose issue was closed, and deletes those branches of a merged
 // run that GitHub does not delete itself.
+import { finalNumberOf, isSingle } from "../../core/pull-request/state.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { openPullsOf } from "../../core/run/cleanup.ts";
 import { draftBranch, runBranch } from "../../core/run/names.ts";
@@ -32,14 +33,12 @@ export async function deleteBranches(
   _action: ActionOf<"deleteBranches">,
   { run, github, runs, now }: ActionContext,
 ): ActionOutcome<"deleteBranches"> {
-  const { started, final, delivery: draft } = run;
+  const { started, delivery: draft } = run;
+  const final = finalNumberOf(run);
   // The setting may have been turned off since the run began.
   if ((await github.rules(started.base.branch)).deletesMerged) {
-    const own = final && {
-      name: runBranch(started.run),
-      head: (await github.pull(final.pull)).head,
-    };
-    const ofUnits = run.single ? [] : await retryUntilLoaded(() => unitBranchesOf(run, runs));
+    const own = final && { name: runBranch(started.run), head: (await github.pull(final)).head };
+    const ofUnits = isSingle(run) ? [] : await retryUntilLoaded(() => unitBranchesOf(run, runs));
     const replaced =
       draft?.standing === "closed" ? [{ name: draftBranch(started.run), head: draft.head }] : [];
     await github.leftovers?.deleteBranches([...ofUnits, ...replaced, ...(own ? [own] : [])]);

@@ -3,6 +3,7 @@
 import type { Answer } from "../../core/election/election.ts";
 import { isLeftOut, leftOutFlag } from "../../core/election/solutions.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
+import { amendedMergeOf, baseReadingOf } from "../../core/pull-request/state.ts";
 import type { Step } from "../../core/report/activity.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
 import { continuationOf, isEarlySolutionAction } from "../../core/run/early-solutions.ts";
@@ -84,7 +85,7 @@ async function baseFor(unit: number | null, { run, trees }: Pick<ActionContext, 
   const hasDuty = unit !== null && dutyOf(run, run.plan.units[unit]) !== undefined;
   // The corrector is shown the whole pull request, as it differs from the base.
   if (unit !== null && isFollowUp(run, unit)) {
-    const base = run.amendments?.merges?.base ?? run.review?.base?.common;
+    const base = amendedMergeOf(run)?.base ?? baseReadingOf(run)?.common;
     return { base: await trees.at(run, base ?? run.started.base.head) };
   }
   if (run.started.corrects && !hasDuty)

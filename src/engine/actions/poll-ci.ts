@@ -159,7 +159,7 @@ function holdForFirstReport(
   otherwise: () => PolledCi,
 ): PolledCi {
   const { otherCi = [], config, pace } = run.started;
-  const silent = unheardSystems(otherCi, checks).filter((name) => !run.silentCi?.includes(name));
+  const silent = unheardSystems(otherCi, checks).filter((name) => !run.ci.silent.includes(name));
   if (silent.length === 0) return otherwise();
   const waitMs = Math.min(looksForFirstReport * pace.lookMs, config.limits.ciMinutes * 60_000);
   const limit = `Quorum goes on without it after ${duration(waitMs)}`;

@@ -10,6 +10,7 @@ import {
 } from "../../core/pull-request/merge-order-and-drafts.ts";
 import { runsWorkflows, verdictOf } from "../../core/pull-request/record.ts";
 import { gateCheck } from "../../core/pull-request/report.ts";
+import { isSingle } from "../../core/pull-request/state.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
 import { finalPull, unitPull } from "../../core/report/pull-request.ts";
@@ -128,7 +129,7 @@ async function readPartRun({ run, runs }: ActionContext, unit: number): Promise<
 
 async function pullDraft(context: ActionContext, unit: number): Promise<PullDraft> {
   const [{ run }, child] = [context, await readPartRun(context, unit)];
-  const ofChild = child && (child.single ? unitPull(child, 0) : finalPull(child));
+  const ofChild = child && (isSingle(child) ? unitPull(child, 0) : finalPull(child));
   const place = { head: branchOf(run, unit), base: run.branch.name, draft: isDraft(run, unit) };
   return { ...(ofChild ?? unitPull(run, unit)), ...place };
 }
@@ -270,7 +271,7 @@ export async function postGate(
       ? waitingGate(run, "a requested change")
       : { status: "completed", conclusion, ...gateCheck(run, unit) }),
     // A child run with a branch of its own has written its evidence into this check.
-    ...(child?.single && { text: fullEvidence(child, 0) }),
+    ...(child && isSingle(child) && { text: fullEvidence(child, 0) }),
     ...(!run.units[unit]?.child && { text: fullEvidence(run, unit) }),
   });
   return [{ kind: "gatePosted", at: now(), unit, head, conclusion }];

@@ -3,6 +3,7 @@ import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
 import { readingOf } from "../../core/ci/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
 import { isDraftTarget } from "../../core/pull-request/merge-order-and-drafts.ts";
+import { finalNumberOf, isSingle } from "../../core/pull-request/state.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
 import { finalPull, isFullyDescribed } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
@@ -22,7 +23,7 @@ export async function openBranch(
 ): ActionOutcome<"openBranch"> {
   const { run, github, now } = context;
   const { base, config } = run.started;
-  if (run.single || config.merge.into === "base") {
+  if (isSingle(run) || config.merge.into === "base") {
     // GitHub may not show a parent's latest merge yet.
     const head = run.started.parent ? action.at : await github.head(base.branch);
     if (head === null) throw branchGoneError(base.branch);
@@ -54,16 +55,16 @@ export async function pollBranch(
   { head }: ActionOf<"pollBranch">,
   context: GitHubContext,
 ): ActionOutcome<"pollBranch"> {
-  const { branch, branchCi: last, final } = context.run;
+  const { branch, final } = context.run;
+  const { number: pull = null, ci: last } = final;
   // The wait for an approval has no time limit, so it must end with its pull request.
-  if (final && last?.unapproved) {
-    const { pull } = final;
+  if (pull && last?.unapproved) {
     const { state } = await context.github.pull(pull);
     if (state === "merged") return [{ kind: "finalOpened", at: context.now(), pull, draft: false }];
     const message = `somebody closed #${pull}; \`/quorum retry\` opens it again`;
     if (state === "closed") throw new OutsideError(message, { outcome: "none", lasting: true });
   }
-  const asked = { head, pull: final?.pull ?? null, branch: branch.name };
+  const asked = { head, pull, branch: branch.name };
   const ci = await pollCi({ ...asked, last, demanded: true }, context);
   // A person may have pushed a fix, after which CI on this commit no longer matters.
   const moved = ci.ci === "green" ? null : await detectBranchMove(context);
@@ -79,7 +80,7 @@ export async function openFinal(
   const { run, github, now } = context;
   const { draft } = action;
   // Only the head that was verified and measured may be proposed.
-  const elsewhere = draft && !run.branchMeasured ? null : await detectBranchMove(context);
+  const elsewhere = draft && !run.branch.measured ? null : await detectBranchMove(context);
   if (elsewhere !== null) return [elsewhere];
   const { title, body } = finalPull(run, draft);
   const head = runBranch(run.started.run);
@@ -104,7 +105,7 @@ export async function openFinal(
     const message = `GitHub refused the final pull request: ${made.error.because}`;
     throw new OutsideError(message, { outcome: "none", lasting: !made.error.mayLag });
   }
-  if (run.final !== null && isFullyDescribed(run, draft))
+  if (finalNumberOf(run) && isFullyDescribed(run, draft))
     await github.describe(made.value, { ...wanted, draft: draft || wanted.draft });
   if (isGated && !isGatedFirst) await postFinalGate(action, context);
   if (!draft) await closeMergedUnits(action, context);

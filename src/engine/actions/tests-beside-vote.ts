@@ -3,6 +3,7 @@
 import type { Answer, Solution } from "../../core/election/election.ts";
 import { memoizeWeakly } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
+import { amendedMergeOf } from "../../core/pull-request/state.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";
@@ -65,7 +66,7 @@ async function runVerificationJobs(
 ): Promise<void> {
   const changes = applyEdits(base, combineEdits(patch.edits, patch.suite?.edits ?? []));
   // An amendment that completes a merge is compared with another base.
-  if (!changes.ok || !run.findings || run.amendments?.merges) return;
+  if (!changes.ok || !run.findings || amendedMergeOf(run)) return;
   const [tree, { script }] = [withChanges(base, changes.value), run.findings.test];
   const paths = changes.value.map(({ path }) => path).filter((path) => isTestPath(path, base));
   const candidate = {

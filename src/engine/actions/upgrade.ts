@@ -1,5 +1,6 @@
 // Ends what a run of format 1 left open, so that a new brief can take over. Every part of it can be
 // repeated after a crash.
+import { finalNumberOf } from "../../core/pull-request/state.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import { runBranch } from "../../core/run/names.ts";
@@ -52,7 +53,7 @@ async function endUnit(run: Run, unit: number, context: ActionContext): Promise<
   if (!state) return null;
   for (const { pull } of state.dropped) await closeWithReason(pull, github);
   const child = childOf(run, unit, runs);
-  let pull = state.pull ?? child?.final?.pull ?? null;
+  let pull = state.pull ?? (child && finalNumberOf(child)) ?? null;
   const pushed = state.phase.kind === "elected" && state.phase.push !== null;
   if (pull === null && (pushed || child?.phase.kind === "closing")) {
     // It may be open without its event. Proposing finds it, or opens the one that was due.

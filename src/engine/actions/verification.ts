@@ -2,7 +2,7 @@
 import { isChild, pathsOf } from "../../core/brief/brief.ts";
 import { asksQuestion } from "../../core/brief/issue.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
+import { amendedMergeOf, isAmendment } from "../../core/pull-request/state.ts";
 import { isBuildFile, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { buildFile } from "../../core/red-flags/whole-files.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
@@ -201,7 +201,7 @@ async function judgeUnit(
   const { tree, changes } = built.value;
   // An amendment completes a merge that fails or conflicts, so it can only be compared with the
   // base.
-  const merges = run.amendments?.merges;
+  const merges = amendedMergeOf(run);
   if (merges) return await verifyFinalTree(tree, merges.base, { run, trees, sandbox });
   // Without a starter's files, there are no tests to compare with.
   const setup = starterIn(run, unit) ? preparedFiles(run, unit) : [];

@@ -17,7 +17,7 @@ import { lookUp } from "../../core/context/requests.ts";
 import type { Answer, Task } from "../../core/election/election.ts";
 import type { Syntax } from "../../core/patch/syntax-port.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
+import { isAmendment } from "../../core/pull-request/state.ts";
 import { recipeForAgents } from "../../core/recipe/recipe.ts";
 import {
   readsIssue,

@@ -1,7 +1,5 @@
 // The assignments of proposing a brief and of approving briefs: for a run, a part, or a unit that
 // failed. A proposed brief is tried on today's code.
-import { isSlip } from "../../core/comparison/script-output.ts";
-import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { codePathsOf, pathsOf, type Brief, type Unit } from "../../core/brief/brief.ts";
 import { briefMistakes, type BriefBounds } from "../../core/brief/checks-before-ballot.ts";
 import {
@@ -13,13 +11,16 @@ import {
 } from "../../core/brief/read.ts";
 import { openPointsOf, requirementsText, unitText } from "../../core/brief/text.ts";
 import { harnessFor } from "../../core/comparison/harness.ts";
+import { isSlip } from "../../core/comparison/script-output.ts";
 import { installSettings, unitFilesMax, unitLinesMax } from "../../core/config/settings.ts";
 import { repositoryOverview } from "../../core/context/overview-for-brief.ts";
 import { faultsOfRefusedBriefs } from "../../core/election/briefs.ts";
 import type { Answer, TaskOf } from "../../core/election/election.ts";
+import type { Syntax } from "../../core/patch/syntax-port.ts";
 import { askApproval, askBrief, readApproval } from "../../core/prompts/brief.ts";
 import type { Section } from "../../core/prompts/question.ts";
 import { spoilSample } from "../../core/prompts/tools.ts";
+import { isSingle } from "../../core/pull-request/state.ts";
 import { isOffLimits, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { followsPlan, writesEarlySolutions } from "../../core/run/early-solutions.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
@@ -245,7 +246,7 @@ function boundsOf({ run, index, tree, sandbox }: AgentContext): BriefBounds {
   const { config, parent, conventions } = run.started;
   const { unitsMax, runDepthMax } = config.limits;
   // A pull request to the base branch cannot become one of several into the run branch.
-  const published = run.single && run.units[0]?.branch !== null;
+  const published = isSingle(run) && run.units[0]?.branch !== null;
   const free = published ? 1 : Math.max(1, unitsMax - run.plan.units.length + 1);
   // The parts of a plan work side by side, and their lockfiles could not be merged.
   const installs =

@@ -6,7 +6,7 @@ import { applyEdits, treeAfterEdits } from "../../core/patch/apply.ts";
 import { editsBetween } from "../../core/patch/between.ts";
 import { buildSection } from "../../core/prompts/examine.ts";
 import type { Section } from "../../core/prompts/question.ts";
-import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
+import { isAmendment } from "../../core/pull-request/state.ts";
 import { followsPlan, readsIssue, solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { isPartOfPlan } from "../../core/run/started.ts";
 import { isGated } from "../../core/run/state.ts";

@@ -5,7 +5,7 @@ import type { Solution, TaskOf } from "../../core/election/election.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
 import type { Edit } from "../../core/patch/edit.ts";
 import type { Instruction } from "../../core/prompts/code.ts";
-import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
+import { isAmendment } from "../../core/pull-request/state.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { openPrompts } from "../../core/text/templates.ts";
 import { combineEdits } from "../../features/generated-files/model.ts";

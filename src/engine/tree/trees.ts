@@ -4,7 +4,7 @@ import { isChild } from "../../core/brief/brief.ts";
 import type { Winner } from "../../core/election/outcome.ts";
 import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { applyEdits } from "../../core/patch/apply.ts";
-import type { BaseMerge } from "../../core/pull-request/state.ts";
+import { amendedMergeOf, type BaseMerge } from "../../core/pull-request/state.ts";
 import { isDeclarativeEdit, withoutDeclarativeEdits } from "../../core/red-flags/manifest-edits.ts";
 import { manifestFormatOf } from "../../core/red-flags/test-and-protected-paths.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -99,7 +99,7 @@ export function openTrees(ports: Pick<Ports, "repository">): Trees {
       return merged;
     },
     async start(run, onto, unit = null) {
-      const merge = run.amendments?.merges;
+      const merge = amendedMergeOf(run);
       if (merge) return (await trees.merged(run, onto, merge)).tree;
       const { ahead, attempt } = (unit === null ? undefined : run.units[unit]) ?? {};
       const tree = await trees.at(run, onto);

@@ -1,6 +1,7 @@
 // The sandbox as one run uses it, and the project that decides a job's toolchains and dependencies.
 // A command that ran on a tree is not run there again.
 import { assert, ok } from "../../core/kernel.ts";
+import { isSingle, mergedBaseOf } from "../../core/pull-request/state.ts";
 import { testTermsOf, type Run } from "../../core/run/state.ts";
 import { commandsOf } from "../../core/run/test-commands.ts";
 import { withChanges, type Tree } from "../../core/tree.ts";
@@ -265,11 +266,10 @@ export async function runJob(sandbox: Sandbox, job: SandboxJob): Promise<Sandbox
 export async function projectOf(run: Run, trees: Trees, of: Tree): Promise<SandboxProject> {
   const { repository, base, config, project: chosen } = run.started;
   assert(repository !== null, "a run with a sandbox has a repository");
-  // A pull request that is kept up to date needs the dependencies of the base that it has.
-  const { review, amendments } = run;
   // Other issues of a backlog may have added packages while this one waited.
-  const first = (run.single && run.started.parent && run.branch.head) || base.head;
-  const head = (review?.update ?? amendments?.merges)?.base ?? review?.base?.common ?? first;
+  const first = (isSingle(run) && run.started.parent && run.branch.head) || base.head;
+  // A pull request that is kept up to date needs the dependencies of the base that it has.
+  const head = mergedBaseOf(run) ?? first;
   const tree = await trees.at(run, head);
   const recipe = testTermsOf(run)?.recipe ?? run.started.inheritedRecipe;
   const project = {

@@ -1,5 +1,6 @@
 // What a parent does for the issues of a backlog, beyond what it does for any child run.
 import { isTrivialEdit } from "../../core/brief/issue.ts";
+import { isSingle } from "../../core/pull-request/state.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import { hasClosedPulls } from "../../core/run/cleanup.ts";
 import type { EventOf } from "../../core/run/event.ts";
@@ -93,7 +94,7 @@ export async function steerPart(unit: number, child: Run, context: ActionContext
   if (because === undefined) {
     const { head } = branch;
     const isBehind = head && child.branch.head && !child.branch.heads.includes(head);
-    if (child.single && isBehind) await runs.tell(id, { kind: "lineMoved", at, head });
+    if (isSingle(child) && isBehind) await runs.tell(id, { kind: "lineMoved", at, head });
   } else if (!isClosing(child)) {
     await runs.tell(id, { kind: "stopped", at, by: started.by, because, closesPulls: true });
   } else if (hasClosedPulls(child)) {

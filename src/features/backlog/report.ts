@@ -1,5 +1,6 @@
 // What people read about a backlog: its list in the plan and in the status, and what the final pull
 // request closes. Each stays short with a hundred issues.
+import { finalNumberOf, hasBecomeReady, isFinalMerged } from "../../core/pull-request/state.ts";
 import { code, fitLines, folded, neutral, prose } from "../../core/report/markdown.ts";
 import { dollars, many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -83,8 +84,8 @@ export function backlogPlan(run: Run): readonly string[] {
 export function backlogProgress(run: Run): string | null {
   if (!run.started.backlog) return null;
   const wanted = partsOf(run).filter(({ state }) => !state.omission);
-  if (run.review && !run.final?.merged)
-    return `${many(wanted.length, "issue")} in #${run.final?.pull}`;
+  if (hasBecomeReady(run) && !isFinalMerged(run))
+    return `${many(wanted.length, "issue")} in #${finalNumberOf(run)}`;
   const merged = wanted.filter(({ state }) => isMerged(state));
   return `${merged.length} of ${many(wanted.length, "issue")} merged`;
 }

@@ -3,28 +3,29 @@
 import { isChild } from "../../core/brief/brief.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { assert } from "../../core/kernel.ts";
+import { finalNumberOf, isFinalProposed, isSingle } from "../../core/pull-request/state.ts";
 import { blockingBudget } from "../../core/report/budget.ts";
 import { canRetry } from "../../core/report/command-replies.ts";
 import { headlineOf, waitsBelow } from "../../core/report/headline.ts";
 import { fenced, fitLines, flat, neutral, plainIn, sentence } from "../../core/report/markdown.ts";
 import { dollars, many } from "../../core/report/numbers.ts";
+import { surprisesIn } from "../../core/report/review-notes.ts";
 import { unitWait } from "../../core/report/waits.ts";
 import type { RunId } from "../../core/run/names.ts";
 import { allQuestions } from "../../core/run/question.ts";
 import { actualSpend, allInterrupted, type SpendSum } from "../../core/run/spend.ts";
 import type { Run } from "../../core/run/state.ts";
-import { surprisesIn } from "../../core/report/review-notes.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { backlogProgress, backlogStatus } from "../backlog/report.ts";
 import { changedContracts } from "../contracts/run/edits.ts";
 import { listedDecisions } from "../decisions/run/listed.ts";
 import { gatheredDoubts } from "../final-pull-request/run/gate-and-approvals.ts";
-import { awaitedPackages } from "../new-packages/run.ts";
-import { limitationsIn } from "../summary/report.ts";
 import { hasManualCommits, manualCommits } from "../manual-commits/run.ts";
 import { memoryOfChild } from "../memory/run.ts";
 import { replacedDesign, revisionsFor } from "../modules/run.ts";
+import { awaitedPackages } from "../new-packages/run.ts";
 import { coverageOf } from "../specification/run.ts";
+import { limitationsIn } from "../summary/report.ts";
 import { withheldIn } from "../withheld-patches/report.ts";
 import { isFundable, shortfallOf } from "./run/budget.ts";
 import { liveChildren } from "./run/commands.ts";
@@ -135,11 +136,11 @@ const needsMax = 5;
 /** @param run the child, as it stands. */
 export function childView(run: Run): ChildView {
   const { state, doing, merged, units } = headlineOf(run);
-  const { spend, final, branch } = run;
+  const { spend, branch } = run;
   const budget = blockingBudget(run);
   const manual = run.units.filter(hasManualCommits);
   // A single unit is proposed straight to the parent's run branch, which others move too.
-  const only = run.single ? run.units[0]?.phase : undefined;
+  const only = isSingle(run) ? run.units[0]?.phase : undefined;
   const touched = !only && branch.foreign.length > 0;
   const packages = awaitedPackages(run);
   const interrupted = allInterrupted(spend);
@@ -155,7 +156,7 @@ export function childView(run: Run): ChildView {
     ...(budget && { budget }),
     merged,
     units,
-    pull: final === null || final.draft ? null : final.pull,
+    pull: (isFinalProposed(run) && finalNumberOf(run)) || null,
     head: only?.kind === "merged" ? only.head : branch.head,
     ...(run.spec && state === "done" && { coverage: coverageOf(run) }),
     ...(state === "done" && { ...revisionsFor(run), ...replacedDesign(run) }),
@@ -207,7 +208,9 @@ function waitsOf(run: Run) {
     const { words, ask } = unitWait(run, i);
     return (
       waitsBelow(run, i) ??
-      (ask === null ? [] : wait(`${run.single ? "the change" : plan.units[i]?.id} ${words}`, ask))
+      (ask === null
+        ? []
+        : wait(`${isSingle(run) ? "the change" : plan.units[i]?.id} ${words}`, ask))
     );
   });
 }

@@ -5,7 +5,7 @@ import { isDocument } from "../../core/context/documents.ts";
 import { digest } from "../../core/kernel.ts";
 import { treeAfterEdits } from "../../core/patch/apply.ts";
 import type { Instruction } from "../../core/prompts/code.ts";
-import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
+import { isAmendment } from "../../core/pull-request/state.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { solvesWholeIssue } from "../../core/run/early-solutions.ts";
 import { requirementsOf } from "../../core/run/unit/terms.ts";

@@ -1,4 +1,5 @@
 // What a unit or a whole run changes, for its title, and the trailers of the run's commits.
+import { isAmendment } from "../../core/pull-request/state.ts";
 import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { formatTitle, withIssueMark, type ChangeDescription } from "./model/titles-and-scopes.ts";
@@ -6,13 +7,11 @@ import { formatTitle, withIssueMark, type ChangeDescription } from "./model/titl
 /**
  * Describes unit `i`, or the whole run without its amendments, so that its title stays the same.
  */
-export function describeChange(
-  { plan, units, started, amendments }: Run,
-  i?: number,
-): ChangeDescription {
+export function describeChange(run: Run, i?: number): ChangeDescription {
+  const { plan, units, started } = run;
   const own = plan.units.flatMap((unit, j) => {
     const won = winnerOf(units[j]);
-    return (i === undefined ? j < (amendments?.from ?? Infinity) : i === j) ? [{ unit, won }] : [];
+    return (i === undefined ? !isAmendment(run, j) : i === j) ? [{ unit, won }] : [];
   });
   const titles = own.map(({ unit }) => unit.title);
   return {

@@ -2,7 +2,8 @@
 import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
 import { assert, no, ok, parseSha, type Result, type Sha } from "../../core/kernel.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
-import type { BaseReading, Conflict, FinalReading } from "../../core/pull-request/state.ts";
+import type { Conflict, FinalReading } from "../../core/pull-request/events.ts";
+import { amendedMergeOf, isSingle, type BaseReading } from "../../core/pull-request/state.ts";
 import { isDeclarativeEdit } from "../../core/red-flags/manifest-edits.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
@@ -93,7 +94,7 @@ async function conflictsOf(
 
 /** What an amendment's merge leaves out of the pull request, as the base wins each conflict. */
 export async function findLostLines(head: Sha, { run, trees }: Pick<TreeContext, "run" | "trees">) {
-  const merge = run.amendments?.merges;
+  const merge = amendedMergeOf(run);
   if (!merge) return [];
   const { tree, conflicts } = await trees.merged(run, head, merge);
   const [common, own] = [await trees.at(run, merge.common), await trees.at(run, head)];
@@ -137,7 +138,7 @@ export async function pushFinal(
   if (pushed === null) return [{ kind: "updateRefused", at: now(), head, base: onto }];
   if (pushed.ok) return [{ kind: "finalPushed", at: now(), head: pushed.value, unit }];
   const stands = await github.head(run.branch.name);
-  const mayLag = now() < (run.review?.wroteAt ?? 0) + run.started.pace.quietMs;
+  const mayLag = now() < (run.final.ready?.wroteAt ?? 0) + run.started.pace.quietMs;
   if (stands === null || stands === head || (mayLag && run.branch.heads.includes(stands))) {
     throw new OutsideError(`${run.branch.name} was moved or deleted`, { outcome: "none" });
   }
@@ -157,7 +158,7 @@ async function treeToPush(
 }
 
 const pullDraft = (run: Run): PullDraft => ({
-  ...(run.single ? unitPull(run, 0) : finalPull(run, false)),
+  ...(isSingle(run) ? unitPull(run, 0) : finalPull(run, false)),
   head: run.branch.name,
   base: run.started.base.branch,
   draft: false,
@@ -167,7 +168,7 @@ export async function gateFinal(
   { pull, head, gate }: ActionOf<"gateFinal">,
   { run, github, now }: GitHubContext,
 ): ActionOutcome<"gateFinal"> {
-  const [from, described] = [run.review?.described ?? 0, run.merged];
+  const [from, described] = [run.final.ready?.described ?? 0, run.merged];
   const isAmended = run.units.slice(from, described).some(({ skipped }) => !skipped);
   // Only a person can have made it a draft by now, so it is not marked ready.
   if (isAmended) await github.describe(pull, { ...pullDraft(run), draft: true });
@@ -176,13 +177,13 @@ export async function gateFinal(
     name: gateName,
     externalId: gateCheckId(
       run.started.run,
-      (run.single && run.plan.units[0]?.id) || "final",
+      (isSingle(run) && run.plan.units[0]?.id) || "final",
       commit,
     ),
     ...optionalUnlessRequired(gateName, run.started.rules),
   });
   await github.check({ ...gateOn(head), ...readyFinalGate(run), text: fullEvidence(run) });
-  const waiting = parseSha(run.review?.gate?.replace(/:waiting$/u, "") ?? "");
+  const waiting = parseSha(run.final.ready?.gate?.replace(/:waiting$/u, "") ?? "");
   // A workflow token's gate is completed even while it waits.
   if (waiting && waiting !== head && !run.started.workflowToken)
     await github.check({ ...gateOn(waiting), ...replacedGate });
@@ -207,14 +208,15 @@ export async function pollFinal(
   context: GitHubContext,
 ): ActionOutcome<"pollFinal"> {
   const { run, github, now } = context;
-  const { review, branch, started } = run;
+  const { branch, started } = run;
+  const { ready } = run.final;
   const pull = await github.pull(number);
   const { state, head } = pull;
   const looked = { kind: "finalLooked", pull: number, state, from: branch.head } as const;
-  const mayLag = now() < (review?.wroteAt ?? 0) + started.pace.quietMs;
+  const mayLag = now() < (ready?.wroteAt ?? 0) + started.pace.quietMs;
   if (state === "closed" && mayLag) throw lagError(number);
   const reviews = state === "closed" ? [] : await pollNewReviews(number, pull, context);
-  if (state !== "open" || !review || isPushing(run)) return [...reviews, { ...looked, at: now() }];
+  if (state !== "open" || !ready || isPushing(run)) return [...reviews, { ...looked, at: now() }];
   // GitHub retargets it when its base is renamed, and a person may choose another.
   if (pull.base !== undefined && pull.base !== started.base.branch) {
     return [{ kind: "baseRenamed", at: now(), to: pull.base }];
@@ -234,8 +236,8 @@ const lagError = (pull: number): OutsideError =>
  * While Quorum pushes, polls ignore the head: a push whose response was lost would look like a
  * person's.
  */
-const isPushing = ({ phase, review, active, units }: Run): boolean =>
-  (phase.kind === "review" && review?.update?.isVerified === true) ||
+const isPushing = ({ phase, final: { ready }, active, units }: Run): boolean =>
+  (phase.kind === "review" && ready?.update?.isVerified === true) ||
   (phase.kind === "units" && active.some((i) => units[i]?.phase.kind === "elected"));
 
 /** Null where the base branch is gone, with which GitHub closes the pull request. */
@@ -245,11 +247,12 @@ async function readOpenPull(
   context: GitHubContext,
 ): Promise<FinalReading | null> {
   const { run, github } = context;
-  const { review, branch, branchCi: last, started } = run;
+  const { branch, started } = run;
+  const { ready, ci: last } = run.final;
   const { head, approvedBy, changesRequestedBy, blocksMerge = false } = pull;
   const target = await github.head(started.base.branch);
   if (target === null) return null;
-  const known = review?.base?.head === head ? review.base : null;
+  const known = ready?.base?.head === head ? ready.base : null;
   const { base, common, commits, overlaps } =
     known?.base === target ? known : await compareWithBase(target, head, context);
   const reading = {

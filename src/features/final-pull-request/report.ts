@@ -1,8 +1,16 @@
 // What people read about the final pull request: the run's headline, its requests to a person, the
 // check run `quorum/gate`, and the list of amendments.
 import { shortSha } from "../../core/kernel.ts";
-import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
-import type { FinalPullEvent } from "../../core/pull-request/state.ts";
+import type { FinalPullEvent } from "../../core/pull-request/events.ts";
+import {
+  finalCiOf,
+  finalNumberOf,
+  isAmendment,
+  isFinalClosed,
+  isFinalMerged,
+  plannedUnitCount,
+  problemOf,
+} from "../../core/pull-request/state.ts";
 import { problemRemedy } from "../../core/report/blocked.ts";
 import { doubtsMarkdown } from "../../core/report/doubts.ts";
 import { code, flat, neutral, plainIn, prose } from "../../core/report/markdown.ts";
@@ -27,15 +35,14 @@ import {
   isFirstGate,
 } from "./run/gate-and-approvals.ts";
 
-const pullOf = ({ final }: Run): string => `#${final?.pull ?? ""}`;
+const pullOf = ({ final }: Run): string => `#${final.number ?? ""}`;
 
-const unapprovedCiOf = ({ branchCi, branch }: Run) =>
-  branchCi?.head === branch.head ? branchCi?.unapproved : undefined;
+const unapprovedCiOf = (run: Run) => finalCiOf(run)?.unapproved;
 
 /** The headline of the phase `review`. */
 export function finalHeadline(run: Run) {
   const pull = `pull request ${pullOf(run)}`;
-  if (run.watch?.isClosed) return { state: "working", doing: `reopening ${pull}` } as const;
+  if (isFinalClosed(run)) return { state: "working", doing: `reopening ${pull}` } as const;
   const [excuse] = finalExcuseAsks(run);
   if (excuse) return { state: "needs a person", doing: `on ${pull}, ${excuse.because}` } as const;
   if (!isFirstGate(run) && finalStandingOf(run) === "waiting") {
@@ -50,13 +57,13 @@ export function finalHeadline(run: Run) {
 
 /** The progress to show while the final pull request is open, when no unit counts as merged yet. */
 export function finalProgress(run: Run): string | null {
-  if (!run.review || run.final?.merged) return null;
-  return `${many(run.amendments?.from ?? run.units.length, "unit")} in ${pullOf(run)}`;
+  if (!run.final.ready || isFinalMerged(run)) return null;
+  return `${many(plannedUnitCount(run), "unit")} in ${pullOf(run)}`;
 }
 
 function awaitedCheckOf(run: Run): string {
   if (hasPendingDemand(run)) return "a requested change";
-  return run.review?.verified.head === run.branch.head ? "CI" : "the sandbox";
+  return run.final.ready?.verified.head === run.branch.head ? "CI" : "the sandbox";
 }
 
 /** An older workflow gets no job for a dismissal, and none gets one for a bot's review. */
@@ -70,7 +77,7 @@ export function finalAsks(
   if (finalHeadline(run).state === "working") return [];
   if (finalExcuseAsks(run).length > 0) return finalExcuseAsks(run);
   const unapproved = unapprovedCiOf(run);
-  const stack = run.review?.base?.stack;
+  const stack = run.final.ready?.base?.stack;
   const because = [
     `The change is not in ${run.started.base.branch} yet.`,
     ...(stack ? ["Its pull request is in a stack, so Quorum does not keep it up to date."] : []),
@@ -80,14 +87,14 @@ export function finalAsks(
   const hasDoubts = approvalsMissing(run) > 0 && gatheredDoubts(run).length > 0;
   const first = hasDoubts ? " Its gate lists doubts, which need an approving review first." : "";
   return [
-    ...(unapproved ? [approvalRequest(run, run.final?.pull ?? null, unapproved)] : []),
+    ...(unapproved ? [approvalRequest(run, finalNumberOf(run) ?? null, unapproved)] : []),
     { because, ask: `Review and merge ${pullOf(run)}.${first}` },
   ];
 }
 
 /** What to do about a run that is halted for its pull request; null for any other cause. */
 export function haltAsk(run: Run): string | null {
-  const { phase, problem, watch } = run;
+  const [{ phase }, problem] = [run, problemOf(run)];
   if (phase.kind === "stopped" && phase.closing?.closed.length) {
     const pulls = phase.closing.closed.map((pull) => `#${pull}`).join(", ");
     const closed = run.started.followsUp ? "Closed" : "Closed with the issue";
@@ -96,13 +103,13 @@ export function haltAsk(run: Run): string | null {
       "Comment `/quorum retry` to resume, or `/quorum run` to start a new run."
     );
   }
-  if (phase.kind === "stopped" && watch?.isClosed) {
+  if (phase.kind === "stopped" && isFinalClosed(run)) {
     const resume = phase.by === "" ? `Reopen ${pullOf(run)} or comment` : "Comment";
     return `${resume} \`/quorum retry\` to resume, or comment \`/quorum run\` to start a new run.`;
   }
   if (phase.kind !== "blocked" || !problem || !phase.isForProblem) return null;
   const fix = problemRemedy(run, problem.kind);
-  return run.review
+  return run.final.ready
     ? `${fix}; Quorum then continues by itself. \`/quorum retry\` tries again as it is.`
     : `${fix}, then comment \`/quorum retry\`.`;
 }
@@ -127,14 +134,14 @@ export function readyFinalGate(run: Run) {
     return { status, conclusion: "action_required", title, summary } as const;
   }
   if (standing === "failed") {
-    const because = run.problem?.because ?? `CI is red: ${run.branchCi?.because ?? ""}`;
+    const because = run.final.problem?.because ?? `CI is red: ${run.final.ci?.because ?? ""}`;
     const summary = `${neutral(because, 2000)}\n\nComment \`/quorum why\` to see what comes next.`;
     return { status, conclusion: "failure", title: flat(because, 60), summary } as const;
   }
   if (standing === "waiting" || standing === "unapproved") {
     const title = `Waiting: ${awaitedCheckOf(run)}`;
     const summary = unapproved
-      ? approvalAsk(run, run.final?.pull ?? null, unapproved)
+      ? approvalAsk(run, finalNumberOf(run) ?? null, unapproved)
       : "Comment `/quorum why` to see what the run is waiting for.";
     // A workflow token's check joins CI's check suite, which stays open while the check runs.
     return run.started.workflowToken || unapproved
@@ -151,7 +158,7 @@ export function readyFinalGate(run: Run) {
       summary,
     } as const;
   }
-  if (hasProvers(run.started) && run.review?.verified.head !== run.branch.head) {
+  if (hasProvers(run.started) && run.final.ready?.verified.head !== run.branch.head) {
     const title = "No report of the prover on this commit";
     return { status, conclusion: "action_required", title, summary } as const;
   }
@@ -170,18 +177,18 @@ const unjudgedText = ({ phase }: Run): string =>
     : "CI did not report on this commit in time.";
 
 function doubtOf(run: Run): string | null {
-  const doubt = run.review?.verified.doubt;
+  const doubt = run.final.ready?.verified.doubt;
   return doubt ? `The sandbox could not judge it: ${neutral(doubt, 500)}.` : unverifiedPart(run);
 }
 
 function passedText(run: Run): string {
-  const { review, started, branchCi } = run;
-  const base = review?.base ? ` at ${shortSha(review.base.common)}` : "";
+  const [{ started }, { ready, ci }] = [run, run.final];
+  const base = ready?.base ? ` at ${shortSha(ready.base.common)}` : "";
   return [
     `This commit has ${code(started.base.branch, 120)}${base}.`,
-    ...(usesSandbox(run) && !review?.verified.doubt ? ["It passed in the sandbox."] : []),
+    ...(usesSandbox(run) && !ready?.verified.doubt ? ["It passed in the sandbox."] : []),
     ...(hasProvers(started) ? ["The prover accepted it."] : []),
-    ...(started.ciRoute === "none" ? [] : [`CI: ${neutral(branchCi?.because ?? "", 500)}.`]),
+    ...(started.ciRoute === "none" ? [] : [`CI: ${neutral(ci?.because ?? "", 500)}.`]),
   ].join(" ");
 }
 
@@ -244,7 +251,7 @@ export function finalGate(run: Run, draft: boolean) {
     return { status, conclusion: "neutral", title: "Not fully verified", summary } as const;
   }
   const units = many(run.units.filter((one) => !one.skipped).length, "unit");
-  const waiver = run.branchMeasured?.passedBy;
+  const waiver = run.branch.measured?.passedBy;
   const summary =
     `${units} passed the gate, each on top of the ones before it. This commit has them all.` +
     (waiver ? ` ${neutral(waiver, 40)} waived a threshold that it misses.` : "") +
@@ -268,8 +275,7 @@ function unreviewedGate(run: Run) {
 }
 
 export function waitingGate(run: Run, what: string) {
-  const { started, branchCi, branch } = run;
-  const read = branchCi?.head === branch.head ? branchCi : null;
+  const [{ started }, read] = [run, finalCiOf(run)];
   // GitHub always holds CI that a workflow's token triggered, so the gate asks for approval at
   // once.
   const isHeld = read ? !!read.unapproved : !!started.workflowToken && what === wholeCi;

@@ -1,5 +1,6 @@
 // The commits that people pushed to units' branches, each with its author.
 import { shortSha } from "../../core/kernel.ts";
+import { baseReadingOf } from "../../core/pull-request/state.ts";
 import { fitLines, neutral } from "../../core/report/markdown.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { Feature } from "../feature.ts";
@@ -17,7 +18,7 @@ export function manualCommitList(run: Run, only?: number): readonly string[] {
   );
   // The final pull request also contains the manual commits of its units, which are listed already.
   const known = new Set(run.units.flatMap(manualCommits).map(({ sha }) => sha));
-  for (const { sha, by, subject } of run.review?.base?.commits ?? []) {
+  for (const { sha, by, subject } of baseReadingOf(run)?.commits ?? []) {
     if (!known.has(sha))
       lines.push(`- ${shortSha(sha)} by ${neutral(by, 60)}: ${neutral(subject, 100)}`);
   }

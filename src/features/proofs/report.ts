@@ -1,4 +1,5 @@
 // What was proved, about what, and under which assumptions. It rests on provers' reports alone.
+import { hasBecomeReady, isSingle } from "../../core/pull-request/state.ts";
 import { code, fenced, fitLines, flat, neutral } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
@@ -87,5 +88,6 @@ export function proofsText(run: Run): readonly string[] {
 }
 
 export const proofsFeature: Feature = {
-  pullRequestLines: (run, unit) => proofsMarkdown(run, run.single && run.review ? undefined : unit),
+  pullRequestLines: (run, unit) =>
+    proofsMarkdown(run, isSingle(run) && hasBecomeReady(run) ? undefined : unit),
 };

@@ -1,6 +1,7 @@
 // What provers mean for a run: which units only write proofs, and what has been proved.
 import { codePathsOf, type Unit } from "../../core/brief/brief.ts";
 import type { ElectionRules } from "../../core/election/decide.ts";
+import { plannedUnitCount } from "../../core/pull-request/state.ts";
 import type { Started } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
@@ -48,9 +49,9 @@ export const provedBy = ({ units }: Run): readonly string[] =>
     .flatMap(({ proved }) => proved.map(({ name }) => name));
 
 /** A unit that a person merged before the gate had passed it. Amendments have no gate. */
-export const hasUngatedUnit = ({ units, amendments }: Run): boolean =>
-  units
-    .slice(0, amendments?.from)
+export const hasUngatedUnit = (run: Run): boolean =>
+  run.units
+    .slice(0, plannedUnitCount(run))
     .some(
       ({ phase, skipped, gatePosted }) =>
         phase.kind === "merged" && !skipped && gatePosted !== `${phase.head}:success`,

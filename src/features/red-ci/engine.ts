@@ -98,7 +98,7 @@ async function triageFormalities(
   const { run, github, now } = context;
   const { pull } = red;
   const { lookMs } = run.started.pace;
-  const earlier = run.rewordings?.filter((one) => one.pull === pull) ?? [];
+  const earlier = run.ci.rewordings.filter((one) => one.pull === pull);
   const failures = digest(JSON.stringify([red.head, of, failed.map(({ summary }) => summary)]));
   const made = earlier.find((one) => one.of === failures);
   const correcting = (reword: Rewording): PolledCi => ({
@@ -216,7 +216,7 @@ export async function rewordPull(
   { nth }: ActionOf<"rewordPull">,
   { run, github, now }: GitHubContext,
 ): ActionOutcome<"rewordPull"> {
-  const rewording = run.rewordings?.[nth];
+  const rewording = run.ci.rewordings[nth];
   if (rewording) await github.wording?.change(rewording.pull, rewording);
   return [{ kind: "pullReworded", at: now(), nth }];
 }

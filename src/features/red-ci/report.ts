@@ -2,7 +2,12 @@
 // the title or description that a check demands.
 import type { Checks, CiExcuse, Formality, Wording } from "../../core/ci/ci-passed-or-failed.ts";
 import { shortSha } from "../../core/kernel.ts";
-import { isAmendment } from "../../core/pull-request/ready-for-review.ts";
+import {
+  finalCiOf,
+  finalNumberOf,
+  hasBecomeReady,
+  isAmendment,
+} from "../../core/pull-request/state.ts";
 import { readableCause } from "../../core/report/blocked.ts";
 import { fitLines, neutral, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
@@ -22,13 +27,13 @@ export function ciNotes(run: Run): readonly string[] {
     const lead = isAmendment(run, i) ? "is a new attempt" : "needed another attempt";
     return causes.map((one) => `- ${id} ${lead}: ${sentence(readableCause(one), 300)}`);
   });
-  const flaky = (run.reruns ?? [])
+  const flaky = run.ci.reruns
     .filter(({ state }) => state === "passed")
     .map(({ checks, head }) => {
       const names = neutral([...new Set(checks)].join(", "), 200);
       return `- Flaky: ${names} failed on ${shortSha(head)} and passed when it was run again.`;
     });
-  const reworded = (run.rewordings ?? [])
+  const reworded = run.ci.rewordings
     .filter(({ doneAt }) => doneAt !== undefined)
     .map((one) => `- Quorum corrected the ${rewordedParts(one)} of #${one.pull} for a check.`);
   const lines = [...new Set([...attempts, ...reworded, ...flaky])];
@@ -57,7 +62,8 @@ export function excuseAsk(
 ): string | null {
   const { config, rules, base } = run.started;
   const [name, place] = [neutral(base.branch, 120), `#${pull ?? ""}`];
-  const isManual = run.review && (config.pulls?.update === "never" || rules?.own.linearHistory);
+  const isManual =
+    hasBecomeReady(run) && (config.pulls?.update === "never" || rules?.own.linearHistory);
   if (fixedAt) return isManual ? `Update ${place} from ${name}.` : null;
   if (unmet) {
     const steps = unmet.map((one) => `${remedies[one]} ${place}.`);
@@ -75,8 +81,8 @@ export function excuseAsk(
 /** What a person can do about such a failure on the final pull request, with its cause. */
 export function finalExcuseAsks(run: Run): readonly { because: string; ask: string }[] {
   const excuse = excuseOf(run);
-  const ask = excuse && excuseAsk(run, excuse, run.final?.pull ?? null);
-  return ask ? [{ because: run.branchCi?.because ?? "", ask }] : [];
+  const ask = excuse && excuseAsk(run, excuse, finalNumberOf(run) ?? null);
+  return ask ? [{ because: finalCiOf(run)?.because ?? "", ask }] : [];
 }
 
 export const rewordedParts = ({ title, addition, dropsBoxes }: Wording): string =>
@@ -94,7 +100,7 @@ interface PullWords {
 export function wordingFor(run: Run, failed: Checks, there: PullWords): Wording | null {
   const { issue } = run.started;
   const index = run.units.findIndex(({ pull }) => pull === there.pull);
-  const unit = index < 0 || there.pull === run.final?.pull ? undefined : index;
+  const unit = index < 0 || there.pull === finalNumberOf(run) ? undefined : index;
   const outputOn = (part: Formality): string =>
     failed
       .filter((one) => formalityOf(one)?.of === part)

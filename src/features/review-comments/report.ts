@@ -1,6 +1,7 @@
 // The replies to reviewers, and what the status comment says about their remarks.
 import type { Wording } from "../../core/ci/ci-passed-or-failed.ts";
 import { shortSha } from "../../core/kernel.ts";
+import { finalNumberOf, isFinalMerged, isSingle } from "../../core/pull-request/state.ts";
 import { code, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
@@ -36,7 +37,7 @@ export function remarkReply(run: Run, remark: Remark, outcome: RoundOutcome): st
   const whose = remark.summary ? `Request by ${remark.by}` : remark.by;
   const quote = `> ${neutral(whose, 60)}: ${neutral(said, 160)}`;
   const wording = requestedWording(run, remark, outcome);
-  const isLate = outcome.kind === "declined" && run.final?.merged && !remark.answers;
+  const isLate = outcome.kind === "declined" && isFinalMerged(run) && !remark.answers;
   const effects = [
     wording?.title && "The title is changed.",
     wording?.addition && "The description has a new paragraph.",
@@ -130,7 +131,7 @@ export function unreadReviewText(run: Run | null, pull: number): string | null {
     return "Nothing was done: no run works on this pull request. Open an issue for a change.";
   }
   const phase = run.units.find((one) => one.pull === pull)?.phase.kind;
-  const isFinal = pull === run.final?.pull || run.single;
+  const isFinal = pull === finalNumberOf(run) || isSingle(run);
   if (!isFinal && (phase ?? "merged") === "merged") {
     return "Nothing was done: Quorum no longer changes this pull request. Ask on the final one.";
   }

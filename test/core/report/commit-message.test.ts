@@ -97,7 +97,7 @@ it("says what failed", () => {
   const looked = { ...story.looked(0, story.commit("b"), "red", ""), failed };
   const red = story.told([...story.inReview, looked]);
   const { evidence = [], ciEvidence = [] } = red.units[0] ?? {};
-  const repaired = { ...elected("All.", 10, { evidence, ciEvidence }), redChecks: red.redChecks };
+  const repaired = { ...elected("All.", 10, { evidence, ciEvidence }), ci: red.ci };
   expect(commitMessage(repaired, 0)).toBe(
     `Fix the failing checks\n\n\`test\` failed on the previous commit.\n\n${trailers}`,
   );

@@ -1,10 +1,11 @@
 // The table from requirement to result: tests, numbers, and what people saw.
 import { describe, expect, it } from "vitest";
+import * as facts from "../run/facts.ts";
+import { withFinal } from "../../../src/core/pull-request/state.ts";
 import { traceTable } from "../../../src/core/report/brief.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import * as facts from "../run/facts.ts";
 
 const requirements = [
   facts.requirement("R1"),
@@ -67,7 +68,7 @@ describe("the table from requirement to result", () => {
   it("leaves what no command measures to a person, and with a single unit to the review", () => {
     const unnamed = table(told([passed([])], { measures: {} }));
     expect(unnamed.match(/awaiting review/g)).toHaveLength(2);
-    const single = table({ ...told([passed([])], { measures: {} }), single: true });
+    const single = table(withFinal(told([passed([])], { measures: {} }), { isOfOnlyUnit: true }));
     expect(single.match(/check during review/g)).toHaveLength(2);
   });
 

@@ -64,7 +64,7 @@ describe("the brief of a run", () => {
     expect(run.briefing.notes.join()).toContain("split it");
     expect(keys(plus(run, briefed(one)))).toEqual(["sample/run/2/brief.0/0"]);
     expect(plus(run, briefed(two, { attempt: 2 }))).toMatchObject({
-      single: false,
+      final: { isOfOnlyUnit: false },
       plan: two,
       branch: { name: "quorum/7-aaaa" },
       requirements: [{ id: "R1" }],
@@ -86,7 +86,7 @@ describe("a run of one unit", () => {
     expect(ready.branch.name).toBe("main");
     expect(keys(ready)).toEqual([`postGate/0/${a}/success`]);
     for (const end of [posted, merged(0, a, b)]) {
-      expect(plus(ready, end)).toMatchObject({ phase: { kind: "done" }, final: { pull: 100 } });
+      expect(plus(ready, end)).toMatchObject({ phase: { kind: "done" }, final: { number: 100 } });
       expect(keys(plus(ready, end))).toEqual([]);
     }
   });
@@ -117,12 +117,15 @@ describe("a run of one unit", () => {
   });
 
   it("is none where the unit is a part", () => {
-    expect(opened(planOf(childPart("u1"))).single).toBe(false);
+    expect(opened(planOf(childPart("u1"))).final.isOfOnlyUnit).toBe(false);
   });
 
   it("gets a run branch before anything is pushed, where its new brief has several units", () => {
     const run = plus(opened(one, replan), failing(0), briefed(two, { unit: 0 }), elect(0, 2));
-    expect(run).toMatchObject({ single: false, branch: { name: "quorum/7-aaaa" } });
+    expect(run).toMatchObject({
+      final: { isOfOnlyUnit: false },
+      branch: { name: "quorum/7-aaaa" },
+    });
     expect(keys(run)).toEqual(["openLine"]);
     expect(keys(plus(run, lineOpened))).toEqual([`push/0/2/${line}`]);
   });

@@ -1,5 +1,6 @@
 // What a history of ticks means.
 import { expect, it } from "vitest";
+import { withFinal } from "../../../src/core/pull-request/state.ts";
 import { boxesIn, boxName, boxOf, showsBoxes } from "../../../src/features/decisions/run/boxes.ts";
 import type { ListedDecision } from "../../../src/features/decisions/run/listed.ts";
 import { readTicks, seriesIn } from "../../../src/features/decisions/run/ticks.ts";
@@ -52,6 +53,10 @@ it("shows an answer in progress as ticked, and reads no quoted box", () => {
 it("shows boxes only where ticks reach Quorum", () => {
   const run = single();
   const heard = { ...run, started: { ...run.started, hearsTicks: true } } as const;
-  const all = [showsBoxes(run), showsBoxes(heard, 0), showsBoxes({ ...heard, single: false }, 0)];
+  const all = [
+    showsBoxes(run),
+    showsBoxes(heard, 0),
+    showsBoxes(withFinal(heard, { isOfOnlyUnit: false }), 0),
+  ];
   expect(all).toEqual([false, true, false]);
 });

@@ -1,5 +1,6 @@
 // A later attempt on a pull request: what its agents are told, and what its commit says.
 import { expect, it } from "vitest";
+import { withFinal } from "../../../src/core/pull-request/state.ts";
 import { commitMessage } from "../../../src/core/report/commit-message.ts";
 import { fullEvidence } from "../../../src/core/report/full-evidence.ts";
 import { winnerOf } from "../../../src/core/run/unit/state.ts";
@@ -11,7 +12,8 @@ import { codeTask, sampled } from "../../engine/real.ts";
 it("does not call a pull request's own tests outdated when it is amended", async () => {
   const run = opened(planOf({ ...unit("u1"), outdated: ["keeps the hash"] }));
   const read = async (from: number) =>
-    (await sampled({ ...run, amendments: { from, attempts: 0 } }, codeTask, treeOf({}), "")).prompt;
+    (await sampled(withFinal(run, { amendments: { from, attempts: 0 } }), codeTask, treeOf({}), ""))
+      .prompt;
   expect((await read(1))?.user).toContain("Outdated test");
   expect((await read(0))?.user).not.toContain("Outdated test");
   expect((await read(0))?.user).toContain("The tests that this pull request added stay");

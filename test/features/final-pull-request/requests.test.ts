@@ -15,7 +15,7 @@ const events = eventsOf("followed");
 
 function runAfter(isLast: (event: Event) => boolean): Run {
   const run = events.slice(0, events.findIndex(isLast) + 1).reduce<Run | null>(evolve, null);
-  assert(run?.review);
+  assert(run?.final.ready);
   return run;
 }
 
@@ -29,7 +29,7 @@ it("a poll starts a re-run, unless it is from an older journal", () => {
   const rerun = { checks: ["test"], attempts: [{ id: 7, attempt: 1 }] };
   const ci = { ci: "pending", because: "test failed", failed: [], rerun } as const;
   const old = evolve(ready, { ...poll, found: { ...poll.found, ci } });
-  expect(old.reruns).toBeUndefined();
+  expect(old.ci.reruns).toEqual([]);
   const resumed = evolve(old, { ...poll, found: { ...poll.found, ci, startsReruns: true } });
   expect(remedyActions(resumed)).toMatchObject([[{ kind: "rerunJobs", id: 7 }, 0]]);
 });

@@ -1,7 +1,8 @@
 // A run in review, under any order of commands, polls and results.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import type { FinalPullEvent } from "../../../src/core/pull-request/state.ts";
+import type { FinalPullEvent } from "../../../src/core/pull-request/events.ts";
+import { withReadyFinal } from "../../../src/core/pull-request/state.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
@@ -165,7 +166,7 @@ it.each<[string, object, number]>([
 it("holds the gate when the resolution of a conflict leaves a file as the base has it", () => {
   const [base, common] = [commit("5"), commit("1")];
   const update = { base, common, isVerified: false };
-  const updating = { ...ready, ...(ready.review && { review: { ...ready.review, update } }) };
+  const updating = withReadyFinal(ready, { update });
   const gateAfter = (...paths: string[]) => {
     const conflicts = paths.map((path) => ({ path, by: "code" }) as const);
     const result = { at: 2, head: first, base, verdict: "failed", because: "", conflicts } as const;

@@ -31,7 +31,7 @@ describe("a requirement with a number", () => {
     expect(jobs.map((job) => job.command)).toEqual(["bench"]);
     const paths = [...(jobs[0]?.tree.keys() ?? [])];
     expect(paths.toSorted()).toEqual(["test/u1.txt", "test/u2.txt", "u1/s1.txt", "u2/s1.txt"]);
-    expect(one.run().branchMeasured?.found).toEqual(found[0]?.slice(1));
+    expect(one.run().branch.measured?.found).toEqual(found[0]?.slice(1));
     expect(one.run().phase.kind).toBe("done");
     expect(one.violations()).toEqual([]);
   });
@@ -69,7 +69,7 @@ describe("a number that a later unit changes", () => {
   it("is measured again on the finished run branch", async () => {
     const one = stage(play("p99_ms: 24\n"));
     await one.play();
-    expect(one.run().branchMeasured?.found).toEqual([
+    expect(one.run().branch.measured?.found).toEqual([
       { requirement: "R1", value: 24, because: "" },
     ]);
     expect(one.run().phase.kind).toBe("done");
@@ -79,11 +79,15 @@ describe("a number that a later unit changes", () => {
   it("holds the final pull request back if it misses its threshold, until approved", async () => {
     const one = stage(play("p99_ms: 312\n"));
     await one.play(60 * minute);
-    expect(one.run()).toMatchObject({ phase: { kind: "blocked" }, merged: 2, final: null });
+    expect(one.run()).toMatchObject({
+      phase: { kind: "blocked" },
+      merged: 2,
+      final: { stage: "draft" },
+    });
     expect(one.github.comments[0]?.body).toContain("measured 312 (12 when u1 was merged)");
     await told(one, "approved");
     expect(one.run().phase.kind).toBe("done");
-    expect(one.run().branchMeasured?.passedBy).toBe("maintainer");
+    expect(one.run().branch.measured?.passedBy).toBe("maintainer");
   });
 
   it("is measured where a person pushed to the run branch meanwhile", async () => {
@@ -137,7 +141,7 @@ describe("a number that a later unit changes", () => {
         expect(one.deaths()).toBe(1);
         expect(one.violations()).toEqual([]);
         expect(one.summary()).toEqual(whole.summary());
-        expect(one.run().branchMeasured).toEqual(whole.run().branchMeasured);
+        expect(one.run().branch.measured).toEqual(whole.run().branch.measured);
       }
     },
   );

@@ -5,12 +5,14 @@ import { winnerFrom } from "../../../src/core/election/winner.ts";
 import { assert } from "../../../src/core/kernel.ts";
 import { readClaims } from "../../../src/core/prompts/examine.ts";
 import { readLimitations } from "../../../src/core/prompts/limitations.ts";
+import { withFinal } from "../../../src/core/pull-request/state.ts";
 import { finalPull, unitPull } from "../../../src/core/report/pull-request.ts";
 import { endingText } from "../../../src/core/report/terminal/ending.ts";
-import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
-import { repeatsEarlier } from "../../../src/core/text/sentences.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
+import { electedPhase, winnerOf } from "../../../src/core/run/unit/state.ts";
+import { repeatsEarlier } from "../../../src/core/text/sentences.ts";
+import { finished, told } from "../../core/report/story.ts";
 import {
   ask,
   coding,
@@ -21,7 +23,6 @@ import {
   votingOn,
   workplace,
 } from "../../engine/agents/workplace.ts";
-import { finished, told } from "../../core/report/story.ts";
 import { eventsOf } from "../../golden/golden.ts";
 
 const winnerOfPatch = (patch: Solution) =>
@@ -87,7 +88,10 @@ it("lets a later commit lift an earlier limitation, and correct the summary", as
     ...first,
     phase: electedPhase({ ...won, limitations: ["No days.", "No weeks."] }),
   };
-  const run = { ...place.run, units: [own, limited], amendments: { from: 0, attempts: 0 } };
+  const run = withFinal(
+    { ...place.run, units: [own, limited] },
+    { amendments: { from: 0, attempts: 0 } },
+  );
   const reply = `ANSWER\nlifted: No days.\noverview: It reads days.\n${swap(right)}`;
   const { answer, prompts } = await ask({ ...place, run }, coding, reply);
   expect(prompts[0]?.user).toContain("limitation: No days.");
@@ -95,7 +99,7 @@ it("lets a later commit lift an earlier limitation, and correct the summary", as
   const phase = electedPhase(winnerOfPatch(answer));
   const { body } = finalPull({
     ...done,
-    amendments: { from: 1, attempts: 0 },
+    final: { ...done.final, amendments: { from: 1, attempts: 0 } },
     units: [limited, { ...first, phase }],
   });
   expect(body).toMatch(/^It reads days\.[^]*### Limits\n\n- No weeks\.\n\n/u);
@@ -116,7 +120,7 @@ it.each([
   ["the whole commit", votingOn(later)],
 ])("asks an agent of a later commit for a summary of %s", async (asked, task) => {
   const place = workplace();
-  const run = { ...place.run, amendments: { from: 0, attempts: 0 } };
+  const run = withFinal(place.run, { amendments: { from: 0, attempts: 0 } });
   const { prompts } = await ask({ ...place, run }, task, "ANSWER as it is");
   expect(JSON.stringify(prompts[0])).toContain(asked);
 });

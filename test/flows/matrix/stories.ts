@@ -162,7 +162,7 @@ const mended: Story = {
     );
     const issue = await labelled(s, people);
     await people.until("it is ready", () => s.run(issue).merged === 1);
-    const pull = s.run(issue).final?.pull ?? 0;
+    const pull = s.run(issue).final.number ?? 0;
     await admin.reviewLines(name, "ann", pull, { comments: [{ path: "u1/s1.txt", body: "More" }] });
     const replies = async () => (await admin.threads(name, pull))[0]?.comments.slice(1) ?? [];
     const namesCommit = /\b[\da-f]{12}\b.*`u2\/s1\.txt`/;
@@ -268,7 +268,7 @@ const linked: Story = {
   async play(s, people) {
     const issue = await labelled(s, people);
     await people.until("it is ready", () => s.run(issue).phase.kind === "review");
-    await s.forge.admin.mergePull(name, "ann", s.run(issue).final?.pull ?? 0);
+    await s.forge.admin.mergePull(name, "ann", s.run(issue).final.number ?? 0);
     await people.until("its branches are deleted", () => s.engine.live().length === 0);
   },
   pulls: ["run → main merged", ...["run", "run", "u1", "u1"].map((id) => `${id} → run merged`)],

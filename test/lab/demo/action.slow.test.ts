@@ -54,7 +54,7 @@ async function withApp() {
   onTestFinished(close);
   const isGreen = async () => (await stateOf(forge)).threads.at(-1)?.gates.at(-1) === "success";
   await until("the App's final gate", isGreen);
-  await forge.admin.mergePull(repository, maintainer, run.final?.pull ?? 0);
+  await forge.admin.mergePull(repository, maintainer, run.final.number ?? 0);
   return forge;
 }
 

@@ -1,5 +1,6 @@
 // One run: what it needs, its units with their elections, its brief, and the issue it works from.
 import type { Requirement, Unit } from "../../../core/brief/brief.ts";
+import { finalNumberOf } from "../../../core/pull-request/state.ts";
 import { capitalize, dollars, duration, many } from "../../../core/report/numbers.ts";
 import { stageText } from "../../../core/report/unit-table.ts";
 import { unitWait } from "../../../core/report/waits.ts";
@@ -80,7 +81,7 @@ function heading({ context, summary, run }: RunSubject): Html {
   const runs = `${context.base}?repository=${repositoryOf(summary.id)}`;
   const about = facts(
     issueLink(context, summary),
-    pullLink(context, summary, run.final?.pull),
+    pullLink(context, summary, finalNumberOf(run)),
     parent && onGithub(context, summary, ["issues", parent.issue], `Part of #${parent.issue}`),
     markup`Started by ${line(by.login, 40)} ${timeAgo(at, context.now)}`,
   );

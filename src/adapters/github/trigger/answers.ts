@@ -1,5 +1,6 @@
 // Brings an answer to the run that can carry it out. After a merge, that is a follow-up.
 import { no, ok, type Result } from "../../../core/kernel.ts";
+import { finalNumberOf, isSingle } from "../../../core/pull-request/state.ts";
 import { earlierOutcomeOf } from "../../../core/run/commands.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import { issueOf, type RunId } from "../../../core/run/names.ts";
@@ -83,7 +84,7 @@ export async function readCurrentRuns(
       runs.runsOf(repository.id, issue).flatMap((one) => runs.read(one.id) ?? []),
     );
   const open = (await read()).find((run) => !isOver(run) && listedDecisions(run).length > 0);
-  const pull = open?.final?.pull ?? (open?.single ? open.units[0]?.pull : null);
+  const pull = open && (finalNumberOf(open) ?? (isSingle(open) ? open.units[0]?.pull : null));
   if (!open || !pull || (await readPull(context.api(repository), pull)).merged_at === null)
     return await read();
   context.replying?.();

@@ -19,6 +19,7 @@ import { shortSha, unreachable, type Sha } from "../../kernel.ts";
 import { needsPerson } from "../../pull-request/gate.ts";
 import { awaitedChildDoubts, verdictOf } from "../../pull-request/record.ts";
 import { flagMeanings } from "../../pull-request/report.ts";
+import { finalNumberOf, isFinalMerged } from "../../pull-request/state.ts";
 import { currentDeliveryOf } from "../../run/delivery.ts";
 import { draftBranch, runBranch, type RunId } from "../../run/names.ts";
 import { allQuestions, questionOf } from "../../run/question.ts";
@@ -340,13 +341,14 @@ export const finalReviewName = "all";
 
 /** One review covers all gathered doubts. If they are about one unit, it goes by that name. */
 function finalReviewOf(run: Run): readonly AwaitedReview[] {
-  const { started, final, branch } = run;
+  const { started, branch } = run;
+  const pull = finalNumberOf(run);
   const doubts = started.gathersDoubts ? gatheredDoubts(run) : [];
-  if (!doubts[0] || !final || final.merged || branch.head === null) return [];
+  if (!doubts[0] || !pull || isFinalMerged(run) || branch.head === null) return [];
   const name = doubts.length === 1 ? doubts[0].unit : finalReviewName;
   const range = `${shortSha(started.base.head)}..${shortSha(branch.head)}`;
   const text = `Before you merge it, the change needs your review:\n${doubtsText(doubts)}`;
-  return [{ name, pull: final.pull, head: branch.head, range, text, subject: branch.head }];
+  return [{ name, pull, head: branch.head, range, text, subject: branch.head }];
 }
 
 /** The approving reviews that a local run, its units and those of its child runs need. */

@@ -15,6 +15,7 @@ import { leftOutFlag } from "../../election/solutions.ts";
 import { shortSha, unreachable } from "../../kernel.ts";
 import { callWaits } from "../../prompts/call-waits.ts";
 import { isFinalPullEvent } from "../../pull-request/final-transitions.ts";
+import { isSingle } from "../../pull-request/state.ts";
 import { actions, type Action, type ActionKind } from "../../run/action.ts";
 import { isCommand } from "../../run/commands.ts";
 import { isEarlySolutionAction } from "../../run/early-solutions.ts";
@@ -449,7 +450,7 @@ function briefOutcome(run: Run): string {
   if (kind !== "approval" && kind !== "units") return "";
   if (run.started.backlog) return `${many(run.plan.units.length, "issue")}, one after another`;
   const units = run.plan.units.map(({ id, needs, title }) => {
-    if (run.single) return title;
+    if (isSingle(run)) return title;
     return needs.length > 0 ? `${id} ← ${needs.join("+")}` : id;
   });
   return `brief elected, ${many(units.length, "unit")}: ${units.join(", ")}`;

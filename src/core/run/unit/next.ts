@@ -13,8 +13,8 @@ import {
   mayOpenPull,
   nextToMerge,
 } from "../../pull-request/merge-order-and-drafts.ts";
-import { isAmendment } from "../../pull-request/ready-for-review.ts";
 import { conclusionOf, isUnitUnmeasured, verdictOf } from "../../pull-request/record.ts";
+import { amendedMergeOf, isAmendment, isFinalClosed, isSingle } from "../../pull-request/state.ts";
 import type { TimedAction } from "../action.ts";
 import { awaitsEarlySolution } from "../early-solutions.ts";
 import type { ElectionRef, ElectionResult } from "../event.ts";
@@ -34,7 +34,7 @@ export function unitActions(run: Run, i: number): TimedAction[] {
   }
   const result = resultOfUnit(run, i);
   if (result) return [[{ kind: "decide", ...result }, 0]];
-  const isLast = run.single || state?.saysFixes;
+  const isLast = isSingle(run) || state?.saysFixes;
   if (state && isLast && run.phase.kind === "stopped") return pollWhenWoken(i, state);
   // Child runs keep working while their parent is blocked.
   const isFollowed = state?.phase.kind === "child" && state.child?.run;
@@ -122,8 +122,8 @@ function amendmentActions(
   if (usesSandbox(run) && phase.verifiedOnto !== head) {
     return [[{ kind: "verify", unit, attempt: state.attempt, onto: head }, reverifyAt(state)]];
   }
-  if (run.watch?.isClosed) return [];
-  return [[{ kind: "pushFinal", head, merge: run.amendments?.merges ?? null, unit }, 0]];
+  if (isFinalClosed(run)) return [];
+  return [[{ kind: "pushFinal", head, merge: amendedMergeOf(run) ?? null, unit }, 0]];
 }
 
 function electedActions(
@@ -165,7 +165,7 @@ function electedActions(
   if (conclusion !== null && state.gatePosted !== `${push.head}:${conclusion}`) {
     list.push([{ kind: "postGate", unit: i, head: push.head, conclusion }, 0]);
   }
-  if (verdict.kind === "open" && run.single) return list;
+  if (verdict.kind === "open" && isSingle(run)) return list;
   if (verdict.kind === "open" && !deferred && nextToMerge(run) === i) {
     // The gate's check comes first, because a rule may require it.
     return list.length > 0 ? list : [[{ kind: "merge", unit: i, pass: verdict.pass }, 0]];

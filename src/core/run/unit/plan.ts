@@ -6,6 +6,7 @@ import { dependentsOf, servingOf } from "../../brief/unit-graph.ts";
 import { emptyCount, type Count } from "../../election/outcome.ts";
 import type { Sha } from "../../kernel.ts";
 import { markFinalReady } from "../../pull-request/ready-for-review.ts";
+import { hasBecomeReady, isSingle } from "../../pull-request/state.ts";
 import { keepBestResult } from "../best-result.ts";
 import { hasMergedWork, type Run } from "../state.ts";
 import { beginUnitWork, unitAtStart } from "./attempts.ts";
@@ -114,7 +115,7 @@ export function finishUnitsPhase(run: Run): Run {
       markStatusStale(withUnitPlan({ ...run, phase: { kind: "units" } }, plan, run.units)),
     );
   }
-  if (run.single || run.review) return markStatusStale(markFinalReady(run));
+  if (isSingle(run) || hasBecomeReady(run)) return markStatusStale(markFinalReady(run));
   const done = run.started.config.merge.into === "base";
   return markStatusStale({ ...run, phase: { kind: done ? "done" : "closing" } });
 }

@@ -2,7 +2,7 @@
 // corrector: a failed verification, red CI, a conflict, a review and an overruled decision.
 import { openRounds } from "../../../features/review-comments/run/remarks.ts";
 import { isWithCorrector, type Revision } from "../../election/revision.ts";
-import { isAmendment } from "../../pull-request/ready-for-review.ts";
+import { isAmendment } from "../../pull-request/state.ts";
 import { correctedPullOf } from "../corrected-pull.ts";
 import type { Run } from "../state.ts";
 import { electionPhaseOf, winnerOf } from "./state.ts";

@@ -3,6 +3,7 @@
 import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
 import type { Requirement } from "../../brief/brief.ts";
 import { assert } from "../../kernel.ts";
+import { isSingle } from "../../pull-request/state.ts";
 import type { CiRoute, Started } from "../started.ts";
 import type { Run } from "../state.ts";
 import type { TransitionContext } from "./state.ts";
@@ -21,10 +22,10 @@ export function testWriters({ vote, roles, shortPrompts }: Started["config"]) {
 }
 
 /** Whether units go into a run branch, so that a later gate can ask about their doubts. */
-export const gathersDoubts = ({ started, single }: Run): boolean =>
-  started.gathersDoubts === true &&
-  started.config.merge.into === "line" &&
-  (!single || started.parent !== undefined);
+export const gathersDoubts = (run: Run): boolean =>
+  run.started.gathersDoubts === true &&
+  run.started.config.merge.into === "line" &&
+  (!isSingle(run) || run.started.parent !== undefined);
 
 /** What the transitions of one unit need to know. */
 export function unitContext(run: Run, i: number): TransitionContext {
@@ -40,7 +41,7 @@ export function unitContext(run: Run, i: number): TransitionContext {
     rebriefs:
       !planUnit.starter && !run.started.followsUp && vote.replan && (!duty || duty.kind === "fix"),
     keepsResults: run.started.keepsResults === true,
-    single: run.single && !gathersDoubts(run),
+    single: isSingle(run) && !gathersDoubts(run),
   };
 }
 

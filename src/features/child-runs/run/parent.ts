@@ -3,6 +3,7 @@
 import { isChild } from "../../../core/brief/brief.ts";
 import { issueText } from "../../../core/brief/issue.ts";
 import { assert, digest, unreachable, type Instant } from "../../../core/kernel.ts";
+import { isSingle } from "../../../core/pull-request/state.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
 import { liftBudgetBlock } from "../../../core/run/commands.ts";
 import type { Event } from "../../../core/run/event.ts";
@@ -10,9 +11,9 @@ import { runBranch, runId, unitBranch, type RunId } from "../../../core/run/name
 import { addInterrupted, type SpendSum } from "../../../core/run/spend.ts";
 import type { IssueSnapshot, Started } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { ciRouteOf, requirementsOf, usesSandbox } from "../../../core/run/unit/terms.ts";
 import { markStatusStale, withUnit, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
+import { ciRouteOf, requirementsOf, usesSandbox } from "../../../core/run/unit/terms.ts";
 import { withoutIssueTasks } from "../../backlog/model.ts";
 import { hasWorkingTests, overtakenParts } from "../../backlog/run/parts.ts";
 import { adoptResult } from "../../backlog/run/result.ts";
@@ -182,7 +183,7 @@ export const childIssues = (run: Run): readonly number[] =>
 export function branchOf(run: Run, i: number): string {
   const planned = run.plan.units[i];
   assert(planned !== undefined, `unit ${i} is not in the plan`);
-  if (run.single) return runBranch(run.started.run);
+  if (isSingle(run)) return runBranch(run.started.run);
   const work = run.units[i]?.child?.run ?? null;
   return work === null ? unitBranch(run.started.run, planned) : runBranch(work);
 }

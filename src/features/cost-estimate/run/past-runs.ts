@@ -1,5 +1,6 @@
 // Statistics of finished runs: how often each model was right, and what a unit costs.
 import { weightsOf, type LabelledVotes } from "../../../core/election/odds.ts";
+import { hasBecomeReady } from "../../../core/pull-request/state.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { evolve } from "../../../core/run/evolve.ts";
 import { actualSpend, type UnitCost } from "../../../core/run/spend.ts";
@@ -46,10 +47,10 @@ export function pastOf(chunks: Iterable<readonly Event[]>): PastRuns {
  * So does a run that only corrects the findings of a check, or follows up a merge.
  */
 export function unitCostOf(run: Run): UnitCost | null {
-  const { phase, review, forecast, spend, noChange } = run;
+  const { phase, forecast, spend, noChange } = run;
   if (run.formerModels || run.started.corrects || run.started.followsUp) return null;
-  if ((phase.kind !== "done" && !review) || noChange || forecast === null || forecast.units === 0)
-    return null;
+  const isFinished = phase.kind === "done" || hasBecomeReady(run);
+  if (!isFinished || noChange || forecast === null || forecast.units === 0) return null;
   const actual = actualSpend(spend);
   const size = forecast.size ?? forecast.units;
   const microUsd = Math.round((actual.spent - forecast.before.microUsd) / size);
@@ -91,7 +92,7 @@ const setOf = (names: readonly string[]): string => JSON.stringify([...new Set(n
  * weeks.
  */
 export function costOfReadyRun(run: Run): CostRecord | null {
-  if (!run.review || run.started.imported) return null;
+  if (!hasBecomeReady(run) || run.started.imported) return null;
   return { models: run.started.models.map(({ name }) => ({ name })), unitCost: unitCostOf(run) };
 }
 

@@ -1,14 +1,16 @@
 // The boxes in a pull request's description with which a person overrules a decision.
 import type { Decision } from "../../../core/election/examination.ts";
 import { digest } from "../../../core/kernel.ts";
+import { isSingle } from "../../../core/pull-request/state.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { optionLetter } from "../model.ts";
 import type { ListedDecision } from "./listed.ts";
 
 /** Whether a tick on the pull request of this unit, or on the final one, would be carried out. */
-export function showsBoxes({ started, single, rewordings }: Run, unit?: number): boolean {
-  if (rewordings?.some(({ dropsBoxes }) => dropsBoxes)) return false;
-  const isGathered = unit !== undefined && !single && started.config.merge.into !== "base";
+export function showsBoxes(run: Run, unit?: number): boolean {
+  const { started, ci } = run;
+  if (ci.rewordings.some(({ dropsBoxes }) => dropsBoxes)) return false;
+  const isGathered = unit !== undefined && !isSingle(run) && started.config.merge.into !== "base";
   return started.hearsTicks === true && !started.parent && !isGathered;
 }
 

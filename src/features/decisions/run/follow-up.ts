@@ -2,6 +2,7 @@
 // what is to be done, so it has only a corrector and a vote, and neither a brief nor solvers.
 import type { BriefOutcome } from "../../../core/election/outcome.ts";
 import { no, ok, type Result } from "../../../core/kernel.ts";
+import { finalNumberOf, isFinalMerged } from "../../../core/pull-request/state.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import type { RunId } from "../../../core/run/names.ts";
 import type { FollowUp } from "../../../core/run/started.ts";
@@ -16,9 +17,9 @@ import { readChoice, readOverruling, remarkOf } from "./overrule.ts";
 
 /** The pull requests of a run that list decisions, and are merged into its base branch. */
 export function mergedPulls(run: Run): readonly number[] {
-  const { started, final, units } = run;
+  const { started, units } = run;
   const ofUnits = units.flatMap(({ phase, pull }) => (phase.kind === "merged" && pull) || []);
-  const ofRun = final?.merged ? [final.pull] : [];
+  const ofRun = isFinalMerged(run) ? [finalNumberOf(run) ?? []].flat() : [];
   const all = started.config.merge.into === "base" ? ofUnits : ofRun;
   return started.parent ? [] : all.filter((pull) => decisionsOnPull(run, pull).length > 0);
 }

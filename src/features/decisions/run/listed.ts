@@ -1,5 +1,6 @@
 // The decisions that a pull request lists. People answer by number, so a decision keeps its place.
 import { decisionsMax, type Decision } from "../../../core/election/examination.ts";
+import { isSingle } from "../../../core/pull-request/state.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { activeRevisionOf, isFollowUp } from "../../../core/run/unit/revision.ts";
 import { winnerOf, type UnitState } from "../../../core/run/unit/state.ts";
@@ -114,7 +115,7 @@ export function listedDecisions(
 
 /** The same by the number of a pull request. */
 export function decisionsOnPull(run: Run, pull: number | undefined, withPending = false) {
-  const unit = run.single ? -1 : run.units.findIndex((one) => one.pull === pull);
+  const unit = isSingle(run) ? -1 : run.units.findIndex((one) => one.pull === pull);
   return listedDecisions(run, unit < 0 ? undefined : unit, withPending);
 }
 

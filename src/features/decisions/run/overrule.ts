@@ -1,5 +1,6 @@
 // `/quorum choose` on decisions: the answers become a round of remarks for one agent.
 import { no, ok, type Result } from "../../../core/kernel.ts";
+import { finalNumberOf, isSingle, withFinal } from "../../../core/pull-request/state.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { allQuestions } from "../../../core/run/question.ts";
 import { isGated, isOver, type Run } from "../../../core/run/state.ts";
@@ -33,7 +34,7 @@ const blockedAnswersIn = ({ active, plan, units }: Run): number | undefined =>
 /** The open pull requests that have decisions, or only the one on which the command stands. */
 function pullsFor(run: Run, event: Choice) {
   const isLocal = reopensRun(run, event) || blockedAnswersIn(run) !== undefined;
-  const open = isLocal ? [run.final?.pull ?? 0] : fixablePulls(run);
+  const open = isLocal ? [finalNumberOf(run) ?? 0] : fixablePulls(run);
   // Until a follow-up has a pull request, answers wait under the number of the merged one.
   const merged = isOver(run) || run.phase.kind === "stopped" ? undefined : run.started.followsUp;
   const pulls = merged && open.length === 0 ? [merged.pull] : open;
@@ -100,7 +101,7 @@ export function applyOverruling(run: Run, event: Choice): Run {
   }
   if (!reopensRun(run, event)) return queueAnswers(run, pull, remark, event);
   const working: Run = { ...run, phase: { kind: "units" } };
-  if (run.single) return queueRounds(reopenOnlyUnit(working), pull, [remark]);
+  if (isSingle(run)) return queueRounds(reopenOnlyUnit(working), pull, [remark]);
   // No gate follows a local run's branch, so the change is a unit with a gate of its own.
   const unit = { ...amendmentUnitOf(run, requestForAnswers(run)), carriesAnswers: true } as const;
   const state = { ...unitAtStart(unit, run.started.config.limits.attemptsMax), rebriefed: true };
@@ -148,5 +149,8 @@ function reopenOnlyUnit(run: Run): Run {
   const push = { head, onto, at: run.at };
   const phase = { ...electedPhase(won), verifiedOnto: onto, proof, measured, push };
   const units = [{ ...state, phase, pushedWon: won, gatePosted: null }];
-  return { ...run, units, active: [0], merged: 0, final: null };
+  return withFinal(
+    { ...run, units, active: [0], merged: 0 },
+    { number: undefined, stage: "draft" },
+  );
 }

@@ -2,10 +2,17 @@
 import { codePathsOf, emptyLists, highestIdNumber, type Unit } from "../../../core/brief/brief.ts";
 import type { Check } from "../../../core/ci/ci-passed-or-failed.ts";
 import { shortSha, type Sha } from "../../../core/kernel.ts";
-import { isAmendment } from "../../../core/pull-request/ready-for-review.ts";
-import type { BaseMerge, FinalProblem } from "../../../core/pull-request/state.ts";
+import {
+  finalNumberOf,
+  isAmendment,
+  plannedUnitCount,
+  withFinal,
+  withReadyFinal,
+  type BaseMerge,
+  type FinalProblem,
+} from "../../../core/pull-request/state.ts";
 import { blockRun } from "../../../core/run/approve-stop-retry.ts";
-import type { Run } from "../../../core/run/state.ts";
+import { withCiHistory, type Run } from "../../../core/run/state.ts";
 import { unitAtStart } from "../../../core/run/unit/attempts.ts";
 import {
   markStatusStale,
@@ -40,7 +47,7 @@ export interface AmendmentRequest {
 }
 
 export const mayAmend = ({ started, phase, final }: Run): boolean =>
-  started.follows === true && final !== null && ["review", "closing"].includes(phase.kind);
+  started.follows === true && !!final.number && ["review", "closing"].includes(phase.kind);
 
 /**
  * Starts an election on the pull request as it stands. Blocks the run when `limits.attemptsMax`
@@ -50,7 +57,7 @@ export function startAmendment(before: Run, feedback: AmendmentRequest): Run {
   if (!mayAmend(before)) return before;
   const { problem, merges, evidence, ciLog, conflicts } = feedback;
   const run = problem ? withProblem(before, problem) : before;
-  const attempts = feedback.byPerson ? 0 : (run.amendments?.attempts ?? 0);
+  const attempts = feedback.byPerson ? 0 : (run.final.amendments?.attempts ?? 0);
   const left = run.started.config.limits.attemptsMax - attempts;
   if (left <= 0) {
     const what = problem?.because ?? feedback.title;
@@ -65,13 +72,11 @@ export function startAmendment(before: Run, feedback: AmendmentRequest): Run {
     ...(ciLog && { ciLog }),
     ...(conflicts && { conflicts }),
   };
-  const from = run.amendments?.from ?? run.units.length;
-  const amending: Run = {
-    ...run,
-    ...(run.review && { review: { ...run.review, update: null } }),
-    phase: { kind: "units" },
-    amendments: { from, attempts, ...(merges && { merges }) },
-  };
+  const from = plannedUnitCount(run);
+  const amending = withFinal<Run>(
+    { ...withReadyFinal(run, { update: null }), phase: { kind: "units" } },
+    { amendments: { from, attempts, ...(merges && { merges }) } },
+  );
   const plan = { ...run.plan, units: [...run.plan.units, unit] };
   // An amendment for a failure or a review gets no new brief, which could only restate them.
   const states = [
@@ -125,9 +130,9 @@ export function amendmentUnitOf(
 /** CI failed on the head of the final pull request. What a person pushed is theirs to fix. */
 export function handleRedFinalCi(run: Run, because: string, failed: readonly Check[]): Run {
   const { head, foreign } = run.branch;
-  const place = `#${run.final?.pull ?? ""} at ${shortSha(head ?? "")}`;
+  const place = `#${finalNumberOf(run) ?? ""} at ${shortSha(head ?? "")}`;
   const problem = { kind: "ci", because: `CI is red on ${place}: ${because}` } as const;
-  const red = { ...run, redChecks: failed };
+  const red = withCiHistory(run, { failed });
   if (foreign[0] === head) return haltForProblem(red, problem);
   return startAmendment(red, {
     title: "Fix the failing checks",
@@ -143,7 +148,7 @@ const tailOf = ({ name, conclusion, summary }: Check): string =>
 
 function withProblem(run: Run, problem: Omit<FinalProblem, "head">): Run {
   const { head } = run.branch;
-  return head === null ? run : { ...run, problem: { ...problem, head } };
+  return head === null ? run : withFinal(run, { problem: { ...problem, head } });
 }
 
 /** Blocks the run with a problem that agents cannot fix. */
@@ -159,12 +164,14 @@ function blockForProblem(before: Run, cause: string): Run {
 
 /** Also lifts the block and withdraws the amendment that the problem caused. */
 export function clearProblem(run: Run, because: string): Run {
-  const { problem, ...rest } = run;
-  if (!problem) return run;
+  if (!run.final.problem) return run;
   const { phase } = run;
   const isHeld = phase.kind === "blocked" && phase.isForProblem;
   return withdrawAmendments(
-    markStatusStale({ ...rest, phase: isHeld ? phase.resume : phase }),
+    markStatusStale({
+      ...withFinal(run, { problem: undefined }),
+      phase: isHeld ? phase.resume : phase,
+    }),
     because,
   );
 }
@@ -184,10 +191,10 @@ export function withdrawAmendments(run: Run, because: string): Run {
 
 /** Counts the attempts of an amendment that has ended, and releases its unit. */
 export function settleAmendment(run: Run, i: number, head: Sha): Run {
-  const { from = i, attempts = 0 } = run.amendments ?? {};
+  const { from = i, attempts = 0 } = run.final.amendments ?? {};
   const { attempt = 1, attemptsMax = 0 } = run.units[i] ?? {};
   // A retry raises the unit's own limit.
   const used = Math.max(1, run.started.config.limits.attemptsMax - (attemptsMax - attempt));
   const amendments = { from, attempts: Math.min(attempts + attempt, used) };
-  return releaseDependents({ ...run, amendments }, i, head);
+  return releaseDependents(withFinal(run, { amendments }), i, head);
 }

@@ -1,7 +1,7 @@
 // What the gate says of the final pull request's head after it became ready, and which approvals it
 // lacks.
-import { isAmendment } from "../../../core/pull-request/ready-for-review.ts";
 import { childDoubts, doubtsOfUnit } from "../../../core/pull-request/record.ts";
+import { finalCiOf, finalNumberOf, isAmendment } from "../../../core/pull-request/state.ts";
 import type { Doubts } from "../../../core/red-flags/doubts.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { gathersDoubts } from "../../../core/run/unit/terms.ts";
@@ -25,13 +25,13 @@ type Standing =
 export function finalStandingOf(run: Run): Standing {
   const standing = standingByChecks(run);
   const allowsMerge = standing === "passed" || standing === "unjudged";
-  if (allowsMerge && run.review?.changesRequestedBy?.length) return "opposed";
+  if (allowsMerge && run.final.ready?.changesRequestedBy?.length) return "opposed";
   return allowsMerge && approvalsMissing(run) > 0 ? "unreviewed" : standing;
 }
 
 /** How many more people must approve the final pull request's head. */
 export function approvalsMissing(run: Run): number {
-  return Math.max(0, approvalsRequired(run) - (run.review?.approvedBy.length ?? 0));
+  return Math.max(0, approvalsRequired(run) - (run.final.ready?.approvedBy.length ?? 0));
 }
 
 const approvalsRequired = (run: Run): number =>
@@ -51,10 +51,11 @@ export const gatheredDoubts = (run: Run): readonly Doubts[] =>
   });
 
 function standingByChecks(run: Run): Standing {
-  const { review, branch, branchCi, problem, phase } = run;
+  const { branch, phase } = run;
+  const { ready, problem } = run.final;
   if (problem?.head === branch.head) return "failed";
-  const isVerified = review?.verified.head === branch.head;
-  const ci = branchCi?.head === branch.head ? branchCi : null;
+  const isVerified = ready?.verified.head === branch.head;
+  const ci = finalCiOf(run);
   if (ci?.ci === "red") return "failed";
   if (hasPendingDemand(run)) return phase.kind === "stopped" ? "unjudged" : "waiting";
   if (isVerified && ci?.ci === "green") return "passed";
@@ -65,21 +66,23 @@ function standingByChecks(run: Run): Standing {
 
 /** Whether the gate with which the pull request became ready still holds. */
 export function isFirstGate(run: Run): boolean {
-  const { review, branch } = run;
-  if (review?.gate !== null || review.first !== branch.head || lacksProverReport(run)) return false;
-  if (lateDemandsOf(run).length > 0 || hasReceipts(run, run.final?.pull)) return false;
-  if (review.changesRequestedBy) return false;
+  const [{ branch }, { ready }] = [run, run.final];
+  if (ready?.gate !== null || ready.first !== branch.head || lacksProverReport(run)) return false;
+  if (lateDemandsOf(run).length > 0 || hasReceipts(run, finalNumberOf(run))) return false;
+  if (ready.changesRequestedBy) return false;
   // Approvals come and go, so from the first poll on, the gate follows them.
-  if (approvalsRequired(run) > 0 && review.base) return false;
+  if (approvalsRequired(run) > 0 && ready.base) return false;
   return finalStandingOf(run) !== "failed";
 }
 
 /** The gate that is to be posted, as `head:standing`; null where the posted one holds. */
 export function gateDue(run: Run): string | null {
-  const { review, branch, branchCi } = run;
-  if (!review || isFirstGate(run)) return null;
+  const [{ branch }, { ready, ci }] = [run, run.final];
+  if (!ready || isFirstGate(run)) return null;
   const gate = `${branch.head ?? ""}:${finalStandingOf(run)}`;
   // After a retry, the posted gate stays until CI has been read again.
-  const isUnread = branchCi === null && review.gate?.startsWith(`${branch.head ?? ""}:`);
-  return gate === review.gate || (isUnread && !run.problem && !hasPendingDemand(run)) ? null : gate;
+  const isUnread = ci === null && ready.gate?.startsWith(`${branch.head ?? ""}:`);
+  return gate === ready.gate || (isUnread && !run.final.problem && !hasPendingDemand(run))
+    ? null
+    : gate;
 }

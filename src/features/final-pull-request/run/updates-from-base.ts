@@ -1,6 +1,7 @@
 // When the base branch is merged into the final pull request: at once, paced, or never.
 import { awaitsCi, type CiExcuse } from "../../../core/ci/ci-passed-or-failed.ts";
 import type { Instant } from "../../../core/kernel.ts";
+import { finalCiOf } from "../../../core/pull-request/state.ts";
 import type { Run } from "../../../core/run/state.ts";
 
 /** With GitHub's pace: the base is still for 1 minute, or has been moving for 10. */
@@ -10,9 +11,9 @@ const [gapLooks, gapLooksMax] = [30, 720];
 
 /** When to merge the base branch in next; Infinity if no update is wanted. */
 export function updateAt(run: Run): Instant {
-  const { review, started } = run;
-  if (!review?.base || !isUpdateWanted(run)) return Infinity;
-  const { base, updates } = review;
+  const [{ started }, { ready }] = [run, run.final];
+  if (!ready?.base || !isUpdateWanted(run)) return Infinity;
+  const { base, updates } = ready;
   const settled = settledAt(run);
   if (base.blocksMerge || updates === null || fixesCi(run)) return settled;
   const looks = Math.min(gapLooks * 2 ** (updates.times - 1), gapLooksMax);
@@ -20,16 +21,17 @@ export function updateAt(run: Run): Instant {
 }
 
 /** When a burst of pushes to the base branch counts as over. */
-export function settledAt({ review, started: { pace } }: Run): Instant {
-  if (!review?.base) return Infinity;
-  const { movedAt, since } = review.base;
+export function settledAt({ final: { ready }, started: { pace } }: Run): Instant {
+  if (!ready?.base) return Infinity;
+  const { movedAt, since } = ready.base;
   return Math.ceil(Math.min(movedAt + settleLooks * pace.lookMs, since + burstLooks * pace.lookMs));
 }
 
 function isUpdateWanted(run: Run): boolean {
-  const { review, started, phase, branch } = run;
-  if (!review?.base || phase.kind !== "review" || review.update) return false;
-  const { base, updates, verified, first, approvedBy } = review;
+  const { started, phase, branch } = run;
+  const { ready } = run.final;
+  if (!ready?.base || phase.kind !== "review" || ready.update) return false;
+  const { base, updates, verified, first, approvedBy } = ready;
   const setting = started.config.pulls?.update ?? "always";
   if (setting === "never" || started.rules?.own.linearHistory) return false;
   // A stack must stay linear, and the base of an upper member is work that nobody has approved.
@@ -45,15 +47,15 @@ function isUpdateWanted(run: Run): boolean {
 }
 
 /** Whether CI has yet to report on the head, and still has time to. */
-export function isCiRunning({ branchCi: ci, branch, started }: Run): boolean {
-  if (ci?.head !== branch.head) return true;
-  const isLate = awaitsCi(ci) && ci.at - ci.since > started.config.limits.ciMinutes * 60_000;
+export function isCiRunning(run: Run): boolean {
+  const ci = finalCiOf(run);
+  if (!ci) return true;
+  const isLate = awaitsCi(ci) && ci.at - ci.since > run.started.config.limits.ciMinutes * 60_000;
   return ci.ci === "pending" && !ci.unapproved && !isLate;
 }
 
 /** Why the checks that failed on the head are not its fault, if they are not. */
-export const excuseOf = ({ branchCi, branch }: Run): CiExcuse | undefined =>
-  branchCi?.head === branch.head ? branchCi?.excused : undefined;
+export const excuseOf = (run: Run): CiExcuse | undefined => finalCiOf(run)?.excused;
 
 /** Whether the base branch has a fix for the checks that fail, so that an update brings it in. */
 export const fixesCi = (run: Run): boolean => excuseOf(run)?.fixedAt !== undefined;

@@ -1,6 +1,7 @@
 // Measurements on the finished run branch, where a later unit may have undone an earlier result.
 import type { Sha } from "../../../core/kernel.ts";
-import type { Run } from "../../../core/run/state.ts";
+import { isSingle } from "../../../core/pull-request/state.ts";
+import { withMeasurement, type Run } from "../../../core/run/state.ts";
 import { markStatusStale } from "../../../core/run/unit/plan.ts";
 import { isNoWorse, reachesBar, type MeasureReading } from "../model.ts";
 import {
@@ -13,21 +14,21 @@ import {
 
 /** What is measured before the final pull request. A child run leaves this to its parent. */
 export function branchMeasures(run: Run): readonly PlannedMeasurement[] {
-  if (!asksPeople(run) || run.single || run.started.config.merge.into !== "line") return [];
+  if (!asksPeople(run) || isSingle(run) || run.started.config.merge.into !== "line") return [];
   const served = run.requirements.filter(({ id }) => (run.serving.get(id) ?? []).length > 0);
   return served.flatMap((r) => plannedMeasurementOf(run, r) ?? []);
 }
 
 /** Whether the run branch is still to be measured at this head. */
 export const isBranchUnmeasured = (run: Run, head: Sha): boolean =>
-  run.branchMeasured?.head !== head && branchMeasures(run).length > 0;
+  run.branch.measured?.head !== head && branchMeasures(run).length > 0;
 
 /**
  * Describes each threshold that the run branch misses. A miss that was waived for a unit counts
  * only if it became worse; none counts after a waiver for the branch.
  */
 export function missedOnBranch(run: Run): readonly string[] {
-  const { branchMeasured: seen } = run;
+  const seen = run.branch.measured;
   if (seen === null || seen.passedBy !== null) return [];
   return branchMeasures(run).flatMap(({ requirement, measure }) => {
     const found = seen.found.find((one) => one.requirement === requirement);
@@ -65,8 +66,8 @@ export const awaitsWaiver = (run: Run): boolean =>
 
 /** A person waives the missed thresholds, and the run continues. */
 export function waiveThresholds(run: Run, by: string): Run {
-  const { phase, branchMeasured: seen } = run;
+  const [{ phase }, seen] = [run, run.branch.measured];
   if (!awaitsWaiver(run) || phase.kind !== "blocked" || seen === null) return run;
-  const branchMeasured = { ...seen, passedBy: by };
-  return markStatusStale({ ...run, phase: phase.resume, branchMeasured, retries: new Map() });
+  const waived = withMeasurement(run, { ...seen, passedBy: by });
+  return markStatusStale({ ...waived, phase: phase.resume, retries: new Map() });
 }

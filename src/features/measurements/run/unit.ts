@@ -3,11 +3,12 @@ import { measureLine, type Measure, type Requirement } from "../../../core/brief
 import { isWrongGuess } from "../../../core/election/departures.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import type { Sha } from "../../../core/kernel.ts";
+import { isSingle } from "../../../core/pull-request/state.ts";
 import type { EventOf } from "../../../core/run/event.ts";
 import { isPartOfPlan } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
-import { gathersDoubts, usesSandbox } from "../../../core/run/unit/terms.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
+import { gathersDoubts, usesSandbox } from "../../../core/run/unit/terms.ts";
 import { changedTestsText, withoutOwnTests } from "../../backlog/run/own-tests.ts";
 import { disputedDecisions } from "../../decisions/run/listed.ts";
 import { changedAnswerLines } from "../../memory/run.ts";
@@ -82,7 +83,7 @@ const linesForPerson = (run: Run, r: Requirement): readonly string[] => [
 
 /** What a person must accept of unit `i`; nothing if people merge its pull request themselves. */
 export function linesToAccept(run: Run, i: number): readonly string[] {
-  if (run.single && !gathersDoubts(run)) return [];
+  if (isSingle(run) && !gathersDoubts(run)) return [];
   const lines = requirementsCompletedBy(run, i).flatMap((r) => linesForPerson(run, r));
   const phase = run.units[i]?.phase;
   const won = phase?.kind === "elected" ? phase.won : null;

@@ -1,6 +1,7 @@
 // Reads a message, carries out what it may order, and posts the reply.
 import { mayNamePerson } from "../../../core/command/addressee.ts";
 import type { Result } from "../../../core/kernel.ts";
+import { isSingle } from "../../../core/pull-request/state.ts";
 import { commandRefusalOf, routeChoice } from "../../../core/report/command-replies.ts";
 import { keyOf, type ActionOf } from "../../../core/run/action.ts";
 import type { EventOf } from "../../../core/run/event.ts";
@@ -18,8 +19,8 @@ import { liveStatusOf } from "../../../engine/loop/live-status.ts";
 import { OutsideError } from "../../../engine/ports.ts";
 import { redact } from "../../../engine/secrets.ts";
 import { changesNothing } from "../../decisions/model.ts";
-import { readOverruling } from "../../decisions/run/overrule.ts";
 import { listedDecisions } from "../../decisions/run/listed.ts";
+import { readOverruling } from "../../decisions/run/overrule.ts";
 import { openPointsIn, readReply } from "../../open-points/run.ts";
 import { fallbackReadingOf, fixedReadingOf } from "../model/fixed-rules.ts";
 import type { Reading } from "../model/message.ts";
@@ -71,7 +72,7 @@ function askModel(
 ): Promise<Result<Reading, string>> {
   const { run, agents, loaded, runs, now } = context;
   const open = run.active.flatMap((i) => run.units[i] ?? []);
-  const pushed = open.find(({ pull }) => run.single || pull === message.on)?.branch;
+  const pushed = open.find(({ pull }) => isSingle(run) || pull === message.on)?.branch;
   return tryReading(
     action,
     context,

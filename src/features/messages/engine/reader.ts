@@ -1,6 +1,7 @@
 // What the reader of a message is shown: all that the person saw.
 import { helpReply } from "../../../core/command/replies.ts";
 import type { Section } from "../../../core/prompts/question.ts";
+import { isSingle } from "../../../core/pull-request/state.ts";
 import type { LiveStatus } from "../../../core/report/activity.ts";
 import { statusComment } from "../../../core/report/status-comment.ts";
 import { explainRun } from "../../../core/report/why.ts";
@@ -23,7 +24,7 @@ export const readerTaskFor = (message: Message, status: LiveStatus): ReaderTask<
 });
 
 function sectionsFor({ run, wait }: LiveStatus, { on }: Message): readonly Section[] {
-  const unit = run.single ? undefined : run.active.find((i) => run.units[i]?.pull === on);
+  const unit = isSingle(run) ? undefined : run.active.find((i) => run.units[i]?.pull === on);
   const patches = run.units
     .filter((_, i) => i === (unit ?? i))
     .flatMap((state) => state.pushedWon ?? winnerOf(state) ?? [])

@@ -1,5 +1,6 @@
 // Messages as the journal and the run keep them, and whether any of them holds the run back.
 import type { Instant } from "../../../core/kernel.ts";
+import { finalNumberOf, type FinalPull } from "../../../core/pull-request/state.ts";
 import type { Actor } from "../../../core/run/started.ts";
 import { hasReceipts, isGathering, type Remarks } from "../../review-comments/run/remarks.ts";
 import type { MessageWords, Reading } from "../model/message.ts";
@@ -37,7 +38,7 @@ export type MessageEvent = { readonly at: Instant; readonly nth: number } & (
 interface RunWithMessages {
   readonly messages?: readonly Message[];
   readonly remarks?: Remarks;
-  readonly final?: { readonly pull: number } | null;
+  readonly final: FinalPull;
 }
 
 export const hasUnreadMessage = ({ messages = [] }: RunWithMessages): boolean =>
@@ -54,12 +55,12 @@ export const lateDemandsOf = (run: RunWithMessages) => [
     .map((one) => roundOf(run, one)),
   ...(run.remarks?.rounds ?? []).filter(
     ({ holdsGate, queuedAt, pull }) =>
-      holdsGate ?? (queuedAt !== undefined && pull === run.final?.pull),
+      holdsGate ?? (queuedAt !== undefined && pull === finalNumberOf(run)),
   ),
 ];
 
 export const hasPendingDemand = (run: RunWithMessages): boolean =>
-  (isGathering(run, run.final?.pull) && hasReceipts(run, run.final?.pull)) ||
+  (isGathering(run, finalNumberOf(run)) && hasReceipts(run, finalNumberOf(run))) ||
   lateDemandsOf(run).some((round) => !round?.outcome);
 
 /** The demands that every agent reads with the issue. A new plan's is its reason for rejection. */

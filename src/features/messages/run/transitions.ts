@@ -1,4 +1,5 @@
 // How a message is recorded, read and answered, and how its demand reaches solvers or a corrector.
+import { hasBecomeReady, isSingle } from "../../../core/pull-request/state.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
@@ -51,7 +52,7 @@ export function queueDemands(run: Run): Run {
   return (run.messages ?? []).reduce((after, message, nth) => {
     const { route, key, by, quoted, queuedAt } = message;
     // No unit of several answers for a demand that the plan lacks, so it is checked at the end.
-    const isUnowned = route === "solvers" && !run.single && !isBeforeSolving(run);
+    const isUnowned = route === "solvers" && !isSingle(run) && !isBeforeSolving(run);
     if (isUnowned) return updateMessage(after, nth, { route: "waiting" });
     const pull = route === "waiting" ? pullFor(after, message) : undefined;
     if (pull === undefined) return after;
@@ -74,9 +75,9 @@ function pullFor(run: Run, { on }: Message): number | undefined {
   const open = fixablePulls(run);
   if (open.includes(on)) return on;
   const { follows, config } = run.started;
-  const hasFinal = follows && config.merge.into === "line" && !run.single;
+  const hasFinal = follows && config.merge.into === "line" && !isSingle(run);
   const unitsLeft = run.units.length - run.merged;
-  return run.review || unitsLeft <= (hasFinal ? 0 : 1) ? open[0] : undefined;
+  return hasBecomeReady(run) || unitsLeft <= (hasFinal ? 0 : 1) ? open[0] : undefined;
 }
 
 /** Whether the words need a model, and the run may call none for now. */

@@ -3,7 +3,13 @@
 import { isChild, type Unit } from "../../../core/brief/brief.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import type { Instant } from "../../../core/kernel.ts";
-import { isAmendment } from "../../../core/pull-request/ready-for-review.ts";
+import {
+  amendedMergeOf,
+  baseReadingOf,
+  finalNumberOf,
+  isAmendment,
+  isFinalMerged,
+} from "../../../core/pull-request/state.ts";
 import { evolve } from "../../../core/run/evolve.ts";
 import type { StoredEvent } from "../../../core/run/format1/event.ts";
 import type { RepositoryRef, RunId } from "../../../core/run/names.ts";
@@ -83,11 +89,11 @@ export function runRecordOf(events: readonly StoredEvent[]): RunRecord | null {
     const before: Run | null = run;
     run = evolve(before, event);
     if (before) extendTrail(trails, before, event, run);
-    if (run.final?.merged) mergedAt ??= event.at;
+    if (isFinalMerged(run)) mergedAt ??= event.at;
     asked ||= run.phase.kind === "blocked" && run.phase.question !== null;
   }
   if (run === null) return null;
-  const { started, final, spend } = run;
+  const { started, spend } = run;
   const { spent, tokens } = actualSpend(spend);
   return {
     run: started.run,
@@ -95,7 +101,7 @@ export function runRecordOf(events: readonly StoredEvent[]): RunRecord | null {
     parent: started.parent?.run ?? null,
     parts: run.units.flatMap(({ child }) => child?.run ?? []),
     branch: started.base.branch,
-    pull: started.follows ? (final?.pull ?? null) : null,
+    pull: started.follows ? (finalNumberOf(run) ?? null) : null,
     startedAt: started.at,
     lastAt: run.at,
     mergedAt,
@@ -121,7 +127,7 @@ function extendTrail(
   const { phase, pushedWon } = state;
   if (pushedWon && pushedWon !== trail.pushed.at(-1)) trail.pushed.push(pushedWon);
   trail.asked ||= phase.kind === "blocked" && !phase.paused;
-  trail.isUpdate ||= isAmendment(before, i) && before.amendments?.merges !== undefined;
+  trail.isUpdate ||= isAmendment(before, i) && amendedMergeOf(before) !== undefined;
   if (event.kind === "looked" && event.ci === "red" && was?.kind === "elected") {
     trail.red ??= was.push?.head === event.head ? was.won : null;
   }
@@ -152,7 +158,7 @@ function unitsOf(run: Run, trails: ReadonlyMap<string, Trail>, asked: boolean): 
     if (record === null) return [];
     const isOnly = own.length === 1;
     const amended = amendments.find(({ diff }) => isOnly || touchesUnit(record.diff, diff))?.why;
-    const byHand = isOnly && hasEdits(run.review?.base?.commits) ? "a person's commit" : null;
+    const byHand = isOnly && hasEdits(baseReadingOf(run)?.commits) ? "a person's commit" : null;
     const correction = record.correction ?? amended ?? byHand;
     return { ...record, correction, asked: asked || trail.asked };
   });

@@ -2,7 +2,13 @@
 import { isChild } from "../../../core/brief/brief.ts";
 import type { Winner } from "../../../core/election/outcome.ts";
 import { pathsChanged } from "../../../core/election/revision.ts";
-import { isAmendment } from "../../../core/pull-request/ready-for-review.ts";
+import {
+  finalNumberOf,
+  hasBecomeReady,
+  isAmendment,
+  isPushingUpdate,
+  problemOf,
+} from "../../../core/pull-request/state.ts";
 import type { TimedAction } from "../../../core/run/action.ts";
 import type { Event, EventOf } from "../../../core/run/event.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
@@ -158,8 +164,9 @@ export function queueRounds(
 export function fixablePulls(run: Run): readonly number[] {
   if (isOver(run) || run.phase.kind === "stopped") return [];
   const units = run.active.flatMap((i) => run.units[i]?.pull ?? []);
-  const isFinal = run.started.follows && (units.length === 0 || run.review);
-  return isFinal && run.final ? [run.final.pull] : units;
+  const isFinal = run.started.follows && (units.length === 0 || hasBecomeReady(run));
+  const final = finalNumberOf(run);
+  return isFinal && final ? [final] : units;
 }
 
 /** Queues `/quorum fix` as a round. On the issue, it refers to the only open pull request. */
@@ -169,7 +176,7 @@ export function queueFixRequest(run: Run, event: EventOf<"fixRequested">): Run {
   if (pull === undefined || more.length > 0) return run;
   const commandOn = event.pull ?? run.started.issue.number;
   const remark = { key: `fix ${key}`, by: by.login, text, commandOn, ...(quoted && { quoted }) };
-  const holdsGate = event.holdsGate && pull === run.final?.pull;
+  const holdsGate = event.holdsGate && pull === finalNumberOf(run);
   return queueRounds(run, pull, [remark], { ...(holdsGate && { holdsGate }), ...queuedBy(event) });
 }
 
@@ -239,7 +246,7 @@ function startRound(run: Run, i: number): Run {
   if (round.queuedAt !== undefined && isMoreComing) return run;
   const batch = batchOf(run, round);
   if (round.pull === run.started.followsUp?.pull) return moveToFollowUp(run, i, batch);
-  if (round.pull === run.final?.pull) return startOnFinal(run, batch);
+  if (round.pull === finalNumberOf(run)) return startOnFinal(run, batch);
   const unit = run.units.findIndex(({ pull }) => pull === round.pull);
   const [state, planned] = [run.units[unit], run.plan.units[unit]];
   if (!state || !planned) return decline("this pull request is no longer part of the run");
@@ -294,8 +301,8 @@ const joinsAttempt = (batch: readonly RemarkRound[]) => (one: RemarkRound) =>
 
 /** Lifts a block that waits for a person, because a person has just said what to do. */
 function liftBlock(run: Run): Run {
-  const { phase, problem, active, units } = run;
-  if (phase.kind === "blocked" && problem && phase.isForProblem) {
+  const { phase, active, units } = run;
+  if (phase.kind === "blocked" && problemOf(run) && phase.isForProblem) {
     return { ...run, phase: phase.resume };
   }
   const isStuck = (i: number) => isAmendment(run, i) && units[i]?.phase.kind === "blocked";
@@ -307,7 +314,7 @@ function liftBlock(run: Run): Run {
 function startOnFinal(run: Run, batch: readonly RemarkRound[]): Run {
   const free = liftBlock(run);
   // An update that is being pushed would move the branch under the attempt.
-  if (!mayAmend(free) || free.review?.update?.isVerified) return run;
+  if (!mayAmend(free) || isPushingUpdate(free)) return run;
   const remarks = batch.flatMap((one) => one.remarks);
   const places = remarks.flatMap(({ thread }) => (thread ? placeOf(thread) : []));
   const tests = run.plan.units.flatMap((one) => one.tests);
@@ -318,7 +325,7 @@ function startOnFinal(run: Run, batch: readonly RemarkRound[]): Run {
     asks: "The change for the issue is made. Do what its reviewers ask, and nothing else.",
     files: [...new Set([...places, ...tests.slice(0, 6), ...(pinning ?? [])])],
     ...(remarks.every(({ answers }) => answers) && requestForAnswers(run)),
-    ...(run.problem?.kind === "ci" && { ciLog: ciLogsOf(run.redChecks) }),
+    ...(problemOf(run)?.kind === "ci" && { ciLog: ciLogsOf(run.ci.failed) }),
     byPerson: true,
   });
   const [unit, before] = [free.units.length, { won: null, phase: null }];
