@@ -1,11 +1,9 @@
 // The demo's maintainer reads the decisions of the final pull request, and overrules the first.
-import type { Run } from "../../src/core/run/state.ts";
+import { finalStandingOf } from "../../src/core/pull-request/record.ts";
 import { reviewNotesText } from "../../src/core/report/review-notes.ts";
+import type { Run } from "../../src/core/run/state.ts";
 import { listedDecisions } from "../../src/features/decisions/run/listed.ts";
-import {
-  finalStandingOf,
-  gateDue,
-} from "../../src/features/final-pull-request/run/gate-and-approvals.ts";
+import { gateDue } from "../../src/features/final-pull-request/run/gate-and-approvals.ts";
 import type { Forge } from "../forge/forge.ts";
 
 /** @returns a function that does so once, and says whether the run still works on it. */

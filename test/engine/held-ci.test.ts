@@ -2,7 +2,8 @@
 import { expect, it } from "vitest";
 import { unit } from "../../lab/simulate/plans.ts";
 import { sha } from "../../src/core/kernel.ts";
-import { conclusionOf, verdictOf } from "../../src/core/pull-request/record.ts";
+import { conclusionOf } from "../../src/core/pull-request/gate.ts";
+import { verdictOf } from "../../src/core/pull-request/record.ts";
 import { asksOf } from "../../src/core/report/headline.ts";
 import { finalPull } from "../../src/core/report/pull-request.ts";
 import { unitTable } from "../../src/core/report/unit-table.ts";
@@ -40,7 +41,7 @@ it("rebuilds a unit whose target has moved, and asks nothing for its old commit"
     at: one.time.now(),
     head: sha("b".repeat(40)),
   });
-  expect([asksOf(moved), conclusionOf(verdictOf(moved, i))]).toEqual([[], null]);
+  expect([asksOf(moved), conclusionOf(verdictOf(moved, i))]).toEqual([[], "pending"]);
   expect(dueActionsIn(moved, i).map(({ action }) => action.kind)).toEqual(["verify"]);
 });
 

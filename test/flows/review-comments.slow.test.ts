@@ -6,9 +6,9 @@ import { unit } from "../../lab/simulate/plans.ts";
 import { refusedMark } from "../../src/adapters/github/trigger/reply.ts";
 import { assert, sha, shortSha } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { finalStandingOf } from "../../src/core/pull-request/record.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { haltedGateActions } from "../../src/core/run/unit/next.ts";
-import { finalStandingOf } from "../../src/features/final-pull-request/run/gate-and-approvals.ts";
 import { remarksText } from "../../src/features/review-comments/prompts.ts";
 import {
   receiptText,
@@ -21,10 +21,10 @@ import { plainScene, reading, stored, units } from "../injection/scene.ts";
 import { keys } from "../keys.ts";
 import { phrases } from "../pins/phrases.ts";
 import { key, replyTo } from "../pins/review-replies.ts";
-import { firstAskOf, shows, states } from "./status.ts";
 import { created, mendingStage } from "./mending.ts";
 import { otherCi } from "./other-ci.ts";
 import { name, settings, tearDown, twoUnits, type Scene } from "./stage.ts";
+import { firstAskOf, shows, states } from "./status.ts";
 import { minute } from "./virtual.ts";
 
 afterEach(tearDown);

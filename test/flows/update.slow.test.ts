@@ -33,7 +33,10 @@ const passes = (r: Reviewing, pushes: number, conclusion = "success") =>
 const blocked = (r: Reviewing, named: string) => shows(r.s, r.issue, blockedBy(named));
 
 function firstAmendmentTitle(r: Reviewing): string {
-  const { plan, final: { amendments } } = r.s.run(r.issue);
+  const {
+    plan,
+    final: { amendments },
+  } = r.s.run(r.issue);
   const unit = amendments && plan.units[amendments.from];
   assert(unit !== undefined, "there is an amendment");
   return unit.title;

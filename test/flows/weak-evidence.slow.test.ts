@@ -2,10 +2,11 @@
 import { afterEach, describe, expect, it, onTestFinished } from "vitest";
 import { checksSection } from "../../src/core/prompts/weak-evidence.ts";
 import { conditionNames } from "../../src/core/pull-request/gate.ts";
-import { ciRunsTheRest, gateInputOf } from "../../src/core/pull-request/record.ts";
+import { pullRequestOf } from "../../src/core/pull-request/record.ts";
 import { evidenceLines, weakerEvidenceOf } from "../../src/core/report/evidence.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { winnerOf } from "../../src/core/run/unit/state.ts";
+import { ciRunsTheRest } from "../../src/core/run/unit/terms.ts";
 import { openPrompts } from "../../src/core/text/templates.ts";
 import type { Sandbox, SandboxJob } from "../../src/core/verify/sandbox-port.ts";
 import { testLimitMs } from "../../src/core/verify/time-limits.ts";
@@ -41,7 +42,7 @@ async function started(script: Script, scene: Scene, wrap = (inner: Sandbox) => 
 
 /** The gate asks for a review, and the weak evidence is its only reason. */
 function expectWeak({ run, conclusion, gate }: Awaited<ReturnType<typeof started>>): void {
-  const { flags } = gateInputOf(run, 0);
+  const { flags } = pullRequestOf(run, 0);
   expect([conclusion, winnerOf(run.units[0])?.flags]).toEqual(["action_required", []]);
   expect(flags).toHaveLength(1);
   expect(gate).toContain(flags[0]);
@@ -83,7 +84,9 @@ process.exitCode = wrong.length;
     expect(run.findings?.test.byExitCode).toBe(true);
     expect(winnerOf(run.units[0])?.tests).toHaveLength(1);
     expect(winnerOf(run.units[0])?.read).toBeFalsy();
-    expect(gate).toContain(`✅ ${conditionNames.verified}: ${gateInputOf(run, 0).checks}`);
+    expect(gate).toContain(
+      `✅ ${conditionNames.verified}: ${pullRequestOf(run, 0).sandbox.checks}`,
+    );
     expect(body).toContain(evidenceOf(run));
     expect(evidence).toContain(evidenceOf(run));
   });

@@ -6,7 +6,7 @@ import type { Run } from "../run/state.ts";
 import { withUnitAndStatus } from "../run/unit/plan.ts";
 import type { UnitState } from "../run/unit/state.ts";
 import { evaluateGate } from "./gate.ts";
-import { gateInputOf } from "./record.ts";
+import { pullRequestOf } from "./record.ts";
 
 export function recordDeferral(run: Run, event: DeferralEvent): Run {
   return withUnitAndStatus(run, event.unit, (state) => {
@@ -40,10 +40,8 @@ export function mustDequeue(run: Run, i: number, state: UnitState): boolean {
   const isHalted = run.phase.kind === "stopped" || run.phase.kind === "failed";
   if (!state.deferred?.queued) return isHalted && mayBeQueued(run, i);
   if (isHalted) return true;
-  const input = gateInputOf(run, i);
-  return (
-    !deferralOf(state) || evaluateGate({ ...input, targetHead: input.builtOnto }).kind !== "open"
-  );
+  const verdict = evaluateGate({ ...pullRequestOf(run, i), isBehind: false });
+  return !deferralOf(state) || verdict.kind !== "open";
 }
 
 /** A merge that failed may have entered the queue before its response was lost. */

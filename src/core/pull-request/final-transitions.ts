@@ -9,7 +9,6 @@ import {
   withdrawAmendments,
   type AmendmentRequest,
 } from "../../features/final-pull-request/run/amendments.ts";
-import { finalStandingOf } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { fixesCi, updateAt } from "../../features/final-pull-request/run/updates-from-base.ts";
 import { awaitsCi, awaitsStart, readingOf } from "../ci/ci-passed-or-failed.ts";
 import { ownUnitFilesMax } from "../config/settings.ts";
@@ -21,6 +20,7 @@ import { isOver, withBranchHead, withForeignHead, type Run } from "../run/state.
 import { markStatusStale, withUnit } from "../run/unit/plan.ts";
 import type { Conflict, FinalPullEvent, FinalReading } from "./events.ts";
 import { markFinalReady, resetFinalAttempts } from "./ready-for-review.ts";
+import { finalStandingOf } from "./record.ts";
 import {
   amendedMergeOf,
   finalNumberOf,

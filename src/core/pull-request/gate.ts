@@ -1,95 +1,14 @@
-// The merge gate: decides whether a head may be merged. Nothing else creates a Pass.
-import type { UnapprovedRun } from "../ci/ci-passed-or-failed.ts";
+// The gate: when may a pull request merge? Nothing else judges that, or creates a Pass.
 import { shortSha, type Brand, type Sha } from "../kernel.ts";
-
-/** Everything that the decision rests on, for one unit. */
-export interface GateInput {
-  readonly title: string;
-  /** The trailers of a commit that merges it; absent: GitHub's own message stays. */
-  readonly credits?: string;
-  readonly pull: number | null;
-  readonly head: Sha | null;
-  /** The name of the branch that the unit is to be merged into. */
-  readonly target: string;
-  /** The target's head that `head` was built on. */
-  readonly builtOnto: Sha | null;
-  /** Where the target stands now. */
-  readonly targetHead: Sha | null;
-  /** A sandbox is configured: then the unit must have passed in it, on `builtOnto`. */
-  readonly sandboxed: boolean;
-  /** What passes in the sandbox; by default "named tests". */
-  readonly checks?: string;
-  readonly verifiedOnto: Sha | null;
-  /** Present if the settings name provers: the reports of the verification on `verifiedOnto`. */
-  readonly proofs?: { readonly tools: readonly string[]; readonly replaceTests: boolean };
-  /** CI must be green on exactly `head`. */
-  readonly ciDemanded: boolean;
-  readonly status: {
-    readonly head: Sha;
-    readonly ci: "green" | "red" | "pending";
-    readonly because: string;
-    readonly unapproved?: readonly UnapprovedRun[];
-    readonly changesRequestedBy: readonly string[];
-    readonly approvedBy: readonly string[];
-  } | null;
-  /** Reviewers have asked for something that is not answered yet. */
-  readonly hasRemarks?: boolean;
-  /** Red flags and weak evidence, which ask for a person's approving review. */
-  readonly flags: readonly string[];
-  /** People who must approve exactly `head`, whatever the flags. */
-  readonly approvalsMin?: number;
-  /** Numbers that the requirements which it completes must reach; `holds` null: not measured. */
-  readonly measures: readonly {
-    readonly bar: string;
-    readonly holds: boolean | null;
-    readonly reading: string;
-  }[];
-  /** What only a person can confirm of those requirements; a line each. */
-  readonly toAccept: readonly string[];
-}
+import type { MergeTerms, PullRequest } from "./state.ts";
 
 /** Permits merging one pull request at one exact head onto one exact target head. */
-export type Pass = Brand<
-  {
-    readonly pull: number;
-    readonly head: Sha;
-    readonly target: string;
-    /** The head of the target branch that the verified tree was built on. */
-    readonly onto: Sha;
-    readonly title: string;
-    readonly credits?: string;
-  },
-  "Pass"
->;
-
-export type GateVerdict =
-  | { readonly kind: "open"; readonly pass: Pass; readonly conditions: readonly GateCondition[] }
-  | {
-      readonly kind: "waiting" | "shut";
-      readonly because: string;
-      readonly conditions: readonly GateCondition[];
-    };
-
-interface Standing {
-  readonly state: "holds" | "waits" | "fails";
-  /** Unescaped text about this head; may quote outside text. */
-  readonly detail: string;
-}
-
-/** One line of the gate's report. */
-export type GateCondition = Standing &
-  (
-    | { readonly kind: "current" | "verified" | "proofs" | "approval" | "acceptance" | "evidence" }
-    /** The workflow runs that a person is asked to approve. */
-    | { readonly kind: "ci"; readonly unapproved?: readonly UnapprovedRun[] }
-    /** Whether every number was measured, so that only a person can let a missed one pass. */
-    | { readonly kind: "measures"; readonly known: boolean }
-    /** Logins whose latest review requests changes; empty also before the first poll. */
-    | { readonly kind: "reviews"; readonly requestedBy: readonly string[] }
-  );
+export type Pass = Brand<MergeTerms & { readonly pull: number; readonly head: Sha }, "Pass">;
 
 /** What each condition demands, in words for people. */
-export const conditionNames: Readonly<Record<GateCondition["kind"], string>> = {
+export const conditionNames = {
+  problem: "no known failure",
+  work: "all work is done",
   current: "built on the target's head",
   verified: "verified in the sandbox",
   proofs: "the prover's report",
@@ -99,146 +18,162 @@ export const conditionNames: Readonly<Record<GateCondition["kind"], string>> = {
   measures: "measured numbers",
   acceptance: "acceptance by a person",
   evidence: "evidence",
-};
+} as const;
 
-/** True when only a person can make the condition hold. */
-export function needsPerson(condition: GateCondition): boolean {
-  if (condition.state !== "waits") return false;
-  if (condition.kind === "reviews") return condition.requestedBy.length > 0;
-  if (condition.kind === "ci") return condition.unapproved !== undefined;
-  if (condition.kind === "measures") return condition.known;
-  return condition.kind === "approval" || condition.kind === "acceptance";
+/** One line of the gate's report. */
+export interface GateCondition {
+  readonly kind: keyof typeof conditionNames;
+  /** `waits`: for Quorum or CI. `asks`: only a person can help. `unknown`: nobody will find out. */
+  readonly state: "holds" | "waits" | "asks" | "unknown" | "fails";
+  /** Unescaped text about this head; may quote outside text. */
+  readonly detail: string;
 }
+
+/** `neutral`: nothing speaks against the head, but Quorum cannot vouch for it. */
+export type GateVerdict = { readonly conditions: readonly GateCondition[] } & (
+  | { readonly kind: "open"; readonly pass: Pass | null }
+  | { readonly kind: "shut" | "waiting" | "neutral" }
+);
 
 /** Every condition must hold on the exact head; one that fails shuts the gate for this head. */
-export function evaluateGate(input: GateInput): GateVerdict {
-  const conditions = conditionsOf(input);
-  const failing = conditions.find((c) => c.state === "fails");
-  if (failing) return { kind: "shut", because: reasonOf(failing), conditions };
-  const waiting = conditions.find((c) => c.state === "waits");
-  const { pull, head, target, builtOnto, title, credits } = input;
-  if (waiting || pull === null || head === null || builtOnto === null) {
-    const because = waiting ? reasonOf(waiting) : "nothing to merge yet";
-    return { kind: "waiting", because, conditions };
-  }
-  const pass = { pull, head, target, onto: builtOnto, title, ...(credits && { credits }) } as Pass;
-  return { kind: "open", pass, conditions };
+export function evaluateGate(pull: PullRequest): GateVerdict {
+  const conditions = conditionsOf(pull).map((one) => (pull.isAbandoned ? abandon(one) : one));
+  const has = (state: GateCondition["state"]) => conditions.some((one) => one.state === state);
+  const { number, head, merge } = pull;
+  if (has("fails")) return { kind: "shut", conditions };
+  if (has("waits") || has("asks") || head === null) return { kind: "waiting", conditions };
+  if (has("unknown")) return { kind: "neutral", conditions };
+  if (merge === null) return { kind: "open", pass: null, conditions };
+  if (number === null) return { kind: "waiting", conditions };
+  return { kind: "open", pass: { ...merge, pull: number, head } as Pass, conditions };
 }
 
-const reasonOf = (c: GateCondition): string => `${conditionNames[c.kind]}: ${c.detail}`;
-
-function conditionsOf(input: GateInput): GateCondition[] {
-  const list: GateCondition[] = [
-    currentCondition(input),
-    input.sandboxed && !input.proofs?.replaceTests ? verifiedCondition(input) : null,
-    input.proofs ? proofsCondition(input, input.proofs.tools) : null,
-    input.ciDemanded ? ciCondition(input) : null,
-    reviewsCondition(input),
-    input.flags.length > 0 || input.approvalsMin ? approvalCondition(input) : null,
-    input.measures.length > 0 ? measuresCondition(input) : null,
-    input.toAccept.length > 0 ? acceptanceCondition(input) : null,
-  ].filter((c) => c !== null);
-  if (!input.sandboxed && !input.ciDemanded) {
-    const detail = "neither a sandbox nor CI verifies this head";
-    list.push({ kind: "evidence", state: "fails", detail });
-  }
-  return list;
+function conditionsOf(pull: PullRequest): readonly GateCondition[] {
+  const { problem, awaits, sandbox, needsCi } = pull;
+  return [
+    problem !== undefined && condition("problem", "fails", problem),
+    awaits !== null && condition("work", "waits", awaits),
+    (pull.merge !== null || pull.head === null) && currentCondition(pull),
+    sandbox.isUsed && sandbox.checks !== null && verifiedCondition(pull),
+    sandbox.hasProvers && proofsCondition(pull),
+    needsCi && ciCondition(pull),
+    reviewsCondition(pull),
+    (pull.flags.length > 0 || pull.approvalsMin > 0) && approvalCondition(pull),
+    pull.measures.length > 0 && measuresCondition(pull),
+    pull.toAccept.length > 0 && acceptanceCondition(pull),
+    !sandbox.isUsed &&
+      !needsCi &&
+      condition("evidence", "fails", "neither a sandbox nor CI verifies this head"),
+  ].filter((one) => one !== false);
 }
 
-function currentCondition(input: GateInput): GateCondition {
-  const kind = "current";
-  if (input.head === null) return { kind, state: "waits", detail: "not pushed yet" };
-  return input.builtOnto === input.targetHead
-    ? { kind, state: "holds", detail: shortSha(input.builtOnto ?? "") }
-    : { kind, state: "waits", detail: "the target has moved; the unit is rebuilt there" };
+const condition = (
+  kind: GateCondition["kind"],
+  state: GateCondition["state"],
+  detail: string,
+): GateCondition => ({ kind, state, detail });
+
+/** A stopped run checks nothing more, and must not lock people out. Their reviews still count. */
+const abandon = (one: GateCondition): GateCondition =>
+  one.state === "waits" || (one.kind === "ci" && one.state === "asks")
+    ? { ...one, state: "unknown" }
+    : one;
+
+function currentCondition({ head, merge, isBehind }: PullRequest): GateCondition {
+  if (head === null || merge === null) return condition("current", "waits", "not pushed yet");
+  return isBehind
+    ? condition("current", "waits", "the target has moved; the unit is rebuilt there")
+    : condition("current", "holds", shortSha(merge.onto));
 }
 
-function verifiedCondition(input: GateInput): GateCondition {
-  const kind = "verified";
-  const evidence = input.checks ?? "named tests";
-  return input.verifiedOnto !== null && input.verifiedOnto === input.builtOnto
-    ? {
-        kind,
-        state: "holds",
-        detail: `${evidence} passed on this exact tree`,
-      }
-    : { kind, state: "waits", detail: "not yet on this tree" };
+const verifiedCondition = ({ isVerified, sandbox }: PullRequest): GateCondition =>
+  isVerified
+    ? condition("verified", "holds", `${sandbox.checks ?? ""} passed on this exact tree`)
+    : condition("verified", "waits", "not yet on this tree");
+
+function proofsCondition({ sandbox, isVerified, provers }: PullRequest): GateCondition {
+  if (!sandbox.isUsed) return condition("proofs", "fails", "no sandbox runs the prover");
+  return isVerified && provers.length > 0
+    ? condition("proofs", "holds", `${provers.join(", ")} accepted this exact tree`)
+    : condition("proofs", "waits", "none yet on this tree");
 }
 
-function proofsCondition(input: GateInput, tools: readonly string[]): GateCondition {
-  const kind = "proofs";
-  if (!input.sandboxed) return { kind, state: "fails", detail: "no sandbox runs the prover" };
-  return tools.length > 0 && verifiedCondition(input).state === "holds"
-    ? { kind, state: "holds", detail: `${tools.join(", ")} accepted this exact tree` }
-    : { kind, state: "waits", detail: "none yet on this tree" };
-}
-
-function ciCondition(input: GateInput): GateCondition {
-  const kind = "ci";
-  const { status } = input;
-  if (status?.head !== input.head) return { kind, state: "waits", detail: "not checked yet" };
-  if (status.ci === "green") return { kind, state: "holds", detail: status.because };
-  if (status.ci === "red") return { kind, state: "fails", detail: status.because };
+function ciCondition({ ci, isCiLate, isBehind }: PullRequest): GateCondition {
+  if (ci === null) return condition("ci", "waits", "not checked yet");
+  if (ci.ci === "green") return condition("ci", "holds", ci.because);
+  if (ci.ci === "red") return condition("ci", "fails", ci.because);
+  if (isCiLate) return condition("ci", "unknown", `it did not report in time: ${ci.because}`);
   // Nobody is asked to start CI on a head that will be rebuilt.
-  const unapproved = input.builtOnto === input.targetHead ? status.unapproved : undefined;
-  return { kind, state: "waits", detail: status.because, ...(unapproved && { unapproved }) };
+  return condition("ci", ci.unapproved && !isBehind ? "asks" : "waits", ci.because);
 }
 
-function reviewsCondition(input: GateInput): GateCondition {
-  const kind = "reviews";
-  const { status } = input;
-  if (status?.head !== input.head)
-    return { kind, state: "waits", detail: "not checked yet", requestedBy: [] };
-  if (input.hasRemarks) {
-    return { kind, state: "waits", detail: "review comments are being read", requestedBy: [] };
-  }
-  const requestedBy = status.changesRequestedBy;
-  return requestedBy.length === 0
-    ? { kind, state: "holds", detail: "", requestedBy }
-    : { kind, state: "waits", detail: `requested by ${requestedBy.join(", ")}`, requestedBy };
+function reviewsCondition({ ci, hasRemarks, changesRequestedBy }: PullRequest): GateCondition {
+  if (ci && hasRemarks) return condition("reviews", "waits", "review comments are being read");
+  if (changesRequestedBy.length > 0)
+    return condition("reviews", "asks", `requested by ${changesRequestedBy.join(", ")}`);
+  return ci ? condition("reviews", "holds", "") : condition("reviews", "waits", "not checked yet");
 }
 
-function approvalCondition(input: GateInput): GateCondition {
-  const kind = "approval";
-  const { approvalsMin = 0 } = input;
-  const why = [...input.flags, ...(approvalsMin > 0 ? ["merge.approvals"] : [])].join(", ");
-  const approved = approversOfHead(input);
+function approvalCondition({ flags, approvalsMin, approvedBy }: PullRequest): GateCondition {
+  const why = [...flags, ...(approvalsMin > 0 ? ["merge.approvals"] : [])].join(", ");
   const needed =
     approvalsMin > 1 ? `${approvalsMin} approving reviews are` : "an approving review is";
-  return approved.length >= Math.max(1, approvalsMin)
-    ? { kind, state: "holds", detail: `${approved.join(", ")} approved (${why})` }
-    : { kind, state: "waits", detail: `${needed} needed: ${why}` };
+  return approvedBy.length >= Math.max(1, approvalsMin)
+    ? condition("approval", "holds", `${approvedBy.join(", ")} approved (${why})`)
+    : condition("approval", "asks", `${needed} needed: ${why}`);
 }
-
-const approversOfHead = ({ status, head }: GateInput): readonly string[] =>
-  status?.head === head ? (status?.approvedBy ?? []) : [];
 
 /** A missed threshold holds the unit until a person approves it. */
-function measuresCondition(input: GateInput): GateCondition {
-  const kind = "measures";
-  const list = input.measures;
-  const describe = (some: GateInput["measures"]): string =>
+function measuresCondition({ measures, approvedBy }: PullRequest): GateCondition {
+  const describe = (some: PullRequest["measures"]): string =>
     some.map(({ bar, reading }) => `${bar}: ${reading}`).join("; ");
-  const open = list.filter(({ holds }) => holds === null);
-  if (open.length > 0) return { kind, known: false, state: "waits", detail: describe(open) };
-  const missed = list.filter(({ holds }) => holds === false);
-  if (missed.length === 0) return { kind, known: true, state: "holds", detail: describe(list) };
-  const approved = approversOfHead(input);
-  return approved.length > 0
-    ? {
-        kind,
-        known: true,
-        state: "holds",
-        detail: `${approved.join(", ")} waived ${describe(missed)}`,
-      }
-    : { kind, known: true, state: "waits", detail: `a threshold is missed: ${describe(missed)}` };
+  const open = measures.filter(({ holds }) => holds === null);
+  if (open.length > 0) return condition("measures", "waits", describe(open));
+  const missed = measures.filter(({ holds }) => holds === false);
+  if (missed.length === 0) return condition("measures", "holds", describe(measures));
+  return approvedBy.length > 0
+    ? condition("measures", "holds", `${approvedBy.join(", ")} waived ${describe(missed)}`)
+    : condition("measures", "asks", `a threshold is missed: ${describe(missed)}`);
 }
 
-function acceptanceCondition(input: GateInput): GateCondition {
-  const kind = "acceptance";
-  const lines = input.toAccept.join("; ");
-  const approved = approversOfHead(input);
-  return approved.length > 0
-    ? { kind, state: "holds", detail: `${approved.join(", ")} approved: ${lines}` }
-    : { kind, state: "waits", detail: `an approving review has to say that it holds: ${lines}` };
+function acceptanceCondition({ toAccept, approvedBy }: PullRequest): GateCondition {
+  const lines = toAccept.join("; ");
+  return approvedBy.length > 0
+    ? condition("acceptance", "holds", `${approvedBy.join(", ")} approved: ${lines}`)
+    : condition("acceptance", "asks", `an approving review has to say that it holds: ${lines}`);
+}
+
+// A verdict in the words of GitHub and of the journal.
+
+export const needsPerson = ({ state }: GateCondition): boolean => state === "asks";
+
+/** A request for changes is its author's to withdraw, and CI starts with a button of its own. */
+export const needsApproval = (one: GateCondition): boolean =>
+  needsPerson(one) && one.kind !== "reviews" && one.kind !== "ci";
+
+/** The conclusion of the gate's check run. `pending`: it waits, and asks nothing of anybody. */
+export function conclusionOf({ kind, conditions }: GateVerdict) {
+  if (kind !== "waiting")
+    return ({ open: "success", shut: "failure", neutral: "neutral" } as const)[kind];
+  return conditions.some(needsPerson) ? "action_required" : "pending";
+}
+
+/**
+ * What a verdict waits for first. Journals store these words.
+ * - waiting: for the sandbox, CI or more work
+ * - unapproved: for a person to let CI start
+ * - opposed: for a review that requests changes
+ * - unreviewed: for an approval
+ */
+export type Standing =
+  "failed" | "waiting" | "unapproved" | "opposed" | "unreviewed" | "unjudged" | "passed";
+
+export function standingOf({ kind, conditions }: GateVerdict): Standing {
+  if (kind !== "waiting")
+    return ({ open: "passed", shut: "failed", neutral: "unjudged" } as const)[kind];
+  const asked = conditions.filter(needsPerson).map((one) => one.kind);
+  const awaited = conditions.filter(({ state }) => state === "waits").map((one) => one.kind);
+  if (asked.includes("ci") && !awaited.includes("work")) return "unapproved";
+  if (awaited.length > 0 || asked.length === 0) return "waiting";
+  return asked.includes("reviews") ? "opposed" : "unreviewed";
 }

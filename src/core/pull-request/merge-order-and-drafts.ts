@@ -5,8 +5,9 @@ import { isOwnBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
 import { isParked } from "../run/unit/solve-ahead-of-review.ts";
 import { deferralOf } from "./deferred-merge.ts";
-import { evaluateGate, type GateInput } from "./gate.ts";
-import { conclusionOf, gateInputOf, verdictOf } from "./record.ts";
+import { conclusionOf, evaluateGate } from "./gate.ts";
+import { pullRequestOf, verdictOf } from "./record.ts";
+import type { PullRequest } from "./state.ts";
 
 /** The unit that may merge or be rebuilt. */
 export const nextToMerge = (run: Run): number | null => mergeOrderOf(run).next;
@@ -39,17 +40,16 @@ function mergeOrderOf(run: Run): { next: number | null; checking: number | null 
   for (const j of inOpeningOrder(run)) {
     const state = run.units[j];
     if (state?.phase.kind !== "elected" || !state.phase.push) continue;
-    const { onto } = state.phase.push;
-    const current = onto === run.branch.head;
+    const pull = pullRequestOf(run, j);
+    const current = !pull.isBehind;
     // A stale unit is measured and accepted after it is rebuilt, so neither holds it back here.
     const later = current ? {} : { measures: [], toAccept: [] };
-    const isExcused = state.phase.status?.excused !== undefined;
-    const input = withoutWaitOfCi(gateInputOf(run, j), current, isExcused);
-    const verdict = evaluateGate({ ...input, targetHead: onto, verifiedOnto: onto, ...later });
+    const ci = withoutWaitForPeople(pull);
+    const verdict = evaluateGate({ ...pull, ci, isBehind: false, isVerified: true, ...later });
     const isOpen = verdict.kind === "open";
     if ((isOpen && current) || deferralOf(state)?.queued) return { next: j, checking };
     if (isOpen) stale ??= j;
-    else if (current && conclusionOf(verdict) === null) checking ??= j;
+    else if (current && conclusionOf(verdict) === "pending") checking ??= j;
   }
   return { next: checking === null ? stale : null, checking };
 }
@@ -58,10 +58,10 @@ function mergeOrderOf(run: Run): { next: number | null; checking: number | null 
  * A current unit whose CI awaits approval or a fix keeps others back like one whose CI runs, and a
  * stale one is rebuilt without it: nothing is asked of people for a head that will be replaced.
  */
-function withoutWaitOfCi(input: GateInput, isCurrent: boolean, isExcused: boolean): GateInput {
-  if (!input.status || !(input.status.unapproved ?? isExcused)) return input;
-  const { unapproved: _asked, ...status } = input.status;
-  return { ...input, status: { ...status, ci: isCurrent ? "pending" : "green" } };
+function withoutWaitForPeople({ ci, isBehind }: PullRequest): PullRequest["ci"] {
+  if (!ci || !(ci.unapproved ?? ci.excused)) return ci;
+  const { unapproved: _asked, ...reading } = ci;
+  return { ...reading, ci: isBehind ? "green" : "pending" };
 }
 
 /** Those whose pull request is not open yet come last. */

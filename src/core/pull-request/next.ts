@@ -1,9 +1,6 @@
 // The actions that are due for the final pull request from when it is ready until it is merged, and
 // when it is polled.
-import {
-  gateDue,
-  gatheredDoubts,
-} from "../../features/final-pull-request/run/gate-and-approvals.ts";
+import { gateDue } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import {
   isCiRunning,
   settledAt,
@@ -15,6 +12,7 @@ import type { TimedAction } from "../run/action.ts";
 import { nextPollAt } from "../run/poll-and-status-intervals.ts";
 import { hasMergedWork, type Run } from "../run/state.ts";
 import { ciRouteOf } from "../run/unit/terms.ts";
+import { gatheredDoubts } from "./doubts.ts";
 import { watchedPull } from "./ready-for-review.ts";
 import { finalCiOf, hasBecomeReady, isFinalClosed } from "./state.ts";
 

@@ -10,22 +10,25 @@ import { code, fitLines, flat, neutral } from "../report/markdown.ts";
 import { scoreText } from "../report/numbers.ts";
 import { approvalAsk, unstartedNote } from "../report/workflow-token-notes.ts";
 import type { Run } from "../run/state.ts";
-import { awaitsApproval } from "../run/unit/next.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
-import { conditionNames, needsPerson, type GateCondition, type GateVerdict } from "./gate.ts";
+import { awaitedChildDoubts, defersDoubts, doubtsOfUnit } from "./doubts.ts";
 import {
-  awaitedChildDoubts,
   conclusionOf,
-  defersDoubts,
-  doubtsOfUnit,
-  verdictOf,
-} from "./record.ts";
+  conditionNames,
+  needsApproval,
+  needsPerson,
+  type GateCondition,
+  type GateVerdict,
+} from "./gate.ts";
+import { pullRequestOf, verdictOf } from "./record.ts";
 
 const titleMax = 60;
 
 const marks: Readonly<Record<GateCondition["state"], string>> = {
   holds: "✅",
   waits: "⏳",
+  asks: "⏳",
+  unknown: "❔",
   fails: "❌",
 };
 
@@ -55,8 +58,9 @@ function verdictWords(run: Run, i: number): CheckText {
   const won = winnerOf(run.units[i]);
   const lines = verdict.conditions.map((c) => {
     const detail = c.detail === "" ? "" : `: ${neutral(c.detail, 500)}`;
-    const pull = run.units[i]?.pull ?? null;
-    const asked = c.kind === "ci" && c.unapproved && `. ${approvalAsk(run, pull, c.unapproved)}`;
+    const { number, ci } = pullRequestOf(run, i);
+    const asked =
+      c.kind === "ci" && needsPerson(c) && `. ${approvalAsk(run, number, ci?.unapproved ?? [])}`;
     const fix = c.state === "holds" ? "" : asked || fixOf(c);
     return `- ${marks[c.state]} ${conditionNames[c.kind]}${detail}${fix}`;
   });
@@ -88,9 +92,11 @@ function titleOf(verdict: GateVerdict, won: Winner | null): string {
     case "open":
       return `Passed: ${verdict.conditions.length} conditions met${votes}`;
     case "waiting":
-      return `Waiting: ${name ?? verdict.because}`;
+      return `Waiting: ${name ?? "nothing to merge yet"}`;
     case "shut":
-      return `Blocked: ${open ? `${name}: ${open.detail}` : verdict.because}`;
+      return `Blocked: ${name}: ${open?.detail}`;
+    case "neutral":
+      return "Not fully verified";
   }
 }
 
@@ -101,19 +107,21 @@ function fixOf(condition: GateCondition): string {
     case "acceptance":
       return ". Approve the pull request.";
     case "measures":
-      return condition.known ? ". Approve the pull request to accept the result." : "";
+      return needsPerson(condition) ? ". Approve the pull request to accept the result." : "";
     case "evidence":
       return ". Set `test:` in .github/quorum.yml where a sandbox runs, or add a CI workflow.";
     case "reviews":
-      return condition.requestedBy.length > 0 ? ". Dismiss the review, or approve." : "";
+      return needsPerson(condition) ? ". Dismiss the review, or approve." : "";
     case "ci":
       return condition.state === "fails" ? ". Quorum will make a new attempt." : "";
+    case "problem":
+    case "work":
     case "current":
     case "verified":
     case "proofs":
       return "";
     default:
-      return unreachable(condition);
+      return unreachable(condition.kind);
   }
 }
 
@@ -190,7 +198,7 @@ function buttonsOf(run: Run, i: number): readonly Button[] {
   // Nothing updates a gate that has passed, so its buttons would outlast the run.
   if (!isStopped && isElected && conclusionOf(verdictOf(run, i)) === "success") return [];
   const applies = {
-    approve: !isStopped && isElected && awaitsApproval(run, i),
+    approve: !isStopped && isElected && verdictOf(run, i).conditions.some(needsApproval),
     retry: (isStopped || !isElected) && canRetry(run),
     stop: !isStopped,
   };

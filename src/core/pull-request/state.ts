@@ -1,7 +1,73 @@
-// What a run stores about its final pull request: the one that goes into the base branch.
+// The record of any pull request, and what a run stores about its final one, which goes into the base
+// branch. A unit's state has the same facts about the unit's pull request.
 import type { ManualCommit } from "../../features/manual-commits/model.ts";
 import type { CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
+
+/** The index of a unit, or the final pull request. */
+export type PullPlace = number | "final";
+
+/** All that is known of a pull request's present head. `pullRequestOf` makes it from the run. */
+export interface PullRequest {
+  readonly number: number | null;
+  readonly head: Sha | null;
+  /** Null where Quorum has nothing to merge: people merge the final pull request. */
+  readonly merge: MergeTerms | null;
+  /** It has to be rebuilt on a target that has moved. The final one merges its target in. */
+  readonly isBehind: boolean;
+  /** The work that has yet to reach it, in words. */
+  readonly awaits: string | null;
+  /** Reviewers have asked for something that is not answered yet. */
+  readonly hasRemarks?: boolean;
+  /** What is wrong with this head. */
+  readonly problem?: string;
+  /** Quorum has stopped working on it, and people may still merge it. */
+  readonly isAbandoned?: boolean;
+  /** `checks`: what has to pass there, in words; null where only provers verify. */
+  readonly sandbox: {
+    readonly isUsed: boolean;
+    readonly checks: string | null;
+    readonly hasProvers: boolean;
+  };
+  readonly isVerified: boolean;
+  /** Those that have accepted it. */
+  readonly provers: readonly string[];
+  readonly needsCi: boolean;
+  /** Null until this head has been polled. */
+  readonly ci: TimedCi | null;
+  readonly isCiLate?: boolean;
+  readonly approvedBy: readonly string[];
+  readonly changesRequestedBy: readonly string[];
+  /** People who must approve it, whatever the flags. */
+  readonly approvalsMin: number;
+  /** Red flags and weak evidence, which ask for a person's approving review. */
+  readonly flags: readonly string[];
+  /** Numbers that the requirements which it completes must reach; `holds` null: not measured. */
+  readonly measures: readonly {
+    readonly bar: string;
+    readonly holds: boolean | null;
+    readonly reading: string;
+  }[];
+  /** What only a person can confirm of those requirements; a line each. */
+  readonly toAccept: readonly string[];
+}
+
+export interface MergeTerms {
+  /** The branch that it is merged into, and the head of that branch on which it was built. */
+  readonly target: string;
+  readonly onto: Sha;
+  readonly title: string;
+  /** The trailers of the merge commit; absent: GitHub's own message stays. */
+  readonly credits?: string;
+}
+
+/** A reading of CI on one commit. */
+export interface TimedCi extends CiReading {
+  readonly head: Sha;
+  readonly at: Instant;
+  /** When the time that CI may take began; absent while that counts from a unit's push. */
+  readonly since?: Instant;
+}
 
 export interface FinalPull {
   /**
@@ -15,9 +81,7 @@ export interface FinalPull {
   readonly stage: "draft" | "proposed" | "merged";
   /** The head of the draft on which the gate waits. */
   readonly gatedDraft?: Sha | undefined;
-  /** `since`: when the time that CI may take began. */
-  readonly ci:
-    (CiReading & { readonly at: Instant; readonly since: Instant; readonly head: Sha }) | null;
+  readonly ci: (TimedCi & { readonly since: Instant }) | null;
   readonly ready?: ReadyFinal;
   readonly polled?: FinalPoll;
   readonly problem?: FinalProblem | undefined;

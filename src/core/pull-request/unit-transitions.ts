@@ -23,8 +23,9 @@ import {
   type UnitState,
 } from "../run/unit/state.ts";
 import { gathersDoubts } from "../run/unit/terms.ts";
+import { defersDoubts, doubtsOfUnit } from "./doubts.ts";
 import { completesRun } from "./merge-order-and-drafts.ts";
-import { defersDoubts, doubtsOfUnit, gateInputOf } from "./record.ts";
+import { pullRequestOf } from "./record.ts";
 import { isSingle, withFinal } from "./state.ts";
 
 /** The unit's commit is on its branch; for an earlier attempt only the branch is noted. */
@@ -171,9 +172,8 @@ function finishUnit(run: Run, i: number, merge: Pick<EventOf<"merged">, "head" |
   const proposed = pull === null ? run : withFinal(run, { number: pull, stage: "proposed" });
   const merged = withUnitAndStatus(proposed, i, (s) => markUnitMerged(s, merge));
   // A unit that had to wait for its review may have been merged by hand without one.
-  const { status } = gateInputOf(run, i);
-  const isAccepted =
-    !defersDoubts(run, i) && status?.head === merge.head && status.approvedBy.length > 0;
+  const { head, approvedBy } = pullRequestOf(run, i);
+  const isAccepted = !defersDoubts(run, i) && head === merge.head && approvedBy.length > 0;
   const [doubts] =
     gathersDoubts(run) && !isAccepted ? doubtsOfUnit(merged, i, linesToAccept(run, i)) : [];
   const after = doubts ? withUnit(merged, i, (s) => ({ ...s, doubts })) : merged;

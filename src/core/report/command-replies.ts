@@ -17,13 +17,14 @@ import { fixProblem } from "../../features/review-comments/report.ts";
 import { answerTo } from "../brief/brief.ts";
 import { shortSha, unreachable, type Sha } from "../kernel.ts";
 import { unitAt } from "../pull-request/approve-button.ts";
+import { needsApproval } from "../pull-request/gate.ts";
+import { verdictOf } from "../pull-request/record.ts";
 import { finalNumberOf } from "../pull-request/state.ts";
 import type { RunOrder } from "../run/approve-stop-retry.ts";
 import type { CommandEvent, EventOf } from "../run/event.ts";
 import { shortName } from "../run/names.ts";
 import { allQuestions, parseAddressedAnswer, routeAnswer } from "../run/question.ts";
 import { isOver, type Run } from "../run/state.ts";
-import { awaitsApproval } from "../run/unit/next.ts";
 import { noSuchOptionText, questionMarkdown } from "./blocked.ts";
 import { raiseProblem } from "./budget.ts";
 import { prose } from "./markdown.ts";
@@ -99,7 +100,8 @@ function headProblem(run: Run, head: Sha): string | null {
   if (unit === undefined) {
     return `Nothing was done: ${commit} is no longer the head of an open unit.`;
   }
-  return awaitsApproval(run, unit) ? null : `Nothing was done: ${commit} needs no approval.`;
+  const isAwaited = verdictOf(run, unit).conditions.some(needsApproval);
+  return isAwaited ? null : `Nothing was done: ${commit} needs no approval.`;
 }
 
 /** @returns null when the command applies, and so changes the run. */

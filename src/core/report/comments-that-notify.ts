@@ -3,7 +3,8 @@ import { blockersMarkdown, isWaitStuck } from "../../features/blockers/report.ts
 import type { OpenQuestion } from "../../features/child-runs/run/event.ts";
 import { unansweredPoints } from "../../features/open-points/report.ts";
 import { digest } from "../kernel.ts";
-import { conclusionOf, verdictOf } from "../pull-request/record.ts";
+import { conclusionOf } from "../pull-request/gate.ts";
+import { verdictOf } from "../pull-request/record.ts";
 import { finalNumberOf, isSingle } from "../pull-request/state.ts";
 import { allQuestions } from "../run/question.ts";
 import type { Run } from "../run/state.ts";

@@ -2,8 +2,8 @@
 // missing, and why.
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
 import { savingsOf } from "../../features/cost-estimate/report.ts";
-import { gatheredDoubts } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { examinedPatches } from "../election/election.ts";
+import { gatheredDoubts } from "../pull-request/doubts.ts";
 import { needsPerson } from "../pull-request/gate.ts";
 import { verdictOf } from "../pull-request/record.ts";
 import { flagMeanings } from "../pull-request/report.ts";

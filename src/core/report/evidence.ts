@@ -3,11 +3,10 @@ import { warningConcerns } from "../../features/formatting/model.ts";
 import { onlyProves } from "../../features/proofs/run.ts";
 import type { FoundCommand } from "../../languages/tooling.ts";
 import { pathsOf } from "../brief/brief.ts";
-import { ciRunsTheRest } from "../pull-request/record.ts";
 import { recipeLines } from "../recipe/recipe.ts";
 import type { Run } from "../run/state.ts";
 import type { TestEvidence } from "../run/unit/state.ts";
-import { usesSandbox } from "../run/unit/terms.ts";
+import { ciRunsTheRest, usesSandbox } from "../run/unit/terms.ts";
 import type { TestCommand } from "../verify/test-command-order.ts";
 import {
   resultText,

@@ -1,11 +1,8 @@
 // The units of a run as a markdown table and as a Mermaid graph; both stay within a size.
-import {
-  finalStandingOf,
-  isFirstGate,
-} from "../../features/final-pull-request/run/gate-and-approvals.ts";
+import { isFirstGate } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { isUnprepared } from "../../features/new-packages/run.ts";
 import { reviewOrder, type RankedUnit } from "../../features/risk/report.ts";
-import { ciHasReported } from "../pull-request/record.ts";
+import { finalStandingOf } from "../pull-request/record.ts";
 import {
   hasBecomeReady,
   isAmendment,
@@ -16,6 +13,7 @@ import {
 import type { Run } from "../run/state.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
+import { ciHasReported } from "../run/unit/terms.ts";
 import { fitLines, neutral } from "./markdown.ts";
 import { many, scoreText } from "./numbers.ts";
 

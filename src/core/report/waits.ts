@@ -272,11 +272,11 @@ function conditionWait(
   open: GateCondition,
 ): Wait {
   const pull = state.pull === null ? "the pull request" : `#${state.pull}`;
-  if (open.kind === "ci" && open.unapproved) {
-    const request = approvalRequest(run, state.pull, open.unapproved);
+  const { status, won } = state.phase.kind === "elected" ? state.phase : {};
+  if (open.kind === "ci" && needsPerson(open)) {
+    const request = approvalRequest(run, state.pull, status?.unapproved ?? []);
     return { ...wait("person", "is waiting for approval to run CI"), ...request };
   }
-  const { status, won } = state.phase.kind === "elected" ? state.phase : {};
   const excused = status?.excused;
   if (open.kind === "ci" && excused) {
     const ask = excuseAsk(run, excused, state.pull);

@@ -3,7 +3,7 @@
 import type { ReplyCause } from "../../features/messages/run/state.ts";
 import { todayKey, type ObservationTask, type Seat, type Task } from "../election/election.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { Pass } from "../pull-request/gate.ts";
+import type { conclusionOf, Pass } from "../pull-request/gate.ts";
 import type { BaseMerge } from "../pull-request/state.ts";
 import type { ElectionRef, ElectionResult, Event } from "./event.ts";
 
@@ -68,7 +68,7 @@ export type ActionOf<K extends ActionKind> = {
   [P in K]: { readonly kind: P } & Readonly<Arguments[P]>;
 }[K];
 export type Action = ActionOf<ActionKind>;
-export type GateConclusion = "success" | "failure" | "action_required" | "cancelled" | "pending";
+type GateConclusion = ReturnType<typeof conclusionOf> | "cancelled";
 
 /** An action and the instant from which it is due. */
 export type TimedAction = readonly [Action, Instant];

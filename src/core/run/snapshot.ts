@@ -8,10 +8,11 @@ import { isCiRunning } from "../../features/final-pull-request/run/updates-from-
 import { awaitsCi } from "../ci/ci-passed-or-failed.ts";
 import { memoizeWeakly, type Instant, type Sha } from "../kernel.ts";
 import { deferralOf, recheckAt } from "../pull-request/deferred-merge.ts";
+import { conclusionOf } from "../pull-request/gate.ts";
 import { completingPull } from "../pull-request/merge-order-and-drafts.ts";
 import { awaitsPoll } from "../pull-request/next.ts";
 import { watchedPull } from "../pull-request/ready-for-review.ts";
-import { conclusionOf, verdictOf } from "../pull-request/record.ts";
+import { verdictOf } from "../pull-request/record.ts";
 import { finalCiOf, hasBecomeReady } from "../pull-request/state.ts";
 import { jsonIn } from "../text/json.ts";
 import { actions, type DueAction } from "./action.ts";

@@ -11,10 +11,9 @@ import {
 } from "../../core/ci/ci-passed-or-failed.ts";
 import { isCi, unheardSystems } from "../../core/ci/what-counts-as-ci.ts";
 import type { Sha } from "../../core/kernel.ts";
-import { ciRunsTheRest } from "../../core/pull-request/record.ts";
 import { duration } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
-import { usesSandbox } from "../../core/run/unit/terms.ts";
+import { ciRunsTheRest, usesSandbox } from "../../core/run/unit/terms.ts";
 import { actionsApp } from "../../core/run/workflow-token.ts";
 import { triageRedCi, type PolledCi } from "../../features/red-ci/engine.ts";
 import type { GitHubContext } from "./context.ts";

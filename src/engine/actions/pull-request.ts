@@ -8,7 +8,7 @@ import {
   isDraft,
   isDraftTarget,
 } from "../../core/pull-request/merge-order-and-drafts.ts";
-import { runsWorkflows, verdictOf } from "../../core/pull-request/record.ts";
+import { verdictOf } from "../../core/pull-request/record.ts";
 import { gateCheck } from "../../core/pull-request/report.ts";
 import { isSingle } from "../../core/pull-request/state.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
@@ -19,6 +19,7 @@ import type { EventOf } from "../../core/run/event.ts";
 import { gateCheckId, gateName, isOwnBranch } from "../../core/run/names.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
+import { runsWorkflows } from "../../core/run/unit/terms.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { waitingGate } from "../../features/final-pull-request/report.ts";
 import { pollNewReviews } from "../../features/review-comments/engine.ts";

@@ -2,6 +2,7 @@
 import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
 import { readingOf } from "../../core/ci/ci-passed-or-failed.ts";
 import type { Sha } from "../../core/kernel.ts";
+import { gatheredDoubts } from "../../core/pull-request/doubts.ts";
 import { isDraftTarget } from "../../core/pull-request/merge-order-and-drafts.ts";
 import { finalNumberOf, isSingle } from "../../core/pull-request/state.ts";
 import { fullEvidence } from "../../core/report/full-evidence.ts";
@@ -10,7 +11,6 @@ import type { ActionOf } from "../../core/run/action.ts";
 import { gateCheckId, gateName, runBranch } from "../../core/run/names.ts";
 import type { Tree } from "../../core/tree.ts";
 import { finalGate } from "../../features/final-pull-request/report.ts";
-import { gatheredDoubts } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";

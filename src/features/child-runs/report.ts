@@ -3,6 +3,7 @@
 import { isChild } from "../../core/brief/brief.ts";
 import { requirementsText, unitText } from "../../core/brief/text.ts";
 import { assert } from "../../core/kernel.ts";
+import { gatheredDoubts } from "../../core/pull-request/doubts.ts";
 import { finalNumberOf, isFinalProposed, isSingle } from "../../core/pull-request/state.ts";
 import { blockingBudget } from "../../core/report/budget.ts";
 import { canRetry } from "../../core/report/command-replies.ts";
@@ -19,7 +20,6 @@ import { requirementsOf } from "../../core/run/unit/terms.ts";
 import { backlogProgress, backlogStatus } from "../backlog/report.ts";
 import { changedContracts } from "../contracts/run/edits.ts";
 import { listedDecisions } from "../decisions/run/listed.ts";
-import { gatheredDoubts } from "../final-pull-request/run/gate-and-approvals.ts";
 import { hasManualCommits, manualCommits } from "../manual-commits/run.ts";
 import { memoryOfChild } from "../memory/run.ts";
 import { replacedDesign, revisionsFor } from "../modules/run.ts";

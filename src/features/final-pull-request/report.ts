@@ -1,7 +1,9 @@
 // What people read about the final pull request: the run's headline, its requests to a person, the
 // check run `quorum/gate`, and the list of amendments.
 import { shortSha } from "../../core/kernel.ts";
+import { gatheredDoubts } from "../../core/pull-request/doubts.ts";
 import type { FinalPullEvent } from "../../core/pull-request/events.ts";
+import { finalStandingOf } from "../../core/pull-request/record.ts";
 import {
   finalCiOf,
   finalNumberOf,
@@ -28,12 +30,7 @@ import type { Feature } from "../feature.ts";
 import { hasPendingDemand } from "../messages/run/state.ts";
 import { hasProvers, hasUngatedUnit, lacksProverReport } from "../proofs/run.ts";
 import { finalExcuseAsks } from "../red-ci/report.ts";
-import {
-  approvalsMissing,
-  finalStandingOf,
-  gatheredDoubts,
-  isFirstGate,
-} from "./run/gate-and-approvals.ts";
+import { approvalsMissing, isFirstGate } from "./run/gate-and-approvals.ts";
 
 const pullOf = ({ final }: Run): string => `#${final.number ?? ""}`;
 

@@ -14,12 +14,12 @@ import { signWebhook, webhookPath } from "../../../src/adapters/github/webhook-e
 import { defaultLabels } from "../../../src/adapters/github/webhook/payload.ts";
 import { openInbox } from "../../../src/adapters/sqlite/inbox.ts";
 import type { Result, Sha } from "../../../src/core/kernel.ts";
-import { evaluateGate } from "../../../src/core/pull-request/gate.ts";
 import type { RepositoryRef } from "../../../src/core/run/names.ts";
 import { parsePath } from "../../../src/core/tree.ts";
 import type { Log } from "../../../src/engine/log.ts";
 import { OutsideError, type Repository } from "../../../src/engine/ports.ts";
 import { makeContract } from "../../contract/openapi/watched.ts";
+import { passFor } from "../../core/pull-request/passing.ts";
 import { keys } from "../../keys.ts";
 import { fakeRuns, silence, type FakeRuns } from "./world.ts";
 
@@ -168,25 +168,9 @@ export const steps = (repository: Repository, base: Sha) => {
     });
   const merge = async (pull: number) => {
     const { head } = await repository.pull(pull);
-    const people = { changesRequestedBy: [], approvedBy: [] };
-    const look = { head, ci: "green", because: "", ...people } as const;
-    const verdict = evaluateGate({
-      title: "Add b",
-      pull,
-      head,
-      target: line,
-      builtOnto: base,
-      targetHead: base,
-      sandboxed: true,
-      verifiedOnto: base,
-      ciDemanded: false,
-      flags: [],
-      measures: [],
-      toAccept: [],
-      status: look,
-    });
-    if (verdict.kind !== "open") throw new Error(verdict.because);
-    return await repository.merge(verdict.pass);
+    return await repository.merge(
+      passFor(pull, head, { target: line, onto: base, title: "Add b" }),
+    );
   };
   return { openLine: () => repository.createBranch(line, base), commit, merge };
 };

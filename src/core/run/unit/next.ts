@@ -7,13 +7,13 @@ import { awaitsRound } from "../../../features/review-comments/run/remarks.ts";
 import type { Election } from "../../election/election.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import { deferralOf, mustDequeue, recheckAt } from "../../pull-request/deferred-merge.ts";
-import { needsPerson } from "../../pull-request/gate.ts";
+import { conclusionOf } from "../../pull-request/gate.ts";
 import {
   isMisdescribed,
   mayOpenPull,
   nextToMerge,
 } from "../../pull-request/merge-order-and-drafts.ts";
-import { conclusionOf, isUnitUnmeasured, verdictOf } from "../../pull-request/record.ts";
+import { isUnitUnmeasured, verdictOf } from "../../pull-request/record.ts";
 import { amendedMergeOf, isAmendment, isFinalClosed, isSingle } from "../../pull-request/state.ts";
 import type { TimedAction } from "../action.ts";
 import { awaitsEarlySolution } from "../early-solutions.ts";
@@ -162,11 +162,11 @@ function electedActions(
   }
   const verdict = verdictOf(run, i);
   const conclusion = conclusionOf(verdict);
-  if (conclusion !== null && state.gatePosted !== `${push.head}:${conclusion}`) {
+  if (conclusion !== "pending" && state.gatePosted !== `${push.head}:${conclusion}`) {
     list.push([{ kind: "postGate", unit: i, head: push.head, conclusion }, 0]);
   }
   if (verdict.kind === "open" && isSingle(run)) return list;
-  if (verdict.kind === "open" && !deferred && nextToMerge(run) === i) {
+  if (verdict.kind === "open" && verdict.pass && !deferred && nextToMerge(run) === i) {
     // The gate's check comes first, because a rule may require it.
     return list.length > 0 ? list : [[{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
   }
@@ -174,12 +174,6 @@ function electedActions(
   const from = Math.min(usual, recheckAt(run, state));
   return [...list, [{ kind: "pollPull", unit: i, head: push.head }, from]];
 }
-
-/** Whether the gate waits for an approval. A request for changes is its author's to withdraw. */
-export const awaitsApproval = (run: Run, i: number): boolean =>
-  verdictOf(run, i).conditions.some(
-    (one) => one.kind !== "reviews" && one.kind !== "ci" && needsPerson(one),
-  );
 
 /**
  * A blocked unit's gate fails. In a stopped run, a gate that has not passed is cancelled. One that
@@ -197,7 +191,8 @@ export function haltedGateActions(run: Run, unit: number): TimedAction[] {
     return [[{ kind: "postGate", unit, head, conclusion: "cancelled" }, 0]];
   }
   if (run.phase.kind === "units" && shows("success") && awaitsRound(run, state.pull)) {
-    const isUndecided = phase.kind === "elected" && conclusionOf(verdictOf(run, unit)) === null;
+    const isUndecided =
+      phase.kind === "elected" && conclusionOf(verdictOf(run, unit)) === "pending";
     if (phase.kind === "voting" || isUndecided)
       return [[{ kind: "postGate", unit, head, conclusion: "pending" }, 0]];
   }

@@ -4,6 +4,7 @@ import { isChild, type Unit } from "../../brief/brief.ts";
 import { ancestorsOf } from "../../brief/unit-graph.ts";
 import { emptyElection } from "../../election/election.ts";
 import { deferralOf } from "../../pull-request/deferred-merge.ts";
+import { needsApproval } from "../../pull-request/gate.ts";
 import { verdictOf } from "../../pull-request/record.ts";
 import type { Run } from "../state.ts";
 import { markStatusStale, startUnit, withUnit } from "./plan.ts";
@@ -104,10 +105,5 @@ function awaitsReview(run: Run, j: number, state: UnitState): boolean {
     (one) => one.state !== "holds" && one.kind !== "current",
   );
   if (open.length === 0) return deferralOf(state)?.queued === false;
-  return open.every(
-    (one) =>
-      one.kind === "approval" ||
-      one.kind === "acceptance" ||
-      (one.kind === "measures" && one.known),
-  );
+  return open.every(needsApproval);
 }

@@ -8,11 +8,11 @@ import type { FilesPrepared } from "../../../features/new-packages/model.ts";
 import type { ProverResult } from "../../../features/proofs/model/verdict.ts";
 import type { Question, Unit } from "../../brief/brief.ts";
 import type { Deferral } from "../../ci/branch-rules.ts";
-import type { CiReading } from "../../ci/ci-passed-or-failed.ts";
 import type { Election, QuestionRow } from "../../election/election.ts";
 import type { Winner } from "../../election/outcome.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Edit } from "../../patch/edit.ts";
+import type { TimedCi } from "../../pull-request/state.ts";
 import type { Doubts } from "../../red-flags/doubts.ts";
 import type { PartRun } from "../../verify/affected-tests.ts";
 import type { BestResult } from "../result-evidence.ts";
@@ -204,11 +204,7 @@ interface Push {
   readonly at: Instant;
 }
 
-interface PullStatus extends CiReading {
-  readonly at: Instant;
-  /** When CI started again after it had passed; absent while the wait counts from the push. */
-  readonly since?: Instant;
-  readonly head: Sha;
+interface PullStatus extends TimedCi {
   readonly changesRequestedBy: readonly string[];
   readonly approvedBy: readonly string[];
 }

@@ -2,6 +2,7 @@
 // CI verifies it.
 import { dutyOf } from "../../../features/whole-program/run/closing-units.ts";
 import type { Requirement } from "../../brief/brief.ts";
+import { isKnownSystem } from "../../ci/what-counts-as-ci.ts";
 import { assert } from "../../kernel.ts";
 import { isSingle } from "../../pull-request/state.ts";
 import type { CiRoute, Started } from "../started.ts";
@@ -74,3 +75,24 @@ export const proofIn = (run: Run, i?: number) =>
     )
     .toSorted((a, b) => a.tests - b.tests)
     .at(-1);
+
+/** Whether the gate has a condition on CI. */
+export const demandsCi = (run: Run): boolean =>
+  runsWorkflows(run) || run.started.otherCi !== undefined;
+
+/** Whether what the gate has passed was passed by CI, and not by the sandbox alone. */
+export const ciHasReported = (run: Run): boolean =>
+  demandsCi(run) && (runsWorkflows(run) || !usesSandbox(run) || run.ci.silent.length === 0);
+
+/** Whether a workflow runs on units' pull requests; a single unit's goes to the base branch. */
+export const runsWorkflows = (run: Run): boolean =>
+  ciRouteOf(run) === "units" || (isSingle(run) && ciRouteOf(run) === "line");
+
+/** Whether CI runs the whole of a long suite before a change reaches the base branch. */
+export function ciRunsTheRest(run: Run): boolean {
+  const { otherCi, config } = run.started;
+  const route = ciRouteOf(run);
+  const starts = route === "units" || (route === "line" && config.merge.into !== "base");
+  if (starts && run.findings?.test.part?.isInWorkflows) return true;
+  return otherCi?.some((name) => isKnownSystem(name) && !run.ci.silent.includes(name)) ?? false;
+}

@@ -3,7 +3,8 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { withoutBranchRules } from "../../../../src/adapters/git/repository.ts";
 import { makeMerges } from "../../../../src/adapters/github/repository/merge.ts";
 import { makeGraphqlClient } from "../../../../src/adapters/github/repository/pull-record.ts";
-import { evaluateGate, type Pass } from "../../../../src/core/pull-request/gate.ts";
+import type { Pass } from "../../../../src/core/pull-request/gate.ts";
+import { passFor } from "../../../core/pull-request/passing.ts";
 import { nock } from "../../../nock.ts";
 import { bench, host, R, repo, shaOf, tokensFor } from "../world.ts";
 import { pullFrom } from "./pull.ts";
@@ -27,25 +28,7 @@ function merges() {
   });
 }
 
-function pass(): Pass {
-  const verdict = evaluateGate({
-    title: "Add x",
-    pull: 3,
-    head,
-    target: draft.base,
-    builtOnto: onto,
-    targetHead: onto,
-    sandboxed: true,
-    verifiedOnto: onto,
-    ciDemanded: false,
-    flags: [],
-    measures: [],
-    toAccept: [],
-    status: { head, ci: "green", because: "", changesRequestedBy: [], approvedBy: [] },
-  });
-  if (verdict.kind !== "open") throw new Error(verdict.because);
-  return verdict.pass;
-}
+const pass = (): Pass => passFor(3, head, { target: draft.base, onto, title: "Add x" });
 
 describe("merging", () => {
   const looks = (more: object = {}, target = onto) => {

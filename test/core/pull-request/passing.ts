@@ -1,0 +1,29 @@
+// A pull request for which every condition of the gate holds.
+import { assert, type Sha } from "../../../src/core/kernel.ts";
+import { evaluateGate, type Pass } from "../../../src/core/pull-request/gate.ts";
+import type { MergeTerms, PullRequest } from "../../../src/core/pull-request/state.ts";
+
+export const passingPull = (number: number, head: Sha, merge: MergeTerms): PullRequest => ({
+  number,
+  head,
+  merge,
+  isBehind: false,
+  awaits: null,
+  sandbox: { isUsed: true, checks: "named tests", hasProvers: false },
+  isVerified: true,
+  provers: [],
+  needsCi: true,
+  ci: { head, at: 0, ci: "green", because: "test succeeded" },
+  approvedBy: [],
+  changesRequestedBy: [],
+  approvalsMin: 0,
+  flags: [],
+  measures: [],
+  toAccept: [],
+});
+
+export function passFor(number: number, head: Sha, merge: MergeTerms): Pass {
+  const verdict = evaluateGate(passingPull(number, head, merge));
+  assert(verdict.kind === "open" && verdict.pass !== null, "the gate is open");
+  return verdict.pass;
+}
