@@ -1,9 +1,9 @@
 // The demo's maintainer reads the decisions of the final pull request, and overrules the first.
+import { pullRequestActions } from "../../src/core/pull-request/next.ts";
 import { finalStandingOf } from "../../src/core/pull-request/record.ts";
 import { reviewNotesText } from "../../src/core/report/review-notes.ts";
 import type { Run } from "../../src/core/run/state.ts";
 import { listedDecisions } from "../../src/features/decisions/run/listed.ts";
-import { gateDue } from "../../src/features/final-pull-request/run/gate-and-approvals.ts";
 import type { Forge } from "../forge/forge.ts";
 
 /** @returns a function that does so once, and says whether the run still works on it. */
@@ -17,8 +17,7 @@ export function openOverruling(
   return async (run: Run): Promise<boolean> => {
     const pull = run.final.number;
     if (run.phase.kind !== "review" || !pull) return false;
-    if (hasCommented)
-      return !run.commands || gateDue(run) !== null || finalStandingOf(run) === "waiting";
+    if (hasCommented) return !run.commands || isGateDue(run) || finalStandingOf(run) === "waiting";
     if (listedDecisions(run).length === 0) return false;
     hasCommented = true;
     say(`#${pull} says:\n\n${reviewNotesText(run).join("\n\n")}\n`);
@@ -27,3 +26,6 @@ export function openOverruling(
     return true;
   };
 }
+
+const isGateDue = (run: Run): boolean =>
+  pullRequestActions(run, "final").some(([{ kind }]) => kind === "gateFinal");

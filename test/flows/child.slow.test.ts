@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import type { CiJob, CiResult } from "../../lab/forge/forge.ts";
 import { unit } from "../../lab/simulate/plans.ts";
+import { gateCheck } from "../../src/core/pull-request/report.ts";
 import { unitTable } from "../../src/core/report/unit-table.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { finalGate } from "../../src/features/final-pull-request/report.ts";
 import { planOf, stateOf } from "../core/run/facts.ts";
 import { childPart, inner } from "../features/child-runs/parted.ts";
 import { until } from "../until.ts";
@@ -53,7 +53,7 @@ const finished = playedOnce(async () => {
 
 it("a child's pull request does not show its last unit's passed gate as its own", async () => {
   const { issue, own, titles, gates } = await finished();
-  const waiting = finalGate(own, false);
+  const waiting = gateCheck(own, "final");
   expect(waiting).toMatchObject({
     status: "in_progress",
     title: expect.stringContaining(`#${issue}`),

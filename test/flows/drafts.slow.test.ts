@@ -2,9 +2,9 @@
 import { afterEach, expect, it } from "vitest";
 import { simulatedSandbox } from "../../lab/simulate/craft.ts";
 import { random } from "../../lab/simulate/random.ts";
+import { gateCheck } from "../../src/core/pull-request/report.ts";
 import { rulesMarkdown } from "../../src/core/report/run-conditions.ts";
 import { runBranch } from "../../src/core/run/names.ts";
-import { finalGate } from "../../src/features/final-pull-request/report.ts";
 import { phrases } from "../pins/phrases.ts";
 import { until } from "../until.ts";
 import { done, expectIn, firstMerged, held, isReady, shown } from "./held.ts";
@@ -39,7 +39,7 @@ it("asks code owners for the final pull request only, which has the gate's check
   expect(final).toBe(last);
   expect(await s.check(final ?? "", "quorum/gate")).toMatchObject({
     conclusion: "success",
-    output: { title: finalGate(s.run(issue), false).title },
+    output: { title: gateCheck(s.run(issue), "final").title },
   });
   expect(s.logged).toEqual([]);
 });

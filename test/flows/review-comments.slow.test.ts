@@ -6,9 +6,9 @@ import { unit } from "../../lab/simulate/plans.ts";
 import { refusedMark } from "../../src/adapters/github/trigger/reply.ts";
 import { assert, sha, shortSha } from "../../src/core/kernel.ts";
 import type { Prompt } from "../../src/core/prompts/prompt.ts";
+import { haltedGateActions } from "../../src/core/pull-request/next.ts";
 import { finalStandingOf } from "../../src/core/pull-request/record.ts";
 import type { Run } from "../../src/core/run/state.ts";
-import { haltedGateActions } from "../../src/core/run/unit/next.ts";
 import { remarksText } from "../../src/features/review-comments/prompts.ts";
 import {
   receiptText,

@@ -4,7 +4,6 @@ import { unit } from "../../lab/simulate/plans.ts";
 import { gateCheck, neutralGates } from "../../src/core/pull-request/report.ts";
 import { fullEvidence } from "../../src/core/report/full-evidence.ts";
 import { withCiHistory } from "../../src/core/run/state.ts";
-import { finalGate } from "../../src/features/final-pull-request/report.ts";
 import { ciNotes, excuseAsk } from "../../src/features/red-ci/report.ts";
 import {
   commit,
@@ -43,7 +42,7 @@ it("keeps the texts about CI and gates", async () => {
     "a broken base": excuseAsk(green, { kind: "base", of: "" }, 100),
     "requested changes": gateCheck(opposed, 0).summary,
     "missing approvals": gateCheck(unapproved, 0).summary,
-    "the final gate": finalGate(ready, false).title,
+    "the final gate": gateCheck(ready, "final").title,
     "neutral gates": Object.values(neutralGates).map(({ title }) => title),
   });
   await expect(texts).toMatchFileSnapshot("ci-and-gates.txt");

@@ -86,7 +86,7 @@ export const phrases = {
   leftForReview: "check during review",
   statementChanged: "was changed or removed",
   theoremOpen: "is not proved",
-  proverAccepted: "The prover accepted it",
+  proverAccepted: "accepted this exact tree",
   keptTheorems: "Still proved:",
   openTheorems: "Not proved:",
 

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { ciSummary, confirmGreen, readCi } from "../../src/core/ci/ci-passed-or-failed.ts";
 import { assert } from "../../src/core/kernel.ts";
+import { gateCheck } from "../../src/core/pull-request/report.ts";
 import { withFinal } from "../../src/core/pull-request/state.ts";
 import { contradictionText, suggestionText } from "../../src/core/report/choices.ts";
 import { commandRefusalOf } from "../../src/core/report/command-replies.ts";
@@ -23,7 +24,6 @@ import { backlogFeature, backlogPlan } from "../../src/features/backlog/report.t
 import type { Blocker } from "../../src/features/blockers/model.ts";
 import { childIssue } from "../../src/features/child-runs/report.ts";
 import { documentationLines } from "../../src/features/conventions/report.ts";
-import { finalGate } from "../../src/features/final-pull-request/report.ts";
 import { linesToAccept } from "../../src/features/measurements/run/unit.ts";
 import { heldReply } from "../../src/features/messages/report.ts";
 import { advisoryList, newPackagesFeature } from "../../src/features/new-packages/report.ts";
@@ -144,7 +144,7 @@ function children() {
     childIssue(parent, part).body,
     unitTable(parent, 8000),
     headlineSentence(child, 1200),
-    finalGate(child, false).title,
+    gateCheck(child, "final").title,
     finalPull(child).body.match(/^.*#7.*/mu)?.[0],
   ];
 }
@@ -202,7 +202,7 @@ function endings() {
   const ready = recorded("followed", ({ phase }) => phase.kind === "review");
   return [
     noticeOf(ready),
-    finalGate(ready, false).title,
+    gateCheck(ready, "final").title,
     ...standingOf(
       recorded(
         "closed-with-issue",

@@ -10,7 +10,7 @@ import { isProse } from "../red-flags/test-and-protected-paths.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
 import { ciRunsTheRest, gathersDoubts, usesSandbox } from "../run/unit/terms.ts";
-import { isAmendment } from "./state.ts";
+import { isAmendment, isSingle } from "./state.ts";
 
 /** Why a person has to approve the unit itself. */
 export function approvalReasons(run: Run, i: number): readonly string[] {
@@ -68,7 +68,7 @@ export function doubtsOfUnit(
 }
 
 /** What the unit's child run has gathered. */
-export const childDoubts = ({ units, plan }: Run, i: number): readonly Doubts[] =>
+const childDoubts = ({ units, plan }: Run, i: number): readonly Doubts[] =>
   (units[i]?.child?.view?.doubts ?? []).map((one) => ({
     ...one,
     unit: `${plan.units[i]?.id ?? ""}.${one.unit}`,
@@ -90,6 +90,12 @@ export const gatheredDoubts = (run: Run): readonly Doubts[] =>
       .map((path) => `the change to ${path} was lost in a merge`);
     return doubtsOfUnit(run, i, lost);
   });
+
+/** Those, or the doubts about the only unit as long as its commit is the head. */
+export const finalDoubtsOf = (run: Run): readonly Doubts[] =>
+  isSingle(run) && run.final.ready?.first === run.branch.head
+    ? doubtsOfUnit(run, 0)
+    : gatheredDoubts(run);
 
 // Where the sandbox's evidence is too weak to merge on, a person must approve.
 

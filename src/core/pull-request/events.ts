@@ -2,18 +2,16 @@
 // about the draft are in core/run/event.ts. All are stored, so they are never renamed.
 import type { Check, CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { BaseReading } from "./state.ts";
+import type { BaseReading, Reviews } from "./state.ts";
 
 /** An open pull request as a poll found it. */
-export interface FinalReading {
+export interface FinalReading extends Reviews {
   readonly head: Sha;
   readonly base: BaseReading;
   /** Absent where it was not read. */
   readonly ci?: CiReading & { readonly failed: readonly Check[] };
   /** Absent in older journals, whose polls led to no re-run. */
   readonly startsReruns?: true;
-  readonly approvedBy: readonly string[];
-  readonly changesRequestedBy: readonly string[];
 }
 
 /** A file that both branches changed in ways that do not merge. */

@@ -9,8 +9,12 @@ import {
   withdrawAmendments,
   type AmendmentRequest,
 } from "../../features/final-pull-request/run/amendments.ts";
-import { fixesCi, updateAt } from "../../features/final-pull-request/run/updates-from-base.ts";
-import { awaitsCi, awaitsStart, readingOf } from "../ci/ci-passed-or-failed.ts";
+import {
+  fixesCi,
+  isCiLate,
+  updateAt,
+} from "../../features/final-pull-request/run/updates-from-base.ts";
+import { awaitsStart, readingOf, type CiReading } from "../ci/ci-passed-or-failed.ts";
 import { ownUnitFilesMax } from "../config/settings.ts";
 import { shortSha, unreachable, type Instant, type Sha } from "../kernel.ts";
 import { blockRun, continueRun } from "../run/approve-stop-retry.ts";
@@ -23,12 +27,14 @@ import { markFinalReady, resetFinalAttempts } from "./ready-for-review.ts";
 import { finalStandingOf } from "./record.ts";
 import {
   amendedMergeOf,
+  finalCiOf,
   finalNumberOf,
   isFinalClosed,
   isFinalMerged,
   withFinal,
   withReadyFinal,
   type BaseMerge,
+  type Reviews,
 } from "./state.ts";
 import { markUnitMerged } from "./unit-transitions.ts";
 
@@ -67,31 +73,26 @@ export function applyFinalPullEvent(run: Run, event: FinalPullEvent): Run {
   }
 }
 
-export function markFinalOpened(run: Run, { pull, draft, gated }: EventOf<"finalOpened">): Run {
+export function markFinalOpened(run: Run, event: EventOf<"finalOpened">): Run {
+  const { pull, draft, gated, standing = "waiting" } = event;
   if (isFinalMerged(run)) return run;
   const stage = draft ? "draft" : "proposed";
-  const after = markStatusStale(withFinal(run, { number: pull, stage, gatedDraft: gated }));
+  const after = markStatusStale(
+    withFinal(run, { number: pull, stage, draftGate: gated && `${gated}:${standing}` }),
+  );
   return draft ? after : markFinalReady(after);
 }
 
-/** If CI on the run branch failed or did not report in time, the run is amended or blocked. */
+/** If CI on the draft failed or did not report in time, the run is amended or blocked. */
 export function recordBranchPoll(run: Run, event: EventOf<"lineLooked">): Run {
-  const { at, head, ci, because } = event;
-  const before = run.final.ci?.head === head ? run.final.ci : null;
-  const since = before && !awaitsStart(before) ? before.since : at;
-  // The gate is posted again when it has to ask for an approval, or to stop asking.
-  const isOutdated = Boolean(before?.unapproved) !== Boolean(event.unapproved);
-  const seen = withFinal(withSilentCi(run, event), {
-    ci: { at, since, head, ...readingOf(event) },
-    ...(isOutdated && { gatedDraft: undefined }),
-  });
-  const place = `the run branch at ${shortSha(head)}`;
+  const { at, head, ci, because, approvedBy = [], changesRequestedBy = [] } = event;
   if (run.started.follows && (head !== run.branch.head || run.phase.kind === "units")) return run;
+  const seen = withCi(run, head, event, at, { approvedBy, changesRequestedBy });
+  const place = `the run branch at ${shortSha(head)}`;
   if (ci === "red" && mayAmend(run)) return handleRedFinalCi(seen, because, event.failed ?? []);
   if (ci === "red") return blockRun(seen, `CI is red on ${place}: ${because}`);
-  if (awaitsCi(event) && at - since > run.started.config.limits.ciMinutes * 60_000) {
-    return blockRun(seen, `CI did not report on ${place} in time: ${because}`);
-  }
+  if (isCiLate(seen)) return blockRun(seen, `CI did not report on ${place} in time: ${because}`);
+  const before = finalCiOf(run);
   return before?.ci === ci && before.because === because ? seen : markStatusStale(seen);
 }
 
@@ -128,7 +129,7 @@ function finishMergedRun(run: Run, pull: number): Run {
     const ended = { kind: "merged", won, proof: null, measured: null, head, commit: head } as const;
     return { ...state, phase: ended };
   });
-  const merged = withFinal(before, { number: pull, stage: "merged", gatedDraft: undefined });
+  const merged = withFinal(before, { number: pull, stage: "merged" });
   const all = { units, merged: units.length, active: [] };
   return markStatusStale({ ...merged, ...all, phase: { kind: "done" } });
 }
@@ -144,7 +145,7 @@ function applyReading(before: Run, found: FinalReading, at: Instant): Run {
     changesRequestedBy,
   };
   const compared = withReadyFinal(moved, { base: reading, approvedBy, ...requests });
-  const read = withCi(compared, found, at);
+  const read = found.ci ? withCi(compared, head, found.ci, at) : compared;
   const isNews =
     finalStandingOf(read) !== finalStandingOf(before) ||
     base.stack !== known?.stack ||
@@ -162,12 +163,12 @@ function applyReading(before: Run, found: FinalReading, at: Instant): Run {
   });
 }
 
-function withCi(run: Run, { head, ci }: FinalReading, at: Instant): Run {
-  if (!ci) return run;
+function withCi(run: Run, head: Sha, ci: CiReading, at: Instant, reviews?: Reviews): Run {
   const last = run.final.ci?.head === head ? run.final.ci : null;
   // The time that CI may take begins when a person has let it start, or has run it again.
   const since = last?.ci === "pending" && !awaitsStart(last) ? last.since : at;
-  const after = withFinal(withSilentCi(run, ci), { ci: { at, since, head, ...readingOf(ci) } });
+  const reading = { at, since, head, ...readingOf(ci), ...reviews };
+  const after = withFinal(withSilentCi(run, ci), { ci: reading });
   const isFixed = run.final.problem?.kind === "ci" && ci.ci === "green";
   return isFixed ? clearProblem(after, "CI passed when it ran again") : after;
 }

@@ -3,7 +3,10 @@ import { shortSha, type Brand, type Sha } from "../kernel.ts";
 import type { MergeTerms, PullRequest } from "./state.ts";
 
 /** Permits merging one pull request at one exact head onto one exact target head. */
-export type Pass = Brand<MergeTerms & { readonly pull: number; readonly head: Sha }, "Pass">;
+export type Pass = Brand<
+  MergeTerms & { readonly pull: number; readonly head: Sha; readonly target: string },
+  "Pass"
+>;
 
 /** What each condition demands, in words for people. */
 export const conditionNames = {
@@ -39,17 +42,17 @@ export type GateVerdict = { readonly conditions: readonly GateCondition[] } & (
 export function evaluateGate(pull: PullRequest): GateVerdict {
   const conditions = conditionsOf(pull).map((one) => (pull.isAbandoned ? abandon(one) : one));
   const has = (state: GateCondition["state"]) => conditions.some((one) => one.state === state);
-  const { number, head, merge } = pull;
+  const { number, head, target, merge } = pull;
   if (has("fails")) return { kind: "shut", conditions };
   if (has("waits") || has("asks") || head === null) return { kind: "waiting", conditions };
   if (has("unknown")) return { kind: "neutral", conditions };
   if (merge === null) return { kind: "open", pass: null, conditions };
   if (number === null) return { kind: "waiting", conditions };
-  return { kind: "open", pass: { ...merge, pull: number, head } as Pass, conditions };
+  return { kind: "open", pass: { ...merge, pull: number, head, target } as Pass, conditions };
 }
 
 function conditionsOf(pull: PullRequest): readonly GateCondition[] {
-  const { problem, awaits, sandbox, needsCi } = pull;
+  const { problem, awaits, sandbox, needsCi, doubt } = pull;
   return [
     problem !== undefined && condition("problem", "fails", problem),
     awaits !== null && condition("work", "waits", awaits),
@@ -61,6 +64,7 @@ function conditionsOf(pull: PullRequest): readonly GateCondition[] {
     (pull.flags.length > 0 || pull.approvalsMin > 0) && approvalCondition(pull),
     pull.measures.length > 0 && measuresCondition(pull),
     pull.toAccept.length > 0 && acceptanceCondition(pull),
+    doubt !== undefined && condition("evidence", "unknown", doubt),
     !sandbox.isUsed &&
       !needsCi &&
       condition("evidence", "fails", "neither a sandbox nor CI verifies this head"),
@@ -73,11 +77,15 @@ const condition = (
   detail: string,
 ): GateCondition => ({ kind, state, detail });
 
-/** A stopped run checks nothing more, and must not lock people out. Their reviews still count. */
-const abandon = (one: GateCondition): GateCondition =>
-  one.state === "waits" || (one.kind === "ci" && one.state === "asks")
-    ? { ...one, state: "unknown" }
-    : one;
+/**
+ * A stopped run checks nothing more, and must not lock people out. Reviews still count, and so does
+ * a prover, without whose report nothing may merge.
+ */
+function abandon(one: GateCondition): GateCondition {
+  if (one.state !== "waits" && !(one.kind === "ci" && needsPerson(one))) return one;
+  const state = one.kind === "proofs" ? "asks" : "unknown";
+  return { ...one, state, detail: `${one.detail}, and the run is stopped` };
+}
 
 function currentCondition({ head, merge, isBehind }: PullRequest): GateCondition {
   if (head === null || merge === null) return condition("current", "waits", "not pushed yet");
@@ -98,7 +106,9 @@ function proofsCondition({ sandbox, isVerified, provers }: PullRequest): GateCon
     : condition("proofs", "waits", "none yet on this tree");
 }
 
-function ciCondition({ ci, isCiLate, isBehind }: PullRequest): GateCondition {
+function ciCondition({ ci, isCiLate, isBehind, restsOnUnits }: PullRequest): GateCondition {
+  if (restsOnUnits && (ci === null || ci.ci === "pending"))
+    return condition("ci", "holds", "it passed on each unit");
   if (ci === null) return condition("ci", "waits", "not checked yet");
   if (ci.ci === "green") return condition("ci", "holds", ci.because);
   if (ci.ci === "red") return condition("ci", "fails", ci.because);
@@ -107,11 +117,12 @@ function ciCondition({ ci, isCiLate, isBehind }: PullRequest): GateCondition {
   return condition("ci", ci.unapproved && !isBehind ? "asks" : "waits", ci.because);
 }
 
-function reviewsCondition({ ci, hasRemarks, changesRequestedBy }: PullRequest): GateCondition {
-  if (ci && hasRemarks) return condition("reviews", "waits", "review comments are being read");
+function reviewsCondition({ ci, restsOnUnits, changesRequestedBy }: PullRequest): GateCondition {
   if (changesRequestedBy.length > 0)
     return condition("reviews", "asks", `requested by ${changesRequestedBy.join(", ")}`);
-  return ci ? condition("reviews", "holds", "") : condition("reviews", "waits", "not checked yet");
+  return ci !== null || restsOnUnits
+    ? condition("reviews", "holds", "")
+    : condition("reviews", "waits", "not checked yet");
 }
 
 function approvalCondition({ flags, approvalsMin, approvedBy }: PullRequest): GateCondition {
@@ -151,11 +162,15 @@ export const needsPerson = ({ state }: GateCondition): boolean => state === "ask
 export const needsApproval = (one: GateCondition): boolean =>
   needsPerson(one) && one.kind !== "reviews" && one.kind !== "ci";
 
+/** Nobody is asked about a head that is going to change. */
+const awaitsWork = (conditions: readonly GateCondition[]): boolean =>
+  conditions.some(({ kind, state }) => kind === "work" && state === "waits");
+
 /** The conclusion of the gate's check run. `pending`: it waits, and asks nothing of anybody. */
 export function conclusionOf({ kind, conditions }: GateVerdict) {
   if (kind !== "waiting")
     return ({ open: "success", shut: "failure", neutral: "neutral" } as const)[kind];
-  return conditions.some(needsPerson) ? "action_required" : "pending";
+  return conditions.some(needsPerson) && !awaitsWork(conditions) ? "action_required" : "pending";
 }
 
 /**
@@ -172,8 +187,7 @@ export function standingOf({ kind, conditions }: GateVerdict): Standing {
   if (kind !== "waiting")
     return ({ open: "passed", shut: "failed", neutral: "unjudged" } as const)[kind];
   const asked = conditions.filter(needsPerson).map((one) => one.kind);
-  const awaited = conditions.filter(({ state }) => state === "waits").map((one) => one.kind);
-  if (asked.includes("ci") && !awaited.includes("work")) return "unapproved";
-  if (awaited.length > 0 || asked.length === 0) return "waiting";
+  if (asked.includes("ci") && !awaitsWork(conditions)) return "unapproved";
+  if (asked.length === 0 || conditions.some(({ state }) => state === "waits")) return "waiting";
   return asked.includes("reviews") ? "opposed" : "unreviewed";
 }

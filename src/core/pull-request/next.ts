@@ -1,38 +1,163 @@
-// The actions that are due for the final pull request from when it is ready until it is merged, and
-// when it is polled.
-import { gateDue } from "../../features/final-pull-request/run/gate-and-approvals.ts";
+// What happens next to a pull request? Each has the same life: its commit is prepared, it is
+// opened, and then it is polled and gated until it is merged. A unit's is rebuilt when its target
+// moves, and Quorum merges it. The final one has its target merged in, and people merge it.
+import { hasUncheckedContract } from "../../features/contracts/run/record.ts";
 import {
   isCiRunning,
   settledAt,
   updateAt,
 } from "../../features/final-pull-request/run/updates-from-base.ts";
 import { isBranchUnmeasured } from "../../features/measurements/run/run-branch.ts";
+import { measuredBarsOf } from "../../features/measurements/run/unit.ts";
+import { hasProvers } from "../../features/proofs/run.ts";
+import { awaitsRound } from "../../features/review-comments/run/remarks.ts";
 import type { Instant, Sha } from "../kernel.ts";
-import type { TimedAction } from "../run/action.ts";
+import type { Action, TimedAction } from "../run/action.ts";
 import { nextPollAt } from "../run/poll-and-status-intervals.ts";
-import { hasMergedWork, type Run } from "../run/state.ts";
-import { ciRouteOf } from "../run/unit/terms.ts";
+import { hasMergedWork, isOver, type Run } from "../run/state.ts";
+import type { UnitState } from "../run/unit/state.ts";
+import { ciRouteOf, usesSandbox } from "../run/unit/terms.ts";
+import { deferralOf, recheckAt } from "./deferred-merge.ts";
 import { gatheredDoubts } from "./doubts.ts";
+import { conclusionOf, evaluateGate, standingOf } from "./gate.ts";
+import { isMisdescribed, mayOpenPull, nextToMerge } from "./merge-order-and-drafts.ts";
 import { watchedPull } from "./ready-for-review.ts";
-import { finalCiOf, hasBecomeReady, isFinalClosed } from "./state.ts";
+import { finalStandingOf, pullRequestOf, verdictOf } from "./record.ts";
+import {
+  amendedMergeOf,
+  finalCiOf,
+  isAmendment,
+  isFinalClosed,
+  isSingle,
+  type PullPlace,
+} from "./state.ts";
 
-/** With GitHub's pace, the wait for a lost webhook doubles from 16 minutes to 6 hours. */
-const [looksMin, looksMax] = [8, 180];
+export function pullRequestActions(run: Run, place: PullPlace): TimedAction[] {
+  const { first, beside } = place === "final" ? finalSteps(run) : unitSteps(run, place);
+  if (first) return first;
+  const gate = gateActions(run, place);
+  const merge = mergeActions(run, place);
+  const steps = [...beside, ...gate];
+  // The gate's check comes before the merge, because a rule may require it.
+  if (merge) return steps.length > 0 ? steps : merge;
+  return [...steps, ...pollActions(run, place)];
+}
 
-export function finalPullActions(run: Run): TimedAction[] {
-  const { phase, branch } = run;
-  const pull = watchedPull(run);
-  if (pull === null) return [];
-  const poll: TimedAction = [{ kind: "pollFinal", pull }, pollAt(run)];
-  const { head } = branch;
-  if (!hasBecomeReady(run) || head === null) return [poll];
-  if (isFinalClosed(run)) {
-    const isResumed = phase.kind === "review" || phase.kind === "units";
-    return isResumed ? [[{ kind: "reopenFinal", head }, 0]] : [poll];
+/** What its commit or its description needs: before anything else, or beside polls and gates. */
+interface Steps {
+  readonly first?: TimedAction[];
+  readonly beside: TimedAction[];
+}
+
+const before = (action?: Action, from = 0): Steps => ({
+  first: action ? [[action, from]] : [],
+  beside: [],
+});
+const beside = (action?: Action): Steps => ({ beside: action ? [[action, 0]] : [] });
+
+const inconclusivePauseMs = 5000;
+
+function unitSteps(run: Run, unit: number): Steps {
+  const [state, onto] = [run.units[unit], run.branch.head];
+  if (state?.phase.kind !== "elected" || onto === null || run.branch.lost) return before();
+  const { attempt, inconclusive } = state;
+  const { push, verifiedOnto, proof } = state.phase;
+  const retryAt = inconclusive ? inconclusive.at + inconclusivePauseMs * inconclusive.times : 0;
+  const verify = before({ kind: "verify", unit, attempt, onto }, retryAt);
+  const isUnverified = usesSandbox(run) && verifiedOnto !== onto;
+  // An amendment has no pull request of its own: the gate judges the final one afterwards.
+  if (isAmendment(run, unit)) {
+    if (isUnverified) return verify;
+    const merge = amendedMergeOf(run) ?? null;
+    return before(isFinalClosed(run) ? undefined : { kind: "pushFinal", head: onto, merge, unit });
   }
-  const gate = awaitsFirstPoll(run) ? null : gateDue(run);
-  const gating: TimedAction[] = gate === null ? [] : [[{ kind: "gateFinal", pull, head, gate }, 0]];
-  return [poll, ...gating, ...(phase.kind === "review" ? updateActions(run, head) : [])];
+  const isUnmeasured = measuredBarsOf(run, unit, onto).some(({ holds }) => holds === null);
+  const measure = isUnmeasured ? ({ kind: "measure", unit, attempt, onto } as const) : undefined;
+  // The merge queue tests a pull request with what was merged before it.
+  const isStale = push !== null && push.onto !== onto && !deferralOf(state)?.queued;
+  if (push === null || (isStale && (nextToMerge(run) === unit || verifiedOnto === onto))) {
+    if (push === null && !mayOpenPull(run, unit)) return before();
+    return isUnverified ? verify : before(measure ?? { kind: "push", unit, attempt, onto });
+  }
+  // The work of a child run arrives pushed, without a report on the whole of it.
+  const lacksReport = hasProvers(run.started) && proof === null;
+  if (!isStale && (lacksReport || (usesSandbox(run) && hasUncheckedContract(run, unit))))
+    return verify;
+  if (state.pull === null || state.describedAttempt !== attempt || isMisdescribed(run, unit))
+    return before({ kind: "open", unit, head: push.head });
+  return beside(isStale ? undefined : measure);
+}
+
+function finalSteps(run: Run): Steps {
+  const { phase, branch, final, started } = run;
+  const { head } = branch;
+  if (head === null) return beside();
+  if (!final.ready) {
+    const hasOwnBranch = !branch.lost && started.config.merge.into === "line";
+    return beside(hasOwnBranch ? proposalStep(run, head) : undefined);
+  }
+  if (isFinalClosed(run) && (phase.kind === "review" || phase.kind === "units"))
+    return before({ kind: "reopenFinal", head });
+  return beside(phase.kind === "review" ? updateStep(run, head) : undefined);
+}
+
+/**
+ * The final pull request begins as a draft where it has to run CI for the units. A draft's gate is
+ * posted by opening it again.
+ */
+function proposalStep(run: Run, head: Sha): Action | undefined {
+  const { phase, started, final } = run;
+  const carriesCi = ciRouteOf(run) === "line";
+  const draft = () =>
+    final.number && final.draftGate === `${head}:${finalStandingOf(run)}`
+      ? undefined
+      : ({ kind: "openFinal", draft: true, head } as const);
+  if (phase.kind === "units") {
+    // With a workflow's token, every merge would ask for an approval that nothing needs yet.
+    const isEarly = carriesCi && !started.workflowToken && !final.number && hasMergedWork(run);
+    // Each merge gives the draft a head with a unit's passed gate, which must not cover doubts.
+    const hidesDoubts = final.number && !final.amendments && gatheredDoubts(run).length > 0;
+    return isEarly || hidesDoubts ? draft() : undefined;
+  }
+  if (phase.kind !== "closing") return undefined;
+  if (carriesCi && finalCiOf(run)?.ci !== "green") return draft();
+  if (isBranchUnmeasured(run, head)) return { kind: "measureBranch", head };
+  if (started.backlog && !run.lateChanges) return { kind: "compareBacklog" };
+  return { kind: "openFinal", draft: false, head };
+}
+
+/** A merge of the base branch is verified before it is pushed, and a person's push afterwards. */
+function updateStep({ final: { ready } }: Run, head: Sha): Action | undefined {
+  if (ready?.update) {
+    const { isVerified, ...merge } = ready.update;
+    return isVerified
+      ? { kind: "pushFinal", head, merge, unit: null }
+      : { kind: "verifyFinal", head, merge };
+  }
+  if (ready?.base?.head !== head || ready.verified.head === head) return undefined;
+  const { common } = ready.base;
+  return { kind: "verifyFinal", head, merge: { base: common, common } };
+}
+
+// The gate is posted whenever it says something new.
+
+function gateActions(run: Run, place: PullPlace): TimedAction[] {
+  if (place === "final" && (!run.final.ready || isOver(run) || isFinalClosed(run))) return [];
+  const pull = pullRequestOf(run, place);
+  const { number, head, postedGate } = pull;
+  if (number === null || head === null) return [];
+  const verdict = evaluateGate(pull);
+  if (place !== "final") {
+    const conclusion = conclusionOf(verdict);
+    const isNews = conclusion !== "pending" && postedGate !== `${head}:${conclusion}`;
+    return isNews ? [[{ kind: "postGate", unit: place, head, conclusion }, 0]] : [];
+  }
+  const gate = `${head}:${standingOf(verdict)}`;
+  // It got its first gate when it was opened. After a retry, a gate stays until CI is read again.
+  const isUnread = run.final.ci === null && postedGate?.startsWith(`${head}:`) && !pull.awaits;
+  const stays = verdict.kind !== "shut" && (pull.restsOnUnits || isUnread);
+  const isNews = gate !== postedGate && !stays && !awaitsFirstPoll(run);
+  return isNews ? [[{ kind: "gateFinal", pull: number, head, gate }, 0]] : [];
 }
 
 /**
@@ -46,37 +171,86 @@ const awaitsFirstPoll = ({ started, phase, final: { polled, ready }, retries }: 
   polled.since === ready?.wroteAt &&
   !retries.has("pollFinal");
 
-function updateActions({ final: { ready } }: Run, head: Sha): TimedAction[] {
-  if (ready?.update) {
-    const { base, common, isVerified } = ready.update;
-    const merge = { base, common };
-    return isVerified
-      ? [[{ kind: "pushFinal", head, merge, unit: null }, 0]]
-      : [[{ kind: "verifyFinal", head, merge }, 0]];
+/**
+ * A blocked unit's gate fails. In a stopped run, a gate that has not passed is cancelled. One that
+ * has passed waits again when a person asks for a change.
+ */
+export function haltedGateActions(run: Run, unit: number): TimedAction[] {
+  const state = run.units[unit];
+  if (!state || state.pull === null || state.branch === null) return [];
+  const { branch: head, gatePosted, phase } = state;
+  const shows = (conclusion: string): boolean => gatePosted === `${head}:${conclusion}`;
+  if (
+    run.phase.kind === "stopped" &&
+    (shows("action_required") || shows("failure") || shows("pending"))
+  ) {
+    return [[{ kind: "postGate", unit, head, conclusion: "cancelled" }, 0]];
   }
-  if (ready?.base?.head !== head || ready.verified.head === head) return [];
-  const { common } = ready.base;
-  return [[{ kind: "verifyFinal", head, merge: { base: common, common } }, 0]];
+  if (run.phase.kind === "units" && shows("success") && awaitsRound(run, state.pull)) {
+    const isUndecided =
+      phase.kind === "elected" && conclusionOf(verdictOf(run, unit)) === "pending";
+    if (phase.kind === "voting" || isUndecided)
+      return [[{ kind: "postGate", unit, head, conclusion: "pending" }, 0]];
+  }
+  const isDue = run.phase.kind === "units" && phase.kind === "blocked" && !shows("failure");
+  return isDue ? [[{ kind: "postGate", unit, head, conclusion: "failure" }, 0]] : [];
 }
 
-function pollAt(run: Run): Instant {
-  const { started, phase, branch } = run;
-  const { polled, ci } = run.final;
-  const { lookMs } = started.pace;
-  if (!polled) return run.at + looksMax * lookMs;
+/** Null unless the wait for a unit's gate is over. People merge the only unit of a run. */
+function mergeActions(run: Run, unit: PullPlace): TimedAction[] | null {
+  if (unit === "final") return null;
+  const [verdict, state] = [verdictOf(run, unit), run.units[unit]];
+  if (verdict.kind !== "open" || !verdict.pass || !state) return null;
+  if (isSingle(run)) return [];
+  const hasTurn = !deferralOf(state) && nextToMerge(run) === unit;
+  return hasTurn ? [[{ kind: "merge", unit, pass: verdict.pass }, 0]] : null;
+}
+
+// Polls. A webhook makes one due at once, so these times only matter where that is lost.
+
+function pollActions(run: Run, unit: PullPlace): TimedAction[] {
+  if (unit === "final") {
+    const pull = watchedPull(run);
+    return pull === null ? [] : [[{ kind: "pollFinal", pull }, finalPollAt(run)]];
+  }
+  const state = run.units[unit];
+  if (state?.phase.kind !== "elected" || !state.phase.push) return [];
+  const { push, status } = state.phase;
+  const from = Math.min(status ? nextPollAt(run, status, push.at) : 0, recheckAt(run, state));
+  return [[{ kind: "pollPull", unit, head: push.head }, from]];
+}
+
+/** A merge by hand closes the issue, which stops the run; the merge's own webhook then ends it. */
+export function pollWhenWoken(i: number, { phase, pull }: UnitState): TimedAction[] {
+  if (phase.kind !== "elected" || phase.push === null || pull === null) return [];
+  return [[{ kind: "pollPull", unit: i, head: phase.push.head }, Infinity]];
+}
+
+/** With GitHub's pace, the wait for a lost webhook doubles from 16 minutes to 6 hours. */
+const [looksMin, looksMax] = [8, 180];
+
+function finalPollAt(run: Run): Instant {
+  const [{ polled }, ci] = [run.final, finalCiOf(run)];
+  const { lookMs } = run.started.pace;
+  const isAwaited = isDraftGated(run) || (run.phase.kind === "review" && ci && isCiRunning(run));
+  const forCi =
+    !isAwaited || ci?.ci === "green" ? Infinity : ci ? nextPollAt(run, ci, ci.since) : 0;
+  if (!polled) return Math.min(forCi, run.at + looksMax * lookMs);
   if (polled.at === 0) return 0;
   if (polled.isClosed) return Infinity;
   const waitMs = Math.min(Math.max(polled.at - polled.since, looksMin * lookMs), looksMax * lookMs);
-  const isRunning = phase.kind === "review" && ci?.head === branch.head && isCiRunning(run);
-  const forCi = isRunning ? nextPollAt(run, ci, ci.since) : Infinity;
   // A poll may read only the state and leave CI unread. The next must not be due at once then.
   const soonest = polled.at + Math.ceil(lookMs / 8);
   return Math.max(soonest, Math.min(polled.at + waitMs, forCi, updateAt(run)));
 }
 
-/** Whether a poll is due soon and will find something that no webhook announces. */
+/** Whether the final pull request is a draft that has been opened for the CI of its head. */
+export const isDraftGated = ({ phase, final, branch }: Run): boolean =>
+  phase.kind === "closing" && final.draftGate?.startsWith(`${branch.head}:`) === true;
+
+/** Whether a poll of it is due soon and will find something that no webhook announces. */
 export function awaitsPoll(run: Run): boolean {
-  if (run.phase.kind !== "review") return false;
+  if (run.phase.kind !== "review" && !isDraftGated(run)) return false;
   const isConfirming = finalCiOf(run)?.confirmAt !== undefined;
   return isConfirming || (updateAt(run) < Infinity && updateAt(run) === settledAt(run));
 }
@@ -90,36 +264,3 @@ export const mayBeMerged = (run: Run): boolean =>
   run.final.polled?.at === 0 &&
   watchedPull(run) !== null &&
   !run.retries.has("pollFinal");
-
-/**
- * The early draft pull request, which gets CI where those of units start none, and the final one.
- */
-export function branchActions(run: Run, head: Sha): TimedAction[] {
-  const { phase, started, final } = run;
-  const ci = finalCiOf(run);
-  const carriesCi = ciRouteOf(run) === "line";
-  if (phase.kind === "units") {
-    // With a workflow's token, every merge would ask for an approval that nothing needs yet.
-    const early = carriesCi && !started.workflowToken && !final.number && hasMergedWork(run);
-    // Each merge gives the draft a head with a unit's passed gate, which must not cover doubts.
-    const isUngated =
-      final.number &&
-      final.stage === "draft" &&
-      !final.amendments &&
-      final.gatedDraft !== head &&
-      gatheredDoubts(run).length > 0;
-    return early || isUngated ? [[{ kind: "openFinal", draft: true, head }, 0]] : [];
-  }
-  if (phase.kind !== "closing") return [];
-  if (carriesCi) {
-    if (!final.number) return [[{ kind: "openFinal", draft: true, head }, 0]];
-    if (ci?.ci !== "green") {
-      if (final.gatedDraft !== head) return [[{ kind: "openFinal", draft: true, head }, 0]];
-      const from = ci ? nextPollAt(run, ci, ci.since) : 0;
-      return [[{ kind: "pollBranch", head }, from]];
-    }
-  }
-  if (isBranchUnmeasured(run, head)) return [[{ kind: "measureBranch", head }, 0]];
-  if (started.backlog && !run.lateChanges) return [[{ kind: "compareBacklog" }, 0]];
-  return [[{ kind: "openFinal", draft: false, head }, 0]];
-}

@@ -20,13 +20,15 @@ export function markFinalReady(run: Run): Run {
   const branch = isSingle(run)
     ? withBranchHead({ ...run.branch, name, heads: [], foreign: [] }, head)
     : run.branch;
+  const { approvedBy = [], changesRequestedBy = [] } = run.final.ci ?? {};
   const ready = {
     first: head,
     verified: { head: lacksProverReport(run) ? run.started.base.head : head },
     base: null,
     update: null,
     updates: null,
-    approvedBy: [],
+    approvedBy,
+    ...(changesRequestedBy.length > 0 && { changesRequestedBy }),
     gate: null,
     described: run.units.length,
     wroteAt: 0,
@@ -37,7 +39,8 @@ export function markFinalReady(run: Run): Run {
 /** The pull request whose merge ends the run; null if there is none, or another poll reads it. */
 export function watchedPull(run: Run): number | null {
   const { started, phase, final, units } = run;
-  if (!started.follows || phase.kind === "done" || phase.kind === "failed") return null;
+  if (phase.kind === "done" || phase.kind === "failed") return null;
+  if (!started.follows) return phase.kind === "closing" ? (final.number ?? null) : null;
   if (run.final.ready || !isSingle(run)) {
     return run.merged >= plannedUnitCount(run) ? (final.number ?? null) : null;
   }
@@ -66,13 +69,12 @@ export function retryFinal(run: Run, at: Instant): Run {
   return isAmending ? after : withFinal(after, { problem: undefined });
 }
 
-/** CI is read again. A draft whose CI was never let start is opened and gated again. */
-export const forgetFinalCi = (run: Run): Run =>
-  withFinal(run, { ci: null, ...(run.final.ci?.unapproved && { gatedDraft: undefined }) });
+/** CI is read again, and a draft is opened again in case it was closed. */
+export const forgetFinalCi = (run: Run): Run => withFinal(run, { ci: null, draftGate: undefined });
 
 /** Quorum has closed it with its issue. A retry opens it again. */
 export const markFinalClosed = (run: Run, at: Instant): Run =>
   withFinal(
     run,
-    run.final.ready ? { polled: { at, since: at, isClosed: true } } : { gatedDraft: undefined },
+    run.final.ready ? { polled: { at, since: at, isClosed: true } } : { draftGate: undefined },
   );

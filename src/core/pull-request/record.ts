@@ -1,25 +1,37 @@
 // Every pull request of a run as one record, which is all that the gate, the poll and the check run
 // know of it.
+import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
-import { isCiRunning } from "../../features/final-pull-request/run/updates-from-base.ts";
+import { isCiLate } from "../../features/final-pull-request/run/updates-from-base.ts";
 import { linesToAccept, measuredBarsOf } from "../../features/measurements/run/unit.ts";
-import { hasPendingDemand, hasUnreadMessage } from "../../features/messages/run/state.ts";
-import { hasProvers, onlyProves } from "../../features/proofs/run.ts";
-import { awaitsRound } from "../../features/review-comments/run/remarks.ts";
-import type { Sha } from "../kernel.ts";
+import {
+  hasPendingDemand,
+  hasUnreadMessage,
+  lateDemandsOf,
+} from "../../features/messages/run/state.ts";
+import {
+  hasProvers,
+  hasUngatedUnit,
+  lacksProverReport,
+  onlyProves,
+} from "../../features/proofs/run.ts";
+import { awaitsRound, hasReceipts } from "../../features/review-comments/run/remarks.ts";
 import { reasonsOf } from "../red-flags/doubts.ts";
+import { runBranch } from "../run/names.ts";
 import type { Run } from "../run/state.ts";
-import { demandsCi, usesSandbox } from "../run/unit/terms.ts";
+import { ciRouteOf, demandsCi, usesSandbox } from "../run/unit/terms.ts";
 import { withoutShellSyntax } from "../text/sanitize.ts";
-import { approvalReasons, defersDoubts, gatheredDoubts } from "./doubts.ts";
+import { approvalReasons, defersDoubts, finalDoubtsOf } from "./doubts.ts";
 import { evaluateGate, standingOf, type GateVerdict, type Standing } from "./gate.ts";
-import { finalCiOf, type PullPlace, type PullRequest } from "./state.ts";
+import { finalCiOf, plannedUnitCount, type PullPlace, type PullRequest } from "./state.ts";
 
 export const verdictOf = (run: Run, place: PullPlace): GateVerdict =>
   evaluateGate(pullRequestOf(run, place));
 
 export const pullRequestOf = (run: Run, place: PullPlace): PullRequest =>
   place === "final" ? finalPullRequestOf(run) : unitPullRequestOf(run, place);
+
+const requestedChange = "a requested change";
 
 function unitPullRequestOf(run: Run, i: number): PullRequest {
   const { base, parent, config } = run.started;
@@ -29,13 +41,15 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
   const status = phase?.status?.head === head ? phase.status : null;
   const number = state?.pull ?? null;
   const isDeferred = defersDoubts(run, i);
+  const unread = hasUnreadMessage(run) ? "a comment to be read" : null;
   return {
     number,
+    branch: branchOf(run, i),
+    target: run.branch.name,
     head,
-    merge: onto && { target: run.branch.name, onto, ...mergeCommitOf(run, i) },
+    merge: onto && { onto, ...mergeCommitOf(run, i) },
     isBehind: onto !== run.branch.head,
-    awaits: null,
-    hasRemarks: awaitsRound(run, number) || hasUnreadMessage(run),
+    awaits: awaitsRound(run, number) ? requestedChange : unread,
     sandbox: sandboxTermsOf(run),
     isVerified: onto !== null && phase?.verifiedOnto === onto,
     provers: (phase?.proof?.provers ?? []).map(({ tool }) => tool),
@@ -47,6 +61,7 @@ function unitPullRequestOf(run: Run, i: number): PullRequest {
     flags: isDeferred ? [] : approvalReasons(run, i),
     measures: measuredBarsOf(run, i, onto),
     toAccept: isDeferred ? [] : linesToAccept(run, i),
+    postedGate: state?.gatePosted ?? null,
   };
 }
 
@@ -64,29 +79,66 @@ function mergeCommitOf(run: Run, i: number) {
 }
 
 function finalPullRequestOf(run: Run): PullRequest {
-  const { number = null, ready, problem } = run.final;
-  const [{ head }, ci] = [run.branch, finalCiOf(run)];
+  const { number = null, ready, problem, draftGate = null } = run.final;
+  const [{ started, branch }, ci] = [run, finalCiOf(run)];
+  const doubt = whyUnvouched(run);
   return {
     number,
-    head,
+    branch: runBranch(started.run),
+    target: started.base.branch,
+    head: branch.head,
     merge: null,
     isBehind: false,
-    awaits: hasPendingDemand(run) ? "a requested change" : null,
-    ...(problem?.head === head && { problem: problem.because }),
-    isAbandoned: run.phase.kind === "stopped",
-    sandbox: { isUsed: true, checks: "named tests", hasProvers: false },
-    isVerified: ready?.verified.head === head,
-    provers: [],
-    needsCi: true,
+    awaits: workBeforeFinal(run),
+    ...(problem?.head === branch.head && { problem: problem.because }),
+    isAbandoned: ready !== undefined && run.phase.kind === "stopped",
+    // Where the sandbox has not judged this head, the gate says why instead.
+    sandbox: { ...sandboxTermsOf(run), ...(isSandboxSilent(run) && { checks: null }) },
+    isVerified: ready ? ready.verified.head === branch.head : !lacksProverReport(run),
+    ...(doubt !== null && { doubt }),
+    provers: ["the prover"],
+    // Even CI that is not demanded counts once it has failed.
+    needsCi: started.ciRoute !== "none" || !!started.otherCi || (ci !== null && ci.ci !== "green"),
+    restsOnUnits: ready ? keepsFirstGate(run) : ciRouteOf(run) !== "line",
     ci,
-    isCiLate: ci?.ci === "pending" && !ci.unapproved && !isCiRunning(run),
-    approvedBy: ready?.approvedBy ?? [],
-    changesRequestedBy: ready?.changesRequestedBy ?? [],
-    approvalsMin: run.started.config.merge.approvals ?? 0,
-    flags: reasonsOf(gatheredDoubts(run)),
+    isCiLate: ready !== undefined && isCiLate(run),
+    approvedBy: (ready ?? ci)?.approvedBy ?? [],
+    changesRequestedBy: (ready ?? ci)?.changesRequestedBy ?? [],
+    // A child run's pull request is approved at its parent's gate.
+    approvalsMin: started.parent ? 0 : (started.config.merge.approvals ?? 0),
+    flags: started.parent ? [] : reasonsOf(finalDoubtsOf(run)),
     measures: [],
     toAccept: [],
+    postedGate: ready ? ready.gate : draftGate,
   };
+}
+
+function workBeforeFinal(run: Run): string | null {
+  const { parent } = run.started;
+  if (run.merged < plannedUnitCount(run)) return "the remaining units";
+  if (parent) return `the gate of the run in #${parent.issue}`;
+  return hasPendingDemand(run) ? requestedChange : null;
+}
+
+const isSandboxSilent = ({ final: { ready }, branch }: Run): boolean =>
+  ready ? ready.verified.head === branch.head && !!ready.verified.doubt : branch.foreign.length > 0;
+
+function whyUnvouched(run: Run): string | null {
+  const doubt = run.final.ready?.verified.doubt;
+  if (doubt) return `the sandbox could not judge it: ${doubt}`;
+  if (run.branch.foreign.length > 0) return "somebody else pushed to the run branch";
+  return hasUngatedUnit(run) ? "a unit was merged before the gate had passed it" : null;
+}
+
+/** Whether nothing has happened to the final pull request since it became ready. */
+function keepsFirstGate(run: Run): boolean {
+  const { number, ready } = run.final;
+  if (ready?.gate !== null || ready.first !== run.branch.head || lacksProverReport(run))
+    return false;
+  if (lateDemandsOf(run).length > 0 || hasReceipts(run, number)) return false;
+  // Approvals come and go, so from the first poll on, the gate follows them.
+  const needsApproval = !!run.started.config.merge.approvals || finalDoubtsOf(run).length > 0;
+  return !ready.changesRequestedBy && !(needsApproval && ready.base);
 }
 
 export const finalStandingOf = (run: Run): Standing => standingOf(verdictOf(run, "final"));
@@ -101,7 +153,3 @@ function checksOf({ findings }: Run): string {
   if (findings?.test.part) return "the new and the affected tests";
   return findings?.test.byExitCode ? "the test command" : "named tests";
 }
-
-/** Whether a number of the unit is still to be measured on the tree built onto `onto`. */
-export const isUnitUnmeasured = (run: Run, i: number, onto: Sha): boolean =>
-  measuredBarsOf(run, i, onto).some(({ holds }) => holds === null);

@@ -2,25 +2,27 @@
 // meaning of red flags, and the buttons.
 import { advisoryList } from "../../features/new-packages/report.ts";
 import type { Winner } from "../election/outcome.ts";
-import { unreachable } from "../kernel.ts";
 import { reasonsOf } from "../red-flags/doubts.ts";
 import { canRetry } from "../report/command-replies.ts";
 import { doubtsMarkdown, lineBullet, meaningOf } from "../report/doubts.ts";
 import { code, fitLines, flat, neutral } from "../report/markdown.ts";
 import { scoreText } from "../report/numbers.ts";
 import { approvalAsk, unstartedNote } from "../report/workflow-token-notes.ts";
+import type { GateConclusion } from "../run/action.ts";
 import type { Run } from "../run/state.ts";
 import { winnerOf, type UnitState } from "../run/unit/state.ts";
-import { awaitedChildDoubts, defersDoubts, doubtsOfUnit } from "./doubts.ts";
+import { awaitedChildDoubts, defersDoubts, doubtsOfUnit, finalDoubtsOf } from "./doubts.ts";
 import {
   conclusionOf,
   conditionNames,
+  evaluateGate,
   needsApproval,
   needsPerson,
   type GateCondition,
   type GateVerdict,
 } from "./gate.ts";
 import { pullRequestOf, verdictOf } from "./record.ts";
+import type { PullPlace, PullRequest } from "./state.ts";
 
 const titleMax = 60;
 
@@ -32,10 +34,37 @@ const marks: Readonly<Record<GateCondition["state"], string>> = {
   fails: "❌",
 };
 
-/** @returns `title` in at most 60 characters without markdown, `summary` in markdown. */
-export function gateCheck(run: Run, i: number) {
-  return { ...(haltWords(run, i) ?? verdictWords(run, i)), buttons: buttonsOf(run, i) };
+/**
+ * @param conclusion of a halted unit, which is not its verdict's.
+ * @returns `title` in at most 60 characters without markdown, `summary` in markdown.
+ */
+export function gateCheck(
+  run: Run,
+  place: PullPlace,
+  conclusion: GateConclusion = conclusionOf(verdictOf(run, place)),
+) {
+  const isUnit = place !== "final";
+  const words = (isUnit && haltWords(run, place)) || verdictWords(run, place);
+  if (conclusion !== "pending")
+    return {
+      status: "completed",
+      conclusion,
+      ...words,
+      buttons: isUnit ? buttonsOf(run, place) : [],
+    } as const;
+  // A workflow token's check joins CI's check suite, which stays open while the check runs.
+  return run.started.workflowToken
+    ? ({ status: "completed", conclusion: "action_required", ...words } as const)
+    : ({ status: "in_progress", conclusion: null, ...words } as const);
 }
+
+/** Ends a gate that still waits on an earlier commit. */
+export const replacedGate = {
+  status: "completed",
+  conclusion: "cancelled",
+  title: "A later commit has replaced this one",
+  summary: "The pull request's newest commit has the current gate.",
+} as const;
 
 interface CheckText {
   readonly title: string;
@@ -53,77 +82,86 @@ function haltWords({ phase, units }: Run, i: number): CheckText | null {
   };
 }
 
-function verdictWords(run: Run, i: number): CheckText {
-  const verdict = verdictOf(run, i);
-  const won = winnerOf(run.units[i]);
-  const lines = verdict.conditions.map((c) => {
-    const detail = c.detail === "" ? "" : `: ${neutral(c.detail, 500)}`;
-    const { number, ci } = pullRequestOf(run, i);
-    const asked =
-      c.kind === "ci" && needsPerson(c) && `. ${approvalAsk(run, number, ci?.unapproved ?? [])}`;
-    const fix = c.state === "holds" ? "" : asked || fixOf(c);
-    return `- ${marks[c.state]} ${conditionNames[c.kind]}${detail}${fix}`;
+function verdictWords(run: Run, place: PullPlace): CheckText {
+  const pull = pullRequestOf(run, place);
+  const verdict = evaluateGate(pull);
+  const lines = verdict.conditions.map((one) => {
+    const detail = one.detail && `: ${neutral(one.detail, one.kind === "problem" ? 2000 : 500)}`;
+    const fix = fixOf(one, pull, run);
+    return `- ${marks[one.state]} ${conditionNames[one.kind]}${detail}${fix ? `. ${fix}` : ""}`;
   });
-  const left = defersDoubts(run, i) ? reasonsOf(doubtsOfUnit(run, i)).join("; ") : "";
+  const won = place === "final" ? null : winnerOf(run.units[place]);
   const summary = [
     lines.join("\n"),
-    ...(left === "" ? [] : [`Left for the review of the whole change: ${neutral(left, 2000)}.`]),
-    ...doubtsMarkdown(awaitedChildDoubts(run, i)),
-    ...advisoryList(run, i),
+    ...(place === "final" ? finalNotes(run) : unitNotes(run, place)),
     ...unstartedNote(run),
-    ...(won
-      ? [`Votes, for–against: ${scoreText(won)}.`, ...flagMeanings(won.flags, run.units[i])]
+    ...(won && place !== "final"
+      ? [`Votes, for–against: ${scoreText(won)}.`, ...flagMeanings(won.flags, run.units[place])]
       : []),
-    ...(verdict.kind === "open"
-      ? []
-      : ["Comment `/quorum why` on the issue to see what the run is waiting for."]),
+    ...lastWords[verdict.kind],
   ];
   return { title: flat(titleOf(verdict, won), titleMax), summary: summary.join("\n\n") };
 }
 
-function titleOf(verdict: GateVerdict, won: Winner | null): string {
-  // The check is not posted again when CI ends, so a waiting one names what a person must do.
-  const needed = verdict.kind === "waiting" ? verdict.conditions.filter(needsPerson) : [];
-  const asked = needed.find((c) => c.kind !== "ci") ?? needed[0];
-  const open = asked ?? verdict.conditions.find((c) => c.state !== "holds");
-  const name = open ? conditionNames[open.kind] : null;
-  const votes = won ? `, votes ${scoreText(won)}` : "";
-  switch (verdict.kind) {
-    case "open":
-      return `Passed: ${verdict.conditions.length} conditions met${votes}`;
-    case "waiting":
-      return `Waiting: ${name ?? "nothing to merge yet"}`;
-    case "shut":
-      return `Blocked: ${name}: ${open?.detail}`;
-    case "neutral":
-      return "Not fully verified";
-  }
+const seeWhy = "Comment `/quorum why` on the issue to see what the run is waiting for.";
+const lastWords = {
+  open: [],
+  neutral: ["Rely on your review."],
+  waiting: [seeWhy],
+  shut: [seeWhy],
+};
+
+function unitNotes(run: Run, i: number): readonly string[] {
+  const left = defersDoubts(run, i) ? reasonsOf(doubtsOfUnit(run, i)).join("; ") : "";
+  return [
+    ...(left === "" ? [] : [`Left for the review of the whole change: ${neutral(left, 2000)}.`]),
+    ...doubtsMarkdown(awaitedChildDoubts(run, i)),
+    ...advisoryList(run, i),
+  ];
 }
 
-/** What a person can do about a condition that does not hold. */
-function fixOf(condition: GateCondition): string {
-  switch (condition.kind) {
-    case "approval":
-    case "acceptance":
-      return ". Approve the pull request.";
-    case "measures":
-      return needsPerson(condition) ? ". Approve the pull request to accept the result." : "";
-    case "evidence":
-      return ". Set `test:` in .github/quorum.yml where a sandbox runs, or add a CI workflow.";
-    case "reviews":
-      return needsPerson(condition) ? ". Dismiss the review, or approve." : "";
-    case "ci":
-      return condition.state === "fails" ? ". Quorum will make a new attempt." : "";
-    case "problem":
-    case "work":
-    case "current":
-    case "verified":
-    case "proofs":
-      return "";
-    default:
-      return unreachable(condition.kind);
-  }
+function finalNotes(run: Run): readonly string[] {
+  const waiver = run.branch.measured?.passedBy;
+  return [
+    ...doubtsMarkdown(finalDoubtsOf(run)),
+    ...(waiver ? [`${neutral(waiver, 40)} waived a threshold that this commit misses.`] : []),
+  ];
 }
+
+function titleOf({ kind, conditions }: GateVerdict, won: Winner | null): string {
+  if (kind === "neutral") return "Not fully verified";
+  const unmet = conditions.filter(({ state }) => state !== "holds" && state !== "unknown");
+  // The check is not posted again when CI ends, so a waiting one names what a person must do.
+  const asked = kind === "waiting" && unmet[0]?.kind !== "work" ? unmet.filter(needsPerson) : [];
+  const first = asked.find((one) => one.kind !== "ci") ?? asked[0] ?? unmet[0];
+  if (kind === "shut") return `Blocked: ${unmet.find(({ state }) => state === "fails")?.detail}`;
+  if (first) return `Waiting: ${awaitedText(first)}`;
+  const votes = won ? `, votes ${scoreText(won)}` : "";
+  return `Passed: ${conditions.length} conditions met${votes}`;
+}
+
+function awaitedText({ kind, state, detail }: GateCondition): string {
+  if (kind === "reviews") return state === "asks" ? "a review requests changes" : "the reviews";
+  return kind === "work" ? detail : kind === "verified" ? "the sandbox" : conditionNames[kind];
+}
+
+/** What a person can do about a condition; null if nothing. */
+function fixOf({ kind, state }: GateCondition, { number, ci }: PullRequest, run: Run) {
+  // GitHub holds all CI that a workflow's token triggers, so that is known without a poll.
+  const isHeld = state === "asks" || (state === "waits" && !ci && run.started.workflowToken);
+  if (kind === "ci" && isHeld)
+    return approvalAsk(run, number, ci?.unapproved ?? [{ name: "CI", url: null }]);
+  if (kind === "evidence" && state === "fails")
+    return "Set `test:` in .github/quorum.yml where a sandbox runs, or add a CI workflow.";
+  if (state !== "asks") return null;
+  if (kind === "reviews") return `Dismiss the review, or approve.${withoutJobHint(run)}`;
+  if (kind === "proofs") return "Comment `/quorum retry`.";
+  return `Approve the pull request${kind === "measures" ? " to accept the result" : ""}.`;
+}
+
+/** An older workflow gets no job for a dismissal, and none gets one for a bot's review. */
+export const withoutJobHint = ({ started }: Run): string =>
+  started.workflowToken ? " If that starts no job, comment `/quorum status`." : "";
 
 /**
  * A bullet on what each flag of a winner means, with the unit's lines that raised it.

@@ -1,5 +1,5 @@
-// The record of any pull request, and what a run stores about its final one, which goes into the base
-// branch. A unit's state has the same facts about the unit's pull request.
+// The record of any pull request, and what a run stores about its final one, which goes into the
+// base branch. A unit's state has the same facts about the unit's pull request.
 import type { ManualCommit } from "../../features/manual-commits/model.ts";
 import type { CiReading } from "../ci/ci-passed-or-failed.ts";
 import type { Instant, Sha } from "../kernel.ts";
@@ -8,8 +8,10 @@ import type { Instant, Sha } from "../kernel.ts";
 export type PullPlace = number | "final";
 
 /** All that is known of a pull request's present head. `pullRequestOf` makes it from the run. */
-export interface PullRequest {
+export interface PullRequest extends Reviews {
   readonly number: number | null;
+  readonly branch: string;
+  readonly target: string;
   readonly head: Sha | null;
   /** Null where Quorum has nothing to merge: people merge the final pull request. */
   readonly merge: MergeTerms | null;
@@ -17,8 +19,6 @@ export interface PullRequest {
   readonly isBehind: boolean;
   /** The work that has yet to reach it, in words. */
   readonly awaits: string | null;
-  /** Reviewers have asked for something that is not answered yet. */
-  readonly hasRemarks?: boolean;
   /** What is wrong with this head. */
   readonly problem?: string;
   /** Quorum has stopped working on it, and people may still merge it. */
@@ -30,14 +30,16 @@ export interface PullRequest {
     readonly hasProvers: boolean;
   };
   readonly isVerified: boolean;
+  /** Why Quorum cannot vouch for it, even so. */
+  readonly doubt?: string;
   /** Those that have accepted it. */
   readonly provers: readonly string[];
   readonly needsCi: boolean;
+  /** It holds only units that have just passed this gate, so that their CI and reviews count. */
+  readonly restsOnUnits?: boolean;
   /** Null until this head has been polled. */
   readonly ci: TimedCi | null;
   readonly isCiLate?: boolean;
-  readonly approvedBy: readonly string[];
-  readonly changesRequestedBy: readonly string[];
   /** People who must approve it, whatever the flags. */
   readonly approvalsMin: number;
   /** Red flags and weak evidence, which ask for a person's approving review. */
@@ -50,15 +52,22 @@ export interface PullRequest {
   }[];
   /** What only a person can confirm of those requirements; a line each. */
   readonly toAccept: readonly string[];
+  /** The gate that was posted last, as `head:conclusion` or, if it is final, `head:standing`. */
+  readonly postedGate: string | null;
 }
 
 export interface MergeTerms {
-  /** The branch that it is merged into, and the head of that branch on which it was built. */
-  readonly target: string;
+  /** The head of its target on which it was built. */
   readonly onto: Sha;
   readonly title: string;
   /** The trailers of the merge commit; absent: GitHub's own message stays. */
   readonly credits?: string;
+}
+
+export interface Reviews {
+  /** Those who have approved exactly this head. */
+  readonly approvedBy: readonly string[];
+  readonly changesRequestedBy: readonly string[];
 }
 
 /** A reading of CI on one commit. */
@@ -79,9 +88,10 @@ export interface FinalPull {
   readonly number?: number | undefined;
   /** A draft only runs CI for the run branch. */
   readonly stage: "draft" | "proposed" | "merged";
-  /** The head of the draft on which the gate waits. */
-  readonly gatedDraft?: Sha | undefined;
-  readonly ci: (TimedCi & { readonly since: Instant }) | null;
+  /** The draft's gate, as `head:standing`; absent where the draft is to be opened again. */
+  readonly draftGate?: string | undefined;
+  /** A draft's reading has its reviews too. */
+  readonly ci: (TimedCi & Partial<Reviews> & { readonly since: Instant }) | null;
   readonly ready?: ReadyFinal;
   readonly polled?: FinalPoll;
   readonly problem?: FinalProblem | undefined;

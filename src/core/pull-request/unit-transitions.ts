@@ -145,10 +145,7 @@ export function recordPostedGate(
   const passed = conclusion === "success" && phase?.kind === "elected" && phase.push?.head === head;
   if (!isSingle(run) || !passed) return after;
   const { status } = phase;
-  const ci =
-    run.started.follows && status
-      ? { ...readingOf(status), at: status.at, since: status.at, head }
-      : run.final.ci;
+  const ci = run.started.follows && status ? { ...status, since: status.at } : run.final.ci;
   return finishUnit(withFinal(after, { ci }), i, { head, commit: head });
 }
 

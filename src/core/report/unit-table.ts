@@ -1,5 +1,4 @@
 // The units of a run as a markdown table and as a Mermaid graph; both stay within a size.
-import { isFirstGate } from "../../features/final-pull-request/run/gate-and-approvals.ts";
 import { isUnprepared } from "../../features/new-packages/run.ts";
 import { reviewOrder, type RankedUnit } from "../../features/risk/report.ts";
 import { finalStandingOf } from "../pull-request/record.ts";
@@ -65,8 +64,7 @@ export function unitTable(
 const isCheckedAgain = (run: Run): boolean =>
   isSingle(run) &&
   run.phase.kind === "review" &&
-  ["waiting", "unapproved", "failed"].includes(finalStandingOf(run)) &&
-  !isFirstGate(run);
+  ["waiting", "unapproved", "failed"].includes(finalStandingOf(run));
 
 /** What CI, or the sandbox where CI does not gate units, said about the unit's head. */
 function evidenceText(run: Run, state: UnitState | undefined): string {

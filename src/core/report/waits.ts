@@ -311,6 +311,7 @@ function conditionWait(
     const ask = `On ${pull}, dismiss the review or approve; or comment \`/quorum stop\`.`;
     return wait("person", `is waiting because changes were ${open.detail}`, ask);
   }
+  if (open.kind === "work") return wait("agents", `is waiting for ${open.detail}`);
   const name = conditionNames[open.kind];
   if (open.state === "waits")
     return wait("GitHub", `is waiting for the status of ${pull}: ${name}`);

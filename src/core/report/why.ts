@@ -134,7 +134,6 @@ const actionNames: Readonly<Record<ActionKind, string>> = {
   pushFinal: "Pushing the commit",
   open: "Opening the pull request",
   pollPull: "The next CI status check",
-  pollBranch: "The next CI status check",
   postGate: "Posting the gate's check",
   gateFinal: "Posting the gate's check",
   merge: "Merging the pull request",

@@ -38,7 +38,6 @@ interface Arguments {
   answerMessage: { nth: number; cause: ReplyCause };
   takeOver: Attempt & { onto: Sha };
   openBranch: { at: Sha };
-  pollBranch: { head: Sha };
   openFinal: { draft: boolean; head: Sha };
   pollFinal: { pull: number };
   verifyFinal: { head: Sha; merge: BaseMerge };
@@ -68,7 +67,7 @@ export type ActionOf<K extends ActionKind> = {
   [P in K]: { readonly kind: P } & Readonly<Arguments[P]>;
 }[K];
 export type Action = ActionOf<ActionKind>;
-type GateConclusion = ReturnType<typeof conclusionOf> | "cancelled";
+export type GateConclusion = ReturnType<typeof conclusionOf> | "cancelled";
 
 /** An action and the instant from which it is due. */
 export type TimedAction = readonly [Action, Instant];
@@ -280,13 +279,7 @@ const table = {
     flush: true,
     events: ["lineOpened"],
   },
-  /** Reads CI on the run branch. */
-  pollBranch: {
-    key: () => "lookLine",
-    access: "poll",
-    events: ["lineLooked", "finalOpened", "lineMoved"],
-  },
-  /** Opens the pull request from the run branch to the base branch. */
+  /** Opens the final pull request, or describes it anew, with its gate. */
   openFinal: {
     key: (a) => `openFinal/${a.draft ? "draft" : "ready"}`,
     access: "write",
@@ -298,7 +291,7 @@ const table = {
     key: () => "pollFinal",
     lane: () => "final",
     access: "poll",
-    events: ["finalLooked", "baseRenamed", "reviewsSeen"],
+    events: ["finalLooked", "lineLooked", "lineMoved", "baseRenamed", "reviewsSeen"],
   },
   /** Verifies the final pull request, merged with a commit of its base. */
   verifyFinal: {

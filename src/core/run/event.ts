@@ -30,6 +30,7 @@ import type { Instant, Sha } from "../kernel.ts";
 import type { CallWait } from "../prompts/call-waits.ts";
 import type { Usage } from "../prompts/prompt.ts";
 import type { FinalPullEvent } from "../pull-request/events.ts";
+import type { Reviews } from "../pull-request/state.ts";
 import type { PartRun } from "../verify/affected-tests.ts";
 import type { BaseTestFindings } from "../verify/usable-test-command.ts";
 import type { BestResult } from "./result-evidence.ts";
@@ -222,14 +223,13 @@ type Fact =
       readonly saysFixes?: true;
     }
   /** The unit's pull request was polled. */
-  | (CiReading & {
-      readonly kind: "looked";
-      readonly unit: number;
-      readonly head: Sha;
-      readonly failed: readonly Check[];
-      readonly changesRequestedBy: readonly string[];
-      readonly approvedBy: readonly string[];
-    })
+  | (CiReading &
+      Reviews & {
+        readonly kind: "looked";
+        readonly unit: number;
+        readonly head: Sha;
+        readonly failed: readonly Check[];
+      })
   | {
       readonly kind: "merged";
       readonly unit: number;
@@ -245,12 +245,16 @@ type Fact =
       readonly draft: boolean;
       /** The head of a draft on which the gate now waits. */
       readonly gated?: Sha;
+      /** What that gate says; absent in older journals. */
+      readonly standing?: string;
     }
-  | (CiReading & {
-      readonly kind: "lineLooked";
-      readonly head: Sha;
-      readonly failed?: readonly Check[];
-    })
+  /** The final pull request was polled as a draft. Older journals have no reviews. */
+  | (CiReading &
+      Partial<Reviews> & {
+        readonly kind: "lineLooked";
+        readonly head: Sha;
+        readonly failed?: readonly Check[];
+      })
   /** The status that people see was updated to this revision of the run. */
   | {
       readonly kind: "published";

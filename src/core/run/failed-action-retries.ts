@@ -135,6 +135,7 @@ const settles: { readonly [K in Event["kind"]]: Settles<K> } = {
   jobsRerun: (key, event) => key.startsWith(`rerunJobs/run${event.id}/`),
   pullReworded: (key, event) => key === keyOf({ ...event, kind: "rewordPull" }),
   lineOpened: (key) => key === "openLine",
+  // Earlier releases polled a draft under this key.
   lineLooked: (key) => key === "lookLine",
   lineMoved: (key) => key.startsWith("merge/"),
   finalOpened: (key) => key.startsWith("openFinal/"),

@@ -9,7 +9,7 @@ import { fixedBaseActions, remedyActions } from "../../features/red-ci/run.ts";
 import { remarkActions } from "../../features/review-comments/run/rounds.ts";
 import { riskActions } from "../../features/risk/run.ts";
 import { mustLoadSpec, readingActions } from "../../features/specification/run.ts";
-import { branchActions, finalPullActions, mayBeMerged } from "../pull-request/next.ts";
+import { haltedGateActions, mayBeMerged, pullRequestActions } from "../pull-request/next.ts";
 import { keyOf, type DueAction, type TimedAction } from "./action.ts";
 import { leftoverActions } from "./cleanup.ts";
 import { briefToCorrect, correctedPullOf } from "./corrected-pull.ts";
@@ -20,7 +20,7 @@ import { actionsBeforeUpgrade } from "./format1/read.ts";
 import { statusDueAt, statusRefreshAt } from "./poll-and-status-intervals.ts";
 import type { Run } from "./state.ts";
 import { countBrief } from "./unit/count.ts";
-import { briefActions, haltedGateActions, unitActions } from "./unit/next.ts";
+import { briefActions, unitActions } from "./unit/next.ts";
 
 /** A part of the run whose actions can be asked for alone: the run itself, or one unit. */
 export type RunPlace = "run" | number;
@@ -72,14 +72,10 @@ function runActions(run: Run): TimedAction[] {
   list.push(...childOrders(run), ...remedyActions(run), ...fixedBaseActions(run));
   list.push(...remarkActions(run), ...messageActions(run), ...riskActions(run));
   if (live || started.backlog) list.push(...childClosings(run));
-  if (opens && !untried) {
-    // Units begin with the branch, and must know what was written beside the approval.
-    if (!hasUnreadMessage(run))
-      list.push([{ kind: "openBranch", at: run.branch.head ?? started.base.head }, 0]);
-  } else if (live && run.branch.head !== null && started.config.merge.into === "line") {
-    list.push(...branchActions(run, run.branch.head));
-  }
-  list.push(...finalPullActions(run), ...deliveryActions(run), ...leftoverActions(run));
+  // Units begin with the branch, and must know what was written beside the approval.
+  if (opens && !untried && !hasUnreadMessage(run))
+    list.push([{ kind: "openBranch", at: run.branch.head ?? started.base.head }, 0]);
+  list.push(...pullRequestActions(run, "final"), ...deliveryActions(run), ...leftoverActions(run));
   const dueAt = statusDueAt(run);
   if (dueAt !== null && mayPublish(run))
     list.push([{ kind: "publish", revision: run.revision }, dueAt]);

@@ -91,6 +91,8 @@ export function recordPublication(run: Run, event: EventOf<"published">): Run {
     revision === run.revision ? isWorking(run) : run.published?.working && isWorking(run);
   return {
     ...markBriefShown(run, revision, at),
+    // An earlier release may have counted more changes, which must not hide the next ones.
+    revision: Math.max(run.revision, revision),
     ...(open && { asked: { open, count: (run.asked?.count ?? 0) + fresh.length } }),
     published: {
       revision,

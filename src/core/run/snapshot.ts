@@ -23,7 +23,7 @@ import { isOver, type Phase, type Run } from "./state.ts";
 import type { UnitState } from "./unit/state.ts";
 
 /** Raise it when a field changes, or what is due in a run. Stored snapshots are then made again. */
-const format = 4;
+const format = 5;
 
 export interface RunSnapshot {
   readonly format: typeof format;
@@ -115,7 +115,6 @@ export function isRoutine(run: Run, { action, key, due }: DueAction, now: Instan
   if (retry) return retry.times >= retriesMax;
   if (actions[action.kind].access !== "poll") return false;
   if (action.kind === "pollFinal") return !awaitsPoll(run);
-  if (action.kind === "pollBranch") return finalCiOf(run)?.confirmAt === undefined;
   const state = action.kind === "pollPull" ? run.units[action.unit] : undefined;
   if (state?.phase.kind !== "elected") return true;
   const deferred = deferralOf(state);

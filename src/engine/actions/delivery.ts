@@ -7,14 +7,15 @@ import {
   replacedNote,
 } from "../../core/report/delivery.ts";
 import type { ActionOf } from "../../core/run/action.ts";
-import { draftBaseOf, deliverableOf, type Deliverable } from "../../core/run/delivery.ts";
+import { deliverableOf, draftBaseOf, type Deliverable } from "../../core/run/delivery.ts";
 import type { DeliveredPart, PushedResult } from "../../core/run/event.ts";
-import { draftBranch, gateCheckId, gateName } from "../../core/run/names.ts";
+import { draftBranch } from "../../core/run/names.ts";
 import type { Delivery, Run } from "../../core/run/state.ts";
 import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import { closeUntouchedPull } from "./cleanup.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
+import { writeGate } from "./gate.ts";
 
 export async function pushResult(
   _action: ActionOf<"pushResult">,
@@ -110,20 +111,15 @@ const pullOf = (run: Run, draft: Delivery) => ({
 
 export async function proposeResult(
   _action: ActionOf<"proposeResult">,
-  { run, github, now }: GitHubContext,
+  context: GitHubContext,
 ): ActionOutcome<"proposeResult"> {
+  const { run, github, now } = context;
   const { delivery: draft, started } = run;
   if (!draft) return [];
   // The failed gate comes first: a commit without a gate gets a neutral one once its run is over,
   // and some repositories have no draft pull requests.
-  await github.check({
-    head: draft.head,
-    name: gateName,
-    externalId: gateCheckId(started.run, "draft", draft.head),
-    status: "completed",
-    conclusion: "failure",
-    ...draftGate,
-  });
+  const failed = { status: "completed", conclusion: "failure", ...draftGate } as const;
+  await writeGate(context, { owner: started.run, name: "draft", head: draft.head }, failed);
   const wanted = pullOf(run, draft);
   // GitHub may have given it another base since, under which it would not be found.
   const isOpen = draft.pull !== null && (await github.pull(draft.pull)).state === "open";

@@ -3,9 +3,11 @@ import { assert, shortSha, type Instant, type Sha } from "../../core/kernel.ts";
 import { keyOf, type Action } from "../../core/run/action.ts";
 import type { EventOf } from "../../core/run/event.ts";
 import type { Run } from "../../core/run/state.ts";
+import type { UnitState } from "../../core/run/unit/state.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { OutsideError, type PullState } from "../ports.ts";
-import type { GitHubContext } from "./context.ts";
+import { changesBetween } from "../tree/merge.ts";
+import type { GitHubContext, TreeContext } from "./context.ts";
 
 /** What seems to have happened to a unit. A deleted branch can be the real cause. */
 type Symptom = Pick<EventOf<"displaced">, "because" | "detail">;
@@ -94,4 +96,44 @@ export async function adoptMerge(
 export function requireSecondLook(run: Run, action: Action, because: string): void {
   if (run.retries.has(keyOf(action))) return;
   throw new OutsideError(because, { outcome: "none", retryAfterMs: run.started.pace.quietMs / 4 });
+}
+
+/**
+ * A push can succeed while its response is lost. If the target branch moves before the retry, that
+ * push is never repeated, and its commit would be mistaken for somebody else's.
+ * @returns the missing event, if `head` is exactly the unit's change on a known head of the target.
+ */
+export async function recognizeOwnPush(
+  unit: number,
+  head: Sha | null,
+  { run, github, trees, now }: TreeContext,
+): Promise<EventOf<"pushed"> | null> {
+  const state = run.units[unit];
+  const { head: target, heads } = run.branch;
+  if (state?.phase.kind !== "elected" || !head || !target || head === state.branch) return null;
+  const found = await github.compare(target, head).catch((error: unknown) => {
+    // An unrelated history can never be compared, and must not block the whole run.
+    const isRepeated = [...run.retries].some(
+      ([key, { times }]) => key.split("/")[1] === String(unit) && times >= 2,
+    );
+    if (error instanceof OutsideError && (error.lasting || isRepeated)) return null;
+    throw error;
+  });
+  const { push } = state.phase;
+  const newer = push ? heads.slice(0, heads.indexOf(push.onto)) : heads;
+  if (!found || found.commits.length > 0 || !newer.includes(found.base)) return null;
+  const built = await trees.built(run, unit, found.base);
+  if (!built.ok || changesBetween(built.value.tree, await trees.at(run, head)).length > 0)
+    return null;
+  return { kind: "pushed", at: now(), unit, attempt: state.attempt, head, onto: found.base };
+}
+
+/** Call it before an attempt is given up: the next one would not recognize this one's commit. */
+export const findUnrecordedPush = async (unit: number, context: TreeContext) =>
+  await recognizeOwnPush(unit, await context.github.head(branchOf(context.run, unit)), context);
+
+/** GitHub may not show the unit's latest push everywhere yet. */
+export function isJustPushed({ run, now }: GitHubContext, { phase }: UnitState): boolean {
+  const push = phase.kind === "elected" ? phase.push : null;
+  return push !== null && now() < push.at + run.started.pace.quietMs;
 }

@@ -11,13 +11,7 @@ import {
   startChild,
   tellChild,
 } from "../../features/child-runs/engine.ts";
-import {
-  gateFinal,
-  pollFinal,
-  pushFinal,
-  reopenFinal,
-  verifyFinal,
-} from "../../features/final-pull-request/engine.ts";
+import { pushFinal, verifyFinal } from "../../features/final-pull-request/engine.ts";
 import { openImages } from "../../features/linked-material/engine.ts";
 import { readManualCommits } from "../../features/manual-commits/engine.ts";
 import { answerMessage, readMessage } from "../../features/messages/engine/actions.ts";
@@ -42,17 +36,12 @@ import { openTrees } from "../tree/trees.ts";
 import { openRunSandboxes, projectOf } from "../verification/run-sandbox.ts";
 import { closePulls, deleteBranches } from "./cleanup.ts";
 import type { ActionOutcome, Performer, Runs } from "./context.ts";
-import { withdrawResult, proposeResult, pushResult } from "./delivery.ts";
+import { proposeResult, pushResult, withdrawResult } from "./delivery.ts";
 import { drawSample, observeVersion, recordOutcome } from "./election.ts";
-import {
-  dequeueUnit,
-  mergeUnit,
-  openUnitPull,
-  pollPull,
-  postGate,
-  pushUnit,
-} from "./pull-request.ts";
-import { openBranch, openFinal, pollBranch } from "./run.ts";
+import { gateFinal, postGate } from "./gate.ts";
+import { pollPullRequest } from "./poll-pull-request.ts";
+import { dequeueUnit, mergeUnit, openUnitPull, pushUnit } from "./pull-request.ts";
+import { openBranch, openFinal, reopenFinal } from "./run.ts";
 import { publishStatus } from "./status.ts";
 import { upgradeRun } from "./upgrade.ts";
 import { measureBranch, measureUnit, testBase, verifyUnit } from "./verification.ts";
@@ -72,7 +61,7 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   measureBranch,
   push: pushUnit,
   open: openUnitPull,
-  pollPull,
+  pollPull: (action, context) => pollPullRequest(action, context),
   postGate,
   merge: mergeUnit,
   dequeue: dequeueUnit,
@@ -86,9 +75,8 @@ const performers: { [K in ActionKind]: Performer<K> } = {
   answerMessage,
   takeOver: readManualCommits,
   openBranch,
-  pollBranch,
   openFinal,
-  pollFinal,
+  pollFinal: (action, context) => pollPullRequest(action, context),
   verifyFinal,
   pushFinal,
   gateFinal,

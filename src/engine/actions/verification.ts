@@ -43,8 +43,12 @@ import { findVerifiers, orWeakerEvidence } from "../verification/tests-or-prover
 import { judgeWithinLimit, type Judgement } from "../verification/verify-winner.ts";
 import type { ActionContext, ActionOutcome } from "./context.ts";
 import { openCalls, replaceMissingModels } from "./election.ts";
-import { adoptMerge, detectBranchMove, foreignPushEvent } from "./outside-changes.ts";
-import { findUnrecordedPush } from "./pull-request.ts";
+import {
+  adoptMerge,
+  detectBranchMove,
+  findUnrecordedPush,
+  foreignPushEvent,
+} from "./outside-changes.ts";
 
 export async function testBase(
   action: ActionOf<"testBase">,

@@ -1,34 +1,18 @@
-// The actions that poll the final pull request and keep it up to date, verified and open.
-import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
-import { assert, no, ok, parseSha, type Result, type Sha } from "../../core/kernel.ts";
+// The actions that keep the final pull request up to date and verified.
+import { assert, no, ok, type Result, type Sha } from "../../core/kernel.ts";
 import { changedLines, diffOf } from "../../core/patch/diff.ts";
-import type { Conflict, FinalReading } from "../../core/pull-request/events.ts";
-import { amendedMergeOf, isSingle, type BaseReading } from "../../core/pull-request/state.ts";
+import type { Conflict } from "../../core/pull-request/events.ts";
+import { amendedMergeOf } from "../../core/pull-request/state.ts";
 import { isDeclarativeEdit } from "../../core/red-flags/manifest-edits.ts";
 import { isProtectedPath, isTestPath } from "../../core/red-flags/test-and-protected-paths.ts";
 import { commitMessage } from "../../core/report/commit-message.ts";
-import { fullEvidence } from "../../core/report/full-evidence.ts";
-import { finalPull, unitPull } from "../../core/report/pull-request.ts";
 import { keyOf, type ActionOf } from "../../core/run/action.ts";
-import { gateCheckId, gateName } from "../../core/run/names.ts";
-import type { Run } from "../../core/run/state.ts";
 import { winnerOf } from "../../core/run/unit/state.ts";
 import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath, type Tree } from "../../core/tree.ts";
-import type {
-  ActionContext,
-  ActionOutcome,
-  GitHubContext,
-  TreeContext,
-} from "../../engine/actions/context.ts";
-import { pollCi } from "../../engine/actions/poll-ci.ts";
-import {
-  OutsideError,
-  WorkflowRefused,
-  type PullDraft,
-  type PullState,
-} from "../../engine/ports.ts";
+import type { ActionContext, ActionOutcome, TreeContext } from "../../engine/actions/context.ts";
+import { OutsideError, WorkflowRefused } from "../../engine/ports.ts";
 import { changesBetween, type MergedTree } from "../../engine/tree/merge.ts";
 import { withFiles } from "../../engine/tree/trees.ts";
 import { judgeWithinLimit, type Judgement } from "../../engine/verification/verify-winner.ts";
@@ -38,8 +22,7 @@ import { preparedFiles } from "../new-packages/run.ts";
 import { starterIn } from "../new-project/run.ts";
 import { judgeWithProofs } from "../proofs/engine.ts";
 import { hasProvers } from "../proofs/run.ts";
-import { pollNewReviews } from "../review-comments/engine.ts";
-import { readyFinalGate, replacedGate, updateMessage } from "./report.ts";
+import { updateMessage } from "./report.ts";
 
 /** How often an inconclusive verification is repeated before it counts as the result. */
 const repeatsMax = 2;
@@ -155,126 +138,6 @@ async function treeToPush(
   }
   const built = await trees.built(run, unit, head);
   return built.ok ? ok(built.value.tree) : no(built.error);
-}
-
-const pullDraft = (run: Run): PullDraft => ({
-  ...(isSingle(run) ? unitPull(run, 0) : finalPull(run, false)),
-  head: run.branch.name,
-  base: run.started.base.branch,
-  draft: false,
-});
-
-export async function gateFinal(
-  { pull, head, gate }: ActionOf<"gateFinal">,
-  { run, github, now }: GitHubContext,
-): ActionOutcome<"gateFinal"> {
-  const [from, described] = [run.final.ready?.described ?? 0, run.merged];
-  const isAmended = run.units.slice(from, described).some(({ skipped }) => !skipped);
-  // Only a person can have made it a draft by now, so it is not marked ready.
-  if (isAmended) await github.describe(pull, { ...pullDraft(run), draft: true });
-  const gateOn = (commit: Sha) => ({
-    head: commit,
-    name: gateName,
-    externalId: gateCheckId(
-      run.started.run,
-      (isSingle(run) && run.plan.units[0]?.id) || "final",
-      commit,
-    ),
-    ...optionalUnlessRequired(gateName, run.started.rules),
-  });
-  await github.check({ ...gateOn(head), ...readyFinalGate(run), text: fullEvidence(run) });
-  const waiting = parseSha(run.final.ready?.gate?.replace(/:waiting$/u, "") ?? "");
-  // A workflow token's gate is completed even while it waits.
-  if (waiting && waiting !== head && !run.started.workflowToken)
-    await github.check({ ...gateOn(waiting), ...replacedGate });
-  return [{ kind: "finalGated", at: now(), gate, described }];
-}
-
-export async function reopenFinal(
-  { head }: ActionOf<"reopenFinal">,
-  { run, github, now }: GitHubContext,
-): ActionOutcome<"reopenFinal"> {
-  // If the branch exists at another commit, a person pushed to it, which the next poll finds.
-  await github.createBranch(run.branch.name, head);
-  const made = await github.propose(pullDraft(run));
-  if (made.ok) return [{ kind: "finalReopened", at: now(), pull: made.value }];
-  throw new OutsideError(made.error.because, { outcome: "none", lasting: !made.error.mayLag });
-}
-
-// Polling: the pull request's state, its head, how far it is behind its base, and its CI.
-
-export async function pollFinal(
-  { pull: number }: ActionOf<"pollFinal">,
-  context: GitHubContext,
-): ActionOutcome<"pollFinal"> {
-  const { run, github, now } = context;
-  const { branch, started } = run;
-  const { ready } = run.final;
-  const pull = await github.pull(number);
-  const { state, head } = pull;
-  const looked = { kind: "finalLooked", pull: number, state, from: branch.head } as const;
-  const mayLag = now() < (ready?.wroteAt ?? 0) + started.pace.quietMs;
-  if (state === "closed" && mayLag) throw lagError(number);
-  const reviews = state === "closed" ? [] : await pollNewReviews(number, pull, context);
-  if (state !== "open" || !ready || isPushing(run)) return [...reviews, { ...looked, at: now() }];
-  // GitHub retargets it when its base is renamed, and a person may choose another.
-  if (pull.base !== undefined && pull.base !== started.base.branch) {
-    return [{ kind: "baseRenamed", at: now(), to: pull.base }];
-  }
-  if (head !== branch.head) {
-    const isOld = mayLag && branch.heads.includes(head);
-    if (isOld || (await github.head(branch.name)) !== head) throw lagError(number);
-  }
-  const found = await readOpenPull(number, pull, context);
-  return [...reviews, { ...looked, at: now(), ...(found && { found }) }];
-}
-
-const lagError = (pull: number): OutsideError =>
-  new OutsideError(`#${pull} does not show its latest change yet`, { outcome: "none" });
-
-/**
- * While Quorum pushes, polls ignore the head: a push whose response was lost would look like a
- * person's.
- */
-const isPushing = ({ phase, final: { ready }, active, units }: Run): boolean =>
-  (phase.kind === "review" && ready?.update?.isVerified === true) ||
-  (phase.kind === "units" && active.some((i) => units[i]?.phase.kind === "elected"));
-
-/** Null where the base branch is gone, with which GitHub closes the pull request. */
-async function readOpenPull(
-  number: number,
-  pull: PullState,
-  context: GitHubContext,
-): Promise<FinalReading | null> {
-  const { run, github } = context;
-  const { branch, started } = run;
-  const { ready, ci: last } = run.final;
-  const { head, approvedBy, changesRequestedBy, blocksMerge = false } = pull;
-  const target = await github.head(started.base.branch);
-  if (target === null) return null;
-  const known = ready?.base?.head === head ? ready.base : null;
-  const { base, common, commits, overlaps } =
-    known?.base === target ? known : await compareWithBase(target, head, context);
-  const reading = {
-    head,
-    base,
-    common,
-    commits,
-    overlaps,
-    blocksMerge,
-    ...(pull.stack && { stack: pull.stack }),
-  };
-  const found = { head, base: reading, approvedBy, changesRequestedBy };
-  const asked = { head, branch: branch.name, last, demanded: started.ciRoute !== "none" };
-  const ci = await pollCi({ ...asked, pull: number, isIdle: true }, context);
-  return { ...found, ci, startsReruns: true };
-}
-
-async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) {
-  const { base: common, commits, paths } = await github.compare(base, head);
-  const theirs = common === base ? [] : (await github.compare(head, base)).paths;
-  const overlaps = theirs.some((path) => paths.includes(path));
-  return { base, common, commits, overlaps } satisfies Partial<BaseReading>;
 }
 
 /**

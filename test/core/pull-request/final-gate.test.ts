@@ -1,6 +1,6 @@
 // The gate on the final pull request passes only a branch that consists of gated units.
 import { expect, it } from "vitest";
-import { finalGate } from "../../../src/features/final-pull-request/report.ts";
+import { gateCheck } from "../../../src/core/pull-request/report.ts";
 import {
   commit,
   line,
@@ -38,5 +38,5 @@ it.each<[string, string, readonly Told[]]>([
 ])("%s: %s", (_, conclusion, events) => {
   const run = plus(half, ...events);
   expect(run.phase.kind).toBe("closing");
-  expect(finalGate(run, false).conclusion).toBe(conclusion);
+  expect(gateCheck(run, "final").conclusion).toBe(conclusion);
 });

@@ -44,6 +44,9 @@ describe.each([
 ])("the gate of %s", (_, pull) => {
   it.each<[string, string, Partial<PullRequest>]>([
     ["work waits", "pending", { awaits: "a requested change" }],
+    ["work waits, approval asks", "pending", { awaits: "a requested change", flags: ["secret"] }],
+    ["evidence unknown", "neutral", { doubt: "somebody else pushed" }],
+    ["ci fails", "failure", { restsOnUnits: true, ci: { ...green, ci: "red" } }],
     ["verified waits", "pending", { isVerified: false }],
     ["proofs waits", "pending", proving],
     ["proofs waits", "pending", { ...proving, provers: ["Coq"], isVerified: false }],
@@ -76,6 +79,7 @@ describe.each([
     ["an approval accepts what a person sees", { toAccept: ["R1.A1"], approvedBy: ["ann"] }],
     ["CI stands in for the sandbox", { sandbox: { ...sandbox, isUsed: false }, isVerified: false }],
     ["the sandbox stands in for CI", { needsCi: false, ci: pending }],
+    ["its units have passed", { restsOnUnits: true, ci: null }],
     ["the prover has accepted it", { ...proving, provers: ["Coq"] }],
   ])("opens when %s", (_name, change) => {
     expect(evaluateGate({ ...pull, ...change }).kind).toBe("open");
@@ -87,6 +91,7 @@ it.each<[string, Partial<PullRequest>]>([
   ["unjudged", { isVerified: false, ci: unstarted }],
   ["opposed", { ci: null, changesRequestedBy: ["ann"] }],
   ["unreviewed", { ci: null, flags: ["secret"] }],
+  ["unreviewed", { ...proving, isVerified: false }],
   ["failed", { problem: "it conflicts with main" }],
 ])("a stopped run's pull request is %s", (standing, change) => {
   expect(standingOf(evaluateGate({ ...final, isAbandoned: true, ...change }))).toBe(standing);

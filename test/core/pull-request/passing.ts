@@ -3,8 +3,16 @@ import { assert, type Sha } from "../../../src/core/kernel.ts";
 import { evaluateGate, type Pass } from "../../../src/core/pull-request/gate.ts";
 import type { MergeTerms, PullRequest } from "../../../src/core/pull-request/state.ts";
 
-export const passingPull = (number: number, head: Sha, merge: MergeTerms): PullRequest => ({
+type Terms = MergeTerms & { readonly target: string };
+
+export const passingPull = (
+  number: number,
+  head: Sha,
+  { target, ...merge }: Terms,
+): PullRequest => ({
   number,
+  branch: "quorum/7-aaaa.u1",
+  target,
   head,
   merge,
   isBehind: false,
@@ -20,9 +28,10 @@ export const passingPull = (number: number, head: Sha, merge: MergeTerms): PullR
   flags: [],
   measures: [],
   toAccept: [],
+  postedGate: null,
 });
 
-export function passFor(number: number, head: Sha, merge: MergeTerms): Pass {
+export function passFor(number: number, head: Sha, merge: Terms): Pass {
   const verdict = evaluateGate(passingPull(number, head, merge));
   assert(verdict.kind === "open" && verdict.pass !== null, "the gate is open");
   return verdict.pass;

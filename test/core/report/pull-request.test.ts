@@ -167,7 +167,7 @@ describe("the gate's check", () => {
     [
       "waits for a reviewer",
       [...story.inReview, { ...green, changesRequestedBy: ["mona"] }],
-      "Waiting: no changes requested",
+      "Waiting: a review requests changes",
     ],
   ];
   it.each(cases)("that %s has its verdict as a short title", (_, events, title) => {

@@ -245,12 +245,12 @@ describe("where CI runs on no unit", () => {
     expect(keys(closing)).toContain("openFinal/draft");
     const all = plus(closing, { kind: "finalOpened", at: 0, pull: 9, draft: true, gated: d });
     expect(all.phase.kind).toBe("closing");
-    expect(keys(all)).toContain("lookLine");
+    expect(keys(all)).toContain("pollFinal");
     const look = (ci: "green" | "pending" | "red", head = d): Event => {
       return { kind: "lineLooked", at: 1000, head, ci, because: ci };
     };
     expect(keys(plus(all, look("green", b)))).not.toContain("openFinal/ready");
-    expect(dueOf(plus(all, look("pending")), "lookLine")).toBe(31_000);
+    expect(dueOf(plus(all, look("pending")), "pollFinal")).toBe(31_000);
     expect(keys(plus(all, look("green")))).toContain("openFinal/ready");
     expect(plus(all, look("red")).phase).toMatchObject({ kind: "blocked" });
     const silent = plus(all, look("pending"), { ...look("pending"), at: 7_201_000 });
@@ -259,7 +259,7 @@ describe("where CI runs on no unit", () => {
     const cause = "cause" in late.phase ? late.phase.cause : "";
     expect(cause).toMatch(/CI did not report on the run branch at \w+ in time: pend/);
     const again = plus(late, { kind: "retried", at: 8_000_000, by: maintainer });
-    expect(keys(plus(again, { ...look("pending"), at: 8_000_000 }))).toContain("lookLine");
+    expect(keys(plus(again, { ...look("pending"), at: 8_000_000 }))).toContain("pollFinal");
   });
 
   it("nothing but the sandbox is demanded, and the final pull request follows at once", () => {
@@ -271,6 +271,6 @@ describe("where CI runs on no unit", () => {
       merged(1, c, d),
     );
     expect(keys(run)).toContain("openFinal/ready");
-    expect(keys(run)).not.toContain("lookLine");
+    expect(keys(run)).not.toContain("pollFinal");
   });
 });

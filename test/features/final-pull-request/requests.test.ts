@@ -1,9 +1,9 @@
 // What polls and people's requests do to a run whose final pull request is ready.
 import { assert, expect, it } from "vitest";
+import { pullRequestActions } from "../../../src/core/pull-request/next.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { evolve } from "../../../src/core/run/evolve.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { gateDue } from "../../../src/features/final-pull-request/run/gate-and-approvals.ts";
 import { heldReply } from "../../../src/features/messages/report.ts";
 import { isHeld, messageActions } from "../../../src/features/messages/run/transitions.ts";
 import { remedyActions } from "../../../src/features/red-ci/run.ts";
@@ -18,6 +18,11 @@ function runAfter(isLast: (event: Event) => boolean): Run {
   assert(run?.final.ready);
   return run;
 }
+
+const gateDue = (run: Run): string | null =>
+  pullRequestActions(run, "final").flatMap(([one]) =>
+    one.kind === "gateFinal" ? one.gate : [],
+  )[0] ?? null;
 
 const ready = runAfter((one) => one.kind === "finalLooked" && one.found !== undefined);
 const passed = runAfter((one) => one.kind === "finalGated" && one.gate.endsWith(":passed"));

@@ -2,12 +2,12 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { FinalPullEvent } from "../../../src/core/pull-request/events.ts";
+import { gateCheck } from "../../../src/core/pull-request/report.ts";
 import { withReadyFinal } from "../../../src/core/pull-request/state.ts";
 import { statusComment } from "../../../src/core/report/status-comment.ts";
 import type { Event } from "../../../src/core/run/event.ts";
 import { allDueActions } from "../../../src/core/run/next.ts";
 import type { Run } from "../../../src/core/run/state.ts";
-import { readyFinalGate } from "../../../src/features/final-pull-request/report.ts";
 import { startAmendment } from "../../../src/features/final-pull-request/run/amendments.ts";
 import { patch } from "../../core/run/answers.ts";
 import {
@@ -112,11 +112,11 @@ it("holds the gate for an approval of the head once an amendment has a red flag"
     head: commit("3"),
     unit: 1,
   });
-  expect(readyFinalGate(polled(pushed, "green"))).toMatchObject({
+  expect(gateCheck(polled(pushed, "green"), "final")).toMatchObject({
     conclusion: "action_required",
     summary: expect.stringMatching(/`api-broken`: .*\n {2}- a later fix/),
   });
-  expect(readyFinalGate(polled(pushed, "green", ["ann"])).conclusion).toBe("success");
+  expect(gateCheck(polled(pushed, "green", ["ann"]), "final").conclusion).toBe("success");
 });
 
 const amendedTo = (run: Run, head = commit("3")): Run =>
@@ -153,7 +153,7 @@ it.each<[string, object, number]>([
       sandboxed: true,
       config: { ...run.started.config, test: "t" },
     };
-    return readyFinalGate({ ...run, started, units, findings });
+    return gateCheck({ ...run, started, units, findings }, "final");
   };
   expect(gateWith(kind, tests)).toMatchObject({
     conclusion: "action_required",
@@ -171,7 +171,7 @@ it("holds the gate when the resolution of a conflict leaves a file as the base h
     const conflicts = paths.map((path) => ({ path, by: "code" }) as const);
     const result = { at: 2, head: first, base, verdict: "failed", because: "", conflicts } as const;
     const resolved = amendedTo(plus(updating, { kind: "finalVerified", ...result }));
-    return readyFinalGate(polled(resolved, "green"));
+    return gateCheck(polled(resolved, "green"), "final");
   };
   expect(gateAfter("a.txt").conclusion).toBe("success");
   expect(gateAfter("a.txt", "b.txt")).toMatchObject({
@@ -191,6 +191,6 @@ it("verifies the whole pull request after an amendment on an unverified commit",
 it("fails the gate for red CI also while agents answer a review, or the run is stopped", () => {
   const stopped = plus(ready, { kind: "stopped", at: 2, by: maintainer });
   for (const run of [amending, stopped]) {
-    expect(readyFinalGate(polled(run, "red"))).toMatchObject({ title: "CI is red: test" });
+    expect(gateCheck(polled(run, "red"), "final").conclusion).toBe("failure");
   }
 });

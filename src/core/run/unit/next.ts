@@ -1,31 +1,18 @@
-// The actions that are due for one unit, and the buttons that its gate offers.
+// The actions that are due for one unit until it is elected.
 import { childActions } from "../../../features/child-runs/run/parent.ts";
-import { hasUncheckedContract } from "../../../features/contracts/run/record.ts";
 import { isUnprepared, mayPrepare } from "../../../features/new-packages/run.ts";
-import { hasProvers } from "../../../features/proofs/run.ts";
-import { awaitsRound } from "../../../features/review-comments/run/remarks.ts";
 import type { Election } from "../../election/election.ts";
-import type { Instant, Sha } from "../../kernel.ts";
-import { deferralOf, mustDequeue, recheckAt } from "../../pull-request/deferred-merge.ts";
-import { conclusionOf } from "../../pull-request/gate.ts";
-import {
-  isMisdescribed,
-  mayOpenPull,
-  nextToMerge,
-} from "../../pull-request/merge-order-and-drafts.ts";
-import { isUnitUnmeasured, verdictOf } from "../../pull-request/record.ts";
-import { amendedMergeOf, isAmendment, isFinalClosed, isSingle } from "../../pull-request/state.ts";
+import type { Sha } from "../../kernel.ts";
+import { mustDequeue } from "../../pull-request/deferred-merge.ts";
+import { pollWhenWoken, pullRequestActions } from "../../pull-request/next.ts";
+import { isSingle } from "../../pull-request/state.ts";
 import type { TimedAction } from "../action.ts";
 import { awaitsEarlySolution } from "../early-solutions.ts";
 import type { ElectionRef, ElectionResult } from "../event.ts";
-import { nextPollAt } from "../poll-and-status-intervals.ts";
 import { isOver, type Run } from "../state.ts";
 import { countBrief, countElection } from "./count.ts";
 import { isParked } from "./solve-ahead-of-review.ts";
-import { electionPhaseOf, type ElectedPhase, type UnitState } from "./state.ts";
-import { usesSandbox } from "./terms.ts";
-
-const inconclusivePauseMs = 5000;
+import { electionPhaseOf, type UnitState } from "./state.ts";
 
 export function unitActions(run: Run, i: number): TimedAction[] {
   const state = run.units[i];
@@ -50,9 +37,7 @@ export function unitActions(run: Run, i: number): TimedAction[] {
   if (phase.kind === "briefing") {
     return briefActions(run, phase.election, { unit: i, attempt: state.attempt, onto: phase.onto });
   }
-  if (phase.kind !== "elected" || run.branch.head === null || run.branch.lost) return [];
-  const actionsOf = isAmendment(run, i) ? amendmentActions : electedActions;
-  return actionsOf(run, i, state, phase, run.branch.head);
+  return pullRequestActions(run, i);
 }
 
 /** The last answers may arrive while the run or the unit is halted. They still end the election. */
@@ -68,12 +53,6 @@ function resultOfUnit(run: Run, unit: number): ElectionResult | null {
   }
   const outcome = countBrief(run, phase.election);
   return outcome.kind === "open" ? null : { ...ref, of: "brief", outcome };
-}
-
-/** A merge by hand closes the issue, which stops the run; the merge's own webhook then ends it. */
-function pollWhenWoken(i: number, { phase, pull }: UnitState): TimedAction[] {
-  if (phase.kind !== "elected" || phase.push === null || pull === null) return [];
-  return [[{ kind: "pollPull", unit: i, head: phase.push.head }, Infinity]];
 }
 
 export function briefActions(
@@ -106,96 +85,4 @@ function votingActions(run: Run, i: number, state: UnitState): TimedAction[] {
       0,
     ]),
   ];
-}
-
-const reverifyAt = (state: UnitState): Instant =>
-  state.inconclusive ? state.inconclusive.at + inconclusivePauseMs * state.inconclusive.times : 0;
-
-/** An amendment has no pull request of its own: the gate judges the final one afterwards. */
-function amendmentActions(
-  run: Run,
-  unit: number,
-  state: UnitState,
-  phase: ElectedPhase,
-  head: Sha,
-): TimedAction[] {
-  if (usesSandbox(run) && phase.verifiedOnto !== head) {
-    return [[{ kind: "verify", unit, attempt: state.attempt, onto: head }, reverifyAt(state)]];
-  }
-  if (isFinalClosed(run)) return [];
-  return [[{ kind: "pushFinal", head, merge: amendedMergeOf(run) ?? null, unit }, 0]];
-}
-
-function electedActions(
-  run: Run,
-  i: number,
-  state: UnitState,
-  phase: ElectedPhase,
-  target: Sha,
-): TimedAction[] {
-  const { push } = phase;
-  const { attempt } = state;
-  const deferred = deferralOf(state);
-  // The merge queue tests a pull request with what was merged before it.
-  const stale = push !== null && push.onto !== target && !deferred?.queued;
-  const rebuilding = stale && (nextToMerge(run) === i || phase.verifiedOnto === target);
-  if (push === null || rebuilding) {
-    if (push === null && !mayOpenPull(run, i)) return [];
-    if (usesSandbox(run) && phase.verifiedOnto !== target) {
-      return [[{ kind: "verify", unit: i, attempt, onto: target }, reverifyAt(state)]];
-    }
-    if (isUnitUnmeasured(run, i, target))
-      return [[{ kind: "measure", unit: i, attempt, onto: target }, 0]];
-    return [[{ kind: "push", unit: i, attempt, onto: target }, 0]];
-  }
-  // The work of a child run arrives pushed, without a report on the whole of it.
-  const lacksReport = hasProvers(run.started) && phase.proof === null;
-  if (!stale && (lacksReport || (usesSandbox(run) && hasUncheckedContract(run, i)))) {
-    return [[{ kind: "verify", unit: i, attempt, onto: target }, reverifyAt(state)]];
-  }
-  if (state.pull === null || state.describedAttempt !== attempt || isMisdescribed(run, i)) {
-    return [[{ kind: "open", unit: i, head: push.head }, 0]];
-  }
-  const list: TimedAction[] = [];
-  if (!stale && isUnitUnmeasured(run, i, target)) {
-    list.push([{ kind: "measure", unit: i, attempt, onto: target }, 0]);
-  }
-  const verdict = verdictOf(run, i);
-  const conclusion = conclusionOf(verdict);
-  if (conclusion !== "pending" && state.gatePosted !== `${push.head}:${conclusion}`) {
-    list.push([{ kind: "postGate", unit: i, head: push.head, conclusion }, 0]);
-  }
-  if (verdict.kind === "open" && isSingle(run)) return list;
-  if (verdict.kind === "open" && verdict.pass && !deferred && nextToMerge(run) === i) {
-    // The gate's check comes first, because a rule may require it.
-    return list.length > 0 ? list : [[{ kind: "merge", unit: i, pass: verdict.pass }, 0]];
-  }
-  const usual = phase.status ? nextPollAt(run, phase.status, push.at) : 0;
-  const from = Math.min(usual, recheckAt(run, state));
-  return [...list, [{ kind: "pollPull", unit: i, head: push.head }, from]];
-}
-
-/**
- * A blocked unit's gate fails. In a stopped run, a gate that has not passed is cancelled. One that
- * has passed waits again when a person asks for a change.
- */
-export function haltedGateActions(run: Run, unit: number): TimedAction[] {
-  const state = run.units[unit];
-  if (!state || state.pull === null || state.branch === null) return [];
-  const { branch: head, gatePosted, phase } = state;
-  const shows = (conclusion: string): boolean => gatePosted === `${head}:${conclusion}`;
-  if (
-    run.phase.kind === "stopped" &&
-    (shows("action_required") || shows("failure") || shows("pending"))
-  ) {
-    return [[{ kind: "postGate", unit, head, conclusion: "cancelled" }, 0]];
-  }
-  if (run.phase.kind === "units" && shows("success") && awaitsRound(run, state.pull)) {
-    const isUndecided =
-      phase.kind === "elected" && conclusionOf(verdictOf(run, unit)) === "pending";
-    if (phase.kind === "voting" || isUndecided)
-      return [[{ kind: "postGate", unit, head, conclusion: "pending" }, 0]];
-  }
-  const isDue = run.phase.kind === "units" && phase.kind === "blocked" && !shows("failure");
-  return isDue ? [[{ kind: "postGate", unit, head, conclusion: "failure" }, 0]] : [];
 }

@@ -12,7 +12,7 @@ import type { Election, QuestionRow } from "../../election/election.ts";
 import type { Winner } from "../../election/outcome.ts";
 import type { Instant, Sha } from "../../kernel.ts";
 import type { Edit } from "../../patch/edit.ts";
-import type { TimedCi } from "../../pull-request/state.ts";
+import type { Reviews, TimedCi } from "../../pull-request/state.ts";
 import type { Doubts } from "../../red-flags/doubts.ts";
 import type { PartRun } from "../../verify/affected-tests.ts";
 import type { BestResult } from "../result-evidence.ts";
@@ -126,7 +126,7 @@ export type UnitPhase =
       /** What the settings' commands measured on the run branch's head that it was verified on. */
       readonly measured: Measurement | null;
       readonly push: Push | null;
-      readonly status: PullStatus | null;
+      readonly status: (TimedCi & Reviews) | null;
       /** A retry has brought it back, and CI has not been read since. */
       readonly isResumed?: true;
     }
@@ -202,11 +202,6 @@ interface Push {
   /** The run branch's head that it was built on. */
   readonly onto: Sha;
   readonly at: Instant;
-}
-
-interface PullStatus extends TimedCi {
-  readonly changesRequestedBy: readonly string[];
-  readonly approvedBy: readonly string[];
 }
 
 /** What the `measures` commands gave for a unit, on the head that it was verified on. */

@@ -49,9 +49,12 @@ function isUpdateWanted(run: Run): boolean {
 /** Whether CI has yet to report on the head, and still has time to. */
 export function isCiRunning(run: Run): boolean {
   const ci = finalCiOf(run);
-  if (!ci) return true;
-  const isLate = awaitsCi(ci) && ci.at - ci.since > run.started.config.limits.ciMinutes * 60_000;
-  return ci.ci === "pending" && !ci.unapproved && !isLate;
+  return ci === null || (ci.ci === "pending" && !ci.unapproved && !isCiLate(run));
+}
+
+export function isCiLate(run: Run): boolean {
+  const ci = finalCiOf(run);
+  return !!ci && awaitsCi(ci) && ci.at - ci.since > run.started.config.limits.ciMinutes * 60_000;
 }
 
 /** Why the checks that failed on the head are not its fault, if they are not. */

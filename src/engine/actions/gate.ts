@@ -1,0 +1,88 @@
+// Posts the check run `quorum/gate`.
+import { optionalUnlessRequired } from "../../core/ci/branch-rules.ts";
+import { parseSha, type Sha } from "../../core/kernel.ts";
+import { isDraftTarget } from "../../core/pull-request/merge-order-and-drafts.ts";
+import { pullRequestOf } from "../../core/pull-request/record.ts";
+import { gateCheck, replacedGate } from "../../core/pull-request/report.ts";
+import { hasBecomeReady, isSingle, type PullPlace } from "../../core/pull-request/state.ts";
+import { fullEvidence } from "../../core/report/full-evidence.ts";
+import type { ActionOf, GateConclusion } from "../../core/run/action.ts";
+import { gateCheckId, gateName, type RunId } from "../../core/run/names.ts";
+import type { Run } from "../../core/run/state.ts";
+import type { CheckDraft } from "../ports.ts";
+import type { ActionContext, ActionOutcome, GitHubContext } from "./context.ts";
+import { pullDraft, readPartRun } from "./pull-request.ts";
+
+export async function postGate(
+  action: ActionOf<"postGate">,
+  context: ActionContext,
+): ActionOutcome<"postGate"> {
+  const { run, github, now } = context;
+  const { unit, head, conclusion } = action;
+  const pull = run.units[unit]?.pull;
+  // The gate asks a person to review the pull request, so it must not stay a draft.
+  if (pull && conclusion === "action_required" && isDraftTarget(run, run.branch.name))
+    await github.describe(pull, await pullDraft(context, unit));
+  await showVerdict(context, unit, head, conclusion);
+  return [{ kind: "gatePosted", at: now(), unit, head, conclusion }];
+}
+
+export async function gateFinal(
+  { pull, head, gate }: ActionOf<"gateFinal">,
+  context: ActionContext,
+): ActionOutcome<"gateFinal"> {
+  const { run, github, now } = context;
+  const [from, described] = [run.final.ready?.described ?? 0, run.merged];
+  const isAmended = run.units.slice(from, described).some(({ skipped }) => !skipped);
+  // Only a person can have made it a draft by now, so it is not marked ready.
+  if (isAmended)
+    await github.describe(pull, { ...(await pullDraft(context, "final")), draft: true });
+  await showVerdict(context, "final", head);
+  return [{ kind: "finalGated", at: now(), gate, described }];
+}
+
+/** Posts the gate of a pull request, and ends the one that still waits on an earlier head. */
+export async function showVerdict(
+  context: ActionContext,
+  place: PullPlace,
+  head: Sha,
+  conclusion?: GateConclusion,
+): Promise<void> {
+  const { run } = context;
+  const [owner, name] = gateOwnerOf(run, place);
+  const [check, text] = [gateCheck(run, place, conclusion), await evidenceOf(context, place)];
+  await writeGate(context, { owner, name, head }, { ...check, ...(text && { text }) });
+  const [posted = "", word] = pullRequestOf(run, place).postedGate?.split(":") ?? [];
+  const earlier = word === "waiting" || word === "pending" ? parseSha(posted) : null;
+  // A workflow token's gate is completed even while it waits.
+  if (earlier && earlier !== head && !run.started.workflowToken)
+    await writeGate(context, { owner, name, head: earlier }, replacedGate);
+}
+
+/** A pull request that is both a unit's and a final one has one check, under the unit's name. */
+function gateOwnerOf(run: Run, place: PullPlace): readonly [RunId, string] {
+  const { parent, run: id } = run.started;
+  if (place === "final" && parent) return [parent.run, parent.unit];
+  const unit = place === "final" && isSingle(run) ? 0 : place;
+  return [id, unit === "final" ? unit : (run.plan.units[unit]?.id ?? "")];
+}
+
+async function evidenceOf(context: ActionContext, place: PullPlace): Promise<string | null> {
+  const { run } = context;
+  if (place === "final")
+    return run.phase.kind === "units" && !hasBecomeReady(run) ? null : fullEvidence(run);
+  if (!run.units[place]?.child) return fullEvidence(run, place);
+  // A child run with a branch of its own has written its evidence into this check.
+  const child = await readPartRun(context, place);
+  return child && isSingle(child) ? fullEvidence(child, 0) : null;
+}
+
+export async function writeGate(
+  { run, github }: GitHubContext,
+  { owner, name, head }: { readonly owner: RunId; readonly name: string; readonly head: Sha },
+  check: Omit<CheckDraft, "head" | "name" | "externalId">,
+): Promise<void> {
+  const optional = optionalUnlessRequired(gateName, run.started.rules);
+  const externalId = gateCheckId(owner, name, head);
+  await github.check({ head, name: gateName, externalId, ...optional, ...check });
+}

@@ -1,0 +1,210 @@
+// Polls a pull request: its state, its head, its reviews and its CI.
+import type { Sha } from "../../core/kernel.ts";
+import { approversOf } from "../../core/pull-request/approve-button.ts";
+import { deferralOf } from "../../core/pull-request/deferred-merge.ts";
+import { isDraftGated } from "../../core/pull-request/next.ts";
+import { pullRequestOf } from "../../core/pull-request/record.ts";
+import {
+  baseReadingOf,
+  isPushingUpdate,
+  isSingle,
+  type Reviews,
+} from "../../core/pull-request/state.ts";
+import type { ActionOf } from "../../core/run/action.ts";
+import type { Run } from "../../core/run/state.ts";
+import { runsWorkflows } from "../../core/run/unit/terms.ts";
+import { branchOf } from "../../features/child-runs/run/parent.ts";
+import type { PolledCi } from "../../features/red-ci/engine.ts";
+import { pollNewReviews } from "../../features/review-comments/engine.ts";
+import { OutsideError, type PullState } from "../ports.ts";
+import type { ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
+import {
+  adoptMerge,
+  detectBranchMove,
+  diagnoseDisplacement,
+  foreignPushEvent,
+  isJustPushed,
+  recognizeOwnPush,
+  requireSecondLook,
+} from "./outside-changes.ts";
+import { pollCi } from "./poll-ci.ts";
+
+type Poll = ActionOf<"pollPull" | "pollFinal">;
+type Outcome = ActionOutcome<Poll["kind"]>;
+
+export function pollPullRequest(
+  action: ActionOf<"pollPull">,
+  context: TreeContext,
+): ActionOutcome<"pollPull">;
+export function pollPullRequest(
+  action: ActionOf<"pollFinal">,
+  context: TreeContext,
+): ActionOutcome<"pollFinal">;
+export async function pollPullRequest(action: Poll, context: TreeContext): Outcome {
+  const { run, github } = context;
+  const place = action.kind === "pollPull" ? action.unit : "final";
+  const known = pullRequestOf(run, place);
+  const number = action.kind === "pollPull" ? known.number : action.pull;
+  if (number === null) return [];
+  const shown = await github.pull(number);
+  const unit = run.units[place === "final" ? onlyUnitOf(run) : place];
+  // The child run of a single unit has answered the reviews of this pull request.
+  const isAnswered = unit?.child?.view?.result && unit.child.view.units === 1;
+  const seen =
+    shown.state === "closed" || isAnswered ? [] : await pollNewReviews(number, shown, context);
+  const pressed = unit ? approversOf(unit, shown.head) : [];
+  const found = { ...shown, number, approvedBy: [...new Set([...shown.approvedBy, ...pressed])] };
+  const changes = await (action.kind === "pollPull"
+    ? changesOfUnit(action, found, context)
+    : changesOfFinal(found, context));
+  if (changes) return [...seen, ...changes];
+  const { head, approvedBy, changesRequestedBy } = found;
+  const query = {
+    head,
+    pull: number,
+    branch: known.branch,
+    last: known.ci,
+    demanded: place === "final" ? run.started.ciRoute !== "none" : runsWorkflows(run),
+    isIdle:
+      `${approvedBy}/${changesRequestedBy}` === `${known.approvedBy}/${known.changesRequestedBy}`,
+    isReused: !!unit?.child,
+  };
+  const read = { head, approvedBy, changesRequestedBy, ci: await pollCi(query, context) };
+  const events =
+    action.kind === "pollPull"
+      ? unitEvents(action, read, context)
+      : finalEvents(found, read, context);
+  return [...seen, ...(await events)];
+}
+
+/** The unit whose pull request has become the final one; -1 if there is none. */
+const onlyUnitOf = (run: Run): number => (isSingle(run) ? 0 : -1);
+
+type FoundPull = PullState & { readonly number: number };
+type Reading = Reviews & { readonly head: Sha; readonly ci: PolledCi };
+
+const lagError = (pull: number): OutsideError =>
+  new OutsideError(`#${pull} does not show its latest change yet`, { outcome: "none" });
+
+const closedText = (pull: number): string =>
+  `somebody closed #${pull}; \`/quorum retry\` opens it again`;
+
+/** Null if it is open, at the head that Quorum has pushed. */
+async function changesOfUnit(
+  { unit, head }: ActionOf<"pollPull">,
+  pull: FoundPull,
+  context: TreeContext,
+): Promise<Awaited<Outcome> | null> {
+  const { run, github, now } = context;
+  const state = run.units[unit];
+  if (pull.state === "merged") return await adoptMerge(unit, pull, context);
+  if (pull.state === "closed") {
+    const detail = closedText(pull.number);
+    return [await diagnoseDisplacement(unit, { because: "pull closed", detail }, context)];
+  }
+  if (pull.head === head || !state) return null;
+  // A pull request learns of a push after its branch does.
+  const isBehind = (await github.head(branchOf(run, unit))) === head;
+  if (isBehind || isJustPushed(context, state)) throw lagError(pull.number);
+  const own = await recognizeOwnPush(unit, pull.head, context);
+  return [own ?? foreignPushEvent(unit, state.attempt, pull.head, now())];
+}
+
+async function unitEvents(
+  action: ActionOf<"pollPull">,
+  { ci, ...read }: Reading,
+  context: TreeContext,
+): Outcome {
+  // A re-run would test the same commits, so the unit is rebuilt on the fix.
+  const moved = ci.excused?.fixedAt ? await detectBranchMove(context) : null;
+  return [
+    { kind: "looked", at: context.now(), unit: action.unit, ...read, ...ci },
+    ...(moved ? [moved] : []),
+    ...(await pollDeferral(action, context)),
+  ];
+}
+
+/** Whether the branch's rules allow the merge now, or the merge queue has given it up. */
+async function pollDeferral(action: ActionOf<"pollPull">, context: GitHubContext) {
+  const { run, github, now } = context;
+  const { unit } = action;
+  const state = run.units[unit];
+  const deferred = state && deferralOf(state);
+  if (!deferred || state.pull === null) return [];
+  if (deferred.isStacked) {
+    // Leaving a stack does not give a pull request its own base back.
+    const { stack, base = run.branch.name } = await github.pull(state.pull);
+    if (stack === "upper" || base !== run.branch.name) return [];
+  }
+  const found = await github.mergeState(state.pull);
+  const resumed = { kind: "mergeResumed", at: now(), unit } as const;
+  if (deferred.isStacked) return [resumed];
+  if (found === "closed" || found === (deferred.queued ? "queued" : "blocked")) return [];
+  if (!deferred.queued) return [resumed];
+  requireSecondLook(
+    run,
+    action,
+    `#${state.pull} has left the merge queue, but is not shown as merged yet`,
+  );
+  const detail =
+    `#${state.pull} was removed from the merge queue, and its page says why; ` +
+    "`/quorum retry` makes a new attempt";
+  const what = { at: now(), unit, attempt: state.attempt, detail, head: null };
+  return [resumed, { kind: "displaced", because: "dequeued", ...what } as const];
+}
+
+const stateEvent = ({ number, state }: FoundPull, { run, now }: GitHubContext) =>
+  ({ kind: "finalLooked", at: now(), pull: number, state, from: run.branch.head }) as const;
+
+/** Null if its CI is to be read. Once it is ready, that may be on a person's commit. */
+async function changesOfFinal(
+  pull: FoundPull,
+  context: GitHubContext,
+): Promise<Awaited<Outcome> | null> {
+  const { run, github, now } = context;
+  const { number, state, head, base } = pull;
+  const { branch, started, final } = run;
+  const mayLag = now() < (final.ready?.wroteAt ?? 0) + started.pace.quietMs;
+  if (state === "closed" && mayLag) throw lagError(number);
+  if (state === "closed" && isDraftGated(run))
+    throw new OutsideError(closedText(number), { outcome: "none", lasting: true });
+  const readsCi = final.ready ? !isPushing(run) : isDraftGated(run);
+  if (state !== "open" || !readsCi) return [stateEvent(pull, context)];
+  // GitHub retargets it when its base is renamed, and a person may choose another.
+  if (base !== undefined && base !== started.base.branch)
+    return [{ kind: "baseRenamed", at: now(), to: base }];
+  if (head === branch.head) return null;
+  const isOld = branch.heads.includes(head) && (mayLag || !final.ready);
+  if (isOld || (await github.head(branch.name)) !== head) throw lagError(number);
+  return final.ready ? null : [{ kind: "lineMoved", at: now(), head }];
+}
+
+/** A push of Quorum's whose response was lost would look like a person's. */
+const isPushing = (run: Run): boolean =>
+  run.phase.kind === "review"
+    ? isPushingUpdate(run)
+    : run.phase.kind === "units" && run.active.some((i) => run.units[i]?.phase.kind === "elected");
+
+async function finalEvents(pull: FoundPull, read: Reading, context: GitHubContext): Outcome {
+  const { run, github } = context;
+  const looked = stateEvent(pull, context);
+  const { ci, ...reviews } = read;
+  if (!run.final.ready) return [looked, { kind: "lineLooked", at: looked.at, ...ci, ...reviews }];
+  const { head, blocksMerge = false, stack } = pull;
+  const target = await github.head(run.started.base.branch);
+  // GitHub closes a pull request whose base branch is gone.
+  if (target === null) return [looked];
+  const known = baseReadingOf(run);
+  const { base, common, commits, overlaps } =
+    known?.head === head && known.base === target
+      ? known
+      : await compareWithBase(target, head, context);
+  const reading = { head, base, common, commits, overlaps, blocksMerge, ...(stack && { stack }) };
+  return [{ ...looked, found: { ...read, base: reading, startsReruns: true } }];
+}
+
+async function compareWithBase(base: Sha, head: Sha, { github }: GitHubContext) {
+  const { base: common, commits, paths } = await github.compare(base, head);
+  const theirs = common === base ? [] : (await github.compare(head, base)).paths;
+  return { base, common, commits, overlaps: theirs.some((path) => paths.includes(path)) };
+}
