@@ -52,8 +52,11 @@ type CiVerdict =
   /** `awaited`: the names of the checks that must still pass, as far as they are known. */
   | { readonly kind: "pending"; readonly because: string; readonly awaited?: readonly string[] };
 
-/** The conclusions with which GitHub lets a pull request merge. */
-const passing = ["success", "skipped", "neutral"];
+/** Quorum's own conclusion for a check that it goes on without, because it fails on the base too. */
+export const setAside = "set aside, as it fails on the base too";
+
+/** That, and the conclusions with which GitHub lets a pull request merge. */
+const passing = ["success", "skipped", "neutral", setAside];
 
 /** Whether a check or a workflow run has ended with a conclusion that does not pass. */
 export const hasFailed = (check: {
@@ -132,6 +135,8 @@ export interface CiReading {
   readonly awaited?: readonly string[];
   /** CI systems that did not report in time, and that the run waits for no more. */
   readonly silent?: readonly string[];
+  /** It leaves out checks that fail on the base too. */
+  readonly setsAside?: true;
   /** Set while it is pending until a person approves these workflow runs. */
   readonly unapproved?: readonly UnapprovedRun[];
   /** Set while it is pending because checks failed for a cause other than the change. */
@@ -168,6 +173,8 @@ export interface CiExcuse {
   readonly kind: "base" | "interrupted" | "formality";
   /** Of a `formality`: what a person must put right. Empty if Quorum has done that. */
   readonly unmet?: readonly Formality[];
+  /** Of `base`: no rule requires them, so an approving review sets them aside. */
+  readonly isOptional?: true;
   /** Identifies the failures, so that their logs are read once. */
   readonly of: string;
   /** The base branch's head, where they no longer fail, and which the change lacks. */
@@ -207,6 +214,7 @@ export function readingOf(event: CiReading): CiReading {
     ...(confirmAt !== undefined && { confirmAt }),
     ...(awaited && { awaited }),
     ...(silent && { silent }),
+    ...(event.setsAside && { setsAside: true }),
     ...(unapproved && { unapproved }),
     ...(excused && { excused }),
     ...(rerun && { rerun }),

@@ -99,7 +99,7 @@ function finalPullRequestOf(run: Run): PullRequest {
     provers: ["the prover"],
     // Even CI that is not demanded counts once it has failed.
     needsCi: started.ciRoute !== "none" || !!started.otherCi || (ci !== null && ci.ci !== "green"),
-    restsOnUnits: ready ? keepsFirstGate(run) : ciRouteOf(run) !== "line",
+    restsOnUnits: !run.ci.hasSetAside && (ready ? keepsFirstGate(run) : ciRouteOf(run) !== "line"),
     ci,
     isCiLate: ready !== undefined && isCiLate(run),
     approvedBy: (ready ?? ci)?.approvedBy ?? [],

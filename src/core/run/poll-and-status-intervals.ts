@@ -24,9 +24,12 @@ export function nextPollAt(
   return last.confirmAt ?? Math.min(last.at + waitMs, limit);
 }
 
-/** Remembers the CI systems that a poll has stopped waiting for. */
-export const withSilentCi = (run: Run, { silent }: CiReading): Run =>
-  silent ? withCiHistory(run, { silent: [...new Set([...run.ci.silent, ...silent])] }) : run;
+/** Remembers the CI systems and the checks that a poll has stopped waiting for. */
+export const withSilentCi = (run: Run, { silent = [], setsAside }: CiReading): Run =>
+  withCiHistory(run, {
+    silent: [...new Set([...run.ci.silent, ...silent])],
+    ...(setsAside && { hasSetAside: true }),
+  });
 
 // The status comment. An edit for each step would use up the installation's writes.
 

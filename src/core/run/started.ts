@@ -234,6 +234,9 @@ export interface Started {
 /** Whether agents wrote the run's issue as a part of their plan. One of a backlog is a person's. */
 export const isPartOfPlan = ({ parent }: Started): boolean => !!parent && !parent.isBacklog;
 
+/** The branch of people that the work is meant for. A child run has a run branch as its base. */
+export const topBranchOf = ({ parent, base }: Started): string => parent?.base ?? base.branch;
+
 /** The rules that every new run has, wherever it starts. Older runs keep their own. */
 export const currentRules = {
   keepsResults: true,

@@ -2,9 +2,11 @@
 import {
   ciSummary,
   confirmGreen,
+  hasFailed,
   nothingUpcoming,
   readCi,
   reliesOnSkip,
+  setAside,
   type Checks,
   type CiReading,
   type UnapprovedRun,
@@ -15,7 +17,7 @@ import { duration } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import { ciRunsTheRest, usesSandbox } from "../../core/run/unit/terms.ts";
 import { actionsApp } from "../../core/run/workflow-token.ts";
-import { triageRedCi, type PolledCi } from "../../features/red-ci/engine.ts";
+import { findChecksToSetAside, triageRedCi, type PolledCi } from "../../features/red-ci/engine.ts";
 import type { GitHubContext } from "./context.ts";
 
 interface CiQuery {
@@ -23,6 +25,8 @@ interface CiQuery {
   readonly pull: number | null;
   /** The branch of the pull request. */
   readonly branch: string;
+  readonly target: string;
+  readonly isApproved: boolean;
   /** The previous reading, which may be of another commit. */
   readonly last: (CiReading & { readonly head: Sha }) | null;
   /** False where no workflow runs and the sandbox gates. A failure counts all the same. */
@@ -31,6 +35,8 @@ interface CiQuery {
   readonly isIdle?: boolean;
   /** An earlier pull request had this head, so its checks do not show that this one's began. */
   readonly isReused?: boolean;
+  /** The failed checks that do not count. */
+  readonly ignored?: Checks;
 }
 
 /** With GitHub's pace, another CI system has 10 minutes to post its first check. */
@@ -42,17 +48,25 @@ const bySandbox = { ci: "green", because: "the sandbox gates this unit", failed:
 export async function pollCi(query: CiQuery, context: GitHubContext): Promise<PolledCi> {
   const { head, pull } = query;
   const last = query.last?.head === head ? query.last : null;
-  const found = await readChecks({ ...query, last }, context);
-  return found.ci === "red"
-    ? await triageRedCi(found.failed, { head, pull, last }, context)
-    : found;
+  const all = await readChecks({ ...query, last }, context);
+  const ignored = all.ci === "red" ? await findChecksToSetAside(all.failed, query, context) : [];
+  const found = ignored[0] ? await readChecks({ ...query, last, ignored }, context) : all;
+  const judged =
+    found.ci === "red" ? await triageRedCi(found.failed, { head, pull, last }, context) : found;
+  return { ...judged, ...(ignored[0] && { setsAside: true }) };
+}
+
+async function checksOf({ head, ignored = [] }: CiQuery, { github }: GitHubContext) {
+  return (await github.checks(head)).map((one) =>
+    hasFailed(one) && isNamed(one, ignored) ? { ...one, conclusion: setAside } : one,
+  );
 }
 
 async function readChecks(query: CiQuery, context: GitHubContext): Promise<PolledCi> {
-  const { run, github } = context;
+  const { run } = context;
   const { config, otherCi } = run.started;
   const { last } = query;
-  const checks = await github.checks(query.head);
+  const checks = await checksOf(query, context);
   const verdict = readCi(checks, config.checks.required);
   const because = ciSummary(verdict);
   if (verdict.kind === "red") return { ci: "red", because, failed: verdict.failed };
@@ -94,7 +108,7 @@ async function readDemandedChecks(
     return { ...pendingReading(ciSummary(early)), confirmAt: now() + soon };
   }
   // A workflow that ended between the two reads must not hide its last check.
-  const checks = asks && running.length === 0 ? await github.checks(head) : first;
+  const checks = asks && running.length === 0 ? await checksOf(query, context) : first;
   const verdict = readCi(checks, required, running);
   const because = ciSummary(verdict);
   if (verdict.kind === "red") return { ci: "red", because, failed: verdict.failed };

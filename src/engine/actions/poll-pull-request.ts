@@ -63,6 +63,8 @@ export async function pollPullRequest(action: Poll, context: TreeContext): Outco
     head,
     pull: number,
     branch: known.branch,
+    target: known.target,
+    isApproved: approvedBy.length > 0,
     last: known.ci,
     demanded: place === "final" ? run.started.ciRoute !== "none" : runsWorkflows(run),
     isIdle:

@@ -13,6 +13,10 @@ import {
 } from "../../core/ci/ci-passed-or-failed.ts";
 import { digest, type Sha } from "../../core/kernel.ts";
 import type { ActionOf } from "../../core/run/action.ts";
+import { checkName, gateName, isOwnBranch } from "../../core/run/names.ts";
+import { topBranchOf } from "../../core/run/started.ts";
+import type { Run } from "../../core/run/state.ts";
+import { usesSandbox } from "../../core/run/unit/terms.ts";
 import { clipText } from "../../core/text/clip.ts";
 import { isUndecodable, parseStoredPath } from "../../core/tree.ts";
 import type { ActionOutcome, GitHubContext, TreeContext } from "../../engine/actions/context.ts";
@@ -39,6 +43,39 @@ const rewordingsMax = 3;
 /** Conclusions of a check that did not get to judge the code. */
 const interruptions = ["cancelled", "startup_failure", "stale"];
 
+/**
+ * The failed checks that fail on the base branch too, and that a pull request may go on without.
+ * A run branch takes what the sandbox has verified, because the final gate guards the base branch.
+ * That gate needs a rule which requires only other checks, or else a person's approval.
+ */
+export async function findChecksToSetAside(
+  failed: Checks,
+  pull: { readonly head: Sha; readonly target: string; readonly isApproved: boolean },
+  { run, github }: GitHubContext,
+): Promise<Checks> {
+  const required = requiredChecksOf(run);
+  const isInner = isOwnBranch(pull.target) && usesSandbox(run);
+  const isWaived = required.length > 0 || pull.isApproved;
+  const optional = failed.filter(({ name }) => isInner || (isWaived && !required.includes(name)));
+  const tip = optional[0] ? await github.head(topBranchOf(run.started)) : null;
+  if (tip === null || tip === pull.head) return [];
+  // A run branch lacks what has been repaired since it began.
+  const common = isInner ? (await github.compare(tip, pull.head)).base : tip;
+  const onBase = [
+    ...(await github.checks(tip)),
+    ...(common === tip ? [] : await github.checks(common)),
+  ];
+  return optional.filter((one) => onBase.some((other) => isSame(one, other) && isRed(other)));
+}
+
+const requiredChecksOf = ({ started: { config, rules } }: Run): readonly string[] =>
+  [...config.checks.required.map(({ name }) => name), ...(rules?.base.checks ?? [])].filter(
+    (name) => name !== gateName && name !== checkName,
+  );
+
+const isSame = (a: Check, b: Check): boolean => a.name === b.name && a.app === b.app;
+const isRed = (check: Check): boolean => hasFailed(check) && !isInterrupted(check);
+
 /** Throws OutsideError when GitHub cannot be read. */
 export async function triageRedCi(
   failed: Checks,
@@ -47,9 +84,12 @@ export async function triageRedCi(
 ): Promise<PolledCi> {
   const of = failed.map(({ name, job, conclusion }) => `${name} ${job ?? conclusion}`).join();
   const before = red.last?.excused?.of === of ? red.last : null;
+  const required = requiredChecksOf(context.run);
+  const optional =
+    !failed.some(({ name }) => required.includes(name)) && ({ isOptional: true } as const);
   const excused = (kind: CiExcuse["kind"], because: string, fixedAt?: Sha): PolledCi => ({
     ...pendingCi(because),
-    excused: { kind, of, ...(fixedAt && { fixedAt }) },
+    excused: { kind, of, ...(fixedAt && { fixedAt }), ...(kind === "base" && optional) },
   });
   if (before?.excused?.kind === "interrupted") return excused("interrupted", before.because);
   // An App's check may say something else each time, but a job's log stays as it is.
@@ -58,7 +98,7 @@ export async function triageRedCi(
   }
   const judged = failed.filter((one) => !isInterrupted(one));
   const base = judged.length > 0 ? await readChecksOnBase(judged, red, context) : null;
-  const [said, branch] = [namesOf(judged), context.run.started.base.branch];
+  const [said, branch] = [namesOf(judged), topBranchOf(context.run.started)];
   const wasBase = before?.excused?.kind === "base";
   if (base?.kind === "red" || (base?.kind === "running" && wasBase)) {
     return excused("base", `${said} fails on ${branch} too`);
@@ -138,12 +178,10 @@ const endOf = (check: Check): string =>
 
 /** How the same checks do on the base branch's head, and on the merge base. */
 async function readChecksOnBase(failed: Checks, { head }: RedHead, { run, github }: GitHubContext) {
-  const { base } = run.started;
-  const tip = await github.head(base.branch);
+  const tip = await github.head(topBranchOf(run.started));
   if (tip === null || tip === head) return null;
   const all = (checks: Checks, so: (check: Check) => boolean): boolean =>
-    failed.every(({ name, app }) => checks.some((c) => c.name === name && c.app === app && so(c)));
-  const isRed = (check: Check): boolean => hasFailed(check) && !isInterrupted(check);
+    failed.every((one) => checks.some((other) => isSame(one, other) && so(other)));
   const now = await github.checks(tip);
   if (all(now, isRed)) return { kind: "red" } as const;
   if (all(now, (check) => isRed(check) || check.status !== "completed")) {
@@ -226,7 +264,7 @@ export async function mergeBase(
   context: TreeContext,
 ): ActionOutcome<"mergeBase"> {
   const { run, github, trees, now } = context;
-  const [branch, from] = [run.branch.name, run.started.base.branch];
+  const [branch, from] = [run.branch.name, topBranchOf(run.started)];
   const { base: common, paths } = await github.compare(base, head);
   const { tree, conflicts } = await trees.merged(run, head, { base, common });
   // Trees leave such a file out, so the merge would lose it.

@@ -7,10 +7,12 @@ import {
   finalNumberOf,
   hasBecomeReady,
   isAmendment,
+  isSingle,
 } from "../../core/pull-request/state.ts";
 import { readableCause } from "../../core/report/blocked.ts";
 import { fitLines, neutral, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
+import { topBranchOf } from "../../core/run/started.ts";
 import type { Run } from "../../core/run/state.ts";
 import { sectionsNamedIn } from "../conventions/report.ts";
 import { describeChange } from "../conventions/run.ts";
@@ -57,14 +59,15 @@ const remedies: Readonly<Record<Formality, string>> = {
 /** What a person can do about a failure that is not the change's own; null if Quorum does it. */
 export function excuseAsk(
   run: Run,
-  { kind, fixedAt, unmet }: CiExcuse,
+  { kind, fixedAt, unmet, isOptional }: CiExcuse,
   pull: number | null,
 ): string | null {
-  const { config, rules, base } = run.started;
-  const [name, place] = [neutral(base.branch, 120), `#${pull ?? ""}`];
+  const { config, rules, parent } = run.started;
+  const [name, place] = [neutral(topBranchOf(run.started), 120), `#${pull ?? ""}`];
   const isManual =
     hasBecomeReady(run) && (config.pulls?.update === "never" || rules?.own.linearHistory);
-  if (fixedAt) return isManual ? `Update ${place} from ${name}.` : null;
+  if (fixedAt)
+    return isManual || (parent && isSingle(run)) ? `Update ${place} from ${name}.` : null;
   if (unmet) {
     const steps = unmet.map((one) => `${remedies[one]} ${place}.`);
     const again =
@@ -75,7 +78,8 @@ export function excuseAsk(
   }
   const remedy =
     kind === "base" ? `Fix the check on ${name}` : `Re-run the failed jobs of ${place}`;
-  return `${remedy}; Quorum then continues. ${ownFaultHint}`;
+  const waiver = isOptional ? ` To go on without that check, approve ${place}.` : "";
+  return `${remedy}; Quorum then continues.${waiver} ${ownFaultHint}`;
 }
 
 /** What a person can do about such a failure on the final pull request, with its cause. */

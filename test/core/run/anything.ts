@@ -26,6 +26,7 @@ const reword = fc.constantFrom(undefined, undefined, { pull: 2, of: "title", tit
 const reading = {
   confirmAt,
   awaited: systems,
+  setsAside: fc.constant(undefined),
   silent: systems,
   unapproved,
   excused,

@@ -30,6 +30,8 @@ it.each([
   const asked = {
     head: one.started.base.head,
     branch: "main",
+    target: "main",
+    isApproved: false,
     pull: null,
     last: null,
     demanded: true,

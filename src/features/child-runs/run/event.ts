@@ -24,6 +24,8 @@ export interface ParentRun {
   readonly depth: number;
   /** The issue of the run that a person started, where that is not the parent's. */
   readonly root?: number;
+  /** The base branch of that run; absent in older journals. */
+  readonly base?: string;
   /** What the part serves, as the parent elected it; ids are the parent's. */
   readonly requirements: readonly Requirement[];
   /** The part's sections of the specification. */

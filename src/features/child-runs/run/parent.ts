@@ -9,7 +9,7 @@ import { liftBudgetBlock } from "../../../core/run/commands.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { runBranch, runId, unitBranch, type RunId } from "../../../core/run/names.ts";
 import { addInterrupted, type SpendSum } from "../../../core/run/spend.ts";
-import type { IssueSnapshot, Started } from "../../../core/run/started.ts";
+import { topBranchOf, type IssueSnapshot, type Started } from "../../../core/run/started.ts";
 import type { Run } from "../../../core/run/state.ts";
 import { markStatusStale, withUnit, withUnitAndStatus } from "../../../core/run/unit/plan.ts";
 import type { UnitState } from "../../../core/run/unit/state.ts";
@@ -275,6 +275,7 @@ function parentOf(run: Run, unit: number): ParentRun {
     title: plan.units[unit]?.title ?? "",
     depth: (started.parent?.depth ?? 0) + 1,
     ...(started.parent && { root: started.parent.root ?? started.parent.issue }),
+    base: topBranchOf(started),
     requirements: requirementsOf(run, unit).map((one) => requirementForChild(run, unit, one)),
     ...(started.backlog ? { isBacklog: true, taken: [] } : partScopeOf(run, unit)),
     ...interfacesFor(run, unit),
