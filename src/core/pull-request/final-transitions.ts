@@ -31,6 +31,8 @@ import {
   finalNumberOf,
   isFinalClosed,
   isFinalMerged,
+  isFinalOffered,
+  plannedUnitCount,
   withFinal,
   withReadyFinal,
   type BaseMerge,
@@ -76,7 +78,7 @@ export function applyFinalPullEvent(run: Run, event: FinalPullEvent): Run {
 export function markFinalOpened(run: Run, event: EventOf<"finalOpened">): Run {
   const { pull, draft, gated, standing = "waiting" } = event;
   if (isFinalMerged(run)) return run;
-  const stage = draft ? "draft" : "proposed";
+  const stage = event.isOffer ? "offered" : draft ? "draft" : "proposed";
   const after = markStatusStale(
     withFinal(run, { number: pull, stage, draftGate: gated && `${gated}:${standing}` }),
   );
@@ -86,8 +88,10 @@ export function markFinalOpened(run: Run, event: EventOf<"finalOpened">): Run {
 /** If CI on the draft failed or did not report in time, the run is amended or blocked. */
 export function recordBranchPoll(run: Run, event: EventOf<"lineLooked">): Run {
   const { at, head, ci, because, approvedBy = [], changesRequestedBy = [] } = event;
-  if (run.started.follows && (head !== run.branch.head || run.phase.kind === "units")) return run;
   const seen = withCi(run, head, event, at, { approvedBy, changesRequestedBy });
+  // Of an offer, its gate tells.
+  if (isFinalOffered(run) && run.phase.kind !== "closing") return seen;
+  if (run.started.follows && (head !== run.branch.head || run.phase.kind === "units")) return run;
   const place = `the run branch at ${shortSha(head)}`;
   if (ci === "red" && mayAmend(run)) return handleRedFinalCi(seen, because, event.failed ?? []);
   if (ci === "red") return blockRun(seen, `CI is red on ${place}: ${because}`);
@@ -101,6 +105,8 @@ function applyPoll(run: Run, { at, pull, state, from, found }: EventOf<"finalLoo
   const { phase } = run;
   const polled = { at, since: run.final.polled?.since ?? at };
   // Before it is ready, a closed pull request is left to the actions that open it.
+  const isDeclined = state === "closed" && isFinalOffered(run) && phase.kind !== "closing";
+  if (isDeclined) return markStatusStale(withFinal(run, { polled: { ...polled, isClosed: true } }));
   if (!run.final.ready) return withFinal(run, { polled });
   if (state === "closed") {
     const closed = withFinal(run, { polled: { ...polled, isClosed: true } });
@@ -122,6 +128,11 @@ function applyPoll(run: Run, { at, pull, state, from, found }: EventOf<"finalLoo
 
 /** Ends the run. Units that are still in progress are no longer needed. */
 function finishMergedRun(run: Run, pull: number): Run {
+  if (isFinalOffered(run) && run.merged < plannedUnitCount(run)) {
+    // `advanceBacklog` ends the remaining issues first.
+    const merged = withFinal(run, { stage: "merged" });
+    return markStatusStale({ ...merged, phase: { kind: "units" }, retries: new Map() });
+  }
   const before = withdrawAmendments(run, `#${pull} was merged first`);
   const units = before.units.map((state) => {
     const { phase, branch: head, pushedWon: won = null } = state;

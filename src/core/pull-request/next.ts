@@ -1,6 +1,7 @@
 // What happens next to a pull request? Each has the same life: its commit is prepared, it is
 // opened, and then it is polled and gated until it is merged. A unit's is rebuilt when its target
 // moves, and Quorum merges it. The final one has its target merged in, and people merge it.
+import { offersFinishedParts } from "../../features/backlog/run/parts.ts";
 import { hasUncheckedContract } from "../../features/contracts/run/record.ts";
 import {
   isCiRunning,
@@ -28,6 +29,8 @@ import {
   finalCiOf,
   isAmendment,
   isFinalClosed,
+  isFinalMerged,
+  isFinalOffered,
   isSingle,
   type PullPlace,
 } from "./state.ts";
@@ -102,8 +105,8 @@ function finalSteps(run: Run): Steps {
 }
 
 /**
- * The final pull request begins as a draft where it has to run CI for the units. A draft's gate is
- * posted by opening it again.
+ * The final pull request is opened early to run CI for the units, or to offer the finished issues of
+ * a halted backlog. Until it is ready, its gate is posted by opening it again.
  */
 function proposalStep(run: Run, head: Sha): Action | undefined {
   const { phase, started, final } = run;
@@ -112,12 +115,12 @@ function proposalStep(run: Run, head: Sha): Action | undefined {
     final.number && final.draftGate === `${head}:${finalStandingOf(run)}`
       ? undefined
       : ({ kind: "openFinal", draft: true, head } as const);
+  if (offersFinishedParts(run)) return isFinalClosed(run) ? undefined : draft();
   if (phase.kind === "units") {
     // With a workflow's token, every merge would ask for an approval that nothing needs yet.
     const isEarly = carriesCi && !started.workflowToken && !final.number && hasMergedWork(run);
-    // Each merge gives the draft a head with a unit's passed gate, which must not cover doubts.
-    const hidesDoubts = final.number && !final.amendments && gatheredDoubts(run).length > 0;
-    return isEarly || hidesDoubts ? draft() : undefined;
+    const isGated = final.number && !final.amendments && !isFinalClosed(run) && needsEarlyGate(run);
+    return isEarly || isGated ? draft() : undefined;
   }
   if (phase.kind !== "closing") return undefined;
   if (carriesCi && finalCiOf(run)?.ci !== "green") return draft();
@@ -125,6 +128,10 @@ function proposalStep(run: Run, head: Sha): Action | undefined {
   if (started.backlog && !run.lateChanges) return { kind: "compareBacklog" };
   return { kind: "openFinal", draft: false, head };
 }
+
+/** Each merge gives the branch a head with a unit's passed gate, which must not mislead people. */
+export const needsEarlyGate = (run: Run): boolean =>
+  !isFinalMerged(run) && (isFinalOffered(run) || gatheredDoubts(run).length > 0);
 
 /** A merge of the base branch is verified before it is pushed, and a person's push afterwards. */
 function updateStep({ final: { ready } }: Run, head: Sha): Action | undefined {
@@ -244,9 +251,10 @@ function finalPollAt(run: Run): Instant {
   return Math.max(soonest, Math.min(polled.at + waitMs, forCi, updateAt(run)));
 }
 
-/** Whether the final pull request is a draft that has been opened for the CI of its head. */
-export const isDraftGated = ({ phase, final, branch }: Run): boolean =>
-  phase.kind === "closing" && final.draftGate?.startsWith(`${branch.head}:`) === true;
+/** Whether the final pull request is not ready yet, but has a gate that follows its CI. */
+export const isDraftGated = (run: Run): boolean =>
+  (run.phase.kind === "closing" || offersFinishedParts(run)) &&
+  run.final.draftGate?.startsWith(`${run.branch.head}:`) === true;
 
 /** Whether a poll of it is due soon and will find something that no webhook announces. */
 export function awaitsPoll(run: Run): boolean {

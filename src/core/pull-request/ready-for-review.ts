@@ -3,7 +3,7 @@ import { lacksProverReport } from "../../features/proofs/run.ts";
 import type { Instant } from "../kernel.ts";
 import { runBranch } from "../run/names.ts";
 import { withBranchHead, type Run } from "../run/state.ts";
-import { isSingle, plannedUnitCount, withFinal, withReadyFinal } from "./state.ts";
+import { isFinalOffered, isSingle, plannedUnitCount, withFinal, withReadyFinal } from "./state.ts";
 
 /** The pull request is ready. A run that does not follow it is done. */
 export function markFinalReady(run: Run): Run {
@@ -42,7 +42,8 @@ export function watchedPull(run: Run): number | null {
   if (phase.kind === "done" || phase.kind === "failed") return null;
   if (!started.follows) return phase.kind === "closing" ? (final.number ?? null) : null;
   if (run.final.ready || !isSingle(run)) {
-    return run.merged >= plannedUnitCount(run) ? (final.number ?? null) : null;
+    const isWhole = run.merged >= plannedUnitCount(run);
+    return isWhole || isFinalOffered(run) ? (final.number ?? null) : null;
   }
   const own = units[0]?.phase;
   const isPolled = phase.kind === "units" && own?.kind === "elected" && own.push !== null;

@@ -1,5 +1,6 @@
 // Every pull request of a run as one record, which is all that the gate, the poll and the check run
 // know of it.
+import { offersFinishedParts } from "../../features/backlog/run/parts.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { conventionalTitleOf, creditsOf } from "../../features/conventions/run.ts";
 import { isCiLate } from "../../features/final-pull-request/run/updates-from-base.ts";
@@ -81,7 +82,7 @@ function mergeCommitOf(run: Run, i: number) {
 function finalPullRequestOf(run: Run): PullRequest {
   const { number = null, ready, problem, draftGate = null } = run.final;
   const [{ started, branch }, ci] = [run, finalCiOf(run)];
-  const doubt = whyUnvouched(run);
+  const [doubt, isWhole] = [whyUnvouched(run), run.merged >= plannedUnitCount(run)];
   return {
     number,
     branch: runBranch(started.run),
@@ -99,7 +100,8 @@ function finalPullRequestOf(run: Run): PullRequest {
     provers: ["the prover"],
     // Even CI that is not demanded counts once it has failed.
     needsCi: started.ciRoute !== "none" || !!started.otherCi || (ci !== null && ci.ci !== "green"),
-    restsOnUnits: !run.ci.hasSetAside && (ready ? keepsFirstGate(run) : ciRouteOf(run) !== "line"),
+    restsOnUnits:
+      !run.ci.hasSetAside && (ready ? keepsFirstGate(run) : isWhole && ciRouteOf(run) !== "line"),
     ci,
     isCiLate: ready !== undefined && isCiLate(run),
     approvedBy: (ready ?? ci)?.approvedBy ?? [],
@@ -115,7 +117,7 @@ function finalPullRequestOf(run: Run): PullRequest {
 
 function workBeforeFinal(run: Run): string | null {
   const { parent } = run.started;
-  if (run.merged < plannedUnitCount(run)) return "the remaining units";
+  if (run.merged < plannedUnitCount(run) && !offersFinishedParts(run)) return "the remaining units";
   if (parent) return `the gate of the run in #${parent.issue}`;
   return hasPendingDemand(run) ? requestedChange : null;
 }

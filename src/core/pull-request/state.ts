@@ -86,8 +86,8 @@ export interface FinalPull {
   readonly isOfOnlyUnit: boolean;
   /** Absent until it is opened. */
   readonly number?: number | undefined;
-  /** A draft only runs CI for the run branch. */
-  readonly stage: "draft" | "proposed" | "merged";
+  /** A draft only runs CI for the run branch. A halted backlog has `offered` its finished issues. */
+  readonly stage: "draft" | "offered" | "proposed" | "merged";
   /** The draft's gate, as `head:standing`; absent where the draft is to be opened again. */
   readonly draftGate?: string | undefined;
   /** A draft's reading has its reviews too. */
@@ -179,6 +179,8 @@ export const finalNumberOf = ({ final }: WithFinal): number | undefined => final
 
 /** Whether it has been proposed for a merge, which may have happened since. */
 export const isFinalProposed = ({ final }: WithFinal): boolean => final.stage !== "draft";
+
+export const isFinalOffered = ({ final }: WithFinal): boolean => final.stage === "offered";
 
 export const isFinalMerged = ({ final }: WithFinal): boolean => final.stage === "merged";
 

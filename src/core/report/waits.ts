@@ -1,5 +1,5 @@
 // What a unit is waiting for, as one line of unescaped text.
-import { isFundable } from "../../features/child-runs/run/budget.ts";
+import { budgetOf, isFundable } from "../../features/child-runs/run/budget.ts";
 import { partsAhead } from "../../features/child-runs/run/parallel-parts.ts";
 import { hasManualCommits } from "../../features/manual-commits/run.ts";
 import { packagesAsk } from "../../features/new-packages/report.ts";
@@ -26,7 +26,7 @@ import { countBrief, countElection } from "../run/unit/count.ts";
 import { parkedBehind } from "../run/unit/solve-ahead-of-review.ts";
 import type { UnitPhase, UnitState } from "../run/unit/state.ts";
 import { chooseAsk, ciBlockOf, readableCause, remedyOf } from "./blocked.ts";
-import { budgetAsk } from "./budget.ts";
+import { budgetAsk, budgetText } from "./budget.ts";
 import { code } from "./markdown.ts";
 import { many } from "./numbers.ts";
 import { approvalRequest } from "./workflow-token-notes.ts";
@@ -158,7 +158,11 @@ function childWait(run: Run, i: number, { child, omission }: UnitState): Wait {
   if (standing === "waiting" && !isFundable(run, child)) {
     const ask = budget ? budgetAsk(run, budget) : `Follow the instructions in ${place}.`;
     const where = run.started.backlog ? "" : `is handled by a child run in ${place}, which `;
-    return wait("person", `${where}needs you: ${because}`, ask);
+    const limit = child.view.shortfall && budget && !run.started.parent && budgetOf(run)[budget];
+    const cause = limit
+      ? `the run's budget of ${budgetText({ limit: budget, amount: limit })} may not cover the next model call`
+      : because;
+    return wait("person", `${where}needs you: ${cause}`, ask);
   }
   if (run.started.backlog) return wait("agents", `is in progress: ${because}`);
   const so = units === 0 ? because : `${merged} of ${many(units, "unit")} merged`;

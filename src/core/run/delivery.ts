@@ -1,5 +1,7 @@
 // A run that halts delivers what has no pull request yet as a draft, on a branch of its own. No
 // unit is ever on that branch, so the gate cannot pass it and Quorum cannot merge it.
+import { offersFinishedParts } from "../../features/backlog/run/parts.ts";
+import { isStarved } from "../../features/child-runs/run/budget.ts";
 import { awaitsCi } from "../ci/ci-passed-or-failed.ts";
 import { digest, memoizeWeakly, type Sha } from "../kernel.ts";
 import { finalNumberOf, isFinalProposed } from "../pull-request/state.ts";
@@ -72,7 +74,8 @@ const resultsOfUnits = (run: Run): Deliverable["results"] =>
 export const deliverableOf = memoizeWeakly((run: Run): Deliverable | null => {
   if (isFinalProposed(run) || run.phase.kind === "done") return null;
   const results = unproposedResults(run).filter((one) => mayBePushed(run, one));
-  const isUnproposed = !finalNumberOf(run) && run.started.config.merge.into === "line";
+  const isUnproposed =
+    !finalNumberOf(run) && run.started.config.merge.into === "line" && !offersFinishedParts(run);
   const merged = isUnproposed && hasMergedWork(run) ? run.merged : 0;
   if (results.length + merged === 0) return null;
   const made = results.map(({ unit, key, evidence }) => [unit, key, evidence]);
@@ -88,9 +91,8 @@ function isHalted(run: Run): boolean {
   // Any other failure was asked for, or means that the run may write nothing more.
   if (phase.kind === "failed")
     return (phase.isBug ?? run.baseTests === "unusable") && !started.parent;
-  if (phase.kind !== "units" || !active.some((i) => units[i]?.phase.kind === "blocked"))
-    return false;
-  return !active.some((i) => isAtWork(run, i));
+  const isHeld = (i: number) => units[i]?.phase.kind === "blocked" || isStarved(run, units[i]);
+  return phase.kind === "units" && active.some(isHeld) && !active.some((i) => isAtWork(run, i));
 }
 
 function isAtWork(run: Run, i: number): boolean {

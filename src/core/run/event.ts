@@ -247,6 +247,8 @@ type Fact =
       readonly gated?: Sha;
       /** What that gate says; absent in older journals. */
       readonly standing?: string;
+      /** It is no draft on GitHub, because it holds the finished issues of a halted backlog. */
+      readonly isOffer?: true;
     }
   /** The final pull request was polled as a draft. Older journals have no reviews. */
   | (CiReading &

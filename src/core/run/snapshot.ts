@@ -2,6 +2,7 @@
 // GitHub concern it. A snapshot is derived from the run alone, so one that is missing or outdated
 // is made again from the journal. It does not hold the run's state, which would have to be migrated
 // with every change of `evolve`.
+import { offersFinishedParts } from "../../features/backlog/run/parts.ts";
 import { branchOf } from "../../features/child-runs/run/parent.ts";
 import { costOfReadyRun, type CostRecord } from "../../features/cost-estimate/run/past-runs.ts";
 import { isCiRunning } from "../../features/final-pull-request/run/updates-from-base.ts";
@@ -132,7 +133,7 @@ export const isInterrupted = (run: Run, now: Instant): boolean =>
 /** The commits whose CI needs nobody's approval any more, and still has time to report. */
 export function headsAwaitingCi(run: Run): readonly Sha[] {
   const [{ phase }, ci] = [run, finalCiOf(run)];
-  if (phase.kind === "closing" || phase.kind === "review") {
+  if (phase.kind === "closing" || phase.kind === "review" || offersFinishedParts(run)) {
     return ci && awaitsCi(ci) && isCiRunning(run) ? [ci.head] : [];
   }
   if (phase.kind !== "units") return [];

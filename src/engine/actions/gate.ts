@@ -70,7 +70,9 @@ function gateOwnerOf(run: Run, place: PullPlace): readonly [RunId, string] {
 async function evidenceOf(context: ActionContext, place: PullPlace): Promise<string | null> {
   const { run } = context;
   if (place === "final")
-    return run.phase.kind === "units" && !hasBecomeReady(run) ? null : fullEvidence(run);
+    return pullRequestOf(run, place).awaits && !hasBecomeReady(run) && !run.started.parent
+      ? null
+      : fullEvidence(run);
   if (!run.units[place]?.child) return fullEvidence(run, place);
   // A child run with a branch of its own has written its evidence into this check.
   const child = await readPartRun(context, place);

@@ -168,7 +168,7 @@ async function changesOfFinal(
   const { branch, started, final } = run;
   const mayLag = now() < (final.ready?.wroteAt ?? 0) + started.pace.quietMs;
   if (state === "closed" && mayLag) throw lagError(number);
-  if (state === "closed" && isDraftGated(run))
+  if (state === "closed" && run.phase.kind === "closing" && isDraftGated(run))
     throw new OutsideError(closedText(number), { outcome: "none", lasting: true });
   const readsCi = final.ready ? !isPushing(run) : isDraftGated(run);
   if (state !== "open" || !readsCi) return [stateEvent(pull, context)];

@@ -1,11 +1,12 @@
 // The actions on the run as a whole: its branch and its final pull request.
 import type { Sha } from "../../core/kernel.ts";
-import { gatheredDoubts } from "../../core/pull-request/doubts.ts";
+import { needsEarlyGate } from "../../core/pull-request/next.ts";
 import { finalStandingOf } from "../../core/pull-request/record.ts";
-import { finalNumberOf, isSingle } from "../../core/pull-request/state.ts";
+import { finalNumberOf, isFinalOffered, isSingle } from "../../core/pull-request/state.ts";
 import { isFullyDescribed } from "../../core/report/pull-request.ts";
 import type { ActionOf } from "../../core/run/action.ts";
 import type { Tree } from "../../core/tree.ts";
+import { offersFinishedParts } from "../../features/backlog/run/parts.ts";
 import { OutsideError } from "../ports.ts";
 import { changesBetween } from "../tree/merge.ts";
 import type { ActionContext, ActionOutcome, GitHubContext, TreeContext } from "./context.ts";
@@ -56,9 +57,11 @@ export async function openFinal(
   // Only the head that was verified and measured may be proposed.
   const elsewhere = draft && !run.branch.measured ? null : await detectBranchMove(context);
   if (elsewhere !== null) return [elsewhere];
-  const wanted = await pullDraft(context, "final", draft);
+  const isOffer = draft && (offersFinishedParts(run) || isFinalOffered(run));
+  const isEarly = draft && !isOffer;
+  const wanted = await pullDraft(context, "final", isEarly);
   // The gate comes first: the last unit has the same head, and its passed gate must not count.
-  const isGated = run.phase.kind === "closing" || gatheredDoubts(run).length > 0;
+  const isGated = run.phase.kind === "closing" || isOffer || needsEarlyGate(run);
   if (isGated) await showVerdict(context, "final", head);
   const made = await github.propose(wanted);
   if (!made.ok) {
@@ -67,11 +70,20 @@ export async function openFinal(
     const message = `GitHub refused the final pull request: ${made.error.because}`;
     throw new OutsideError(message, { outcome: "none", lasting: !made.error.mayLag });
   }
-  if (finalNumberOf(run) && isFullyDescribed(run, draft))
-    await github.describe(made.value, { ...wanted, draft: draft || wanted.draft });
+  if (finalNumberOf(run) && isFullyDescribed(run, isEarly))
+    await github.describe(made.value, { ...wanted, draft: isEarly || wanted.draft });
   if (!draft) await closeMergedUnits(action, context);
   const gate = isGated && draft && { gated: head, standing: finalStandingOf(run) };
-  return [{ kind: "finalOpened", at: now(), pull: made.value, draft, ...gate }];
+  return [
+    {
+      kind: "finalOpened",
+      at: now(),
+      pull: made.value,
+      draft,
+      ...gate,
+      ...(isOffer && { isOffer }),
+    },
+  ];
 }
 
 export async function reopenFinal(

@@ -1,7 +1,7 @@
 // One model call: its maximum cost is reserved in every budget first, and settled afterwards.
+import type { WaitListener } from "../../core/prompts/call-waits.ts";
 import type { Draw, Prompt } from "../../core/prompts/prompt.ts";
 import type { AnsweredSample } from "../../core/prompts/tools.ts";
-import type { WaitListener } from "../../core/prompts/call-waits.ts";
 import type { Event, EventOf } from "../../core/run/event.ts";
 import type { SpendSum } from "../../core/run/spend.ts";
 import { budgetOf } from "../../features/child-runs/run/budget.ts";
@@ -12,6 +12,7 @@ import { OutsideError, type Ports } from "../ports.ts";
 import { addSums } from "./reasoning-headroom.ts";
 import {
   checkBudgets,
+  describeRunBudget,
   hasRoom,
   microUsdText,
   overBudgetError,
@@ -111,15 +112,11 @@ function reserveRunBudget(loaded: LoadedRun, cost: number, spending: Spending): 
   const left = budget - spend.granted.microUsd - spend.reserved;
   if (left < lacking) {
     const inFlight = loaded.promised.microUsd - cost >= 1;
-    const name = `the run's budget of $${microUsdText(budget)}`;
     const others = spend.granted.microUsd;
     const granted = others === 0 ? "" : `, $${microUsdText(others)} set aside for child runs`;
-    throw overBudgetError(
-      inFlight,
-      name,
-      `$${microUsdText(spend.spent)} spent${granted}`,
-      "runUsd",
-    );
+    const spent = `$${microUsdText(spend.spent)} spent${granted}`;
+    const [name, sum] = describeRunBudget(loaded.run, `$${microUsdText(budget)}`, spent);
+    throw overBudgetError(inFlight, name, sum, "runUsd");
   }
   loaded.covered = null;
   spending.reserve(loaded, Math.max(lacking, Math.min(left, cost * blockCalls)));

@@ -34,7 +34,7 @@ export function checkBudgets(loaded: LoadedRun, unit: number | null, call: Spend
     promised: loaded.promised.tokens,
     call: call.tokens,
     unit: null,
-    describe: tokens("the run's"),
+    describe: (limit, spent) => describeRunBudget(run, `${limit} tokens`, `${spent} taken`),
     key: "runTokens",
   });
   const state = unit === null ? undefined : run.units[unit];
@@ -94,6 +94,15 @@ function requireWithinLimit({ limit, spent, promised, call, unit, describe, key 
   const [name, sum] = describe(limit, spent);
   throw overBudgetError(promised - call >= 1, name, sum, key, unit);
 }
+
+/** A child run has only a share, which nobody has set, so it names no amount. */
+export const describeRunBudget = ({ started }: Run, limit: string, spent: string) =>
+  started.parent
+    ? ([
+        `what is left of the budget of #${started.parent.root ?? started.parent.issue}`,
+        `${spent} on this part`,
+      ] as const)
+    : ([`the run's budget of ${limit}`, spent] as const);
 
 /** Calls in flight may come out cheaper than promised: only without any is the budget used up. */
 export function overBudgetError(

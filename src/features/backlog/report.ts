@@ -1,13 +1,19 @@
 // What people read about a backlog: its list in the plan and in the status, and what the final pull
 // request closes. Each stays short with a hundred issues.
-import { finalNumberOf, hasBecomeReady, isFinalMerged } from "../../core/pull-request/state.ts";
+import {
+  finalNumberOf,
+  hasBecomeReady,
+  isFinalClosed,
+  isFinalMerged,
+  isFinalOffered,
+} from "../../core/pull-request/state.ts";
 import { code, fitLines, folded, neutral, prose } from "../../core/report/markdown.ts";
 import { dollars, many } from "../../core/report/numbers.ts";
 import type { Run } from "../../core/run/state.ts";
 import type { UnitState } from "../../core/run/unit/state.ts";
 import type { Feature } from "../feature.ts";
 import { partName, type LeftOut } from "./model.ts";
-import { listedPart, partsAtWork } from "./run/parts.ts";
+import { listedPart, offersFinishedParts, partsAtWork } from "./run/parts.ts";
 
 /** Escapes a clause of ours, in which the numbers of issues stay links. */
 export const withIssueLinks = (clause: string): string =>
@@ -108,7 +114,9 @@ export function backlogStatus(run: Run): readonly string[] {
   });
   const first = halted.find(({ state }) => state.phase.kind !== "elected")?.issue;
   const hint = `To finish without #${first} and what needs it, comment \`/quorum drop #${first}\`.`;
+  const offer = `To take the finished issues and end the run, review and merge #${finalNumberOf(run)}.`;
   return [
+    ...(offersFinishedParts(run) && isFinalOffered(run) && !isFinalClosed(run) ? [offer] : []),
     ...(first && run.phase.kind === "units" ? [hint] : []),
     ...listBlock("Issues", rows),
     ...leftOutBlocks(run),
@@ -117,7 +125,10 @@ export function backlogStatus(run: Run): readonly string[] {
 
 /** Whether a part stays open, so that the parent has to as well. */
 export const leavesPartsOpen = (run: Run): boolean =>
-  allLeftOut(run).some(({ standing }) => standing !== "closed");
+  unfinishedParts(run).length > 0 || allLeftOut(run).some(({ standing }) => standing !== "closed");
+
+const unfinishedParts = (run: Run) =>
+  partsOf(run).filter(({ state }) => state.phase.kind !== "merged" && !state.omission);
 
 /** What each issue has added. Of many issues, only the list of titles can be read. */
 export function issueSummaries(run: Run): readonly string[] {
@@ -137,7 +148,9 @@ function deliveredBlocks(run: Run): readonly string[] {
   const list = issueSummaries(run)[0]
     ? [folded(`Closes ${many(rows.length, "issue")}`, rows.join("\n"))]
     : listBlock("Issues", rows, Infinity);
-  return [...list, ...innerChanges(run), ...leftOutBlocks(run)];
+  const rest = unfinishedParts(run).map(({ name }) => `- ${name}`);
+  const unfinished = listBlock("Not finished, and left for a new run if you merge now", rest, 8000);
+  return [...list, ...innerChanges(run), ...unfinished, ...leftOutBlocks(run)];
 }
 
 /** No caller of the base branch meets these, but one may undo what an earlier issue demanded. */

@@ -5,6 +5,7 @@ import { finalNumberOf, isFinalMerged, isSingle } from "../../core/pull-request/
 import { code, neutral, plainIn, prose, sentence } from "../../core/report/markdown.ts";
 import { many } from "../../core/report/numbers.ts";
 import { isOver, type Run } from "../../core/run/state.ts";
+import { offersFinishedParts } from "../backlog/run/parts.ts";
 import { answersText } from "../decisions/report/understood.ts";
 import { decisionsOnPull } from "../decisions/run/listed.ts";
 import { answersNotedIn, wordingIn, type Remark } from "./prompts.ts";
@@ -137,6 +138,7 @@ export function unreadReviewText(run: Run | null, pull: number): string | null {
   }
   const isHalted =
     run.phase.kind === "stopped" ||
+    offersFinishedParts(run) ||
     (!isFinal && (phase === "blocked" || run.phase.kind === "blocked"));
   return isHalted ? "The run has halted. Quorum will work on this after `/quorum retry`." : null;
 }

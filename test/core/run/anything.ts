@@ -235,6 +235,7 @@ export const anyEvent: fc.Arbitrary<Event> = fc.oneof(
     draft: fc.boolean(),
     gated: head,
     standing: fc.constant("waiting"),
+    isOffer: fc.constant(undefined),
   }),
   record("published", {
     at,

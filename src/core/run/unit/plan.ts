@@ -6,7 +6,7 @@ import { dependentsOf, servingOf } from "../../brief/unit-graph.ts";
 import { emptyCount, type Count } from "../../election/outcome.ts";
 import type { Sha } from "../../kernel.ts";
 import { markFinalReady } from "../../pull-request/ready-for-review.ts";
-import { hasBecomeReady, isSingle } from "../../pull-request/state.ts";
+import { hasBecomeReady, isFinalMerged, isSingle } from "../../pull-request/state.ts";
 import { keepBestResult } from "../best-result.ts";
 import { hasMergedWork, type Run } from "../state.ts";
 import { beginUnitWork, unitAtStart } from "./attempts.ts";
@@ -105,7 +105,7 @@ export function releaseDependents(run: Run, i: number, target: Sha): Run {
 
 /** All units are merged: the run is done, unless it has yet to verify or propose its branch. */
 export function finishUnitsPhase(run: Run): Run {
-  if (run.started.backlog && !hasMergedWork(run)) {
+  if (run.started.backlog && (!hasMergedWork(run) || isFinalMerged(run))) {
     return markStatusStale({ ...run, phase: { kind: "done" } });
   }
   const added = closingUnits(run);

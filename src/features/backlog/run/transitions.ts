@@ -2,6 +2,7 @@
 // other starts, and ends with a result or without one.
 import { isSameIssue } from "../../../core/brief/issue.ts";
 import { no, ok, type Result, type Sha } from "../../../core/kernel.ts";
+import { finalNumberOf, isFinalMerged } from "../../../core/pull-request/state.ts";
 import { deriveFromPlan, restartBriefing, withoutBrief } from "../../../core/run/elected-brief.ts";
 import type { Event } from "../../../core/run/event.ts";
 import { backToBriefing, type Run } from "../../../core/run/state.ts";
@@ -144,9 +145,22 @@ function omitPart(run: Run, i: number, omission: Omission): Run {
 export function advanceBacklog(before: Run): Run {
   const { head } = before.branch;
   if (!before.started.backlog || before.phase.kind !== "units" || head === null) return before;
-  const run = before.units.reduce((after, _, i) => skipIfOmitted(after, i, head), before);
+  const left = isFinalMerged(before)
+    ? before.units.reduce((after, _, i) => omitUnmerged(after, i), before)
+    : before;
+  const run = left.units.reduce((after, _, i) => skipIfOmitted(after, i, head), left);
   const next = partsAtWork(run).length > 0 ? -1 : nextPart(run);
   return next < 0 ? run : markStatusStale(startUnit(run, next, head));
+}
+
+/** The finished issues were merged without the others. */
+function omitUnmerged(run: Run, i: number): Run {
+  const because = `#${finalNumberOf(run)} was merged without it, so it needs a new run`;
+  const isProposed = run.units[i]?.phase.kind === "elected";
+  const omission = { because };
+  return isProposed
+    ? withUnit(run, i, (state) => ({ ...state, omission }))
+    : omitPart(run, i, omission);
 }
 
 function skipIfOmitted(run: Run, i: number, head: Sha): Run {

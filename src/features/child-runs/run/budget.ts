@@ -4,6 +4,7 @@ import type { Config } from "../../../core/config/settings.ts";
 import type { SpendSum } from "../../../core/run/spend.ts";
 import { isOver, type Run } from "../../../core/run/state.ts";
 import { withUnit } from "../../../core/run/unit/plan.ts";
+import type { UnitState } from "../../../core/run/unit/state.ts";
 import type { ChildRun, Grant, Shortfall } from "./event.ts";
 import { markChildResuming } from "./parallel-parts.ts";
 
@@ -64,6 +65,14 @@ export function isFundable(run: Run, { view }: ChildRun): boolean {
   const awaitsTurn = run.started.backlog !== undefined && run.active.some(isWorking);
   return awaitsTurn || freeOf(run, view.shortfall.measure) > 0;
 }
+
+/** Whether the unit's child run has used up its budget, and its parent has no more to give. */
+export const isStarved = (run: Run, state: UnitState | undefined): boolean =>
+  state?.phase.kind === "child" &&
+  !state.omission &&
+  state.child?.view?.standing === "waiting" &&
+  !!state.child.view.shortfall &&
+  !isFundable(run, state.child);
 
 /**
  * What a halted issue of a backlog keeps: what it has used, and an equal share of all that is left.
